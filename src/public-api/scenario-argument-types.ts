@@ -70,27 +70,25 @@ export interface ClusterDescription {
   };
   readonly timing?: Partial<Timing>;
   readonly expect?: { readonly leader: number | null };
-  /** Protocol-specific options, in a field named after the protocol. */
+  /** Options for one protocol, such as `raft: { preVote: true }`. */
   readonly [protocol: string]: unknown;
 }
 
-/** The name of a built-in scenario, a scenario object, or a cluster from `readScenario` or `builtin`. */
+/** A scenario: the name of a built-in one, a plain object, or the result of `readScenario` or `builtin`. */
 export type Scenario = string | ClusterDescription | Cluster;
 
 /** Options that correspond to `--protocol` and `--set`. */
 export interface ScenarioOptions {
   /** The protocol to run, overriding the one in the scenario. */
   readonly protocol?: string;
-  /**
-   * Protocol and timing settings, such as `["raft.preVote=true", "timing.tickTime=1000"]`, or the same as an object.
-   */
+  /** Protocol and timing settings, such as `["raft.preVote=true"]` or `{ timing: { tickTime: 1000 } }`. */
   readonly set?: Settings;
 }
 
 /**
  * Loads and validates a scenario, and applies the options to it.
  *
- * @throws InputError with every problem and its path
+ * @throws InputError that lists every invalid field
  */
 export function resolveCluster(scenario: Scenario, { protocol, set = [] }: ScenarioOptions = {}): Cluster {
   const settings = normalizeSettings(set);
@@ -123,7 +121,7 @@ function omitUndefined(value: unknown, levels: number): unknown {
   return Object.fromEntries(given.map(([name, field]) => [name, omitUndefined(field, levels - 1)]));
 }
 
-/** Returns whether a scenario is an already validated cluster, with all defaults filled in. */
+/** Returns true if the scenario has already been validated and has all its defaults filled in. */
 function isCluster(scenario: Scenario): scenario is Cluster {
   if (!isMapping(scenario) || !Array.isArray(scenario.servers) || !Array.isArray(scenario.steps)) return false;
   const [server] = scenario.servers as readonly Partial<Server>[];

@@ -18,8 +18,8 @@ export interface Verdict {
 /**
  * Decides whether real servers agree with the simulation.
  *
- * @param real the leader before the first step and after each step; it ends early if the run did not finish
- * @param divergences the number of logged actions that break the election algorithm
+ * @param real the real leader at the start and after each step; shorter than `simulated` after a timeout
+ * @param divergences how often the real logs break the rules of the election
  */
 export function judgeRun(real: Leaders, simulated: Leaders, divergences: number): Verdict {
   const kind = divergences > 0 ? "contradiction" : real.length < simulated.length ? "unfinished" : "agreement";

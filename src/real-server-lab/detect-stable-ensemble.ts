@@ -25,11 +25,11 @@ export function formsQuorum(members: readonly Member[], sids: readonly number[])
 }
 
 /**
- * Checks whether the servers have reached a stable state, and returns:
+ * Checks whether the election is over. Returns:
  *
- * - the leader's sid, if all servers that can reach it are connected to it and the rest are LOOKING;
+ * - the leader's sid, if every server that can reach the leader follows it, and the rest are LOOKING;
  * - null, if all servers are LOOKING and none can reach a quorum;
- * - undefined, if the state is not stable yet.
+ * - undefined, if the servers need more time.
  *
  * @param active the servers that are running and not paused
  */
@@ -57,8 +57,8 @@ export function findSettledLeader(
 }
 
 /**
- * Matches log lines in which a server changes state (QuorumPeer.run), or a follower or observer connects or disconnects
- * (LearnerHandler).
+ * Matches two kinds of log line: a server changes state (QuorumPeer.run), or a follower or observer joins or leaves the
+ * leader (LearnerHandler).
  */
 const statusLines =
   / - (?<state>LOOKING|FOLLOWING|LEADING|OBSERVING)$|\[LearnerHandler-(?<socket>[\w./]+:\d+):.*? - (?:Synchronizing with \w+ sid: (?<sid>\d+)|\*+ GOODBYE)/gm;
@@ -78,8 +78,8 @@ export function parsePeerStatus(sid: number, log: string): PeerStatus {
 }
 
 /**
- * Returns true if the log shows that the server has not yet reached "broadcast", the phase in which it serves clients.
- * Always false before ZooKeeper 3.6, which does not log phases.
+ * Returns true if the server has not yet logged the "broadcast" phase, in which it serves clients. Before ZooKeeper
+ * 3.6, phases are not logged, so this is always false.
  */
 export function isBeforeBroadcast(log: string): boolean {
   const last = log.match(/ - Peer state changed: .*/g)?.at(-1);

@@ -12,10 +12,10 @@ export type Refusal =
   /** A scenario step must last exactly `ms`, but the lab can only wait until the servers are stable. */
   | { readonly kind: "exact-time"; readonly ms: number }
   | { readonly kind: "never-settles" }
-  /** The scenario starts with `leader`, but server `sid` has data that no follower of this leader could have. */
+  /** Server `sid` should start as a follower of `leader`, but its zxid, epoch or log makes that impossible. */
   | { readonly kind: "not-a-follower"; readonly sid: number; readonly leader: number }
   | { readonly kind: "leader-without-quorum" }
-  /** Real servers cannot start with the scenario's exact zxids, and using other zxids would change the result. */
+  /** The lab would have to change the scenario's zxids, and that would change the result of an election. */
   | { readonly kind: "zxids-change-result" };
 
 export type LabProblem = (
@@ -25,7 +25,7 @@ export type LabProblem = (
   /** A server exited by itself. `logLine` is the line of its log that best explains why. */
   | { readonly kind: "server-exited"; readonly sid: number; readonly logLine: string }
 ) & {
-  /** The top-level scenario field or the option that has the problem. */
+  /** The scenario field or command-line option that causes the problem, such as `servers` or `--keep`. */
   readonly path?: string;
   /** The step that has the problem, counted from 1 as in `simulate --step`. */
   readonly step?: number;

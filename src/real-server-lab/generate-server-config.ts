@@ -14,7 +14,6 @@ export type Ticks = Pick<Timing, "tickTime" | "initLimit" | "syncLimit">;
  */
 export const labTicks: Ticks = { tickTime: 500, initLimit: 20, syncLimit: 5 };
 
-/** The ports that are reserved for one server. */
 export interface Ports {
   readonly client: number;
   readonly quorum: number;
@@ -23,7 +22,7 @@ export interface Ports {
   readonly admin: number;
   /** A spare port, in case the caller adds a `secureClientPort` setting. */
   readonly secure: number;
-  /** If the ensemble uses proxies, the other servers connect to these ports to reach this server. */
+  /** The proxy ports in front of this server. If proxies are enabled, the other servers connect here. */
   readonly proxy: Pick<Ports, "quorum" | "election">;
 }
 
@@ -72,7 +71,7 @@ export function buildMemberLines(
     return `group.${id}=${sids.join(":")}`;
   });
   const weights = grouped.map(({ sid, weight = 1 }) => `weight.${sid}=${weight}`);
-  // Disable standalone mode. Without this setting, a single-member ensemble would start without an election.
+  // Without `standaloneEnabled=false`, an ensemble of one server would skip the election.
   return ["standaloneEnabled=false", ...servers, ...groups, ...weights];
 }
 
@@ -80,8 +79,8 @@ export function buildMemberLines(
 const layout = "%d{ISO8601} [myid:%X{myid}] - %-5p [%t:%C{1}@%L] - %m%n";
 
 /**
- * Logging configurations that send a server's log to standard output, keyed by file name. Both are written, because a
- * ZooKeeper installation uses either Log4j 1 or Logback.
+ * The configuration files that send a server's log to standard output. There are two, because ZooKeeper may use Log4j 1
+ * or Logback.
  */
 export const loggingFiles = {
   "log4j.properties": `log4j.rootLogger=INFO, console

@@ -12,12 +12,12 @@ export interface Disk {
   readonly log: readonly bigint[];
 }
 
-/** Returns the content of each file, by file name. */
+/** Builds a server's epoch files, snapshot and transaction log. Returns their bytes by file name. */
 export function buildDataFiles({ currentEpoch, acceptedEpoch, snapshot, log }: Disk): Map<string, Uint8Array> {
   const files = new Map([
     ["currentEpoch", utf8(String(currentEpoch))],
     ["acceptedEpoch", utf8(String(acceptedEpoch))],
-    // ZooKeeper reads a snapshot's zxid from the file name, so the content can always be the same.
+    // An empty snapshot is enough, because ZooKeeper takes the snapshot's zxid from the file name.
     [`snapshot.${snapshot.toString(16)}`, buildEmptySnapshot()],
   ]);
   if (log[0] !== undefined) files.set(`log.${log[0].toString(16)}`, buildTransactionLog(log));
@@ -45,8 +45,8 @@ const logHeader = concat(utf8("ZKLG"), int32(2), int64(0));
 const endOfRecord = utf8("B");
 
 /**
- * Builds a transaction log (FileTxnLog.append). Each transaction only sets the root node's data, so it needs no earlier
- * transaction.
+ * Builds a transaction log (FileTxnLog.append). Every transaction writes to the root znode, because that znode always
+ * exists.
  */
 function buildTransactionLog(zxids: readonly bigint[]): Uint8Array {
   const [session, cxid, time, version] = [int64(1), int32(0), int64(0), int32(0)];

@@ -1,4 +1,4 @@
-/** Converts a scenario to a plan for real servers, or refuses it. */
+/** Converts a scenario to a plan for real servers: their configuration, their data files and the steps to run. */
 import type { Action, Cluster } from "../scenario/model/cluster.ts";
 import { defaultTiming } from "../scenario/model/defaults.ts";
 import { buildInitialHistories } from "../zookeeper/simulation/initial-transaction-logs.ts";
@@ -47,8 +47,8 @@ export function planLab(cluster: Cluster): Plan {
   const hasOwnTicks = (["tickTime", "initLimit", "syncLimit"] as const).some(
     (name) => cluster.timing[name] !== defaultTiming[name],
   );
-  // Use a short syncLimit only if the servers must notice a pause or a partition. It can cause false timeouts on a busy
-  // machine.
+  // A short syncLimit can cause false timeouts on a busy machine. So use it only if the servers must notice a pause or
+  // a partition.
   const needsTimeout = cluster.steps.some(({ action }) => action.kind === "pause" || action.kind === "partition");
   const defaultTicks = needsTimeout ? labTicks : { ...labTicks, syncLimit: labTicks.initLimit };
   const isChanged = servers.some(({ zxid }, index) => zxid !== cluster.servers[index]?.zxid);
@@ -73,7 +73,9 @@ function isEmpty({ zxid, acceptedEpoch }: History): boolean {
   return zxid === 0n && acceptedEpoch === 0;
 }
 
-/** The maximum length of a generated transaction log, in transactions. Older ones count as part of the snapshot. */
+/**
+ * The maximum number of transactions in a generated transaction log. Older ones are treated as part of the snapshot.
+ */
 const maxLoggedTransactions = 10_000;
 
 function toDisk({ currentEpoch, acceptedEpoch, snapshot, log: runs }: History): Disk {

@@ -1,8 +1,8 @@
 /**
  * Plans how to set up real servers for a scenario that starts with a leader.
  *
- * Data files are not enough, because a new leader starts a new epoch and synchronizes its followers. So the lab lets
- * that leader win an election, and then sends writes until each server has the intended zxid.
+ * The lab first lets that leader win an election. Then it sends writes until each server has its planned zxid.
+ * Preparing data files is not enough, because a new leader would bring all its followers up to date.
  */
 import type { Cluster, Server } from "../scenario/model/cluster.ts";
 import { sidsOf } from "../trace/cluster/sort-server-ids.ts";
@@ -20,13 +20,12 @@ export interface Prelude {
   /** The data of each server before the initial leader is elected, keyed by sid. Only these servers are started. */
   readonly disks: ReadonlyMap<number, Disk>;
   /**
-   * The writes that bring each server to its intended zxid, in batches. Only the servers in `reach` receive a batch, so
-   * the others fall behind.
+   * The batches of writes to send after the election. Only the servers in `reach` get a batch, so the rest lag behind.
    */
   readonly writes: readonly { readonly count: number; readonly reach: readonly number[] }[];
 }
 
-/** Returns the servers that are running before the first step of a scenario that has an initial leader. */
+/** Returns the servers that run from the beginning: all except those in a `start` step. */
 function findRunningServers({ servers, steps }: Cluster): Server[] {
   const late = steps.flatMap(({ action }) => (action.kind === "start" ? action.sids : []));
   return servers.filter(({ sid }) => !late.includes(sid));
@@ -45,22 +44,21 @@ export function checkInitialLeader(cluster: Cluster, leader: Server): LabProblem
     (zxid === 0n || epochOf(zxid) === epochOf(leader.zxid)) &&
     log === undefined &&
     snapshot === undefined &&
-    // An observer receives only committed writes, so a quorum must have the observer's zxid too.
+    // An observer receives only committed writes. So it can have a zxid only if a quorum has that zxid too.
     (role === "participant" || isQuorum(running.filter((other) => other.zxid >= zxid)));
   const impossible = running.filter((server) => !canFollow(server));
   return impossible.map(({ sid }) => ({ path: "servers", kind: "not-a-follower", sid, leader: leader.sid }));
 }
 
 /**
- * Plans the setup before a scenario's first step: an election, followed by some writes. Also returns the servers with
- * the zxids and epochs that they have after this setup.
+ * Plans the election and the writes that set up a scenario's initial leader. The returned `servers` have the zxids and
+ * epochs that result from this setup.
  */
 export function planPrelude(cluster: Cluster, leader: Server): { prelude: Prelude; servers: Server[] } {
   const running = findRunningServers(cluster);
   // An elected leader's epoch is at least 1.
   const epoch = Math.max(leader.epoch, 1);
-  // Make sure that every server gets at least one write. Otherwise a follower's zxid would depend on when it
-  // synchronized.
+  // Every server needs at least one write, or its zxid would depend on timing. Add one for all servers if necessary.
   const extraWrites = running.some(({ zxid }) => counterOf(zxid) === 0) ? 1 : 0;
   const counterFor = (server: Server) => {
     const catchesUp = running.includes(server) && !isCutOffByFirstStep(cluster, server.sid, leader.sid);
@@ -92,8 +90,8 @@ export function planPrelude(cluster: Cluster, leader: Server): { prelude: Prelud
 }
 
 /**
- * Returns whether the first step separates server `sid` from the leader, by a crash or a partition. A server that stays
- * connected catches up with the leader's writes.
+ * Returns true if the first scenario step separates server `sid` from the leader, by a crash or a partition. Only then
+ * can this server keep an older zxid than the leader.
  */
 function isCutOffByFirstStep({ steps }: Cluster, sid: number, leader: number): boolean {
   const action = steps[0]?.action;

@@ -8,10 +8,9 @@ import { maxWrites } from "./set-up-initial-leader.ts";
 /** The maximum number of servers in a lab. Each server is a JVM that needs about 100 MB of memory. */
 const maxServers = 12;
 const maxSteps = 100;
-/** The epoch is the upper half of a zxid, which is a signed number in Java. So an epoch must stay well below 2^31. */
+/** The highest supported epoch. From 2^31 on, a zxid would be negative in Java, so this limit stays well below that. */
 const maxEpoch = 2 ** 30;
 
-/** Returns one problem for each unsupported field or step. */
 export function findUnsupported(cluster: Cluster): LabProblem[] {
   const { protocol = "zookeeper", servers, steps, network, timing } = cluster;
   if (protocol !== "zookeeper") return [{ path: "protocol", kind: "other-protocol", protocol }];
@@ -33,7 +32,7 @@ export function findUnsupported(cluster: Cluster): LabProblem[] {
 
 function checkServer({ sid, zxid, acceptedEpoch, electionEpoch }: Server, hasLeader: boolean): LabProblem[] {
   if (Math.max(epochOf(zxid), acceptedEpoch) > maxEpoch) return [{ path: "servers", kind: "large-epoch", sid }];
-  // The lab cannot choose a real server's electionEpoch. It is 0, or 1 if an initial leader was elected.
+  // The lab cannot set electionEpoch. A real server starts with 0, and has 1 once the initial leader is elected.
   return electionEpoch > (hasLeader ? 1 : 0) ? [{ path: "servers", kind: "election-epoch", sid }] : [];
 }
 

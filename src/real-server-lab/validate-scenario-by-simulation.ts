@@ -17,10 +17,10 @@ export function simulateEachStep(cluster: Cluster): ResultEvent[] {
 }
 
 /**
- * Returns the first reason why real servers would not reproduce the scenario, or undefined.
+ * Returns the first reason why real servers cannot reproduce the scenario, or undefined.
  *
- * The lab lets every step run until the servers are stable, and it may use other zxids than the scenario. Neither
- * change may affect the simulated result.
+ * The lab ignores step durations, and may have to change the zxids. So this simulates the scenario with those changes,
+ * and checks that the results stay the same.
  *
  * @param servers the servers with the zxids that the lab gives them
  * @param expected the state after each step of the unchanged scenario
@@ -69,7 +69,7 @@ function isMeantToRun({ leader, steps }: Cluster, sid: number, index: number): b
   return last === undefined ? leader !== null && !kinds.includes("start") : last !== "fail" && last !== "wipe";
 }
 
-/** Returns whether the simulated servers are in a stable state. False if a server in `active` has exited. */
+/** Returns true if the simulated election is over. Returns false if a server in `active` has exited. */
 function isSettled(cluster: Cluster, active: readonly Server[], result: ResultEvent | undefined, partition: Partition) {
   const servers = (result?.servers ?? []).filter(({ sid }) => active.some((server) => server.sid === sid));
   const learners = servers.filter(({ state }) => state === "FOLLOWING" || state === "OBSERVING");

@@ -11,9 +11,9 @@ export function buildConnectRequest(): Uint8Array {
   return withLength(concat(version, lastZxid, timeoutMs, session, password, isReadOnly));
 }
 
-/** Builds requests that set the data of the root node. Each of them takes exactly one zxid. */
+/** Builds `count` requests that write to the root znode. Each request uses exactly one zxid. */
 export function buildWriteRequests(count: number): Uint8Array {
-  const request = concat(int32(setDataType), withLength("/"), withLength(""), /* any version */ int32(-1));
+  const request = concat(int32(setDataType), withLength("/"), withLength(""), /* any znode version */ int32(-1));
   return concat(...Array.from({ length: count }, (_, index) => withLength(concat(int32(index + 1), request))));
 }
 

@@ -2,12 +2,11 @@ import type { HeaderJoiner } from "./election-table/merge-equal-columns.ts";
 import type { ElectionTable } from "./election-table/table-types.ts";
 
 /**
- * The outcome of a vote, which sets its colour. `agreed`: it matches the receiver's own vote. `lost` also covers a vote
- * that had no effect.
+ * Selects the colour of a received vote. It `won` or `lost` against the receiver's own vote, or `agreed` with it. An
+ * ignored vote counts as `lost`.
  */
 export type Tone = "won" | "lost" | "agreed";
 
-/** One line of text in a table cell. */
 export interface CellLine {
   readonly text: string;
   /** A shorter text for this line of a table cell, used if the table is too wide. */
@@ -25,8 +24,8 @@ export interface Table {
   /** The index of the one column that grows or shrinks to fit the terminal. */
   readonly flexible: number | undefined;
   /**
-   * Two columns to merge if the table is too wide: `column` is placed on top of `into`, under the new heading `head`.
-   * `marked` indents the moved lines by one space, to align them with lines that start with `*`.
+   * Two columns to merge if the table is too wide. The text of `column` moves above the text of `into`, under the
+   * heading `head`. `marked` indents the moved text to leave room for a `*`.
    */
   readonly joins?: {
     readonly column: number;

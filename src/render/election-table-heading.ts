@@ -3,9 +3,9 @@ import type { Header } from "../trace/format/events.ts";
 import type { Block } from "./document-element-types.ts";
 
 interface Heading {
-  /** The first part of the headline above an election table: the scenario's title, or what happened. */
+  /** The start of the headline above an election table: the scenario's title, or what caused the election. */
   readonly subject: string | undefined;
-  /** The second part of the headline above an election table: the result, as a clause. */
+  /** The end of the headline above an election table: the election's result. */
   readonly outcome: string;
   /** Lines that explain how to read the election table. */
   readonly legend: readonly string[];
@@ -25,8 +25,8 @@ export function buildElectionTableHeading(
 }
 
 /**
- * Describes a trace's slow and cut network links, or returns "". For a trace from `zk-elect check`, also says that this
- * command chose the message delays.
+ * Describes a trace's slow and cut network links, or returns "". If `zk-elect check` chose the message delays, the text
+ * says so too.
  */
 export function describeNetwork({ cluster, check }: Header, words: ElectionTableMessages): string {
   const links = words.network(cluster["network"]);

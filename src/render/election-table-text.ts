@@ -22,7 +22,7 @@ const margin = 2;
 interface TableLayout {
   readonly electionTable: ElectionTable;
   readonly gap: 1 | 2;
-  /** An extra legend for abbreviated cells. */
+  /** A text that explains the abbreviations in the cells, printed above the table. */
   readonly legend?: string | undefined;
   /** The width at which column headings are wrapped. If absent, they are not wrapped. */
   readonly maxHeadWidth?: number;
@@ -35,12 +35,11 @@ interface TableLayout {
 export function electionTableToText(electionTable: ElectionTable, join: HeaderJoiner, style: TextStyle): string[] {
   const whole = dropShortOnlyRows(electionTable);
   const { tight, narrow, short, shortest } = electionTable.legends ?? {};
-  // A merged column cannot show each server's zxid and epoch in its votes. So keep the extra rows of `electionTable` that list
-  // them.
+  // Merged columns may hide each server's zxid and epoch, so keep the extra rows that list them.
   const neighbours = mergeEqualColumns(electionTable, join, true);
   const alike = mergeEqualColumns(electionTable, join, false);
   const shared = mergeEqualColumns(whole, join, false);
-  // First try the layouts that show whole votes: `(1, 8)` or `(1,8)`.
+  // First try the layouts that show votes in full: `(1, 8)` or `(1,8)`.
   const complete = [...withGapVariants(whole), ...withGapVariants(shortenCells(whole, "tight"), tight)];
   const best = drawShortestLayout(complete, style);
   if (best) return best;
@@ -79,10 +78,7 @@ export function electionTableToText(electionTable: ElectionTable, join: HeaderJo
   return parts.flat();
 }
 
-/**
- * Draws the layout that fits the terminal in the fewest lines. Abbreviated cells are used only if they save more than
- * two lines.
- */
+/** Returns the lines of the shortest layout that fits the terminal. Abbreviations must save more than two lines. */
 function drawShortestLayout(candidates: readonly TableLayout[], style: TextStyle): string[] | undefined {
   let best: { readonly lines: string[]; readonly cost: number } | undefined;
   for (const candidate of candidates.filter((one) => requiredWidth(one) <= style.width)) {
@@ -94,14 +90,14 @@ function drawShortestLayout(candidates: readonly TableLayout[], style: TextStyle
 }
 
 /**
- * Returns up to two layouts of a table: with two spaces between columns, and with one space if the cells stay readable.
+ * Returns the table's layout with two spaces between columns. Adds a layout with one space if that is still readable.
  */
 function withGapVariants(electionTable: ElectionTable, legend?: string): TableLayout[] {
   const widths = columnWidths({ electionTable, gap: margin });
   const hasRoom = electionTable.rows.every(({ cells }) =>
     cells.every(({ text, tight, changed }, at) => {
-      // With a gap of one space, the `*` before a changed vote could touch the cell to its left. Cells with several
-      // words would also run together.
+      // One space between columns is too little if a cell has several words, or if its `*` would touch the cell on its
+      // left.
       const isApart = at === 0 || !changed || widthOf(cells[at - 1]?.text ?? "") < (widths[at - 1] ?? 0);
       return isApart && (tight !== undefined || !text.includes(" "));
     }),
@@ -169,8 +165,8 @@ function drawLayout(candidate: TableLayout, { chalk, width }: TextStyle): string
   const body = electionTable.rows.flatMap((row) => {
     const indent = indentOf(row);
     if (row.cells.length === 0) return wrap(row.label, width - indent.length).map((line) => indent + line);
-    // With a gap of one space, make the label shorter by one character, so that it cannot touch a `*` in the first
-    // cell.
+    // If columns are only one space apart, wrap the label one character earlier. It could otherwise touch the `*` that
+    // marks a changed vote.
     const wrapped = wrapLabel(row.label, labels - indent.length - (margin - gap));
     // If the row label would wrap onto more than two lines, print it above the cells at full width instead.
     const above = wrapped.length > 2 ? wrap(row.label, width - indent.length) : [];

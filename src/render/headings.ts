@@ -15,10 +15,7 @@ export function buildTitleBlock({ cluster }: Header, messages: TableMessages, si
   return buildClusterTitleBlock(cluster, [ensemble, ...initialLeaderNote], messages, signs);
 }
 
-/**
- * Builds a scenario's title, with the strings in `subtitleParts` as a subtitle. If the scenario has no title, the subtitle takes
- * its place.
- */
+/** Builds a scenario's title, with `subtitleParts` as the subtitle. Without a title, the subtitle becomes the title. */
 export function buildClusterTitleBlock(
   cluster: TraceCluster,
   subtitleParts: readonly string[],
@@ -54,8 +51,8 @@ interface SectionStart {
 }
 
 /**
- * Builds the heading of one section of a printed trace. It names the scenario step or, if there is none, the time at
- * which the election began.
+ * Builds the heading of one section of a printed trace. It names the scenario step. A section without a step gets its
+ * start time instead.
  *
  * @param number the step's position in the scenario
  */

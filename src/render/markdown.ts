@@ -25,8 +25,8 @@ function blockMarkdown(block: Block): string {
     case "entry": {
       if (block.step !== undefined) return `  ${block.step}. ${escapeMarkdown(block.text)}`;
       const label = block.label ? `**${escapeMarkdown(block.label)}** ` : "";
-      // Remove a leading `*`. It refers to the `*` on changed votes, but Markdown tables show those votes in bold
-      // instead.
+      // In the terminal, a note about changed votes starts with `*`. Remove that mark, because Markdown shows changed
+      // votes in bold instead.
       return `- ${label}${escapeMarkdown(block.text.replace(/^\* /, ""))}${block.note === undefined ? "" : ` (${escapeMarkdown(block.note)})`}`;
     }
     case "command":
@@ -52,7 +52,6 @@ function cellMarkdown(cell: Cell): string {
     .join("<br>");
 }
 
-/** Escapes the characters that Markdown or HTML would treat as markup. */
 function escapeMarkdown(text: string): string {
   return text
     .replace(/[\\`*_|#[\]~]/g, "\\$&")

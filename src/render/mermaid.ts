@@ -36,16 +36,13 @@ interface DiagramOptions {
   readonly full: boolean;
 }
 
-/** An arrow between two participants of the diagram, which are numbered from 0. */
+/** An arrow between two columns of the diagram. Columns are numbered from 0. */
 interface Arrow extends ArrowLabel {
   readonly from: number;
   readonly to: number;
 }
 
-/**
- * The maximum number of participants in the diagram. With more servers, the servers that behave identically share one
- * participant.
- */
+/** If there are more servers than this, those that behave identically share one column of the diagram. */
 const maxLanes = 9;
 /** The maximum number of arrows for one row of the election table. `--full` removes the limit. */
 const maxArrows = 16;
@@ -93,8 +90,8 @@ function partyOf(heading: string): Party {
 }
 
 /**
- * Returns the messages between the previous table row and `row`. If several rows end at the same trace line, only one
- * gets the messages, preferably the one with a vote count.
+ * Returns the messages that were sent between the previous table row and `row`. If several rows show the same moment,
+ * only one row gets the messages, preferably the row with a vote count.
  */
 function messagesOfRow(
   { rows }: ElectionTable,
@@ -104,16 +101,13 @@ function messagesOfRow(
   const { line = 0, cells } = row;
   const sameLine = rows.filter((other) => other.line === line);
   const owner = sameLine.find(({ count }) => count !== undefined) ?? sameLine[0];
-  // A row without cells may stand for omitted scenario steps, so it gets no messages.
+  // Draw no messages for a row without cells, because it may be a placeholder for omitted scenario steps.
   if (row !== owner || cells.length === 0) return [];
   const after = rows.findLast((other) => other.line !== undefined && other.line < line)?.line ?? 0;
   return messages.filter((message) => message.line > after && message.line <= line);
 }
 
-/**
- * Converts messages to arrows, without duplicates. Messages between two servers that are drawn as one participant are
- * skipped.
- */
+/** Converts messages to arrows. Skips duplicates, and messages between servers that share a column. */
 function toArrows(messages: readonly DiagramMessage[], laneOf: ReadonlyMap<Party | undefined, number>): Arrow[] {
   const arrows = messages.flatMap(({ line: _, ...message }): Arrow[] => {
     const [from, to] = [laneOf.get(message.from), laneOf.get(message.to)];
@@ -122,7 +116,7 @@ function toArrows(messages: readonly DiagramMessage[], laneOf: ReadonlyMap<Party
   return groupBy(arrows, renderArrow).map(([first]) => first);
 }
 
-/** Returns the column of the first server that becomes the leader in row `from` or a later row. */
+/** Returns the column of the next server that becomes the leader, searching from row `from` downwards. */
 function findNextLeader({ rows }: ElectionTable, from: number): number | undefined {
   const leads = (cell: ElectionTableCell | undefined) => cell?.shape === "leads" || cell?.shape === "elected";
   for (let at = from; at < rows.length; at++) {
@@ -133,8 +127,7 @@ function findNextLeader({ rows }: ElectionTable, from: number): number | undefin
 }
 
 /**
- * Shortens a long list of arrows by keeping only those of the future leader. If it has none, keeps those of the first
- * sender.
+ * Keeps only the arrows from and to `leader`, to shorten a long list. If there are none, uses the first sender instead.
  */
 function selectArrows(all: readonly Arrow[], leader: number | undefined): Arrow[] {
   const lane = all.some(({ from, to }) => from === leader || to === leader) ? leader : all[0]?.from;
@@ -144,8 +137,8 @@ function selectArrows(all: readonly Arrow[], leader: number | undefined): Arrow[
 }
 
 /**
- * Renders one row of the election table: a note with the causes (such as a crash), the arrows, and a note with the
- * results.
+ * Renders one row of the election table in three parts: a note on what happened (such as a crash), the message arrows,
+ * and a note on the result.
  */
 function renderRow(
   electionTable: ElectionTable,
@@ -179,14 +172,16 @@ function renderRow(
 }
 
 /**
- * Whether a cell shows the same state as the cell above. Going from "FOLLOWING S5" to "FOLLOWING" is no change: the
- * leader is named only while there are several leaders.
+ * Returns true if a cell shows the same state as the cell above it. "FOLLOWING" below "FOLLOWING S5" counts as the same
+ * state.
  */
 function isSameState({ text, shape }: ElectionTableCell, above: ElectionTableCell | undefined): boolean {
   return text === above?.text || (shape === "follows" && above?.text.startsWith(`${text} `) === true);
 }
 
-/** The cell states that cause messages, such as a crash or a new vote. They are shown before a row's arrows. */
+/**
+ * The state changes that cause messages, such as a crash or a new vote. The diagram shows them above those messages.
+ */
 const causeShapes: readonly ElectionTableCell["shape"][] = ["down", "off", "vote"];
 
 /** Returns the cells of the previous row, skipping rows without cells. */
@@ -226,7 +221,6 @@ function note(over: string, lines: readonly string[]): string {
   return `Note over ${over}: ${lines.map(escapeMermaid).join("<br/>")}`;
 }
 
-/** Escapes the characters that Mermaid would treat as syntax or markup. */
 function escapeMermaid(text: string): string {
   return text.replace(/[\p{Cc}\s]+/gu, " ").replace(/[#;<%]/g, (sign) => `#${sign.charCodeAt(0)};`);
 }

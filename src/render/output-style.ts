@@ -20,7 +20,7 @@ export interface Symbols {
   readonly to: string;
   /** The character that histogram bars are drawn with. */
   readonly bar: string;
-  /** A hint for the user that gives other names of `electionEpoch`, such as "n.round in logs". */
+  /** Other names for `electionEpoch`, shown to the user as a hint. The ASCII form omits the Chinese name. */
   readonly electionEpoch: string;
 }
 

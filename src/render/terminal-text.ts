@@ -4,10 +4,7 @@ import { electionTableToText } from "./election-table-text.ts";
 import { borderCharactersFor, type Style } from "./output-style.ts";
 import { minCellWidth, widthOf, wrap, wrapCell } from "./text-width.ts";
 
-/**
- * Renders output blocks, such as headings and tables, as terminal text. Only a very long word can exceed the line
- * width.
- */
+/** Renders output blocks, such as headings and tables, as terminal text that is wrapped to `style.width`. */
 export function blocksToText(blocks: readonly Block[], style: Style): string {
   const parts: string[] = [];
   let previous: Block | undefined;
@@ -44,9 +41,7 @@ function gapBefore(block: Block, previous: Block): boolean {
 
 type Entry = Extract<Block, { kind: "entry" }>;
 
-/**
- * Returns the width of the widest label in the list that starts at block `from`. A list is a series of "entry" blocks.
- */
+/** Returns the width of the widest label in the consecutive "entry" blocks that start at index `from`. */
 function widestLabel(blocks: readonly Block[], from: number): number {
   let widest = 0;
   for (let at = from; at < blocks.length; at++) {
@@ -146,7 +141,7 @@ function narrowColumns(widths: number[], table: Table, short: boolean, width: nu
   }
 }
 
-/** Returns a column's minimum width, which is that of its longest unbreakable word. */
+/** Returns a column's minimum width: the width of its longest word. */
 function minColumnWidth({ head, rows }: Table, column: number, short: boolean): number {
   const texts = rows.flatMap((row) => (row[column] ?? []).map((line) => textOf(line, short)));
   return Math.max(minCellWidth(head[column] ?? ""), ...texts.map(minCellWidth));
@@ -171,7 +166,7 @@ function mergeColumnsIfNeeded(table: Table, width: number): Table {
   return { head: without(head), rows, flexible: flexible - (column < flexible ? 1 : 0) };
 }
 
-/** Removes the horizontal rules between rows, keeping only the one below the header. */
+/** Removes the horizontal lines between rows, keeping only the one below the header. */
 function withoutRules(table: string, headLines: number): string {
   const lines = table.split("\n");
   const below = headLines + 1;
@@ -200,7 +195,7 @@ function columnWidths(table: Table, short: boolean): number[] {
  * @param natural the width of the column's longest line
  */
 function flexibleColumnWidth(table: Table, column: number, room: number, natural: number): number {
-  // There is too little room, so leave it to `narrowColumns` to shrink all columns.
+  // This column cannot shrink enough by itself. Keep its width, and let `narrowColumns` shrink all columns later.
   if (room < minFlexible) return natural;
   if (room < natural) {
     return Math.max(Math.min(room, brokenWidth(table, column)), minFlexible, minColumnWidth(table, column, false));
@@ -224,12 +219,11 @@ const minFlexible = 12;
 const indent = "  ";
 const gap = "   ";
 
-/** Returns the width of the longest line in a column. */
 function longestLineWidth(table: Table, column: number): number {
   return Math.max(0, ...table.rows.flatMap((row) => (row[column] ?? []).map((line) => widthOf(line.text))));
 }
 
-/** Renders a table cell. Its lines are placed side by side if `width` allows, and wrapped if they are too long. */
+/** Renders a table cell that holds several items. They go side by side if `width` allows. Long items are wrapped. */
 function packCell(cell: Cell, lineWidth: number, width: number, style: TableStyle): string {
   if (lineWidth > width) return cell.map((line) => wrapLine(line, width, style)).join("\n");
   const perLine = Math.max(1, Math.floor((width + gap.length) / (lineWidth + gap.length)));

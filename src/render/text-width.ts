@@ -13,14 +13,14 @@ const inTerm = terms
   .flatMap((term) => [...term].slice(1).map((_, at) => `(?<=${term.slice(0, at + 1)})${term.slice(at + 1)}`))
   .join("|");
 
-// A line may break after Chinese punctuation or at a space, except within "zxid 7 < 8", "(4, 8)", "3 of 5", "200 ms" or
-// "第 2 轮".
+// Matches where a line may break: at a space, or after Chinese punctuation. Phrases such as "zxid 7 < 8", "(4, 8)", "3
+// of 5", "200 ms" and "第 2 轮" stay together.
 const wordEnds = String.raw`(?<![<>第组組]|\bof(?= \d)|\b(?:zxid|sid|epoch)|\((?:sid|\d+),|\((?:sid, zxid|\d+, [\d:]+),) (?![<>]|of \d|ms\b|[票台組组次轮輪])|(?<=[，：；、。）])(?=[\w\p{Script=Han}（(])`;
 const words = new RegExp(wordEnds, "u");
 // A line may also break between Chinese characters, but not before punctuation or after an opening bracket.
 const pieces = new RegExp(String.raw`${wordEnds}|(?<=\p{Script=Han})(?=[\p{Script=Han}（(])(?!${inTerm})`, "u");
 
-/** Wraps text to `width` columns. A longer word is left whole. */
+/** Wraps text to `width` columns. A word that is wider than a line is not split. */
 export function wrap(text: string, width: number): string[] {
   return fillLines(text, text.split(pieces), width);
 }
@@ -36,8 +36,8 @@ export function widestWord(text: string): number {
 }
 
 /**
- * Joins the words `parts` into lines of at most `width` columns. `text` shows where the spaces were, because Chinese
- * words have none between them.
+ * Arranges the words `parts` in lines of at most `width` columns. The original `text` is needed to restore the spaces,
+ * because Chinese words have no space between them.
  */
 function fillLines(text: string, parts: readonly string[], width: number): string[] {
   const lines: string[] = [];

@@ -9,12 +9,12 @@ export interface Cleanup {
 
 const signals = ["SIGINT", "SIGTERM", "SIGHUP", "SIGQUIT"] as const;
 
-/** Registers a cleanup, and returns the function that unregisters it. */
+/** Runs `cleanup` when the program exits or is interrupted. Call the returned function to cancel this. */
 export function registerCleanup(cleanup: Cleanup): () => void {
   const onExit = () => cleanup.disposeNow();
   const onSignal = (signal: NodeJS.Signals) => {
-    // After cleaning up, send the same signal again, so that the shell sees why the program ended. `dispose` has
-    // removed this handler by then.
+    // Clean up, then send the signal again, so that the shell sees why the program ended. This does not loop, because
+    // `dispose` removes this handler.
     void cleanup.dispose().finally(() => process.kill(process.pid, signal));
   };
   process.on("exit", onExit);

@@ -13,13 +13,14 @@ export interface Installation {
 type Environment = Readonly<Record<string, string | undefined>>;
 
 /**
- * The class path for Debian's package libzookeeper-java. zookeeper.jar loads its other libraries itself, except those
- * for logging.
+ * The class path for Debian's package libzookeeper-java. zookeeper.jar loads most libraries itself, so only the logging
+ * libraries are added.
  */
 const debianJars = ["zookeeper", "slf4j-log4j12", "log4j-1.2"].map((name) => `/usr/share/java/${name}.jar`);
 
 /**
- * Finds Java in JAVA_HOME or PATH, and ZooKeeper in the given folder, ZOOKEEPER_HOME or Debian's packages.
+ * Finds Java and ZooKeeper. Java may be in JAVA_HOME or PATH. ZooKeeper may be in `folder`, ZOOKEEPER_HOME or Debian's
+ * packages.
  *
  * @throws LabError if either is missing
  */
@@ -43,7 +44,7 @@ export function findInstallation(folder: string | undefined, env: Environment): 
 function dieWithParent(java: string, path: readonly string[]): Installation["java"] {
   const setpriv = findProgram("setpriv", path);
   const options = ["--pdeathsig", "KILL"];
-  // Test `--pdeathsig` first, because BusyBox and old versions of setpriv do not have it.
+  // Check that this `setpriv` command supports `--pdeathsig`. BusyBox and old versions do not.
   const isSupported = setpriv && spawnSync(setpriv, [...options, "true"], { stdio: "ignore" }).status === 0;
   return isSupported ? [setpriv, ...options, java] : [java];
 }
@@ -60,7 +61,6 @@ function findProgram(name: string, folders: readonly string[]): string | undefin
   });
 }
 
-/** Returns the jars of an unpacked ZooKeeper release. */
 function listJars(home: string): string[] {
   return [resolve(home), resolve(home, "lib")].flatMap((folder) => {
     try {

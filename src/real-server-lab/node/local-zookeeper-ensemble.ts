@@ -30,14 +30,14 @@ export interface EnsembleOptions {
   readonly members: number | readonly Member[];
   readonly ticks?: Ticks;
   /**
-   * Connects the servers through proxies that can block traffic, as the methods `partition` and `hold` require. Without
-   * proxies, all servers have the same `server.N` lines.
+   * Whether to connect the servers through proxies that can block traffic. `partition` and `hold` need this. With
+   * proxies, each server gets different `server.N` lines.
    */
   readonly proxied?: boolean;
   /** Returns extra lines for a server's zoo.cfg. They override the defaults from `buildServerSettings`. */
   readonly settings?: (server: LabServer) => readonly string[];
   readonly jvmOptions?: readonly string[];
-  /** Jars to add to the class path, such as the servlet API that Debian's AdminServer lacks. */
+  /** Jars to add to the class path. For example, the AdminServer needs a servlet jar on Debian. */
   readonly extraJars?: readonly string[];
   /** A new or empty folder for the servers' files, which is kept afterwards. Default: a temporary folder. */
   readonly keep?: string | undefined;
@@ -45,14 +45,14 @@ export interface EnsembleOptions {
   readonly zookeeper?: string | undefined;
   /** The environment in which to look for Java and ZooKeeper. */
   readonly env?: Readonly<Record<string, string | undefined>>;
-  /** Called many times a second while the ensemble waits. */
+  /** Called many times a second while the lab waits for the servers, for example to show progress. */
   readonly onWait?: () => void;
 }
 
 const pollEveryMs = 25;
 /** Extra waiting time on top of ZooKeeper's own timeouts, in ms. JVMs can start very slowly on a busy machine. */
 const extraTimeoutMs = 90_000;
-/** How long the servers may exchange votes before the lab accepts that there is no leader, in ms. */
+/** How long the lab waits before it concludes that there is no leader, in ms. Votes may still be on their way. */
 const voteExchangeMs = 300;
 
 export class Ensemble {
@@ -158,8 +158,8 @@ export class Ensemble {
   }
 
   /**
-   * Starts servers, and waits until each has begun an election. JVMs start up to a second apart, so the proxies hold
-   * back all their votes until then.
+   * Starts servers, and waits until each has begun an election. Votes are held back until then, because one JVM may
+   * start a second later than another.
    */
   async start(sids: readonly number[]): Promise<void> {
     const release = this.#proxies?.hold((_, from, to) => sids.includes(from) || sids.includes(to));
@@ -201,7 +201,7 @@ export class Ensemble {
     this.#endPartition();
   }
 
-  /** Holds back the traffic for which `hold` returns true, until the returned function is called. */
+  /** Blocks the traffic for which `hold` returns true. Call the returned function to deliver it and stop blocking. */
   hold(hold: Hold): () => void {
     if (!this.#proxies) throw new Error("holding back traffic needs an ensemble with the option `proxied`");
     return this.#proxies.hold(hold);
@@ -217,7 +217,8 @@ export class Ensemble {
     const status = this.#readStatuses().find(({ state }) => state === "LEADING");
     if (!status || count === 0) return;
     const leader = this.server(status.sid);
-    // A new leader's transaction log has no zxid of the new epoch yet, so ask the leader with `srvr` too.
+    // Ask the leader for its last zxid with `srvr`. Just after an election, its transaction log is still in the old
+    // epoch.
     const zxidMatch = await this.waitFor("the leader's zxid", async () =>
       /^Zxid: (\w+)/m.exec(await leader.ask("srvr")),
     );
@@ -234,7 +235,7 @@ export class Ensemble {
   }
 
   /**
-   * Waits until every server that can serve clients does so, and all others are LOOKING.
+   * Waits until the election is over: the leader and its followers serve clients, and all other servers are LOOKING.
    *
    * @returns the leader's sid, or null if no server can reach a quorum
    */
@@ -306,7 +307,7 @@ export class Ensemble {
   }
 
   /**
-   * Returns whether these servers serve clients. It checks their logs as well as `srvr`, because the logs lag a little.
+   * Returns true if these servers serve clients, according to both `srvr` and their logs. The logs can lag a little.
    */
   async #areServing(sids: readonly number[]): Promise<boolean> {
     if (sids.some((sid) => isBeforeBroadcast(this.server(sid).readLog("latest")))) return false;

@@ -5,8 +5,8 @@ import { LabError } from "../error-types.ts";
 import { loopback, type Ports } from "../generate-server-config.ts";
 
 /**
- * The ports for lab servers, in blocks. They are below the range that the system uses for outgoing connections.
- * Otherwise such a connection could take a quorum port, which a server opens only while it leads.
+ * The ports for lab servers. The system uses higher ports for outgoing connections, so it never takes one of these
+ * while a server has it closed.
  */
 const range = { first: 10_000, blocks: 200, blockSize: 100 };
 const portsPerServer = 7;

@@ -39,8 +39,8 @@ export async function runPlan(ensemble: Ensemble, plan: Plan, onStep: (index: nu
         leaders.push(leader);
         continue;
       }
-      // The proxies may still hold back earlier writes. Apply a crash, pause or partition first, so that those writes
-      // can get lost as in the simulation.
+      // The proxies may still hold undelivered writes. A crash, pause or partition must happen before the delivery, so
+      // that the writes can get lost as in the simulation.
       const isFault = action.kind === "fail" || action.kind === "pause" || action.kind === "partition";
       if (!isFault) release();
       await perform(ensemble, action);
@@ -61,12 +61,11 @@ export async function runPlan(ensemble: Ensemble, plan: Plan, onStep: (index: nu
 }
 
 /**
- * Elects the initial leader, and sends writes until each server has its intended zxid. Some servers are kept behind on
- * purpose. Call the returned function to let them catch up.
+ * Elects the initial leader, and sends writes until each server has its planned zxid. Followers that should lag behind
+ * are blocked. Call the returned function to let them catch up.
  */
 async function runPrelude(ensemble: Ensemble, { leader, disks, writes }: Prelude): Promise<() => void> {
-  // The intended leader has the best vote, but could lose if it starts slowly. So keep the other servers from talking
-  // to each other until it is elected.
+  // Let the servers talk only to the planned leader until it has won. If it starts slowly, they might elect another.
   const openAllLinks = ensemble.hold((_, from, to) => from !== leader && to !== leader);
   await ensemble.start([...disks.keys()]);
   await ensemble.waitFor("the first election", () => ensemble.server(leader).readStatus().state === "LEADING");

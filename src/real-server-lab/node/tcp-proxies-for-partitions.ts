@@ -8,7 +8,7 @@ import { listen } from "./reserve-free-ports.ts";
 /** Returns whether traffic from one server to another is held back. */
 export type Hold = (channel: Channel, from: number, to: number) => boolean;
 
-/** How long a proxy tries to reach a quorum port. A follower often connects before its new leader listens. */
+/** How long a proxy retries a quorum port, in ms. A follower often connects before the new leader opens that port. */
 const quorumRetryMs = 2000;
 const retryEveryMs = 20;
 
@@ -31,13 +31,13 @@ interface Connection {
   callee: Socket | undefined;
   readonly forward: Pending;
   readonly backward: Pending;
-  /** True once either server has crashed. From then on, the proxy drops all data and only forwards the disconnect. */
+  /** True once the server at either end has crashed. The proxy then drops all data, but still closes the connection. */
   isLost: boolean;
 }
 
 /**
- * The TCP proxies in front of each server's election port and quorum port. They simulate a network partition by holding
- * back data and disconnects, and delivering them later.
+ * The TCP proxies in front of each server's election port and quorum port. To simulate a network partition, they hold
+ * back all traffic, even the closing of a connection, until the partition ends.
  */
 export class Proxies {
   readonly #ports: ReadonlyMap<number, Ports>;
@@ -66,7 +66,7 @@ export class Proxies {
     return !(await Promise.all(opened.map(({ isListening }) => isListening))).includes(false);
   }
 
-  /** Holds back the traffic for which `hold` returns true, until the returned function is called. */
+  /** Blocks the traffic for which `hold` returns true. Call the returned function to deliver it and stop blocking. */
   hold(hold: Hold): () => void {
     this.#holds.add(hold);
     return () => {

@@ -26,7 +26,7 @@ export class LabServer {
   #condition: "down" | "running" | "paused" | "exited" = "down";
   #process: ChildProcess | undefined;
   #ended: Promise<unknown> = Promise.resolve();
-  /** The position in `logFile` where the output of the current run begins. */
+  /** The size of `logFile` when the server was last started, in bytes. */
   #logOffset = 0;
 
   constructor(sid: number, labFolder: string, ports: Ports) {
@@ -66,7 +66,7 @@ export class LabServer {
     return parsePeerStatus(this.sid, this.readLog("latest"));
   }
 
-  /** Returns the last zxid in the transaction logs in `dataDir`, which may not be committed yet. */
+  /** Returns the last zxid in the server's transaction logs. That transaction may not be committed yet. */
   readLastLoggedZxid(): bigint {
     const folder = join(this.dataDir, "version-2");
     const logs = fs.readdirSync(folder).filter((name) => /^log\.[\da-f]+$/.test(name));

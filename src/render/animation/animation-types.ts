@@ -6,16 +6,13 @@ import type { Presence } from "../../trace/trackers/server-status.ts";
 import type { ElectionTableCell, ElectionTableRow, NetworkState } from "../election-table/table-types.ts";
 
 export interface Animation {
-  /**
-   * The animation's heading without the result: the scenario's title, or what caused the election. Absent if there is
-   * neither.
-   */
+  /** The heading to show before the result is revealed: the scenario's title, or what caused the election. */
   readonly subject?: string | undefined;
-  /** The animation's full heading: `subject`, followed by the election result. */
+  /** The animation's full heading, including the election result. */
   readonly title: string;
   /** A short text on what a vote is and how many votes are needed. It does not reveal who wins. */
   readonly rule: string;
-  /** The column headings of the election table: one per server, and possibly one for the ZooKeeper service. */
+  /** The column headings of the election table: one per server, plus one for ZooKeeper if the protocol uses it. */
   readonly columns: readonly string[];
   readonly rows: readonly ElectionTableRow[];
   readonly scenes: readonly Scene[];
@@ -33,7 +30,7 @@ export interface Scene {
   readonly isOver?: true;
   readonly network?: NetworkState | undefined;
   readonly flights?: readonly Flight[];
-  /** Which server follows which leader. Both are given as column indexes of the election table. */
+  /** Pairs of a follower and its leader, as column indexes of the election table. */
   readonly follows?: readonly (readonly [follower: number, leader: number])[];
   readonly tallies?: readonly Tally[];
   /**
@@ -42,15 +39,15 @@ export interface Scene {
    */
   readonly wait?: { readonly column: number; readonly text: string };
   readonly focus?: Focus;
-  /** The comparison of two votes, field by field, in the order in which the election compares them. */
+  /** How two votes compare, with one entry per field (such as zxid), in the order that the election checks them. */
   readonly compared?: readonly ComparedField[];
   /** For each server, in column order, the votes that it has received. */
   readonly known?: readonly (readonly KnownVote[])[];
   /** The place in ZooKeeper's source code that implements what this scene shows. */
   readonly source?: string;
   /**
-   * A label for each server's last write, or "" for no label. This field, `presence` and `moment` are set only if
-   * ZooKeeper is simulated.
+   * Each server's last zxid as text, or "" to hide it. Only a simulation of ZooKeeper's own election sets `writes`,
+   * `presence` and `moment`.
    */
   readonly writes?: readonly string[];
   readonly presence?: readonly Presence[];
@@ -66,8 +63,10 @@ export interface Moment {
 }
 
 /**
- * The vote that a scene highlights. `kind` says whether the servers adopt the vote (`taken`), reject it (`refused`), or
- * elect a leader with it (`counted`).
+ * The vote that a scene highlights. `kind` says what the servers do with it:
+ * - `taken`: they adopt it
+ * - `refused`: they reject it
+ * - `counted`: they elect a leader with it
  */
 export interface Focus {
   readonly kind: "taken" | "refused" | "counted";
@@ -77,8 +76,10 @@ export interface Focus {
 }
 
 /**
- * What happens to an animated message. `sent`: it is still travelling. `counted`: it matches the receiver's vote.
- * `reply`: it names an existing leader.
+ * What happens to a message in the animation.
+ * - `sent`: it is still travelling
+ * - `counted`: the receiver has the same vote, and counts it
+ * - `reply`: it tells the receiver who already leads
  */
 export type Fate = "sent" | "adopted" | "rejected" | "counted" | "reply" | "lost";
 
@@ -92,9 +93,9 @@ export interface Flight {
   readonly short?: string;
 }
 
-/** The vote count of one candidate. It counts servers or, with hierarchical quorums, groups of servers. */
+/** How many votes one candidate has. With hierarchical quorums, it counts groups of servers instead. */
 export interface Tally {
-  /** The candidate's name. Absent if this count stands for several candidates with one vote each. */
+  /** The candidate's name. Absent if this entry summarizes several candidates that have one vote each. */
   readonly candidate?: string;
   /** The count as text, such as "3 of 5 votes". */
   readonly text: string;
@@ -115,7 +116,7 @@ export interface ComparedField {
   readonly field: string;
   /** The comparison, such as `8 > 7`, or a note that the field is not compared. */
   readonly text: string;
-  /** `decides`: this field decides the comparison. `equal`: it is a tie. `idle`: an earlier field already decided. */
+  /** Whether this field `decides` which vote wins, is `equal` in both, or is not needed (`idle`). */
   readonly kind: "equal" | "decides" | "idle";
 }
 

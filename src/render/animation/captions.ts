@@ -1,7 +1,7 @@
 /** Maximum length of a caption, in English words and in Chinese characters. */
 const maxLength = { words: 25, characters: 40 };
 
-/** Splits a long text into captions that fit the length limit. It breaks only at punctuation. */
+/** Splits a long text at punctuation into captions that are short enough for one scene of the animation. */
 export function splitIntoCaptions(note: string): string[] {
   const captions: string[] = [];
   for (const part of note.match(/.+?(?:[.;:?!](?=\s)\s*|[。；：？！]|$)/gsu) ?? []) {

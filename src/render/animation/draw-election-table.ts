@@ -31,7 +31,7 @@ const minLaneWithComparisons = 62;
 const minLane = 36;
 const minFontSize = 10;
 
-/** Returns the longest form of a cell's text that fits in `width` px. If none fits, returns the shortest form. */
+/** Returns a cell's text, abbreviated just enough to fit in `width` px. If nothing fits, returns the shortest form. */
 export function chooseCellText({ text, tight, short, shortest, shape }: ElectionTableCell, width: number): string {
   const forms = [text, tight, short, shortest].filter((form) => form !== undefined);
   // A state such as "FOLLOWING S5" may wrap onto two lines. A vote must stay on one line.
@@ -71,7 +71,7 @@ export function drawElectionTable(
     const gap = arrows + heightOfCuts(cuts);
     const isBeside = left > 0 && row.cells.length > 0;
     const lines = isBeside ? [] : wrapToEmWidth(labelWithCount(row), available / labels.size, 2, !row.within);
-    // The arrows from the previous row end at `start`, so that they do not cross a label above this row.
+    // The row's label may be drawn above its cells. Arrows end at `start`, above that label, so they do not cross it.
     const start: RowPosition = { top: y + gap, bottom: y + gap, gap };
     const top = start.top + (isBeside ? 0 : lines.length * labels.lineHeight + 4);
     const place: RowPosition = { top, bottom: top + (row.cells.length > 0 ? rowHeight : 0), gap };
@@ -111,7 +111,7 @@ function drawArrows({ taken = [], elected }: ElectionTableRow, place: RowPositio
   const isNarrow = width < minLaneWithComparisons;
   const closest = taken.findLast((vote) => vote.closest);
   const shown = isNarrow ? taken.map((vote) => (vote === closest ? vote : { ...vote, why: "" })) : taken;
-  // In narrow columns, only one comparison such as `zxid 8 > 7` is drawn, so it may be wider than its column.
+  // A narrow table shows only one arrow label (`zxid 8 > 7`) per row, so that label may be wider than its column.
   const roomy = { ...layout, cellWidth: Math.max(layout.cellWidth, isNarrow ? 56 : 0) };
   // With narrow columns, omit the vote count from the arrow. The label of the row above already shows the count.
   const count = width < minLaneBesideLabels ? "" : (elected?.count ?? "");

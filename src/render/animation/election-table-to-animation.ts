@@ -57,8 +57,8 @@ function describeChanges(
 }
 
 /**
- * Returns the messages to animate for a table row. These are the row's first request and all requests with the same
- * label, such as "RequestVote(term 2)".
+ * Returns the messages to animate for a table row. Only the row's first kind of request is shown, for example every
+ * "RequestVote(term 2)".
  */
 function findFirstRequests(
   row: ElectionTableRow,

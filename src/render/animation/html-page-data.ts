@@ -11,7 +11,7 @@ export interface PageData {
   readonly messages: Readonly<Record<string, PageMessages>>;
   /** The scenario. It is included only if the page runs the simulation in the browser. */
   readonly description?: unknown;
-  /** The explanation of the whole run, by language and without line wrapping. */
+  /** The text that explains the election result, keyed by language. Its lines are not wrapped. */
   readonly why?: Readonly<Record<string, string>>;
   /** The scenarios that the user can choose from, with their titles by language. */
   readonly scenarios?: readonly { readonly name: string; readonly title: unknown; readonly description: unknown }[];

@@ -85,8 +85,8 @@ function leaderText({ leader, leading }: Row, { nobody }: Texts): string {
 }
 
 /**
- * Builds the table of each protocol's costs, such as messages and watches. The write and watch columns are omitted if
- * they would be empty.
+ * Builds the table of what an election costs under each protocol, such as the number of messages. Empty columns for
+ * writes and watches are omitted.
  */
 function costTable(rows: readonly Row[], { compare }: ComparisonContext): Block {
   const { columns, nothing } = compare;
@@ -124,7 +124,7 @@ function costLegend(rows: readonly Row[], { compare: { columns, meaning } }: Com
   ];
 }
 
-/** Returns whether a protocol's row has anything to show in the column about writes. */
+/** Returns true if the comparison can say whether this protocol kept or lost writes. */
 function hasWrites({ write }: Row): boolean {
   return write !== "none" && write !== "outside";
 }
@@ -152,7 +152,7 @@ function differenceBlocks(
 /** Returns a sentence about one difference between protocols. Returns "" if the tables already show that difference. */
 export function formatDifference(difference: Difference, { difference: texts }: CompareMessages): string {
   if (!needsSentence(difference)) return "";
-  // The cast is needed because TypeScript cannot see that this function matches `difference.kind`.
+  // TypeScript cannot see that `texts[difference.kind]` accepts this `difference`, so a cast is needed.
   const text = texts[difference.kind] as (fact: typeof difference) => string;
   return text(difference);
 }

@@ -20,7 +20,9 @@ const columns = [
 const numbers = ["withoutLeaderMs", "twoLeadersMs", "twoLeadersUntil", "messages", "attempts"] as const;
 const runColumns = ["runs", "leaders", "writes", ...numbers.map(medianName), ...numbers.map(worstName)];
 
-/** The CSV columns about outages. They come last, so that the columns of earlier releases keep their positions. */
+/**
+ * The CSV columns about outages. They come last, so that scripts written for older releases still find their columns.
+ */
 const outageColumns = ["withoutServiceMs", "withoutServiceUntil"] as const;
 
 /**

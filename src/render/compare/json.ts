@@ -7,7 +7,7 @@ import { hexZxid } from "../../zxid.ts";
 export interface ComparisonDocument extends Pick<Comparison, "differences"> {
   readonly type: "comparison";
   readonly version: 1;
-  /** The language of the `decides` strings. */
+  /** The language of the rule descriptions in `rows[].decides`. */
   readonly language: string;
   readonly cluster: Comparison["header"]["cluster"];
   /** One row per protocol. */

@@ -8,8 +8,8 @@ import { type ComparisonContext, formatTimeWithoutService, formatTwoLeadersTime,
 type WithRuns = Row & { readonly runs: Runs };
 
 /**
- * Renders the medians and worst cases of many runs. For a protocol whose results vary, adds the wins per server and a
- * histogram of the time without a leader.
+ * Renders the statistics of many runs: each protocol's median and worst case. If a protocol's results vary, also shows
+ * how often each server won, and a histogram of the time without a leader.
  */
 export function buildStatisticsBlocks(
   { rows, count, seeds }: Comparison,
@@ -30,7 +30,7 @@ export function buildStatisticsBlocks(
   ];
 }
 
-/** Whether all runs gave the same result: the leader, the time without a leader, and whether writes were kept. */
+/** Returns true if all runs had the same leader, the same time without a leader, and the same outcome for writes. */
 function isAlike({ leaders, writes, histogram: { buckets, none } }: Runs): boolean {
   const [first, ...others] = buckets;
   if (leaders.length > 1 || writes.length > 1 || others.length > 0) return false;

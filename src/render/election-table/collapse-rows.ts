@@ -1,6 +1,5 @@
 /** Collapses the rows of a long election table so that it fits a screen or a slide. All protocols use it. */
 
-/** Maximum number of rows on a slide. */
 export const maxSlideRows = 9;
 
 /**
@@ -11,15 +10,15 @@ export interface RowCollapser<C> {
   readonly electsLeader: (chapter: C) => boolean;
   readonly toOneRow: (chapter: C) => C;
   /**
-   * Omits whole scenario steps, if one row per step is still too much. `last` is the index of the step with the last
-   * election, or -1.
+   * Omits whole scenario steps, if the table is too long even with one row per step. `last` is the index of the last
+   * step that elects a leader, or -1.
    */
   readonly leaveOut: (chapters: readonly C[], last: number) => readonly C[];
 }
 
 /**
- * Shortens an election table to `maxRows` by collapsing scenario steps (`chapters`) to one row each. The last election
- * stays in full. The steps before it are collapsed first.
+ * Shortens an election table to `maxRows`. It collapses scenario steps (`chapters`) to one row each, starting with
+ * those before the last election. The last election itself is never collapsed.
  */
 export function foldChapters<C>(chapters: readonly C[], maxRows: number, folding: RowCollapser<C>): readonly C[] {
   const { countRows, electsLeader, toOneRow, leaveOut } = folding;

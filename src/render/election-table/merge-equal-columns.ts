@@ -3,7 +3,7 @@ import type { CellForm, ElectionTable, ElectionTableCell, ElectionTableRow } fro
 /** Builds the heading of a merged column from the headings of its original columns. */
 export type HeaderJoiner = (heads: readonly string[]) => string;
 
-/** Returns a key for one server's column of the election table. Columns with equal keys can be merged. */
+/** Joins all cells of one column into a string. Columns with the same string are equal and can be merged. */
 function columnKeyOf({ rows }: ElectionTable, column: number): string {
   return rows
     .map(({ cells }) => {
@@ -13,11 +13,7 @@ function columnKeyOf({ rows }: ElectionTable, column: number): string {
     .join("\n");
 }
 
-/**
- * Groups the columns that have identical cells.
- *
- * @param adjacentOnly whether to group only adjacent columns
- */
+/** Finds the columns that have identical cells, and returns their indexes in groups. */
 export function findEqualColumns(electionTable: ElectionTable, adjacentOnly: boolean): number[][] {
   const groups: number[][] = [];
   const known = new Map<string, number[]>();
@@ -34,11 +30,7 @@ export function findEqualColumns(electionTable: ElectionTable, adjacentOnly: boo
   return groups;
 }
 
-/**
- * Merges columns that have identical cells.
- *
- * @param adjacentOnly whether to merge only adjacent columns
- */
+/** Merges columns that have identical cells. With `adjacentOnly`, only neighbouring columns are merged. */
 export function mergeEqualColumns(
   electionTable: ElectionTable,
   join: HeaderJoiner,
@@ -58,8 +50,8 @@ export function mergeEqualColumns(
 }
 
 /**
- * Points a row's vote arrows to the merged columns. `network` is dropped, because one merged column can hold servers
- * from both sides of a partition.
+ * Updates the column indexes of a row's vote arrows after columns were merged. It also drops `network`, because a
+ * merged column can hold servers from both sides of a partition.
  */
 function remapArrows(
   { network: _, ...row }: ElectionTableRow,
@@ -102,7 +94,7 @@ const cellForms: Readonly<Record<CellForm, (cell: ElectionTableCell) => string |
   shortest: ({ shortest, short }) => shortest ?? short,
 };
 
-/** Abbreviates the cells and vote counts of an election table. A cell that has no such abbreviation keeps its text. */
+/** Abbreviates the cells and vote counts of an election table, where possible. */
 export function shortenCells(electionTable: ElectionTable, form: CellForm): ElectionTable {
   const rows = electionTable.rows.map((row) => ({
     ...row,

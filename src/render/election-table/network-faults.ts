@@ -30,7 +30,7 @@ export function trackNetwork<E extends AnyEvent>(view: TraceView<E>, hasZooKeepe
   };
 }
 
-/** Returns a copy of the election table in which `network` is set on each row that has a partition or a cut link. */
+/** Returns a copy of the election table in which each row also has its partitions and cut links (`network`). */
 export function addNetwork(electionTable: ElectionTable, networkAt: NetworkLookup): ElectionTable {
   const rows = electionTable.rows.map((row) => {
     const network = networkAt(row.cells);
@@ -49,8 +49,8 @@ export function isLinked(network: NetworkState | undefined, from: number, to: nu
 }
 
 /**
- * Converts a network partition to the sides and cut links that a picture shows. Groups that overlap become one side.
- * For example, `1,2/2,3` is one side with the link between S1 and S3 cut.
+ * Converts a network partition to a form that can be drawn: separate sides and cut links. Example: `1,2/2,3` overlaps
+ * in S2, so it becomes one side with a cut link between S1 and S3.
  */
 function describeNetwork(
   split: NetworkSplit,

@@ -7,13 +7,13 @@ export interface ElectionTable {
   /** The heading of the column with the vote counts. Absent if the table has no such column. */
   readonly counts?: string;
   readonly rows: readonly ElectionTableRow[];
-  /** A legend for each way of abbreviating the cells. */
+  /** The texts that explain abbreviated cells to the user, one per level of abbreviation. */
   readonly legends?: Readonly<Record<CellForm, string | undefined>>;
 }
 
 /**
- * The ways to abbreviate a table cell, from longest to shortest (see `ElectionTableCell`). `narrow` means `tight` if the cell
- * has that form, and otherwise `short`.
+ * How much a table cell is abbreviated, from least to most. For the vote `(1, 8)`, `tight` is `(1,8)` and `short` is
+ * `S1`. `narrow` uses a cell's `tight` text if it has one, and otherwise its `short` text.
  */
 export type CellForm = "tight" | "narrow" | "short" | "shortest";
 
@@ -27,8 +27,7 @@ export interface ElectionTableRow {
   /** A shorter text for the row's vote count, used if the table's cells are abbreviated. */
   readonly shortCount?: string;
   /**
-   * Marks an extra row that is shown only with abbreviated cells. It lists the values that those cells omit, such as
-   * the zxids.
+   * True for an extra row, such as a row of zxids. It is shown only if the votes are abbreviated and omit those values.
    */
   readonly onlyShort?: boolean;
   /** Whether the row's vote count is enough to decide the election. */
@@ -37,7 +36,7 @@ export interface ElectionTableRow {
   readonly taken?: readonly AdoptedVote[];
   /** Set if a leader was elected between the row above and this row. Pictures draw the deciding votes as arrows. */
   readonly elected?: ElectedBy;
-  /** The last trace line that belongs to this row. The header is line 1. */
+  /** The number of the last trace line that this row shows. The trace's header is line 1. */
   readonly line?: number;
   /** The network partitions and cut links at the time of this row. Set only for pictures. */
   readonly network?: NetworkState;
@@ -49,7 +48,7 @@ export interface NetworkState {
   readonly sides: readonly (readonly number[])[];
   /** The links that are cut between servers on the same side of the partition. */
   readonly cuts: readonly CutLink[];
-  /** Whether a `heal` step would change anything. It repairs only the network faults that a scenario step caused. */
+  /** True if a `heal` step would repair something. Links that are cut for the whole run cannot be healed. */
   readonly canHeal: boolean;
 }
 
@@ -66,10 +65,7 @@ export interface AdoptedVote {
   readonly to: number;
   /** The comparison that decided between the two votes, such as `zxid 8 > 7`. */
   readonly why: string;
-  /**
-   * Marks the narrowest win among the servers that adopted this vote for the same reason. For example, `zxid 8 > 7` is
-   * closer than `zxid 8 > 5`.
-   */
+  /** True for the win with the smallest margin, such as `zxid 8 > 7` next to `zxid 8 > 5`. Pictures highlight it. */
   readonly closest: boolean;
 }
 
@@ -79,10 +75,7 @@ export interface ElectedBy {
   readonly voters: readonly number[];
   /** The vote count as text, such as `3 of 5 votes`. */
   readonly count: string;
-  /**
-   * A note of one or two lines on how long the leader waited for a better vote. `waitMs` is that time, or 0 if it did
-   * not wait.
-   */
+  /** One or two lines of text that say how long the leader waited for a better vote. `waitMs` is that time, or 0. */
   readonly wait: readonly string[];
   readonly waitMs: number;
 }
@@ -92,7 +85,7 @@ export type CellShape = "leads" | "elected" | "follows" | "vote" | "down" | "off
 
 export interface ElectionTableCell {
   readonly text: string;
-  /** The cell's text without spaces, for narrow layouts. `short` and `shortest` are further abbreviations. */
+  /** The cell's text without spaces, such as `(1,8)`, for narrow terminals. `short` and `shortest` save more space. */
   readonly tight?: string;
   readonly short?: string;
   readonly shortest?: string;
@@ -104,7 +97,7 @@ export interface ElectionTableCell {
   /** Whether the server changed its vote since the row above. */
   readonly changed?: boolean;
   readonly tone?: "leads" | "gone" | "same";
-  /** How the cell is drawn in an SVG picture. If absent, the shape is derived from `tone`, and defaults to `vote`. */
+  /** How the cell is drawn in an SVG picture. If absent, `shapeOf` chooses a shape from `tone`. */
   readonly shape?: CellShape;
   /** The cell shows the server's state as of this trace line. The trace's header is line 1. */
   readonly line?: number;

@@ -9,10 +9,7 @@ import type { Cell } from "../document-element-types.ts";
 import { blocksToMarkdown } from "../markdown.ts";
 import { widthOf, wrapCell } from "../text-width.ts";
 
-/**
- * Column widths for printing elections one by one as they are found. They are fixed, because later rows cannot be
- * measured yet.
- */
+/** The fixed column widths for printing each election as soon as it is found, before the later rows are known. */
 const streamingWidths = [3, 23, 45, 36, 8];
 
 /**
@@ -60,7 +57,7 @@ function collapsedRows(elections: readonly ElectionSummary[], words: LogMessages
   );
 }
 
-/** If more consecutive elections than this have the same cause and outcome, the list summarizes them. */
+/** A series of elections with the same cause and outcome is summarized if it has more rows than this. */
 const maxSimilarRows = 10;
 
 /**
@@ -81,7 +78,7 @@ function collapseSimilarRows(rows: readonly string[][], words: LogMessages): str
   });
 }
 
-/** Renders one election as a row of streamed output. The first row is preceded by the column names. */
+/** Renders one election as a table row, for printing it as soon as it is found. `isFirst` adds the column headings. */
 export function electionToTextRow(
   election: ElectionSummary,
   isFirst: boolean,

@@ -9,10 +9,9 @@ const shared = `t type index sid from to reason term kind leader repeats
 const namesIn = (text: string) => text.split(/\s+/);
 
 /**
- * Returns a protocol's CSV columns, which are the same for every run.
+ * Returns a protocol's CSV columns: its own, then those that all protocols share. They are the same for every run.
  *
- * @param own the protocol's own column names, such as `content.term`, separated by whitespace. They precede the shared
- * columns.
+ * @param own the protocol's own column names, such as `content.term`, separated by whitespace
  */
 export function buildCsvColumns(own: string): readonly string[] {
   return [...new Set(["t", "type", "index", ...namesIn(own), ...namesIn(shared)])];

@@ -37,7 +37,8 @@ interface RenderContext {
 }
 
 /**
- * Lays out the output of `explain --full`: the result, the details, and notes on how the real software differs today.
+ * Lays out the output of `explain --full`: the result, the details, and notes on current releases of the simulated
+ * system.
  */
 export function buildFullExplanationBlocks(
   { answer, parts, today, cutAfter, unexpected }: FullExplanationText,
@@ -75,12 +76,11 @@ export function buildFullExplanationBlocks(
   return blocks;
 }
 
-/** The maximum number of ranges of trace lines, such as "7-9", that are cited for one sentence. */
+/** A sentence cites at most this many ranges of trace lines, such as "7-9". */
 const maxRanges = 12;
 
 /**
- * Formats line numbers as ranges, such as "3, 7-9". If there are too many, gives only the number of lines and the first
- * and last line.
+ * Formats line numbers as ranges, such as "3, 7-9". A long list is summarized as a count with its first and last line.
  */
 function formatLineRanges(lines: readonly number[], words: ProtocolMessages): string {
   const sorted = sortUnique(lines);

@@ -12,13 +12,12 @@ export interface ShortExplanationText {
   /** One paragraph per step, with the step's number. */
   readonly steps: readonly { readonly number: number; readonly sentences: readonly string[] }[];
   readonly others: readonly { readonly sids: readonly number[]; readonly text: string }[];
-  /** Closing notes, for example on how the real software differs today. */
+  /** Closing notes, for example on what has changed in current releases of the simulated system. */
   readonly notes: readonly string[];
   /** The warning that the trace is truncated. Undefined for a complete trace. */
   readonly cut: string | undefined;
   /** The expected and the actual leader, if they differ. */
   readonly unexpected: { readonly expected: number | null; readonly found: number | null } | undefined;
-  /** False if the run ends without a leader. */
   readonly hasLeader: boolean;
 }
 

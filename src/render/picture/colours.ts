@@ -1,6 +1,7 @@
 /**
- * The colours of all pictures. Blue marks the leader, orange a changed vote, and red a network fault. The light theme
- * is written as SVG attributes, because some viewers ignore CSS. The dark theme overrides it with CSS.
+ * The colours of all pictures. Blue marks the leader, orange a changed vote, and red a network fault.
+ *
+ * Light colours are set as SVG attributes, because some viewers ignore CSS. Dark colours are set with CSS.
  */
 export const colours = {
   background: { light: "#FFFFFF", dark: "#10151C" },

@@ -87,8 +87,8 @@ export function slideToSvg(slide: Slide, command: string | undefined, language: 
 }
 
 /**
- * Returns the links that are still cut at the end, for drawing below the table. Returns none if the last row already
- * shows them all.
+ * Returns the cut links to draw below the table: those still cut at the end, unless the last row already draws them
+ * all.
  */
 function findLastingCuts({ rows }: ElectionTable): readonly CutLink[] {
   const [above, last] = [rows.at(-2), rows.at(-1)];
@@ -97,8 +97,8 @@ function findLastingCuts({ rows }: ElectionTable): readonly CutLink[] {
 }
 
 /**
- * Returns a legend that says what the solid blue and orange shapes mean. It is needed only if the picture also has
- * outlined shapes of the same kind.
+ * Returns the legend for the solid blue and orange shapes, or "". It is needed only if the picture has both solid and
+ * outlined shapes of one colour.
  */
 function describeFills({ rows }: ElectionTable, language: Language): string {
   const { filled, sentences } = electionTableMessagesOf(language);
@@ -123,8 +123,8 @@ function drawSmallPrint(legend: string, command: string, y: number): string[] {
 }
 
 /**
- * Wraps a title of the form "subject: result" onto at most two lines. If the title is too long, the subject is
- * truncated so that the result stays visible.
+ * Wraps a title of the form "scenario: result" onto at most two lines. If it does not fit, the part before the colon is
+ * shortened, so that the result stays visible.
  */
 function titleLines(title: string): string[] {
   // A slightly smaller font is better than a second line with one word.
@@ -143,7 +143,7 @@ function heads({ columns }: ElectionTable, { lane, cellWidth }: Layout, top: num
   });
 }
 
-/** The maximum number of server columns that still leaves room for the column of vote counts. */
+/** A slide with more server columns than this has no room for the column of vote counts. */
 const maxLanesWithCounts = 7;
 
 function withoutCounts({ counts: _, rows, ...electionTable }: ElectionTable): ElectionTable {
@@ -189,6 +189,6 @@ function describe({ rule, why, electionTable }: Slide): string {
       ...cells.map(({ text: cell }, column) => `${electionTable.columns[column]} ${cell}`),
     ].join("; ");
   });
-  // Join the sentences with full stops, without doubling any.
+  // Join the parts with full stops, unless a part already ends with one.
   return [rule, ...rows, why].join(". ").replace(/([.。])\. /g, "$1 ");
 }

@@ -29,8 +29,8 @@ export function crossPath(x: number, y: number, size: number): string {
 }
 
 /**
- * Draws a network partition as zigzag lines between the columns. Alternate sides are shaded, because the servers of one
- * side may not be next to each other.
+ * Draws a network partition as zigzag lines between the columns. Every second group of servers is shaded, so that a
+ * group is recognizable even if its columns are not adjacent.
  */
 export function drawSplit({ network }: ElectionTableRow, span: Span, { lane }: Lanes): string[] {
   const sideOf = new Map(network?.sides.flatMap((side, at) => side.map((column) => [column, at] as const)));
@@ -68,7 +68,7 @@ export function drawCuts(cuts: readonly CutLink[], { top, bottom }: Span, { lane
     const [start, end] = [lane(from), lane(to)];
     const direction = Math.sign(end - start);
     const dot = (cx: number) => svgElement("circle", { cx, cy: y, r: 4, ...paintAttributes("fault") });
-    // Place the cross between two columns. On a column, it would look like a fault of that server.
+    // Place the × between two columns. On a server's column, it would look as if that server had crashed.
     const cross = (start + lane(from + direction)) / 2;
     return [
       faultPath(`M${start} ${y}H${cross - 10 * direction}M${cross + 10 * direction} ${y}H${end}`, 2, "5 4"),

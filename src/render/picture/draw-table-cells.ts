@@ -29,7 +29,7 @@ interface LabelSpace {
   readonly size: number;
 }
 
-/** If a label does not fit, its font is shrunk by these factors in turn. After that, the label is truncated. */
+/** The font scales to try, in this order, until a label fits. If none fits, the label is truncated. */
 const labelScales = [1, 0.9, 0.8, 0.72];
 
 /** Draws the label to the left of a row. Indented rows, such as rounds of votes, get a smaller font. */

@@ -24,7 +24,7 @@ export function drawText(line: string, { x, y, size, weight = 400, colour = "tex
 
 /** Line height, as a multiple of the font size. */
 const lineHeight = 1.15;
-/** The smallest font size that is readable from the back of a room, in px on a slide 1280 px wide. */
+/** The smallest font size, in px, that an audience can read on a projected slide (1280 px wide). */
 const minLegibleSize = 13;
 
 interface TextBox {

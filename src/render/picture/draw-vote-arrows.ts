@@ -8,7 +8,7 @@ import { drawCentredText, drawText, fitText } from "./draw-text.ts";
 import type { Layout, RowPosition } from "./layout.ts";
 import { svgElement } from "./svg.ts";
 
-/** Draws orange arrows for adopted votes, each labelled with the comparison that decided it. */
+/** Draws an orange arrow for each adopted vote. Its label says why the vote won, such as `zxid 8 > 7`. */
 export function drawVoteArrows(
   taken: readonly AdoptedVote[],
   { top, gap }: RowPosition,
@@ -36,8 +36,8 @@ export function drawVoteArrows(
 }
 
 /**
- * Draws blue arrows for the votes that elected a leader, with the vote count. If the leader first waited for a better
- * vote, two slashes in each voter's column mark the wait.
+ * Draws blue arrows from the voters to the new leader, with the vote count. If the leader waited for a better vote, a
+ * break mark (//) in each voter's column shows that time passed.
  */
 export function drawElectionArrows(
   { leader, voters, count, wait }: ElectedBy,
@@ -85,7 +85,6 @@ function slashes(x: number, y: number): string {
 interface Badge {
   readonly x: number;
   readonly y: number;
-  /** The maximum width in px. `maxHeight` is the maximum height. */
   readonly maxWidth: number;
   readonly maxHeight: number;
   readonly colour: "changed" | "leader";

@@ -9,17 +9,15 @@ export const labelWidth = 216;
 /** Width of the column with the vote counts, if the election table has such a column. */
 export const countWidth = 120;
 /**
- * The gap above a row, in px: `plain` without arrows, `taken` with arrows for adopted votes, `elected` with arrows to a
- * new leader.
+ * The gap above a row, in px. It depends on the arrows in the gap: none (`plain`), adopted votes (`taken`), or the
+ * votes for a new leader (`elected`).
  */
 const gaps = { plain: 10, taken: 54, elected: 78 };
 const maxRowHeight = 56;
 const minRowHeight = 34;
 /** If a slide has spare height, the gaps between its rows are enlarged by at most this factor. */
 const maxGapScale = 1.62;
-/**
- * A smaller row height (in px) and a scale factor for the gaps. A crowded slide uses them if that makes all rows fit.
- */
+/** The compact layout for a slide with many rows: `row` is the row height in px, and `gap` scales the gaps. */
 const tight = { row: 28, gap: 0.6 };
 
 /** The positions of a picture's columns and rows, in px. */

@@ -34,7 +34,8 @@ interface ServerEntry {
 /**
  * Applies command-line flags to the scenario `base`. Without `base`, builds a scenario from the flags alone.
  *
- * A flag that can change the winner also removes `expect`, `title` and `source`, which would no longer be true.
+ * If the flags can change who wins, the scenario's `expect`, `title` and `source` are removed, as they may now be
+ * wrong.
  *
  * @throws {InputError} if a flag is malformed, or if neither `base` nor the flags define the servers
  */
@@ -60,7 +61,8 @@ export function applyFlags(base: Description | undefined, flags: ScenarioFlags):
   const setupSteps = base?.implied?.includes("steps") ? written.steps : undefined;
   const steps = setLeaderAndSteps(data, values, base?.pods ? resetToPodOrder(data, pods, base.off) : setupSteps);
   setNetwork(data, values);
-  // Keep what a deployment file says about missing containers, unless flags change the servers or how they start.
+  // A Compose or Kubernetes file may say that some servers have no running container. That no longer applies if flags
+  // change the servers or their start order.
   const keepsContainers = keepsStartOrder && !values.servers;
   const notices = base?.notices?.filter(({ kind }) => keepsContainers || kind !== "external-servers");
   const lettered = findLetteredServers(
@@ -92,8 +94,8 @@ function inferServerCount({ zxid = [], epoch = [], steps = [] }: FlagValues): nu
 }
 
 /**
- * Recomputes how a Kubernetes scenario starts, because flags may have changed its servers. Removes the old leader and
- * steps from `data`. Then sets the leader and returns the steps that follow from the start order `pods`, if given.
+ * Recomputes the start order of Kubernetes pods, because flags may have changed the servers. Resets the leader and the
+ * steps in `data`, and returns the new `start` steps.
  */
 function resetToPodOrder(data: Data, pods: PodOrder | undefined, off: readonly unknown[] = []): unknown {
   delete data.leader;
@@ -193,11 +195,10 @@ function dropStaleAcceptedEpoch(server: Data, defaultEpoch: unknown): Data {
 }
 
 /**
- * Sets the initial leader and the steps of the scenario `data` from the flags. Steps from flags replace the steps in
- * the file.
+ * Applies `--leader` and flags such as `--fail` to the scenario `data`. Steps from flags replace the steps in the file.
  *
- * @param setupSteps generated steps that are kept, such as `fail` for a server that the input marks as down
- * @returns for each step, the flag that produced it, or undefined for a generated step
+ * @param setupSteps steps that are kept anyway, such as the `fail` step for a server that the input marks as down
+ * @returns for each step, the flag that it came from, or undefined if it came from `setupSteps`
  */
 function setLeaderAndSteps(
   data: Data,
@@ -211,8 +212,8 @@ function setLeaderAndSteps(
   // A server named in `--start` is not running yet, so it cannot be the initial leader.
   else if (isStarted(data.leader)) delete data.leader;
   const adaptedSetupSteps = adaptSetupSteps(data, setupSteps, hadLeader);
-  // A scenario without a leader may begin with a partition. The servers then start after it, so that they are separated
-  // from the beginning.
+  // If there is no leader and the first step is `--partition`, start the servers after that step. They then hold their
+  // first election in a split network.
   const startsSplit = steps[0]?.flag === "partition" && typeof data.leader !== "number";
   if (startsSplit && !steps.some(({ flag }) => flag === "start")) {
     const starts =
@@ -228,9 +229,9 @@ function setLeaderAndSteps(
 }
 
 /**
- * Adapts a generated `start` step if the scenario has an initial leader, because its servers are already running.
+ * With an initial leader, servers are already running, so this rewrites the `start` step that an importer generated.
  *
- * Example: the input marks S3 as down, which gives `start: [1, 2]`. With `--leader 1`, this becomes `fail: [3]`.
+ * Example: a table marks S3 as down, which gives `start: [1, 2]`. With `--leader 1`, this becomes `fail: [3]`.
  */
 function adaptSetupSteps({ leader, servers }: Data, setupSteps: unknown, hadLeader: boolean): readonly Data[] {
   const steps = Array.isArray(setupSteps) ? setupSteps.filter(isMapping) : [];

@@ -82,8 +82,7 @@ function readSetting(text: string, extensions: ProtocolExtensions): Setting {
       { path: `--set ${formatPath(path)}`, fault: unknownNameErrorCode("field", String(path[0]), known) },
     ]);
   }
-  // Reject the name `__proto__`. JavaScript treats it as an object's prototype, so the later schema check would not
-  // notice it.
+  // Reject `__proto__` here. It is a special name in JavaScript, so the schema check would miss it.
   if (path.includes("__proto__")) {
     throw new InputError([{ path: `--set ${formatPath(path)}`, fault: ["unknown", "field", quote("__proto__")] }]);
   }

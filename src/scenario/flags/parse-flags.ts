@@ -25,27 +25,27 @@ export interface StepFlag {
 
 /** The unparsed values of the command-line flags that describe a scenario. */
 export interface ScenarioFlags {
-  /** `--servers`: the number of servers, or their sids: `5`, `1,2,4`. */
+  /** `--servers`: the number of servers (`5`), or their sids (`1,2,4`). */
   servers?: string | undefined;
   /**
    * The `--zxid` value: one zxid for all servers (`8`), or one per server (`0x100000008,1:8,8`). `-` stands for an
    * unknown zxid.
    */
   zxid?: string | undefined;
-  /** `--epoch`: one epoch for all servers, or one per server: `1`, `1,1,2`. */
+  /** `--epoch`: one epoch for all servers (`1`), or one per server (`1,1,2`). */
   epoch?: string | undefined;
-  /** `--observers`: the sids of the non-voting servers: `4,5`. */
+  /** `--observers`: the sids of the non-voting servers, such as `4,5`. */
   observers?: string | undefined;
   /** `--leader`: the sid of the server that already leads when the scenario begins. */
   leader?: string | undefined;
-  /** `--down`: the sids of the servers that are down from the start: `3,5`. */
+  /** `--down`: the sids of the servers that are down from the start, such as `3,5`. */
   down?: string | undefined;
   /** The flags that add scenario steps, such as `--start` and `--fail`, in command-line order. */
   steps?: readonly StepFlag[] | undefined;
   seed?: string | undefined;
-  /** `--latency`: the message latency in ms, fixed or a range: `1`, `1-20`. */
+  /** `--latency`: the message latency in ms, either fixed (`1`) or a range (`1-20`). */
   latency?: string | undefined;
-  /** `--loss`: the probability that a message is lost: `0.1`. */
+  /** `--loss`: the probability that a message is lost, such as `0.1`. */
   loss?: string | undefined;
 }
 
@@ -57,7 +57,7 @@ export interface StepValue {
   readonly given: readonly unknown[];
 }
 
-/** The parsed values of the flags that describe a scenario. Their limits are checked later. */
+/** The parsed values of the flags that describe a scenario. Only their syntax has been checked so far. */
 export interface FlagValues {
   /** `--servers`: the sids, or the number of servers if the array has only one element. */
   servers?: number[];

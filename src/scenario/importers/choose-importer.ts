@@ -79,8 +79,8 @@ function readListWithProse(text: string, file: string, original: string): Descri
   const read = (input: string) => readProseWithList(withWholeRows(input, file), file, readList);
   const description = read(text);
   if (!description) return undefined;
-  // `cleanText` removed the text around a Markdown code block. That text may describe the servers, so try again with it
-  // included.
+  // If the input has a Markdown code block, only that block was read so far. Read the input again with the surrounding
+  // text, which may describe the servers too.
   const unfenced = original.replace(fences, (line) => " ".repeat(line.length));
   return unfenced === original ? description : (read(cleanText(unfenced)) ?? description);
 }
@@ -93,10 +93,7 @@ function withWholeRows(text: string, file: string): string {
   return joined !== text && readTable(joined, file) ? joined : text;
 }
 
-/**
- * Reads a table of servers. Throws an InputError if the text around the table could change the scenario, rather than
- * ignoring that text.
- */
+/** Reads a table of servers. Throws an InputError if other text in the input could change the scenario. */
 function tableIn(text: string, file: string): Description | undefined {
   const table = readTable(text, file);
   if (table) rejectUnparsedProse(text, file, table.tableLines);
@@ -104,8 +101,8 @@ function tableIn(text: string, file: string): Description | undefined {
 }
 
 /**
- * Throws the error for input that is too long. If the input is recognizable, for example as a log, the error says that
- * instead. Only the start is examined, because a regular expression could overflow the stack on the whole input.
+ * Throws an InputError for input that is too long. If the input looks like a log, for example, the error says so. Only
+ * the start is checked, because a regular expression could overflow the stack on a long text.
  */
 function rejectTooLong(text: string, file: string): never {
   const fault = detectUnsupportedInput(cleanText(text.slice(0, 10_000))) ?? (["tooLong", maxLength] as const);

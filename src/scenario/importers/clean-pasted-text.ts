@@ -1,6 +1,6 @@
 import { stripPasteArtifacts, unicodeSpaces } from "../../text/clean-copied-text.ts";
 
-/** Matches the bullet characters that word processors substitute for a list's `-` or `*`. */
+/** Matches a bullet such as `•` at the start of a line. Word processors turn a list's `-` or `*` into these. */
 const bullets = /^([^\S\n]*)[•·▪◦‣●–—](?=\s)/gm;
 
 /** Matches the `%` that zsh prints after output that has no final newline. */

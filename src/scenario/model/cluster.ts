@@ -23,7 +23,7 @@ export interface Server {
   log?: bigint[];
   /** The last zxid included in the server's latest snapshot. If absent, all of its data is in the log. */
   snapshot?: bigint;
-  /** The server's election round counter (logical clock) at the start. Its first election uses this value plus one. */
+  /** The server's election round (logical clock) when the scenario begins. Its first election is the next round. */
   electionEpoch: number;
   role: "participant" | "observer";
   /**
@@ -35,11 +35,11 @@ export interface Server {
 }
 
 /**
- * The ZooKeeper releases that can be simulated. They differ in how a learner (follower or observer) syncs with its
- * leader:
- * - "3.8.0" (up to 3.8.4 and 3.9.1): it saves its currentEpoch first, then the received transactions
- * - "3.8.5" (up to 3.8.6 and 3.9.2): it saves the transactions first
- * - "3.9.3": like "3.8.5", but it does not log uncommitted proposals when NEWLEADER arrives
+ * The ZooKeeper releases that can be simulated. They differ in the order in which a follower or observer saves data
+ * while it syncs with the leader:
+ * - "3.8.0" (also 3.8.1 to 3.8.4, 3.9.0, 3.9.1): first its currentEpoch, then the received transactions
+ * - "3.8.5" (also 3.8.6, 3.9.2): first the transactions, then its currentEpoch
+ * - "3.9.3": like "3.8.5", but uncommitted proposals are not yet saved when NEWLEADER arrives
  */
 export const releases = ["3.8.0", "3.8.5", "3.9.3"] as const;
 export type Release = (typeof releases)[number];
@@ -58,8 +58,8 @@ export type CrashPoint = (typeof crashPoints)[number];
 export type Action =
   | { kind: "start" | "restart" | "wipe" | "pause" | "resume"; sids: number[] }
   /**
-   * Crashes the servers in `sids`. With `at`, the crash happens during the previous step, when the server's sync with
-   * its leader reaches that point.
+   * Crashes the servers in `sids`. If `at` is set, the crash interrupts their sync with the leader in the previous
+   * step.
    */
   | { kind: "fail"; sids: number[]; at?: CrashPoint }
   | { kind: "partition"; groups: number[][] }
@@ -67,8 +67,8 @@ export type Action =
   /** Blocks the given network links until the next `heal` step. */
   | { kind: "cut"; links: LinkEnds[] }
   /**
-   * The leader proposes `count` transactions. If `reach` is set, the leader sends them only to those servers, and
-   * commits none before the next step.
+   * The leader proposes `count` transactions. If `reach` is set, only those servers receive them, and nothing is
+   * committed before the next step.
    */
   | { kind: "write"; count: number; reach?: number[] }
   | { kind: "wait"; ms: number }
@@ -127,8 +127,8 @@ export interface Cluster {
   /** The servers, sorted by sid. At least one is a participant. */
   servers: Server[];
   /**
-   * The sid of the server that already leads when the scenario begins, or null. With a leader, all servers begin
-   * running, except those in a `start` step. With null, all servers begin down.
+   * The sid of the server that already leads when the scenario begins. The other servers then run too, unless a `start`
+   * step starts them later. If null, all servers begin down.
    */
   leader: number | null;
   /**
@@ -144,7 +144,8 @@ export interface Cluster {
   release?: Release;
   until: "elected" | "established";
   /**
-   * The steps to run. A scenario with no initial leader and no `start` step gets a first step that starts the servers.
+   * The steps to run. If nothing else starts the servers (no initial leader, no `start` step), a `start` step is added
+   * first.
    */
   steps: Step[];
   network: Network;

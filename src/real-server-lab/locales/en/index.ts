@@ -58,10 +58,7 @@ export const texts = {
   problem: describeProblem,
   /** The location of a problem in an error message, such as "step 2". */
   step: (number: number) => `step ${number}`,
-  /**
-   * A note that the real servers got other zxids than the scenario specifies. `zxids` is a list such as `S1 1:8, S2
-   * 1:7`.
-   */
+  /** Tells the user that the lab had to change the scenario's zxids. `zxids` looks like `S1 1:8, S2 1:7`. */
   changedZxids: (zxids: string) =>
     `note: the zxids differ from the scenario, because a real leader writes in its own epoch. The real zxids are: ${zxids}`,
   prelude: (servers: number, leader: number) => `Starting ${plural(servers, "server")} with S${leader} as the leader`,
@@ -75,10 +72,7 @@ export const texts = {
   timing:
     "The real votes follow the algorithm, so timing probably caused the difference. Another run may have another result.",
   contradiction: "The real logs contradict the model. Please report this, with the files that --keep DIR saves.",
-  /**
-   * The verdict if the servers did not settle in time. `step` starts at 1, and is 0 for the election of the initial
-   * leader.
-   */
+  /** Says that the servers timed out in scenario step `step`. Step 0 is the election of the initial leader. */
   unfinished: (step: number) =>
     `The servers did not settle ${step === 0 ? "under the initial leader" : `after step ${step}`}, so the result is unknown. The machine may be too busy.`,
   kept: (folder: string) => `configurations, data and logs are in ${folder}`,

@@ -1,4 +1,4 @@
-/** Converts the accepted shorthand forms of a scenario to the form that the schema defines. */
+/** Expands the shorthand that a scenario may use, such as `S3` for sid 3, before the scenario is validated. */
 
 import type { Path } from "../../../errors/path-to-invalid-field.ts";
 import { isMapping } from "../../../parsers/object-type-guards.ts";
@@ -15,13 +15,13 @@ import { translateChineseFields } from "./translate-chinese-field-names.ts";
 type Data = Record<string, unknown>;
 
 /**
- * Rewrites the shorthand in a scenario to the form that the schema expects. For example, `servers: [1, 2]` becomes
- * `servers: [{ sid: 1 }, { sid: 2 }]`, `S3` becomes 3, and `30s` becomes 30000. Unrecognized values are left unchanged,
- * so that the schema check reports them.
+ * Expands the shorthand in a scenario. Examples: `servers: [1, 2]` becomes `servers: [{ sid: 1 }, { sid: 2 }]`, and
+ * `30s` becomes 30000. Unrecognized values are left for the schema check to report.
  */
 export function canonicalize(original: Description): Description {
   if (!isMapping(original.data) || !hasTooManySteps(original.data)) return canonicalizeAll(original);
-  // There are too many steps, so do not waste time converting them. They will be rejected, unless flags replace them.
+  // The scenario has more steps than allowed, so skip them to save time. Validation rejects them later, unless flags
+  // replace them.
   const others = canonicalizeAll({ ...original, data: { ...original.data, steps: [] } });
   return { ...others, data: { ...(others.data as Data), steps: original.data["steps"] } };
 }

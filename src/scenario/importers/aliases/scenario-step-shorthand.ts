@@ -4,8 +4,8 @@ import { isMapping } from "../../../parsers/object-type-guards.ts";
 import { parseStepFlag, type StepFlag, stepFlags } from "../../flags/parse-flags.ts";
 
 /**
- * Expands the shorthand in a scenario's `steps` field. A single step is wrapped in a list, and a step such as `fail
- * 3,5` becomes `{ fail: [3, 5] }`.
+ * Expands the shorthand in a scenario's `steps` field: `fail 3,5` becomes `{ fail: [3, 5] }`. A single step is wrapped
+ * in a list.
  */
 export function canonicalizeSteps(steps: unknown): unknown {
   const list = isMapping(steps) ? [steps] : steps;
@@ -22,7 +22,7 @@ export function findTopLevelStep(data: Readonly<Record<string, unknown>>): StepF
 }
 
 /**
- * Returns the generated steps to insert before the user's own `steps`.
+ * Returns the steps that set up the servers' initial states. They go before the user's own `steps`.
  *
  * @param setupSteps `fail` and `start` steps for the servers that the input marks as down or LOOKING
  */
@@ -31,8 +31,7 @@ export function buildSetupSteps(steps: unknown, setupSteps: readonly object[] = 
   const started: readonly unknown[] = steps.flatMap((step) => (isMapping(step) ? [step["start"] ?? []].flat() : []));
   return setupSteps.flatMap((step) =>
     Object.entries(step).flatMap(([name, sids]) => {
-      // If the user wrote `start` steps, drop the generated `start` step. Also do not crash a server that the user
-      // starts.
+      // If the user wrote `start` steps, add no `start` step, and no `fail` step for a server that the user starts.
       const others = (sids as readonly unknown[]).filter((sid) => !started.includes(sid));
       return others.length === 0 || (name === "start" && started.length > 0) ? [] : [{ [name]: others }];
     }),
@@ -57,7 +56,8 @@ function canonicalizeArgument(name: string, value: unknown): unknown {
 }
 
 /**
- * Parses a step's argument, such as `3,5` for `fail`. Returns undefined if it is malformed or stands for several steps.
+ * Parses the argument of one step, such as `3,5` in `fail 3,5`. Returns undefined if it is malformed, or if it means
+ * several steps, as in `start 1,2`.
  */
 function parseArgument(name: string, text: string): unknown {
   const flag = stepFlags.find((one): one is StepFlag["flag"] => one === name);

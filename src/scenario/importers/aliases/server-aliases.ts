@@ -27,7 +27,7 @@ interface Servers {
    */
   readonly steps?: readonly object[];
   readonly notices?: readonly ImportNotice[];
-  /** Maps the path of a server's field to its path in the original input, for error messages. */
+  /** Returns where the user wrote a server's field, so that an error can point to it. */
   readonly pathOf: (index: number, rest: Path) => Path;
 }
 
@@ -63,7 +63,10 @@ export function canonicalizeServers(data: Data): Servers {
   };
 }
 
-/** Whether an object describes a server. It needs `sid`, or else an alias such as `myid` plus one more server field. */
+/**
+ * Returns true if an object describes a server, such as `{ sid: 1 }` or `{ myid: 1, zxid: 8 }`. An alias such as `myid`
+ * is not enough by itself.
+ */
 export function looksLikeServer(value: unknown): boolean {
   if (!isMapping(value)) return false;
   const known = Object.keys(value).flatMap((name) => matchColumnName(name)?.column ?? []);
@@ -100,10 +103,10 @@ function listOf(written: readonly unknown[]): Listed {
 }
 
 /**
- * Converts a map of servers, such as `{ 1: 8, 2: { zxid: 9 } }`, to a list. Each key is a sid. Each value is a zxid,
- * the server's fields, or null.
+ * Converts a map from sids to servers, such as `{ 1: 8, 2: { zxid: 9 } }`, to a list. A plain value such as 8 is a
+ * zxid.
  *
- * @param listIndexes the index of each entry if the input was a list such as `[{ 1: 8 }, { 2: 9 }]`; otherwise empty
+ * @param listIndexes if the user wrote a list such as `[{ 1: 8 }, { 2: 9 }]`, the index of each entry; otherwise empty
  */
 function bySid(entries: readonly [string, unknown][], listIndexes: readonly number[]): Listed | undefined {
   const isBySid = entries.every(
@@ -114,7 +117,8 @@ function bySid(entries: readonly [string, unknown][], listIndexes: readonly numb
   // In `{zk1: 1, zk2: 2}` the values are probably ids, not zxids.
   const isIds = entries.every(([key, server]) => sidOf(key) === server);
   if (entries.length === 0 || !isBySid || isCount || isIds) return undefined;
-  // In `{1: 8, 2: null}`, null is a missing zxid. In `{1: null, 2: null}`, it is a server without fields.
+  // If other servers have zxids, as in `{1: 8, 2: null}`, null is a missing zxid. Otherwise it is a server without
+  // fields.
   const haveZxids = entries.some(([, server]) => server !== null && !isMapping(server));
   const isBareZxid = (server: unknown) => !isMapping(server) && (server !== null || haveZxids);
   return {
@@ -136,8 +140,8 @@ function sidOf(written: unknown): number | undefined {
 }
 
 /**
- * Matches the field names that identify the output of ZooKeeper's `zabstate` command. Unknown fields in that output are
- * ignored, because they vary by version.
+ * Matches field names from ZooKeeper's `zabstate` command. Unknown fields in its output are ignored, because they vary
+ * by version.
  */
 const zabStateFields = /^(?:zab_?(?:epoch|counter|state)|(?:quorum|election|client)_address|command|error)$/;
 
@@ -171,8 +175,8 @@ function canonicalizeServer(server: Data, { leader }: Data) {
   const contradictsLeader = status.role === "leader" && leader !== undefined && sidOf(leader) !== plain["sid"];
   const name = recognized.find(({ column }) => column === "sid")?.value;
   if (!contradictsLeader) return { parsed: { server: { ...others, ...plain }, status: status }, names, unread, name };
-  // This server is marked as the leader, but the scenario's `leader` is another server. Leave the marking as written,
-  // so that validation rejects it.
+  // This server claims to be the leader, but the scenario's `leader` field names another one. Keep the server's fields
+  // as written, so that validation reports the conflict.
   const statusFields = recognized.filter(({ column }) => column === "role" || isStatusColumn(column));
   const asWritten = Object.fromEntries(statusFields.map(({ name, value }) => [name, value]));
   const parsed = { server: { ...others, ...plain, ...asWritten }, status: {} };

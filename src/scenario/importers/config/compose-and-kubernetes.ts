@@ -60,7 +60,7 @@ async function readManifests(text: string, file: string): Promise<Description | 
   const objects = await parseKubernetesObjects(text);
   // Find the objects that run numbered pods, such as StatefulSets.
   const sets = objects.flatMap((object) => podsOf(object) ?? []);
-  // Prefer a name with "zoo" or "zk", because Kafka's StatefulSet also mentions ZooKeeper and may be in the list.
+  // Kafka's StatefulSet also mentions ZooKeeper, so prefer an object with "zoo" or "zk" in its name.
   const set = sets.find(({ name }) => /zoo|zk/i.test(name)) ?? sets[0];
   const listed = objects
     .flatMap((object) => {
@@ -88,7 +88,7 @@ async function readManifests(text: string, file: string): Promise<Description | 
 }
 
 /**
- * Adds the information from a deployment file to a scenario: the servers that never start, the start order, and any
+ * Adds what a Compose or Kubernetes file says to a scenario: which servers never start, the start order, and any
  * errors.
  */
 function applyContainerState(
@@ -119,8 +119,8 @@ function podsOf({ fields, lineOf }: KubernetesObject): Pods | undefined {
     const { start } = fieldsOf(spec["ordinals"]);
     return { ...own, replicas: spec["replicas"], ...(typeof start === "number" && { start }), ...(order && { order }) };
   }
-  // Two Kubernetes operators run ZooKeeper from their own resources: `Kafka` (Strimzi) and `ZookeeperCluster`
-  // (Pravega). Pravega adds the servers to the running ensemble one by one.
+  // Kubernetes operators can also run ZooKeeper: Strimzi uses a `Kafka` object, and Pravega a `ZookeeperCluster`. With
+  // Pravega, the servers join the running ensemble one by one.
   if (kind === "Kafka" && "zookeeper" in spec) {
     const line = lineOf(["spec", "zookeeper"], "replicas");
     return { ...own, replicas: fieldsOf(spec["zookeeper"])["replicas"], line };
@@ -131,7 +131,7 @@ function podsOf({ fields, lineOf }: KubernetesObject): Pods | undefined {
 interface Pods {
   readonly name: string;
   readonly replicas: unknown;
-  /** The ordinal of a StatefulSet's first pod (`spec.ordinals.start`). Default: 0. */
+  /** The number of a StatefulSet's first pod, such as the 0 in `zk-0` (`spec.ordinals.start`). Default: 0. */
   readonly start?: number;
   readonly line: number;
   readonly order?: PodOrder;

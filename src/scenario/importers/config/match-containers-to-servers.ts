@@ -46,8 +46,8 @@ export function hasServerLines(settings: readonly Property[]): boolean {
 }
 
 /**
- * Returns the containers in the same ensemble as `first`. One file may define several ensembles. Containers belong
- * together if they mention the same host.
+ * Returns the containers in the same ensemble as `first`, since one file may define several ensembles. Two containers
+ * belong together if they mention the same host.
  */
 function findEnsembleMembers(
   first: ConfiguredContainer | undefined,
@@ -115,7 +115,7 @@ function findUnlistedIds(members: readonly ConfiguredContainer[]): LocatedError[
   return members.flatMap((one): LocatedError[] => {
     const { name, myid, setup } = one;
     const sids = [...rolesIn(one).keys()];
-    // Do not report a container without an id, because the file may be only an excerpt.
+    // Skip a container whose id is missing. The input may be only a part of the real file.
     if (!myid || setup?.isIdSet === false || sids.includes(Number(myid.text))) return [];
     const id = /^\d+$/.test(myid.text) ? myid.text : quote(myid.text);
     return [{ line: myid.line, fault: ["idNotListed", name, id, sids] }];

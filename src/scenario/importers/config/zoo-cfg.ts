@@ -127,7 +127,8 @@ class ZooCfgReader {
     if (sign !== undefined) {
       this.report(property, ["fullWidthSign", sign, sign.normalize("NFKC")]);
       const meant = Number.parseInt(id, 10);
-      // Add the server despite the error, to avoid follow-up errors in the `group` and `weight` lines that name it.
+      // Add the server despite the error. Otherwise every `group` and `weight` line that names it would be an error
+      // too.
       if (!Number.isNaN(meant)) this.servers.set(meant, { sid: meant, role: "participant" });
       return;
     }
@@ -257,7 +258,7 @@ function readId(text: string): number | undefined {
   return Number.isSafeInteger(id) ? id : undefined;
 }
 
-/** Parses an integer. Any other string is returned unchanged for the schema to reject. */
+/** Parses an integer. Any other string is returned unchanged, so that the schema check reports it. */
 function readNumber(text: string): number | string {
   return /^-?\d+$/.test(text) ? Number(text) : text;
 }

@@ -1,6 +1,6 @@
 /**
- * Detects sentences about elections in general, which say nothing about the ensemble to simulate: `If the leader fails,
- * the others elect a new one`.
+ * Detects general statements about elections, such as "If the leader fails, the others elect a new one". They do not
+ * describe the scenario, so they can be ignored.
  */
 import { isServerNameToken } from "./sentence/parse-server-reference.ts";
 import type { Token, TokenKind } from "./sentence/tokenize.ts";
@@ -28,7 +28,7 @@ const relativeClause =
 const prediction = /\b(?:will|would|can)\b.*\b(?:if|when|once|after)\b/;
 const chineseAttributive = /^(?:的|后的|的时候)/;
 
-/** Matches words that are typical of explanations rather than of events, such as "protocol" or "phase". */
+/** Matches words such as "protocol" or "phase", which show that a sentence explains a concept. */
 const explanationWords =
   /\b(?:modes|protocols?|mechanisms?|phases?|algorithms?|(?:two|three|four|following) (?:cases|situations|states)|roles?|types|called|means?|refers?|concepts?)\b|模式|协议|機制|机制|阶段|算法|[种類类]情况|角色|状态有|类型|[两三四二]种|称为|叫做|[指是]指|概念|原理/;
 
@@ -75,7 +75,7 @@ export function isGeneralStatement(text: string, words: readonly Token[]): boole
     hasEvent = true;
     const before = clause.text.slice(0, first.at - clause.at).replace(sequencePhrase, "");
     const after = clause.text.slice(last.at + last.text.length - clause.at);
-    // Remove the event phrases first. The "can" in `can no longer reach` must not be mistaken for a general rule.
+    // Remove event phrases such as `can no longer reach`. Their "can" would otherwise look like a general rule.
     const others = events.reduce((rest, { text: event }) => rest.replace(event, " "), clause.text);
     const isCondition = condition.test(before) || (chineseTimeClause.test(after) && /\p{Script=Han}/u.test(after));
     // A number after a general rule is only an example, as in `use an odd number of servers, for example 3`.

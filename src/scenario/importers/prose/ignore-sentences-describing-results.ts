@@ -1,6 +1,6 @@
 /**
- * Handles texts that walk through an election step by step: `Server 1 starts and votes for itself. Server 2 starts, …`.
- * The results that such a text states are dropped, because the simulation computes them.
+ * Handles texts that describe an election step by step: "Server 1 starts and votes for itself. Server 2 starts, …".
+ * Sentences about who wins are ignored, because the simulation computes the winner.
  */
 
 import type { ParsedSentence } from "./sentence/parse-sentence.ts";
@@ -11,8 +11,8 @@ interface WithParseResult {
 }
 
 /**
- * The kinds of statement to keep, besides server starts. Results such as "S2 leads" are dropped, because the simulation
- * computes them.
+ * The kinds of statement that set up a scenario, such as crashes and zxids. Results such as "S2 leads" are not among
+ * them.
  */
 const keptFactKinds: ReadonlySet<Fact["says"]> = new Set([
   "event",
@@ -30,8 +30,8 @@ function startOf({ parsed }: WithParseResult): Fact | undefined {
 }
 
 /**
- * Removes results such as "S2 becomes the leader" from a text that walks through an election step by step. Such a text
- * has at least two sentences like "Server 1 starts". Other texts are returned unchanged.
+ * Removes results such as "S2 becomes the leader" from a text that describes an election step by step. This applies
+ * only if the text has at least two sentences like "Server 1 starts".
  */
 export function dropOutcomes<Sentence extends WithParseResult>(sentences: readonly Sentence[]): readonly Sentence[] {
   const begin = sentences.findIndex(startOf);

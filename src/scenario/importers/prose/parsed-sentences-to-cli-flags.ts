@@ -7,7 +7,7 @@ import type { ServerReference } from "./sentence/parse-server-reference.ts";
 import type { Fact } from "./sentence/statement-types.ts";
 import type { Sentence } from "./split-sentences.ts";
 
-/** The servers from a list or table, if the input has one besides its sentences. */
+/** The servers from the input's list or table, which the sentences around it may refer to. */
 export interface KnownServers {
   readonly sids: readonly number[];
   readonly leader?: number | undefined;
@@ -88,8 +88,8 @@ class FlagBuilder {
     const up = this.sids.filter((sid) => !this.down.has(sid));
     const others = (without: readonly number[]) => up.filter((sid) => !without.includes(sid));
     if (any !== undefined) {
-      // "Two servers crash" does not say which two. That is acceptable only if there is no leader, and no zxids or
-      // epochs are given.
+      // "Two servers crash" does not say which two. Pick any two, but only if all servers are alike: the text gives no
+      // leader, zxids or epochs.
       const areServersAlike =
         !this.known && leader === undefined && this.all("zxid").length + this.all("epoch").length === 0;
       return any === up.length ? up : areServersAlike && any < up.length ? up.slice(-any) : undefined;
@@ -154,7 +154,7 @@ class FlagBuilder {
    */
   private findLeader(hasStartOrder: boolean): void {
     if (hasStartOrder) {
-      // A scenario with a start order has no initial leader. Reject a text that names one before the first start.
+      // The text gives a start order, so no server can lead yet. Reject a leader that is named before the first start.
       const before = this.facts.slice(
         0,
         this.facts.findIndex(({ says }) => says === "start"),
@@ -169,7 +169,8 @@ class FlagBuilder {
       const fails = (other: Fact) =>
         other.says === "event" && other.event === "fail" && other.who.sids.includes(fact.sid);
       if (fact.isOutcome && !this.facts.slice(at).some(fails)) {
-        // Without an initial leader, reject "S3 wins" if more events follow. The flags cannot make S3 lead during them.
+        // Reject "S3 wins. Then S1 crashes." if there is no initial leader. No flag can force S3 to win before that
+        // crash.
         if (this.leader === undefined && this.facts.slice(at).some(isStep)) this.markUnused(fact);
         continue;
       }
@@ -196,7 +197,7 @@ class FlagBuilder {
       // Reject "S1 crashes, then S4 starts". The generated flags put all starts first, which would change the order.
       const isAfterStep = this.steps.length > 0 || fact.who.sids.some((sid) => this.down.has(sid));
       if (isAfterStep || /^(?:leader|newLeader|followers|network)$/.test(fact.who.meant ?? "")) this.markUnused(fact);
-      // Reject "Then S3 starts" as the first start, because it is unclear which servers started before S3.
+      // Reject a text whose first start is "Then S3 starts". It does not say which servers started before S3.
       const isFirstMention = !this.hasStarted && this.leader === undefined && fact.when === undefined;
       if (fact.isFurther && isFirstMention && fact.who.sids.length > 0) this.markUnused(fact);
       this.hasStarted = true;
@@ -297,8 +298,8 @@ class FlagBuilder {
   }
 
   /**
-   * Returns true if "S3 is down" should mean that S3 misses the first election, instead of crashing after it. That is
-   * assumed if the text gives the servers' data, but no leader and no earlier start or event.
+   * Returns true if the text has only listed servers or their data so far, with no leader, start or event. "S3 is down"
+   * then means that S3 misses the first election.
    */
   private isBeforeFirstElection(): boolean {
     const hasServerData = this.known !== undefined || this.all("zxid").length + this.all("epoch").length > 0;
@@ -390,8 +391,7 @@ class FlagBuilder {
       const of = fact.of.length > 0 ? fact.of : this.sids;
       const isOne = fact.values.length === 1;
       const isKnown = of.every(this.isMember) && (isOne || fact.values.length === of.length);
-      // Allow an exception to a shared value: "All zxids are 8. S3 has zxid 9." Otherwise, two different values for one
-      // server are a contradiction.
+      // Two different values for one server are an error, except in a text like "All zxids are 8. S3 has zxid 9."
       const overridesSharedValue =
         fact.of.length > 0 &&
         facts
@@ -457,8 +457,8 @@ export function collectFacts(sentences: readonly Sentence[], text: string, file:
 /**
  * Converts parsed statements to scenario flags.
  *
- * A general rule such as "If the leader fails, …" is normally ignored. It counts as a real crash only in a text that
- * has a leader and a question, but no other event.
+ * "If the leader fails, …" is normally ignored. It is simulated as a crash only in an exercise that names a leader,
+ * asks a question and has no other event.
  */
 export function factsToFlags(
   sentences: readonly Sentence[],

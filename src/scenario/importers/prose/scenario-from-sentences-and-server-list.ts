@@ -77,9 +77,9 @@ function readListWithout(sentences: readonly Sentence[], plain: string, readList
 }
 
 /**
- * Blames an unclear sentence if a server list cannot be parsed, to give a better error.
+ * Improves the error for a server list that cannot be parsed, by checking whether an unclear sentence is the cause.
  *
- * @throws {InputError} quoting the first unclear sentence, if the list is valid without those sentences
+ * @throws {InputError} quoting the first unclear sentence, if the list is valid without such sentences
  */
 function rejectUnclearSentence(
   text: string,
@@ -164,7 +164,7 @@ function refuseIncomplete(
   if (fact.who.any !== undefined) throw new InputError([{ ...place, fault: ["whichUnsaid", quote(found.trim())] }]);
 }
 
-/** Throws an InputError if a sentence that would be skipped names a server that is missing from the list. */
+/** Throws an InputError for a remark such as "S9 votes for S1" if S9 is not in the server list. */
 function rejectUnknownServers(
   sentences: readonly Sentence[],
   sids: readonly number[],
@@ -201,8 +201,8 @@ function findKnownServers({ data }: Description): KnownServers {
 }
 
 /**
- * Adds the servers that the sentences mention but the server list omits. Lists often leave out crashed servers,
- * although the quorum size depends on them.
+ * Adds the servers that only the sentences mention. Server lists often leave out crashed servers, but those still count
+ * towards the size of the ensemble.
  */
 function addMentionedServers(list: Description, facts: readonly Fact[]): Description {
   const { data } = list;
@@ -220,9 +220,8 @@ function addMentionedServers(list: Description, facts: readonly Fact[]): Descrip
   const failing = facts.flatMap((fact) => (fact.says === "event" && fact.event === "fail" ? fact.who.sids : []));
   const leads = facts.flatMap((fact) => (fact.says === "leader" ? [fact.sid] : []));
   if (others.length === 0 || others.length > maxProseServers) return list;
-  // An added server is down from the start, with two exceptions:
-  // - The text calls it the leader.
-  // - The scenario has a leader, and the text says that this server crashes.
+  // An added server is normally down from the start. It runs at first if it is the leader, or if it crashes in a
+  // scenario that has a leader.
   const hasLeader = leader !== undefined || leads.length > 0;
   const off = others.filter((sid) => !leads.includes(sid) && !(hasLeader && failing.includes(sid)));
   const added = others.map((sid) => ({ sid, ...(!off.includes(sid) && { zxid: unknownZxid }) }));

@@ -9,8 +9,8 @@ import type { Sentence, TextFragment } from "./split-sentences.ts";
 const maxQuotedLength = 60;
 
 /**
- * Returns the text to quote in an error about the word at `offset`. In a long sentence, the quote starts near that
- * word, so that the word stays visible when the quote is shortened.
+ * Returns the text to quote in an error about the word at `offset`. The error cuts off a long quote, so the quote
+ * starts near that word.
  */
 function fragmentToQuote({ text, at }: TextFragment, offset: number): TextFragment {
   if (text.trim().length <= maxQuotedLength) return { text, at };
@@ -32,10 +32,10 @@ export function findNotUnderstood(sentences: readonly Sentence[], unused: readon
   const lastQuestion = sentences.findLastIndex(({ parsed }) => parsed.isAsked);
   for (const [index, sentence] of sentences.entries()) {
     const { facts, unparsedWords, isOpaque } = sentence.parsed;
-    // An unknown sentence in the middle of the text may describe an event, so reject it. At the start or the end, it
-    // may be just a title or an instruction.
+    // Reject an unknown sentence in the middle of the text, because it may describe an event. At the start or the end,
+    // it is probably a title or an instruction.
     if (isOpaque && firstFact !== -1 && index > firstFact && index < lastQuestion) return sentence;
-    // The noun "the crash" is harmless if the text also says that a server crashes.
+    // Ignore a noun such as "the crash" if the text also says that a server crashes. It refers to that same crash.
     const gap = unparsedWords.find(({ word }) => word.kind !== "failure" || !hasFailure);
     const offset = gap?.word.at ?? facts.find((fact) => unused.includes(fact))?.at;
     if (offset !== undefined) return fragmentToQuote(sentence, offset);

@@ -43,8 +43,8 @@ function isOutsideList({ text, parsed, general }: Sentence, textHasVotes = false
   const hasNoEffect =
     general !== undefined || (!hasUnknownNumbers && !hasUnreadEvent && (mentionsVoting || namedSids.length === 0));
   if (facts.length === 0 && !isAsked && hasNoEffect) return isProse(text);
-  // A sentence about the leader or an event is prose, even if it repeats data from the server list. Example: `The SIDs
-  // are 1 to 5, S3 is the leader, and the zxids are in the table below`.
+  // Treat a sentence about the leader or an event as prose, even if it also gives sids or zxids. Example: "The SIDs are
+  // 1 to 5, S3 is the leader, and the zxids are in the table below".
   const hasLeaderOrEvent = facts.some(({ says }) => says === "leader" || says === "event");
   const repeatsListData = (says: Fact["says"]) =>
     hasLeaderOrEvent && (textHasVotes || (says === "members" && /下表|table|below/i.test(text)));
@@ -90,8 +90,8 @@ function semicolonRowTest(text: string): (part: TextFragment) => boolean {
 }
 
 /**
- * Returns the sentences of a text, leaving out its server list. A sentence that mixes prose with list data, such as
- * zxids, is reduced to its prose clauses.
+ * Returns the sentences of a text, without its server list. If a sentence contains list data such as zxids, only its
+ * other clauses are returned.
  */
 export function splitProseFromList(text: string): readonly Sentence[] {
   const isInRow = semicolonRowTest(text);
@@ -110,7 +110,7 @@ export function splitProseFromList(text: string): readonly Sentence[] {
     });
     const from = clauses.lastIndexOf(undefined) + 1;
     const [first] = clauses.slice(from);
-    // Parse the remaining clauses together, because a word such as "it" may refer from one clause to another.
+    // Parse the clauses after the server list together, because "it" in one clause may refer to a server in another.
     const trailing = first
       ? [
           (whole?.parsed.namedSids.length ? readSpecific : readSentence)({
@@ -124,8 +124,8 @@ export function splitProseFromList(text: string): readonly Sentence[] {
 }
 
 /**
- * Returns the first clause of a sentence if it describes an event, as in "When it crashes, S1 has zxid 8". The parser
- * for server lists would mistake that clause for a title.
+ * Returns a sentence's first clause if it is an event, as in "When it crashes, S1 has zxid 8". That clause would
+ * otherwise be skipped as the title of a server list.
  */
 function leadingEvent({ text, at }: TextFragment): readonly Sentence[] {
   const [title] = /^\D*[,:]/.exec(text) ?? [];
@@ -138,8 +138,8 @@ function leadingEvent({ text, at }: TextFragment): readonly Sentence[] {
 }
 
 /**
- * Returns the prose before and after the votes in a sentence such as "The votes are: (1, 8), (2, 9), who wins?" The
- * text after the votes counts only if it is a question or starts with a server.
+ * Returns the prose around the votes in a sentence such as "The votes are: (1, 8), (2, 9), who wins?" Text after the
+ * votes must be a question or begin with a server name.
  */
 function findProseAroundVotes({ text, at }: TextFragment): readonly Sentence[] {
   const votes = [...text.matchAll(votePattern)];

@@ -14,8 +14,8 @@ export interface TextFragment {
 export interface Sentence extends TextFragment {
   readonly parsed: ParsedSentence;
   /**
-   * The statements of a general rule such as "If the leader fails, …". They are kept out of `parsed`, because they do
-   * not describe the scenario.
+   * Set if the sentence is a general rule, such as "If the leader fails, …". Its statements are stored here and not in
+   * `parsed`, so that they do not affect the scenario.
    */
   readonly general?: readonly Fact[];
 }
@@ -34,7 +34,9 @@ export const maxSentenceLength = 1000;
  */
 export const maxProseLength = 100_000;
 
-/** Splits the text after each match of `end` outside parentheses. `from` is added to the fragments' offsets. */
+/**
+ * Splits the text after each match of `end`, except inside parentheses. `from` is the text's offset in the whole input.
+ */
 export function splitAtBoundaries(text: string, from: number, end: RegExp): readonly TextFragment[] {
   const parts: TextFragment[] = [];
   let begin = 0;
@@ -47,7 +49,7 @@ export function splitAtBoundaries(text: string, from: number, end: RegExp): read
   return [...parts, { text: text.slice(begin), at: from + begin }].filter((part) => part.text.trim() !== "");
 }
 
-/** Like `readSentence`, but also keeps the statements of a general rule such as "If the leader fails, …". */
+/** Parses a sentence as a real event, even if it looks like a general rule such as "If the leader fails, …". */
 export function readSpecific({ text, at }: TextFragment): Sentence {
   const plain = toSimplifiedChinese(text);
   return { text, at, parsed: parseSentence(plain, tokenize(plain)) };

@@ -1,7 +1,4 @@
-/**
- * Parses one entry of a server list: `SID=1 ZXID=8 Leader`, `服务器1，zxid=8，宕机`, `Server A (1, 8)`, `zk3: 0x8 (leader,
- * down)`.
- */
+/** Parses one entry of a server list, such as `SID=1 ZXID=8 Leader`, `Server A (1, 8)` or `服务器1，zxid=8，宕机`. */
 import { sidFromName } from "../../model/server-names.ts";
 import { markFormerLeaderDown, parseStatusCell, parseStatusWords, statusColumns } from "../../model/server-states.ts";
 import { voteNumberPattern } from "../../parse-values/parse-vote-tuples.ts";
@@ -45,8 +42,6 @@ const blank = (text: string) => " ".repeat(text.length);
 /**
  * Parses one entry of a plain-text server list, such as `S1 zxid=8 leader`. Returns undefined if the text names no
  * server.
- *
- * Each recognized part is replaced with spaces, so that the remaining text keeps its offsets.
  */
 export function parseServerEntry(text: string): ServerEntry | undefined {
   if (text.length > maxEntryLength) return undefined;
@@ -68,8 +63,7 @@ export function parseServerEntry(text: string): ServerEntry | undefined {
   rest = rest.replace(namedNumberPattern, (all: string, title: string, given: string) => {
     const own = findColumnSuffix(title);
     const column = columnFields.find((field) => field === matchColumnName(own ?? "")?.column);
-    // Skip an unknown or repeated field. One exception: `myid=3` may replace the sid that was taken from the server's
-    // name.
+    // Skip a field that is unknown or already set. The sid is an exception: in `zk1 myid=3`, the 3 overrides the 1.
     if (own === undefined || column === undefined || (values.has(column) && !(column === "sid" && isNamed))) return all;
     if (column === "sid") isNamed = false;
     values.set(column, given);
@@ -77,8 +71,7 @@ export function parseServerEntry(text: string): ServerEntry | undefined {
     return all.slice(0, before) + blank(all.slice(before));
   });
   const [zxid = "", hex, given] = bareZxid.exec(rest.slice(end)) ?? matchZxidAfterColon(name, rest.slice(end)) ?? [];
-  // Accept an unlabelled zxid only after a name with a digit (`zk1: 8`), because `a: 8` could be another program's
-  // setting.
+  // Read `zk1: 8` as a zxid, but not `a: 8`. A name without a digit could be a setting of some other program.
   if (zxid !== "" && /\d/.test(name ?? "") && !values.has("zxid") && numbers.length === 0) {
     values.set("zxid", hex ?? given ?? "");
     rest = rest.slice(0, end) + blank(zxid) + rest.slice(end + zxid.length);
@@ -103,12 +96,11 @@ export function parseServerEntry(text: string): ServerEntry | undefined {
   }
   const all = markFormerLeaderDown(states.filter((state) => state !== "").join(", "));
   if (all !== "") values.set("state", all);
-  // Words count as unknown only if they also make no sense in context. "was leader" is invalid by itself, but valid in
-  // `was leader, crashed`.
+  // Words may make sense only together: `was leader` is unknown by itself, but `was leader, crashed` is valid.
   return { values, numbers, ...(unknown && !parseStatusWords(all) && { unknown }) };
 }
 
-/** Matches the zxid in `S1:8`, unless the number looks like a port. The result is shaped like a regex match. */
+/** Matches the zxid in `S1:8`, but not the port in `S1:2181`. Returns the same groups as the regex `bareZxid`. */
 function matchZxidAfterColon(name = "", text: string): readonly (string | undefined)[] | undefined {
   const [all, digits = ""] = counter.exec(text) ?? [];
   return all !== undefined && /^s\d+$/i.test(name) && !port.test(digits) ? [all, undefined, digits] : undefined;

@@ -1,7 +1,4 @@
-/**
- * Reads a plain-text list of servers, on one line or several: `S1 (1, 8), S2 (2, 8) leader`, `myid=1 zxid=8; myid=2
- * zxid=8 down`.
- */
+/** Reads a plain-text list of servers, such as `S1 (1, 8), S2 (2, 8) leader` or `myid=1 zxid=8; myid=2 zxid=8 down`. */
 import type { ErrorCode } from "../../../errors/error-codes.ts";
 import { InputError } from "../../../errors/input-error.ts";
 import { quote } from "../../../errors/quote-value-in-error.ts";
@@ -88,8 +85,8 @@ function splitAtSeparator(text: string, separator: RegExp): readonly ListFragmen
 }
 
 /**
- * Matches the first server name in a list, such as `sid=1` or `服务器1`. It captures the prefix (`sid`, `服务器`), which is
- * then used to find the other servers.
+ * Matches the first server name in a list, such as `sid=1`. The captured prefix (`sid`) is used to find the other
+ * servers.
  */
 const firstName = /^(?:[^\n\d:]*[:\n])?\W*?(?:(\p{L}{1,20})[\s_=:#-]*\d|[a-j](?=\s*[(:=]))/iu;
 
@@ -101,21 +98,18 @@ function splitBeforeNames(text: string): readonly ListFragment[] {
   const [first, word] = firstName.exec(text) ?? [];
   if (first === undefined) return [];
   const name = word === undefined ? String.raw`[a-j]\s*[(:=]` : String.raw`${word}[\s_=:#-]*\d`;
-  // In a list with commas or semicolons, do not split between a word and a server name, as in "leader S2". The word
-  // could belong to either entry.
+  // In `S1 (1, 8), leader S2 (2, 8)`, do not split between "leader" and "S2". The word could describe either server.
   const hasSeparators = /[,;、]/.test(text.replace(/\([^()]*\)/g, ""));
   const before = hasSeparators ? String.raw`(?<=^|[,;、:)\n]\s*|\d\s+|\sand\s+)` : String.raw`(?<![\p{L}\d])`;
-  // The lookahead comes first, so that the slow lookbehind runs only at server names.
+  // For speed, `(?=name)` comes first. The slow lookbehind then runs only where a server name starts.
   const begins = [...text.matchAll(new RegExp(`(?=${name})${before}${name}`, "giu"))].map(({ index }) => index);
   const ends = [0, ...begins.slice(1), text.length];
   return begins.map((_, index) => ({ text: text.slice(ends[index], ends[index + 1]), at: ends[index] ?? 0 }));
 }
 
 /**
- * Parses each piece of text as one server. Returns undefined if the text does not look like a server list. A list
- * needs:
- * - at least two servers
- * - a zxid or vote, and no unknown words, for at least half of them
+ * Parses each piece of text as one server. Returns undefined if the text does not look like a server list. A list has
+ * two or more servers, and at least half of them are fully understood and have a zxid or vote.
  */
 function parseFragments(parts: readonly ListFragment[]): readonly ParsedFragment[] | undefined {
   const all = parts.flatMap(({ text, at }): readonly ListFragment[] => {

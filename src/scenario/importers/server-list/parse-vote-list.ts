@@ -20,10 +20,10 @@ import { countWordsToDigits, hasSignificantWords } from "./detect-words-that-aff
 export const maxLength = 10_000;
 
 /**
- * Returns a scenario with one server for each distinct vote. Returns undefined if there are fewer than two votes, or if
- * the surrounding words could change the scenario.
+ * Builds a scenario from a list of votes, with one server per distinct vote. Returns undefined if there are fewer than
+ * two votes, or if other words in the text could change the scenario.
  *
- * @throws {InputError} if the input has only votes, and it is unclear which number in them is the sid
+ * @throws {InputError} if the input has only votes, and it is unclear which number in a vote is the sid
  */
 export function readVoteList(text: string, file: string): Description | undefined {
   if (text.length > maxLength) return undefined;
@@ -57,7 +57,7 @@ export function readVoteList(text: string, file: string): Description | undefine
   return heading ? description : recordAssumedOrder(description, first.numbers, order);
 }
 
-/** Matches the outcome labels used in diagrams, such as `(elected)`. */
+/** Matches a label such as `(elected)`, which diagrams in articles put next to a vote. */
 const outcome =
   /[[(]\s*(?:(?:not |un)?elected|(?:new |the )?leader|winner|wins|loses|lost|[未没]?(?:被?选中|当选)(?:为?新?的?\s*(?:leader|领导者))?|落选|胜出)\s*[\])]/giu;
 
@@ -82,7 +82,7 @@ function hasOtherInformation(around: string, sids: readonly string[]): boolean {
     (of === undefined ? sids.includes(number) : Number(number) === sids.length) ? " " : all,
   );
   const afterFirstVote = others.slice(others.indexOf("\0")).replace(harmlessWords, " ");
-  // Server names such as A or B count as information too. In `A (7, 1)`, the 7 may be an epoch and not a sid.
+  // Also return true for server names such as A or B. In `A (7, 1)`, A is the server, so the 7 may not be a sid.
   return (
     hasSignificantWords(others) ||
     /\p{L}{2}/u.test(afterFirstVote) ||

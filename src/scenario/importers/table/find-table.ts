@@ -60,8 +60,8 @@ function blanked(text: string): string {
 const spreadsheetError = /^\s*(?:#(?:N\/A\b|[A-Z][A-Z/0_]+[!?])|#{3,}[,;\t])/;
 
 /**
- * Returns an error for each line such as `#3,9`, which could be a comment or the row of server #3. If server 3 has
- * another row, the line counts as a comment.
+ * Returns an error for each line such as `#3,9`, because it could be a comment or the row of server #3. There is no
+ * error if server 3 already has a row.
  */
 function findUnclearComments(
   { header, rows }: Table,
@@ -82,8 +82,8 @@ function findUnclearComments(
 }
 
 /**
- * Returns the lines from index `from` on, with comment lines made empty. If every line looks like a comment, nothing is
- * changed: the servers are probably named `#1`, `#2` and so on.
+ * Returns the lines from index `from` on, with comments removed. If all lines start with `#`, they are kept: the
+ * servers are probably named `#1`, `#2` and so on.
  */
 function withoutComments(lines: readonly string[], from: number): readonly string[] {
   const below = lines.slice(from);
@@ -159,7 +159,7 @@ function readOneCellPerLine(lines: readonly string[]): Table | undefined {
       return { cells: own, line: own[0]?.line ?? 1, isSeparated: true };
     });
     const [header, ...servers] = rows;
-    // If the second row would start with a column name, the header is not finished yet. Try more columns.
+    // The first `count` cells should be the whole header. If the next cell is a column name too, try more columns.
     if (matchColumnName(cells[count]?.text ?? "")) continue;
     const isServer = (row: Row) => header && startsWithSid({ header, rows: [row] });
     if (header && isHeader(header) && servers.every(isServer)) return { header, rows: servers };

@@ -43,7 +43,6 @@ function columnsOf({ cells }: Row): Columns {
   });
 }
 
-/** Returns the index of the sid column, or -1. */
 export function findSidColumn(header: Row): number {
   return columnsOf(header).indexOf("sid");
 }
@@ -59,7 +58,7 @@ export function tableToDescription(written: Table, file: string): Description {
     const isDuplicate = matchColumnName(cell.text) && header.cells.slice(0, at).some(({ text }) => text === cell.text);
     if (isDuplicate) report(cell, ["givenTwice", quote(cell.text)]);
     const known = matchColumnName(cell.text)?.column;
-    // No warning is needed for a column that is unnamed, in use, or a duplicate.
+    // Warn only about unknown columns. Skip a column that has no name, is used, or repeats a known field.
     if (cell.text === "" || columns[at] || columnFields.some((field) => field === known)) continue;
     const fault = known ? undefined : unknownNameErrorCode("field", cell.text, columnFields);
     if (fault?.[0] === "unknownNear") report(cell, fault);
@@ -79,8 +78,8 @@ export function tableToDescription(written: Table, file: string): Description {
       columns.flatMap((column, at) => {
         const { text = "" } = cells[at] ?? {};
         if (!column || (text === "" && !isRequiredCell(column, isUsed[at]))) return [];
-        // An empty epoch cell may come from merged spreadsheet cells, so the default epoch could be wrong. Pass null,
-        // so that validation reports an error.
+        // Pass null for an empty epoch cell, so that validation reports it. A default epoch could be wrong, because
+        // merged spreadsheet cells also look empty.
         return { column, name: header.cells[at]?.text ?? "", value: text === "" && column === "epoch" ? null : text };
       }),
     );
@@ -141,15 +140,15 @@ function expandSidRange(row: Row, at: number): readonly Row[] {
   return sids.map((sid) => ({ ...row, cells: cellsForSid(sid) }));
 }
 
-/** Returns true if an empty cell in this column must not be skipped, because the column affects the election. */
+/** Returns true if every server needs a value in this column. `isUsed` says whether any server has one. */
 function isRequiredCell(column: Column, isUsed: boolean | undefined): boolean {
   return column === "zxid" || (isUsed === true && ["epoch", "counter", "isUp"].includes(column));
 }
 
 /**
- * Replaces the unusable columns with undefined:
- * - a status column with a cell that cannot be parsed
- * - a column of zxid counters, if the table has full zxids too or has no epochs
+ * Marks these columns as unused (undefined):
+ * - a yes/no column, such as "down", if one of its cells is not understood
+ * - a column of zxid counters (the 8 in `1:8`), if the table has full zxids or has no epochs
  */
 function keepUsableColumns(columns: Columns, { rows }: Table): Columns {
   const needsCounter = columns.includes("epoch") && !columns.includes("zxid");
@@ -157,19 +156,18 @@ function keepUsableColumns(columns: Columns, { rows }: Table): Columns {
     if (column === "counter") return needsCounter ? column : undefined;
     if (!isStatusColumn(column)) return column;
     const given = rows.map(({ cells }) => cells[at]?.text ?? "");
-    // In an "is up" column, an empty cell normally means no. It is ambiguous if other cells say "no" explicitly.
+    // In a column such as "is up", an empty cell means "no". But if other cells say "no", its meaning is unclear.
     const isAmbiguous =
       column === "isUp" && given.includes("") && given.some((text) => text && parseStatusCell(column, text)?.isDown);
     return !isAmbiguous && given.every((text) => parseStatusCell(column, text)) ? column : undefined;
   });
 }
 
-/** Matches the labels of a spreadsheet's summary row. */
 const summaryRowLabel = /^(?:(?:grand )?totals?|sum|average|mean|合计|总计|總計|合計|小计|平均)[:：]?$/i;
 
 /**
- * Returns the table rows that describe servers. Reports an error if a second table follows, or a setting such as
- * `leader: 3`.
+ * Returns the table rows that describe servers. Reports an error if a second table or a line such as `leader: 3`
+ * follows them.
  */
 function serverRows({ rows }: Table, columns: Columns, report: (cell: Cell, fault: ErrorCode) => void): readonly Row[] {
   const sid = columns.indexOf("sid");

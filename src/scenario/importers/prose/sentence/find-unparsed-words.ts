@@ -18,7 +18,7 @@ export interface WordUsage {
 /** A word that could change the election and that the sentence parser did not use. */
 export interface UnparsedWord {
   readonly word: Token;
-  /** True if the word is in a mere remark, such as "S1 has 2 votes", which mentions no event, zxid or epoch. */
+  /** True if the word's clause mentions no event, zxid or epoch, as in "S1 has 2 votes". */
   readonly isRemark: boolean;
 }
 
@@ -101,7 +101,7 @@ function contradictsTextOrder({ words, actions }: WordUsage, index: number): boo
   }
   if (!/^(?:after|once|when|because|since|if|while)$/.test(text)) return false;
   if (text === "while" && words[index - 1]?.text === "a") return false;
-  // "A after B" is out of order, because B happens first. "A, and after B, C" is in the right order.
+  // In "A after B", B happens first although it is written last. "A, and after B, C" is fine.
   const [start] = rangeAround(words, index, isBoundary);
   const previous = words[index - 1];
   const [, end] = rangeAround(words, index, isClausePunctuation);
@@ -118,7 +118,7 @@ function unknownWordTest(text: string): (word: Token) => boolean {
   return ({ kind, at }) => kind === "word" && withoutNeutral[at] !== " ";
 }
 
-/** Returns true for a sentence such as "The power goes out": it has unknown words, and none about elections or data. */
+/** Returns true if a sentence has unknown words and says nothing about elections or data: "The power goes out". */
 export function isOpaque(text: string, words: readonly Token[]): boolean {
   const hasTopic = words.some(({ kind }) => /^(?:talk|elected|work|ask|data|up|zxid|epoch|sid|label)$/.test(kind));
   return !hasTopic && !/\b(?:data|history)\b|数据/i.test(text) && words.some(unknownWordTest(text));

@@ -45,7 +45,7 @@ export function readEvent(state: ParserState, event: ServerEventKind): void {
     }
   }
   if ((!who && state.isInQuestion) || (who === subject && hasUnparsedSubject(state))) state.refuse();
-  // The single word "down" is not an event. It is a status in a server list, as in `S3, down`.
+  // Record the event, unless the whole sentence is one word such as "down". That is a status in a server list.
   else if (who || state.words.length > 1) {
     const inTurn = state.isNear("inTurn") ? (who?.sids ?? []) : [];
     const each: readonly ServerReference[] =

@@ -30,7 +30,7 @@ export function readPartition(state: ParserState): void {
     }
   }
   const [first, second, ...more] = groups;
-  // If there is only one list, split it at its last "and": `into 1, 2 and 3, 4, 5` gives two sides.
+  // In `splits into 1, 2 and 3, 4, 5`, both sides were parsed as one list. Divide that list at its last "and".
   const { sids = [], before } = first ?? {};
   const sides = second ? groups.map((group) => group.sids) : [sids.slice(0, before), sids.slice(before)];
   if (state.isNegated || !first || more.length > 8 || (!second && before === undefined)) state.refuse();

@@ -19,9 +19,7 @@ export interface ParsedSentence {
   readonly unparsedWords: readonly UnparsedWord[];
   /** True if the parser understood nothing in the sentence, as in "The power goes out". */
   readonly isOpaque: boolean;
-  /** True if the sentence contains numbers whose meaning is unknown. */
   readonly hasUnknownNumbers: boolean;
-  /** The sids of the servers that the sentence names. */
   readonly namedSids: readonly number[];
   /** True if the sentence mentions voting, a leader or a follower. */
   readonly mentionsVoting: boolean;
@@ -58,7 +56,7 @@ export function parseSentence(text: string, words: readonly Token[]): ParsedSent
   };
 }
 
-/** Reads the next server reference or single token, and advances past it. */
+/** Parses the next token, or the next phrase if it names servers (`S1 and S2`), and moves past it. */
 function readNextWord(state: ParserState): void {
   const word = state.words[state.at];
   if (!word) return;

@@ -4,16 +4,13 @@ import type { Token } from "./tokenize.ts";
 /** A phrase that refers to servers, such as "S1 and S2", "the leader", "it" or "two servers". */
 export interface ServerReference {
   readonly sids: readonly number[];
-  /** Set if the phrase uses a role or a pronoun, such as "the leader", "it" or "the others". It may list sids too. */
+  /** The role or pronoun in the phrase, such as "the leader" or "it". The phrase may name sids too. */
   readonly meant?: "leader" | "newLeader" | "followers" | "it" | "others" | "all" | "network";
   /** The number of servers, if the phrase does not say which ones: `2 servers`. */
   readonly any?: number;
   /** True if the phrase counts only part of the ensemble (`2 followers`), so the number is not the ensemble's size. */
   readonly isPart?: boolean;
-  /**
-   * The number of sids before the last "and". In `splits into 1, 2 and 3, 4, 5` it is 2, which shows where the first
-   * side of the partition ends.
-   */
+  /** How many sids come before the last "and": 2 in `1, 2 and 3, 4, 5`. It separates the two sides of a partition. */
   readonly before?: number;
 }
 
@@ -61,7 +58,7 @@ export function parseNumberList(
   return { found, next, ...(before !== undefined && before < found.length && { before }) };
 }
 
-/** Detects a list such as `3、5 号`, where the final 号 marks all the numbers as server ids. */
+/** Detects a Chinese list such as `3、5 号` ("numbers 3 and 5"), in which one final 号 marks all numbers as sids. */
 const hasSidSuffix = (words: readonly Token[], at: number) =>
   words[at - 1]?.kind === "and" && /^\d+ ?号$/.test(words[at]?.text ?? "");
 
@@ -81,7 +78,7 @@ function isServerCount(words: readonly Token[], at: number): boolean {
   );
 }
 
-/** Parses a server reference that starts at token `from`. Returns undefined if there is none. */
+/** Parses a phrase such as `S1 and S2` or `2 servers` at token `from`. Returns undefined if there is none. */
 export function parseServerReference(words: readonly Token[], from: number): Found<ServerReference> | undefined {
   const first = words[from];
   if (first?.value === undefined) return undefined;

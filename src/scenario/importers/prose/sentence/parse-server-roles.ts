@@ -5,13 +5,15 @@ import { isServerNameToken } from "./parse-server-reference.ts";
 import type { ParserState } from "./parser-state.ts";
 import { setSubjectByRole } from "./track-sentence-subject.ts";
 
-/** Handles the word "leader": either a statement (`S3 is the leader`) or a new subject (`the leader crashes`). */
+/**
+ * Handles the word "leader". It either says who leads (`S3 is the leader`) or is the subject (`the leader crashes`).
+ */
 export function readLeader(state: ParserState): void {
   const before = state.words[state.at - 2];
   const preceding = state.words.slice(0, state.at - 1).filter(({ kind }) => kind !== "fill");
   // In `S3 is elected as the leader`, the word "elected" has already made S3 the leader, so skip "leader".
   if (preceding.findLast(({ kind }) => kind !== "is")?.kind === "elected" && state.hasPredicate) return;
-  // Detect "is the leader" as the subject's second verb, as in `S3 wins the election and is the leader`.
+  // In `S3 wins the election and is the leader`, "is the leader" is still about S3.
   const clause = preceding.slice(
     preceding.findLastIndex(({ kind, text }) => kind === "sign" && /[,:;]/.test(text)) + 1,
   );
@@ -54,10 +56,7 @@ export function readElected(state: ParserState): void {
   state.isNegated = false;
 }
 
-/**
- * Handles the word "observer". The servers may be named before it (`S4 is an observer`) or after it (`observers: 4,
- * 5`).
- */
+/** Handles the word "observer", as in `S4 is an observer` or `observers: 4, 5`. */
 export function readObserver(state: ParserState): void {
   const { subject } = state;
   if (state.isInQuestion) return;
@@ -70,7 +69,7 @@ export function readObserver(state: ParserState): void {
   else state.expectedList = "observers";
 }
 
-/** Handles the word "follower", as in `the followers crash`. `S1 is a follower` changes nothing. */
+/** Handles the word "follower", as in `the followers crash`. A statement such as `S1 is a follower` is ignored. */
 export function readFollower(state: ParserState): void {
   // In "S3 crashes, and a follower too", the follower is a second server and not S3.
   const isAnother =

@@ -22,7 +22,7 @@ export function readStart(state: ParserState): void {
     (subject?.meant === "it" && state.isNear("inTurn")) ||
     state.facts.some((fact) => fact.says === "start" && fact.inOrder && fact.who === subject)
   ) {
-    // Skip this "start": a phrase such as "in the order 1, 2, 3" already says that these servers start.
+    // Skip the word "start" if a phrase such as "in the order 1, 2, 3" already records the start.
     state.consume();
   } else {
     const isLate =
@@ -40,7 +40,7 @@ export function readStart(state: ParserState): void {
           ? "first"
           : undefined;
     const following = subject && subject.any === undefined ? undefined : parseServerReference(state.words, state.at);
-    // In `3 servers: start 1, then 2`, the servers after the verb replace "3 servers" as the subject.
+    // In `3 servers: start 1, then 2`, the sids after "start" say which servers start. "3 servers" is only a count.
     if (following) finishSubject(state);
     const who = following?.found ?? subject;
     state.at = following?.next ?? state.at;
@@ -52,7 +52,8 @@ export function readStart(state: ParserState): void {
       )
     )
       state.consume();
-    // In "5 servers start with S3", a number follows the verb, so the sentence is more than a count of servers.
+    // "5 servers start" only gives the number of servers. Reject "5 servers start with S3", because S3 would be
+    // ignored.
     const hasNumbersAfterVerb =
       who === subject &&
       clauseAround(state.words, state.currentToken).some(
@@ -85,7 +86,7 @@ export function readStartOrder(state: ParserState): void {
     state.refuse();
     return;
   }
-  // "In turn" can also describe crashes, restarts or pauses, as in `5号和4号先后宕机` ("5 and 4 crash in turn").
+  // Leave "in turn" to the event parser if it is about crashes, restarts or pauses: "S5 and S4 crash in turn".
   if (subject && (state.isNear("down") || state.isNear("back") || state.isNear("pause"))) {
     if (subject.sids.length > 1) state.consume();
     return;

@@ -43,7 +43,7 @@ export function readFieldValue(state: ParserState, says: "zxid" | "epoch" | "sid
     }
     of = [lastNamedSid];
   }
-  // A single value applies to every server only if the clause says "all". "S1 starts with zxid 9" does not.
+  // In "S1 starts with zxid 9", the 9 is not every server's zxid. That would need the word "all".
   const isShared =
     state.subject?.sids.length === 1 &&
     clauseAround(state.words, state.currentToken).some(({ kind }) => kind === "all");
@@ -56,7 +56,7 @@ export function readFieldValue(state: ParserState, says: "zxid" | "epoch" | "sid
 export function readBareNumber(state: ParserState, { value = 0 }: Token): void {
   const before = state.words.slice(0, state.at - 1).findLast(({ kind }) => kind !== "fill" && kind !== "is");
   const [sid, ...more] = state.hasPredicate ? [] : (state.subject?.sids ?? []);
-  // In `Server 1 has a zxid of 100, server 2 one of 90`, the unlabelled 90 is also a zxid.
+  // In `Server 1 has a zxid of 100, server 2 has 90`, the 90 is a zxid too.
   if (sid !== undefined && more.length === 0 && state.lastField !== undefined && before?.value === sid)
     state.addPredicate({ says: state.lastField, of: [sid], values: [value] });
   // A number is harmless in `3 votes` or `votes for 3`. Anywhere else, mark it as not understood.

@@ -89,7 +89,8 @@ export const tokenHandlers: { readonly [kind in TokenKind]?: (state: ParserState
   not: readNegation,
   joint: readConjunction,
   talk: (state) => {
-    // A remark about voting is harmless, unless it has an unknown verb: `S3 explodes during the election`.
+    // Ignore a remark about voting, such as `S3 votes`. Do not ignore `S3 explodes during the election`, which has an
+    // unknown verb.
     if (!hasUnknownPredicate(state)) state.hasHarmlessVerb = true;
   },
   up: readStillUp,
@@ -136,7 +137,8 @@ function readNegation(state: ParserState): void {
 /** Handles a word that starts a new clause, such as "if", "after" or "then". */
 function readConjunction(state: ParserState): void {
   if (hasUnknownPredicate(state)) state.refuseUnknown();
-  // A new clause ends any question or negation. The subject stays, because the new clause may be about it too.
+  // A question or a "not" ends with its clause. The subject is kept, because the next clause may be about the same
+  // servers.
   state.isInQuestion = false;
   state.isNegated = false;
   const isNext =

@@ -18,19 +18,19 @@ export class ParserState {
    * True once the subject has its verb, such as "crashes" after "S3". The next server name then starts a new subject.
    */
   hasPredicate = false;
-  /** True after a negation such as "not", until a verb uses it or the clause ends. */
+  /** True if the parser has read a word such as "not" and has not yet applied it to a verb. */
   isNegated = false;
-  /** What the next list of servers in the sentence means: the observers ("the observers are …") or the start order. */
+  /** Set if a list of servers should come next. The list names the observers, or gives the start order. */
   expectedList: "observers" | "order" | undefined;
   /** True if the current clause is a question, so it states nothing about the servers. */
   isInQuestion = false;
-  /** True if the subject is followed by a harmless word, as in "S1 votes" or "S1 syncs". */
+  /** True if the subject has a verb that does not change the scenario, as in "S1 votes" or "S1 syncs". */
   hasHarmlessVerb = false;
   /** True if the parser has read "then" and no event has followed it yet. */
   isAfterThen = false;
-  /** True after "too" or "also". In "S5 crashes, and S3 too", it shows that S3 crashes. */
+  /** True if "too" or "also" follows the subject. In "S5 crashes, and S3 too", this means that S3 crashes. */
   isAfterAlso = false;
-  /** The field that the sentence mentioned last. A later number without a label is a value of this field. */
+  /** The field that the sentence mentioned last. A later number without a label belongs to this field too. */
   lastField: "zxid" | "epoch" | undefined;
   /** The offset in the sentence at which the current subject begins. */
   subjectFrom = 0;
@@ -62,7 +62,7 @@ export class ParserState {
   }
 
   /**
-   * Records a statement, and marks only the words of its subject ("S3") as understood.
+   * Records a statement such as "S3 crashes". Unlike `add`, it marks only the subject ("S3") as understood.
    *
    * @param origin the index of the token that produced the statement
    */
@@ -103,8 +103,7 @@ export class ParserState {
   }
 
   /**
-   * Records a statement about the sentence's subject. If the subject is a count ("five servers"), also records that
-   * count.
+   * Records a statement about the subject. For a subject such as "five servers", also records the number of servers.
    */
   addPredicate(content: Content): void {
     if (this.subject?.any !== undefined && !this.subject.isPart && !this.hasPredicate)

@@ -29,7 +29,9 @@ export type Fact = FactPosition &
         readonly event: ServerEventKind;
         readonly who: ServerReference;
         readonly isTogether?: true;
-        /** True if a word such as "then", "too" or "again" shows that this is a new event. */
+        /**
+         * True if a word such as "then", "too" or "again" shows that the event is new, and not one mentioned earlier.
+         */
         readonly isFurther?: boolean;
         /** True in a clause such as "after it crashes", which might just repeat an earlier event. */
         readonly isBackReference?: boolean;
@@ -43,7 +45,7 @@ export type Fact = FactPosition &
     | {
         readonly says: "start";
         readonly who: ServerReference;
-        /** True if the sentence says that this start follows another start: "then S3 starts", `3号后启动`. */
+        /** True if the sentence says that other servers started earlier, as in "then S3 starts". */
         readonly isFurther?: boolean;
         readonly when?: "first" | "later" | "last";
         readonly inOrder?: true;
@@ -56,7 +58,7 @@ export type Fact = FactPosition &
     /**
      * States that the network is split into `sides`. If only one side is given, the other servers form the second.
      *
-     * `isLink` is set for "S1 cannot reach S2": both can still reach all other servers.
+     * `isLink` means that only one link is cut, as in "S1 cannot reach S2".
      */
     | {
         readonly says: "split";

@@ -158,7 +158,7 @@ const lexicon = {
     `(?:who(?:m|se)?|which|what)(?: (?:one|${servers}|of (?:them|these|the ${servers})))?|how|why|where`,
     `谁|哪(?:一?[台个])?${serversInChinese}?|什么|怎么?样?|如何|请问|几[台个]|多少`,
   ],
-  /** Auxiliary verbs and particles that can form a yes/no question. */
+  /** Words such as "will" or "can", which may form a yes/no question. */
   whether: ["will|would|can|could|does|do|did|may|might|shall", "吗|能否|是否|能不能|会不会|可否|还?能|可以|会|将"],
   joint: [
     "if|when|after|once|while|because|since|until|before|but|so|then|now|suppose|assume|consider|imagine|take|say|given|suddenly|next",
@@ -200,8 +200,8 @@ const tokenPatterns: readonly (readonly [kind: TokenKind, form: string])[] = [
 const pattern = new RegExp(tokenPatterns.map(([, form]) => `(${form})`).join("|"), "gu");
 
 /**
- * Matches "A" as the English article (`A leader is…`), but not as a server name (`A crashes`). A following word that
- * ends in "s" or "d" is assumed to be a verb, so A is then a server.
+ * Matches "A" as an article (`A leader is…`), but not as a server name (`A crashes`). If the next word ends in "s" or
+ * "d", it is probably a verb, and A is a server.
  */
 const article =
   /^A (?!(?:is|was|has|had|and|or|then|now|also|goes|went|comes|came|down|up|lost|led|cannot|can|will|to|from)\b)[A-Za-z-]*(?:[^sd\W]|ss)\b/;
@@ -225,7 +225,7 @@ export function tokenize(text: string): readonly Token[] {
     const [kind] = tokenPatterns[match.indexOf(found, 1) - 1] ?? ["word"];
     const word = { kind, text: found, at: index };
     if (kind === "letter") {
-      // A lower-case letter is not a server name, and neither is the article in `A leader is needed`.
+      // A letter names a server only if it is a capital. The article in `A leader is needed` does not.
       const isName = text[index] !== found && !(found === "a" && article.test(text.slice(index, index + 30)));
       return isName ? { ...word, value: found.charCodeAt(0) - 96 } : { ...word, kind: "fill" };
     }

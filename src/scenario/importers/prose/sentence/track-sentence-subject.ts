@@ -5,7 +5,7 @@ import { parseServerReference, type ServerReference } from "./parse-server-refer
 import { actionFacts, type ParserState } from "./parser-state.ts";
 import type { TokenKind } from "./tokenize.ts";
 
-/** The kinds of token that can appear before a verb without changing its subject, such as "and" or "also". */
+/** Kinds of word that do not start a new subject, such as "and" and "also" in "S3 crashes and also restarts". */
 const connectingKinds: ReadonlySet<TokenKind> = new Set<TokenKind>([
   ...(["fill", "is", "sign", "and", "joint", "also", "all", "time", "together", "inTurn", "first", "last"] as const),
   ...(["it", "whether", "not", "word", "label"] as const),
@@ -20,8 +20,8 @@ export const isNamed = (who: ServerReference | undefined): boolean =>
   who !== undefined && (who.sids.length > 0 || who.meant === "leader");
 
 /**
- * Parses a phrase such as "S1 and S2" at the current position. A plain number counts as a server only in a context such
- * as "3 crashes".
+ * Parses a phrase such as "S1 and S2" at the current position. A plain number is read as a sid only if the context
+ * suggests it, as in "3 crashes".
  */
 export function findReferenceAtCursor(state: ParserState) {
   const found = parseServerReference(state.words, state.at);
@@ -56,8 +56,7 @@ export function findReferenceAtCursor(state: ParserState) {
 }
 
 /**
- * Handles a phrase that names servers. They usually become the subject, but can also complete a statement such as `the
- * leader is S3`.
+ * Handles a phrase that names servers, like "S3" in `S3 crashes` or `the leader is S3`.
  *
  * @param next the index of the token after the phrase
  */
@@ -105,7 +104,7 @@ export function readServerReference(state: ParserState, who: ServerReference, ne
     state.subject = { ...state.subject, sids: [...new Set([...state.subject.sids, ...who.sids])] };
     return;
   } else if (state.subject && !state.hasPredicate && !isOrderAt(state, next)) {
-    // In `3 servers: 1, 2 and 4`, the count matches the list, so the list gives the members of the ensemble.
+    // In `3 servers: 1, 2 and 4`, the list has three sids, so it names all members of the ensemble.
     const { subject } = state;
     if (subject.any !== undefined && subject.any === new Set(who.sids).size) {
       state.addPredicate({ says: "members", sids: who.sids });
@@ -122,15 +121,16 @@ export function readServerReference(state: ParserState, who: ServerReference, ne
 }
 
 /**
- * Returns true if a word for "order" follows a list of servers, as in `3、1、2 的顺序`. The list ends before token `next`.
+ * Returns true if the word "order" follows a list of servers, as in "3, 1, 2 in order". `next` is the first token after
+ * the list.
  */
 function isOrderAt(state: ParserState, next: number): boolean {
   return state.words.slice(next, next + 2).some(({ kind }) => kind === "inTurn");
 }
 
 /**
- * Ends the sentence's current subject. A subject without a verb may repeat an event: in `S5 crashes, then S3`, S3
- * crashes too.
+ * Finishes the current subject before a new one begins or the sentence ends. A subject without a verb may share the
+ * previous verb: in `S5 crashes, then S3`, S3 crashes too.
  */
 export function finishSubject(state: ParserState): void {
   const { subject } = state;
@@ -145,8 +145,7 @@ export function finishSubject(state: ParserState): void {
   const lastWord = state.subjectWords.at(-1);
   if (lastWord !== undefined && isInRemark(state.words, lastWord)) state.consumeSubject();
   const last = state.facts.findLast(({ says }) => says !== "count");
-  // A subject without a verb repeats the previous event: `S5 crashes, then S3`, or `S5 crashes, and so does the
-  // leader`.
+  // After "then" or "also", a subject without a verb shares the previous verb: `S5 crashes, then S3`.
   const repeatsEvent = state.isAfterThen || state.isAfterAlso;
   if (lacksVerb && repeatsEvent && last?.says === "event") {
     state.addAboutSubject({ says: "event", event: last.event, who: subject, isFurther: true });
@@ -171,7 +170,7 @@ export function finishSubject(state: ParserState): void {
     !state.facts.some((fact) => fact.end > state.subjectFrom)
   )
     state.addAboutSubject({ says: "up", who: subject });
-  // In `a fire destroys S3`, the unknown words come before the server. So forget them only after a subject was read.
+  // Keep unknown words that come before any subject, so that `a fire destroys S3` is rejected.
   if (subject !== undefined) state.unknownFrom = undefined;
   state.subject = undefined;
   state.subjectWords = [];
@@ -187,8 +186,8 @@ export function hasUnknownPredicate(state: ParserState): boolean {
 }
 
 /**
- * Returns true if the current verb may belong to servers that the parser did not recognise. In "S3 crashes and another
- * node restarts", it is not S3 that restarts.
+ * Returns true if the current verb may have a subject that the parser missed. Example: in "S3 crashes and another node
+ * restarts", the parser must not restart S3.
  */
 export function hasUnparsedSubject(state: ParserState): boolean {
   const { subject, words, currentToken } = state;
