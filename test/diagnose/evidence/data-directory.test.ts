@@ -1,4 +1,4 @@
-/** A data directory: what a server would find wrong in it is told from names and epochs alone. */
+/** Tests that problems in a data directory are detected from file names and epoch files, without a server log. */
 import { expect, test } from "vitest";
 import { main } from "../../../src/cli/parse-and-run-command.ts";
 import { fakeIo, run } from "../../cli/fake-io.ts";
@@ -15,7 +15,7 @@ async function problemIn(files: Readonly<Record<string, string>>) {
   return { code, problems: findings.map(({ kind, problem, sids }) => `${kind} ${problem} ${sids}`), looked };
 }
 
-/** Runs the program on files that are read as the bytes they are; tells which of them it left open. */
+/** Runs the program on binary files, given as Latin-1 strings. The result lists the files that it left open. */
 async function runWith(
   files: ReadonlyMap<string, string>,
   argv: readonly string[],

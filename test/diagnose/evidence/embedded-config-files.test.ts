@@ -1,4 +1,4 @@
-/** Issues and mails: configurations between sentences, beside a log. */
+/** Tests configurations that are embedded in the prose of an issue or an email, next to a log. */
 import { describe, expect, test } from "vitest";
 import { run } from "../../cli/fake-io.ts";
 import { cfg, logOf, refused } from "../support/log-builder.ts";
@@ -124,7 +124,7 @@ describe("a myid file that cat cannot find", () => {
 
   test("is not reported if it was written later, or if dataDir is another folder", async () => {
     expect((await diagnosis(lacking + asked("2"))).told).toEqual([]);
-    // As it stands there without a line break.
+    // If the myid file has no final line break, the next prompt follows the id on the same line.
     expect((await diagnosis(lacking + asked("2[root@zk2 ~]# jps"))).told).toEqual([]);
     const config = cfg([1, 2, 3]).replace(/dataDir=.*/, "dataDir=/data");
     expect((await diagnosis(`${lacking}[root@zk2 ~]# cat zoo.cfg\n${config}`)).told).toEqual([]);
@@ -153,9 +153,9 @@ describe("a host whose own name is 127.0.0.1 in /etc/hosts", () => {
   });
 
   test.each([
-    ["another name", hosts("localhost") + config()],
-    ["every address", hosts("localhost zk1") + config("quorumListenOnAllIPs=true")],
-    ["it serves", hosts("localhost zk1") + config() + status("Mode: follower")],
+    ["only localhost maps to 127.0.0.1", hosts("localhost") + config()],
+    ["the server listens on all addresses", hosts("localhost zk1") + config("quorumListenOnAllIPs=true")],
+    ["the server is a follower", hosts("localhost zk1") + config() + status("Mode: follower")],
   ])("is not reported in this case: %s", async (_, text) => {
     expect((await diagnosis(text)).told.join()).not.toContain("loopback");
   });

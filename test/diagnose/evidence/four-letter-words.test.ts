@@ -1,4 +1,4 @@
-/** What people copy from a terminal, or save, when they ask servers how they are. */
+/** Tests status responses (srvr, mntr, zkServer.sh status and others) that users paste or save to a file. */
 
 import { describe, expect, test } from "vitest";
 import { commandTarget } from "../../../src/diagnose/evidence/pasted-text/host-name-in-shell-command.ts";
@@ -16,7 +16,7 @@ const told = (text: string) =>
     leader,
   }));
 
-/** The exit code for a pasted text, and what is found in it. */
+/** Returns the exit code and the findings for pasted text. */
 async function diagnosis(text: string) {
   const { code, out } = await run(["diagnose", "paste.txt", "--json"], { files: { "paste.txt": text } });
   const { findings } = JSON.parse(out) as { findings: { kind: string; sids: number[] }[] };
@@ -62,7 +62,7 @@ describe("only a server's last status counts", () => {
   test("a failover does not show two leaders", async () => {
     const after = status("zk3", "Mode: leader") + status("zk2", "Mode: follower");
     expect(await diagnosis(before + after)).toEqual({ code: 0, findings: ["answer 1,2,3"] });
-    // The one that was stopped is not asked again.
+    // The old leader was stopped, so the user does not query it again.
     expect(await diagnosis(before + status("zk3", "Mode: leader"))).toEqual({ code: 0, findings: ["answer 1,3"] });
     expect((await diagnosis(before + status("zk4", "Mode: leader"))).findings[0]).toBe("two-leaders 2,4");
   });
@@ -197,7 +197,7 @@ test("a container that is not running counts as no response", async () => {
     '$ docker compose exec zoo2 zkServer.sh status\nservice "zoo2" is not running\n' +
     "$ docker compose exec zoo3 zkServer.sh status\nMode: leader\n";
   expect(await diagnosis(text)).toEqual({ code: 1, findings: ["no-answer 2", "answer 3"] });
-  // Who says why it does not run says enough.
+  // The exit message explains why the container is down, so the missing response is not reported separately.
   const { out } = await run(["diagnose", "paste.txt"], {
     files: { "paste.txt": `${text}zoo2 exited with code 137\n` },
   });
@@ -230,7 +230,7 @@ test("a non-serving leader is identified from file names with addresses, or from
   expect(findings[0]).toHaveProperty("answers.1", expect.objectContaining({ sid: 14, mode: "leader", mute: true }));
   const nameless = await diagnosed(answers(["a.txt", "b.txt", "c.txt"]));
   expect(nameless.findings.map(({ kind }) => kind)).toEqual(["answer"]);
-  // One of three is not there: it may be the leader.
+  // One of the three responses is missing, and that server may be the leader.
   const two = await diagnosed(answers(["a.txt", "b.txt"]));
   expect(two.findings.map(({ kind }) => kind)).toContain("not-serving");
 });
@@ -292,7 +292,7 @@ describe("status output next to a log that does not show the leader", () => {
 
   test.each([
     ["zk", { leader: 3, following: [1, 2] }],
-    // Names that say no id.
+    // These host names contain no server id.
     ["db-", { leader: null }],
   ])("shows the leader, whether before or after the log: %s", async (name, service) => {
     const all = ["follower", "follower", "leader"].map((mode, at) => status(`${name}${"abc"[at]}`, mode)).join("");
@@ -310,9 +310,9 @@ describe("status output next to a log that does not show the leader", () => {
     const early = refused(0, 1);
     const logs = [logOf(3, early, ...leads), logOf(2, early, [1, "FOLLOWING"]), logOf(2, [0, "LOOKING"], early)];
     for (const log of logs) expect((await told(all + log)).code).toBe(0);
-    // Who leads, and says so itself, has its quorum.
+    // A server that reports "Mode: leader" has a quorum.
     expect((await told(status("zk3", "leader") + logOf(3, ...leads))).code).toBe(0);
-    // Whoever was refused, and does not answer, may be down.
+    // S1 refused a connection and has no status output, so it may be down.
     expect((await told(status("zk2", "follower") + status("zk3", "leader") + logOf(2, early))).code).not.toBe(0);
   });
 
@@ -337,7 +337,7 @@ test("another server's status shows that a LOOKING server is left out", async ()
   expect(await told("[root@zk1 ~]# zkServer.sh status\nMode: leader\n")).toBe("left-out 1");
   expect(await told("$ echo mntr | nc zk1 2181\nzk_version\t3.8.0\nzk_server_state\tleader\n")).toBe("left-out 1");
   expect(await told("[root@zk2 ~]# zkServer.sh status\nMode: follower\n")).toBe("left-out null");
-  // It was asked before that server ended, or before this one began to look.
+  // Outdated status is ignored: S1 refused connections afterwards, or S3 was queried before it started LOOKING.
   const refusedAfter = logOf(3, [0, "LOOKING"], refused(0.1, 1), ...waits, refused(13, 1));
   expect(await told("[root@zk1 ~]# zkServer.sh status\nMode: leader\n", refusedAfter)).not.toMatch(/^left-out/);
   expect(await told("[root@zk3 ~]# zkServer.sh status\nMode: follower\n")).not.toMatch(/^left-out/);
@@ -367,15 +367,15 @@ describe("a server that is queried under two names", () => {
   const all = hosts.map((host, at) => status(host, modes[at] ?? "")).join("");
 
   test.each([
-    ["its address", all + modes.map((mode, at) => called(`10.0.0.${at + 11}`, mode)).join("")],
-    ["the address of the leader alone", all + called("10.0.0.12", "leader")],
-    ["its name with the domain", all + called("beta.example.net", "leader")],
-    ["a container by its id", `${all}root@3f2a9c1b7d2e:/apache-zookeeper# zkServer.sh status\nMode: leader\n`],
+    ["by name and by address", all + modes.map((mode, at) => called(`10.0.0.${at + 11}`, mode)).join("")],
+    ["only the leader is also queried by address", all + called("10.0.0.12", "leader")],
+    ["by short name and by qualified name", all + called("beta.example.net", "leader")],
+    ["by name and by container id", `${all}root@3f2a9c1b7d2e:/apache-zookeeper# zkServer.sh status\nMode: leader\n`],
     [
-      "ports of its own machine",
+      "by name and through ports on localhost",
       `${all}${[2181, 2182].map((port, at) => `$ echo srvr | nc localhost ${port}\nMode: ${modes[at]}\n`).join("")}`,
     ],
-    ["a machine of a cloud", status("ip-10-0-0-12", "leader") + called("10.0.0.12", "leader")],
+    ["by a cloud host name and by the address in it", status("ip-10-0-0-12", "leader") + called("10.0.0.12", "leader")],
   ])("is not a second leader: %s", async (_, text) => {
     expect((await diagnosis(text)).code).toBe(0);
   });
@@ -428,7 +428,7 @@ describe("responses from several servers", () => {
       `$ for i in 1 2 3; do echo "== zk$i"; echo srvr | nc 10.0.0.$i 2181; done\n== zk1\n${srvr("leader")}== zk2\n== zk3\n${srvr("follower")}$ `,
     ],
     [
-      "asked one by one",
+      "queried one by one",
       `$ echo srvr | nc zk1 2181\n${srvr("leader")}$ echo srvr | nc zk2 2181\n$ echo srvr | nc zk3 2181\n${srvr("follower")}`,
     ],
     ["refused in Chinese", `== zk1\n${srvr("leader")}== zk2\nNcat: 拒绝连接.\n== zk3\n${srvr("follower")}`],

@@ -1,10 +1,10 @@
-/** What terminals show of machines beside logs: firewalls, ports, processes. */
+/** Tests terminal output about hosts: firewalls, ports and processes. */
 import { describe, expect, test } from "vitest";
 import type { Finding } from "../../../src/diagnose/model/finding.ts";
 import { run } from "../../cli/fake-io.ts";
 import { cfg, logOf, type Said } from "../support/log-builder.ts";
 
-/** The findings of a text, and the exit code: each with its severity, servers, hosts, ports and first line. */
+/** Returns one line per finding (severity, kind, servers, hosts, ports and first evidence line), then the exit code. */
 async function told(text: string): Promise<string[]> {
   const { out, code } = await run(["diagnose", "post.txt", "--json"], { files: { "post.txt": text } });
   if (out === "") return [`exit ${code}`];
@@ -25,7 +25,7 @@ const at = (host: string, command: string) => `[root@${host} ~]# ${command}\n`;
 const zone = (ports: string, more = "") =>
   `public (active)\n  target: default\n  interfaces: ens33\n  sources: \n  services: ssh\n  ports: ${ports}\n  rich rules: ${more}\n`;
 
-/** S1 looks for a leader, and cannot connect to the other two. */
+/** Returns a log in which S1 is LOOKING and cannot connect to the other two servers. */
 const cut = (cause: string) =>
   logOf(
     1,
@@ -51,7 +51,7 @@ describe("firewalls", () => {
       ":2",
     ],
     [
-      "iptables -L -n, as CentOS 6 has it",
+      "iptables -L -n on CentOS 6",
       `${at("zk2", "iptables -L -n")}Chain INPUT (policy ACCEPT)\ntarget     prot opt source               destination\nACCEPT     all  --  0.0.0.0/0            0.0.0.0/0           state RELATED,ESTABLISHED\nACCEPT     all  --  0.0.0.0/0            0.0.0.0/0\nACCEPT     tcp  --  0.0.0.0/0            0.0.0.0/0           state NEW tcp dpt:2181\nREJECT     all  --  0.0.0.0/0            0.0.0.0/0           reject-with icmp-host-prohibited\n`,
       "zk2",
       ":2",
@@ -77,25 +77,28 @@ describe("firewalls", () => {
   });
 
   test.each([
-    ["a range with them", `${at("zk2", "firewall-cmd --list-ports")}2181/tcp 2888-3888/tcp\n`],
     [
-      "a rule for all ports of some hosts",
+      "a port range includes the quorum and election ports",
+      `${at("zk2", "firewall-cmd --list-ports")}2181/tcp 2888-3888/tcp\n`,
+    ],
+    [
+      "a rule opens all ports to some hosts",
       at("zk2", "firewall-cmd --list-all") + zone("", '\n\trule family="ipv4" source address="10.0.0.0/24" accept'),
     ],
     [
-      "those of Kubernetes, for some connections alone",
+      "Kubernetes rules drop only some connections",
       `${at("zk2", "iptables -L -n")}Chain INPUT (policy ACCEPT)\ntarget     prot opt source               destination\nKUBE-FIREWALL  all  --  0.0.0.0/0            0.0.0.0/0\n\nChain KUBE-FIREWALL (2 references)\ntarget     prot opt source               destination\nDROP       all  -- !127.0.0.0/8          127.0.0.0/8          /* block */ ! ctstate RELATED,ESTABLISHED,DNAT\nDROP       all  --  0.0.0.0/0            0.0.0.0/0            mark match 0x8000/0x8000\n`,
     ],
-    ["one that is off", `${at("zk2", "firewall-cmd --state")}not running\n`],
+    ["firewalld is not running", `${at("zk2", "firewall-cmd --state")}not running\n`],
     [
-      "a unit that is off",
+      "the firewalld unit is inactive",
       `${at("zk2", "systemctl status firewalld")}● firewalld.service - firewalld\n   Loaded: loaded\n   Active: inactive (dead)\n`,
     ],
     [
-      "no rules",
+      "iptables has no rules",
       `${at("zk2", "iptables -L -n")}Chain INPUT (policy ACCEPT)\ntarget     prot opt source               destination\n`,
     ],
-  ])("%s: there is no finding, and the result is inconclusive", async (_, text) => {
+  ])("a firewall that is not shown to block ZooKeeper gives no finding: %s", async (_, text) => {
     expect(await told(text)).toEqual(["exit 4"]);
   });
 
@@ -199,7 +202,7 @@ describe("containers", () => {
     expect(await told(text)).toEqual(["error unpublished [] my-zk 2888,3888 :1", "exit 1"]);
     const open = ps("0.0.0.0:2181->2181/tcp, 0.0.0.0:2888->2888/tcp, 0.0.0.0:3888->3888/tcp") + refused;
     expect((await told(open)).join()).not.toContain("unpublished");
-    // Within one network nobody needs that.
+    // Containers on the same Docker network do not need published ports.
     const near = ps("2888/tcp, 3888/tcp") + refused.replaceAll("/10.0.0.", "/172.18.0.");
     expect((await told(near)).join()).not.toContain("unpublished");
   });
@@ -250,16 +253,16 @@ test("a host is reported if other hosts use an address that it does not have", a
     "exit 1",
   ]);
   expect((await told(hosts("10.0.0.12") + own)).join()).not.toContain("other-address");
-  // That of a cloud, which its machine does not know.
+  // A cloud host does not list its public address on any interface.
   expect((await told(hosts("47.96.0.2") + own)).join()).not.toContain("other-address");
 });
 
 test.each([
-  ["systemd", "[Service]\nExecStart=/opt/zk/bin/zkServer.sh start\n", true],
-  ["systemd, as it should be", "[Service]\nType=forking\nExecStart=/opt/zk/bin/zkServer.sh start\n", false],
-  ["systemd, in the foreground", "[Service]\nExecStart=/opt/zk/bin/zkServer.sh start-foreground\n", false],
+  ["systemd without Type=forking", "[Service]\nExecStart=/opt/zk/bin/zkServer.sh start\n", true],
+  ["systemd with Type=forking", "[Service]\nType=forking\nExecStart=/opt/zk/bin/zkServer.sh start\n", false],
+  ["systemd with start-foreground", "[Service]\nExecStart=/opt/zk/bin/zkServer.sh start-foreground\n", false],
   ["Supervisor", "[program:zk]\ncommand=/opt/zk/bin/zkServer.sh start\nautorestart=true\n", true],
-])("a start command that returns immediately is checked for %s", async (_, text, isTold) => {
+])("a start command that returns immediately is reported unless the supervisor expects it: %s", async (_, text, isTold) => {
   expect((await told(text)).join().includes("unit-returns")).toBe(isTold);
 });
 
@@ -361,7 +364,7 @@ describe("a correct systemd unit", () => {
     const service = unit(start, type);
     const both = await diagnose({ "zookeeper.service": service, "zoo.cfg": cfg([1, 2, 3]) });
     expect(both).toMatchObject({ code: 0, err: "" });
-    // Alone it says nothing of a server.
+    // Without other input, a unit file shows nothing about the state of a server.
     expect(await diagnose({ "zookeeper.service": service })).toMatchObject({ code: 4, err: "" });
   });
 

@@ -1,4 +1,4 @@
-/** Myid files of several hosts, as one command shows them. */
+/** Tests myid values of one or more hosts in the output of a shell command. */
 
 import { expect, test } from "vitest";
 import { readPrintedMyids } from "../../../src/diagnose/evidence/pasted-text/myid-file-contents.ts";
@@ -15,12 +15,16 @@ test.each([
     ["2 zk-0 1", "3 zk-1 2"],
   ],
   [
-    "one that names each",
+    "a loop that prints each host name",
     '$ for i in 0 1; do echo "myid zk-$i";kubectl exec zk-$i -- cat /data/myid; done\nmyid zk-0\n1\nmyid zk-1\n1\n',
     ["3 zk-0 1", "5 zk-1 1"],
   ],
-  ["a range, by ssh", "$ for h in zk{1..2}; do ssh $h cat /data/myid; done\n1\n2\n$ ", ["2 zk1 1", "3 zk2 2"]],
-  ["seq", "$ for i in $(seq 1 2); do docker exec zoo$i cat /data/myid; done\n1\n2\n", ["2 zoo1 1", "3 zoo2 2"]],
+  ["an ssh loop over a range", "$ for h in zk{1..2}; do ssh $h cat /data/myid; done\n1\n2\n$ ", ["2 zk1 1", "3 zk2 2"]],
+  [
+    "a loop over seq",
+    "$ for i in $(seq 1 2); do docker exec zoo$i cat /data/myid; done\n1\n2\n",
+    ["2 zoo1 1", "3 zoo2 2"],
+  ],
   ["pdsh", "$ pdsh -w zk[1-2] cat /data/myid\nzk2: 2\nzk1: 1\n", ["2 zk2 2", "3 zk1 1"]],
   ["ansible", '$ ansible zk -a "cat /data/myid"\nzk1 | CHANGED | rc=0 >>\n2\n', ["3 zk1 2"]],
   [
@@ -29,16 +33,20 @@ test.each([
     ["3 zk1 1", "6 zk2 2"],
   ],
   [
-    "a loop that asks more",
+    "a loop that also prints other files",
     '$ for n in 1 2; do echo "== zk$n"; ssh zk$n "cat /data/myid; grep ^server /conf/zoo.cfg"; done\n== zk1\n1\nserver.1=zk1:2888:3888\n== zk2\n1\nserver.1=zk1:2888:3888\n',
     ["3 zk1 1", "6 zk2 1"],
   ],
-  ["words, behind the name of a host", "zk1 $ cat /data/myid\nserver.1\n", ["2  server.1"]],
-  ["what is no id", "$ cat /data/myid\nthe number of this server\n$ ls\n", ["2  the number of this server"]],
-  ["what the shell says of one", "$ cat /data/myid\ncat: /data/myid: Permission denied\n", []],
-  ["what stands below a command alone", "$ cat /data/myid\nis what I tried.\nThanks\n", []],
-  ["one of them", "[root@zk1 ~]# cat /data/myid\n1[root@zk1 ~]# exit\n", ["2 zk1 1"]],
-])("myid values are read from command output: %s", (_, text, expected) => {
+  ["a non-numeric value, with a host name before the prompt", "zk1 $ cat /data/myid\nserver.1\n", ["2  server.1"]],
+  [
+    "a sentence instead of an id",
+    "$ cat /data/myid\nthe number of this server\n$ ls\n",
+    ["2  the number of this server"],
+  ],
+  ["an error from cat is ignored", "$ cat /data/myid\ncat: /data/myid: Permission denied\n", []],
+  ["prose below a quoted command is ignored", "$ cat /data/myid\nis what I tried.\nThanks\n", []],
+  ["a single file without a final line break", "[root@zk1 ~]# cat /data/myid\n1[root@zk1 ~]# exit\n", ["2 zk1 1"]],
+])("only the contents of myid files are read from command output: %s", (_, text, expected) => {
   expect(shown(text)).toEqual(expected);
 });
 

@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { run } from "../../cli/fake-io.ts";
 import { diagnosed } from "../support/rule-tester.ts";
 
-// Lists of processes say who runs, and not who leads.
+// A workload list shows which servers are running, but not which one is the leader.
 
 const told = async (text: string) => {
   const { code, out } = await run(["diagnose", "all.txt", "--json"], { files: { "all.txt": text } });
@@ -14,20 +14,24 @@ const pods = (...rows: string[]) => `NAME   READY   STATUS    RESTARTS   AGE\n${
 test.each<[string, string, ...(number | string)[]]>([
   ["pods that are ready", pods("zk-0   1/1     Running   0          5h", "zk-1   1/1     Running   0     5h"), 4],
   [
-    "pods that are not",
+    "pods that are not ready",
     pods("zk-0   0/1     Running   0          5h", "zk-1   0/1     Running   2 (3h ago)     5h"),
     1,
     "not-ready [1,2]",
   ],
   ["pods that have only just started", pods("zk-0   0/1     Running   0          31s"), 4],
-  ["a container", '1a2b  zookeeper:3.8  "/docker-entrypoint…"  2 hours ago  Up 2 hours  2888/tcp  zoo1\n', 4],
+  ["a running container", '1a2b  zookeeper:3.8  "/docker-entrypoint…"  2 hours ago  Up 2 hours  2888/tcp  zoo1\n', 4],
   [
-    "one that its health check fails",
+    "a container that fails its health check",
     '1a2b  zookeeper:3.8  "/docker-entrypoint…"  2 hours ago  Up 2 hours (unhealthy)  2888/tcp  zoo2\n',
     1,
     "not-ready [2]",
   ],
-  ["a service", "● zookeeper.service - Apache ZooKeeper\n   Active: active (running) since Tue; 2h ago\n", 4],
+  [
+    "an active systemd service",
+    "● zookeeper.service - Apache ZooKeeper\n   Active: active (running) since Tue; 2h ago\n",
+    4,
+  ],
 ])("a workload list is a problem only if a server is not ready: %s", async (_, text, ...expected) => {
   expect(await told(text)).toEqual(expected);
 });

@@ -1,4 +1,4 @@
-/** Lists of pods that go on, as `kubectl get pods -w` writes them: a row for each change. */
+/** Tests the output of `kubectl get pods -w`, which has one row per change of a pod. */
 import { expect, test } from "vitest";
 import { run } from "../../cli/fake-io.ts";
 import { logOf, refused } from "../support/log-builder.ts";
@@ -29,7 +29,7 @@ test("only the last row of each pod counts", async () => {
 test("a crash-looping pod is reported even if its last row says Running", async () => {
   const rows = ["zk-1  0/1  CrashLoopBackOff  3  9m", "zk-1  1/1  Running  4  10m"];
   expect((await diagnosis(rows)).found).toContain("itself");
-  // That pod is gone.
+  // The crash-looping pod has been replaced.
   expect((await diagnosis([...rows, ...replaced("zk-1", "2m")])).found).toEqual([]);
 });
 
@@ -37,7 +37,7 @@ test("a rolling update that does not wait for the previous pod explains the miss
   const looking = logOf(1, [0, "LOOKING"], refused(1, 2), refused(2, 3), refused(40, 2), refused(41, 3));
   const hasty = [...replaced("zk-2", "3s"), ...replaced("zk-1", "3s").slice(0, 3)];
   expect(await diagnosis(hasty, looking)).toEqual({ code: 1, found: ["hasty-update"] });
-  // Nobody is shown to miss them.
+  // Without the log, nothing shows that the update cost the ensemble its leader.
   expect((await diagnosis(hasty)).found).toEqual([]);
   const patient = [...replaced("zk-2", "50s"), ...replaced("zk-1", "3s").slice(0, 3)];
   expect((await diagnosis(patient, looking)).found).not.toContain("hasty-update");

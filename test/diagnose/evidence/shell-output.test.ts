@@ -1,4 +1,4 @@
-/** What shells and other programs say beside a server: whose trouble it is. */
+/** Tests that errors from shells and other containers are attributed to the right program. */
 import { describe, expect, test } from "vitest";
 import { run } from "../../cli/fake-io.ts";
 
@@ -67,11 +67,11 @@ describe("in the output of several containers", () => {
   test("an error from another container is not attributed to ZooKeeper", async () => {
     const neighbour = { kind: "neighbour", name: "kafka_1" };
     expect(await told(`${zoo}kafka_1 | # ${memory}`)).toMatchObject({ code: 1, problems: [neighbour] });
-    // What comes of a ZooKeeper that does not answer is.
+    // A failure that is caused by an unreachable ZooKeeper is still reported as a ZooKeeper problem.
     const listens = zoo.replace(/Either.*/, "binding to port 0.0.0.0/0.0.0.0:2181");
     const waits = `${zoo}${listens}kafka_1 | Command [/usr/local/bin/cub zk-ready zoo:2181 40] FAILED !\nkafka_1 exited with code 1\n`;
     expect((await told(waits)).problems).toMatchObject([{ kind: "client-cut-off" }]);
-    // It goes on after an error of its script.
+    // A script error is not reported if nothing shows that the other container stopped.
     expect(await told(`${zoo}kafka_1 | /start.sh: line 9: jq: command not found\n`)).toEqual({ code: 0, problems: [] });
   });
 

@@ -1,4 +1,4 @@
-/** Exceptions that were copied without the line above them. */
+/** Tests exceptions that were pasted without the log line above them. */
 import { describe, expect, test } from "vitest";
 import { run } from "../../cli/fake-io.ts";
 
@@ -30,9 +30,21 @@ describe("after a systemd failure status", () => {
     "  Active: failed (Result: exit-code) since [...]\n[...] zk1 systemd[1]: zookeeper.service: Failed with result.\n";
 
   test.each([
-    ["a start that failed", `java.io.IOException: No space left on device\n${frames}`, "disk-failed :3"],
-    ["a line alone", "Caused by: java.net.BindException: Address already in use\n", "cannot-bind :3"],
-    ["what is none of the server's", "java.net.ConnectException: Connection refused\n", "killed :1"],
+    [
+      "an exception with the server's main method in its stack",
+      `java.io.IOException: No space left on device\n${frames}`,
+      "disk-failed :3",
+    ],
+    [
+      "a BindException without a stack trace",
+      "Caused by: java.net.BindException: Address already in use\n",
+      "cannot-bind :3",
+    ],
+    [
+      "a ConnectException, which may be from another program",
+      "java.net.ConnectException: Connection refused\n",
+      "killed :1",
+    ],
   ])("an exception is the cause only if it is the server's: %s", async (_, thrown, finding) => {
     expect(await told(status + thrown)).toEqual([finding, "exit 1"]);
   });

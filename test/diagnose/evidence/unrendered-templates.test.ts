@@ -1,4 +1,4 @@
-/** Configurations that are still to be filled in are no faults of a server. */
+/** Tests that placeholders in a configuration template are not reported as server problems. */
 import { expect, test } from "vitest";
 import { run } from "../../cli/fake-io.ts";
 import { cfg } from "../support/log-builder.ts";
@@ -6,7 +6,7 @@ import { cfg } from "../support/log-builder.ts";
 const servers = (...hosts: readonly string[]) =>
   cfg([]) + hosts.map((host, at) => `server.${at + 1}=${host}:2888:3888\n`).join("");
 
-// As envsubst has it.
+// A placeholder in the syntax of envsubst.
 const variable = ["$", "{FIRST}"].join("");
 
 test.each([

@@ -1,4 +1,4 @@
-/** The same logs in other layouts: what is wrong with a server does not depend on how its lines are written. */
+/** Tests that the findings do not depend on the layout of the log lines. */
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
@@ -31,16 +31,15 @@ function written(files: Record<string, string>, layout: Layout): Record<string, 
   return Object.fromEntries(rewritten);
 }
 
-/** Something is wrong in most of these, and each has lines that are easily taken for others. */
+/** Most of these recordings contain a problem, and each has lines that are easy to misparse. */
 const recordings = ["debug-staggered", "leader-port-blocked", "deposed-leader", "leader-crash", "port-taken"];
 
 /** The findings of each recording in its original layout, computed once. */
 const originalFindings = new Map<string, string[]>();
 
-test.each(Object.entries(exact).map(([name, layout], turn) => ({ name, layout, turn })))("$name", async ({
-  layout,
-  turn,
-}) => {
+test.each(
+  Object.entries(exact).map(([name, layout], turn) => ({ name, layout, turn })),
+)("the findings are the same in another layout: $name", async ({ layout, turn }) => {
   const recording = inTurn(recordings, turn);
   const files = filesOf(recording);
   const expected = originalFindings.get(recording) ?? (await told(files));

@@ -1,4 +1,4 @@
-/** Logs are rolled at any time, such as midnight. That changes nothing of what they show. */
+/** Tests that the diagnosis does not depend on when the logs were rolled. */
 import { expect, test } from "vitest";
 import { run } from "../../cli/fake-io.ts";
 import { type Logs, logsOf, recorded } from "../../zookeeper/log-replay/support/trace-logs.ts";
@@ -22,7 +22,10 @@ async function diagnosis(files: Logs) {
   ];
 }
 
-/** @param older the name of the piece with all that was logged before that time */
+/**
+ * Splits each log in two at the given time.
+ * @param older returns the file name for the part before that time
+ */
 function rolled(logs: Logs, at: string, older: (file: string) => string): Logs {
   const pieces = Object.entries(logs).flatMap(([file, text]) => {
     const entries = text.split(/(?<=\n)(?=\[?\d{4}-\d\d-\d\d )/);
@@ -42,8 +45,10 @@ const ways = [
   [0.85, (file: string) => `${file}.2026-11-22`],
 ] as const;
 
-// Of two servers with one id it is not known which of them goes on in a piece.
-test.each(recorded.filter((name) => name !== "duplicate-myid"))("%s", async (name) => {
+// duplicate-myid is skipped: if two servers share an id, it is unknown which of them a rolled file continues.
+test.each(
+  recorded.filter((name) => name !== "duplicate-myid"),
+)("rolling the logs does not change the diagnosis: %s", async (name) => {
   const logs = logsOf(name);
   const times = [...new Set(Object.values(logs).flatMap((text) => text.match(time) ?? []))].sort();
   const whole = await diagnosis(logs);

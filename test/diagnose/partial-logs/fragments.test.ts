@@ -1,4 +1,4 @@
-/** A few lines from the middle of a log, as people paste them. */
+/** Tests excerpts of a few lines from the middle of a log. */
 
 import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
@@ -234,7 +234,7 @@ describe("grep output from a healthy restart is inconclusive", () => {
   const folder = `${import.meta.dirname}/../../../fixtures/logs/follower-restarts`;
   const logs = [1, 2, 3].map((id) => [`zookeeper-${id}.log`, readFileSync(`${folder}/zookeeper-${id}.log`, "utf8")]);
 
-  test.each([/leader/i, /notification/i])("%s", async (sought) => {
+  test.each([/leader/i, /notification/i])("for the pattern %s", async (sought) => {
     const files = Object.fromEntries(
       logs.map(([name, text = ""]) => [
         name,

@@ -1,4 +1,4 @@
-/** Parts of logs: lines without their ends, and lines that `grep` chose. What is not there is no evidence. */
+/** Tests truncated lines and `grep` output. The absence of a line must not count as evidence. */
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
@@ -6,7 +6,7 @@ import { run } from "../../cli/fake-io.ts";
 
 type Lines = readonly string[];
 
-/** The logs of a recording, each changed. */
+/** Returns the logs of a recording, with `change` applied to the lines of each log. */
 function changed(recording: string, change: (lines: Lines, file: string) => Lines): Record<string, string> {
   const folder = join(import.meta.dirname, "../../../fixtures/logs", recording);
   const files = readdirSync(folder).filter((file) => file.endsWith(".log"));
@@ -29,7 +29,7 @@ async function told(files: Record<string, string>, stdin?: string) {
   return { code, kinds, why: verdict.doubt?.why };
 }
 
-/** As `grep -n -B1 -A2` prints them. */
+/** Returns the matching lines and their context, in the format of `grep -n -B1 -A2`. */
 function around(lines: Lines, sought: RegExp, name: string): string[] {
   const shown = new Set(lines.flatMap((line, at) => (sought.test(line) ? [at - 1, at, at + 1, at + 2] : [])));
   return [...lines.entries()].flatMap(([at, line]) => {

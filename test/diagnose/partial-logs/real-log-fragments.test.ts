@@ -1,4 +1,4 @@
-/** Logs of real servers as people give them: the last lines, one server's, warnings alone, or what has a word in it. */
+/** Tests excerpts of real logs: the last lines, one server's log, only warnings, or lines that match a pattern. */
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import fc from "fast-check";
@@ -10,12 +10,12 @@ import { logOf, refused, type Said } from "../support/log-builder.ts";
 
 const folder = join(import.meta.dirname, "../../../fixtures/logs");
 
-/** All of these lead and follow at the end; in the others nobody is served then. */
+// The recordings in the first two lists end with a leader and followers. Those in the third end with no client served.
 const well = ["all-at-once-debug", "cold-start-sequential", "debug-staggered", "ensemble-restarts", "lagging-follower"];
 const more = ["five-strimzi", "rejoin-established", "restarted-ensemble", "three-confluent", "time-zones"];
 const ill = ["cut-in-halves", "hierarchical", "no-quorum", "rolling-upgrade-without-snapshot", "swapped-ids"];
 
-/** Where a leader was killed, its own log ends as if all were well. */
+/** Logs of killed leaders, as "recording index". Such a log ends as if the ensemble were healthy. */
 const killedLeaders: ReadonlySet<string> = new Set(["hierarchical 5", "hierarchical 8"]);
 
 type Cut = (lines: readonly string[]) => readonly string[];
@@ -37,7 +37,7 @@ const cut = fc.oneof(
     .map(having),
 );
 
-/** The exit code for a recording that is cut so, of all its servers or of one. */
+/** Returns the exit code for an excerpt of a recording. If `only` is given, only the log at that index is used. */
 async function codeOf(name: string, change: Cut, only: number | undefined): Promise<number> {
   const names = readdirSync(join(folder, name)).filter((file) => file.endsWith(".log"));
   const chosen = only === undefined ? names : [names[only % names.length] ?? ""];
@@ -92,10 +92,10 @@ const until =
   };
 
 test.each([
-  ["the leader before has just begun again", "3.5.8-seq3-leader-killed", "06:10:03,715", undefined],
-  ["one goes, and the others begin again", "lagging-follower", "20:46:24,477", undefined],
-  ["the third of five has just begun", "cold-start-sequential", "09:53:35,970", undefined],
-  ["the first of five has just begun", "cold-start-sequential", "09:53:33,000", 0],
+  ["the former leader has just restarted", "3.5.8-seq3-leader-killed", "06:10:03,715", undefined],
+  ["one server stops and the others restart", "lagging-follower", "20:46:24,477", undefined],
+  ["the third of five servers has just started", "cold-start-sequential", "09:53:35,970", undefined],
+  ["the first of five servers has just started", "cold-start-sequential", "09:53:33,000", 0],
 ])("logs that were copied during startup cause no false alarm: %s", async (_, name, time, only) => {
   expect([0, 4]).toContain(await codeOf(name, until(time), only));
 });
@@ -118,7 +118,7 @@ test("the first lines of each log are inconclusive while a peer is still unreach
     return (JSON.parse(out) as { verdict: object }).verdict;
   };
   expect(await doubtIn(files)).toEqual({ kind: "undecided", doubt: { why: "awaited", sids: [1] } });
-  // One that goes on was not cut there.
+  // One log is longer than the other, so the logs were not cut to their first lines.
   const longer = `${files["zk2.log"]}${logOf(2, [3, "Something"]).replace("WARN ", "INFO ")}`;
   expect(await doubtIn({ ...files, "zk2.log": longer })).toEqual({ kind: "healthy" });
 });

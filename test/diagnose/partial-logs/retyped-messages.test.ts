@@ -1,4 +1,4 @@
-/** Messages as people type them off, quote them, or copy them without what stood around. */
+/** Tests log messages that were retyped, quoted, or copied without their context. */
 import { expect, test } from "vitest";
 import { run } from "../../cli/fake-io.ts";
 import { cfg, logOf, refused } from "../support/log-builder.ts";
@@ -21,16 +21,20 @@ test.each([
   ["between backquotes", "We only see\n`Unable to load database on disk`\nin its log.\n", "database"],
   ["in bold", "**Unable to load database on disk**\n", "database"],
   [
-    "with its exception behind it",
+    "followed by its exception on the same line",
     "Unable to load database on disk java.io.IOException: Unreasonable length=2429535\n",
     "too-long",
   ],
   [
-    "an exception of the journal alone",
+    "only an exception from the systemd journal",
     "Sep 29 09:35:47 node1 zk-start[216]: java.io.IOException: Unable to create data directory /srv/zk/version-2\n",
     "disk-failed",
   ],
-  ["no TLS without Netty", "java.lang.UnsupportedOperationException: SSL isn't supported in NIOServerCnxn\n", "netty"],
+  [
+    "only the exception about TLS without Netty",
+    "java.lang.UnsupportedOperationException: SSL isn't supported in NIOServerCnxn\n",
+    "netty",
+  ],
 ])("a retyped message is recognized: %s", async (_, text, said) => {
   const { code, kinds } = await told(text);
   expect(code).toBe(1);

@@ -1,4 +1,4 @@
-/** Logs at level WARN, as most are in production: that a server is back is said at level INFO alone. */
+/** Tests logs at level WARN, which is common in production. A server's return is logged only at level INFO. */
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";

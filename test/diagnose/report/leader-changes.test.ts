@@ -1,11 +1,11 @@
-/** One figure for the time without service, whoever tells it. */
+/** Tests that `diagnose` and `trace` report the same outage duration. */
 import { expect, test } from "vitest";
 import { runIn } from "../../cli/fake-io.ts";
 
 const root = `${import.meta.dirname}/../../..`;
 const recordings = ["leader-crash", "observer-leader-crash", "paused-leader", "partition"];
 
-test.each(recordings)("%s: the diagnosis and the board report the same leader changes", async (name) => {
+test.each(recordings)("%s: the diagnosis and the election table report the same outage duration", async (name) => {
   const logs = `fixtures/logs/${name}`;
   const [diagnosis, electionTable] = await Promise.all([
     runIn(root, ["diagnose", logs]),

@@ -53,7 +53,7 @@ function expectInOrder(fix: string, patterns: readonly RegExp[]): void {
   expect(positions, fix).toEqual([...new Set(positions)].sort((a, b) => a - b));
 }
 
-describe.each(["en", "zh-CN"] as const)("%s", (language) => {
+describe.each(["en", "zh-CN"] as const)("fix procedures in %s", (language) => {
   const fixOf = (finding: Finding) => describeFinding(finding, diagnoseMessagesOf(language)).fix;
   const step = phrases[language];
   const rebuild = [step.emptyOthers, step.bareQuorum, step.awaitLeader, step.startRest];

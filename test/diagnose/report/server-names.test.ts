@@ -1,4 +1,4 @@
-/** Servers of which nothing but a name tells the id: they are told by that name. */
+/** Tests that a server is reported by its name if its id is known only from that name. */
 import { expect, test } from "vitest";
 import { run } from "../../cli/fake-io.ts";
 
@@ -24,12 +24,17 @@ async function told(files: Record<string, string>): Promise<{ names: string; hea
 const broke = (name: string) => `${name} cannot load its data`;
 
 test.each([
-  ["a file alone, which may be that of a pod", { "zk-1.log": broken }, "1 zk-1", "zk-1"],
-  ["beside a list of pods", { "pods.txt": pods, "zk-1.log": broken }, "2 zk-1,1 zk-0,3 zk-2", "zk-1"],
-  ["below its command", { a: `${pods}$ kubectl logs zk-1\n${broken}` }, "2 zk-1,1 zk-0,3 zk-2", "zk-1"],
-  ["below it without a prompt", { a: `oc logs a-zk-2 -n one\n${broken}` }, "3 a-zk-2", "a-zk-2"],
-  ["a container", { a: broken.replaceAll(/^/gm, "zoo2  | ").replace(/zoo2 {2}\| $/, "") }, "2 zoo2", "zoo2"],
-  ["a folder", { "node3/zookeeper.log": broken }, "3 node3", "node3"],
+  ["only a file name, which may be a pod name", { "zk-1.log": broken }, "1 zk-1", "zk-1"],
+  ["a file name and a list of pods", { "pods.txt": pods, "zk-1.log": broken }, "2 zk-1,1 zk-0,3 zk-2", "zk-1"],
+  [
+    "a log below its kubectl logs command",
+    { a: `${pods}$ kubectl logs zk-1\n${broken}` },
+    "2 zk-1,1 zk-0,3 zk-2",
+    "zk-1",
+  ],
+  ["a log below a command without a prompt", { a: `oc logs a-zk-2 -n one\n${broken}` }, "3 a-zk-2", "a-zk-2"],
+  ["a container prefix", { a: broken.replaceAll(/^/gm, "zoo2  | ").replace(/zoo2 {2}\| $/, "") }, "2 zoo2", "zoo2"],
+  ["a folder name", { "node3/zookeeper.log": broken }, "3 node3", "node3"],
 ])("a server whose id comes only from a name is reported by that name: %s", async (_, files, names, name) => {
   expect(await told(files as Record<string, string>)).toEqual({ names, heads: [broke(name)] });
 });

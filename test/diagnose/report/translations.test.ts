@@ -20,7 +20,7 @@ test("the list of kinds names every finding that has messages, once", () => {
 
 test.each(samples)("the messages of a $kind sample are well formed in every language", checkMessages);
 
-describe.each(languages)("%s", (language) => {
+describe.each(languages)("messages in %s", (language) => {
   test.each(diagnosed)("the report on $name has no empty line or control character", ({ diagnosis }) => {
     const blocks = buildDiagnosisBlocks(diagnosis, diagnoseMessagesOf(language));
     for (const block of blocks) expect("text" in block ? block.text : "").toMatch(/^[^\p{Cc}]+$/u);

@@ -5,7 +5,7 @@ import { diagnoseMessagesOf } from "../../../src/diagnose/report/translations.ts
 
 const common = { severity: "error", sids: [1], evidence: [], first: null, last: null, count: 1 } as const;
 
-describe.each(["en", "zh-CN"] as const)("%s", (language) => {
+describe.each(["en", "zh-CN"] as const)("advice in %s", (language) => {
   const messages = diagnoseMessagesOf(language);
 
   // ZOOKEEPER-3781: a follower that gets a DIFF writes no snapshot, and would fail again at its next start.

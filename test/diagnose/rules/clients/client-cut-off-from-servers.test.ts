@@ -1,4 +1,4 @@
-/** Clients that get nowhere, though the servers are well by their own logs. */
+/** Tests clients that cannot connect although the server logs show no problem. */
 import { describe, expect, test } from "vitest";
 import { run } from "../../../cli/fake-io.ts";
 import { logOf, type Said } from "../../support/log-builder.ts";
@@ -17,7 +17,7 @@ async function told(files: Readonly<Record<string, string>>) {
   return { code, problems: findings.filter(({ severity }) => severity !== "note") };
 }
 
-/** What Kafka says, seconds after the server's day began. */
+/** Returns a line of Kafka's client log, at the given second after 10:00, when the server's log begins. */
 const calls = (second: number, what: string) =>
   `[2026-11-22 10:00:0${second},500] INFO ${what} (org.apache.zookeeper.ClientCnxn)\n`;
 const refused = (second: number, at: string) => calls(second, `Socket error occurred: ${at}: Connection refused`);

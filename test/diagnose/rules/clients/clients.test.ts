@@ -9,10 +9,10 @@ describe("clients that open more connections than maxClientCnxns", () => {
   test.each([
     ["3.4, and Netty", refused],
     ["3.5", `Error accepting new connection: ${refused}`],
-    ["3.5, again", `[12 times] Error accepting new connection: ${refused}`],
+    ["3.5, with a repeat count", `[12 times] Error accepting new connection: ${refused}`],
     ["3.6 to 3.9", `Message:Error accepting new connection: ${refused} Value:null`],
-    ["3.6 to 3.9, again", `[12 times] Message: Error accepting new connection: ${refused}`],
-    ["an address whose name is known", refused.replace("/", "app7.example/")],
+    ["3.6 to 3.9, with a repeat count", `[12 times] Message: Error accepting new connection: ${refused}`],
+    ["3.4, with a resolved host name", refused.replace("/", "app7.example/")],
   ])("are recognized in the wording of %s", async (_, message) => {
     const { findings } = await diagnosed({ "zk1.log": logOf(1, [0, message]) });
     expect(findings).toMatchObject([
@@ -64,15 +64,15 @@ describe("clients that are rejected throughout the log", () => {
     ]);
     // A follower may lag for a moment.
     expect((await diagnosed({ "zk2.log": every(message, 3) })).findings).toEqual([]);
-    // One that has nothing does not.
+    // A server with no data at all is not merely lagging.
     const empty = message.replace("0x30000000a", "0x0");
     expect((await diagnosed({ "zk2.log": every(empty, 3) })).findings).toMatchObject([{ kind: "client-ahead" }]);
-    // Nor does one that runs alone: leaders begin with an epoch.
+    // Zxids in epoch 0 come from a standalone server, which has no leader to lag behind.
     const alone = message.replace("0x700000001", "0x3f1").replace("0x30000000a", "0x6b");
     expect((await diagnosed({ "zk2.log": every(alone, 1) })).findings).toMatchObject([
       { kind: "client-ahead", alone: true },
     ]);
-    // That it began with nothing says where the data are that they know.
+    // The empty first snapshot shows that the server started without the data that the clients have seen.
     const fresh = logOf(2, [0, "Snapshotting: 0x0 to /data/version-2/snapshot.0"]) + every(alone, 1);
     expect((await diagnosed({ "zk2.log": fresh })).findings).toMatchObject([{ kind: "client-ahead", fresh: true }]);
   });
@@ -167,7 +167,7 @@ io.vertx.core.impl.NoStackTraceThrowable: Zookeeper leader could not be found`;
   test.each([
     ["too-long", null, "java.io.IOException: Packet len17315950 is out of range!"],
     ["foreign", "http", "java.io.IOException: Packet len 1213486160 is out of range!"],
-    // An alert: the server wants TLS.
+    // These bytes are a TLS alert: the server expects TLS.
     ["foreign", "tls", "java.io.IOException: Packet len352518912 is out of range!"],
     ["too-new", null, "KeeperException$UnimplementedException: KeeperErrorCode = Unimplemented for /consumers"],
     ["unknown-user", null, "KeeperException$AuthFailedException: KeeperErrorCode = AuthFailed for /consumers"],
@@ -364,15 +364,20 @@ describe("TLS failures with clients", () => {
       ],
     ],
     [
-      "theirs are not trusted",
+      "the client's certificate is not trusted",
       "untrusted",
       "server",
       [netty("PKIX path building failed: unable to find valid certification path")],
     ],
-    ["they do not trust the server's", "refused", "client", [unsuccessful, netty("Received fatal alert: unknown_ca")]],
-    ["they have none", "missing", "server", [netty("Empty client certificate chain"), unsuccessful]],
     [
-      "they have none, 3.5",
+      "the client does not trust the server's certificate",
+      "refused",
+      "client",
+      [unsuccessful, netty("Received fatal alert: unknown_ca")],
+    ],
+    ["the client has no certificate", "missing", "server", [netty("Empty client certificate chain"), unsuccessful]],
+    [
+      "the client has no certificate, as logged by 3.5",
       "missing",
       "server",
       [[1, "Error getting peer certificates", "javax.net.ssl.SSLPeerUnverifiedException: peer not authenticated"]],

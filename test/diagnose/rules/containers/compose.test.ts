@@ -1,4 +1,4 @@
-/** Host names in a docker-compose file. */
+/** Tests container deployments: Compose files, `docker run` commands and Kubernetes manifests. */
 import { describe, expect, test } from "vitest";
 import { run } from "../../../cli/fake-io.ts";
 import { logOf } from "../../support/log-builder.ts";
@@ -79,7 +79,7 @@ test("replicas of a service share one id, unless Swarm numbers them", async () =
     stack('"{{.Task.Slot}}"', `replicas: ${replicas}`).replace("image:", 'hostname: "zk{{.Task.Slot}}"\n    image:');
   expect(await found(numbered(3))).toEqual([]);
   expect((await found(numbered(4))).join()).toMatch(/^not-in-list/);
-  // The id that a shell fills in is any of them; the list is judged all the same.
+  // An id from a shell variable is unknown, but the server list is still checked.
   expect((await found(stack("$ID", "replicas: 1").replace("server.3", "server.2")))[0]).toMatch(/^id-twice/);
 });
 
@@ -94,7 +94,7 @@ test("duplicate ids in Kubernetes manifests are reported, unless a script may se
   };
   expect(await kinds(`${deployment("a", "1")}---\n${deployment("b", "1")}`)).toEqual([1, "duplicate-sid 12,28"]);
   expect(await kinds(`${deployment("a", "1")}---\n${deployment("b", "2")}`)).toEqual([0]);
-  // A script of its own may set another.
+  // A custom start script may set a different id.
   expect(await kinds(deployment("a", "1", "          command: [start.sh]\n"))).toEqual([2]);
 });
 
@@ -124,7 +124,7 @@ test("an id variable of another image is reported, if the image is known", async
   const kinds = async (text: string) => [...new Set((await found(text)).map((one) => one.split(" ")[0]))];
   expect(await kinds(stack("bitnami/zookeeper:3.8", "ZOO_MY_ID"))).toEqual(["ignored-variable", "duplicate-sid"]);
   expect(await kinds(stack("bitnami/zookeeper:3.8", "ZOO_SERVER_ID"))).toEqual([]);
-  // Who made this one, nobody knows.
+  // The variables that an unknown image reads are unknown.
   expect(await kinds(stack("registry.example/bitnami-like:1", "ZOO_MY_ID"))).toEqual([]);
 });
 
@@ -137,16 +137,20 @@ describe("variables that are pasted without a deployment file", () => {
   };
 
   test.each([
-    ["the list of servers alone", `ZOO_SERVERS=${list}\n`, [0]],
-    ["in quotes, for a shell", `export ZOO_SERVERS="${list}"\n`, [0]],
-    ["one id twice", `ZOO_MY_ID=1\nZOO_SERVERS=${list}\n\nZOO_MY_ID=1\nZOO_SERVERS=${list}\n`, [1, "duplicate-sid"]],
+    ["only the server list", `ZOO_SERVERS=${list}\n`, [0]],
+    ["a quoted shell export", `export ZOO_SERVERS="${list}"\n`, [0]],
+    ["a duplicate id", `ZOO_MY_ID=1\nZOO_SERVERS=${list}\n\nZOO_MY_ID=1\nZOO_SERVERS=${list}\n`, [1, "duplicate-sid"]],
     [
-      "of docker inspect",
+      "the output of docker inspect",
       `"Env": [\n  "ZOO_MY_ID=5",\n  "ZOO_SERVERS=${list}",\n  "PATH=/bin"\n]\n`,
       [1, "not-in-list"],
     ],
-    ["of Bitnami's image", "ZOO_SERVER_ID=2\nZOO_SERVERS=a:2888:3888::1,b:2888:3888::2,c:2888:3888::3\n", [0]],
-  ])("%s", async (_, text, expected) => {
+    [
+      "the variables of Bitnami's image",
+      "ZOO_SERVER_ID=2\nZOO_SERVERS=a:2888:3888::1,b:2888:3888::2,c:2888:3888::3\n",
+      [0],
+    ],
+  ])("are checked: %s", async (_, text, expected) => {
     expect(await kinds(text)).toEqual(expected);
   });
 });

@@ -1,4 +1,4 @@
-/** Kubernetes manifests: pods have names only where a StatefulSet, its Service and the server lines fit each other. */
+/** Tests Kubernetes manifests. Pods have DNS names only if the StatefulSet, its Service and the server lines match. */
 import { expect, test } from "vitest";
 import { run } from "../../../cli/fake-io.ts";
 import { logOf } from "../../support/log-builder.ts";
@@ -31,7 +31,7 @@ test("a matching StatefulSet and Service are not reported", async () => {
 test("a Service that selects other pods is reported, even from a separate file", async () => {
   const files = { "s.yaml": service("hs", "app: zoo"), "set.yaml": set("hs", servers("hs")) };
   expect(await told(files)).toEqual(["exit 1", "pods-unnamed selector s.yaml:8,set.yaml:11"]);
-  // It is for somebody else.
+  // This Service belongs to another application.
   expect(await told({ ...files, "s.yaml": service("web", "app: zoo") })).toEqual(["exit 0"]);
 });
 

@@ -25,7 +25,7 @@ async function told(files: Record<string, string>) {
 test.each([
   ["0/1", 1, "error"],
   ["2/2", 2, "warning"],
-])("%s", async (ready, count, severity) => {
+])("a StatefulSet with fewer replicas than servers is reported: READY %s", async (ready, count, severity) => {
   const down = { kind: "scaled-down", severity, set: "zk", namespace: "infra", count, wanted: 3 };
   expect(await told({ "zoo.cfg": config, "sets.txt": sets(ready) })).toMatchObject([down]);
   expect(await told({ "zoo.cfg": config, "zk.yaml": manifest(count) })).toMatchObject([down]);

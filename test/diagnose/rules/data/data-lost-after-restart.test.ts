@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { cfg, findingsOf, heard, logOf, type Said } from "../../support/log-builder.ts";
 import { diagnosed } from "../../support/rule-tester.ts";
 
-// Data that are gone after a restart, and logs that are given twice.
+// Tests data that is lost in a restart, and logs that are given twice.
 
 const three = { "zoo.cfg": cfg([1, 2, 3]) };
 const start = (at: number, sid: number): Said => [at, `Starting quorum peer, myid=${sid}`];
@@ -12,7 +12,7 @@ const look = (at: number, sid: number, zxid: string): Said => [
 ];
 const sync = (at: number, zxid: string): Said => [at, `Getting a snapshot from leader 0x${zxid}`];
 
-/** A server that had this zxid, and has that after a restart. */
+/** Returns the log of a server whose zxid is `had` before a restart and `now` after it. */
 const restarted = (sid: number, had: string, now: string, ...more: Said[]) =>
   logOf(sid, start(0, sid), look(1, sid, had), start(10, sid), look(11, sid, now), [12, "FOLLOWING"], ...more);
 
@@ -101,7 +101,7 @@ test("a copy of a log is a note, not another server", async () => {
   expect(copy.findings).toMatchObject([
     { kind: "log-copy", severity: "note", sids: [2], files: [{ file: "copy-of-zk.log", of: "zk.log" }] },
   ]);
-  // Of one that was cut at its beginning the lines tell.
+  // A copy that lacks the first lines is recognised from its remaining lines.
   const tail = logOf(2, ...lines.slice(1));
   expect(await findingsOf({ ...three, "tail.log": tail, "zk.log": whole })).toEqual(["note log-copy [2] tail.log:1"]);
 });
@@ -133,9 +133,9 @@ test("data that an empty leader overwrites is reported", async () => {
   ]);
   expect((await joining("0x0", "0x0")).findings).toEqual([]);
   expect((await joining("0x5", "0x7")).findings).toEqual([]);
-  // It has followed that leader before.
+  // The server's data is from the leader's own epoch, so it has followed this leader before.
   expect((await joining("0x100000005", "0x0")).findings).toEqual([]);
-  // It had led others in vain since, and they have elected one of their own.
+  // The snapshot is from a later epoch, so the other servers elected an empty leader without this server.
   expect((await joining("0x100000005", "0x0", "0x300000000")).findings).toMatchObject([
     { kind: "overwritten", had: "0x100000005", leader: 3 },
   ]);

@@ -45,7 +45,7 @@ test.each([
     "Detected pause in JVM or host machine (eg GC): pause of approximately 12034ms, total pause: info level: 1, warn level: 1",
     { kind: "paused", longestMs: 12_034 },
   ],
-])("a leader: %s", async (message, expected) => {
+])("a problem in the leader's log is reported: %s", async (message, expected) => {
   const log = logOf(3, [0, "LEADING"], quorum(0.2, "1, 3"), [1, message]);
   expect((await diagnosed({ ...three, "zk3.log": log })).findings).toMatchObject([{ ...expected, sids: [3] }]);
 });
@@ -204,9 +204,9 @@ describe("the leader's log alone identifies a silent follower", () => {
 
   test.each([
     ["by its connection", met + silence],
-    ["by its address, where warnings alone are logged", called + silence + goodbye],
+    ["by its address, if only warnings are logged", called + silence + goodbye],
     [
-      "where it did not acknowledge writes",
+      "if it did not acknowledge writes",
       met + line("09:00", "Closing connection to peer due to transaction timeout.") + goodbye,
     ],
   ])("%s", async (_, log) => {
@@ -361,7 +361,7 @@ test.each([
   ["few", "Reconfig failed - new configuration must include at least 2 followers"],
   ["quorum", "Reconfig failed - there must be a connected and synced quorum in new configuration"],
   ["groups", "Incremental reconfiguration requested but last configuration seen has a non-majority quorum system"],
-])("why a reconfiguration is refused: %s", async (why, said) => {
+])("the reason for a refused reconfiguration is reported: %s", async (why, said) => {
   expect((await diagnosed({ "zk3.log": logOf(3, [0, "LEADING"], [1, said]) })).findings).toMatchObject([{ why }]);
 });
 

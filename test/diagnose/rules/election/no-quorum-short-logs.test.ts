@@ -1,19 +1,19 @@
-/** Logs that end within the first seconds of an election that elects nobody. */
+/** Tests logs that end in the first seconds of an election that has no result. */
 import { expect, test } from "vitest";
 import { heard, logOf, refused, type Said } from "../../support/log-builder.ts";
 import { diagnosed } from "../../support/rule-tester.ts";
 
-/** When a server asks again, in seconds: each wait is twice as long as the one before. */
+/** Times at which a server resends its vote, in seconds. Each wait is twice as long as the previous one. */
 const asks = [0.2, 0.6, 1.4, 3, 6.2, 12.6];
 
-/** The first seconds of a server that looks for a leader; `more` is what comes each time it asks. */
+/** Returns the first seconds of a LOOKING server's log. `more` returns the lines to add before each timeout. */
 function beginning(sid: number, times: number, more: (seconds: number) => Said[], zxid = "0x0"): string {
   const begins: Said[] = [
     [0, `Starting quorum peer, myid=${sid}`],
     [0.05, "LOOKING"],
     [0.06, `New election. My id = ${sid}, proposed zxid=${zxid}`],
   ];
-  // As long as a log is that people paste whole.
+  // Pad the log to the length of a typical complete log.
   const start = Array.from({ length: 60 }, (): Said => [0.01, "Client environment:os.name=Linux"]);
   const tries = asks
     .slice(0, times)
@@ -44,6 +44,6 @@ const blank = (at: number, sid: number): Said => {
 test("votes of servers without a database do not count", async () => {
   const log = beginning(1, 2, (at) => [blank(at, 2), blank(at, 3)], none);
   expect((await diagnosed({ "zk1.log": log })).findings).toMatchObject([{ kind: "no-database", sids: [1, 2, 3] }]);
-  // The others elect one of them, who has its data from there.
+  // The other servers have a database, so they can elect a leader that sends its data to S1.
   expect(await kindsOf({ "zk1.log": beginning(1, 2, (at) => [heard(at, 2), heard(at, 3)], none) })).toEqual([]);
 });

@@ -1,4 +1,4 @@
-/** A server that does not answer holds up the votes of the others, up to 3.5.7. */
+/** Up to ZooKeeper 3.5.7, a server that does not respond delays the votes between the other servers. */
 import { expect, test } from "vitest";
 import { cfg, heard, logOf, type Said, timedOut } from "../../support/log-builder.ts";
 import { diagnosed } from "../../support/rule-tester.ts";
@@ -25,9 +25,9 @@ const follower = logOf(
 const leader = logOf(3, [0, "LOOKING"], old(5, 1), timedOut(5.1, 2), [8, "LEADING"], timedOut(10, 2), timedOut(19, 2));
 
 test.each([
-  ["both", { "zk1.log": follower, "zk3.log": leader }],
-  ["who follows too early", { "zk1.log": follower }],
-  ["who leads nobody", { "zk3.log": leader }],
+  ["both running servers", { "zk1.log": follower, "zk3.log": leader }],
+  ["the server that follows too early", { "zk1.log": follower }],
+  ["the leader without followers", { "zk3.log": leader }],
 ])("a peer that stalls the election is found from the logs of %s", async (_, logs) => {
   const { findings } = await diagnosed({ ...three, ...logs });
   expect(findings).toMatchObject([

@@ -7,7 +7,7 @@ import { diagnosed } from "../../support/rule-tester.ts";
 
 const minute = 60_000;
 
-/** An election that begins after so many minutes, and ends a second later. */
+/** Returns an election that starts after `minutes` minutes. Its leader is established one second later. */
 function election(number: number, minutes: number, reason: StateReason, joined = false): ElectionSummary {
   const at = (ms: number) => ({ ms, at: `10:00:00,${ms}`, file: "zk1.log", line: number });
   return {

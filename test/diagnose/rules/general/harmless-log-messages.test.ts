@@ -1,4 +1,4 @@
-/** Lines that look like trouble, and are none of the servers. */
+/** Tests log lines that look like errors but show no problem with the servers. */
 import { expect, test } from "vitest";
 import { run } from "../../../cli/fake-io.ts";
 import { findingsOf, heard, logOf, refused } from "../../support/log-builder.ts";

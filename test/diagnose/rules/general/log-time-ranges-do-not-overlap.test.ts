@@ -5,7 +5,7 @@ import { heard, logOf, type Said } from "../../support/log-builder.ts";
 
 const hour = 3600;
 
-/** An election that S2 wins, as both tell it. */
+/** Returns the lines that S1 or S2 logs for an election that S2 wins. */
 const election = (sid: number, from: number): Said[] => [
   [from, `New election. My id = ${sid}, proposed zxid=0x0`],
   heard(from + 0.1, sid),

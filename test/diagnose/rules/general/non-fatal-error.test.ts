@@ -49,7 +49,7 @@ test.each([
     [0, "nextRefresh:Sun Nov 22 10:00:00 UTC 2026 is in the past: exiting refresh thread. Check clock sync between …"],
     "login-ended",
   ],
-] as const)("%s", async (said, expected) => {
+] as const)("a non-fatal error is reported as a warning: %s", async (said, expected) => {
   expect(await kinds(said)).toEqual([`warning ${expected}`]);
 });
 
@@ -75,7 +75,7 @@ test("a common error is a note unless it is frequent", async () => {
     expect(await kinds([0, text])).toEqual([`note ${what}`]);
     expect(await kinds([0, text], [5, text], [9, text])).toEqual([`warning ${what}`]);
   }
-  // The class that was not found is why.
+  // The provider class that failed to load explains the unknown scheme.
   const unloaded: Said = [0, "Problems loading org.example.Tickets"];
   expect(await kinds(unloaded, [1, unknown], [2, unknown], [3, unknown])).toEqual([
     "warning auth-unloaded org.example.Tickets",
@@ -118,7 +118,7 @@ test("a server without its own key cannot use TLS", async () => {
     "javax.net.ssl.SSLHandshakeException: Received fatal alert: handshake_failure",
   ];
   expect(await kinds(missing, fails)).toEqual(["key-store"]);
-  // A client needs none, and Java has a trust store.
+  // A client needs no key store, and Java has a default trust store.
   expect(
     await kinds(
       [0, "zookeeper.ssl.keyStore.location not specified"],
@@ -140,6 +140,6 @@ test("Windows line endings in zoo.cfg are found, also in the output of cat -A", 
   expect(await findingsOf({ "zoo.cfg": plain.replace(/\n/g, "^M$\n") })).toEqual(["warning line-ends [] zoo.cfg:1"]);
   expect(await findingsOf({ "zoo.cfg": plain.replace(/\n/g, "$\n") })).toEqual([]);
   expect(await findingsOf({ "zookeeper.properties": windows(plain) })).toEqual([]);
-  // There it has them by right.
+  // Windows line endings are correct on Windows, which the drive letter indicates.
   expect(await findingsOf({ "zoo.cfg": windows(plain).replace("/data", "D:/zk") })).toEqual([]);
 });

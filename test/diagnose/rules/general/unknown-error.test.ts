@@ -1,4 +1,4 @@
-/** Errors that no rule knows are told where nothing else is, so that nobody is calmed by mistake. */
+/** Tests that an error which no rule recognises is reported if nothing else is, so that the user is not misled. */
 import { describe, expect, test } from "vitest";
 import { run } from "../../../cli/fake-io.ts";
 
@@ -24,7 +24,7 @@ test("the first of several related errors is reported", async () => {
   const next = line(2, "ERROR", "That came of it");
   expect(await told(line(1, "INFO", "LOOKING"), ...error, next)).toEqual([1, ["unknown-error it broke :2"]]);
   expect(await told(line(1, "INFO", "Something"), ...error, next)).toEqual([1, ["unknown-error it broke :2"]]);
-  // One that was long before has nothing to do with it.
+  // An error that is several seconds older is unrelated, so the later one is reported.
   const later = line(9, "ERROR", "That is another one");
   expect((await told(line(1, "INFO", "LOOKING"), ...error, later))[1]).toEqual(["unknown-error null :4"]);
 });

@@ -1,4 +1,4 @@
-/** Certificates that servers do not accept from each other: whose it is, and one finding for all who suffer from it. */
+/** Tests rejected peer certificates. One finding names the certificate's owner and all affected servers. */
 import { expect, test } from "vitest";
 import { run } from "../../../cli/fake-io.ts";
 import { heard, logOf, refused, type Said } from "../../support/log-builder.ts";
@@ -64,7 +64,7 @@ test("expired certificates on all servers leave no quorum", async () => {
 test.each([
   [{ "zk1.log": [2, 3] }, { of: [2, 3], by: [1] }, [2, 3]],
   [{ "zk1.log": [3], "zk2.log": [3] }, { of: [3], by: [1, 2] }, [1, 2]],
-  // It has another CA than all others.
+  // S3 uses a different CA from the other servers.
   [{ "zk1.log": [3], "zk2.log": [3], "zk3.log": [1, 2] }, { of: [3], by: [1, 2] }, [1, 2]],
 ])("the server that trusts no peer, or that no peer trusts, is the one left out: %o", async (called, certificate, left) => {
   const files = Object.entries(called).map(([file, peers]) => {

@@ -1,4 +1,4 @@
-/** Whoever speaks something else to a server's ports, and TLS between servers. */
+/** Tests other protocols on ZooKeeper's ports, and TLS failures between servers. */
 import { expect, test } from "vitest";
 import { detectProtocol } from "../../../../src/diagnose/parse/detect-non-zookeeper-traffic.ts";
 import { run } from "../../../cli/fake-io.ts";

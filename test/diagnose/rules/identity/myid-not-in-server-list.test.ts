@@ -1,4 +1,4 @@
-/** A server that was a member, and was taken off the list: its id is right. */
+/** Tests a former member that was removed from the server list. Its id is correct. */
 import { expect, test } from "vitest";
 import { cfg, heard, logOf, type Said } from "../../support/log-builder.ts";
 import { diagnosed } from "../../support/rule-tester.ts";

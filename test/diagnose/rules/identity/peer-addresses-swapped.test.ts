@@ -1,4 +1,4 @@
-/** One server has the addresses of two others exchanged, and no configuration is at hand: where these listen tells. */
+/** Tests a server that has two peers' addresses swapped. With no zoo.cfg, the peers' bind addresses reveal it. */
 import { expect, test } from "vitest";
 import { findingsOf, heard, logOf, type Said } from "../../support/log-builder.ts";
 

@@ -1,4 +1,4 @@
-/** A myid file that is not the one with which its server started. */
+/** Tests a myid file whose id differs from the id that the server started with. */
 
 import { expect, test } from "vitest";
 import type { Diagnosis } from "../../../../src/diagnose/model/diagnosis.ts";
@@ -26,7 +26,7 @@ test.each([
   ["changed", "2026-11-23 14:29:47.118402917 +0000"],
   ["changed", "Nov 23 14:29"],
   ["elsewhere", "2026-11-20 14:29:47.118402917 +0000"],
-  // `ls` leaves out the year of what is younger than half a year: that was in the year before.
+  // `ls` omits the year for files younger than six months, so this date is in the previous year.
   ["elsewhere", "Dec 20 14:29", "2026-01-05"],
 ])("the time of the myid file gives the explanation %s", async (how, written, day = "2026-11-22") => {
   const findings = await told({
@@ -40,7 +40,7 @@ test.each([
 test("a single myid file is compared with a single log", async () => {
   const changed = { kind: "id-not-read", severity: "error", file: 3, how: "changed" };
   expect(await told({ "zookeeper.log": log, "zoo.cfg": zoo, myid: "3\n" })).toMatchObject([changed]);
-  // Where nothing else tells, it may be that of another server.
+  // Without further evidence, the myid file may belong to another server.
   const findings = await told({ "zookeeper.log": logOf(2, start, ...looks), myid: "3\n" });
   expect(findings).toContainEqual(expect.objectContaining({ kind: "id-not-read", severity: "note", how: "unknown" }));
 });

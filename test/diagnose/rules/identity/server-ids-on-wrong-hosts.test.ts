@@ -1,11 +1,11 @@
-/** Servers that have the ids of others. */
+/** Tests hosts whose myid is the id of another host. */
 
 import { describe, expect, test } from "vitest";
 import type { Diagnosis } from "../../../../src/diagnose/model/diagnosis.ts";
 import { run } from "../../../cli/fake-io.ts";
 import { cfg, logOf, type Said } from "../../support/log-builder.ts";
 
-/** What people are told, the ids of each host where these are moved. */
+/** Returns the kind of each finding or, for ids-moved, the actual and expected id of each host. */
 async function moved(files: Record<string, string>) {
   const { out } = await run(["diagnose", ...Object.keys(files), "--json"], { files });
   const findings = (JSON.parse(out) as Diagnosis).findings.filter((one) => !("explained" in one));

@@ -3,7 +3,7 @@ import { run } from "../../../cli/fake-io.ts";
 import { cfg, heard, logOf, refused, type Said } from "../../support/log-builder.ts";
 import { diagnosed } from "../../support/rule-tester.ts";
 
-// Members that change while servers run. The lines are those of 3.8.0 after such changes.
+// Tests membership changes at run time. The log lines are those that ZooKeeper 3.8.0 writes after such changes.
 
 const follows = (at: number): Said[] => [
   [at, "FOLLOWING"],
@@ -137,7 +137,7 @@ test("a server that may have exited unnoticed since a reconfiguration is not sho
     logOf(sid, [0, "LOOKING"], heard(0.1, 3 - sid), heard(0.2, 3, "LEADING"), ...follows(1), ...more);
   const { service } = await diagnosed({ "zk1.log": follower(1), "zk2.log": follower(2) });
   expect(service).toMatchObject({ leader: 3, isSeen: true, following: [1, 2] });
-  // The leader alone would tell: the others have no connection to each other until they look for a leader again.
+  // Only the leader would notice an exit. Followers are not connected to each other until the next election.
   const change = (at: number): Said => [at, "Restarting Leader Election"];
   const changed = await diagnosed({ "zk1.log": follower(1, change(20)), "zk2.log": follower(2, change(20.1)) });
   expect(changed.service).toMatchObject({ leader: null, isSeen: false, following: [2] });

@@ -1,9 +1,9 @@
-/** A server that others call at another port than its own: one finding, and which side is wrong. */
+/** Tests a server whose peers connect to a port on which it does not listen. One finding names the wrong side. */
 import { expect, test } from "vitest";
 import { cfg, logOf, refused, type Said } from "../../support/log-builder.ts";
 import { diagnosed } from "../../support/rule-tester.ts";
 
-/** The files of these servers; that of S1 has another port for itself. */
+/** Returns the configurations of the given servers. S1's file has a different election port for S1. */
 const configs = (...sids: readonly number[]) =>
   Object.fromEntries(
     sids.map((sid) => [`zk${sid}-zoo.cfg`, sid === 1 ? cfg([2, 3], "server.1=zk1:2888:3988") : cfg([1, 2, 3])]),
@@ -25,8 +25,8 @@ const logs = {
 const right = "server.1=zk1:2888:3888";
 
 test.each([
-  ["most have the other", [1, 2, 3]],
-  ["nobody calls it back", [1, 2]],
+  ["most configurations have the other port", [1, 2, 3]],
+  ["no peer connects back to the server", [1, 2]],
 ])("a server's own line is the wrong one if %s", async (_, sids) => {
   const { findings } = await diagnosed({ ...configs(...sids), ...logs });
   expect(findings).toMatchObject([

@@ -30,7 +30,7 @@ test("a server that listens on loopback and receives no votes is reported from i
   const log = (host: string, ...more: Said[]) =>
     logOf(3, [0, `My election bind port: ${host}:3888`], [0, "LOOKING"], ...more, waits);
   expect(await findingsOf({ "zk3.log": log("zk3/127.0.0.1") })).toEqual(["error loopback [3] zk3.log:1"]);
-  // Others that run there, too, show that all are on one host.
+  // A peer that also uses the loopback address shows that all servers are on one host.
   const other = logOf(2, [0, "My election bind port: /127.0.0.1:3889"], [0, "LOOKING"], waits);
   expect((await findingsOf({ "zk3.log": log("/127.0.0.1"), "zk2.log": other })).join()).not.toContain("loopback");
   const peer = "Cannot open channel to 2 at election address /127.0.0.1:3889";
@@ -119,7 +119,7 @@ test("connections that are accepted and then closed at once are reported", async
   const { findings } = await diagnosed({ ...three, "zk2.log": log(3) });
   expect(findings).toMatchObject([{ kind: "ends-at-once", sids: [2], peers: [1], count: 3 }]);
   expect((await findingsOf({ ...three, "zk2.log": log(2) })).join()).not.toContain("ends-at-once");
-  // Lines from the middle may begin with one, and show only later that it looks for a leader.
+  // An excerpt may start with a broken connection, and show only later that the server is LOOKING.
   const piece = logOf(2, lost(0), [0.4, "Notification time out: 400"], lost(0.5), lost(1));
   expect((await diagnosed({ "zk2.log": piece })).findings).toMatchObject([{ kind: "ends-at-once", count: 3 }]);
 });
@@ -131,7 +131,7 @@ describe("a packet that is too long", () => {
   test("is reported, unless its length is the text of another protocol", async () => {
     const { findings } = await diagnosed({ ...three, "zk1.log": log(5_242_880) });
     expect(findings).toMatchObject([{ kind: "too-long", length: 5_242_880 }]);
-    // "GET "
+    // This length is the bytes "GET ".
     expect((await findingsOf({ ...three, "zk1.log": log(0x47455420) })).join()).not.toContain("too-long");
   });
 });

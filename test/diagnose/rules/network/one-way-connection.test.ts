@@ -1,4 +1,4 @@
-/** Servers that seem not to hear each other, and have only nothing to say. */
+/** Tests servers that seem to be disconnected in one direction, including a peer that simply sent no vote. */
 import { expect, test } from "vitest";
 import { findingsOf, heard, logOf, type Said } from "../../support/log-builder.ts";
 
@@ -9,7 +9,7 @@ const tries: Said = [
 ];
 const first: Said = [42, "Unexpected exception, tries=0, connecting to zk2/10.0.0.2:2888", ...tries.slice(2)] as Said;
 
-/** A server that finds the second one leading, and whose calls to the quorum port there nobody answers. */
+/** Returns the log of a server that follows S2, but whose connections to S2's quorum port time out. */
 function blocked(sid: number, ...meanwhile: readonly Said[]): string {
   return logOf(
     sid,
@@ -27,14 +27,14 @@ function blocked(sid: number, ...meanwhile: readonly Said[]): string {
 
 test("a quorum port that times out is reported at once if the leader's votes arrive", async () => {
   expect(await findingsOf({ "zk1.log": blocked(1, heard(45, 2)) })).toEqual(["error cannot-follow [1] zk1.log:10"]);
-  // It may have gone.
+  // Without a later vote from the leader, the leader may simply be down.
   expect(await findingsOf({ "zk1.log": blocked(1) })).toEqual([]);
 });
 
 const often = [0.1, 1, 3, 7, 13, 20, 27, 34, 41];
 const seldom = [0.1, 1, 3, 7, 24, 41];
 
-/** A server that looks for a leader all the time, and hears itself and another at these times. */
+/** Returns the log of a LOOKING server that receives its own vote at `sent`, and `other`'s vote at `came`. */
 function looking(sid: number, sent: readonly number[], other: number, came: readonly number[]): string {
   const votes = [...sent.map((at) => heard(at, sid)), ...came.map((at) => heard(at + 0.01, other))];
   const waits: Said[] = [[13.5, "Notification time out: 800 ms"]];

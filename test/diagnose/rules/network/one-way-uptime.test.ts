@@ -1,11 +1,11 @@
-/** Servers that are said to run, and not to be heard, must have been there at that time. */
+/** Tests that a one-way connection is reported only if the silent server was running at the time. */
 
 import { expect, test } from "vitest";
 import type { Diagnosis } from "../../../../src/diagnose/model/diagnosis.ts";
 import { run } from "../../../cli/fake-io.ts";
 import { logOf, type Said } from "../../support/log-builder.ts";
 
-/** What a server hears, as it tells it while it is `state`. */
+/** Returns the log line for a vote that a server in `state` receives from a peer whose state is `its`. */
 const votes = (at: number, state: string, from: number, its: string, leader: number, round: number): Said => [
   at,
   `Notification: my state:${state}; n.sid:${from}, n.state:${its}, n.leader:${leader}, n.round:0x${round}, n.peerEpoch:0x1, n.zxid:0x100000000, message format version:0x2, n.config version:0x0`,
@@ -16,7 +16,7 @@ async function kindsOf(files: Readonly<Record<string, string>>): Promise<string[
   return (JSON.parse(out) as Diagnosis).findings.map(({ kind }) => kind);
 }
 
-/** Of the lines with a state: S3 lost its leader S2, and hears S1 only when that is back. */
+/** A log with only state changes and votes. S3 loses its leader, and receives S1's vote only 18 seconds later. */
 const looking = logOf(
   3,
   [0, "FOLLOWING"],
@@ -26,7 +26,7 @@ const looking = logOf(
   [118.5, "FOLLOWING"],
 );
 
-/** S1, whose lines stop at `until` and go on with a vote in that round. */
+/** Returns the log of S1, which pauses at `until` and resumes with a vote in the given round. */
 const other = (until: number, round: number) =>
   logOf(
     1,
@@ -42,6 +42,6 @@ const other = (until: number, round: number) =>
 test("a restarted server counts as down before its start, even without a logged exit", async () => {
   expect(await kindsOf({ "zk1.log": other(50, 1), "zk3.log": looking })).not.toContain("one-way");
   expect(await kindsOf({ "zk1.log": other(50, 5), "zk3.log": looking })).toContain("one-way");
-  // So much of it lies within the time for which it was not heard.
+  // S1 was still logging for most of the time in which S3 received no vote from it.
   expect(await kindsOf({ "zk1.log": other(115, 1), "zk3.log": looking })).toContain("one-way");
 });

@@ -1,4 +1,4 @@
-/** A server that came back with another address, as pods do. */
+/** Tests a server that restarts with a different address, as pods do. */
 import { expect, test } from "vitest";
 import { logOf, type Said } from "../../support/log-builder.ts";
 import { diagnosed } from "../../support/rule-tester.ts";

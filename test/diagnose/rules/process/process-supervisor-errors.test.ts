@@ -1,4 +1,4 @@
-/** Logs of the programs that start servers. */
+/** Tests the logs of process supervisors, such as Exhibitor, supervisord and Monit. */
 import { expect, test } from "vitest";
 import { run } from "../../../cli/fake-io.ts";
 
@@ -13,7 +13,7 @@ async function told(text: string): Promise<[number, string[]]> {
 }
 
 const line = (time: string, said: string) => `Mon May 06 ${time} UTC 2019 INFO ${said}\n`;
-/** The newest line first, as Exhibitor shows them. */
+/** Returns Exhibitor's log of a restart, with the newest line first. */
 const restart = (stop: string, serves: string) =>
   `${line(serves, "State: serving")}${line(stop, "Attempting to stop instance")}${line(stop, "State: not serving")}`;
 const fenced = (...logs: string[]) => logs.map((log) => `\`\`\`\n${log}\`\`\`\n`).join("\n");

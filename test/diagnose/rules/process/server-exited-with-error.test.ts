@@ -3,7 +3,7 @@ import { run } from "../../../cli/fake-io.ts";
 import { cfg, findingsOf, logOf, refused, type Said } from "../../support/log-builder.ts";
 import { diagnosed } from "../../support/rule-tester.ts";
 
-// Every end of a process is told, with what it said last and the innermost exception below that.
+// Tests that a failed process is reported with its last error message and the innermost exception below it.
 
 const three = { "zoo.cfg": cfg([1, 2, 3]) };
 const start = (at: number): Said => [at, "Starting quorum peer, myid=2"];
@@ -48,7 +48,7 @@ describe("a process that exits or loses a thread", () => {
     expect(await kinds(...leads, thrown, loop, later)).toMatchObject([
       { kind: "ended", thread: true, reason: "java.lang.NullPointerException" },
     ]);
-    // It shuts down.
+    // Without an exception, the thread's exit is part of a normal shutdown.
     expect(await kinds(...leads, loop, later)).toEqual([]);
     expect(await kinds(...leads, thrown, loop, [20.1, "LOOKING"], [60, "LEADING"])).not.toContainEqual(
       expect.objectContaining({ kind: "ended" }),
@@ -80,7 +80,7 @@ describe("a process that exits or loses a thread", () => {
     const log = logOf(2, [0, "FOLLOWING"]) + died + logOf(2, [1, "LOOKING"], ...waits);
     const { findings } = await diagnosed({ ...three, "zk2.log": log });
     expect(findings).toMatchObject([{ kind: "ended", sids: [2], thread: true, flaw: "bug" }]);
-    // A client's threads are none of its own.
+    // A client thread is not one of the server's threads.
     const other = log.replace("WorkerReceiver[myid=2]", "main-SendThread(zk1:2181)");
     expect((await diagnosed({ ...three, "zk2.log": other })).findings).toMatchObject([{ kind: "no-quorum" }]);
   });
@@ -185,9 +185,9 @@ describe("exit code 0 does not hide an earlier failure", () => {
   const heap = "java.lang.OutOfMemoryError: Java heap space";
 
   test.each<[string, Said[]]>([
-    ["a thread that it cannot do without", [[9, "Severe unrecoverable error, from thread : SyncThread:2", heap]]],
+    ["a critical thread", [[9, "Severe unrecoverable error, from thread : SyncThread:2", heap]]],
     [
-      "the main thread, which is over before it says why",
+      "the main thread, which logs its exit before the reason",
       [
         [9, "QuorumPeer main thread exited"],
         [9.001, "Exception occurred from thread QuorumPeer[myid=2](plain=[0:0:0:0:0:0:0:0]:2181)", heap],
@@ -296,7 +296,7 @@ test.each<[string, Said[], object]>([
     { port: "client", address: "0.0.0.0/0.0.0.0:218" },
   ],
   [
-    "client port of Windows",
+    "client port on Windows",
     [[1, aborted, "java.net.BindException: 以一种访问权限不允许的方式做了一个访问套接字的尝试。"]],
     { port: "client" },
   ],

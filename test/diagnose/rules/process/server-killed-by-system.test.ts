@@ -1,4 +1,4 @@
-/** Processes that somebody else ended: their own logs do not say so. */
+/** Tests servers that were ended from outside. Their own logs do not show the reason. */
 import { expect, test } from "vitest";
 import type { Finding } from "../../../../src/diagnose/model/finding.ts";
 import { run } from "../../../cli/fake-io.ts";
@@ -19,10 +19,10 @@ const described = (reason: string, event: string) =>
 
 test.each([
   ["kubectl describe", described("OOMKilled", "Liveness probe failed: "), "memory [2] 12 :4"],
-  ["a probe", described("Error", "Liveness probe failed: command timed out"), "probe [2] 12 :8"],
-  ["an exit by SIGTERM, over and over", described("Error", "").replace("137", "143"), "probe [2] 12 :5"],
+  ["a failed liveness probe", described("Error", "Liveness probe failed: command timed out"), "probe [2] 12 :8"],
+  ["repeated exits on SIGTERM", described("Error", "").replace("137", "143"), "probe [2] 12 :5"],
   [
-    "an exit by itself",
+    "an exit with code 1",
     described("Error", "Back-off restarting failed container").replace("137", "1"),
     "itself [2] 12 :5",
   ],
@@ -31,32 +31,32 @@ test.each([
     "NAME   READY   STATUS      RESTARTS      AGE\nzk-0   0/1     OOMKilled   5 (2m ago)    1d\n",
     "memory [1] 5 :2",
   ],
-  ["events", "2m  Warning  Unhealthy  pod/zk-2  Liveness probe failed: timeout\n", "probe [3] null :1"],
+  ["Kubernetes events", "2m  Warning  Unhealthy  pod/zk-2  Liveness probe failed: timeout\n", "probe [3] null :1"],
   ["docker compose", "zoo3 exited with code 137\n", "signal [3] null :1"],
   [
-    "a pod that waits",
+    "a pending pod",
     "NAME   READY   STATUS    RESTARTS   AGE\nzk-1   0/1     Pending   0          9m\nkafka-0   0/1   Pending   0   9m\n",
     "pending [2] null :2",
   ],
   [
-    "a pod that does not stay up",
+    "a pod that keeps restarting",
     "NAME   READY   STATUS    RESTARTS   AGE\nzk-0   1/1     Running   7    9d\nzk-1   0/1     Running   322   19h\n",
     "itself [2] 322 :3",
   ],
   [
-    "one container of two",
+    "a pod in which one of two containers crashes",
     "NAME   READY   STATUS             RESTARTS   AGE\nzk-0   2/2     Running            62         3h\nzk-1   1/2     CrashLoopBackOff   61         3h\n",
     "itself [2] 61 :3",
   ],
   ["supervisord", "INFO exited: zookeeper (exit status 1; not expected)\n", "itself [] null :1"],
   ["docker ps", "1a4d  zookeeper:3.8  2 minutes ago  Restarting (1) 9 seconds ago   zoo2\n", "itself [2] null :1"],
-  ["the kernel", "[ 99.1] Out of memory: Killed process 4711 (java) total-vm:9kB\n", "memory [] null :1"],
+  ["the kernel's OOM killer", "[ 99.1] Out of memory: Killed process 4711 (java) total-vm:9kB\n", "memory [] null :1"],
   [
     "systemd",
     "Nov 22 10:00:00 zk1 systemd[1]: zookeeper.service: Main process exited, code=killed, status=9/KILL\n",
     "signal [] null :1",
   ],
-])("%s", async (_, text, expected) => {
+])("the reason why a server is down is detected: %s", async (_, text, expected) => {
   expect(await told(text)).toEqual([expected]);
 });
 
@@ -100,7 +100,7 @@ test("what killed a pod explains why it keeps restarting", async () => {
   const event = "Events:\n  Warning  Unhealthy  5m10s (x40 over 96m)  kubelet  Liveness probe failed:\n";
   expect(await told(pods)).toEqual(["itself [2] 15 :2"]);
   expect(await told(pods + event)).toEqual(["probe [2] null :4"]);
-  // Of several it may be any.
+  // If several pods keep restarting, the event may belong to any of them.
   expect(await told(pods.replace("1/1     Running   0", "0/1     Running   14") + event)).toEqual([
     "probe [] null :4",
     "itself [1,2] 15 :1",
@@ -158,7 +158,7 @@ test.each([
   ["systemctl restart", `${stopped}Jan 10 10:12:41 zk2 systemd[1]: Started Apache ZooKeeper.\n`, []],
   ["systemctl status", "● zookeeper.service - ZooKeeper\n   Active: inactive (dead)\n", ["stopped [2] null :2"]],
   [
-    "the same of another unit",
+    "systemctl status of another unit is ignored",
     `● kafka.service - Kafka\n   Active: inactive (dead)\n${stopped}`,
     ["stopped [2] null :3"],
   ],
@@ -176,8 +176,8 @@ const numbered = (text: string) =>
 test.each<[string, (text: string) => string | Uint8Array]>([
   ["quoted", (text) => text.replace(/^/gm, "> ")],
   ["indented", (text) => text.replace(/^(?=.)/gm, "    ")],
-  ["behind numbers", numbered],
-  ["as Windows saves it", (text) => Buffer.from(`\ufeff${text.replaceAll("\n", "\r\n")}`, "utf16le")],
+  ["with line numbers", numbered],
+  ["in UTF-16 with Windows line endings", (text) => Buffer.from(`\ufeff${text.replaceAll("\n", "\r\n")}`, "utf16le")],
 ])("a kill is found in copied text: %s", async (_, copied) => {
   const text = "zoo1  | 2026-11-22 10:00:00,000 [myid:1] - INFO  [main:Some@1] - LOOKING\nzoo3 exited with code 137\n";
   const { out } = await run(["diagnose", "all.txt", "--json"], { files: { "all.txt": copied(text) } });
@@ -189,7 +189,7 @@ const state = (end: string) => `"State": {\n  "Status": "exited",\n  ${end}\n},\
 test.each([
   ["docker inspect", `[{\n${state('"OOMKilled": true,')}"Name": "/zoo2",\n}]`, "memory [2] null :4"],
   [
-    "docker inspect of two",
+    "docker inspect of two containers",
     `${state('"ExitCode": 0')}"Name": "/zoo1",\n${state('"ExitCode": 137')}"Name": "/zoo3",\n`,
     "signal [3] null :8",
   ],
@@ -201,8 +201,12 @@ test.each([
   ["docker ps -a", "1a2b  zookeeper:3.8  2 hours ago  Exited (137) 5 minutes ago  app-zoo-2\n", "signal [2] null :1"],
   ["docker compose ps", "zoo2  zookeeper:3.8  zoo2  2 hours ago  Exited (1) 5 minutes ago\n", "itself [2] null :1"],
   ["kubectl get pods -A", "kafka   zk-1   0/1   OOMKilled   14 (2m ago)   3d\n", "memory [2] 14 :1"],
-  ["a pasted text", described("OOMKilled", "").replace(/^/gm, "    "), "memory [2] 12 :4"],
-  ["words before the number of a pod", described("OOMKilled", "").replace("zk-1", "zk-prod-1"), "memory [2] 12 :4"],
+  ["indented output of kubectl describe", described("OOMKilled", "").replace(/^/gm, "    "), "memory [2] 12 :4"],
+  [
+    "a pod name with several words before its number",
+    described("OOMKilled", "").replace("zk-1", "zk-prod-1"),
+    "memory [2] 12 :4",
+  ],
   ["a pod without a number", described("OOMKilled", "").replace("zk-1", "zk-7d9f8b6c5-x2k9z"), "memory [] 12 :4"],
 ])("a container is matched to its server: %s", async (_, text, expected) => {
   expect(await told(text)).toEqual([expected]);
@@ -229,7 +233,7 @@ test.each([
     'zoo2   zookeeper:3.9   "/docker-entrypoint.…"   zoo2   2 minutes ago   Exited (1) 2 minutes ago   \n',
     "itself [2] null :1",
   ],
-])("%s names a container first", async (_, row, expected) => {
+])("a row that starts with the container name is read: %s", async (_, row, expected) => {
   expect(await told(row)).toEqual([expected]);
 });
 
@@ -249,7 +253,7 @@ test("a list with one Deployment per server shows what is left of the ensemble",
   );
   expect(await told(text)).toEqual(["memory [1] 177 :3", "image [3] null :5"]);
   expect(await listed(text)).toContain("1 of the 3 servers is ready, and 2 are needed. No client is served.");
-  // Those that count from 0 are called by their names all the same.
+  // Pods that are numbered from 0 are also reported by name.
   expect(await listed(text.replace("zk-3", "zk-0"))).toContain("Server my-zk-0 was never started");
 });
 

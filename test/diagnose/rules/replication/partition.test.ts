@@ -1,4 +1,4 @@
-/** Leaders and followers that do not come together, or part: one cause, one finding. */
+/** Tests leaders and followers that fail to connect or that disconnect. Each cause gives one finding. */
 import { describe, expect, test } from "vitest";
 import { run } from "../../../cli/fake-io.ts";
 import { cfg, heard, logOf, type Said } from "../../support/log-builder.ts";
@@ -9,7 +9,7 @@ const waits = (each: (at: number) => Said[]) =>
   times.flatMap((at): Said[] => [...each(at), [at + 0.01, `Notification time out: ${at * 2000} ms`]]);
 const lost = (at: number, cause = "java.io.EOFException"): Said => [at, "Exception when following the leader", cause];
 
-/** A server that takes part in an election, in that round. */
+/** Returns the log line for a vote that is received from server `from` in the given round. */
 const votes = (at: number, from: number, leader: number, round: number, my = "LOOKING", state = "LOOKING"): Said => {
   const [, text] = heard(at, from, state, leader);
   return [at, text.replace("n.round:0x1", `n.round:0x${round}`).replace("my state:LOOKING", `my state:${my}`)];

@@ -9,17 +9,17 @@ const file = (...lines: readonly string[]) => `${[...head, ...lines].join("\n")}
 
 test.each([
   ["three servers", cfg([1, 2, 3])],
-  ["five, with gaps between the ids", cfg([1, 2, 5, 7, 9])],
-  ["three and an observer", cfg([1, 2, 3], "server.4=zk4:2888:3888:observer")],
-  ["a server that stands alone", file()],
-  ["a file that names another", file("dynamicConfigFile=/etc/zoo.cfg.dynamic")],
+  ["five servers, with gaps between the ids", cfg([1, 2, 5, 7, 9])],
+  ["three voters and an observer", cfg([1, 2, 3], "server.4=zk4:2888:3888:observer")],
+  ["a standalone server", file()],
+  ["a file that refers to a dynamic file", file("dynamicConfigFile=/etc/zoo.cfg.dynamic")],
   ["a dynamic file", "server.1=a:2888:3888;2181\nserver.2=b:2888:3888;2181\nserver.3=c:2888:3888;2181\n"],
-  ["one host, a port for each", file("server.1=h:1:2", "server.2=h:3:4", "server.3=h:5:6")],
-  ["0.0.0.0 for all, on one host", file("server.1=0.0.0.0:1:2", "server.2=0.0.0.0:3:4", "server.3=0.0.0.0:5:6")],
+  ["servers on one host with different ports", file("server.1=h:1:2", "server.2=h:3:4", "server.3=h:5:6")],
   [
-    "0.0.0.0 for whoever reads it",
-    file("server.1=a:1:2", "server.2=0.0.0.0:1:2", "server.3=c:1:2").replace("2181", "9"),
+    "0.0.0.0 in every line, with different ports",
+    file("server.1=0.0.0.0:1:2", "server.2=0.0.0.0:3:4", "server.3=0.0.0.0:5:6"),
   ],
+  ["0.0.0.0 in only one line", file("server.1=a:1:2", "server.2=0.0.0.0:1:2", "server.3=c:1:2").replace("2181", "9")],
 ])("a valid configuration gives at most a note: %s", async (_, text) => {
   const { findings } = await diagnosed({ "zoo.cfg": text });
   expect(findings.filter(({ severity }) => severity !== "note")).toEqual([]);
@@ -28,35 +28,39 @@ test.each([
 describe("mistakes in one configuration", () => {
   test.each([
     ["two servers", cfg([1, 2]), "warning tiny-ensemble [] zoo.cfg:6 zoo.cfg:7"],
-    ["four", cfg([1, 2, 3, 4]), "warning even-ensemble [] zoo.cfg:6 zoo.cfg:7 zoo.cfg:8 zoo.cfg:9"],
+    ["four servers", cfg([1, 2, 3, 4]), "warning even-ensemble [] zoo.cfg:6 zoo.cfg:7 zoo.cfg:8 zoo.cfg:9"],
     [
-      "0.0.0.0 for others, too",
+      "0.0.0.0 with the same ports in every line",
       file("server.1=0.0.0.0:1:2", "server.2=0.0.0.0:1:2", "server.3=0.0.0.0:1:2"),
       "error no-such-host [] zoo.cfg:6 zoo.cfg:7 zoo.cfg:8",
     ],
-    ["an id twice", cfg([1, 2, 3, 2]), "error id-twice [] zoo.cfg:7 zoo.cfg:9"],
-    ["one id for all", cfg([1, 1, 1]), "error id-twice [] zoo.cfg:6 zoo.cfg:7 zoo.cfg:8"],
-    ["a line that is wrong", cfg([1, 2, 3], "server.4=zk4:2888"), "error bad-server-line [] zoo.cfg:9"],
-    ["a key that is misspelt", cfg([1, 2, 3], "sever.4=zk4:2888:3888"), "error misread-key [] zoo.cfg:9"],
+    ["a duplicate id", cfg([1, 2, 3, 2]), "error id-twice [] zoo.cfg:7 zoo.cfg:9"],
+    ["the same id in every line", cfg([1, 1, 1]), "error id-twice [] zoo.cfg:6 zoo.cfg:7 zoo.cfg:8"],
     [
-      "a blank that is none to Java",
+      "a server line without an election port",
+      cfg([1, 2, 3], "server.4=zk4:2888"),
+      "error bad-server-line [] zoo.cfg:9",
+    ],
+    ["a misspelt key", cfg([1, 2, 3], "sever.4=zk4:2888:3888"), "error misread-key [] zoo.cfg:9"],
+    [
+      "a no-break space, which Java does not trim",
       cfg([1, 2, 3], "server.4=zk4:2888:3888\u00a0"),
       "error bad-server-line [] zoo.cfg:9",
     ],
     [
-      "a host with more than is seen",
+      "a zero-width space in a host name",
       cfg([1, 2, 3], "server.4=zk\u200b4:2888:3888"),
       "error bad-server-line [] zoo.cfg:9",
     ],
-    ["an id that is no number", cfg([1, 2, 3], "server.x=zk4:1:2"), "error bad-server-line [] zoo.cfg:9"],
-    ["quorum and election port alike", cfg([1, 2], "server.3=zk3:2888:2888"), "error port-collision [] zoo.cfg:8"],
+    ["an id that is not a number", cfg([1, 2, 3], "server.x=zk4:1:2"), "error bad-server-line [] zoo.cfg:9"],
+    ["equal quorum and election ports", cfg([1, 2], "server.3=zk3:2888:2888"), "error port-collision [] zoo.cfg:8"],
     [
-      "the same in each line",
+      "equal quorum and election ports in every line",
       file("server.1=a:2888:2888", "server.2=b:2888:2888", "server.3=c:2888:2888"),
       "error port-collision [] zoo.cfg:6 zoo.cfg:7 zoo.cfg:8",
     ],
     [
-      "two servers at one port",
+      "two servers with the same host and port",
       file("server.1=h:1:2", "server.2=h:3:4", "server.3=h:5:2"),
       "error port-collision [] zoo.cfg:6 zoo.cfg:8",
     ],
@@ -65,16 +69,20 @@ describe("mistakes in one configuration", () => {
       cfg([1, 2, 3]).replace("2181", "2888"),
       "error port-collision [] zoo.cfg:6 zoo.cfg:5",
     ],
-    ["peerType alone", cfg([1, 2, 3], "peerType=observer"), "error observer-votes [] zoo.cfg:9"],
+    [
+      "peerType=observer without an observer line",
+      cfg([1, 2, 3], "peerType=observer"),
+      "error observer-votes [] zoo.cfg:9",
+    ],
     ["no initLimit", cfg([1, 2, 3]).replace("initLimit=10\n", ""), "error setting-missing [] zoo.cfg:3"],
-    ["commands closed", cfg([1, 2, 3], "4lw.commands.whitelist=ruok"), "note commands-closed [] zoo.cfg:9"],
+    ["a whitelist with only ruok", cfg([1, 2, 3], "4lw.commands.whitelist=ruok"), "note commands-closed [] zoo.cfg:9"],
     ["a server in no group", cfg([1, 2, 3], "group.1=1:2"), "error groupless [] zoo.cfg:8"],
     [
-      "a group without a say",
+      "a group whose total weight is 0",
       cfg([1, 2, 3], "group.1=1:2", "group.2=3", "weight.3=0"),
       "warning weightless-group [] zoo.cfg:10",
     ],
-  ])("%s", async (_, text, finding) => {
+  ])("are reported: %s", async (_, text, finding) => {
     expect(await findingsOf({ "zoo.cfg": text })).toEqual([finding]);
   });
 

@@ -5,20 +5,21 @@ import { run } from "../../../cli/fake-io.ts";
 import { cfg, findingsOf, heard, logOf, type Said } from "../../support/log-builder.ts";
 import { diagnosed } from "../../support/rule-tester.ts";
 
-// What a server reads otherwise than a person: QuorumPeerConfig.parseProperties, java.util.Properties.load.
+// Tests lines that ZooKeeper parses differently from what the user meant. See QuorumPeerConfig.parseProperties and
+// java.util.Properties.load.
 
 const three = cfg([1, 2, 3]);
 
 test.each([
-  ["a comment behind a number", three.replace("=2000", "=2000 # ms"), "misread-value", "2000 # ms"],
-  ["a unit", three.replace("initLimit=10", "initLimit=10s"), "misread-value", "10s"],
-  ["quotes", three.replace("=/data", '="/data"'), "misread-value", '"/data"'],
+  ["a comment after a number", three.replace("=2000", "=2000 # ms"), "misread-value", "2000 # ms"],
+  ["a number with a unit", three.replace("initLimit=10", "initLimit=10s"), "misread-value", "10s"],
+  ["a path in quotes", three.replace("=/data", '="/data"'), "misread-value", '"/data"'],
   ["single backslashes", three.replace("=/data", "=C:\\zk\\data"), "misread-value", "C:zkdata"],
-  ["neither true nor false", `${three}sslQuorum=yes\n`, "misread-value", "yes"],
+  ["a boolean that is neither true nor false", `${three}sslQuorum=yes\n`, "misread-value", "yes"],
   ["a byte-order mark", `\ufeff${three}`, "misread-key", "ï»¿tickTime"],
   ["a no-break space", three.replace("server.1", "\u00a0server.1"), "misread-key", "Â\u00a0server.1"],
-  ["other capitals", three.replace("clientPort", "ClientPort"), "misread-key", "ClientPort"],
-])("%s", async (_, text, kind, read) => {
+  ["a key with the wrong capitalisation", three.replace("clientPort", "ClientPort"), "misread-key", "ClientPort"],
+])("a line that ZooKeeper misreads is an error: %s", async (_, text, kind, read) => {
   const { findings } = await diagnosed({ "zoo.cfg": text });
   expect(findings[0]).toMatchObject({ kind, read, severity: "error" });
 });
@@ -51,7 +52,7 @@ test("limits that are given in milliseconds are reported", async () => {
   expect((await diagnosed({ "zoo.cfg": long })).findings).toMatchObject([
     { kind: "long-limit", keys: ["initLimit", "syncLimit"], ms: 4_000_000, severity: "warning" },
   ]);
-  // A large snapshot takes its time.
+  // Ten minutes is plausible, because a large snapshot takes long to transfer.
   expect(await findingsOf({ "zoo.cfg": three.replace("initLimit=10", "initLimit=300") })).toEqual([]);
 });
 

@@ -1,4 +1,4 @@
-/** Java finds no ZooKeeper: on a machine it is the archive, in a container the image. */
+/** Tests a missing main class. The cause is the wrong archive or, in a container, possibly the wrong image. */
 
 import { expect, test } from "vitest";
 import type { Diagnosis } from "../../../../src/diagnose/model/diagnosis.ts";
@@ -9,8 +9,12 @@ const chart = "$ kubectl logs zk-0\n+ exec java -cp '/apache-zookeeper-*/lib/*:/
 const image = "$ kubectl get pod zk-0 -o yaml | grep image:\n  image: hub.example:5000/zookeeper:3.4.13\n";
 
 test.each([
-  ["on a machine", `[root@zk1 ~]# zkServer.sh start-foreground\n${lacking}`, undefined],
-  ["of the sources in a container", `$ docker run my\n/opt/apache-zookeeper-3.6.1/bin/../conf\n${lacking}`, undefined],
+  ["outside a container", `[root@zk1 ~]# zkServer.sh start-foreground\n${lacking}`, undefined],
+  [
+    "the source archive in a container",
+    `$ docker run my\n/opt/apache-zookeeper-3.6.1/bin/../conf\n${lacking}`,
+    undefined,
+  ],
   ["in a container", `zk1    | ${lacking}zk1 exited with code 1\n`, { image: "", path: "" }],
   ["in a pod", chart + lacking + image, { image: "hub.example:5000/zookeeper:3.4.13", path: "/apache-zookeeper-*" }],
 ])("a missing main class is blamed on the image only if the image lacks ZooKeeper: %s", async (_, text, unfit) => {

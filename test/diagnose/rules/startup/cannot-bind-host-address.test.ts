@@ -2,7 +2,7 @@
 import { describe, expect, test } from "vitest";
 import { run } from "../../../cli/fake-io.ts";
 
-/** A service, as it stands in a compose file: `own` is its id, and each of the places that of a server. */
+/** Returns a Compose service with the id `own`. `places` holds the address of each server. */
 const service = (own: number, places: readonly string[], ports: readonly string[], name = `zk${own}`, more = "") =>
   `  ${name}:
     image: zookeeper:3.9

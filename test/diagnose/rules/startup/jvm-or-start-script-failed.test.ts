@@ -5,7 +5,7 @@ import { run } from "../../../cli/fake-io.ts";
 import { cfg, heard, logOf, type Said } from "../../support/log-builder.ts";
 import { diagnosed } from "../../support/rule-tester.ts";
 
-/** The kind and problem of each finding, with its first line. */
+/** Returns the kind, the problem and the first evidence line of each finding. */
 async function told(text: string, file = "pod.log"): Promise<string[]> {
   const { out } = await run(["diagnose", file, "--json"], { files: { [file]: text } });
   const { findings } = JSON.parse(out) as { findings: (Finding & { explained?: true })[] };
@@ -289,7 +289,7 @@ test("a duplicate id in concatenated logs explains the port that is in use", asy
     "java.net.BindException: Address already in use (Bind failed)",
   ];
   expect(await told(first + logOf(2, start(8), taken))).toEqual(["duplicate-sid  :1"]);
-  // One that is started again finds what it left behind.
+  // The logs do not overlap, so this is one server that restarted and found its port still in use.
   const again: Said = [41, ...taken.slice(1)] as Said;
   expect(await told(first + logOf(2, start(40), again))).toEqual(["cannot-bind  :4"]);
 });
@@ -303,7 +303,7 @@ test("concatenated logs that overlap in time show a duplicate id", async () => {
       [from + 40, "Notification time out: 25600"],
     );
   expect(await told(of(0) + of(1) + of(2))).toEqual(["duplicate-sid  :1"]);
-  // A clock that is put back by a little.
+  // A small overlap may be a clock that was set back.
   expect((await told(of(0) + of(39))).join()).not.toContain("duplicate-sid");
 });
 
@@ -332,7 +332,7 @@ test("a log that ends during startup is reported if the other logs continue", as
   };
   expect(await found(15)).toEqual(["start-unfinished 1"]);
   expect(await found(6)).toEqual([]);
-  // Somebody who gives as many lines of each has cut them off.
+  // Logs with the same number of lines were probably truncated by the user.
   const told = async (...more: readonly Said[]) => {
     const begins = logOf(
       1,

@@ -1,4 +1,4 @@
-/** Servers that run standalone, though what stands beside their log shows that several were meant. */
+/** Tests servers that run standalone although other input shows that an ensemble was intended. */
 
 import { expect, test } from "vitest";
 import type { Diagnosis } from "../../../../src/diagnose/model/diagnosis.ts";

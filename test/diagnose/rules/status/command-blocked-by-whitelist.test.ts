@@ -1,4 +1,4 @@
-/** What programs say that ask servers in four letters, and get no answer. */
+/** Tests the errors that other programs log when a server refuses their four-letter commands. */
 
 import { expect, test } from "vitest";
 import type { Diagnosis } from "../../../../src/diagnose/model/diagnosis.ts";

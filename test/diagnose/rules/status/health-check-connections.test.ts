@@ -36,7 +36,7 @@ test("in a log with only warnings, the stack trace distinguishes health checks f
     const broken = logOf(2, ...said.map(([at, message, ...below]): Said => [at, message, ...below, stack]));
     return (await diagnosed({ "zk2.log": broken })).findings.map(({ kind }) => kind);
   };
-  // Where 3.5.5, 3.7.2 and 3.9.4 read the first packet, and where 3.5.5 and 3.9.4 read the others.
+  // Source lines that read the first packet (3.5.5, 3.7.2, 3.9.4), then lines that read later ones (3.5.5, 3.9.4).
   for (const line of [379, 471, 473]) expect(await logged(line)).toEqual(["probed"]);
   for (const line of [539, 657]) expect(await logged(line)).not.toContain("probed");
 });

@@ -1,4 +1,4 @@
-/** What ZooKeeper throws where the files that it starts from are damaged. */
+/** Tests the exceptions that ZooKeeper throws at startup if its data files are damaged. */
 import { expect, test } from "vitest";
 import { logOf, type Said } from "../../support/log-builder.ts";
 import { diagnosed } from "../../support/rule-tester.ts";
