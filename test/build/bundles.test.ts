@@ -8,7 +8,7 @@ const contents: Record<string, string[]> = JSON.parse(
   readFileSync(join(import.meta.dirname, "../../dist/.contents.json"), "utf8"),
 );
 
-/** Returns the bundles of the command-line program that contain a file or a part of a folder. */
+/** Returns the bundles of the command-line program that contain the given file, or any file in the given folder. */
 function bundlesWith(path: string): string[] {
   return Object.entries(contents)
     .filter(([bundle, files]) => bundle.startsWith("dist/cli/") && files.some((file) => file.startsWith(path)))

@@ -32,17 +32,17 @@ describe("the built program", () => {
   });
 
   test.each<[string, string, number, string]>([
-    ["met", "servers: 3\nexpect: { leader: 3 }\n", 0, ""],
-    ["failed", "servers: 3\nexpect: { leader: 1 }\n", 1, ""],
+    ["an expectation that is met", "servers: 3\nexpect: { leader: 3 }\n", 0, ""],
+    ["an expectation that fails", "servers: 3\nexpect: { leader: 1 }\n", 1, ""],
     [
-      "absurd",
+      "an expected leader that does not exist",
       "servers: 3\nexpect: { leader: 4 }\n",
       2,
       "zk-elect: -:2:19: expect.leader: no server 4; servers are 1 to 3\n",
     ],
-    ["no YAML", "servers: [\n", 2, "zk-elect: -:2:1: a closing ] is missing before this position\n"],
-    ["nothing", "", 2, "zk-elect: -: is empty; expected a scenario (JSON, YAML or zoo.cfg)\n"],
-  ])("exits with the code for an expectation that is %s", async (_, input, code, err) => {
+    ["invalid YAML", "servers: [\n", 2, "zk-elect: -:2:1: a closing ] is missing before this position\n"],
+    ["empty input", "", 2, "zk-elect: -: is empty; expected a scenario (JSON, YAML or zoo.cfg)\n"],
+  ])("simulate exits with the right code for %s", async (_, input, code, err) => {
     const ended = await runProgram(["simulate", "-"], { input });
     expect(ended).toEqual({ code, err, out: code === 2 ? "" : expect.stringContaining("S3 becomes the leader") });
   });
@@ -102,7 +102,7 @@ describe("a closed pipe ends the program quietly", () => {
   });
 });
 
-describe.each(["/dev/full"].filter(existsSync))("%s", (device) => {
+describe.each(["/dev/full"].filter(existsSync))("the full device %s", (device) => {
   async function withDevice<T>(action: (fd: number) => Promise<T>): Promise<T> {
     const fd = openSync(device, "w");
     try {
@@ -132,7 +132,7 @@ describe.each(["/dev/full"].filter(existsSync))("%s", (device) => {
   });
 });
 
-test("the board handles a round with more votes than a function can take as arguments", async () => {
+test("the election table handles a round with more votes than a function can take as arguments", async () => {
   const { code, out } = await runProgram(["simulate", "--servers", "600"]);
   expect([code, out.split("\n")[0]]).toEqual([0, "S1-S600 start: S600 becomes the leader."]);
 });

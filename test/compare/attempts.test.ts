@@ -1,4 +1,4 @@
-/** Messages, watches and tries are those of the whole run, under every protocol. */
+/** Tests that `compare` counts watches and attempts over the whole run, for every protocol. */
 import { expect, test } from "vitest";
 import { run } from "../cli/fake-io.ts";
 
@@ -24,17 +24,18 @@ async function counted(description: object): Promise<Record<string, [count: numb
 test("attempts are counted for every lost leader, but not for joining an existing one", async () => {
   const steps = [{ fail: [3] }, { restart: [3] }, { fail: [1] }, { restart: [1] }, { fail: [2] }];
   expect(await counted({ servers: 3, epoch: 1, leader: 3, steps })).toEqual({
-    // 2 follows 3, and 3 follows 2; 1 never leads. Each vote takes two rounds.
+    // S2 succeeds S3, then S3 succeeds S2. S1 never leads. Each election takes two rounds.
     zookeeper: [4, "round"],
-    // Term 2 of 1 and term 3 of 3; 2 never leads.
+    // S1 wins term 2, and S3 wins term 3. S2 never leads.
     raft: [2, "term"],
-    // 1, 2 and 1 again become master, each after one round of pings.
+    // S1, S2 and S1 again become master, each after one round of pings.
     elasticsearch: [3, "round"],
-    // 1, 2 and 3 look and are first, each woken by a watch; 3 and 1 look when they come back, and wait.
+    // A watch wakes S1, S2 and S3 in turn, and each finds that it is first in the queue. S3 and S1 also check the queue
+    // when they restart, and then wait.
     curator: [5, "attempt", 3],
-    // Two race three times, each woken by a watch; 3 and 1 try when they come back.
+    // There are three races between two servers, each woken by a watch. S3 and S1 also try when they restart.
     "znode-race": [8, "attempt", 6],
-    // The same three races; who comes back finds a controller, and does not try.
+    // There are three races, as in znode-race. A restarted broker finds a controller, so it does not try.
     "kafka-controller": [6, "attempt", 6],
   });
 });
@@ -42,7 +43,7 @@ test("attempts are counted for every lost leader, but not for joining an existin
 test("there are no attempts if the leader is never lost", async () => {
   const rows = await counted({ servers: 3, epoch: 1, leader: 3, steps: [{ fail: [1] }] });
   expect(Object.entries(rows).flatMap(([protocol, [count]]) => (count > 0 ? [protocol] : []))).toEqual(["curator"]);
-  // The one behind it looks who is before it now.
+  // The server after S1 in the queue checks which server is now ahead of it.
   expect(rows["curator"]).toEqual([1, "attempt", 1]);
 });
 
@@ -51,6 +52,6 @@ test("ZooKeeper elections are counted even if their numbering restarts or they e
   const rounds = async (...steps: object[]) => (await counted({ servers: 3, steps }))["zookeeper"]?.[0];
   expect(await rounds(all)).toBe(2);
   expect(await rounds(all, { fail: [1, 2, 3] }, again)).toBe(4);
-  // One alone votes for itself, and never for another.
+  // A server that restarts alone votes for itself and never changes its vote, which adds one round.
   expect(await rounds(all, { fail: [1, 2, 3] }, { restart: [1] })).toBe(3);
 });

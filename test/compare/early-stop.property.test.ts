@@ -1,4 +1,4 @@
-/** Repeated runs end as soon as a protocol is at rest: what they measure is what a whole run measures. */
+/** Repeated runs stop as soon as the protocol is idle. Tests that they measure the same values as a complete run. */
 
 import fc from "fast-check";
 import { expect, test } from "vitest";
@@ -13,7 +13,7 @@ import { property, runs } from "../property-runs.ts";
 
 const scenarios = builtinScenarios().map(({ name }) => name);
 
-/** Undefined where the protocol has no use for the cluster. */
+/** Prepares a protocol for comparison on a cluster. Returns undefined if the protocol does not support the scenario. */
 async function onCluster(protocol: string, cluster: Cluster, scenario: string): Promise<ComparedProtocol | undefined> {
   try {
     const description = builtinDescription(scenario) as Description;
@@ -25,7 +25,7 @@ async function onCluster(protocol: string, cluster: Cluster, scenario: string): 
   }
 }
 
-/** Whether they came through ZooKeeper is told by messages, which repeated runs leave out. */
+/** Returns a run's measurements without `service`. That field is detected from messages, which repeated runs omit. */
 function measured({ run }: ReturnType<ComparedProtocol["run"]>): object {
   const { service: _, ...others } = run;
   return others;

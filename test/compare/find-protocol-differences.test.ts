@@ -11,7 +11,7 @@ const cluster = {
   servers: [1, 2, 3, 4, 5].map((sid) => ({ sid, zxid: 0n, epoch: 0, electionEpoch: 0, role: "participant" as const })),
 };
 
-/** The sentences; what the tables show has none. */
+/** Returns the English sentences for the differences. A difference that the tables already show has no sentence. */
 function told(...rows: Row[]): string[] {
   const texts = findDifferences(rows, cluster).map((difference) =>
     formatDifference(difference, compareMessagesOf("en")),
@@ -54,7 +54,7 @@ describe("the reported differences", () => {
     expect(told(row("zookeeper", none), row("curator", { leader: 1, up: [1, 2], service: true }))).toEqual([
       "zookeeper has no leader: 2 of 5 servers are up, and 3 are needed. curator does have a leader. It uses an external ZooKeeper, so it needs no majority of these servers.",
     ]);
-    // Enough are up: the numbers do not say why.
+    // Enough servers are up, so the server counts do not explain the missing leader.
     expect(told(row("zookeeper"), row("raft", { leader: null }))).toEqual(["raft has no leader."]);
   });
 
@@ -80,7 +80,7 @@ describe("the reported differences", () => {
     });
   });
 
-  test("say that a partition leaves no majority, and whose times are compared", () => {
+  test("say that a partition leaves no majority, and that only some protocols' times are compared", () => {
     const rows = [
       row("zookeeper", { leader: null, up: [1, 2, 3, 4, 5] }),
       row("raft", { leader: null, leading: [5], withoutLeaderMs: 0, up: [1, 2, 3, 4, 5] }),
@@ -131,7 +131,7 @@ describe("the reported differences", () => {
     ).toEqual([
       "With raft and kafka-controller, the other servers reject the old leader. With znode-race, an old leader can still write to other systems, so those systems must reject its writes (fencing). With elasticsearch, both masters keep working if minimum_master_nodes is less than a majority.",
     ]);
-    // For a moment only: it steps down, whatever that setting is.
+    // The overlap is brief, because the old master steps down regardless of minimum_master_nodes.
     expect(told(row("zookeeper"), row("elasticsearch", { twoLeadersMs: 4 }))).toEqual([]);
   });
 
@@ -175,7 +175,7 @@ describe("the reported differences", () => {
     expect(told(row("zookeeper"), row("raft", { runs: { ...runs, leaders } }))).toEqual([
       "The leader varies from run to run with raft: see the counts below.",
     ]);
-    // Nor is it told that 2 alone could have been elected.
+    // The leader varies, so the differences must not claim that only S2 was eligible.
     const several = row("znode-race", { eligible: [1, 2] });
     const kinds = (eligible: number[]) =>
       findDifferences([row("raft", { eligible, runs: { ...runs, leaders } }), several], cluster).map(
@@ -260,7 +260,7 @@ const samples: { [K in Difference["kind"]]: Extract<Difference, { kind: K }> } =
 };
 
 describe.each(Object.values(samples))("a difference of kind $kind", (difference) => {
-  test.each(languages)("has its names and numbers in %s", (language) => {
+  test.each(languages)("has the same protocol names and numbers in %s as in English", (language) => {
     const text = formatDifference(difference, compareMessagesOf(language));
     expect(text).not.toMatch(/undefined|NaN|\[object/);
     expect(facts(text)).toEqual(facts(formatDifference(difference, compareMessagesOf("en"))));
@@ -268,7 +268,7 @@ describe.each(Object.values(samples))("a difference of kind $kind", (difference)
   });
 });
 
-/** Every protocol and number that a text tells of, once each. */
+/** Returns the protocol names and numbers in a text, sorted and without duplicates. */
 function facts(text: string): string[] {
   return [...new Set(text.match(/\b(?:zookeeper|raft|curator|znode-race|elasticsearch)\b|\d+/g) ?? [])].sort();
 }

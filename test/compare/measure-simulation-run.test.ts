@@ -58,7 +58,7 @@ test("a paused or partitioned leader counts as leader until another is elected",
   expect(eligible(pause, [2, 3], step({ resume: [1] }))).toBeNull();
   expect(eligible(step({ fail: [2, 3] }), [1, 2, 3])).toBeNull();
   expect(eligible(pause, [2, 3], elected)).toEqual([2, 3]);
-  // What could have been when it was paused once more says nothing of the election before.
+  // The servers that are eligible after the second pause do not replace those of the earlier election.
   expect(eligible(pause, [2, 3], elected, step({ pause: [2] }), [1, 2])).toEqual([2, 3]);
 });
 

@@ -1,6 +1,6 @@
 import type { Row } from "../../src/compare/results-per-protocol.ts";
 
-/** A row of a comparison: what is not said is as in a protocol that elects 2 in 200 ms, without anything else to tell. */
+/** Builds a row of a comparison. By default, the protocol elects S2 in 200 ms and has nothing else to report. */
 export function row(protocol: string, changes: Partial<Row> = {}): Row {
   const { leader = 2 } = changes;
   return {

@@ -27,7 +27,7 @@ describe("histogram buckets", () => {
         [1, 2, 1],
       ],
     ],
-    // Eleven values in a row need a width of 2; a bucket begins at a multiple of that.
+    // The range 3 to 13 has eleven values, so it needs a bucket width of 2. Buckets start at multiples of the width.
     [
       [3, 13],
       [
@@ -63,7 +63,7 @@ describe("histogram buckets", () => {
     expect(buildHistogram(values).map(({ fromMs, toMs, runs }) => [fromMs, toMs, runs])).toEqual(expected);
   });
 
-  test("number at most ten and contain every value", () => {
+  test("are at most ten, and contain every value", () => {
     for (let most = 0; most < 3000; most += 7) {
       const found = buildHistogram([most >> 2, most]);
       expect(found.length).toBeLessThanOrEqual(10);

@@ -29,7 +29,7 @@ describe("the time without a leader", () => {
   test("runs from the first start in a cold start", () => {
     const events = [step(0, { wait: 500 }), settled(500), step(500, { start: [1] }), news(510), settled(1000)];
     const rest = [step(1000, { start: [2] }), state(1300, 2, "LEADING"), settled(1900)];
-    // 500 to 510, then 1000 to 1300: between them nothing happened.
+    // The time counts from 500 to 510 and from 1000 to 1300. The idle time in between is excluded.
     expect(times(null, [...events, ...rest], 1900)).toMatchObject({ withoutMs: 310 });
   });
 
@@ -50,11 +50,11 @@ describe("the time without a leader", () => {
   test("includes the whole duration of a wait", () => {
     const events = [step(0, { fail: [3] }), state(0, 3, "DOWN"), settled(10), step(10, { wait: 1000 }), settled(1010)];
     expect(times(3, events, 1010)).toMatchObject({ withoutMs: 1000 });
-    // It settles later than the wait is over: the rest is quiet.
+    // The scenario step settles after the wait ends. That remainder is idle time and does not count.
     expect(times(3, [...events.slice(0, 4), settled(1500)], 1500)).toMatchObject({ withoutMs: 1000 });
   });
 
-  test("excludes no idle time in a step with a fixed duration", () => {
+  test("includes idle time in a scenario step with a fixed duration", () => {
     expect(times(3, [step(0, { fail: [3], for: 300 }), state(0, 3, "DOWN")], 300)).toMatchObject({ withoutMs: 300 });
   });
 });
@@ -75,7 +75,7 @@ describe("the time with two leaders", () => {
     const healed = [{ ...step(5000, { heal: true }), index: 1 }, state(5003, 1, "FOLLOWING"), settled(6000)];
     expect(times(1, [first, ...more, settled(5000), ...healed] as AnyEvent[], 6000)).toMatchObject({ twoUntil: 2 });
     expect(times(1, [first, ...more, ...healed] as AnyEvent[], 6000)).toMatchObject({ twoUntil: 2 });
-    // They outlast it.
+    // Both servers still lead after the network heals.
     const kept = [first, ...more, settled(5000), healed[0], settled(6000)];
     expect(times(1, kept as AnyEvent[], 6000)).toMatchObject({ twoUntil: "end" });
   });
@@ -104,7 +104,9 @@ const event = fc.tuple(
   ),
 );
 
-/** A trace with times that ascend; after what is settled a step begins at once, as in every simulation. */
+/**
+ * Generates a trace with ascending times. As in every simulation, a scenario step starts right after each `settled`.
+ */
 const trace = fc.array(event, { maxLength: 30 }).map((drawn) => {
   let now = 0;
   const events: AnyEvent[] = [];
@@ -140,7 +142,7 @@ function naive(leader: number | null, events: readonly AnyEvent[], end: number) 
   return sum;
 }
 
-/** Whether anybody led after any of these events. */
+/** Returns whether there was an initial leader, or a server led after any of these events. */
 function hasLed(leader: number | null, before: readonly AnyEvent[]): boolean {
   return (
     leader !== null || before.some((_, at) => [1, 2, 3].some((one) => leads(one, leader, before.slice(0, at + 1))))
@@ -167,7 +169,7 @@ function leads(sid: number, leader: number | null, before: readonly AnyEvent[]):
   return leading && !paused;
 }
 
-/** Whether this millisecond lies between the last thing that happened in a step and its `settled`. */
+/** Returns whether this millisecond is between the last activity in a scenario step and that step's `settled` event. */
 function isQuiet(events: readonly AnyEvent[], tick: number): boolean {
   return events.some((one, at) => {
     if (one.type !== "settled") return false;

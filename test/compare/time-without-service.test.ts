@@ -9,7 +9,7 @@ interface Row {
   readonly runs?: { readonly median: { readonly withoutServiceMs: number | null } };
 }
 
-/** Time without service by protocol, on five servers of which the fifth leads. */
+/** Runs `compare` on five servers with the given YAML fields, and returns the rows by protocol. */
 async function withoutService(steps: string, ...more: string[]): Promise<Record<string, Row>> {
   const files = { "c.yaml": `{ servers: 5, ${steps} }` };
   const { out } = await run(["compare", "c.yaml", "--json", ...more], { files });
@@ -45,7 +45,7 @@ test("the outage lasts to the end without a majority, but protocols that only el
 
 test("in every protocol, the outage lasts until a leader reaches a majority or its ZooKeeper service", async () => {
   const rows = await withoutService("leader: 5, steps: [{ partition: [[4, 5], [1, 2, 3]] }]");
-  // Its nodes miss a silent master after three pings of 30 s, and only then look for another.
+  // Elasticsearch nodes detect a silent master after three pings of 30 s, and only then start an election.
   expect(rows["elasticsearch"]?.withoutServiceMs).toBeGreaterThan(90_000);
   // The znode of a leader that is cut off stays until its session expires.
   expect(rows["znode-race"]?.withoutServiceMs).toBeGreaterThan(4_000);

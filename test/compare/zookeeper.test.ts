@@ -60,12 +60,12 @@ test.each([
   ["leader-fails-while-committing", "kept"],
   ["leader-fails-after-commit", "none"],
   ["five-server-cold-start", "none"],
-  // No leader is lost; what a server had logged before it first starts is another matter.
+  // No leader is lost in these scenarios. Writes that a server logged before its first start do not count.
   ["late-joiner", "none"],
   ["kafka-offline-partition", "none"],
   ["kafka-unclean-election", "none"],
   ["old-epoch-loses", "lost"],
-])("the uncommitted write of %s: %s", (name, write) => {
+])("the write outcome of %s is %s", (name, write) => {
   expect(named(name).write).toBe(write);
 });
 
@@ -73,11 +73,11 @@ const writing = (reach: number[], fail: number[], more: string[] = []) =>
   `servers: 5\nleader: 3\nsteps:\n  - write: { n: 1, reach: ${JSON.stringify(reach)} }\n  - fail: ${JSON.stringify(fail)}\n${more.map((step) => `  - ${step}\n`).join("")}`;
 
 test.each([
-  // Nobody leads who could say: two of five are left, one of them with the write.
+  // Two of five servers remain, and one of them has the write. There is no leader to decide its outcome.
   ["open", writing([1], [3, 4, 5])],
-  // First one that only the old leader has, then one that survives on 1 and 2.
+  // The first write is only on the old leader and is lost. The second survives on S1 and S2.
   ["split", `${writing([], [3], ["write: { n: 1, reach: [1, 2] }", "fail: [5]"])}  - restart: [3]\n`],
-])("a write whose fate is %s", async (write, text) => {
+])("the outcome of uncommitted writes can be %s", async (write, text) => {
   expect(measured(normalize(await readDescription(text, "test.yaml"))).write).toBe(write);
 });
 
@@ -85,9 +85,9 @@ test("a resumed leader overlaps with its successor until it next checks its foll
   const text = "servers: 3\nleader: 3\nsteps:\n  - pause: [3]\n  - resume: [3]\n";
   const run = measured(normalize(await readDescription(text, "test.yaml")));
   expect(run).toMatchObject({ leader: 2, leading: [2], twoLeadersUntil: null });
-  // It looks once a tick of 2 s.
+  // The leader checks its followers once per tick, which is 2 s.
   expect(run.twoLeadersMs).toBeGreaterThan(10);
   expect(run.twoLeadersMs).toBeLessThanOrEqual(2000);
-  // syncLimit is 5 ticks of 2 s, and the election takes its own time.
+  // syncLimit is 5 ticks of 2 s, and the election adds to that.
   expect(run.withoutLeaderMs).toBeGreaterThan(10_000);
 });

@@ -114,7 +114,7 @@ describe("finding logs", () => {
     ["snapshot.0", false],
     ["notes.txt", false],
     ["zookeeper.log.md", false],
-  ])("%s", (name, is) => {
+  ])("%s counts as a log name: %s", (name, is) => {
     expect(isLogName(name)).toBe(is);
   });
 });

@@ -50,7 +50,7 @@ describe("an archive is read like a directory", () => {
     ["logs.tar", tarOf(five)],
     ["logs.zip", zipOf(five)],
     ["long.zip", zipOf(five, true)],
-  ])("%s", async (name, bytes) => {
+  ])("%s gives the same output as its unpacked files", async (name, bytes) => {
     const cwd = placed({
       [name]: bytes,
       ...Object.fromEntries(Object.entries(five).map(([at, text]) => [`b/${at}`, text])),
@@ -301,7 +301,7 @@ describe("damaged or unsupported archives", () => {
     expect(err).toContain("damaged or truncated;");
   });
 
-  test("a zip without its end yields its intact members", async () => {
+  test("a zip whose end is cut off yields its intact members", async () => {
     const numbers = Array.from({ length: 500 }, (_, at) => `${at ** 3}\n`).join("");
     const members = ["zk1.log", "zk2.log"].map((name, at) => ({ name, text: at ? looking(2) + numbers : failing }));
     for (const sizes of [undefined, "short", "short, bare", "long", "long, bare", "twice"] as const) {
@@ -350,9 +350,9 @@ describe("damaged or unsupported archives", () => {
 
   test.each([
     ["symbolic links", { name: "zk2.log", type: "2" }],
-    ["hard links that say how long the other file is", { name: "zk2.log", type: "1", length: 70_000 }],
-    ["hard links with the bytes of the other file", { name: "zk2.log", type: "1", text: looking(2).repeat(20) }],
-    ["directories that say a length", { name: "logs/", type: "5", length: 4096 }],
+    ["hard links that declare their target's size", { name: "zk2.log", type: "1", length: 70_000 }],
+    ["hard links that include their target's content", { name: "zk2.log", type: "1", text: looking(2).repeat(20) }],
+    ["directories that declare a size", { name: "logs/", type: "5", length: 4096 }],
   ])("%s do not stop the reading of an archive", async (_, link) => {
     const cwd = placed({ "a.tar": tarOf([link, { name: "zk1.log", text: failing }]) });
     expect(await runIn(cwd, ["diagnose", "a.tar"])).toMatchObject({

@@ -56,7 +56,7 @@ async function told(command: readonly string[], lines: readonly string[]): Promi
 }
 
 describe("a truncated trace", () => {
-  test.each(traces)("anywhere in $name is explained up to there, and has no tables", property, async ({ lines }) => {
+  test.each(traces)("of $name is explained up to any cut, but table rejects it", property, async ({ lines }) => {
     const stride = Math.ceil(lines.length / 30);
     for (let end = 1; end < lines.length; end += stride) {
       const cut = lines.slice(0, end);
@@ -87,24 +87,28 @@ test("a corrupted trace is either printed or rejected, in every format", propert
   expect([...codes].sort()).toEqual(expect.arrayContaining([0, 2]));
 });
 
-describe("the error names the invalid part:", () => {
+describe("table on a trace with one changed field or line", () => {
   const [raft, , , race] = traces.map(({ lines }) => lines);
   const refusal = async (lines: readonly string[] = []) =>
     (await run(["table", "-"], { stdin: lines.join("\n") })).err.replace("zk-elect: -:", "");
 
   test.each([
-    ["another protocol's header", () => [race?.[0] ?? "", ...(raft ?? []).slice(1)], /^$/],
+    ["reports no error for another protocol's header", () => [race?.[0] ?? "", ...(raft ?? []).slice(1)], /^$/],
     [
-      "no known protocol",
+      "names an unknown protocol",
       () => raft?.map((line) => line.replace('"protocol":"raft"', '"protocol":"rafft"')),
       /^1: protocol: unknown protocol "rafft"; did you mean raft\?/,
     ],
     [
-      "a time that is none",
+      "names a negative time",
       () => race?.map((line, at) => (at === 3 ? line.replace(/"t":\d+/, '"t":-1') : line)),
       /^4: t: expected a number of 0 or more/,
     ],
-    ["no time", () => race?.map((line) => line.replace(/("type":"watch"),"t":\d+/, "$1")), /^\d+: t: missing/],
+    [
+      "names a missing time",
+      () => race?.map((line) => line.replace(/("type":"watch"),"t":\d+/, "$1")),
+      /^\d+: t: missing/,
+    ],
   ])("%s", async (_, lines, expected) => {
     expect(await refusal(lines())).toMatch(expected);
   });

@@ -1,5 +1,6 @@
-// Compares the search of `check` with Spin on a model of the same election. Spin's model is finer, so the two visit
-// different states, and only their rates compare. Each searches about a million states, and all times are CPU times.
+// Compares the search of `check` with Spin on a model of the same election. Spin's model is more detailed, so the two
+// visit different states, and only their rates are comparable. Each searches about a million states, and all times are
+// CPU times.
 import { spawnSync } from "node:child_process";
 import { copyFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";

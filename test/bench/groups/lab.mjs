@@ -1,4 +1,4 @@
-// The time of a five-server lab, next to the time that one standalone ZooKeeper server needs to start.
+// Compares the time of a five-server lab with the time that one standalone ZooKeeper server needs to start.
 import { spawn, spawnSync } from "node:child_process";
 import { once } from "node:events";
 import { existsSync, writeFileSync } from "node:fs";

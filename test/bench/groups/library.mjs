@@ -34,7 +34,7 @@ function largeEnsemble(servers) {
   return `${ms.toFixed(0)} ms, peak ${mebibytes.toFixed(0)} MiB`;
 }
 
-/** Milliseconds for 10,000 transactions through five servers: the median of five runs. */
+/** Times 10,000 transactions through five servers, and returns the median of five runs as text. */
 function writes(steps) {
   const ms = evaluateWithLibrary(`
     const cluster = await zk.readScenario(JSON.stringify({ servers: 5, leader: 3, steps: ${steps} }), "bench");

@@ -1,9 +1,9 @@
-// Traces of a million lines, from which reading is measured: a simulation's events, over and over.
+// Writes traces of a million lines for the reading benchmarks, by repeating the events of a simulation.
 import { closeSync, openSync, writeSync } from "node:fs";
 
 const lines = 1_000_000;
 
-/** Five servers that fail and come back again and again. */
+/** A scenario in which five servers repeatedly fail and restart. */
 export const restless = {
   servers: 5,
   leader: 5,
@@ -17,7 +17,7 @@ export const restless = {
 /** A large ensemble that loses its leader. */
 export const large = { servers: 101, leader: 101, steps: [{ fail: [101] }] };
 
-/** Writes the trace of a description to a file, its events repeated until there are a million lines. */
+/** Writes the trace of a scenario to a file, and repeats its events until there are a million lines. */
 export async function writeLongTrace(zk, description, file) {
   const cluster = await zk.readScenario(JSON.stringify(description), "bench.json");
   const events = [];

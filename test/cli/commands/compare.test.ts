@@ -200,13 +200,13 @@ describe("a mistake in one protocol's settings", () => {
     ["raft: { electionTimeout: [300, 150] }", "4:26: raft.electionTimeout: "],
     ["steps: [{ command: { close: [9] } }]", "4:30: steps[0].command.close[0]: no server 9"],
     ["kafka-controller: { replicationFactor: 4 }", "kafka-controller.replicationFactor: "],
-  ])("is an error, though the others could run: %s", async (line, told) => {
+  ])("is an error, even if the other protocols could run: %s", async (line, told) => {
     const files = { "mine.yaml": `servers: 3\nleader: 1\n# a mistake\n${line}\n` };
     expect((await problems(["compare", "mine.yaml"], { files })).join()).toContain(told);
   });
 });
 
-describe("the flags of simulate", () => {
+describe("the scenario flags that compare shares with simulate", () => {
   const rowOf = async (...args: string[]) => {
     const { code, out } = await run(["compare", ...args, "--protocols", "zookeeper,raft", "--json"]);
     expect(code).toBe(0);
@@ -266,7 +266,7 @@ function linesOf({ err }: { err: string }): string[] {
   return err.split("\n").slice(0, -1);
 }
 
-describe("bad input", () => {
+describe("bad input to compare", () => {
   test.each([
     ["--runs 0", '--runs: expected an integer from 1 to 100000, found "0"'],
     ["--runs 1e9", '--runs: expected an integer from 1 to 100000, found "1e9"'],
@@ -280,7 +280,7 @@ describe("bad input", () => {
     ["--protocols zookeeper,,", `--protocols: unknown protocol ""; known: ${known}`],
     ["-f ndjson", '--format: unknown format "ndjson"; did you mean json?'],
     ["five-server-restar", 'no scenario or file "five-server-restar"; did you mean five-server-restart?'],
-  ])("%s", async (args, message) => {
+  ])("%s is rejected", async (args, message) => {
     expect(await problems(["compare", ...args.split(" ")])).toEqual([message]);
   });
 });

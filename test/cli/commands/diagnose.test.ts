@@ -220,7 +220,7 @@ S3.
     expect(out).toMatch(/No problem found in 1 configuration\.\n$/);
   });
 
-  test("can be annotated in a workflow, each finding by its severity and line", async () => {
+  test("get GitHub workflow annotations, with each finding's severity and line", async () => {
     const files = { "a:b.cfg": cfg([1, 2, 3], "server.4=100%") };
     const { code, out } = await run(["diagnose", "a:b.cfg", "--format", "github"], { files });
     expect(code).toBe(1);

@@ -18,7 +18,7 @@ async function data(language: string): Promise<Page> {
 }
 
 describe.each(languages)("rules in %s", (language) => {
-  test("are a page of 80 columns", async () => {
+  test("fit one page of 80 columns", async () => {
     const { code, out, err } = await run(["rules", "--lang", language]);
     expect({ code, err }).toEqual({ code: 0, err: "" });
     const lines = out.split("\n");
@@ -48,7 +48,7 @@ describe.each(languages)("rules in %s", (language) => {
     }
   });
 
-  test("have the ids of every other language, each once", async () => {
+  test("have the same ids as in English, without duplicates", async () => {
     const idsOf = ({ rules, misunderstandings }: Page) => [
       ...rules.map(({ id, section }) => `${section} ${id}`),
       ...misunderstandings.map(({ id, command }) => `${id} ${command}`),
@@ -81,7 +81,7 @@ describe("formats of rules", () => {
     [[], "text"],
     [["-f", "markdown", "--json"], "json"],
     [["--json", "-f", "markdown"], "markdown"],
-  ])("%s: the last one counts", async (options, format) => {
+  ])("with the options %s, the last format wins, and the default is text", async (options, format) => {
     expect(await run(["rules", ...options])).toEqual(await run(["rules", "--format", format]));
   });
 
@@ -128,7 +128,7 @@ test.each([
   ["rules 顺序编码", 'unknown term "顺序编码"; did you mean one of 顺序节点, 临时顺序节点?'],
   ["rules qorum", 'unknown term "qorum"; did you mean quorum?'],
   ["rules epoch zxid", 'too many arguments for "rules"; expected 1 argument but got 2'],
-])("%s", async (line, problem) => {
+])("%s is rejected", async (line, problem) => {
   expect(await problems(line.split(" "))).toEqual([problem]);
 });
 

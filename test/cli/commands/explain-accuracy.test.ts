@@ -93,7 +93,7 @@ steps: [{ partition: [[1, 3], [2, 3]] }, { start: [1, 2, 3], for: 1 }, { partiti
   });
 });
 
-test("the election epoch is named as logs name it, once, and never counts elections in Chinese", async () => {
+test("the election epoch is linked to n.round once, and the Chinese text never calls it the Nth election", async () => {
   const text = await told(["explain", "repeated-failures", "--full"]);
   expect(text.match(/n\.round/g)).toHaveLength(1);
   expect(text).toContain("election epoch 1 (n.round in logs; 选举轮次)");
@@ -162,7 +162,7 @@ steps: [{ write: 2 }, { fail: [3] }, { restart: [3] }, { write: { n: 1, reach: [
   });
 });
 
-test("Chinese says that a write on a majority is not committed yet, and where a snapshot is needed", async () => {
+test("Chinese text never pairs 只写入了 (only logged) with a majority, or mentions memory for a snapshot", async () => {
   const logged = await told(["explain", "leader-fails-while-committing", "--full", "--lang", "zh-CN"]);
   expect(logged).not.toMatch(/只写入了[^。]*已过半/);
   expect(await told(["explain", "far-behind", "--full", "--lang", "zh-CN"])).not.toContain("内存");
@@ -182,7 +182,7 @@ describe("FAQ answers agree with simulations", () => {
     expect(await told(["rules", "--source"])).not.toContain("nothing more is sent");
   });
 
-  test("four of nine servers elect in three groups", async () => {
+  test("four of nine servers can elect a leader if there are three groups", async () => {
     const servers = [1, 2, 3, 4, 5, 6, 7, 8, 9].map((sid) => `{ sid: ${sid}, group: ${Math.ceil(sid / 3)} }`);
     const scenario = `servers: [${servers}]\nsteps: [{ start: [1, 2, 4, 5] }]\n`;
     expect(await told(["simulate", "my.yaml"], scenario)).toContain("S5 becomes the leader");
@@ -202,7 +202,7 @@ steps: [{ start: [1, 2] }, { fail: [1] }, { wipe: [1] }, { fail: [2] }, { start:
 });
 
 describe("--what-if", () => {
-  test("says what changed where the leader did not", async () => {
+  test("reports what changed if the leader stays the same", async () => {
     const more = await told(["explain", "five-server-restart", "--what-if", "5.up"]);
     expect(more).toContain(
       "S2 still leads. What changes: the votes are 4 of 5: S1,S2,S4,S5 instead of 3 of 5: S1,S2,S4;",
@@ -214,7 +214,7 @@ describe("--what-if", () => {
     expect(by).toContain("What changes: the election is decided by zxid instead of sid.");
   });
 
-  test("omits that remark if the leader changes", async () => {
+  test('omits the "What changes" remark if the leader changes', async () => {
     expect(await told(["explain", "five-server-restart", "--what-if", "4.zxid=9"])).not.toContain("What changes");
   });
 });

@@ -30,7 +30,7 @@ const views = [
   ["--server", "1", "--lang", "zh-CN"],
 ];
 
-describe.each(names.map((name, turn) => [name, turn] as const))("%s", async (name, turn) => {
+describe.each(names.map((name, turn) => [name, turn] as const))("the scenario %s", async (name, turn) => {
   const { out: ndjson } = await run(["simulate", name, "--json"]);
   const { out: array } = await run(["simulate", name, "--format", "json"]);
   const lines = ndjson.trimEnd().split("\n");
@@ -106,7 +106,7 @@ describe("the input of explain", () => {
     ["YAML", "a.yaml", "servers: 3"],
     ["JSON", "a.json", '{"servers": 3}'],
     ["zoo.cfg", "zoo.cfg", "server.1=a:1:2\nserver.2=b:1:2\nserver.3=c:1:2\n"],
-  ])("%s from a file and from standard input", async (_, file, text) => {
+  ])("can be %s, from a file or from standard input", async (_, file, text) => {
     const fromFile = await run(["explain", file], { files: { [file]: text } });
     expect(fromFile.out).toMatch(/^S3 leads: S1, S2 and S3 voted for it/);
     const { code, out, err } = fromFile;
@@ -218,7 +218,7 @@ describe("a trace of incomplete logs", async () => {
     expect(out).toMatch(/^S2 leads: S1, S2 and S4 vote for it \(3 of 5\)\. Some votes are missing from the\s+trace\./);
   });
 
-  test("finds a leader whose own log is missing by those that follow it", async () => {
+  test("identifies a leader whose own log is missing from the logs of its followers", async () => {
     const lines = without(2);
     for (const stdin of [lines.join("\n"), `${lines.slice(0, -2).join("\n")}\n`]) {
       expect((await json([], { stdin })).answer).toMatchObject({ kind: "elected", leader: 2 });

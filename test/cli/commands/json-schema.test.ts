@@ -60,7 +60,7 @@ const lines: Readonly<Record<keyof Documents, readonly string[]>> = {
 };
 
 describe.each(Object.entries(schemas))("schema %s", (name, schema) => {
-  test("describes what the schema is for", () => {
+  test("has its own $id, and declares JSON Schema 2020-12", () => {
     const id = `urn:zk-elect:${name}:1`;
     expect(schema).toMatchObject({ $id: id, $schema: "https://json-schema.org/draft/2020-12/schema" });
   });

@@ -13,7 +13,7 @@ writeFileSync(join(home, "bin/java"), "#!/bin/sh\necho 'Error: no main class'\ne
 const env = { JAVA_HOME: home, ZOOKEEPER_HOME: home };
 afterAll(() => rmSync(home, { recursive: true }));
 
-test("a scenario that cannot be staged is refused before Java is looked for, with one line per problem", async () => {
+test("a scenario that the lab cannot run is refused before the search for Java, with one line per problem", async () => {
   expect(await problems(["lab", "promised-too-early", "--loss", "0.1"])).toEqual([
     expect.stringMatching(/^network: the lab cannot delay or drop messages/),
     'step 5: the lab cannot crash a server at an exact moment while it synchronizes; remove the field "at"',

@@ -34,7 +34,7 @@ async function typed(argv: string[], lines: readonly string[], world: { state?: 
 }
 
 describe.each(languages)("lessons in %s", (lang) => {
-  test.each(numbers)("%i has five short lines, a board and questions", async (number) => {
+  test.each(numbers)("lesson %i has five short lines, an election table and questions", async (number) => {
     const { lines, questions, more } = await lesson(number, lang);
     expect(lines).toHaveLength(5);
     for (const line of lines) expect(widthOf(line), line).toBeLessThanOrEqual(80);
@@ -60,7 +60,7 @@ test.each(languages)("in %s, every screen of every lesson fits 80x24, also after
   }
 });
 
-test.each(numbers)("the text of lesson %i is on one screen with its board", async (number) => {
+test.each(numbers)("the text of lesson %i is on one screen with its election table", async (number) => {
   const [first] = await screensOf(["learn", String(number)], () => "q");
   expect(first).toContain((await lesson(number)).lines[0]);
   expect(first).toMatch(/^ +S1 /m);
@@ -99,7 +99,7 @@ test("--ascii prints only ASCII", async () => {
   }
 });
 
-test("a lesson as Markdown has its board as a table, and the answers at the end", async () => {
+test("a lesson as Markdown has its election table as a Markdown table, and the answers at the end", async () => {
   const { out } = await run(["learn", "2", "-f", "markdown"]);
   expect(out).toMatch(/^## Lesson 2 of 15/);
   expect(out).toContain("| --- |");

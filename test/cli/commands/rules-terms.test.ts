@@ -151,7 +151,7 @@ test.each(Object.entries(asked))("the entry %s is found by reworded questions", 
   }
 });
 
-/** Questions from interviews and courses, after the ids of the terms that answer them. */
+/** Questions from interviews and courses. Each row starts with the ids of the terms that answer them. */
 const explained: readonly (readonly [ids: string, ...phrases: readonly string[]])[] = [
   ["election", "选举规则", "选举流程", "zookeeper 选举机制", "投票机制", "5台服务器如何选出leader"],
   ["election", "How does ZooKeeper elect a leader?", "leader 挂了以后如何重新选举"],
@@ -211,7 +211,7 @@ test.each(Object.entries(refuted))("the answer %s is found by reworded questions
   }
 });
 
-/** Questions about systems other than ZooKeeper, after the ids of the terms that answer them. */
+/** Questions about systems other than ZooKeeper. Each row starts with the ids of the terms that answer them. */
 const ofOthers: readonly (readonly [ids: string, ...phrases: readonly string[]])[] = [
   ["controller ISR", "Kafka", "Kafka leader election", "How does Kafka elect a leader?", "kafka 选主"],
   ["ISR", "Kafka partition leader election", "kafka 分区 leader 选举", "What is the ISR in Kafka?"],
@@ -250,7 +250,7 @@ test("a common misunderstanding can answer a question", async () => {
   );
 });
 
-/** Questions without an exact answer, after the ids of the terms that are shown as the nearest match. */
+/** Questions without an exact answer. Each row starts with the ids of the terms that are shown as the nearest match. */
 const near: readonly (readonly [ids: string, ...phrases: readonly string[]])[] = [
   ["leader", "how do I restart the leader", "怎么重启 leader"],
   ["session", "How long does a session last?"],
@@ -317,7 +317,7 @@ test("a question without any known term is rejected", async () => {
   }
 });
 
-/** Questions that contain server counts, after the answer that must be calculated from them. */
+/** Questions that contain server counts. Each row starts with the answer that must be calculated from them. */
 const counted: readonly (readonly [answer: string, ...phrases: readonly string[]])[] = [
   [
     "With 7 servers, 4 are needed and 3 may fail",
@@ -375,7 +375,7 @@ const walked = [
   ...["getVoteTracker", "haveDelivered", "totalOrderPredicate()", "updateProposal", "checkLeader", "validVoter"],
 ];
 
-test.each(walked)("%s is found in the source", async (name) => {
+test.each(walked)("%s is found in the source tour", async (name) => {
   const { code, out } = await run(["rules", name]);
   expect(code).toBe(0);
   const whole = (await run(["rules", "--source"])).out;

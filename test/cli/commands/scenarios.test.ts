@@ -19,7 +19,7 @@ test("the JSON list is sorted by name", async () => {
 
 const zooKeepers = builtinScenarios().filter(({ protocol }) => protocol === "zookeeper");
 
-test.each(zooKeepers)("the title of $name has no colon or full stop, and names servers as the board does", ({
+test.each(zooKeepers)("the title of $name has no colon or full stop, and names servers as the election table does", ({
   title,
 }) => {
   for (const text of Object.values(title)) {

@@ -24,7 +24,7 @@ const views = [
   ["--format", "csv", "--rounds", "1", "--server", "1"],
 ];
 
-describe.each(names.map((name, turn) => [name, turn] as const))("%s", async (name, turn) => {
+describe.each(names.map((name, turn) => [name, turn] as const))("the scenario %s", async (name, turn) => {
   const { out: ndjson } = await run(["simulate", name, "--json"]);
   const { out: json } = await run(["simulate", name, "--format", "json"]);
 
@@ -36,13 +36,16 @@ describe.each(names.map((name, turn) => [name, turn] as const))("%s", async (nam
   // Test only every third view per scenario, to save time. Across all scenarios, each view is tested many times.
   test.each(
     views.filter((_, at) => (at + turn) % 3 === 0).map((options) => [options]),
-  )("looks the same simulated and from its trace: %s", async (options) => {
+  )("gives the same output when simulated and when read from its trace: %s", async (options) => {
     const simulated = await run(["simulate", name, ...options]);
     expect(await run(["table", ...options], { stdin: ndjson })).toEqual(simulated);
     expect(await run(["table", ...options], { stdin: json })).toEqual(simulated);
   });
 
-  test.each([[[]], [["--json"]]])("is printed to be simulated again: scenarios NAME %s", async (options) => {
+  test.each([
+    [[]],
+    [["--json"]],
+  ])("gives the same trace when it is printed and simulated again: scenarios NAME %s", async (options) => {
     const { out } = await run(["scenarios", name, ...options]);
     expect(await run(["simulate", "-", "--json"], { stdin: out })).toMatchObject({ code: 0, out: ndjson, err: "" });
   });
@@ -91,7 +94,7 @@ describe("a scenario from flags", () => {
     ]);
   });
 
-  test("the same seed gives the same trace, another seed another", async () => {
+  test("gives the same trace for the same seed, and a different trace for another seed", async () => {
     const seeded = async (seed: string) =>
       (await run(["simulate", "observer", "--latency", "1-20", "--seed", seed, "--json"])).out;
     expect(await seeded("1")).toBe(await seeded("1"));
@@ -110,7 +113,7 @@ describe("the exit code", () => {
     "csv",
     "ndjson",
     "json",
-  ])("is 1 when the expectation fails, as %s", async (format) => {
+  ])("is 1 if the expectation fails, in the format %s", async (format) => {
     const simulated = await run(["simulate", "hopeful.yaml", "-f", format], { files });
     expect(simulated).toMatchObject({ code: 1, err: "" });
     const { out: stdin } = await run(["simulate", "hopeful.yaml", "--json"], { files });
@@ -118,8 +121,8 @@ describe("the exit code", () => {
   });
 });
 
-describe("the examples of --help", () => {
-  test.each(["simulate", "table", "scenarios"])("of %s run", async (command) => {
+describe("the examples in --help", () => {
+  test.each(["simulate", "table", "scenarios"])("all run for %s", async (command) => {
     const { out } = await run([command, "--help"]);
     const lines = [...out.matchAll(/^ {2}zk-elect (.*?)(?: {2}.*)?$/gm)].map(([, line]) => String(line));
     expect(lines.length).toBeGreaterThan(0);

@@ -215,7 +215,7 @@ describe("an error is reported in one line", () => {
     [["leader-crash", "--list", "--format", "svg"], "--format: cannot be used with --list\n"],
     [["leader-crash", "--format", "document"], "--format document: can be used only with --list\n"],
     [["leader-crash", "--all", "--election", "1"], "--election: cannot be used with --all\n"],
-  ])("%j", async (argv, message) => {
+  ])("for the arguments %j", async (argv, message) => {
     const { code, out, err } = await trace(...argv);
     expect({ code, out }).toEqual({ code: 2, out: "" });
     expect(err.endsWith(message), err).toBe(true);
@@ -241,7 +241,7 @@ test("trace asks for a log if it has no argument and no pipe", async () => {
   });
 });
 
-test("on a terminal, trace shows the last elections as a board unless a format or a pipe is given", async () => {
+test("on a terminal, trace shows the last elections as an election table unless a format or a pipe is given", async () => {
   const files = { "zookeeper-1.log": readFileSync(join(folder, "leader-crash/zookeeper-1.log"), "utf8") };
   const shown = await run(["trace", "zookeeper-1.log"], { files, columns: 80 });
   expect(shown.out).toContain("round 1");
@@ -330,15 +330,15 @@ describe("a part of a log, which may not name all servers", () => {
       .join("");
 
   test.each([
-    ["alone", log(note(1, 1)), /The logs end before/],
-    ["that leads", log(note(1, 1), "LEADING"), /S1 leads: it vote[ds] for itself/],
-    ["that follows", log(note(1, 1), note(2, 2), note(1, 2), "FOLLOWING"), /S2 leads: S1 and S2 voted? for it/],
+    ["receives only its own vote", log(note(1, 1)), /The logs end before/],
+    ["leads", log(note(1, 1), "LEADING"), /S1 leads: it vote[ds] for itself/],
+    ["follows", log(note(1, 1), note(2, 2), note(1, 2), "FOLLOWING"), /S2 leads: S1 and S2 voted? for it/],
     [
-      "that waits in vain",
+      "times out while waiting for votes",
       log(note(1, 1), note(2, 2), note(1, 2), "Notification time out: 400 ms"),
       /The logs end before/,
     ],
-  ])("of a server %s gives no statement about a majority", async (_, stdin, answer) => {
+  ])("gives no statement about a majority for a server that %s", async (_, stdin, answer) => {
     for (const options of [[], ["--full"], ["--brief"]]) {
       const { out } = await run(["explain", ...options], { stdin });
       expect(out).toMatch(answer);
@@ -349,7 +349,7 @@ describe("a part of a log, which may not name all servers", () => {
     expect(table).not.toMatch(/\d of \d|✔/);
   });
 
-  test("gives the majority if it runs from startup until every other server was reached", async () => {
+  test("states the majority if the log covers the time from startup until every other server was reached", async () => {
     const stdin = readFileSync(join(folder, "leader-crash/zookeeper-1.log"), "utf8");
     expect((await run(["explain", "--brief"], { stdin })).out).toContain("(4 of 5), and a quorum is 3");
   });

@@ -28,7 +28,7 @@ describe("colour", () => {
     [{ TERM: "dumb" }, false],
     [{ FORCE_COLOR: "0" }, false],
     [{ FORCE_COLOR: "1", NO_COLOR: "1" }, true],
-  ])("on a terminal with %o: %s", async (env, colored) => {
+  ])("on a terminal with %o is used: %s", async (env, colored) => {
     expect(await onTerminal([], env)).toBe(colored);
     expect(await onTerminal(["--no-color"], env)).toBe(false);
   });
@@ -49,7 +49,7 @@ describe("colour", () => {
   });
 });
 
-describe("width", () => {
+describe("the output width", () => {
   const widest = (out: string) => {
     const lines = stripVTControlCharacters(out).split("\n");
     return Math.max(...lines.map((line) => [...line].length));
@@ -65,7 +65,7 @@ describe("width", () => {
   });
 });
 
-describe("characters", () => {
+describe("output characters", () => {
   // biome-ignore lint/suspicious/noControlCharactersInRegex: escape sequences are ASCII too
   const ascii = /^[\x00-\x7f]*$/;
 
@@ -118,7 +118,7 @@ describe("formats", () => {
     expect(await run([...restart, ...options])).toEqual(await run([...restart, "--format", format]));
   });
 
-  test("--json of table is one document", async () => {
+  test("table --json prints one JSON document", async () => {
     const { out: stdin } = await run([...restart, "--json"]);
     const { out } = await run(["table", "--json"], { stdin });
     expect(JSON.parse(out)).toEqual(
@@ -152,7 +152,7 @@ describe("-o", () => {
     ["simulate", "observer", "--json"],
     ["scenarios"],
     ["schema", "cluster"],
-  ])("%s %s writes the same to a file", async (...argv) => {
+  ])("%s %s writes the same text to a file as to standard output", async (...argv) => {
     const { out } = await run(argv);
     expect(await run([...argv, "-o", "file"])).toEqual({ code: 0, out: "", err: "", files: { file: out } });
     expect(await run([...argv, "--output", "-"])).toEqual({ code: 0, out, err: "", files: {} });

@@ -132,7 +132,7 @@ describe("a scenario of another protocol", () => {
     [["--format", "markdown"]],
     [["--format", "csv"]],
     [["--lang", "zh-TW"]],
-  ])("looks the same simulated and from its trace: %s", async (options) => {
+  ])("gives the same output when simulated and when read from its trace: %s", async (options) => {
     const { out } = await run(["simulate", "talk.yaml", ...options], { files });
     expect(await run(["table", ...options], { stdin: await traceOf(talk) })).toMatchObject({ code: 0, out });
     const told = await run(["explain", "talk.yaml", "--source", "--lang", "zh-TW"], { files });
@@ -279,7 +279,7 @@ describe("an invalid scenario is rejected", () => {
     ["{ lead: 2 }", "2", "10:14: steps[2].command: expected an object such as { close: … }, found 2"],
     ["{ lead: 2 }", "{}", "10:14: steps[2].command: expected an object such as { close: … }, found an object"],
     ["sid: 2, zxid", "sid: 2, role: observer, zxid", "5:21: servers[1].role: server 2 is an observer and cannot lead"],
-  ])("%s as %s", async (from, to, expected) => {
+  ])("if %s is replaced by %s", async (from, to, expected) => {
     const text = talk.replace(from, to).replace("expect: { leader: 2 }\n", "");
     const told = await problems(["simulate", "t.yaml"], { files: { "t.yaml": text } });
     expect(told).toEqual([

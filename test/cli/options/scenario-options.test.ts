@@ -37,7 +37,7 @@ test("scenario flags are rejected for a trace", async () => {
   ]);
 });
 
-test("a repeated --fail is one failure after another", async () => {
+test("a repeated --fail adds one scenario step each time", async () => {
   const { steps, leader } = await traced(...five, "--fail", "3", "--fail", "5");
   expect({ steps, leader }).toEqual({ steps: [{ fail: [3] }, { fail: [5] }], leader: 2 });
 });
@@ -80,7 +80,7 @@ test("an unknown zxid is assumed to be the highest, with a note", async () => {
   expect(said.err).toBe("zk-elect: 注意：没有给出 S1、S3 最后的 zxid；按其他服务器中最大的 7 处理\n");
 });
 
-test("zxids written sid:zxid are read as epochs, and a note says how to give them", async () => {
+test("zxids written as sid:zxid are read as epoch:counter, and a note shows the right syntax", async () => {
   const { err, leader } = await traced("--servers", "3,4,5", "--zxid", "3:9,4:8,5:8");
   expect(leader).toBe(5);
   expect(err).toBe(
@@ -124,8 +124,8 @@ test.each([
     [...five, "--fail", "3", "--fail", "5"],
     "zk-elect explain --servers 5 --zxid 8,8,8,7,7 --epoch 1 --leader 3 --fail 3 --fail 5 --what-if",
   ],
-  ["more than flags can say", ["deposed-leader", "--latency", "2"], `printf %s '{"servers":[`],
-])("the command that is printed after a pipe works when it is copied: %s", async (_, argv, command) => {
+  ["a scenario that flags cannot express", ["deposed-leader", "--latency", "2"], `printf %s '{"servers":[`],
+])("the suggested command for a piped trace works when it is copied: %s", async (_, argv, command) => {
   const { out: stdin } = await run(["simulate", ...argv, "--json"]);
   const { out } = await run(["explain", "--why-not", "4"], { stdin });
   const printed = out.split("\n").find((line) => line.includes("--what-if")) ?? "";

@@ -106,7 +106,7 @@ describe("-o", () => {
     ["loop", "too many symbolic links"],
     [".", "is a directory; expected a file"],
     ["x".repeat(300), "the name is too long"],
-  ])("%s: %s", async (name, message) => {
+  ])("rejects the path %s: %s", async (name, message) => {
     writeFileSync(join(folder, "file"), "");
     symlinkSync("loop", join(folder, "loop"));
     const refused = { code: 2, out: "", err: `zk-elect: ${name}: ${message}\n` };

@@ -37,7 +37,7 @@ test.each([
   }
 });
 
-test("--play keeps the column headings in view when the board is taller than the screen", async () => {
+test("--play keeps the column headings in view when the election table is taller than the screen", async () => {
   const steps = "--leader 5 --fail 5 --restart 5 --fail 4 --restart 4 --fail 5 --restart 5 --fail 4 --restart 4".split(
     " ",
   );

@@ -3,7 +3,7 @@ import { ProgressLine } from "../../../src/cli/terminal/progress-indicator.ts";
 import { Output } from "../../../src/cli/terminal/write-output.ts";
 import { fakeIo } from "../fake-io.ts";
 
-test("output erases the progress line for good", () => {
+test("the first output erases the progress line, and later updates do not bring it back", () => {
   const ran = { code: -1, out: "", err: "", files: {} };
   const plain = fakeIo({}, ran);
   const io = { ...plain, notes: { ...plain.stderr, isTTY: true }, elapsedMs: () => 5000 };

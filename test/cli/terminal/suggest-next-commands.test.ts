@@ -49,7 +49,7 @@ test("the suggested commands depend on the election's result", async () => {
   expect(await notes("simulate no-quorum --messages")).toEqual(["why there is no leader"]);
 });
 
-test("the suggested flags give the same board", async () => {
+test("the suggested flags give the same election table", async () => {
   const [fromFlags] = (await hintsAfter(["simulate"])).filter(({ command }) => command.includes("--servers"));
   const electionTable = ({ out }: { out: string }) => out.slice(out.indexOf("\n"));
   expect(electionTable(await run(argumentsOf(String(fromFlags?.command))))).toBe(
@@ -58,14 +58,14 @@ test("the suggested flags give the same board", async () => {
 });
 
 test.each([
-  ["a pipe", ["simulate"], {}],
-  ["a pipe", ["explain", "late-joiner"], {}],
-  ["a file", ["simulate", "-o", "file"], terminal],
-  ["a program", ["simulate", "--json"], terminal],
-  ["a spreadsheet", ["simulate", "-f", "csv"], terminal],
-  ["a program", ["explain", "late-joiner", "--json"], terminal],
-  ["who asked for one line", ["explain", "late-joiner", "--brief"], terminal],
-  ["who cannot name it again", ["simulate", "-"], { ...terminal, stdin: "servers: 3" }],
-])("nothing is suggested to %s: %s", async (_, argv, world) => {
+  ["the output is a pipe", ["simulate"], {}],
+  ["the output is a pipe", ["explain", "late-joiner"], {}],
+  ["the output is a file", ["simulate", "-o", "file"], terminal],
+  ["the format is JSON", ["simulate", "--json"], terminal],
+  ["the format is CSV", ["simulate", "-f", "csv"], terminal],
+  ["the format is JSON", ["explain", "late-joiner", "--json"], terminal],
+  ["the user asked for one line", ["explain", "late-joiner", "--brief"], terminal],
+  ["the scenario came from standard input", ["simulate", "-"], { ...terminal, stdin: "servers: 3" }],
+])("no commands are suggested if %s: %s", async (_, argv, world) => {
   expect(await run(argv, world)).toMatchObject({ code: 0, err: "" });
 });

@@ -16,26 +16,26 @@ const tooLarge = "does not fit in 64 bits (0x0 to 0xffffffffffffffff)";
 
 describe("an invalid YAML scenario", () => {
   test.each<[string, string, string[]]>([
-    ["empty", "", [" is empty; expected a scenario (JSON, YAML or zoo.cfg)"]],
-    ["blank", "\n \n", [" is empty; expected a scenario (JSON, YAML or zoo.cfg)"]],
-    ["a tab for indentation", "servers:\n\t- 1\n", ["2:1: indented with a tab; expected spaces"]],
+    ["is empty", "", [" is empty; expected a scenario (JSON, YAML or zoo.cfg)"]],
+    ["has only whitespace", "\n \n", [" is empty; expected a scenario (JSON, YAML or zoo.cfg)"]],
+    ["is indented with a tab", "servers:\n\t- 1\n", ["2:1: indented with a tab; expected spaces"]],
     [
-      "unknown fields",
+      "has unknown fields",
       "servers: 3\nfoo: 1\nserverz: 2\n",
       [`2:1: unknown field "foo"; known: ${knownFields}`, '3:1: unknown field "serverz"; did you mean servers?'],
     ],
     [
-      "the same sid twice",
+      "has the same sid twice",
       "servers:\n  - { sid: 1 }\n  - { sid: 1 }\n",
       ["3:12: servers[1].sid: sid 1 is already used by servers[0]"],
     ],
     [
-      "unknown sids",
+      "refers to unknown sids",
       "servers: 3\nleader: 9\nsteps:\n  - fail: [8]\n",
       ["2:9: leader: no server 9; servers are 1 to 3", "4:12: steps[0].fail[0]: no server 8; servers are 1 to 3"],
     ],
     [
-      "history that cannot be",
+      "has an impossible history",
       'servers:\n  - { sid: 1, epoch: 2, acceptedEpoch: 1 }\n  - { sid: 2, log: ["1:8", "1:7"] }\ncommitted: "1:9"\n',
       [
         "2:40: servers[0].acceptedEpoch: the accepted epoch (1) must not be less than the current epoch (2), because a server accepts an epoch before it uses that epoch",
@@ -44,53 +44,53 @@ describe("an invalid YAML scenario", () => {
       ],
     ],
     [
-      "a negative weight",
+      "has a negative weight",
       "servers:\n  - { sid: 1, group: 1, weight: -1 }\n",
       ["2:33: servers[0].weight: expected an integer from 0 to 2147483647, found -1"],
     ],
     [
-      "half of the servers in groups",
+      "puts only some servers in groups",
       "servers:\n  - { sid: 1, group: 1 }\n  - { sid: 2 }\n",
       ["3:5: servers[1]: server 2 has no group; if one server has a group, every participant needs one"],
     ],
     [
-      "a leader expected that is down",
+      "expects a leader that is down",
       "servers: 3\nleader: 3\nsteps:\n  - fail: [3]\nexpect: { leader: 3 }\n",
       ["5:19: expect.leader: server 3 is down after the last step, so it cannot be the expected leader"],
     ],
     [
-      "a step that is none",
+      "has an unknown scenario step",
       "servers: 3\nsteps:\n  - explode: [3]\n",
       [
         '3:5: steps[0]: unknown step "explode"; known: start, fail, restart, wipe, pause, resume, partition, cut, heal, write, wait, command',
       ],
     ],
     [
-      "control characters",
+      "has control characters in a field name",
       'servers: 3\n"\\e]0;x\\a": 2\n',
       [String.raw`2:1: unknown field "\u001b]0;x\u0007"; known: ${knownFields}`],
     ],
-  ])("%s", async (_, text, expected) => {
+  ])("is rejected if it %s", async (_, text, expected) => {
     expect(await problemsOf("simulate", "cluster.yaml", text)).toEqual(expected);
   });
 });
 
 describe("an invalid JSON scenario", () => {
   test.each<[string, string, string[]]>([
-    ["a comma too many", '{"servers":\n[1,,]}', ['2:4: not valid JSON: expected a value, found ","']],
-    ["cut short", '{"servers": 3', ['1:14: not valid JSON: expected "," or "}", found the end of the text']],
+    ["has an extra comma", '{"servers":\n[1,,]}', ['2:4: not valid JSON: expected a value, found ","']],
+    ["is truncated", '{"servers": 3', ['1:14: not valid JSON: expected "," or "}", found the end of the text']],
     [
-      "a control character",
+      "has a control character",
       '{"servers": \u001b[31m}',
       [String.raw`1:13: not valid JSON: expected a value, found "\u001b"`],
     ],
     [
-      "a zxid that most readers of JSON would round",
+      "has a zxid that most JSON parsers would round",
       '{"servers":[{"sid":1,"zxid":9007199254740993}]}',
       ['1:29: servers[0].zxid: 9007199254740993 loses precision as a number; write it as a string, "0x20000000000001"'],
     ],
     [
-      "zxids that are none",
+      "has invalid zxids",
       `{"servers":[${[-1, 1.5, '"0x10000000000000000"', 18446744073709551616n].map((zxid, sid) => `\n{"sid":${sid},"zxid":${zxid}}`)}]}`,
       [
         `2:17: servers[0].zxid: ${hexOrPair}, found -1`,
@@ -99,7 +99,7 @@ describe("an invalid JSON scenario", () => {
         `5:17: servers[3].zxid: 18446744073709551616 ${tooLarge}`,
       ],
     ],
-  ])("%s", async (_, text, expected) => {
+  ])("is rejected if it %s", async (_, text, expected) => {
     expect(await problemsOf("simulate", "cluster.json", text)).toEqual(expected);
   });
 });
@@ -109,41 +109,41 @@ describe("an invalid trace", async () => {
   const [header = "", second = ""] = lines;
 
   test.each<[string, string, string]>([
-    ["empty", "", "1: the trace is empty; expected its header as the first line"],
-    ["blank", "\n\n", "1: the trace is empty; expected its header as the first line"],
+    ["is empty", "", "1: the trace is empty; expected its header as the first line"],
+    ["has only whitespace", "\n\n", "1: the trace is empty; expected its header as the first line"],
     [
-      "cut between lines",
+      "is truncated between lines",
       `${header}\n${second}\n`,
       "2: the trace is cut short after this line; expected a result as the last line",
     ],
     [
-      "cut inside a line",
+      "is truncated inside a line",
       `${header}\n${second.slice(0, 9)}`,
       "2: this line is not JSON, or is cut short; expected one JSON object per line",
     ],
     [
-      "cut inside the header",
+      "is truncated inside the header",
       header.slice(0, 99),
       "1: this line is not JSON, or is cut short; expected one JSON object per line",
     ],
-    ["of another program", '{"event":1}\n{"event":2}\n', notATrace],
-    ["a table", "┌────────┐\n", notATrace],
-    ["a list", "[1, 2]", notATrace],
-    ["binary", "\0\u0001\u0002", notATrace],
-    ["of a later version", header.replace('"version":1', '"version":2'), "1: version: expected 1, found 2"],
-    ["without a field", header.replace(/"zxid":"0x8",/, ""), "1: cluster.servers[0].zxid: missing"],
+    ["comes from another program", '{"event":1}\n{"event":2}\n', notATrace],
+    ["is a rendered table", "┌────────┐\n", notATrace],
+    ["is a list of numbers", "[1, 2]", notATrace],
+    ["is binary", "\0\u0001\u0002", notATrace],
+    ["has a later version", header.replace('"version":1', '"version":2'), "1: version: expected 1, found 2"],
+    ["lacks a field", header.replace(/"zxid":"0x8",/, ""), "1: cluster.servers[0].zxid: missing"],
     [
-      "with control characters",
+      "has control characters",
       `${header}\n{"type":"settled","t":"\\u001b[31m"}`,
       String.raw`2: t: expected number, found "\u001b[31m"`,
     ],
-    ["with a header in it", `${header}\n${header}`, "2: found a second trace header; expected only one trace"],
+    ["has a second header", `${header}\n${header}`, "2: found a second trace header; expected only one trace"],
     [
-      "with more after its end",
+      "has lines after its result",
       [...lines, second].join("\n"),
       `${lines.length + 1}: unexpected text after the result, which must be the last line`,
     ],
-  ])("%s", async (_, text, expected) => {
+  ])("is rejected if it %s", async (_, text, expected) => {
     expect(await problemsOf("table", "trace.ndjson", text)).toEqual([expected]);
   });
 
@@ -157,13 +157,13 @@ describe("an invalid trace", async () => {
     expect(await problems(["table", "-"], { stdin: text })).toEqual([`-:${notATrace}`]);
   });
 
-  test("is sent to the command that reads it", async () => {
+  test("given to simulate gets a pointer to the commands that read traces", async () => {
     expect(await problemsOf("simulate", "trace.ndjson", lines.join("\n"))).toEqual([
       " is a trace, not a scenario; read it with zk-elect table or zk-elect explain",
     ]);
   });
 
-  test("prints nothing when it turns out to be cut short, in any format", async () => {
+  test("gives no output in any format if it is truncated", async () => {
     const stdin = lines.slice(0, -1).join("\n");
     for (const format of ["table", "markdown", "csv", "ndjson", "json"]) {
       expect(await problems(["table", "-f", format], { stdin })).toHaveLength(1);

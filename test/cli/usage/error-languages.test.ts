@@ -31,7 +31,7 @@ beforeAll(() => {
 
 afterAll(() => rmSync(folder, { recursive: true }));
 
-describe("the program, asked for simplified Chinese,", () => {
+describe("with --lang zh-CN, the program", () => {
   test.each<[string, string[]]>([
     [
       "simulate fields.yaml",
@@ -109,7 +109,7 @@ describe("the program, asked for simplified Chinese,", () => {
     ["table fields.yaml", ["fields.yaml: 不是 trace，而是场景描述；运行它：zk-elect simulate fields.yaml"]],
     ["table nowhere", ["nowhere: 没有这个文件或目录"]],
     ["simulate observer -o nowhere/new", ["nowhere/new: 没有这个文件或目录"]],
-  ])("%s", async (line, expected) => {
+  ])("translates the errors of %s", async (line, expected) => {
     const { code, out, err } = await runIn(folder, [...line.split(" "), "--lang", "zh-CN"]);
     expect({ code, out }).toEqual({ code: 2, out: "" });
     expect(err).toBe(expected.map((problem) => `zk-elect: ${problem}\n`).join(""));
@@ -129,16 +129,16 @@ describe("the language of an error", () => {
   ];
 
   test.each<[string, string[], Record<string, string>, string]>([
-    ["is English", [], {}, en],
-    ["is the environment's", [], { LANG: "zh_CN.UTF-8" }, zhCN],
-    ["is the environment's, LC_ALL first", [], { LC_ALL: "C", LC_MESSAGES: "zh_TW", LANG: "zh_CN" }, en],
-    ["is the environment's, LC_MESSAGES next", [], { LC_MESSAGES: "zh_TW", LANG: "zh_CN" }, zhTW],
-    ["is what --lang asks for", ["--lang", "zh-TW"], { LANG: "zh_CN.UTF-8" }, zhTW],
-    ["is what --lang= asks for", ["--lang=en"], { LANG: "zh_CN.UTF-8" }, en],
-    ["is what the last --lang asks for", ["--lang", "en", "--lang=zh-CN"], {}, zhCN],
-    ["is the environment's where --lang asks for none", ["--lang=fr"], { LANG: "zh_TW.UTF-8" }, zhTW],
-    ["is the environment's where --lang has no value", ["--lang"], { LANG: "zh_TW.UTF-8" }, zhTW],
-    ["is not what stands behind --", ["--", "--lang", "zh-CN"], {}, en],
+    ["is English by default", [], {}, en],
+    ["comes from LANG", [], { LANG: "zh_CN.UTF-8" }, zhCN],
+    ["comes from LC_ALL before other variables", [], { LC_ALL: "C", LC_MESSAGES: "zh_TW", LANG: "zh_CN" }, en],
+    ["comes from LC_MESSAGES before LANG", [], { LC_MESSAGES: "zh_TW", LANG: "zh_CN" }, zhTW],
+    ["comes from --lang", ["--lang", "zh-TW"], { LANG: "zh_CN.UTF-8" }, zhTW],
+    ["comes from --lang=", ["--lang=en"], { LANG: "zh_CN.UTF-8" }, en],
+    ["comes from the last --lang", ["--lang", "en", "--lang=zh-CN"], {}, zhCN],
+    ["comes from the environment if --lang names an unknown language", ["--lang=fr"], { LANG: "zh_TW.UTF-8" }, zhTW],
+    ["comes from the environment if --lang has no value", ["--lang"], { LANG: "zh_TW.UTF-8" }, zhTW],
+    ["does not come from a --lang after --", ["--", "--lang", "zh-CN"], {}, en],
   ])("%s", async (_, argv, env, problem) => {
     expect(await problems(["x", ...argv], { env })).toEqual([problem]);
   });
@@ -151,7 +151,13 @@ describe("the language of an error", () => {
     expect(await problems(["simulate", "--lang"], { env })).toEqual(['选项 "--lang <language>" 缺少值']);
   });
 
-  test.each(["simulate", "table", "scenarios", "schema", "help"])("can be asked for with %s", async (command) => {
+  test.each([
+    "simulate",
+    "table",
+    "scenarios",
+    "schema",
+    "help",
+  ])("can be set with --lang, which the help of %s lists", async (command) => {
     expect((await run([command, "--help"])).out).toContain("--lang <language>");
   });
 
@@ -171,7 +177,7 @@ describe("the language of an error", () => {
     });
   });
 
-  test.each(["zh-CN", "zh-TW"])("also applies to the hints after a bare simulate: %s", async (lang) => {
+  test.each(["zh-CN", "zh-TW"])("also applies to the hints after simulate without a scenario: %s", async (lang) => {
     const { err } = await run(["simulate", "--lang", lang], { columns: 80 });
     expect(err).toMatch(/^\n {2}zk-elect explain .*\s{2,}\p{Script=Han}{2}/u);
     const shown = (text: string) => text.match(/zk-elect [a-z-]+(?: [\w,-]+)*/g);
@@ -189,14 +195,14 @@ test.each(["en", "zh-CN", "zh-TW"])("hints fit a terminal of 80 columns: %s", as
   }
 });
 
-describe.each(["en", "zh-CN", "zh-TW"])("in %s, errors cannot inject control characters:", (lang) => {
+describe.each(["en", "zh-CN", "zh-TW"])("in %s, errors cannot inject control characters", (lang) => {
   const evil = "\u001b]0;evil\u0007\u001b[31m\nzk-elect: \u202e";
   const shown = String.raw`\u001b]0;evil\u0007\u001b[31m`;
   const quoted = JSON.stringify(evil);
 
   test.each<[string, string[], string?]>([
     ["a command", [evil]],
-    ["a command to explain", ["help", evil]],
+    ["a help topic", ["help", evil]],
     ["an option", ["simulate", `--${evil}`]],
     ["a scenario", ["simulate", evil]],
     ["a built-in scenario", ["scenarios", evil]],
@@ -211,8 +217,8 @@ describe.each(["en", "zh-CN", "zh-TW"])("in %s, errors cannot inject control cha
     ["a field given twice", ["simulate", "-"], `{"servers": 3, "title": {"en": "", ${quoted}: 1, ${quoted}: 2}}`],
     ["a step", ["simulate", "-"], `{"servers": 3, "steps": [{${quoted}: 1}]}`],
     ["a field of a trace", ["table", "-"], `{"type":"trace","version":${quoted}}`],
-    ["a property", ["simulate", "-"], `server.1=a:1:2\nserver.${evil.replaceAll("\n", "")}=b:1:2\n`],
-  ])("%s", async (_, argv, stdin) => {
+    ["a zoo.cfg property", ["simulate", "-"], `server.1=a:1:2\nserver.${evil.replaceAll("\n", "")}=b:1:2\n`],
+  ])("through %s", async (_, argv, stdin) => {
     // `problems` already checks that no line has control characters, and that each starts with `zk-elect: `.
     const found = await problems([...argv, "--lang", lang], stdin === undefined ? {} : { stdin });
     for (const problem of found) expect(problem).not.toMatch(/[\u202e]|undefined|\[object/);

@@ -16,7 +16,7 @@ describe("help", () => {
     expect(out).toContain("Start here:");
   });
 
-  test.each(commands)("of %s is the same however it is asked for", async (command) => {
+  test.each(commands)("for %s is the same with help, --help and -h", async (command) => {
     const asked = await run(["help", command]);
     expect(asked).toMatchObject({ code: 0, err: "", out: expect.stringContaining(`Usage: zk-elect ${command}`) });
     expect(await run([command, "--help"])).toEqual(asked);
@@ -83,7 +83,7 @@ describe("help", () => {
   });
 });
 
-test.each(["--version", "-V"])("%s", async (option) => {
+test.each(["--version", "-V"])("%s prints the version", async (option) => {
   expect(await run([option])).toMatchObject({ code: 0, out: `${manifest.version}\n`, err: "" });
 });
 
@@ -224,7 +224,7 @@ describe("wrong usage", () => {
     ["simulate --servers 2001", "--servers: expected a number of servers from 1 to 2000, found 2001"],
     ["simulate --servers 3 --zxid -1", '--zxid: expected a zxid (an integer, "0x…" or "epoch:counter"), found -1'],
     ["simulate --latency x", '--latency: expected milliseconds such as 1, or a range such as 1-20, found "x"'],
-  ])("%s", async (line, problem) => {
+  ])("%s is rejected", async (line, problem) => {
     expect(await problems(line.split(" "))).toEqual([problem]);
   });
 
@@ -263,7 +263,7 @@ test("the option table for suggestions matches the options of every command", as
   }
 });
 
-describe("a bug", () => {
+describe("an internal error", () => {
   const boom = () => Object.assign(new Error("boom\n\u001b[31m"), { stack: "Error: boom\n    at somewhere" });
 
   test("is reported in one line, with exit code 3", async () => {

@@ -42,7 +42,7 @@ test.each([
   ["simulate --servers 3 --leader zk3 --fail zk-3", "simulate --servers 3 --leader 3 --fail 3"],
 ])("%s, in the style of other tools, is equivalent to %s", same);
 
-test("--color asks for colours in a pipe, too", async () => {
+test("--color enables colours even in a pipe", async () => {
   const coloured = await run(["simulate", "--color"]);
   expect(coloured).toEqual(await run(["simulate"], { env: { FORCE_COLOR: "1" } }));
   expect(coloured.out).toContain("\u001b[");
@@ -82,7 +82,7 @@ test("an argument after -- is not an option", async () => {
   expect(out).toBe("--rounds\n");
 });
 
-test("several servers and rounds are explained", async () => {
+test("explain accepts several servers and a range of rounds", async () => {
   const one = (await run(["explain", "--server", "1", "--round", "2"])).out;
   const both = (await run(["explain", "--server", "1,4", "--round", "1-2"])).out;
   expect(one).toContain("S1 changes its vote to (2, 8)");

@@ -11,7 +11,7 @@ const cutsPerRecording = Number(process.env["CUTS"] ?? 3);
 const seed = Number(process.env["SEED"] ?? 1);
 
 interface Cut {
-  /** The positions of the first and the last entry, among those of all servers. */
+  /** The indexes of the first and last log entry that the cut keeps, among the entries of all servers in time order. */
   readonly from: number;
   readonly to: number;
   readonly hasConfigs: boolean;
@@ -60,7 +60,10 @@ const knownCuts: Readonly<Record<string, readonly (readonly [from: number, to: n
   "swapped-ids": [[163, 206, false]],
 };
 
-/** Cuts off the end, the start, and both in turn. Positions are chosen by entry, so most fall within elections. */
+/**
+ * Chooses cuts that remove the end, the start, or both, in turn. Positions are chosen by entry, so most fall within
+ * elections.
+ */
 function chooseCuts(recording: Recording): Cut[] {
   const entries = timesOf(recording).length;
   let state = seed * 7919 + entries;
@@ -79,7 +82,7 @@ function chooseCuts(recording: Recording): Cut[] {
   });
 }
 
-/** Returns undefined if the program refuses the files. */
+/** Diagnoses the files. Returns undefined if the program rejects them. */
 async function diagnoseFiles(files: Readonly<Record<string, string>>): Promise<Diagnosis | undefined> {
   async function* chunksOf(file: string) {
     yield Buffer.from(files[file] ?? "");

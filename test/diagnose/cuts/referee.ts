@@ -6,9 +6,9 @@ import { lastLeaderWithQuorum, type Recording, ranThrough, statesDuring } from "
 
 type Kind = Finding["kind"];
 
-/** What servers see of a peer that is down, whatever the reason. */
+/** The findings that a peer that is down can cause, whatever the reason. */
 const peerDown: readonly Kind[] = ["server-down", "unreachable", "no-quorum", "quorum-lost"];
-/** What servers see if packets are dropped, or a peer is paused. */
+/** The findings that dropped packets or a paused peer can cause. */
 const silence: readonly Kind[] = [...peerDown, "leader-silent", "follower-silent", "one-way", "left-out"];
 const unloadable: readonly Kind[] = [...peerDown, "database", "aborted"];
 const wrongList: readonly Kind[] = [...peerDown, "members-differ", "members-disagree", "left-out", "no-vote"];
@@ -97,7 +97,7 @@ function wasNot(states: readonly string[], sid: number, recording: Recording, ms
 
 function checkService({ service, verdict }: Diagnosis, recording: Recording, endMs: number): string[] {
   const { leader, following, missing } = service;
-  // An undecided report does not say who serves.
+  // An undecided report makes no claim about which servers are serving.
   if (leader === null || verdict.kind === "undecided") return [];
   const latest = [endMs - slackMs, endMs + slackMs].map((ms) => lastLeaderWithQuorum(recording, ms)?.sid ?? leader);
   const isReplaced =

@@ -1,4 +1,4 @@
-/** Faults that are over when the logs end. */
+/** Tests problems that are already resolved when the logs end. */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
@@ -7,7 +7,7 @@ import { logsFolder } from "../../logs/support/recordings.ts";
 import { logOf, type Said } from "../support/log-builder.ts";
 import { diagnosed, diagnosedFolder } from "../support/rule-tester.ts";
 
-test("a failure to follow is a past note once the followers follow", async () => {
+test("a failure to follow becomes a note about the past once the followers have joined the leader", async () => {
   const { findings } = await diagnosedFolder(join(logsFolder, "leader-port-blocked"));
   expect(findings).toMatchObject([{ kind: "cannot-follow", severity: "note", past: true }]);
 });
@@ -54,11 +54,11 @@ test("a problem is in the past if the input ends with the status of serving serv
   };
   expect(await told(log + status)).toEqual(["note no-quorum true"]);
   expect(await told(status + log)).toEqual(["error no-quorum false"]);
-  // What was switched off was the cause; where nothing came of it, it was not.
+  // If the servers recover after the firewall is stopped, the firewall was the cause. Otherwise it is not blamed.
   const stop = "三台都执行 systemctl stop firewalld\n";
   expect(await told(log + stop + status)).toEqual(["note firewalled true"]);
   expect(await told(log + stop)).toEqual(["error no-quorum false"]);
-  // One that is not among those that answer may still be ill.
+  // S4 is not among the servers that report their status, so its problem may remain.
   const ill = logOf(4, [
     0,
     "Unable to load database on disk",
@@ -78,7 +78,7 @@ test("a failed start is resolved if the same terminal later shows the server ser
   };
   expect(await told(fails("vm") + status("vm", "Mode: standalone"))).toEqual([0, true]);
   expect(await told(fails("vm") + status("vm", "Mode: leader"))).toEqual([0, true]);
-  // Another server, another on the same host, and the same once more.
+  // Not resolved: the status is from another host, or from another server on the same host, or it precedes the failure.
   expect(await told(fails("vm") + status("other", "Mode: leader"))).toEqual([1, false]);
   expect(await told(fails("vm", "zoo1.cfg") + status("vm", "Mode: leader", "zoo2.cfg"))).toEqual([1, false]);
   expect(await told(status("vm", "Mode: standalone") + fails("vm"))).toEqual([1, false]);

@@ -14,7 +14,7 @@ test.each([
     "other.txt": "$ echo srvr | nc zk-0 2181\nThis ZooKeeper instance is not currently serving requests\n",
   },
   { "pods.txt": pods("zk-0   0/1     CrashLoopBackOff   7   12m"), "other.txt": "[root@zk1 ~]# jps\n2481 Jps\n" },
-])("of two errors that explain each other, one is reported (%#)", async (files) => {
+])("if two errors explain each other, only one is reported (%#)", async (files) => {
   const { code, out } = await run(["diagnose", ...Object.keys(files), "--json"], { files });
   expect(code).toBe(1);
   expect(JSON.parse(out).findings.map(({ explained }: { explained?: true }) => explained)).toEqual([undefined, true]);

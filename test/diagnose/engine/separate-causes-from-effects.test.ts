@@ -1,16 +1,18 @@
-/** One trouble that several things show is told once. */
+/** Tests that a problem with several symptoms is reported once. */
 import { expect, test } from "vitest";
 import { run } from "../../cli/fake-io.ts";
 import { cfg, heard, logOf, refused, type Said, timedOut } from "../support/log-builder.ts";
 
-/** What people are told of. */
+/**
+ * Returns the kinds of the findings that are reported as problems. Omits notes, and findings that another one explains.
+ */
 async function kindsOf(files: Record<string, string>): Promise<string[]> {
   const { out } = await run(["diagnose", ...Object.keys(files), "--json"], { files });
   const { findings } = JSON.parse(out) as { findings: { kind: string; severity: string; explained?: true }[] };
   return findings.filter(({ severity, explained }) => severity !== "note" && !explained).map(({ kind }) => kind);
 }
 
-/** As people read it, each finding in one line. */
+/** Returns the text output of `diagnose`, with each paragraph joined into one line. */
 async function diagnosisOf(files: Record<string, string>): Promise<string> {
   const { out } = await run(["diagnose", ...Object.keys(files)], { files });
   return out.replace(/\n(?! *\n)\s*/g, " ");
@@ -41,7 +43,7 @@ org.apache.zookeeper.KeeperException$NewConfigNoQuorum: KeeperErrorCode = NewCon
   expect(await kindsOf(files)).toEqual(["reconfig-refused"]);
 });
 
-test("a missing password at the server's own login is only a failed start", async () => {
+test("a missing password for the server's own SASL login is reported only as a failed start", async () => {
   const log = logOf(
     1,
     [0, "No password found for user: null"],
@@ -83,7 +85,7 @@ test("a space after a port in a server line is reported, unless the version acce
   expect(await kindsOf({ "zoo.cfg": cfg([1, 2, 3]).replace("clientPort=2181", "clientPort=2181 ") })).toEqual([]);
 });
 
-test("a server id that is taken from the pod name is not a number", async () => {
+test("a server id that is taken from the pod name is reported as not a number", async () => {
   const set = (path: string) => `apiVersion: apps/v1
 kind: StatefulSet
 metadata: { name: coord }
@@ -139,7 +141,9 @@ spec:
   expect(await kindsOf({ "coord.yaml": deployment })).toEqual(["duplicate-sid"]);
 });
 
-/** zoo.cfg and myid of three hosts: the ids that each gives them, and its own. */
+/**
+ * Builds the zoo.cfg and myid files of three hosts. Each argument has the ids in a host's server lines, and its myid.
+ */
 function hosts(...lists: readonly (readonly [ids: readonly number[], own: number])[]): Record<string, string> {
   const all = lists.flatMap(([ids, own], at) => {
     const lines = ids.map((id, host) => `server.${id}=host${"abc"[host]}:2888:3888`);
@@ -154,7 +158,7 @@ function hosts(...lists: readonly (readonly [ids: readonly number[], own: number
 test("duplicate ids in the server lines explain the duplicate myid files", async () => {
   expect(await kindsOf(hosts([[1, 1, 1], 1], [[1, 1, 1], 1], [[1, 1, 1], 1]))).toEqual(["id-twice"]);
   expect(await kindsOf(hosts([[1, 2, 2], 1], [[1, 2, 2], 2], [[1, 2, 2], 2]))).toEqual(["id-twice"]);
-  // These are right: the myid files alone are wrong.
+  // Here the server lines are right, and only the myid files are wrong.
   expect(await kindsOf(hosts([[1, 2, 3], 1], [[1, 2, 3], 2], [[1, 2, 3], 2]))).toEqual(["duplicate-sid"]);
 });
 
@@ -162,9 +166,9 @@ test("a server with a different id in one file is one finding", async () => {
   const moved = hosts([[1, 2, 3], 1], [[1, 2, 3], 2], [[1, 2, 4], 4]);
   expect(await kindsOf(moved)).toEqual(["members-differ"]);
   expect(await diagnosisOf(moved)).toMatch(/^hostc is server\.4 in c\/zoo\.cfg, but server\.3 in the other files\./);
-  // All are counted from 0 there.
+  // The third zoo.cfg numbers the servers from 0.
   expect(await kindsOf(hosts([[1, 2, 3], 1], [[1, 2, 3], 2], [[0, 1, 2], 2]))).toEqual(["members-differ"]);
-  // Of its own id it has no line.
+  // The third zoo.cfg has no server line for that host's own id.
   const log = logOf(3, [0, "Invalid configuration", "java.lang.RuntimeException: My id 3 not in the peer list"]);
   const lost = { ...hosts([[1, 2, 3], 1], [[1, 2, 3], 2], [[1, 2, 4], 3]), "c/zk.log": log };
   expect(await kindsOf(lost)).toEqual(["members-differ"]);
@@ -185,7 +189,7 @@ test("different ports in one configuration explain two leaders", async () => {
   const told = await diagnosisOf(files);
   expect(told).toContain("because the ports in the server lines of h3/zoo.cfg differ");
   expect(told).toContain("Stop S3 now, so that clients write no more data to S3.");
-  // With one list against another nobody knows which is right.
+  // With only two configurations that disagree, the program cannot know which one is right.
   const even = { "h2/zoo.cfg": files["h2/zoo.cfg"] ?? "", "h3/zoo.cfg": files["h3/zoo.cfg"] };
   const logs = { "h2/zk.log": files["h2/zk.log"], "h3/zk.log": files["h3/zk.log"] };
   expect(await diagnosisOf({ ...even, ...logs })).toContain("Choose the server whose data you want to keep");
