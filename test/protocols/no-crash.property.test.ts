@@ -97,7 +97,9 @@ test("compare accepts scenarios of 1 to 60 servers", slowProperty, async () => {
   await fc.assert(holds, { ...runs(8), endOnFailure: true });
 });
 
-test.each([40, 80])("a Raft board with a long list of servers in one column fits %i columns", async (columns) => {
+test.each([
+  40, 80,
+])("a Raft election table with a long list of servers in one column fits %i columns", async (columns) => {
   const argv = "simulate --servers 41 --leader 41 --fail 41 --protocol raft --seed 2 --no-color".split(" ");
   const { code, out } = await run(argv, { columns });
   expect(code).toBe(0);

@@ -37,7 +37,7 @@ describe("the library matches the commands' output", () => {
 });
 
 describe("a scenario", () => {
-  test("is a plain object, whose fields may be undefined", async () => {
+  test("can be a plain object, whose fields may be undefined", async () => {
     const scenario = { servers: 5, leader: 5, steps: [{ fail: [5] }], epoch: undefined } as zk.ClusterDescription;
     expect(zk.simulate(scenario).leader).toBe(4);
     expect((await zk.run(scenario, { protocol: "raft" })).header.protocol).toBe("raft");
@@ -100,7 +100,7 @@ describe("options from untyped callers", () => {
     "files: is empty": () => zk.traceLogs({}),
     "files: is  empty": () => zk.diagnose({}),
   };
-  test.each(Object.entries(wrong))("%s", async (message, run) => {
+  test.each(Object.entries(wrong))("an invalid option is rejected with: %s", async (message, run) => {
     const error = await run().catch((thrown: unknown) => thrown);
     expect(error).toBeInstanceOf(InputError);
     expect((error as InputError).message).toContain(message.replace("  ", " "));

@@ -11,7 +11,7 @@ function judge(real: (number | null)[], simulated: (number | null)[], divergence
 const timing = expect.stringContaining("timing probably caused the difference");
 const contradiction = expect.stringContaining("The real logs contradict the model.");
 
-test("the same leader after every step is an agreement", () => {
+test("the verdict is agreement if the real and simulated leaders are the same after every step", () => {
   expect(judge([3, null], [3, null])).toEqual([
     "agreement",
     "On the real servers no server leads, as in the simulation.",
@@ -19,7 +19,7 @@ test("the same leader after every step is an agreement", () => {
   ]);
 });
 
-test("another leader is an agreement if the votes follow the algorithm, and the verdict names both", () => {
+test("the verdict is agreement if the leaders differ but the votes follow the algorithm, and it names both leaders", () => {
   expect(judge([5, 3], [5, 4])).toEqual([
     "agreement",
     "On the real servers S3 leads, but in the simulation S4 does.",
@@ -38,7 +38,7 @@ test("a different leader after an earlier step is reported even if the last lead
   ]);
 });
 
-test("a vote that breaks the algorithm is a contradiction, whatever the leaders are", () => {
+test("the verdict is contradiction if a vote breaks the algorithm, whatever the leaders are", () => {
   for (const real of [[5, 4], [5, 3], [5]]) {
     const lines = judge(real, [5, 4], 1);
     expect([lines[0], lines.at(-1)]).toEqual(["contradiction", contradiction]);
@@ -46,7 +46,7 @@ test("a vote that breaks the algorithm is a contradiction, whatever the leaders 
   }
 });
 
-test("a run that did not settle names the step, and compares no final leader", () => {
+test("if a run did not settle, the verdict names the step and does not compare the final leaders", () => {
   expect(judge([5, 4], [5, 4, 4])).toEqual(["unfinished", expect.stringContaining("after step 2"), "(replay)"]);
   expect(judge([], [5])).toEqual(["unfinished", expect.stringContaining("under the initial leader"), "(replay)"]);
 });

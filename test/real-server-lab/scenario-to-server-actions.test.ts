@@ -60,7 +60,7 @@ test("a snapshot covers all but the last 10,000 transactions of a long history",
   expect([disk?.snapshot, disk?.log[0], disk?.log.at(-1)]).toEqual([3_999_990_000n, 3_999_990_001n, 4_000_000_000n]);
 });
 
-test("a scenario's own ticks replace the lab's short ones", async () => {
+test("a scenario's own timing replaces the lab's short ticks", async () => {
   expect((await plan("paused-leader")).ticks).toEqual({ tickTime: 500, initLimit: 20, syncLimit: 5 });
   expect((await plan({ servers: 3 })).ticks).toEqual({ tickTime: 500, initLimit: 20, syncLimit: 20 });
   const { ticks } = await plan({ servers: 3, timing: { syncLimit: 2 } });
@@ -89,7 +89,7 @@ test.each<[string, object, Partial<LabProblem>]>([
   ["13 servers", { servers: 13 }, { kind: "too-many", of: "servers" }],
   ["2,001 writes", { servers: 3, leader: 1, steps: [{ write: 2001 }] }, { kind: "too-many", step: 1 }],
   ["until: elected", { servers: 3, until: "elected" }, { path: "until" }],
-  ["another finalizeWait", { servers: 3, timing: { finalizeWait: 5 } }, { path: "timing.finalizeWait" }],
+  ["a non-default finalizeWait", { servers: 3, timing: { finalizeWait: 5 } }, { path: "timing.finalizeWait" }],
   ["message loss", { servers: 3, network: { loss: 0.1 } }, { kind: "network" }],
   ["a one-way cut", { servers: 3, leader: 1, steps: [{ cut: [{ from: 1, to: 2 }] }] }, { kind: "other-step" }],
   ["an epoch that is negative in Java", { servers: withZxids("2147483648:1") }, { kind: "large-epoch", sid: 1 }],
@@ -101,7 +101,7 @@ test.each<[string, object, Partial<LabProblem>]>([
     { kind: "not-a-follower", sid: 4 },
   ],
   [
-    "a pause that ends before anybody notices it",
+    "a pause that ends before any server notices it",
     { servers: 3, leader: 3, steps: [{ pause: [3], for: 1000 }, { resume: [3] }] },
     { kind: "exact-time", step: 1 },
   ],

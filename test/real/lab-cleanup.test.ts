@@ -25,7 +25,7 @@ test.each<[string, string, (lab: LabProcess) => boolean]>([
   expect(lab.err).not.toMatch(/exited|error/i);
 });
 
-test("a lab listens only on loopback, and SIGTERM to the lab alone stops its servers", async () => {
+test("a lab listens only on loopback, and stops its servers if only the lab process gets SIGTERM", async () => {
   const lab = new LabProcess("--servers 2 --stay", environmentWithOnlyJava());
   await lab.waitFor(() => isStaying(lab));
   const addresses = lab.listeningAddresses().map((address) => address.split(":"));

@@ -72,7 +72,7 @@ test("logs that contradict the election algorithm give exit code 1, even with --
   expect(lab.err).toContain("The real logs contradict the model.");
 });
 
-test("steps that cause no election print no board, because the only election is not part of the scenario", async () => {
+test("steps that cause no election print no election table, because the only election is not part of the scenario", async () => {
   const lab = new LabProcess("--servers 2 --observers 2 --leader 1 --write 1 --fail 2");
   expect(await lab.ended, lab.err).toBe(0);
   expect(lab.out).toMatch(/^The steps caused no election\..*\nOn the real servers S1 leads, as in the simulation\.\n/);

@@ -55,7 +55,9 @@ function createCertificate(name: string): void {
   writeFileSync(file("pem"), readFileSync(file("key"), "utf8") + readFileSync(file("crt"), "utf8"));
 }
 
-/** The timeout is long unless `flags` shorten it, so that a busy machine cannot cause one. */
+/**
+ * Runs `status --json`. The timeout is long unless `flags` shorten it, so that a busy machine cannot cause a timeout.
+ */
 async function status(servers = ensemble.connectString, ...flags: string[]) {
   const { code, out, err } = await runProgram(["status", servers, "--json", "--timeout", "60000", ...flags], {
     cwd: ensemble.folder,
@@ -68,7 +70,7 @@ const findLeader = async () => (await ensemble.settle()) ?? Number.NaN;
 const readZxids = () =>
   Promise.all(ensemble.servers.map(async (server) => /^Zxid: (\w+)/m.exec(await server.ask("srvr"))?.[1]));
 
-test("a healthy ensemble with an observer is shown as it is, and status changes no zxid", async () => {
+test("status reports a healthy ensemble with an observer correctly, and changes no zxid", async () => {
   const leader = await findLeader();
   const zxids = await ensemble.waitFor("all servers to apply the writes", async () => {
     const all = await readZxids();
@@ -85,7 +87,7 @@ test("a healthy ensemble with an observer is shown as it is, and status changes 
   expect(await readZxids()).toEqual(zxids);
 });
 
-test("a server's zoo.cfg names all the servers", async () => {
+test("status finds all servers from one server's zoo.cfg", async () => {
   const { servers, code } = await status(ensemble.server(1).configFile);
   expect({ code, addresses: servers.map(({ address }) => address).join() }).toEqual({
     code: 0,
@@ -113,7 +115,7 @@ test("a TLS port answers only if both sides trust each other", async () => {
   expect((await status(address, "--timeout", "1000")).notes).toEqual([{ kind: "maybe-tls" }]);
 });
 
-test("a paused leader is reported as silent, and nobody else as the leader", async () => {
+test("a paused leader is reported as NO_ANSWER, and no other server is reported as the leader", async () => {
   const leader = await findLeader();
   ensemble.pause([leader]);
   const result = await status(ensemble.connectString, "--timeout", "1000").finally(() => ensemble.resume([leader]));
@@ -176,7 +178,7 @@ function receivedVoteInTime(log: string, candidate: number): boolean {
   return lines.slice(first).some((line) => vote.test(line) && timeOf(line) < timeOf(lines[first]) + 100);
 }
 
-test("a killed follower costs one spare voter, and three killed voters cost the quorum", async () => {
+test("killing a follower leaves one spare voter, and killing three voters loses the quorum", async () => {
   const leader = await findLeader();
   const [first = 0, second = 0, third = 0] = voters.filter((sid) => sid !== leader);
   await ensemble.kill([first]);

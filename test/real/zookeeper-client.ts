@@ -24,7 +24,7 @@ export class Client {
   /** Sends the request for a session, without waiting for the answer. */
   constructor(port: number) {
     this.#socket = connect({ host: loopback, port, noDelay: true });
-    // The next read reports an error.
+    // Ignore the error event, because the next read reports the error.
     this.#socket.on("error", () => {}).write(buildConnectRequest());
     this.#chunks = this.#socket[Symbol.asyncIterator]();
   }

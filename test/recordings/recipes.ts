@@ -1,4 +1,4 @@
-/** What is done to the servers in each recording. README.md describes the results. */
+/** The recipes: the actions performed on the servers in each recording. README.md describes the results. */
 import * as fs from "node:fs";
 import { createServer } from "node:net";
 import { join } from "node:path";
@@ -124,7 +124,7 @@ async function reconfigure(r: Recorder, sid: number, change: { joining: string }
   const client = await r.openClient(sid);
   await client.reconfigure(change);
   await r.sleep(2000);
-  // A change of the leader closes the connection first.
+  // If the leader changes, the server has already closed the connection.
   await client.close().catch(() => client.disconnect());
   r.note(`reconfig ${"joining" in change ? `-add ${change.joining}` : `-remove ${change.leaving}`}`);
 }

@@ -19,7 +19,7 @@ export interface Recipe {
   readonly extras?: readonly number[];
   /** Whether the servers reach each other through the lab's proxies, which can partition them or hold back traffic. */
   readonly proxied?: boolean;
-  /** In ticks of 500 ms. The default is 10. */
+  /** The initLimit setting, in ticks of 500 ms. The default is 10. */
   readonly initLimit?: number;
   readonly layout?: string;
   /** The size at which a log rolls over. */
@@ -175,7 +175,7 @@ export class Recorder {
     (await this.#createNodes(sid, count, value)).disconnect();
   }
 
-  /** Takes exactly `zxids` zxids, including those for opening and closing the session. */
+  /** Uses up exactly `zxids` zxids by creating nodes. The count includes opening and closing the session. */
   async transact(sid: number, zxids: number): Promise<void> {
     await (await this.#createNodes(sid, zxids - 2, "")).close();
   }

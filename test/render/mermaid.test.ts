@@ -46,13 +46,13 @@ test("--step draws only the votes of that step", async () => {
   expect(arrows.filter((arrow) => !arrow.includes("S4"))).toEqual([]);
 });
 
-test("a round with many votes shows those of the winner, and says so", async () => {
+test("a round with many votes shows only the winner's messages, and says how many are drawn", async () => {
   const text = await diagram("--servers 7");
   expect(text).toContain("12 of 42 messages are drawn");
   expect(arrowsIn(text).filter((arrow) => !arrow.includes("S7"))).toEqual([]);
 });
 
-test("a lost vote ends in a cross", async () => {
+test("a lost vote is drawn as an arrow that ends in a cross", async () => {
   expect(await diagram("--servers 3 --loss 0.5 --seed 1")).toMatch(/^ {2}s\d-xs\d: \(/m);
 });
 

@@ -11,7 +11,7 @@ interface Element {
   text: string;
 }
 
-/** The elements of a document; throws where it is not well-formed. */
+/** Returns the elements of an SVG document. Throws if the document is not well-formed. */
 function parsed(svg: string): Element[] {
   const elements: Element[] = [];
   const open: Element[] = [];
@@ -45,7 +45,7 @@ async function slide(words: readonly string[], files: Record<string, string> = {
 }
 
 describe.each(["en", "zh-CN"])("a slide in %s", (language) => {
-  test.each(names)("of %s stays within its borders, and shows who leads", async (name) => {
+  test.each(names)("of %s stays within its borders, and shows the leader", async (name) => {
     const elements = await slide([name, "--lang", language]);
     const [svg] = elements;
     const [width, height] = [Number(svg?.attributes["width"]), Number(svg?.attributes["height"])];
@@ -76,7 +76,7 @@ test("five servers that start in any order fit a slide", async () => {
 
 test.each([
   ["takes two lines", 12],
-  ["is cut, and still says who leads", 60],
+  ["is truncated, and still names the leader", 60],
 ])("a long title %s", async (_, words) => {
   const title = Array(words).fill("Friday evening").join(" ");
   const file = JSON.stringify({ title, servers: 3 });

@@ -37,7 +37,7 @@ test("a slide draws a link where it is cut, and again at the end unless it is he
   ]).toEqual([2, 1, 0]);
 });
 
-test("a slide on which a higher zxid loses says why, instead of the rule that it wins", async () => {
+test("if a server with a higher zxid loses, the slide gives the reason and omits the rule that the higher zxid wins", async () => {
   const svg = await slideOf("partition");
   expect(svg).toContain("Why not S2, whose zxid is higher? It was cut off");
   expect(svg).not.toContain("then the higher zxid");

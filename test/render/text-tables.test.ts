@@ -43,7 +43,7 @@ test("a wider terminal shows received votes side by side", async () => {
   expect(textOf(story, { width: 140 })).toContain("S2 (2, 0) wins, sid 2 > 1    S3 (3, 0) wins, sid 3 > 2");
 });
 
-test("long votes are broken after the vote, with their numbers whole", async () => {
+test("a long line is wrapped after the vote, without splitting its numbers", async () => {
   const story = await storyOfText(
     "servers: [{ sid: 1, zxid: '3:4000000001', epoch: 4 }, { sid: 2, zxid: '3:4000000002', epoch: 3 }]",
   );
@@ -90,7 +90,7 @@ test("control characters of a scenario's title do not reach the terminal", async
   expect(title).toMatch(/^[\x20-\x7e]*red[\x20-\x7e]*title second line$/);
 });
 
-test("widths are those of string-width, which the build replaces in cli-table3", () => {
+test("widthOf agrees with string-width, which the build replaces in cli-table3", () => {
   const texts = ["", "abc", "1,2 → 3 of 5 ✔ quorum", "服务器 1、2 启动", "統計選票", "┌─┐│└┘", "a…b", "é·ü"];
   for (const text of texts) expect(widthOf(text), text).toBe(stringWidth(text));
 });

@@ -129,7 +129,7 @@ describe("discovery", () => {
       phase(208, 2, "broadcast", 2, 3, { zxid: "3:0" }),
     );
 
-  test("shows why a follower is refused: its epoch, else its zxid, is higher", () => {
+  test("shows why a follower is refused: it has a higher epoch, or the same epoch and a higher zxid", () => {
     const text = (story: RoundLog) => textOf(story, { selection: phases });
     expect(text(refused(2, "1:8"))).toContain(
       "│ S1       │ 1:8       │ 1             │ 2            │ refused, epoch 2 > 1 │",
@@ -224,7 +224,7 @@ describe("synchronization", () => {
     [{ mode: "SNAP", why: "too-far" }, "SNAP, too far behind to get transactions one by one"],
     [{ mode: "SNAP", why: "unknown" }, "SNAP, history unknown"],
     [{ mode: "SNAP", why: "\u001b[31mred\n" }, "SNAP, red "],
-  ])("says why: %j", (detail, why) => {
+  ])("gives the reason for the mode: %j", (detail, why) => {
     const text = textOf(told(head, states, ...synced(detail)), { width: 140, selection: phases });
     expect(text).toContain(why);
   });

@@ -51,6 +51,6 @@ test.each([
   `${article} --leader 3`,
   `${article} --start 1,2,3,4,5`,
   "simulate --servers 5 --zxid 8",
-])("%s --fail 3,5 gets no hint", async (command) => {
+])("%s --fail 3,5 does not suggest --down", async (command) => {
   expect((await run(`${command} --fail 3,5`.split(" "))).err).not.toContain("--down");
 });

@@ -43,10 +43,10 @@ describe("flags without a file", () => {
   });
 
   test.each<[string, ScenarioFlags, string]>([
-    ["a zxid each", { zxid: "8,8,7", leader: "3" }, "3"],
-    ["an epoch each", { epoch: "1,1,2" }, "3"],
-    ["all that start", { zxid: "8", steps: [start("3,1+2"), fail("3")] }, "3"],
-    ["both sides", { steps: [partition("1,2/3")] }, "3"],
+    ["from one zxid per server", { zxid: "8,8,7", leader: "3" }, "3"],
+    ["from one epoch per server", { epoch: "1,1,2" }, "3"],
+    ["from the servers in --start", { zxid: "8", steps: [start("3,1+2"), fail("3")] }, "3"],
+    ["from both sides of --partition", { steps: [partition("1,2/3")] }, "3"],
   ])("the servers are inferred without --servers: %s", async (_, flags, servers) => {
     expect(await withFlags(flags)).toEqual(await withFlags({ ...flags, servers }));
   });
@@ -152,7 +152,7 @@ describe("flags on top of a file", () => {
     expect(await withFlags({}, five)).toEqual(normalize(await readDescription(five, "c.yaml")));
   });
 
-  test("seed and latency keep title and expect", async () => {
+  test("--seed and --latency keep the file's title, source and expect fields", async () => {
     const { title, source, expect: expected, network } = await withFlags({ seed: "5", latency: "2" }, five);
     expect({ title, source, expected }).toEqual({ title: "Leader 3 fails", source: "here", expected: { leader: 2 } });
     expect(network).toEqual({ latency: { min: 2, max: 2 }, loss: 0, seed: 5 });
@@ -184,7 +184,7 @@ describe("flags on top of a file", () => {
     expect((await withFlags({ zxid: "1:5" }, "servers: 2")).servers.map(({ epoch }) => epoch)).toEqual([1, 1]);
   });
 
-  test("start and fail replace the steps", async () => {
+  test("--start and --fail replace the file's steps", async () => {
     expect((await withFlags({ steps: [fail("4")] }, five)).steps).toEqual([{ action: { kind: "fail", sids: [4] } }]);
     expect(await withFlags({ steps: [start("5")] }, five)).toMatchObject({
       leader: 3,

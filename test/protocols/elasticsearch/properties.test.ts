@@ -128,24 +128,32 @@ describe("the invariant checker", () => {
 
   test.each<[string, (event: Record<string, unknown>) => object | undefined, RegExp]>([
     [
-      "another is chosen",
+      "a node chose the wrong candidate",
       (event) => (event["type"] === "pinged" ? { ...event, chosen: 4 } : event),
       /not choose the first/,
     ],
     [
-      "too few are seen",
+      "a node chose a master from too few candidates",
       (event) => (event["type"] === "pinged" ? { ...event, sees: [2, event["sid"]] } : event),
       /of too few/,
     ],
-    ["nobody joined", (event) => (event["kind"] === "join" ? undefined : event), /too few joins/],
+    ["no node joined the new master", (event) => (event["kind"] === "join" ? undefined : event), /too few joins/],
     [
-      "nobody acknowledged",
+      "no node acknowledged the cluster state",
       (event) => (event["kind"] === "publish-ack" ? undefined : event),
       /too few acknowledgements/,
     ],
-    ["nobody chose", (event) => (event["type"] === "pinged" ? undefined : event), /without having chosen itself/],
-    ["another is followed", (event) => (event["master"] === 2 ? { ...event, master: 4 } : event), /never acknowledged/],
-  ])("%s", async (_, change, found) => {
+    [
+      "a node became master without choosing itself",
+      (event) => (event["type"] === "pinged" ? undefined : event),
+      /without having chosen itself/,
+    ],
+    [
+      "a node follows the wrong master",
+      (event) => (event["master"] === 2 ? { ...event, master: 4 } : event),
+      /never acknowledged/,
+    ],
+  ])("detects that %s", async (_, change, found) => {
     expect(await mutated(change)).toContainEqual(expect.stringMatching(found));
   });
 

@@ -176,7 +176,7 @@ describe("the order of candidates", () => {
     expect(result?.leader).toBe(2);
   });
 
-  test("version, the default: the newest cluster state, then the lowest id (MasterCandidate.compare, 5.0 to 6.8)", async () => {
+  test("with order version (the default), the newest cluster state wins, then the lowest id (MasterCandidate.compare, 5.0 to 6.8)", async () => {
     const { result } = await told({ ...description, elasticsearch: { minimumMasterNodes: 2 } });
     expect(result?.leader).toBe(3);
   });

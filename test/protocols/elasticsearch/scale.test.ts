@@ -43,7 +43,7 @@ test.each([
   {},
   { latency: [1, 9000] },
   { loss: 0.3 },
-])("an election delivers at least the messages that the refusal counts on, with network %j", async (network) => {
+])("an election delivers at least as many pings as minElectionInputs assumes, with network %j", async (network) => {
   for (const scenario of [{ servers: 7 }, { servers: 8, leader: 8, steps: [{ fail: [8] }] }]) {
     const { events } = await told({ ...scenario, network });
     const pings = events.filter((event) => event.type === "message" && event.kind.startsWith("ping"));

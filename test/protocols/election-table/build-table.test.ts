@@ -46,7 +46,7 @@ const paused = traced(
   700,
 );
 
-test("the board shows the leader, paused servers and two simultaneous leaders", () => {
+test("the election table shows the leader, paused servers and two simultaneous leaders", () => {
   expect(shown(paused)).toEqual([
     "S2 becomes the leader.",
     "The rule.",
@@ -63,7 +63,7 @@ test("the board shows the leader, paused servers and two simultaneous leaders", 
   ]);
 });
 
-test("the board of a single step starts with the servers' states before that step", () => {
+test("the election table of a single step starts with the servers' states before that step", () => {
   expect(shown(paused, { step: 2 }).slice(3, 7)).toEqual([
     "                  S1       S2     S3",
     " at first         paused   LEADS  follows",
@@ -72,12 +72,12 @@ test("the board of a single step starts with the servers' states before that ste
   ]);
 });
 
-test("the board is rendered in simplified and traditional Chinese", () => {
+test("the election table is rendered in simplified and traditional Chinese", () => {
   expect(shown(paused, { language: "zh-CN" })).toContain("同时有 2 个 leader：S1、S2，持续 40 ms。");
   expect(shown(paused, { language: "zh-TW" })).toContain("同時有 2 個 leader：S1、S2，持續 40 ms。");
 });
 
-test("the board distinguishes servers that are off, down, stopped, cut off or waiting", () => {
+test("the election table distinguishes servers that are off, down, stopped, cut off or waiting", () => {
   const trace = traced(
     null,
     [
@@ -101,7 +101,7 @@ test("the board distinguishes servers that are off, down, stopped, cut off or wa
   ]);
 });
 
-describe("the board of a long run", () => {
+describe("the election table of a long run", () => {
   const changes = Array.from({ length: 12 }, (_, at) => {
     const [old, next] = [(at % 3) + 1, ((at + 1) % 3) + 1];
     return [
@@ -125,7 +125,7 @@ describe("the board of a long run", () => {
   });
 });
 
-test("a protocol can add its own rows, cell text, column and footer to the board", () => {
+test("a protocol can add its own rows, cell text, column and footer to the election table", () => {
   const part: ElectionTableExtension<OwnEvent> = {
     ...plain,
     leaderTitle: "master",

@@ -13,7 +13,7 @@ export function shownAtTheEnd(blocks: readonly Block[], leads: RegExp): Map<stri
   const electionTable = blocks.find(
     (block): block is Block & { readonly electionTable: ElectionTable } => block.kind === "election-table",
   )?.electionTable;
-  if (!electionTable) throw new Error("no board");
+  if (!electionTable) throw new Error("there is no election table");
   const last = electionTable.rows.findLast(({ cells }) => cells.length > 0);
   return new Map(
     electionTable.columns.map((name, column): [string, End] => {

@@ -25,7 +25,7 @@ const names = builtinScenarios()
   .map(({ name }) => name);
 const options = { language: "en", signs: symbolsFor(false), full: false, step: undefined } as const;
 
-test.each(names)("%s: the board and the explanation fit a screen in every language", async (name) => {
+test.each(names)("%s: the election table and the explanation fit a screen in every language", async (name) => {
   for (const command of ["simulate", "explain"]) {
     for (const lang of ["en", "zh-CN", "zh-TW"]) {
       const { out } = await run([command, name, "--lang", lang]);
@@ -44,7 +44,7 @@ test.each(names)("%s: all output names servers in the form S3", async (name) => 
   }
 });
 
-test("the last row of Raft's board matches the result, for any failures", property, () => {
+test("the last row of Raft's election table matches the result, for any failures", property, () => {
   fc.assert(
     fc.property(runOf(), ({ cluster, options: given }) => {
       const events: ProtocolTrace["events"][number][] = [];
@@ -58,7 +58,7 @@ test("the last row of Raft's board matches the result, for any failures", proper
   );
 });
 
-test("the last row of Elasticsearch's board matches the result, for any failures", property, () => {
+test("the last row of Elasticsearch's election table matches the result, for any failures", property, () => {
   fc.assert(
     fc.property(clusters({ minimum: "any", pauses: true }), (cluster) => {
       const trace = runElasticsearch(cluster);

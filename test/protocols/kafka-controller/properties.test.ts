@@ -113,13 +113,17 @@ describe("the invariant checker", () => {
 
   test("accepts an unmodified trace", () => expect(broken(trace, false)).toEqual([]));
   test.each<[string, string, (event: Record<string, unknown>) => object]>([
-    ["a leader out of sync", "partition", (event) => (event["leader"] === null ? {} : { leader: 9 })],
-    ["a leader epoch again", "partition", () => ({ epoch: 0 })],
-    ["a write of an old controller", "partition", () => ({ controllerEpoch: 1 })],
-    ["a controller epoch again", "controller", (event) => (event["change"] === "elected" ? { epoch: 0 } : {})],
-    ["a committed record lost", "leads", () => ({ end: 1 })],
-    ["a refusal for no reason", "accepted", (event) => ({ type: "fenced", current: event["epoch"] })],
-  ])("%s", (_, type, change) => {
+    ["a leader that is not in sync", "partition", (event) => (event["leader"] === null ? {} : { leader: 9 })],
+    ["a leader epoch that does not increase", "partition", () => ({ epoch: 0 })],
+    ["a partition change by a stale controller", "partition", () => ({ controllerEpoch: 1 })],
+    [
+      "a controller epoch that does not increase",
+      "controller",
+      (event) => (event["change"] === "elected" ? { epoch: 0 } : {}),
+    ],
+    ["the loss of a committed record", "leads", () => ({ end: 1 })],
+    ["a refused RPC whose epoch is not stale", "accepted", (event) => ({ type: "fenced", current: event["epoch"] })],
+  ])("detects %s", (_, type, change) => {
     expect(broken(mutated(type, change), false)).not.toEqual([]);
   });
 

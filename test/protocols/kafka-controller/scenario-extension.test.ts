@@ -34,7 +34,7 @@ test.each([
     { name: "a", replicas: [1, 2], isr: [3] },
     "isr[0]: server 3 has no replica of this partition; the servers with a replica are: 1, 2",
   ],
-])("%o", (partition, message) => {
+])("the partition %o is rejected", (partition, message) => {
   const problem = () => kafkaControllerExtension.options({ partitions: [partition] }, cluster);
   expect(problem).toThrow(InputError);
   expect(problem).toThrow(`kafka-controller.partitions[0].${message}`);
@@ -58,7 +58,7 @@ test.each([
   ],
   [{ reassign: { "topic-0": [8] } }, "steps[0].command.reassign.topic-0[0]: no server 8; servers are 1 to 3"],
   [{ reassign: { nope: [1] } }, 'steps[0].command.reassign.nope: unknown partition "nope"; known: topic-0'],
-])("the command %o", async (command, message) => {
+])("the command %o is rejected", async (command, message) => {
   const text = JSON.stringify({ servers: 3, protocol: "kafka-controller", leader: 1, steps: [{ command }] });
   await expect(readScenario(text, "k.json")).rejects.toThrow(message);
 });

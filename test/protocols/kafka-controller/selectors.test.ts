@@ -47,10 +47,30 @@ describe("the reassignment selector", () => {
 
 describe("the preferred replica selector", () => {
   test.each([
-    ["live and in sync", partition([3, 1], [1, 3], 1), live(1, 3), { leader: 3, isr: [1, 3] }],
-    ["leads already", partition([3, 1], [1, 3], 3), live(1, 3), { none: "leads-already" }],
-    ["not live", partition([3, 1], [1, 3], 1), live(1), { none: "not-live" }],
-    ["not in sync", partition([3, 1], [1], 1), live(1, 3), { none: "not-in-sync" }],
+    [
+      "picks the preferred replica if it is live and in sync",
+      partition([3, 1], [1, 3], 1),
+      live(1, 3),
+      { leader: 3, isr: [1, 3] },
+    ],
+    [
+      "picks no leader if the preferred replica already leads",
+      partition([3, 1], [1, 3], 3),
+      live(1, 3),
+      { none: "leads-already" },
+    ],
+    [
+      "picks no leader if the preferred replica is not live",
+      partition([3, 1], [1, 3], 1),
+      live(1),
+      { none: "not-live" },
+    ],
+    [
+      "picks no leader if the preferred replica is not in sync",
+      partition([3, 1], [1], 1),
+      live(1, 3),
+      { none: "not-in-sync" },
+    ],
   ])("%s", (_, state, up, choice) => {
     expect(selectPreferred(state, up)).toEqual(choice);
   });

@@ -86,15 +86,15 @@ describe("the summary reports the outcome of uncommitted writes:", () => {
     },
   ];
   test.each([
-    ["none, when all were", [{ write: 1 }, { fail: [3] }], "none"],
-    ["lost, when nobody else had them", [{ write: { n: 1, reach: [] } }, { fail: [3] }], "lost"],
-    ["kept, when whoever wins must have them", [{ write: { n: 2, reach: [1] } }, { fail: [3, 4] }], "kept"],
-    ["nothing yet, without a later leader", [{ write: { n: 1, reach: [] } }, { fail: [1, 2, 3] }], "open"],
-    ["none, when the same leader commits them later", [{ write: { n: 1, reach: [] } }, { wait: 1000 }], "none"],
-    ["lost, when whoever led before writes them", [...cutOff, { write: 1 }, { heal: true }], "lost"],
-    ["kept, when they left before the leader was paused", [{ write: { n: 1, reach: [] } }, { pause: [3] }], "kept"],
+    ["none, if all writes were committed", [{ write: 1 }, { fail: [3] }], "none"],
+    ["lost, if only the failed leader had them", [{ write: { n: 1, reach: [] } }, { fail: [3] }], "lost"],
+    ["kept, if every possible winner has them", [{ write: { n: 2, reach: [1] } }, { fail: [3, 4] }], "kept"],
+    ["open, if no later leader is elected", [{ write: { n: 1, reach: [] } }, { fail: [1, 2, 3] }], "open"],
+    ["none, if the same leader commits them later", [{ write: { n: 1, reach: [] } }, { wait: 1000 }], "none"],
+    ["lost, if a stale leader accepts them", [...cutOff, { write: 1 }, { heal: true }], "lost"],
+    ["kept, if the leader sent them before it was paused", [{ write: { n: 1, reach: [] } }, { pause: [3] }], "kept"],
     [
-      "both, when one is kept and another lost",
+      "split, if one write is kept and another is lost",
       [...cutOff, { write: 1 }, { heal: true }, { write: { n: 1, reach: [1, 2, 4, 5] } }, { fail: [4] }],
       "split",
     ],
@@ -103,9 +103,9 @@ describe("the summary reports the outcome of uncommitted writes:", () => {
   });
 
   test.each([
-    ["lost, with the leader in office that alone has it", 3, "lost"],
-    ["none, where no leader is in office: nobody knows whether it was committed", undefined, "none"],
-  ])("an entry from the scenario: %s", async (_, leader, write) => {
+    ["lost, if that server is the initial leader and fails", 3, "lost"],
+    ["not counted without an initial leader, because it is unknown whether it was committed", undefined, "none"],
+  ])("an entry in the initial log of only one server is %s", async (_, leader, write) => {
     const servers = [8, 8, 9].map((counter, index) => ({ sid: index + 1, zxid: `1:${counter}` }));
     const steps = [
       { ...(leader ? { fail: [3] } : { start: [1, 2] }) },

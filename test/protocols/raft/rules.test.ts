@@ -149,7 +149,7 @@ describe("a voter", () => {
     [2, 8, "granted"],
     [2, 9, "granted"],
     [3, 1, "granted"],
-  ])("judges a log that ends at (%i, %i): %s (§5.4.1)", (term, index, why) => {
+  ])("answers a candidate whose log ends at term %i, index %i with %s (§5.4.1)", (term, index, why) => {
     expect(new One(1).hear(3, asks(4, term, index)).why).toEqual([why]);
   });
 
@@ -170,7 +170,7 @@ describe("a leader", () => {
     expect(one.sent).toEqual(Array(4).fill(sends(3, 8, 2, [{ term: 3, count: 1 }])));
   });
 
-  test("commits what a majority has, if it is of its own term (§5.4.2)", () => {
+  test("commits an entry that a majority has only if the entry is from its own term (§5.4.2)", () => {
     const one = leader().hear(2, { kind: "AppendEntriesResult", term: 3, success: true, index: 8 });
     one.hear(3, { kind: "AppendEntriesResult", term: 3, success: true, index: 8 });
     // Three servers have entry 8, but it is from term 2, so it is not committed yet.
@@ -210,7 +210,7 @@ describe("a leader", () => {
     expect(one.effects).toContainEqual({ kind: "cancel", name: "heartbeat" });
   });
 
-  test("does not commit entries with limited reach until the next step", () => {
+  test("does not commit a write that has a `reach` list until the next scenario step", () => {
     const one = leader();
     for (const sid of [2, 3]) one.hear(sid, { kind: "AppendEntriesResult", term: 3, success: true, index: 9 });
     one.give({ kind: "write", count: 2, reach: [2, 3] });

@@ -93,27 +93,30 @@ const eventful: Run = {
 describe("the checker detects a mutated trace:", () => {
   const mutations: [string, (line: Line) => Line | undefined | Line[]][] = [
     [
-      "a vote for another",
+      "a second vote in the same term",
       (line) => (line.type === "ballot" && line["granted"] ? [line, { ...line, candidate: 99 }] : line),
     ],
     ["a second winner", (line) => (line.type === "won" ? [line, { ...line, sid: 5 }] : line)],
     ["too few votes", (line) => (line.type === "won" ? { ...line, votes: [1, 2] } : line)],
-    ["a term that falls", (line) => (line.type === "term" ? { ...line, term: 0 } : line)],
+    ["a term that decreases", (line) => (line.type === "term" ? { ...line, term: 0 } : line)],
     [
       "a term that is skipped",
       (line) => (line.type === "candidate" ? { ...line, term: Number(line["term"]) + 1 } : line),
     ],
-    ["a log that is not discarded", (line) => (line.type === "discard" ? undefined : line)],
-    ["a discard of too much", (line) => (line.type === "discard" ? { ...line, first: 1 } : line)],
+    ["conflicting entries that are not discarded", (line) => (line.type === "discard" ? undefined : line)],
+    ["too many discarded entries", (line) => (line.type === "discard" ? { ...line, first: 1 } : line)],
     [
-      "entries that never come",
+      "entries that followers never append",
       (line) => (line.type === "append" && line["sid"] !== line["leader"] ? undefined : line),
     ],
     [
       "entries of another term",
       (line) => (line.type === "append" ? { ...line, entries: [{ term: 9, count: 1 }] } : line),
     ],
-    ["a commit too far", (line) => (line.type === "commit" ? { ...line, index: Number(line["index"]) + 1 } : line)],
+    [
+      "a commit index that is too high",
+      (line) => (line.type === "commit" ? { ...line, index: Number(line["index"]) + 1 } : line),
+    ],
     [
       "a vote for a log that is behind",
       (line) => (line.type === "ballot" && line["granted"] ? { ...line, candidateLogIndex: 1 } : line),

@@ -181,7 +181,7 @@ describe("with an initial leader", () => {
   const outcome = (change: Partial<ClusterView<RaceState>>) =>
     znodeRace.outcome(view(change), ofThree({ partitions: 2, sessionTimeout: 6000 }));
 
-  test("all replicas see it as the leader of all partitions", () => {
+  test("all replicas see that server as the leader of all partitions", () => {
     expect([1, 2, 3].map((sid) => inOffice(sid).believes)).toEqual([
       ["FOLLOWING", 2, 2],
       ["LEADING", 2, 2],
@@ -189,7 +189,7 @@ describe("with an initial leader", () => {
     ]);
   });
 
-  test("the leader owns the first partition's znode, knows it and reaches ZooKeeper; every connected server is eligible", () => {
+  test("a server counts as leader only if it owns the first partition's znode, knows this and reaches ZooKeeper; every connected server is eligible", () => {
     expect(outcome({})).toEqual({ leader: 2, eligible: [1, 2, 3], watches: 6 });
     expect(outcome({ running: (sid) => sid !== 2 })).toMatchObject({ leader: null, eligible: [1, 3] });
     // Server 2 cannot reach ZooKeeper. It still believes that it leads, but does not count as leader, because its

@@ -40,7 +40,7 @@ async function traceOf({ protocol }: ProtocolModule, name: string, text: string)
 function electionTableOf({ presenter }: ProtocolModule, trace: ProtocolTrace): ElectionTable {
   const options = { language: "en", signs: symbolsFor(false), full: true, step: undefined } as const;
   const block = presenter.electionTable?.(trace, options).find(({ kind }) => kind === "election-table");
-  if (block?.kind !== "election-table") throw new Error("there is no board");
+  if (block?.kind !== "election-table") throw new Error("there is no election table");
   return block.electionTable;
 }
 
@@ -98,7 +98,7 @@ test.each(subjects)(
   },
 );
 
-test("the board shows two simultaneous leaders, and a session that outlives its server", async () => {
+test("the election table shows two simultaneous leaders, and a session that outlives its server", async () => {
   const { out } = await run(["simulate", "znode-race-split-brain"]);
   expect(out).toMatch(/S1 pauses +paused +watches +watches +S1's znode/);
   expect(out).toMatch(/S1's session ends +paused +woken +woken +no znode/);
@@ -106,14 +106,14 @@ test("the board shows two simultaneous leaders, and a session that outlives its 
   expect(out).toContain("S1 and S2 were leaders at the same time for 41 ms.");
 });
 
-test("the board shows a race waking all servers, and a latch waking only one", async () => {
+test("the election table shows a race waking all servers, and a latch waking only one", async () => {
   const woken = async (name: string) =>
     (await run(["simulate", name])).out.match(/session ends .*/)?.[0].match(/woken/g);
   expect(await woken("znode-race-leader-fails")).toHaveLength(4);
   expect(await woken("latch-without-herd")).toHaveLength(1);
 });
 
-test("the board shows a stale controller being rejected because of its epoch", async () => {
+test("the election table shows a stale controller being rejected because of its epoch", async () => {
   const { out } = await run(["simulate", "kafka-zombie-controller", "--lang", "zh-CN"]);
   expect(out).toMatch(/S3 迟到的消息 +拒绝 +拒绝 +控制器 +拒绝 +拒绝 +S1，epoch 2/);
 });

@@ -60,7 +60,7 @@ test("a server mistakes the znode of its earlier session for its own, and that z
   expect(parts[1]?.map(({ kind }) => kind).slice(0, 5)).toEqual(["race", "own-znode", "gap", "expired", "herd"]);
 });
 
-test("differing views are reported for a new leader, but not when servers only read the existing one", async () => {
+test("the servers' differing views are reported after a leader change, but not when restarted servers find the existing leader", async () => {
   const { parts } = await raced([{ fail: [2] }, { fail: [3] }, { restart: [2, 3] }, { fail: [1] }]);
   const kinds = parts.map((facts) => facts.map(({ kind }) => kind));
   expect(kinds[2]).toContain("race");
@@ -68,7 +68,7 @@ test("differing views are reported for a new leader, but not when servers only r
   expect(kinds[3]).toContain("views");
 });
 
-test("no shares are reported if all creates failed", async () => {
+test("if every create request fails, the explanation reports that no server won a partition", async () => {
   const { parts } = await raced([{ fail: [2] }, { restart: [2] }], 4);
   const spread = parts[1]?.find(({ kind }) => kind === "spread") as never;
   expect(spread).toEqual({ kind: "spread", won: [], tried: 4, refused: 4 });

@@ -11,7 +11,7 @@ const names = builtinScenarios()
   .map(({ name }) => name);
 const languages = ["en", "zh-CN", "zh-TW"];
 
-test.each(names)("%s has a board that fits one screen", async (name) => {
+test.each(names)("%s has an election table that fits one screen", async (name) => {
   for (const lang of languages) {
     const lines = (await run(["simulate", name, "--lang", lang])).out.trimEnd().split("\n");
     expect(lines.length).toBeLessThanOrEqual(40);

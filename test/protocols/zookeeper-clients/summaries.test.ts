@@ -61,9 +61,9 @@ test("znode-race: all replicas wake and race for every partition, and one wins e
 
 test.each([
   ["the leader", 1, 2],
-  ["one in the middle", 3, null],
-  ["the last", 5, null],
-])("curator: losing %s wakes only the server behind it", async (_, gone, next) => {
+  ["a server in the middle", 3, null],
+  ["the last server", 5, null],
+])("curator: losing %s wakes only the next server in the queue, if there is one", async (_, gone, next) => {
   const { summary, fact, events } = await told("curator", { servers: 5, steps: [{ fail: [gone] }] });
   const fired = events.filter(({ type, change }) => type === "watch" && change === "fired");
   expect(fired.map(({ sid }) => sid)).toEqual(gone === 5 ? [] : [gone + 1]);
@@ -74,9 +74,9 @@ test.each([
 });
 
 test.each([
-  ["nobody else has", [], "lost"],
+  ["only the failed leader has", [], "lost"],
   ["the next leader has", [2], "kept"],
-  ["only one that does not lead next has", [3], "lost"],
+  ["reached a follower but not the next leader", [3], "lost"],
 ])("kafka-controller: reports the outcome of a write that %s, and each remaining broker wakes and tries once", async (_, reach, write) => {
   const steps = [{ write: { n: 2, reach } }, { fail: [1] }];
   const { summary, events } = await told("kafka-controller", { servers: 4, steps });

@@ -23,7 +23,7 @@ export interface Rehearsal {
   /** The kind of the finding whose fix is performed. */
   readonly kind: Finding["kind"];
   readonly proxied?: boolean;
-  /** Whether to take the second way at a step that offers two. */
+  /** Whether to choose the second option at a step that offers two. */
   readonly useAlternative?: boolean;
   readonly cause: (deployment: Deployment) => Promise<Fault>;
 }
@@ -367,7 +367,7 @@ export const rehearsals: readonly Rehearsal[] = [
       await deployment.waitForLog(3, /ahead of the leader/);
       const hasRestarted = () => !ensemble.server(3).readLog("latest").includes("ahead of the leader");
       void ensemble.waitFor("S3 to restart", hasRestarted).then(release, () => {});
-      // The files zoo.cfg are left out, because the proxies make them differ.
+      // The zoo.cfg files are left out, because the proxies make them differ.
       const logs = deployment.sids.map((sid) => [`zk${sid}.log`, readLog(deployment, sid)]);
       return { survivors: { ...earlier, ...later }, input: Object.fromEntries(logs) };
     },

@@ -20,11 +20,11 @@ interface Step {
   readonly sid: number;
   /** The text at the step's `{value}`. */
   readonly value: string;
-  /** Whether to take the second way, if the step offers two. */
+  /** Whether to choose the second option, if the step offers two. */
   readonly useAlternative: boolean;
 }
 
-/** Returns "done" if the step says that the remaining steps do not apply. */
+/** Performs one step. Returns "done" if the step says that the remaining steps do not apply. */
 type Action = (step: Step) => unknown;
 
 const folders = "the version-2 folders (in dataDir, and in dataLogDir if that is set)";

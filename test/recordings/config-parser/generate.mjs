@@ -12,7 +12,7 @@ const pick = (list) => list[below(list.length)];
 const keyOf = (line) => line.split("=")[0];
 const isServer = (line) => line.startsWith("server.");
 
-/** These return edits: functions from the lines of a file to its new lines. */
+/** The next five functions each return an edit: a function from the lines of a file to its new lines. */
 const set = (key, values) => (lines) => [...lines.filter((line) => keyOf(line) !== key), `${key}=${pick(values)}`];
 const remove = (key) => (lines) => lines.filter((line) => keyOf(line) !== key);
 const append = (choices) => (lines) => [...lines, ...pick(choices)];
@@ -115,7 +115,7 @@ function validFile() {
   return ["tickTime=2000", "initLimit=10", "syncLimit=5", "dataDir=data", "clientPort=2181", ...servers];
 }
 
-/** Returns this many different files. */
+/** Returns the contents of `count` different zoo.cfg files. */
 export function generateConfigs(count) {
   const files = new Set();
   while (files.size < count) {

@@ -10,21 +10,24 @@ const plain = "servers: [{ sid: 1, zxid: 8 }, { sid: 2, zxid: 8 }, { sid: 4 }]\n
 
 /** Each case is a different way to write the same three servers. */
 test.each([
-  ["by their names", "servers: [{ sid: S1, zxid: 8 }, { sid: S2, zxid: 8 }, { sid: s4 }]"],
-  ["under their sids", "servers:\n  1: { zxid: 8 }\n  2: { zxid: 8 }\n  4:\n"],
-  ["under their names", "servers:\n  S1: { zxid: 8 }\n  S2: { zxid: 8 }\n  S4: {}\n"],
-  ["in JSON, under their sids", '{"servers": {"1": {"zxid": 8}, "2": {"zxid": 8}, "4": {}}}'],
-  ["under other names", "servers:\n  zk1: { zxid: 8 }\n  zk-2.example.com: { zxid: 8 }\n  server4: {}\n"],
-  ["in a list of names", "servers:\n  - zk1: { zxid: 8 }\n  - zk2: { zxid: 8 }\n  - zk4: {}\n"],
-  ["in a list of sids", "servers:\n  - 1: 8\n  - 2: 8\n  - 4: 0\n"],
+  ["with names such as S1 as their sids", "servers: [{ sid: S1, zxid: 8 }, { sid: S2, zxid: 8 }, { sid: s4 }]"],
+  ["as a map keyed by sid", "servers:\n  1: { zxid: 8 }\n  2: { zxid: 8 }\n  4:\n"],
+  ["as a map keyed by names such as S1", "servers:\n  S1: { zxid: 8 }\n  S2: { zxid: 8 }\n  S4: {}\n"],
+  ["as a JSON object keyed by sid", '{"servers": {"1": {"zxid": 8}, "2": {"zxid": 8}, "4": {}}}'],
+  ["as a map keyed by host name", "servers:\n  zk1: { zxid: 8 }\n  zk-2.example.com: { zxid: 8 }\n  server4: {}\n"],
+  ["as a list of entries keyed by name", "servers:\n  - zk1: { zxid: 8 }\n  - zk2: { zxid: 8 }\n  - zk4: {}\n"],
+  ["as a list of entries from sid to zxid", "servers:\n  - 1: 8\n  - 2: 8\n  - 4: 0\n"],
   [
     "with both names and ids",
     "servers:\n- { server: zk9, id: 1, zxid: '8 ' }\n- { id: 2, zxid: 8, host: b }\n- { id: 4 }\n",
   ],
-  ["with their zxids", "servers: { 1: 8, S2: 0x8, zk4: 0 }\n"],
-  ["with names of columns", '[{"myid":"1","lastZxid":"8"},{"ID":"2","zxid":"0x8","state":"LOOKING"},{"node":"zk4"}]'],
+  ["as a map from sid or name to zxid", "servers: { 1: 8, S2: 0x8, zk4: 0 }\n"],
+  [
+    "with column aliases such as myid and lastZxid",
+    '[{"myid":"1","lastZxid":"8"},{"ID":"2","zxid":"0x8","state":"LOOKING"},{"node":"zk4"}]',
+  ],
   ["as a top-level list", "- { sid: 1, zxid: 8 }\n- { sid: 2, zxid: 8 }\n- { sid: 4 }\n"],
-  ["by letters", "servers: [{ sid: A, zxid: 8 }, { node: Server B, zxid: 8 }, { 节点: 丁 }]"],
+  ["with letters as their names", "servers: [{ sid: A, zxid: 8 }, { node: Server B, zxid: 8 }, { 节点: 丁 }]"],
   ["in Chinese", "服务器:\n- { 编号: 1号, 事务ID: 8 }\n- { 编号: 第2台, 事务ID: 8 }\n- { 服务器: 四号服务器 }\n"],
   [
     "as zabstate prints them",

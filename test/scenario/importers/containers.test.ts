@@ -84,17 +84,17 @@ test.each([
     "f:3: zoo2 has the id 4, but its server list has only 1, 2 and 3; correct the id or the list",
   ],
   [
-    "lists that differ",
+    "server lists that differ",
     compose({ ZOO_MY_ID: 1 }, { ZOO_MY_ID: 2, ZOO_SERVERS: hosts.replace(/ server.3.*/, "") }),
     "f:3: zoo1 and zoo2 have server lists that differ for S3; use the same list everywhere",
   ],
   [
-    "a set whose pods all have one id",
+    "a StatefulSet whose pods all have the same id",
     json(set({ image: "zookeeper", env })),
     "f:16: zk (×3) have the same id, 1 (the default if ZOO_MY_ID is not set); give each its own ZOO_MY_ID",
   ],
   [
-    "Deployments with one id",
+    "Deployments that have the same id",
     json(deployment("a", "1"), deployment("b", "1")),
     "f:49: a and b have the same id, 1; give each its own ZOO_MY_ID",
   ],
@@ -109,19 +109,19 @@ test.each([
 
 test.each([
   [
-    "may be elsewhere",
+    "may run elsewhere",
     compose({ ZOO_MY_ID: 1 }, { ZOO_MY_ID: 2 }),
     "S1, S2 and S3 start: S3 becomes the leader.",
     "note: the file has no container for S3, so it is assumed to run elsewhere; if it is not running, use --start 1+2",
   ],
   [
-    "is a pod that its set does not have",
+    "is beyond the StatefulSet's replica count",
     json(set({ image: "zookeeper", command, env }, 2)),
     "S2 becomes the leader.",
     "note: S3 is in the list of servers, but the file starts no container for it",
   ],
   [
-    "has no replicas",
+    "has a Deployment with 0 replicas",
     json(deployment("a", "1"), deployment("b", "2"), deployment("c", "3", 0)),
     "S1 and S2 start: S2 becomes the leader.",
     "note: S3 is in the list",
@@ -154,7 +154,7 @@ test.each([
     "one after",
   ],
   ["in order by default", ready(undefined, "sh", "-c", "echo ruok | nc localhost 2181"), "2", "one after"],
-  ["together", ready("Parallel", "zkServer.sh", "status"), "3", ""],
+  ["together if the policy is Parallel", ready("Parallel", "zkServer.sh", "status"), "3", ""],
   [
     "only the first server if the probe needs a leader",
     ready("OrderedReady", "zkServer.sh", "status"),
