@@ -153,8 +153,16 @@ export class ServerAttribution {
     if (this.count >= maxServersPerLog) return server;
     const group = this.groupOf(line);
     const latestMs = backMs > 0 ? Number.NEGATIVE_INFINITY : server.latestMs;
-    const fresh = { stream: undefined, sid: undefined, called: new Set<number>(), same: undefined };
-    group.current = { ...server, ...fresh, latestMs, previousServer: server, differsFromPrevious };
+    group.current = {
+      ...server,
+      stream: undefined,
+      sid: undefined,
+      unreachableSids: new Set(),
+      duplicateOf: undefined,
+      latestMs,
+      previousServer: server,
+      differsFromPrevious,
+    };
     group.serversWithoutSid.push(group.current);
     return group.current;
   }

@@ -46,6 +46,21 @@ describe("attributing lines to servers", () => {
     const at = (second: number, message: string) => confluent(message).replace(":08,", `:${10 + second},`);
     const begins = "Reading configuration from: /etc/zoo.cfg";
 
+    test("a restart without an id belongs to the last server, even if an earlier server could not reach it", async () => {
+      const election = (sid: number) => `New election. My id = ${sid}, proposed zxid=0x0`;
+      const messages = [
+        "Cannot open channel to 2 at election address zk2/10.0.0.2:3888",
+        election(1),
+        begins,
+        election(2),
+        begins,
+        "LOOKING",
+      ];
+      const log = messages.map((message, second) => at(second, message)).join("");
+      const { records } = await read(log);
+      expect(records.at(-1)).toMatchObject({ sid: 2, line: messages.length });
+    });
+
     test("the lines of a process before its id belong to that process", async () => {
       const one = at(0, begins) + at(1, "LOOKING") + at(1, "New election. My id = 1, proposed zxid=0x0");
       const two = at(2, begins) + at(3, "LOOKING") + at(3, "New election. My id = 2, proposed zxid=0x0");
