@@ -425,10 +425,10 @@ export class RoleTracker {
     const isGone =
       cause === "read-timeout" || cause === "closed" || /^Exception when (?:follow|observ)ing/.test(reason);
     if (!this.#hasStates && isGone && !isJoining) {
-      const droppedFollowers = leader ?? this.#brokenAt(evidence.ms ?? 0);
+      const lostLeader = leader ?? this.#brokenAt(evidence.ms ?? 0);
       if (cause === "read-timeout")
-        this.leaderTimeouts = { ...countOccurrence(this.leaderTimeouts, evidence), leader: droppedFollowers };
-      else this.leaderLost = { ...countOccurrence(this.leaderLost, evidence), leader: droppedFollowers };
+        this.leaderTimeouts = { ...countOccurrence(this.leaderTimeouts, evidence), leader: lostLeader };
+      else this.leaderLost = { ...countOccurrence(this.leaderLost, evidence), leader: lostLeader };
     } else if (
       !period?.isSynchronised ||
       cause === "gap" ||
