@@ -117,7 +117,7 @@ describe("wrong usage", () => {
     ["help simulate table", 'too many arguments for "help"; expected 1 argument but got 2'],
     ["--jsno", 'unknown option "--jsno"'],
     ["simulate --jsno", 'unknown option "--jsno"; did you mean --json?'],
-    ["table --zxid 8", 'unknown option "--zxid"; it works only with simulate, explain, lab, compare, quiz'],
+    ["table --zxid 8", 'unknown option "--zxid"; it works only with simulate, explain, lab, check, compare, quiz'],
     ["simulate --why-not 4", 'unknown option "--why-not"; it works only with explain'],
     ["--json simulate", "put options after the command: zk-elect simulate --json"],
     ["--servers 5", "put options after the command: zk-elect simulate --servers 5"],
@@ -256,6 +256,7 @@ test("a file given after an option or as a command gets a suggestion for the rig
 });
 
 test("the option table for suggestions matches the options of every command", async () => {
+  expect(Object.keys(optionNamesByCommand).sort()).toEqual([...new Set([...commands, "help", "completion"])].sort());
   for (const [command, options] of Object.entries(optionNamesByCommand)) {
     const { out } = await run(["help", command]);
     const own = [...out.matchAll(/^ {2}(?:-\w, )?--([\w-]+)/gm)].map(([, name]) => name);
