@@ -71,3 +71,10 @@ export class Links {
     return { conditions: { latency: own.latency ?? latency, loss: own.loss ?? loss }, carries };
   }
 }
+
+/** Returns whether the seed can change a run: the whole network, or a single link, has a latency range or loss. */
+export function isRandomNetwork({ latency, loss, slow = [] }: Network): boolean {
+  return [{ latency, loss }, ...slow].some(
+    (link) => (link.latency && link.latency.min < link.latency.max) || (link.loss ?? 0) > 0,
+  );
+}

@@ -2,6 +2,7 @@ import { RunMeter } from "../../compare/measure-simulation-run.ts";
 import type { MeasuredRuns } from "../../protocols/api/protocol-interface.ts";
 import type { Cluster } from "../../scenario/model/cluster.ts";
 import { withSeed } from "../../scenario/normalize/validate-network-settings.ts";
+import { isRandomNetwork } from "../../simulation/network-links.ts";
 import { traceHeader } from "../../simulation/trace-header.ts";
 import { simulate } from "../simulation/simulate.ts";
 import { ZooKeeperSummary } from "./metrics-for-protocol-comparison.ts";
@@ -9,7 +10,6 @@ import { ZooKeeperSummary } from "./metrics-for-protocol-comparison.ts";
 /** Creates a runner for `compare`. Each run simulates the cluster with one seed and measures the result. */
 export function createMeasuredRuns(cluster: Cluster): MeasuredRuns {
   const header = traceHeader(cluster);
-  const { latency, loss } = cluster.network;
   return {
     run: (seed) => {
       const measuring = new RunMeter(cluster.leader);
@@ -19,7 +19,7 @@ export function createMeasuredRuns(cluster: Cluster): MeasuredRuns {
         summary.add(event);
       });
       // FastLeaderElection uses no randomness, so only the network can make runs differ.
-      return { run: measuring.finish(result, summary.finish(result)), drawn: latency.min < latency.max || loss > 0 };
+      return { run: measuring.finish(result, summary.finish(result)), drawn: isRandomNetwork(cluster.network) };
     },
   };
 }

@@ -2,7 +2,7 @@ import { InputError } from "../../errors/input-error.ts";
 import type { Action, Cluster, CrashPoint, Step } from "../../scenario/model/cluster.ts";
 import { serializeStep } from "../../scenario/normalize/cluster-to-scenario-json.ts";
 import { WaitForecast } from "../../simulation/estimate-number-of-events.ts";
-import { Links } from "../../simulation/network-links.ts";
+import { isRandomNetwork, Links } from "../../simulation/network-links.ts";
 import type { ResultEvent, StateReason, TraceEvent } from "../../trace/format/events.ts";
 import { epochOf } from "../../zxid.ts";
 import { QuorumVerifier } from "../election/quorum.ts";
@@ -386,10 +386,7 @@ export class Simulation {
   }
 
   #createLivelockDetector(): LivelockDetector {
-    const { latency, loss, slow = [] } = this.#cluster.network;
-    const isRandom = [{ latency, loss }, ...slow].some(
-      (link) => (link.latency && link.latency.min < link.latency.max) || (link.loss ?? 0) > 0,
-    );
+    const isRandom = isRandomNetwork(this.#cluster.network);
     const { tickTime, initLimit, syncLimit } = this.#cluster.timing;
     const longestMs = tickTime * Math.max(initLimit, syncLimit);
     const carries = (from: Node, to: Node) => this.#network.isLinkIntact(from.index, to.index);

@@ -78,6 +78,16 @@ describe("zk-elect compare", () => {
     expect(row.runs).toMatchObject({ count: 50, chance: true, leaders: [{ leader: 3, runs: 50 }] });
     expect(row.runs.worst.withoutLeaderMs).toBeGreaterThan(row.runs.median.withoutLeaderMs);
   });
+
+  test.each([
+    ["latency: [1, 400]", { count: 20, chance: true }],
+    ["loss: 0.5", { count: 20, chance: true }],
+    ["latency: 400", { count: 1, chance: false }],
+  ])("repeats a run if a single link is random: %s", async (setting, runs) => {
+    const stdin = `servers: 3\nnetwork: { slow: [{ from: 3, ${setting} }] }\n`;
+    const { out } = await run(["compare", "-", "--protocols", "zookeeper", "--runs", "20", "--json"], { stdin });
+    expect(JSON.parse(out).rows[0].runs).toMatchObject(runs);
+  });
 });
 
 test.each([
