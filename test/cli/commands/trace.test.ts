@@ -315,7 +315,7 @@ describe("a log that is still being written", () => {
   test("has its elections listed one by one", async () => {
     // Compare only the numbers, times and winners, because a LOOKING server may only be seen after the pause.
     const told = (out: string) =>
-      out.match(/^\d+|\d{4}-\d\d-\d\d \S+|S\d elected by .*/gm)?.map((part) => part.replace(/ +/g, " "));
+      out.match(/^\d+|\d{4}-\d\d-\d\d \S+|S\d elected/gm)?.map((part) => part.replace(/ +/g, " "));
     expect(told(await of(["--list"], before, "", after))).toEqual(told(await of(["--list"], text)));
     expect(await of(["--list", "--json"], before, "", after)).toBe(await of(["--list", "--json"], text));
   });

@@ -194,7 +194,7 @@ test("localhost in each server's own line does not put the servers on one host",
   const files = { "zoo-1.cfg": own(1), "zoo-2.cfg": own(2), "zoo-3.cfg": own(3) };
   expect(await findingsOf(files)).toContain("error loopback [1,2,3] zoo-1.cfg:6 zoo-2.cfg:7 zoo-3.cfg:8");
   const { findings } = await diagnosed(files);
-  expect(findings.map(({ kind }) => kind)).toEqual(["loopback", "shared-folder"].slice(0, findings.length));
+  expect(findings.map(({ kind }) => kind)).toEqual(["loopback"]);
   const open = Object.fromEntries(
     Object.entries(files).map(([name, text]) => [name, `${text}quorumListenOnAllIPs=true\n`]),
   );
