@@ -1,6 +1,7 @@
 /**
- * `npm test` tries every property on the same cases each time, so that it fails for whoever caused it. With FC_RUNS,
- * which says how much longer to search, the cases are new ones; a failure prints its seed.
+ * Fixes the seed of property tests, so that `npm test` tries the same cases every time and a failure points to the
+ * change that caused it. If FC_RUNS is set (it scales the number of cases), the seed is random, and a failure
+ * prints that seed.
  */
 import fc from "fast-check";
 import "./english-errors.ts";

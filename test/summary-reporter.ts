@@ -1,11 +1,11 @@
 import type { Reporter, TestModule } from "vitest/node";
 
-/** Ends a run with one line that any tool can read. */
+/** Ends a test run with a machine-readable summary line, such as `12 passed, 0 failed`. */
 export default class ClosingLine implements Reporter {
   onTestRunEnd(modules: readonly TestModule[], errors: readonly unknown[]): void {
     const tests = modules.flatMap((module) => [...module.children.allTests()]);
     const count = (state: string) => tests.filter((test) => test.result().state === state).length;
-    // A file that could not even be loaded has no tests to count, but has failed.
+    // A file that failed to load has no tests, so count the file itself as one failure.
     const broken = modules.filter(
       (module) => module.state() === "failed" && [...module.children.allTests()].length === 0,
     );

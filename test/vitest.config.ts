@@ -15,14 +15,14 @@ setFlagsFromString("--min-semi-space-size=32 --max-semi-space-size=32 --initial-
 setFlagsFromString("--no-flush-bytecode");
 // Most code is hot for only one test file, so optimizing it eagerly costs more CPU time than it saves.
 setFlagsFromString("--no-turbo-inlining");
-// Four times the default. Later versions of Node do not have this flag.
+// Four times the default budget. Later versions of Node do not have this flag.
 if (process.versions.node.startsWith("20.")) setFlagsFromString("--interrupt-budget=270000");
 
 const root = join(import.meta.dirname, "..");
 const files = readdirSync(import.meta.dirname, { recursive: true, encoding: "utf8" })
   .filter((file) => file.endsWith(".test.ts"))
   .map((file) => `test/${file.replaceAll("\\", "/")}`)
-  // These need Java, and have their own configuration.
+  // The tests in test/real need Java, and have their own configuration.
   .filter((file) => !file.startsWith("test/real/"));
 const mocking = files.filter((file) => readFileSync(join(root, file), "utf8").includes("vi.mock("));
 const plugins = [builtinsPlugin, pagePlugin, schemasPlugin, traditionalPlugin, tableAsBuiltPlugin];
@@ -35,12 +35,12 @@ export default defineConfig({
     reporters: ["default", `${import.meta.dirname}/summary-reporter.ts`],
     maxWorkers: "100%",
     projects: [
-      // The files that a worker runs share its modules, which are then loaded once.
+      // The test files that a worker runs share its modules, so each module is loaded only once.
       {
         plugins: [...plugins, bindImportsPlugin],
         test: { ...common, name: "shared", include: files, exclude: mocking, isolate: false },
       },
-      // Those that replace a module need modules of their own.
+      // Test files that mock a module must be isolated from the others.
       { plugins, test: { ...common, name: "mocking", include: mocking } },
     ],
   },

@@ -128,7 +128,7 @@ test.each([
   ["five-server-cold-start", "start=5,4,3+1", [{ start: [5] }, { start: [4] }, { start: [3, 1] }]],
   ["three-server-first-pair", "start=3,2,1", [{ start: [3] }, { start: [2] }, { start: [1] }]],
   ["late-joiner", "start=1,2,3,4,5", [1, 2, 3, 4, 5].map((sid) => ({ start: [sid] }))],
-])("%s with %j has these steps", (name, text, steps) => {
+])("%s changed by %j has the expected scenario steps", (name, text, steps) => {
   expect(stepsOf(changed(name, text))).toEqual(steps);
 });
 

@@ -1,4 +1,4 @@
 import { builtinScenarios } from "../../src/scenario/importers/builtin-scenarios.ts";
 
-/** The built-in scenarios that are meant for ZooKeeper's own protocol. */
+/** The built-in scenarios that use ZooKeeper's own protocol. */
 export const zookeeperScenarios = builtinScenarios().filter(({ protocol }) => protocol === "zookeeper");

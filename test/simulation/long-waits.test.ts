@@ -1,6 +1,6 @@
 /**
- * Tests that a scenario's `wait` step that would exceed a limit is refused after a short sample of it, and not only
- * when the limit is reached.
+ * Tests that a scenario's `wait` step that would exceed a limit is refused early, from a short sample, instead of
+ * running until the limit is reached.
  */
 import { describe, expect, test } from "vitest";
 import { loadProtocol } from "../../src/app/protocols/load-protocol.ts";
@@ -17,7 +17,7 @@ function scenario(up: number, wait: number, more: object = {}): string {
   return JSON.stringify({ servers: 5, steps: [{ start }, { wait }], ...more });
 }
 
-/** Runs a scenario that must be refused. Returns the fault and the number of events emitted before it. */
+/** Runs a scenario that must be refused. Returns the error code and the number of events emitted before the error. */
 async function refusal(text: string, keepsEvents: boolean) {
   const cluster = normalize(await readDescription(text, "scenario.json"));
   const system = await loadProtocol(cluster.protocol);
@@ -31,13 +31,16 @@ async function refusal(text: string, keepsEvents: boolean) {
 }
 
 describe("a long wait", () => {
-  test("without a Raft quorum is refused after a tenth of the lines that may be kept", async () => {
+  test("without a Raft quorum is refused before the trace reaches a tenth of its line limit", async () => {
     const { fault, events } = await refusal(scenario(2, day, { protocol: "raft" }), true);
     expect(fault).toEqual(["waitTraceTooLong", 2, day, 500_000]);
     expect(events).toBeLessThan(50_000);
   });
 
-  test.each(["raft", "elasticsearch"])("with only heartbeats is refused by forecast under %s", async (protocol) => {
+  test.each([
+    "raft",
+    "elasticsearch",
+  ])("with only heartbeats is refused under %s, because it is predicted to exceed the limit", async (protocol) => {
     const { fault } = await refusal(scenario(5, longest, { protocol }), false);
     expect(fault).toEqual(["waitTooLong", 2, longest, 5_000_000]);
   });
@@ -53,12 +56,12 @@ describe("a long wait", () => {
     ["simulate", "--protocol", "raft"],
     ["explain", "--protocol", "raft"],
     ["compare"],
-  ])("makes %s name the step and exit 2", async (...command) => {
+  ])("makes %s name the scenario step and exit with code 2", async (...command) => {
     const [problem] = await problems([...command, "day.json"], { files: { "day.json": scenario(2, day) } });
     expect(problem).toContain("step 2 lasts 86400000 ms");
   });
 
-  test("within the limits is summed up on the board", async () => {
+  test("within the limits is summarized in the election table", async () => {
     const files = { "wait.json": scenario(2, 1_200_000) };
     const { code, out } = await run(["simulate", "wait.json", "--protocol", "raft"], { files });
     expect(code).toBe(0);
@@ -82,7 +85,7 @@ describe("WaitForecast", () => {
     expect(refusedAt((ms) => 10 * ms, never)).toBeUndefined();
   });
 
-  test("refuses twice that rate after one sample", () => {
+  test("refuses a rate that would reach twice the limit, after one sample", () => {
     expect(refusedAt((ms) => 20 * ms, never)).toBe(1_000);
   });
 

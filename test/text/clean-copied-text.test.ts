@@ -14,24 +14,25 @@ const numbered = (text: string, front: (at: number) => string) => {
 /** Functions that change a text as copying it from a web page, an email or an old editor does. */
 const copies: Readonly<Record<string, (text: string) => string>> = {
   "in a Markdown block": (text) => `\`\`\`yaml\n${text}\`\`\`\n`,
-  "in a block below a sentence": (text) => `Here it is:\n\n~~~\n${text}~~~\n\nWhy does it lead?\n`,
-  "without the end of its block": (text) => `\`\`\`\n${text}`,
-  "quoted in a mail": (text) => eachLine(text, (line) => `> ${line}`),
-  "quoted twice": (text) => eachLine(text, (line) => (line === "" ? ">>" : `>> ${line}`)),
-  "quoted with its block": (text) => eachLine(`\`\`\`\n${text}\`\`\``, (line) => `> ${line}`),
-  "numbered by grep -n": (text) => numbered(text, (at) => `${at}:`),
-  "numbered by cat -n": (text) => numbered(text, (at) => `${String(at).padStart(6)}\t`),
-  "numbered by bat": (text) => numbered(text, (at) => `${String(at).padStart(4)}   │ `),
+  "in a code block below a sentence": (text) => `Here it is:\n\n~~~\n${text}~~~\n\nWhy does it lead?\n`,
+  "in a code block without a closing fence": (text) => `\`\`\`\n${text}`,
+  "as a quotation in an email": (text) => eachLine(text, (line) => `> ${line}`),
+  "as a nested quotation": (text) => eachLine(text, (line) => (line === "" ? ">>" : `>> ${line}`)),
+  "as a quoted code block": (text) => eachLine(`\`\`\`\n${text}\`\`\``, (line) => `> ${line}`),
+  "with line numbers from grep -n": (text) => numbered(text, (at) => `${at}:`),
+  "with line numbers from cat -n": (text) => numbered(text, (at) => `${String(at).padStart(6)}\t`),
+  "with line numbers from bat": (text) => numbered(text, (at) => `${String(at).padStart(4)}   │ `),
   "in a diff": (text) => eachLine(text, (line) => `+${line}`),
-  "in colours": (text) => eachLine(text, (line) => line.replace(/^(\s*)(\S+)/, "$1\u001b[1;34m$2\u001b[0m")),
-  "with the prompts around it": (text) => `me@host:~$ cat it\n${text}me@host:~$ \n`,
-  "with the line ends of old Macs": (text) => text.replaceAll("\n", "\r"),
-  "with those of Windows": (text) => text.replaceAll("\n", "\r\n"),
-  indented: (text) => eachLine(text, (line) => `    ${line}`),
-  "indented by a web page": (text) => eachLine(text, (line) => `\u00a0\u00a0${line}`),
+  "with terminal colour codes": (text) =>
+    eachLine(text, (line) => line.replace(/^(\s*)(\S+)/, "$1\u001b[1;34m$2\u001b[0m")),
+  "with shell prompts around it": (text) => `me@host:~$ cat it\n${text}me@host:~$ \n`,
+  "with CR line endings": (text) => text.replaceAll("\n", "\r"),
+  "with CRLF line endings": (text) => text.replaceAll("\n", "\r\n"),
+  "with indentation": (text) => eachLine(text, (line) => `    ${line}`),
+  "with no-break spaces as indentation": (text) => eachLine(text, (line) => `\u00a0\u00a0${line}`),
 };
 
-describe.each(Object.entries(copies))("%s", (_, copy) => {
+describe.each(Object.entries(copies))("text that was copied %s", (_, copy) => {
   test("a pasted scenario is read like the original", async () => {
     const text = (await run(["scenarios", "late-joiner"])).out;
     const files = { "plain.yaml": text, "copied.yaml": copy(text) };
@@ -44,8 +45,8 @@ describe.each(Object.entries(copies))("%s", (_, copy) => {
   });
 
   test.each([
-    ["a line an event", "ndjson"],
-    ["a list", "json"],
+    ["one event per line", "ndjson"],
+    ["a JSON array", "json"],
   ])("a pasted trace (%s) is read like the original", async (_, format) => {
     const text = (await run(["simulate", "late-joiner", "-f", format])).out;
     const files = { plain: text, copied: copy(text) };
@@ -62,7 +63,7 @@ test("data outside a code block is read too", () => {
   expect(stripPasteArtifacts(text)).toBe("servers: 3\n   \nleader: 1\n   \n");
 });
 
-test("positions are preserved, and nothing is removed twice", () => {
+test("stripPasteArtifacts preserves the length of the text, and adds nothing but whitespace", () => {
   const piece = fc.constantFrom(
     ">",
     "> ",

@@ -10,14 +10,14 @@ const each = (change: (line: string) => string) => text.trimEnd().split("\n").ma
 
 describe("a trace is read the same way in any layout", () => {
   test.each([
-    ["in one line", each((line) => line).join("")],
-    ["with a comma behind each line", each((line) => `${line},`).join("\n")],
-    ["with the name of its file, as grep -H has it", each((line) => `trace.ndjson:${line}`).join("\n")],
+    ["on a single line", each((line) => line).join("")],
+    ["with a comma after each line", each((line) => `${line},`).join("\n")],
+    ["with the file name before each line, as grep -H prints it", each((line) => `trace.ndjson:${line}`).join("\n")],
     [
-      "with the name of its pod, as kubectl logs --prefix has it",
+      "with the pod name before each line, as kubectl logs --prefix prints it",
       each((line) => `[pod/zk-0/zookeeper] ${line}`).join("\n"),
     ],
-    ["with times, as kubectl logs has them", each((line) => `2026-12-21T04:00:00.000000000Z ${line}`).join("\n")],
+    ["with timestamps from kubectl logs", each((line) => `2026-12-21T04:00:00.000000000Z ${line}`).join("\n")],
     ["in a page that a browser saved", `<html><body><pre style="word-wrap: break-word">${text}</pre></body></html>\n`],
     ["below the command that wrote it", `$ zk-elect simulate --json\n${text}`],
   ])("%s", async (_, laidOut) => {
@@ -38,7 +38,7 @@ describe("a trace is read the same way in any layout", () => {
   });
 });
 
-test("a missing header and another kind of document are each reported as such", async () => {
+test("a missing header and a JSON document of another type each get their own error", async () => {
   const votes = each((line) => line).filter((line) => line.includes('"type":"vote"'));
   expect(await complaint(votes.join("\n"))).toMatch(/^1:: the trace is missing its header line/);
   expect(await complaint('{"type":"explanation","version":1,"events":[{"t":1}]}')).toBe(

@@ -53,15 +53,15 @@ describe("a truncated trace", () => {
 
 describe("input that is not a trace", () => {
   test.each([
-    ["nothing", "", /^1:: the trace is empty/],
+    ["empty input", "", /^1:: the trace is empty/],
     ["blank lines", "\n \n", /^1:: the trace is empty/],
     ["an empty array", "[]", /^1:: the trace is empty/],
     ["JSON of another kind", '{"servers":[{"sid":1}]}\n', /^1:: not a trace/],
-    ["an array of something else", '[{"a":1},{"b":2}]', /^1:: not a trace/],
-    ["numbers", "[1,2]", /^1:: not a trace/],
+    ["an array of other objects", '[{"a":1},{"b":2}]', /^1:: not a trace/],
+    ["an array of numbers", "[1,2]", /^1:: not a trace/],
     ["YAML", "servers: 5\n", /^1:: not a trace/],
     ["an event without a header", `${written[1]}\n`, /^1:: the trace is missing its header line/],
-  ])("%s", async (_, input, expected) => {
+  ])("is rejected: %s", async (_, input, expected) => {
     expect(await complaint(input)).toMatch(expected);
   });
 
@@ -100,28 +100,28 @@ describe("an invalid field", () => {
     ],
     ["a zxid that is a number", "vote", '"zxid":"0x8"', '"zxid":8', "vote.zxid: expected string, found 8"],
     ["a missing zxid", "vote", '"zxid":"0x8",', "", "vote.zxid: missing"],
-    ["a sid that is a text", "receive", /"sid":\d/, '"sid":"1"', 'sid: expected number, found "1"'],
+    ["a sid that is a string", "receive", /"sid":\d/, '"sid":"1"', 'sid: expected number, found "1"'],
     ["a negative sid", "send", /"to":\d/, '"to":-1', "to: expected a number of 0 or more, found -1"],
     ["a round that is a fraction", "send", /"round":\d/, '"round":1.5', "round: expected an integer, found 1.5"],
     ["a state that does not exist", "state", '"to":"DOWN"', '"to":"ASLEEP"', "to: expected "],
     ["an outcome that does not exist", "receive", /"outcome":"\w+"/, '"outcome":"liked"', "outcome: expected "],
     [
-      "supporters that are no list",
+      "supporters that are not a list",
       "tally",
       /"supporters":\[[\d,]+\]/,
       '"supporters":2',
       "supporters: expected Array, found 2",
     ],
     [
-      "a supporter that is no sid",
+      "a supporter that is not a sid",
       "decide",
       /"supporters":\[\d/,
       '"supporters":[null',
       "supporters[0]: expected number, found null",
     ],
-    ["no type", "vote", '"type":"vote",', "", "type: expected an object with a type"],
-    ["a time that is missing", "timeout", /"t":\d+,/, "", "t: missing"],
-  ])("%s", async (_, type, from, to, expected) => {
+    ["a missing type", "vote", '"type":"vote",', "", "type: expected an object with a type"],
+    ["a missing time", "timeout", /"t":\d+,/, "", "t: missing"],
+  ])("is reported with its line and path: %s", async (_, type, from, to, expected) => {
     expect(await complaint(changed(type, from, to))).toContain(`${lineOf(type)}:${expected}`);
   });
 

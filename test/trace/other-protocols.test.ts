@@ -83,18 +83,22 @@ describe("a trace of another protocol", () => {
       text.replace('"fakeProtocol"', '"fakeProtocl"'),
       '1:protocol: unknown protocol "fakeProtocl"; did you mean fakeProtocol?',
     ],
-    ["a cut after a line", lines.slice(0, 3).join("\n"), /^3:: the trace is cut short/],
-    ["a cut in a line", text.slice(0, text.indexOf(heard) + 9), /^5:: this line is not JSON, or is cut short/],
+    ["truncation after a line", lines.slice(0, 3).join("\n"), /^3:: the trace is cut short/],
+    ["truncation within a line", text.slice(0, text.indexOf(heard) + 9), /^5:: this line is not JSON, or is cut short/],
     ["a second header", text.replace(heard, header), "5:: found a second trace header; expected only one trace"],
-    ["more after the result", `${text}${heard}`, "8:: unexpected text after the result, which must be the last line"],
-    ["a field of its own missing", text.replace(',"text":"hi"', ""), "5:text: missing"],
-    ["a field of its own that is wrong", text.replace('"zookeeper","text"', '"dog","text"'), /^5:from: expected /],
     [
-      "a shared field that is wrong",
+      "an event after the result",
+      `${text}${heard}`,
+      "8:: unexpected text after the result, which must be the last line",
+    ],
+    ["a missing protocol-specific field", text.replace(',"text":"hi"', ""), "5:text: missing"],
+    ["an invalid protocol-specific field", text.replace('"zookeeper","text"', '"dog","text"'), /^5:from: expected /],
+    [
+      "an invalid shared field",
       text.replace('"messages":1', '"messages":-1'),
       /^7:messages: expected a number of 0 or more/,
     ],
-    ["a state that is none", text.replace('"to":"LEADING"', '"to":"KING"'), /^3:to: expected /],
+    ["an unknown state", text.replace('"to":"LEADING"', '"to":"KING"'), /^3:to: expected /],
   ])("%s is reported", async (_, trace, expected) => {
     if (typeof expected === "string") expect(await complaint(trace)).toBe(expected);
     else expect(await complaint(trace)).toMatch(expected);

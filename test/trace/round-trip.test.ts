@@ -46,7 +46,7 @@ test("the trace of any simulation is read as it was written", property, async ()
 
 const layouts: [string, string][] = [
   ["NDJSON", text],
-  ["without a line end after the last line", text.trimEnd()],
+  ["without a line break after the last line", text.trimEnd()],
   ["CRLF", text.replaceAll("\n", "\r\n")],
   ["a byte order mark", `\uFEFF${text}`],
   ["blank lines", `\n  \n${text.replaceAll("\n", "\n\n")}`],
@@ -62,7 +62,7 @@ const layouts: [string, string][] = [
   ],
 ];
 
-test.each(layouts)("%s is read in chunks of any size", async (_, layout) => {
+test.each(layouts)("a trace is read in chunks of any size: %s", async (_, layout) => {
   await fc.assert(
     fc.asyncProperty(fc.array(fc.nat(), { maxLength: 12 }), async (places) => {
       expect(await read(...cutAt(layout, places))).toEqual(lines);

@@ -177,7 +177,7 @@ describe("server status", () => {
     expect(servers.of(9, 10)).toBeUndefined();
   });
 
-  test("during a partition, the status has the reachable servers and whether they are too few", () => {
+  test("during a partition, the status lists the reachable servers and shows whether they are too few", () => {
     expect(servers.of(1, 3)).toMatchObject({ isCutOff: false });
     expect(servers.of(1, 4)).toMatchObject({ reaches: [1, 2], isCutOff: true });
     expect(servers.of(4, 5)).toMatchObject({ reaches: [3, 4, 5], isCutOff: false });
@@ -185,7 +185,7 @@ describe("server status", () => {
     expect(servers.of(1, 6)).not.toHaveProperty("reaches");
   });
 
-  test("a server on no side reaches only itself, and one on two sides reaches both", () => {
+  test("a server on no side of a partition reaches only itself, and a server on two sides reaches both", () => {
     const split = new TraceView(
       traced(1, [
         step(0, {
@@ -202,7 +202,7 @@ describe("server status", () => {
   });
 });
 
-test("follow tracks per-server data from protocol-specific events", () => {
+test("trackPerServer tracks per-server data from protocol-specific events", () => {
   const events = [state(0, 1, "LOOKING"), { type: "log", t: 1, sid: 1, end: 5 }, { type: "log", t: 2, sid: 2, end: 3 }];
   const ends = new TraceView(traced(1, events)).trackPerServer(
     new Map([

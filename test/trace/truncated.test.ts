@@ -66,12 +66,12 @@ describe("NDJSON", () => {
 
   const half = written[1]?.slice(0, 20);
   test.each([
-    ["nothing", ""],
+    ["empty input", ""],
     ["blank lines", " \n\n"],
     ["half a header", text.slice(0, 60)],
-    ["a line that is no JSON, but has its end", `${written[0]}\n${half}\n`],
-    ["a line that is no JSON, with others after it", `${written[0]}\n${half}\n${written[2]}`],
-    ["a last line without a field", `${written[0]}\n{"type":"settled","t":1}`],
+    ["a line of invalid JSON that ends with a line break", `${written[0]}\n${half}\n`],
+    ["a line of invalid JSON followed by another line", `${written[0]}\n${half}\n${written[2]}`],
+    ["a last line with a missing field", `${written[0]}\n{"type":"settled","t":1}`],
     ["a second header", `${written[0]}\n${written[0]}`],
     ["a whole line after the result", text + written[1]],
     ["half a line after the result", text + half],
@@ -89,7 +89,7 @@ describe("NDJSON", () => {
   });
 });
 
-describe("an array", () => {
+describe("a trace written as a JSON array", () => {
   const indented = JSON.stringify(lines.map(toJson), null, 1);
   const oneLine = `[${written.join(",")}]`;
 
@@ -129,9 +129,9 @@ describe("an array", () => {
   test.each([
     ["no element", "["],
     ["half a header", oneLine.slice(0, 60)],
-    ["an element that is no JSON before another", `[${written[0]},{"type"},${written[1]}`],
-    ["an element that is no JSON before the end", `[${written[0]},{"type"}]`],
-    ["something after its end", `${oneLine} {`],
+    ["invalid JSON before another element", `[${written[0]},{"type"},${written[1]}`],
+    ["invalid JSON as its last element", `[${written[0]},{"type"}]`],
+    ["text after its closing bracket", `${oneLine} {`],
   ])("an array with %s is reported as invalid, not as truncated", async (_, wrong) => {
     expect((await readUpTo([wrong])).error).toMatchObject({ cut: false });
   });
@@ -146,7 +146,7 @@ describe("an array", () => {
   });
 });
 
-test("a line's place counts blank lines and lines of unknown type", async () => {
+test("line numbers count blank lines and lines of unknown type", async () => {
   const [header = "", second = ""] = written;
   const { lines: read } = await readUpTo([`\uFEFF\n${header}\r\n\r\n{"type":"weather"}\n`, `${second}\n`]);
   expect(read.map(({ place }) => place)).toEqual([2, 5]);

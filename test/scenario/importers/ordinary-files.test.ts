@@ -1,4 +1,4 @@
-/** Files as spreadsheets and editors write them are read, or refused with the real cause. */
+/** Tests that files written by spreadsheets and editors are either read, or rejected with the real cause. */
 import { expect, test } from "vitest";
 import { simulate } from "../../../src/index.ts";
 import { problemsOf, read } from "../helpers.ts";
@@ -14,7 +14,7 @@ test.each([
   expect(problems).toEqual([expect.stringMatching(/^a\.csv:2:1: expected a server id/)]);
 });
 
-test("a single row that starts with # and a new sid is refused as unclear", async () => {
+test("a single row that starts with # and a new sid is rejected as ambiguous", async () => {
   const problems = await problemsOf("sid,zxid\n1,8\n2,8\n#3,9\n", "a.csv");
   expect(problems).toEqual([expect.stringMatching(/^a\.csv:4:1: the row "#3,9" could be a server or a comment/)]);
 });

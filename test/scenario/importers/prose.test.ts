@@ -326,8 +326,8 @@ test.each([
 
 test.each([
   ["a list of participants", "5 servers with zxids 9, 8, 8, 7, 7. Only servers 2 to 5 take part in the election."],
-  ["all but one", "5 servers with zxids 9, 8, 8, 7, 7. All servers except server 1 start."],
-  ["all but one, in Chinese", "5台服务器的ZXID分别为9、8、8、7、7，除了服务器1都启动了。"],
+  ["all servers but one start", "5 servers with zxids 9, 8, 8, 7, 7. All servers except server 1 start."],
+  ["all servers but one start, in Chinese", "5台服务器的ZXID分别为9、8、8、7、7，除了服务器1都启动了。"],
   ["only followers are left", `${led5} Servers 4 and 5 are left.`],
   ["newer data without zxids", "5 servers, leader 3. Server 3 crashes. Server 1 has newer data."],
   ["a zxid without a server", `${led5} Its zxid is 9.`],
@@ -391,8 +391,8 @@ test.each([
 });
 
 test.each([
-  ["words without an end", "server "],
-  ["signs", "a;"],
+  ["words without a full stop", "server "],
+  ["many semicolons", "a;"],
   ["empty lines", "x\n\n\n"],
   ["Chinese without punctuation", "服务器"],
   ["questions", "Who leads? "],

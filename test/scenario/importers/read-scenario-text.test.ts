@@ -97,7 +97,7 @@ describe("the same cluster from every format", () => {
   });
 });
 
-/** Braces with plain field names are YAML. */
+/** Returns the JSON scenario with unquoted field names, which makes it YAML. */
 function yamlInBraces(): string {
   return json.replace(/"(\w+)":/g, "$1: ");
 }
@@ -205,8 +205,8 @@ describe("history", () => {
 
   test.each([
     ["a server's zxid", '[{ sid: 1, zxid: "1:8" }, { sid: 2, zxid: "1:7" }]', "1:7"],
-    ["its log", '[{ sid: 1, zxid: "1:7" }, { sid: 2, log: ["1:7", "1:8"] }]', "1:7"],
-    ["what comes before its log", '[{ sid: 1, log: ["1:8"] }, { sid: 2, log: ["1:7", "1:8"] }]', "1:3"],
+    ["a server's log", '[{ sid: 1, zxid: "1:7" }, { sid: 2, log: ["1:7", "1:8"] }]', "1:7"],
+    ["the history before a server's log", '[{ sid: 1, log: ["1:8"] }, { sid: 2, log: ["1:7", "1:8"] }]', "1:3"],
   ])("the committed zxid can be found through %s", async (_, servers, zxid) => {
     const { committed } = await read(`servers: ${servers}\ncommitted: "${zxid}"\ncommitLogCount: 0`);
     expect(committed).toBe((1n << 32n) + BigInt(zxid.slice(2)));

@@ -20,7 +20,7 @@ test.each([
   ["In a five-node ensemble led by node 3, every node except 1 and 2 crashes. Is there a leader?", "except 1 and 2"],
   ["一共5台服务器，除了4号和5号，其余都启动了，谁是leader？", "除了4号和5号"],
   ["三台服务器，2号是leader。2号没有宕机，宕机的是1号。现在谁是leader？", "2号没有宕机"],
-])("a refusal quotes what is not understood, and suggests no flags for the text: %s", async (stdin, part) => {
+])("the error quotes the part that is not understood, and does not guess flags for the text: %s", async (stdin, part) => {
   const { code, out, err } = await run(["simulate", "-"], { stdin });
   expect({ code, out }).toEqual({ code: 2, out: "" });
   expect(err).toContain(part);
@@ -28,7 +28,7 @@ test.each([
   expect(err.replace(flagExample, "")).not.toContain("--");
 });
 
-test("a refusal of a long sentence quotes the clause that is not understood", async () => {
+test("the error for a long sentence quotes the clause that is not understood", async () => {
   const text = "There are five servers, the current leader is server 3, server 1 crashes, and server 2 crashes twice.";
   expect(await problemsOf(text, "f")).toEqual([expect.stringMatching(/^f:1:75: "and server 2 crashes twice." is not/)]);
 });
@@ -45,7 +45,7 @@ test.each([
     "zk-elect simulate --servers 3 --start 1,2,3",
     2,
   ],
-])("every event is run in its order, and the first note shows the reading: %s", async (stdin, flags, leader) => {
+])("the events are simulated in order, and the first note shows how the text was read: %s", async (stdin, flags, leader) => {
   const { out, err } = await run(["simulate", "-", "--json"], { stdin });
   expect(err.split("\n")[0]).toBe(`zk-elect: note: read as: ${flags}`);
   expect(JSON.parse(out.trim().split("\n").at(-1) ?? "").leader).toBe(leader);
@@ -166,7 +166,7 @@ test.each([
   ["Five servers, leader 5. Server 5 crashes before server 4 crashes.", "--servers 5 --leader 5 --fail 5 --fail 4"],
   ["Three servers. Server 1 starts, then server 2 starts. Server 3 starts. Who leads?", "--servers 3 --start 1,2,3"],
   ["Five servers, S3 leads. S3 crashes. S1 votes for S2. Who leads?", "--servers 5 --leader 3 --fail 3"],
-])("an ordinary exercise is read with its meaning: %s", async (text, flags) => {
+])("an ordinary exercise is converted to the equivalent flags: %s", async (text, flags) => {
   const { notices } = await readDescription(text, "f");
   expect(findNotice(notices, "read-as")?.args.join(" ")).toBe(`simulate ${flags}`);
 });
@@ -250,6 +250,6 @@ test.each([
   "三台服务器，3号是leader，3号无响应，谁是leader？",
   "三台服务器，3号是leader，3号或2号宕机，谁是leader？",
   "5台服务器，3号是leader，3号宕机，4号的zxid比5号大，谁是leader？",
-])("a text with an event, number, negation or order that is not accounted for is refused: %s", async (text) => {
+])("a text is rejected if an event, number, negation or order in it is not understood: %s", async (text) => {
   expect(await problemsOf(text, "f")).toEqual([expect.stringContaining("is not understood")]);
 });

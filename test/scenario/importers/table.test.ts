@@ -30,7 +30,10 @@ test.each([
     "Markdown",
     "## Servers\n\n| sid | **zxid** | role |\n|:---|---:|---|\n| 1 | `8` | |\n| 2 | 8 | |\n| 3 | 7 | observer |\n\nWho leads?\n",
   ],
-  ["drawn", "┌───┬──┐\n│sid│zxid│role│\n├───┼──┤\n│ 1 │ 8 │\n│ 2 │ 8 │\n│ 3 │ 7 │observer│\n└───┴──┘\n"],
+  [
+    "with box-drawing characters",
+    "┌───┬──┐\n│sid│zxid│role│\n├───┼──┤\n│ 1 │ 8 │\n│ 2 │ 8 │\n│ 3 │ 7 │observer│\n└───┴──┘\n",
+  ],
   ["separated by spaces", "sid  zxid  role\n1    8\n2    8\n3    7     observer\n"],
   ["with Chinese names", "服务器 ID(myid),事务 ID(zxid),角色\nS1,8,跟随者\nS2,8,跟随者\nS3,7,观察者\n"],
   ["with host names and ids", "server,myid,state,zxid\nzk9,1,LOOKING,8\nzk8,2,LOOKING,8\nzk7,3,OBSERVING,7\n"],
@@ -183,7 +186,7 @@ const tagged = (rows: Rows) =>
 const layouts = [
   ...[",", ";", "，", "\t", " | ", "  ", " "].map(joined),
   tagged,
-  // A row of sids comes first.
+  // One server per column, with the row of sids first.
   (rows: Rows) => joined("\t")(turned(rows).sort((a, b) => Number(b[0] === "sid") - Number(a[0] === "sid"))),
 ];
 
@@ -237,7 +240,7 @@ describe("a space-separated table with one server per column", () => {
     });
   });
 
-  test("a sentence is not read as such a table", async () => {
+  test("a sentence with numbers is not mistaken for this kind of table", async () => {
     await expect(readDescription("server 1 2 3 are down\nthe leader is 5\n", "a.txt")).rejects.toThrow();
   });
 });

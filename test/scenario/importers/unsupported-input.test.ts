@@ -13,17 +13,17 @@ const others: { [what: string]: readonly [text: string, problem: string] } = {
   "a sentence with full-width punctuation": ["天气很好，大家都在：谁当选？", inWords("天气很好，大家都在：谁当选？")],
   "a letter": ["Dear all:\n  the leader is gone\nagain: and again: why?\n", inWords("Dear all:")],
   "settings of another program": ["a: 1\nb: 2\n", `${expected} an object with "a", "b"`],
-  "many settings": ["a: 1\nb: 2\nc: 3\nd: 4\n", `${expected} an object with "a", "b", "c", …`],
+  "an object with many unrelated fields": ["a: 1\nb: 2\nc: 3\nd: 4\n", `${expected} an object with "a", "b", "c", …`],
   "a web page": [
     "<!DOCTYPE html>\n<html><pre>servers: 5</pre></html>\n",
     "is a web page or XML, not a scenario; save it as plain text",
   ],
   XML: ["<cluster><server/></cluster>", "is a web page or XML, not a scenario; save it as plain text"],
-  "an answer to srvr": [
+  "the output of srvr": [
     "Zookeeper version: 3.8.4, built on 2024-02-12 22:16 UTC\nLatency min/avg/max: 0/0.0/0\nZxid: 0x1\nMode: follower\n",
     "is a server's status output, not a scenario; read it with zk-elect diagnose",
   ],
-  "Kafka without ZooKeeper, by its server.properties": [
+  "KRaft in server.properties": [
     "process.roles=broker,controller\ncontroller.quorum.voters=4@a:9093,5@b:9093,6@c:9093\n",
     kraft("4,5,6"),
   ],
@@ -36,7 +36,7 @@ const others: { [what: string]: readonly [text: string, problem: string] } = {
     kraft("3"),
   ],
   "KRaft in Helm values": ["kraft:\n  enabled: true\n", kraft("3")],
-  "an answer to mntr": [
+  "the output of mntr": [
     "zk_version\t3.8.4\nzk_server_state\tleader\n",
     "is a server's status output, not a scenario; read it with zk-elect diagnose",
   ],

@@ -130,7 +130,7 @@ test.each([
   ["a:1:2:leader", undefined],
   ["fe80::1:2888:3888", undefined],
   ["", undefined],
-])("server address %s: %s", (value, role) => {
+])("the role parsed from the server address %s is %s", (value, role) => {
   expect(parseServerRole(value)).toBe(role);
 });
 
@@ -157,7 +157,7 @@ test("misspelt keys that ZooKeeper would ignore are reported", async () => {
   ]);
 });
 
-test("any server lines, in any order and layout, give those servers", async () => {
+test("server lines give the same sids and roles in any order and layout", async () => {
   const server = fc.record({
     sid: fc.nat(300),
     host: fc.constantFrom("zoo", "10.0.0.1", "[2001:db8::1]", "zk-0.zk.default.svc"),

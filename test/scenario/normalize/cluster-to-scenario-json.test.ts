@@ -52,7 +52,7 @@ commitLogCount: 3`;
   expect(serializeCluster(await read(text)).servers[0]).not.toHaveProperty("acceptedEpoch");
 });
 
-test("a step is serialized with its action, and with for if it has a time limit", () => {
+test("a step is serialized with its action, and with a `for` field if it has a time limit", () => {
   expect(serializeStep({ action: { kind: "fail", sids: [3, 5] } })).toEqual({ fail: [3, 5] });
   expect(serializeStep({ action: { kind: "write", count: 2 } })).toEqual({ write: 2 });
   expect(serializeStep({ action: { kind: "write", count: 2, reach: [] } })).toEqual({ write: { n: 2, reach: [] } });

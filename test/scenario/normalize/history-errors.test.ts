@@ -73,7 +73,7 @@ const cases: { [what: string]: { text: string; problems: string[] } } = {
     text: 'servers: [{ sid: 2, log: ["1:8", "2:1"] }]\ncommitted: "1:9"',
     problems: ["2:12: committed: zxid 1:9 is marked as committed, but no server has it"],
   },
-  "a committed proposal that a minority has": {
+  "a committed proposal that only a minority has": {
     text: [
       "servers:",
       '- { sid: 1, zxid: "1:8" }',
@@ -139,7 +139,7 @@ const history = `servers:
 committed: "1:8"
 `;
 
-describe("flags over a file with history", () => {
+describe("flags applied to a scenario file with transaction history", () => {
   const withFlags = async (flags: ScenarioFlags) =>
     normalize(applyFlags(await readDescription(history, "c.yaml"), flags));
 
@@ -187,7 +187,7 @@ describe("flags over a file with history", () => {
   });
 });
 
-describe("changes to servers with history", async () => {
+describe("--what-if changes to servers with transaction history", async () => {
   const cluster = await read(history);
   const changed = (text: string) => applyChanges(cluster, parseChanges(text)).servers;
 

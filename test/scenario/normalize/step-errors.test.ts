@@ -27,7 +27,7 @@ const cases: { [what: string]: { text: string; problems: string[] } } = {
       '10:3: steps[7]: unknown step "crash"; did you mean fail?',
     ],
   },
-  "bad values of steps": {
+  "invalid values in steps": {
     text: [
       "servers: 3",
       "steps:",
@@ -120,7 +120,7 @@ const cases: { [what: string]: { text: string; problems: string[] } } = {
       "14:12: steps[10].resume[0]: server 3 is down; use restart instead",
     ],
   },
-  "steps before or after a start": {
+  "steps that conflict with when a server starts": {
     text: [
       "servers: 3",
       "steps:",

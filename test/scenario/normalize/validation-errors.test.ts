@@ -4,7 +4,7 @@ import { knownFields } from "../known-fields.ts";
 
 /** Invalid YAML scenarios, each with all its expected errors (without the file name). */
 const cases: { [what: string]: { text: string; problems: string[] } } = {
-  "no content": {
+  "a file with only a comment": {
     text: "\n# only a comment\n",
     problems: [" is empty; expected a scenario (JSON, YAML or zoo.cfg)"],
   },
@@ -12,21 +12,21 @@ const cases: { [what: string]: { text: string; problems: string[] } } = {
     text: "---\n",
     problems: ["1:4: expected a scenario (an object with a servers field), found nothing"],
   },
-  "a list": {
+  "a list instead of a scenario": {
     text: "- 1",
     problems: ["1:1: expected a scenario (an object with a servers field), found a list"],
   },
-  "a sentence": {
+  "a sentence instead of a scenario": {
     text: "some servers",
     problems: [
       '1:1: expected a scenario (YAML, JSON, a table or zoo.cfg), found "some servers"; try describing the cluster with flags, for example: zk-elect simulate --servers 5 --zxid 8,8,8,7,7 --leader 3 --fail 3,5',
     ],
   },
-  "no servers": {
+  "a missing servers field": {
     text: "leader: 1",
     problems: ["1:1: servers: missing; expected a list of servers, or a number of servers"],
   },
-  "servers in words": {
+  "a server count written as a word": {
     text: "servers: five",
     problems: ['1:10: servers: expected a list of servers, or a number of servers, found "five"'],
   },
@@ -42,7 +42,7 @@ const cases: { [what: string]: { text: string; problems: string[] } } = {
     text: "servers: []",
     problems: ["1:10: servers: expected a list of servers, found an empty list"],
   },
-  "unknown and missing fields, all of them": {
+  "every unknown or missing field": {
     text: "sevrers: 1\nservers:\n  - { sid: 1, zxidd: 8 }\n  - { zxid: 8, foo: 1, rolle: 2 }\n  - 3\n",
     problems: [
       '1:1: unknown field "sevrers"; did you mean servers?',
@@ -83,7 +83,7 @@ const cases: { [what: string]: { text: string; problems: string[] } } = {
       '8:19: servers[6].zxid: expected a zxid (an integer, "0x…" or "epoch:counter"), found nothing',
     ],
   },
-  "bad numbers of a server": {
+  "invalid values in a server's fields": {
     text: [
       "servers:",
       "- sid: -1",
@@ -105,11 +105,11 @@ const cases: { [what: string]: { text: string; problems: string[] } } = {
       '9:10: servers[2].group: expected an integer from 0 to 9007199254740991, found "a"',
     ],
   },
-  "one sid twice": {
+  "a duplicate sid": {
     text: "servers:\n- { sid: 7 }\n- { sid: 2 }\n- { sid: 7 }",
     problems: ["4:10: servers[2].sid: sid 7 is already used by servers[0]"],
   },
-  "a weight without groups, an observer's group": {
+  "a weight without groups, and an observer in a group": {
     text: "servers:\n- { sid: 2, weight: 3 }\n- { sid: 3, role: observer, group: 1 }",
     problems: [
       "2:21: servers[0].weight: weights apply only with groups; give every participant a group",
@@ -120,7 +120,7 @@ const cases: { [what: string]: { text: string; problems: string[] } } = {
     text: "servers:\n- { sid: 1, group: 1 }\n- { sid: 2 }\n- { sid: 3 }\n- { sid: 4, role: observer }",
     problems: ["3:3: servers[1]: servers 2, 3 have no group; if one server has a group, every participant needs one"],
   },
-  "only observers": {
+  "a cluster with only observers": {
     text: "servers:\n- { sid: 4, role: observer }\nleader: 4\nexpect: { leader: 4 }",
     problems: [
       "2:1: servers: every server is an observer; expected at least one participant",
@@ -167,7 +167,7 @@ const cases: { [what: string]: { text: string; problems: string[] } } = {
     text: "servers: 3\nnetwork: { latency: [1] }",
     problems: ["2:21: network.latency: expected milliseconds, or [min, max], found a list"],
   },
-  "wrong kinds of values": {
+  "values of the wrong type": {
     text: "servers: 3\ntitle: 5\nsource: [1]\nuntil: never\nexpect: 3\nsteps: 5\ntiming: 3\nnetwork: []\nleader: x",
     problems: [
       "2:8: title: expected text, or { en: …, zh-CN: …, zh-TW: … }, found 5",
@@ -180,14 +180,14 @@ const cases: { [what: string]: { text: string; problems: string[] } } = {
       '9:9: leader: expected a server id (an integer from 0 to 9007199254740991) or null, found "x"',
     ],
   },
-  "parts missing": {
+  "missing nested fields": {
     text: "servers: 3\ntitle: { zh-CN: 三 }\nexpect: {}",
     problems: [
       "2:8: title.en: missing; expected the English text",
       "3:9: expect.leader: missing; expected a server id or null",
     ],
   },
-  "control characters": {
+  "control characters in escaped form": {
     text: 'servers: 2\n"\\e[31mservers": 3\nuntil: "\\e[31m\\u202e\\n"',
     problems: [
       `2:1: unknown field "\\u001b[31mservers"; known: ${knownFields}`,
@@ -214,7 +214,7 @@ const cases: { [what: string]: { text: string; problems: string[] } } = {
     text: "servers: &all [*all]",
     problems: ["1:1: not valid YAML: an alias refers to the node that contains it"],
   },
-  "aliases for aliases": {
+  "too many nested aliases": {
     text: [..."abcdefgh"]
       .map((name, index, all) => `${name}: &${name} [${Array(9).fill(index ? `*${all[index - 1]}` : "1")}]`)
       .join("\n"),

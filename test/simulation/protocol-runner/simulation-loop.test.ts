@@ -168,7 +168,7 @@ describe("timers", () => {
     expect(came(run)).toEqual(["0 1 alone 2", "0 3 alone 2", "30 1 a"]);
   });
 
-  test("a timer's delay is drawn from its range using the seed", async () => {
+  test("a timer's delay is chosen at random from its range, using the seed", async () => {
     const times = new Set<number>();
     for (let seed = 1; seed <= 30; seed++) {
       const steps = [all, wake(1, "a", [10, 13]), { wait: 40 }];
@@ -180,7 +180,7 @@ describe("timers", () => {
   });
 });
 
-describe("a step", () => {
+describe("scenario steps", () => {
   test("a step ends when nothing new has happened for the protocol's quiet period", async () => {
     const late = (ms: number) =>
       ran([all, { command: { wake: { sid: 1, name: "a", ms } } }], { fakeProtocol: { quiet: 50 } });

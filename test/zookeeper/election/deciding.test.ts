@@ -16,7 +16,7 @@ describe("during finalizeWait", () => {
   test("votes from another election or with another zxid or epoch do not count towards the quorum", () => {
     const begun = hears(looking({ voters: 3 }), from(1, vote(1)));
     for (const other of [vote(1, 1n), vote(1, 0n, 1)]) {
-      expect(hears(begun, from(2, other)).state.finalizing, "adopted, with one vote of its own").toBe(false);
+      expect(hears(begun, from(2, other)).state.finalizing, "the adopted vote has only one supporter").toBe(false);
     }
     expect(hears(begun, from(2, vote(1), { electionEpoch: 0 })).state.finalizing).toBe(false);
   });

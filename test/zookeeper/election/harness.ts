@@ -30,7 +30,7 @@ export interface Subject {
   readonly effects: readonly ElectionEffect[];
 }
 
-/** Returns a server that has just begun to look for a leader. */
+/** Returns a server that has just become LOOKING. */
 export function looking({ voters = 3, sid = 1, zxid = 0n, currentEpoch = 0, clock = 1 }: Given = {}): Subject {
   const list =
     typeof voters === "number"

@@ -1,7 +1,4 @@
-/**
- * Tests that the election's `step` function behaves like FastLeaderElection.java for any inputs, and never modifies its
- * arguments.
- */
+/** Tests that `stepElection` behaves like FastLeaderElection.java for any inputs, and never modifies its arguments. */
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { stepElection } from "../../../src/zookeeper/election/fast-leader-election.ts";
@@ -134,7 +131,7 @@ test(
       }),
       runs(500),
     );
-    expect(Math.min(seen.quorum, seen.joined), "lives that decide").toBeGreaterThan(0);
+    expect(Math.min(seen.quorum, seen.joined), "decisions of each kind").toBeGreaterThan(0);
   },
 );
 

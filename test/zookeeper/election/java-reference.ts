@@ -1,6 +1,6 @@
 /**
  * A line-by-line translation of FastLeaderElection.java into a plain, mutable class, with one method per Java method.
- * It is slow and simple on purpose, and serves as the reference for the election's `step` function.
+ * It is slow and simple on purpose, and serves as the reference for `stepElection`.
  */
 
 import type { Voter } from "../../../src/zookeeper/election/quorum.ts";

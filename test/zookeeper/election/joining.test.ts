@@ -69,9 +69,9 @@ describe("waiting before joining", () => {
   });
 
   test.each([
-    ["same", 1],
+    ["the same", 1],
     ["another", 4],
-  ])("a server waits until the leader itself reports LEADING, in the %s election", (_, clock) => {
+  ])("a server waits until the leader itself reports LEADING, in %s election", (_, clock) => {
     const begun = looking({ voters: 5, sid: 1, clock });
     const without = hears(begun, reports(2, 5), reports(3, 5), reports(4, 5));
     expect(handled(without)).toBe("kept leader");

@@ -79,7 +79,7 @@ describe("a notification from a newer election", () => {
       undefined,
     ]);
     const between = hears(adopted, from(4, vote(4), { electionEpoch: 2 }));
-    expect(between.state.proposal, "better than its own, worse than what it held").toEqual(vote(4));
+    expect(between.state.proposal, "better than its initial vote, worse than its previous vote").toEqual(vote(4));
   });
 });
 

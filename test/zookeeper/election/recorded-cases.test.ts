@@ -1,7 +1,7 @@
 /**
  * Replays notifications that were recorded with ZooKeeper 3.8.0's own FastLeaderElection class, and checks that a
- * server sends the same notifications and reaches the same state. Both the election's `step` function and its reference
- * implementation are checked.
+ * server sends the same notifications and reaches the same state. Both `stepElection` and its reference implementation
+ * are checked.
  */
 import { readFile } from "node:fs/promises";
 import { expect, test } from "vitest";
@@ -39,7 +39,7 @@ const cases: Case[] = (await readFile(file, "utf8"))
   .split("\n")
   .map((line) => JSON.parse(line));
 
-/** A server that accepts election inputs, implemented either by `step` or by the reference implementation. */
+/** A server that accepts election inputs, implemented either by `stepElection` or by the reference implementation. */
 interface Server {
   readonly finalizing: boolean;
   readonly outcome: RecordedVote;
@@ -128,8 +128,8 @@ function text({ outcome, sent }: Pick<Case, "outcome" | "sent">): string[] {
 }
 
 test.each([
-  ["step", Stepping],
-  ["the twin", Twin],
+  ["stepElection", Stepping],
+  ["the reference implementation", Twin],
 ] as const)("%s behaves like the real FastLeaderElection class", (_, Subject) => {
   const differences = cases.flatMap((each) => {
     const { servers, server } = each;

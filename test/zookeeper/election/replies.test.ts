@@ -48,7 +48,7 @@ describe("an observer's notification is answered at once", () => {
     expect(handled(after)).toBe("replied observer");
     expect(after.done.answers).toEqual([{ to: 9, notification: from(1, vote(1), { electionEpoch: 4 }) }]);
     expect(after.state).toBe(adopted.state);
-    expect(after.done.poll, "the wait goes on").toBeUndefined();
+    expect(after.done.poll, "the timeout is not restarted").toBeUndefined();
     const again = take(follower.state, { kind: "look", zxid: 0n, currentEpoch: 0 });
     expect(hears(again, asks).done.answers).toMatchObject([
       { notification: { vote: vote(3), electionEpoch: 3, state: "LOOKING" } },

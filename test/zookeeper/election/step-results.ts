@@ -1,4 +1,4 @@
-/** Converts the results of the election's `step` function to values that tests can compare. */
+/** Converts the results of `stepElection` to values that tests can compare. */
 
 import { pollMs, proposalNotification, type ServerState } from "../../../src/zookeeper/election/server-state.ts";
 import type { ElectionEffect } from "../../../src/zookeeper/election/state-machine-input-and-output-types.ts";

@@ -15,8 +15,8 @@ describe("the higher peerEpoch wins, then the higher zxid, then the higher sid",
     ["lower zxid", vote(9, 8n, 1), vote(1, 9n, 1), { wins: false, by: "zxid" }],
     ["higher sid", vote(2, 8n, 1), vote(1, 8n, 1), { wins: true, by: "sid" }],
     ["lower sid", vote(1, 8n, 1), vote(2, 8n, 1), { wins: false, by: "sid" }],
-    ["the same", vote(1, 8n, 1), vote(1, 8n, 1), { wins: false, by: "equal" }],
-  ])("%s", (_, candidate, held, expected) => {
+    ["equal votes", vote(1, 8n, 1), vote(1, 8n, 1), { wins: false, by: "equal" }],
+  ])("compares a received vote with the current one: %s", (_, candidate, held, expected) => {
     expect(compareVotes(candidate, held, 1)).toEqual(expected);
   });
 });
@@ -28,7 +28,7 @@ test("zxids are compared in all 64 bits", () => {
   expect(compareVotes(vote(1, 2n ** 63n, 0), vote(9, 2n ** 63n - 1n, 0), 1)).toEqual({ wins: true, by: "zxid" });
 });
 
-test("peerEpoch counts, not the epoch inside the zxid", () => {
+test("votes are compared by peerEpoch, not by the epoch inside the zxid", () => {
   expect(compareVotes(vote(1, 0x1_0000_0000n, 2), vote(2, 0x9_0000_0000n, 1), 1)).toMatchObject({ wins: true });
 });
 

@@ -121,17 +121,21 @@ describe("a log without votes shows its server's state, and describes no server 
 
   const nothing = "These logs contain no votes, and they do not show which server leads.";
   test.each([
-    ["gives up its leader", unreachable, nothing],
-    ["gives up its followers", line("Shutdown called. For the reason Not sufficient followers synced"), nothing],
-    ["looks", line("LOOKING"), nothing],
-    ["follows", line("FOLLOWING"), "S2 is FOLLOWING."],
+    ["cannot connect to its leader", unreachable, nothing],
+    ["loses its quorum of followers", line("Shutdown called. For the reason Not sufficient followers synced"), nothing],
+    ["is LOOKING", line("LOOKING"), nothing],
+    ["is FOLLOWING", line("FOLLOWING"), "S2 is FOLLOWING."],
     ["exits", `${line("FOLLOWING")}${line("Exiting JVM with code 1")}`, "S2 stops."],
     [
-      "hears an observer look",
+      "receives a notification from a LOOKING observer",
       `${line("FOLLOWING")}${line("Notification: my state:FOLLOWING; n.sid:4, n.state:LOOKING, n.leader:-9223372036854775808, n.round:0x1, n.peerEpoch:0x8000000000000000, n.zxid:0x8000000000000000, message format version:0x2, n.config version:0x0")}`,
       "S4 is LOOKING. ",
     ],
-    ["reaches nobody", `${line("Cannot open channel to 3 at election address zk3/10.0.0.3:3888")}${cause}`, nothing],
+    [
+      "cannot connect to another server",
+      `${line("Cannot open channel to 3 at election address zk3/10.0.0.3:3888")}${cause}`,
+      nothing,
+    ],
   ])("for a server that %s", async (_, log, expected) => {
     const { out } = await run(["explain", "a.log"], { files: { "a.log": log } });
     expect(out.replace(/\s+/g, " ")).toContain(expected);
@@ -170,11 +174,11 @@ describe("a majority that agrees but has not decided", () => {
       "There is no leader yet: S3 has 2 of 3 votes, and the logs end during the wait",
     ],
     [
-      "may count votes otherwise",
+      "may count votes differently",
       log([9, "Notification time out: 6400"]),
       "S3 has 2 of 3 votes, but no server accepts",
     ],
-  ])("is explained as one that %s", async (_, text, expected) => {
+  ])("is explained for a server that %s", async (_, text, expected) => {
     const files = { "a.log": text, "zoo.cfg": cfg([1, 2, 3]) };
     const trace = await run(["trace", "a.log", "--config", "zoo.cfg"], { files });
     const { out } = await run(["explain", "-"], { stdin: trace.out });

@@ -67,10 +67,10 @@ const ways: Record<string, (event: TraceEvent, sid: number) => boolean> = {
   "no steps": ({ type }) => type !== "step",
   "no states": ({ type }) => type !== "state",
   "no decisions": ({ type }) => type !== "decide",
-  "nothing of one server": (event, sid) => !("sid" in event) || event.sid !== sid,
-  "nothing that one server heard": (event, sid) => event.type !== "receive" || event.sid !== sid,
-  "nothing but states": ({ type }) => type === "state",
-  "nothing but what was heard": ({ type }) => type === "receive",
+  "no events of one server": (event, sid) => !("sid" in event) || event.sid !== sid,
+  "no received notifications of one server": (event, sid) => event.type !== "receive" || event.sid !== sid,
+  "only state changes": ({ type }) => type === "state",
+  "only received notifications": ({ type }) => type === "receive",
 };
 
 function without(

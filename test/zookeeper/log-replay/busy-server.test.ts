@@ -34,7 +34,8 @@ function formatHeard([from, state, leader, peerEpoch]: Heard): string {
   return `Notification: my state:LOOKING; n.sid:${from}, n.state:${state}, ${vote}, message format version:0x2, n.config version:0x0`;
 }
 
-// The order of a real 3.8.0 server on a busy machine. Three old votes start finalizeWait, and the report of S2 ends it.
+// A real 3.8.0 server on a busy machine logged this order. Three old votes start finalizeWait, and the report of S2
+// ends it.
 const beforeVoteOfS4: Heard[] = [
   [3, "LOOKING", 3, 2],
   [1, "LOOKING", 3, 2],
@@ -53,7 +54,7 @@ test("a notification that ends finalizeWait can be handled after later ones, bec
   expect(received.slice(4, 8)).toEqual(["3 kept", "1 kept", "4 adopted", "2 joined"]);
 });
 
-test("the notifications keep their order if the server's votes need no other", async () => {
+test("the notifications keep their logged order if that order explains the server's votes", async () => {
   const { divergences, events } = await replay([...beforeVoteOfS4, voteOfS4, ownVoteFor(3)]);
   expect(divergences).toEqual([]);
   expect(events.find((event) => event.type === "receive" && event.outcome === "joined")).toMatchObject({ from: 1 });

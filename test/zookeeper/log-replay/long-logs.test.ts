@@ -25,8 +25,12 @@ function told({ looking, outcome, electionEpoch, withoutServiceMs }: ElectionSum
 
 test.each([
   ["the whole log", day, 140],
-  ["what grep kept of it", day.replace(/^(?!.*(?:Notification: |New election)).*\n/gm, ""), 300],
-])("%s", async (_, log, times) => {
+  [
+    "only the election lines, as filtered by grep",
+    day.replace(/^(?!.*(?:Notification: |New election)).*\n/gm, ""),
+    300,
+  ],
+])("a log repeated many times gives the same elections as one repeated three times: %s", async (_, log, times) => {
   const ways = async (count: number) => {
     const { elections, divergences } = await traced({ "all.log": yearly(log, count) });
     return { ways: new Set(elections.map(told)), divergences };

@@ -73,8 +73,8 @@ function checkHead(explanation: Explanation, reading: Reading): void {
   const { source, servers, quorum, leader, title, expect } = explanation;
   same({ source, title }, { source: header.source, title: cluster.title }, "head");
   const wish = cluster["expect"] as { leader: number | null } | undefined;
-  same(expect, result?.expect && { leader: wish?.leader, met: result.expect === "met" }, "what was expected");
+  same(expect, result?.expect && { leader: wish?.leader, met: result.expect === "met" }, "expected leader");
   same(servers, cluster.servers, "servers");
   same(quorum, supportOf(cluster, []), "quorum");
-  same(leader, cluster.leader ?? null, "leader in office");
+  same(leader, cluster.leader ?? null, "initial leader");
 }

@@ -1,4 +1,4 @@
-/** Checks that several kinds of explanation entries share. */
+/** Checks shared by several kinds of explanation entries. */
 
 import type { ReceiveEvent, TraceEvent, Vote } from "../../../../src/trace/format/events.ts";
 import type { Comparison } from "../../../../src/zookeeper/explanation-types/explanation.ts";

@@ -20,9 +20,9 @@ export function checkQuorumReached(fact: QuorumReachedFact, { reading, roundOf }
   checkSupport(fact, reading);
   holds(event.quorum && isQuorum(reading.cluster, supporters), "the supporters are a quorum");
   const before = reading.server(fact.sid, line - 1);
-  same(supporters, supportersOf(before), "whose last counted votes are this one");
+  same(supporters, supportersOf(before), "servers whose last counted vote is this vote");
   const { tally } = before;
-  holds(!tally || !isQuorum(reading.cluster, tally.supporters), "they were no quorum before");
+  holds(!tally || !isQuorum(reading.cluster, tally.supporters), "the supporters were not a quorum before");
 }
 
 export function checkWaitBroken(fact: WaitBrokenFact, { reading, roundOf }: Place): void {
@@ -61,7 +61,7 @@ export function checkDecided(fact: DecidedFact, place: Place): void {
   holds(isQuorum(reading.cluster, supporters), "the supporters are a quorum");
   const before = reading.server(fact.sid, line - 1);
   holds(before.finalizing, "no better vote came since it had a quorum");
-  same(supporters, supportersOf(before), "whose last counted votes are this one");
+  same(supporters, supportersOf(before), "servers whose last counted vote is this vote");
   same(fact.waited, t - (before.waitsSince ?? Number.NaN), "how long it waited");
   holds((fact.waited ?? 0) >= reading.finalizeWait, "finalizeWait was over");
   checkLeaderState(fact, line, place);
@@ -95,12 +95,12 @@ export function checkJoined(fact: JoinedFact, { reading }: Place): void {
   const before = reading.server(fact.sid, line - 1);
   const told = reporters(before, event).flat();
   for (const sid of fact.told) holds(told.includes(sid), `${sid} has reported that leader`);
-  holds(isQuorum(reading.cluster, fact.told), "who reported that leader is a quorum");
+  holds(isQuorum(reading.cluster, fact.told), "the servers that reported that leader are a quorum");
   if (leader !== fact.sid) {
     same(
       [before.reports.get(leader)?.state, before.reports.get(leader)?.vote.leader],
       ["LEADING", leader],
-      "what the leader itself says",
+      "the leader's own report",
     );
   }
   const own = before.initial?.leader === null ? null : before.initial;

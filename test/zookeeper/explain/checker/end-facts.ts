@@ -35,7 +35,7 @@ export function checkEstablished(fact: EstablishedFact, { reading, begin, end }:
   // Find the servers that begin to serve in this section. The leader may begin after the section's end, while others
   // are LOOKING again. Servers that begin later than the named ones have joined it.
   const here = serving.filter(({ line }) => line >= begin && (line <= end || fact.events.includes(line)));
-  holds(here.length > 0, "somebody begins to serve");
+  holds(here.length > 0, "a server begins to serve");
   holds(here[0]?.event.t === fact.t, "time");
   const sidsOf = (list: typeof here) => list.flatMap(({ event }) => ("sid" in event ? [event.sid] : []));
   const known = [...sidsOf(serving), fact.sid];
@@ -66,14 +66,14 @@ export function checkShort(fact: ShortFact, { reading, end, endsAt }: Place): vo
   const most = Math.max(0, ...tallies.map(({ length }) => length));
   holds(
     tallies.some((tally) => tally.join() === fact.supporters.join()),
-    `somebody counted ${fact.supporters}`,
+    `a server counted ${fact.supporters}`,
   );
-  same(fact.supporters.length, most, "what the best informed has counted");
+  same(fact.supporters.length, most, "the highest supporter count of any server");
   checkSupport(fact, reading);
   same(fact.groups, groupsOf(reading.cluster, fact.supporters), "groups");
   same(fact.pending, isQuorum(reading.cluster, fact.supporters), "pending");
   const since = Math.min(...proposers.filter(({ sid }) => fact.sids.includes(sid)).map(({ began }) => began?.t ?? 0));
-  same(fact.ms, endsAt - since, "how long they have looked");
+  same(fact.ms, endsAt - since, "how long the servers have been LOOKING");
 }
 
 export function checkTooFew(fact: TooFewFact, { reading, end }: Place): void {
@@ -83,5 +83,5 @@ export function checkTooFew(fact: TooFewFact, { reading, end }: Place): void {
   same(fact.up, up, "participants that are up");
   same(fact.support, supportOf(reading.cluster, up), "support");
   same(fact.groups, groupsOf(reading.cluster, up), "groups");
-  holds(!isQuorum(reading.cluster, up), "they are no quorum");
+  holds(!isQuorum(reading.cluster, up), "the participants that are up are not a quorum");
 }

@@ -96,8 +96,8 @@ export function checkAnswer(answer: Answer, reading: Reading): void {
   const last = reading.server(answer.leader, reading.lastLine).decision;
   const won = electionWon(reading, answer.leader)?.event.electionEpoch === last?.electionEpoch;
   const kind = last === undefined ? "in-office" : last.via === "quorum" || won ? "elected" : "reported";
-  same(answer.kind, kind, "how it came to lead");
-  if (answer.kind === "reported") same(answer.told, last?.supporters, "who told it");
+  same(answer.kind, kind, "how the server became leader");
+  if (answer.kind === "reported") same(answer.told, last?.supporters, "servers that reported it as the leader");
   if (answer.kind === "elected") checkElected(answer, reading);
 }
 
@@ -122,18 +122,18 @@ function checkField(field: Field, by: string | null, decision: Placed<"decide">,
     ({ event, line }) => event.type === "state" && event.sid === leader && event.to === "DOWN" && line < decision.line,
   );
   const forgot = first !== undefined && crashed && first.zxid < vote.zxid && (vote.zxid & 0xffff_ffffn) === 0n;
-  holds(field.sids.includes(leader), "the winner is in the field");
+  holds(field.sids.includes(leader), "the winner is among the candidates");
   for (const sid of supporters) {
     // A supporter need not be listed as a candidate if votes were so slow that it has started a new election since.
     const still = canWin(serverOf(reading.cluster, sid)) && sameVote(reading.server(sid, decision.line).vote, vote);
-    holds(field.sids.includes(sid) || !still, `supporter ${sid} is in the field`);
+    holds(field.sids.includes(sid) || !still, `supporter ${sid} is among the candidates`);
   }
   for (const sid of field.sids) {
     const ended = reading.events.some(
       ({ event }) =>
         (event.type === "vote" || event.type === "decide") && event.sid === sid && sameVote(event.vote, vote),
     );
-    holds(ended, `${sid} came to the winner's vote`);
+    holds(ended, `${sid} adopted the winner's vote`);
   }
   const epochs = field.sids.map((sid) => own(sid)?.peerEpoch ?? -1);
   const highestEpoch = field.sids.filter((_, at) => epochs[at] === Math.max(...epochs));
@@ -144,7 +144,7 @@ function checkField(field: Field, by: string | null, decision: Placed<"decide">,
   const unknown = field.sids.some((sid) => own(sid) === undefined);
   const decisive = highestEpoch.length === 1 ? "peerEpoch" : highestZxid.length === 1 ? "zxid" : "sid";
   const alone = supporters.length === 1 ? "only" : null;
-  same(by, unknown ? null : field.sids.length === 1 ? alone : decisive, "what settled it");
+  same(by, unknown ? null : field.sids.length === 1 ? alone : decisive, "the deciding rule");
   if (by === "sid") same(leader, Math.max(...highestZxid), "the highest sid");
   if (by === "peerEpoch" || by === "zxid") same([leader], by === "zxid" ? highestZxid : highestEpoch, "the highest");
   const up = participants(reading.cluster).filter(
@@ -153,7 +153,7 @@ function checkField(field: Field, by: string | null, decision: Placed<"decide">,
   same(
     field.everybody,
     up.every(({ sid }) => field.sids.includes(sid)),
-    "whether the field is everybody",
+    "whether every eligible server that is up is a candidate",
   );
   const others = reading.cluster.servers.filter(
     (server) => !canWin(server) && reading.server(server.sid, decision.line).state !== "DOWN",
@@ -161,23 +161,23 @@ function checkField(field: Field, by: string | null, decision: Placed<"decide">,
   same(
     field.unable,
     others.map(({ sid }) => sid),
-    "who could not have won",
+    "servers that could not have won",
   );
 }
 
 function checkNone(answer: Extract<Answer, { kind: "none" }>, reading: Reading): void {
   const { cluster, lastLine } = reading;
-  same(answer.looking, reading.inState("LOOKING"), "who is LOOKING");
+  same(answer.looking, reading.inState("LOOKING"), "servers that are LOOKING");
   const up = participants(cluster).filter(({ sid }) => reading.server(sid, lastLine).state !== "DOWN");
   const sids = up.map(({ sid }) => sid);
   same(answer.up, sids, "participants that are up");
-  same(answer.support, supportOf(cluster, sids), "what they amount to");
+  same(answer.support, supportOf(cluster, sids), "support of the participants that are up");
   same(answer.groups, groupsOf(cluster, sids), "groups");
   const counts = looking(reading);
   if (!answer.best) {
     holds(
       counts.every(({ supporters }) => supporters.length === 0),
-      "somebody LOOKING has support",
+      "a LOOKING server has support",
     );
     return;
   }
@@ -186,7 +186,7 @@ function checkNone(answer: Extract<Answer, { kind: "none" }>, reading: Reading):
   const most = Math.max(...counts.map((count) => count.supporters.length));
   same(supporters.length, most, "most supporters");
   const found = counts.some((count) => sameVote(count.vote, vote) && count.supporters.join() === supporters.join());
-  holds(found, "somebody LOOKING counted them");
+  holds(found, "a LOOKING server counted these supporters");
 }
 
 /**
@@ -297,7 +297,7 @@ function checkLost(loss: Loss, server: TraceServer, decision: Placed<"decide">, 
     same({ began: loss.began, decided: loss.decided }, { began: own.began, decided: decision.event.t }, "late");
     const leaderBegan = reading.server(decision.event.sid, decision.line).began?.t;
     if (loss.leaderBegan !== undefined) {
-      same(loss.leaderBegan, leaderBegan, "when the leader began to look");
+      same(loss.leaderBegan, leaderBegan, "when the leader became LOOKING");
       holds(own.began < loss.leaderBegan, "it had voted before");
     }
   }

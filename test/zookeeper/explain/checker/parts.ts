@@ -94,14 +94,17 @@ export function checkPart(part: Part, place: Place): void {
     same({ type: "step", ...pick(part.step) }, pick(reading.eventAt(begin)), "step");
   } else if (begin > 2) {
     const event = reading.eventAt(begin);
-    holds(event?.type === "state" && event.to === "LOOKING", "a part without a step begins when somebody looks");
+    holds(
+      event?.type === "state" && event.to === "LOOKING",
+      "a part without a step begins when a server becomes LOOKING",
+    );
   }
   same(part.start, reading.eventAt(begin)?.t, "start of the part");
   // A section may end either at its last event, or at the next scenario step or the result.
   const ends = [reading.eventAt(end)?.t, (reading.eventAt(end + 1) ?? reading.result)?.t];
   holds(ends.includes(part.end), `the part ends at ${ends}, not ${part.end}`);
   const down = [...reading.after(end).values()].filter(({ state }) => state === "DOWN").map(({ sid }) => sid);
-  same(part.down, down, "who is down");
+  same(part.down, down, "servers that are down");
 }
 
 function pick(step: object | undefined): object {
@@ -150,7 +153,7 @@ export function leftOut({ parts }: Explanation, places: readonly Place[], readin
   const expectOnce = (what: string) => {
     known.add(what);
     const times = told.get(what) ?? 0;
-    if (times !== 1) complaints.push(`${what}: told ${times} times`);
+    if (times !== 1) complaints.push(`${what}: mentioned ${times} times`);
   };
   for (const { line, event } of reading.events) {
     if (event.type === "step") continue;
@@ -172,7 +175,7 @@ export function leftOut({ parts }: Explanation, places: readonly Place[], readin
     if (before.state !== "LOOKING") continue;
     const what = `receive on line ${line}`;
     if (!before.heard.has(saying(event))) expectOnce(what);
-    else if ((told.get(what) ?? 0) > 1) complaints.push(`${what}: told more than once`);
+    else if ((told.get(what) ?? 0) > 1) complaints.push(`${what}: mentioned more than once`);
     known.add(what);
     const better = before.vote && held(reading.cluster, event.vote, before.vote).wins;
     // In a truncated trace, the vote change that ended the quorum may be missing after the last line.
@@ -204,7 +207,7 @@ export function leftOut({ parts }: Explanation, places: readonly Place[], readin
     }
   });
   for (const what of told.keys())
-    if (!known.has(what) && !/^(wait|what)/.test(what)) complaints.push(`${what}: told, but nothing to tell`);
+    if (!known.has(what) && !/^(wait|what)/.test(what)) complaints.push(`${what}: mentioned, but not expected`);
   return complaints;
 }
 

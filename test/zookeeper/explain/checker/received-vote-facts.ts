@@ -78,7 +78,7 @@ export function checkElectionJoined(fact: ElectionJoinedFact, place: Place): voi
     same(fact.comparison, undefined, "nothing to compare");
     return;
   }
-  holds(fact.comparison !== undefined, "the comparison can be told");
+  holds(fact.comparison !== undefined, "the entry has a comparison");
   checkComparison(fact.comparison, event.vote, initial, reading);
   same(fact.comparison.rule, event.rule, "rule of the event");
   const better = held(reading.cluster, event.vote, initial).wins ? event.vote : initial;

@@ -35,7 +35,7 @@ export function checkDiscovered(fact: DiscoveredFact, { reading }: Place): void 
   for (const one of heard) same(highest.includes(one.sid), one.epoch === most, `${one.sid} had accepted the highest`);
   const others = writes.filter(({ event }) => event.sid !== sid);
   for (const { event } of others) same([event.leader, event.epoch], [sid, epoch], "whose epoch is accepted");
-  same(accepted, sorted(others.map(({ event }) => event.sid)), "who accepts it");
+  same(accepted, sorted(others.map(({ event }) => event.sid)), "servers that accept the epoch");
   const entered = among(events, reading, "phase", (event) => event.sid === sid && event.phase === "synchronization");
   same(answered, entered.length === 1, "a quorum has answered");
 }
@@ -60,14 +60,14 @@ export function checkSynchronized(fact: SynchronizedFact, { reading }: Place): v
   const { mode, why, from, zxid, discarded = [], inTree, received = [] } = event.detail;
   same({ ...said, kind: 0 }, { kind: 0, t: event.t, mode, why, from, zxid, discarded, inTree, received }, "how");
   const writes = among(events, reading, "epoch", ({ file }) => file === "currentEpoch");
-  same(written, writes.length === 1, "it has written it");
+  same(written, writes.length === 1, "whether the server has written currentEpoch");
   for (const { event: write, line: at } of writes) holds(write.sid === sid && at > line, "written afterwards");
 }
 
 export function checkAcknowledged(fact: AcknowledgedFact, { reading }: Place): void {
   const { sid, epoch, sids, support, established, events } = fact;
   const writes = among(events, reading, "epoch", ({ file, leader }) => file === "currentEpoch" && leader === sid);
-  same(sids, sorted(writes.map(({ event }) => event.sid)), "who has written it");
+  same(sids, sorted(writes.map(({ event }) => event.sid)), "servers that have written currentEpoch");
   for (const { event } of writes) same(event.epoch, epoch, "epoch");
   same(support, supportOf(reading.cluster, sids), "support");
   const serves = among(events, reading, "phase", (phase) => phase.sid === sid && phase.phase === "broadcast");
@@ -79,7 +79,10 @@ export function checkLogged(fact: LoggedFact, { reading, end }: Place): void {
   const { sid, t, range, sids, support, events } = fact;
   const { event } = anchor(events, reading, "propose", (propose) => propose.sid === sid);
   same(t, event.t, "time");
-  holds(within(range, [event.zxid - BigInt(event.count) + 1n, event.zxid]), "they are of what was proposed");
+  holds(
+    within(range, [event.zxid - BigInt(event.count) + 1n, event.zxid]),
+    "the transactions are within the proposed range",
+  );
   holds(!committedBy(reading, range[1], end), "they are not committed");
   same(support, supportOf(reading.cluster, sids), "support");
   // Skip the remaining check if a server's initial zxid is at or beyond these transactions, because it is then unclear
@@ -91,7 +94,7 @@ export function checkLogged(fact: LoggedFact, { reading, end }: Place): void {
 
 export function checkSurvived(fact: SurvivedFact, place: Place): void {
   checkElectors(fact, place.reading);
-  holds(fact.both.length > 0, "of those who elected the leader, some had it");
+  holds(fact.both.length > 0, "a server that elected the leader had the transactions");
   const { event } = anchor(fact.events, place.reading, "phase", ({ sid }) => sid === fact.sid);
   holds((event.detail.zxid ?? 0n) >= fact.range[1], "the leader begins with it");
   holds(!committedBy(place.reading, fact.range[1], fact.events.at(-1) ?? 0), "nobody had committed it");
@@ -146,7 +149,8 @@ export function checkKept(fact: KeptFact, { reading }: Place): void {
   const commits = among(events, reading, "commit");
   for (const { event } of commits) same({ zxid, sids }, { zxid: event.zxid, sids: event.servers }, "commit");
   const writes = among(events, reading, "epoch", ({ file }) => file === "currentEpoch");
-  if (commits.length === 0) same(sids, sorted(writes.map(({ event }) => event.sid)), "who has written it");
+  if (commits.length === 0)
+    same(sids, sorted(writes.map(({ event }) => event.sid)), "servers that have written currentEpoch");
   holds(vote.zxid >= zxid, "the leader has everything that was committed");
 }
 
@@ -166,11 +170,11 @@ export function checkCommittedLost({ sid, t, range, wiped, events }: CommittedLo
 function checkElectors(fact: SurvivedFact | LostFact | UndoneFact | KeptFact, reading: Reading): void {
   const { sid, t, sids, voters, both, events } = fact;
   const { event } = anchor(events, reading, "decide", (decide) => decide.sid === sid && decide.leader === sid);
-  same(voters, event.supporters, "who elected it");
+  same(voters, event.supporters, "servers that elected the leader");
   same(
     both,
     sids.filter((one) => voters.includes(one)),
-    "who is in both",
+    "servers that had the transactions and elected the leader",
   );
   const { event: serves } = anchor(events, reading, "phase", (phase) => phase.sid === sid);
   same([serves.phase, serves.t], ["broadcast", t], "when it began to serve");
