@@ -1,4 +1,4 @@
-/** Messages of errors are English in tests, as in the library. */
+/** Makes error messages English in tests, as they are in the library. */
 
 import { setErrorFormatter } from "../src/errors/default-error-formatter.ts";
 import { formatErrorCode } from "../src/locales/format-error.ts";

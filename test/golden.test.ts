@@ -4,8 +4,8 @@ import { join, relative } from "node:path";
 import { describe, expect, test } from "vitest";
 import { run } from "./cli/fake-io.ts";
 
-// What the program prints for the worked examples, checked by hand against the articles they come from.
-// `npm run golden` rewrites them.
+// Compares the program's output with the golden files. The worked examples were checked against the articles they come
+// from. `npm run golden` rewrites the files.
 
 const root = join(import.meta.dirname, "..");
 const golden = join(root, "fixtures/golden");
@@ -14,10 +14,10 @@ const scenarios = readdirSync(join(root, "fixtures/scenarios")).map((file) => {
   return { name: file.replace(/\.yaml$/, ""), isZooKeepers: !/^protocol: (?!zookeeper)/m.test(text) };
 });
 const names = scenarios.filter(({ isZooKeepers }) => isZooKeepers).map(({ name }) => name);
-/** Those of other protocols. */
+/** The names of the scenarios for protocols other than ZooKeeper. */
 const foreign = scenarios.filter(({ isZooKeepers }) => !isZooKeepers).map(({ name }) => name);
 
-/** Those that are shown in Chinese too: one or two of each protocol say most of what it can say. */
+/** The scenarios that are also tested in Chinese. One or two per protocol cover most of its messages. */
 const chinese = [
   ...["five-server-restart", "deposed-leader", "elasticsearch-two-masters", "kafka-controller-fails"],
   ...["kafka-zombie-controller", "latch-suspended", "selector-in-turns", "raft-stale-leader", "znode-race-split-brain"],
@@ -34,7 +34,7 @@ const foreignOutputs = foreign.flatMap((name) =>
   }),
 );
 
-/** What the boards and the short explanations are made from. */
+/** The detailed output of the other protocols, which their election tables and short explanations summarise. */
 const foreignInFull = foreign.flatMap((name) =>
   languagesOf(name).flatMap((lang): [string, string[]][] => {
     const file = lang === "en" ? `${name}.txt` : `${name}.${lang}.txt`;
@@ -49,7 +49,7 @@ const others: [string, string[]][] = [
   ["five-server-restart.ndjson", ["simulate", "five-server-restart", "--json"]],
   ["five-server-restart.md", ["simulate", "five-server-restart", "--format", "markdown"]],
   ["five-server-restart.csv", ["simulate", "five-server-restart", "--format", "csv"]],
-  // The README shows it.
+  // The README shows this image.
   ["../../docs/five-server-restart.svg", ["simulate", "five-server-restart", "--format", "svg"]],
   ["../../docs/five-server-restart.zh-CN.svg", ["simulate", "five-server-restart", "-f", "svg", "--lang", "zh-CN"]],
   ["five-server-restart.mermaid", ["simulate", "five-server-restart", "--format", "mermaid"]],
@@ -81,7 +81,10 @@ const others: [string, string[]][] = [
   ["learn-7.zh-CN.txt", ["learn", "7", "--lang", "zh-CN"]],
 ];
 
-/** What the board and the short explanation are made from: every message, every comparison. */
+/**
+ * ZooKeeper's detailed output, with every message and comparison. The election table and the short explanation
+ * summarise it.
+ */
 const inFull = names.flatMap((name): [string, string[]][] => [
   [`messages/${name}.txt`, ["simulate", name, "--messages"]],
   [`explain/full/${name}.txt`, ["explain", name, "--full"]],
@@ -106,7 +109,7 @@ const explanations: [string, string[]][] = [
   ["explain/five-server-restart.source.txt", ["explain", "five-server-restart", "--source"]],
 ];
 
-/** What follows the vote: the scenarios that are about it, and one that is not. */
+/** The scenarios that are tested with `--phases`: those about the phases after the vote, and one that is not. */
 const phased = [
   ...["deposed-leader", "deposed-leader-late", "far-behind", "five-server-restart", "late-joiner", "late-joiners-win"],
   ...["leader-dies-in-discovery", "leader-dies-in-synchronization", "leader-fails-after-commit"],
@@ -120,7 +123,7 @@ const phases: [string, string[]][] = [
   ]),
 ];
 
-/** The same failure under other systems. */
+/** Runs of `compare`, which simulates the same failure under other protocols. */
 const comparisons: [string, string[]][] = [
   ["compare/five-server-restart.txt", ["compare", "five-server-restart"]],
   ["compare/five-server-restart.zh-CN.txt", ["compare", "five-server-restart", "--lang", "zh-CN"]],
@@ -149,7 +152,7 @@ describe("the output matches the golden file", () => {
   });
 });
 
-/** Together they load what the build puts into files of their own: protocols and languages. */
+/** Commands that together load the separately bundled parts of the build: the protocols and the languages. */
 const partsOfTheBuild = [
   ["simulate"],
   ["simulate", "five-server-restart", "--json"],
@@ -166,12 +169,12 @@ const partsOfTheBuild = [
 
 test.each(
   partsOfTheBuild.map((args) => [args.join(" "), args] as const),
-)("%s: the built program prints the same", async (_, args) => {
+)("%s: the built program prints the same output as the source code", async (_, args) => {
   const options = { encoding: "utf8", env: { ...process.env, LC_ALL: "C" }, stdio: "pipe" } as const;
   expect(execFileSync(process.execPath, [join(root, "bin/zk-elect.cjs"), ...args], options)).toBe(await printed(args));
 });
 
-test("every expected output belongs to a test", () => {
+test("every golden file belongs to a test", () => {
   const expected = [
     ...names.map((name) => `${name}.txt`),
     ...[...others, ...phases, ...explanations, ...comparisons, ...foreignOutputs, ...foreignInFull].map(

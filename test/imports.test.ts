@@ -100,7 +100,7 @@ const table: Record<string, string> = {
 
 const statement = /^(?:import|export)\b(?:[^"'`;=()]*\bfrom)?\s*"([^"]+)"|\bimport\(\s*"([^"]+)"/gm;
 
-/** What a file imports: paths in src/, and packages. */
+/** Returns the paths in src/ and the packages that a file imports. */
 function importsOf(file: string, text: string): string[] {
   const named = [...text.matchAll(statement)].map(([, declared, loaded = ""]) => declared ?? loaded);
   const wanted = named.filter((name) => !name.startsWith("node:"));
@@ -109,7 +109,7 @@ function importsOf(file: string, text: string): string[] {
 
 const protocolOf = (path: string) => /^protocols\/([^/]+)\//.exec(path)?.[1] ?? "";
 
-/** The line of the table for a path; undefined when it has none. */
+/** Returns the key of the table entry that covers a path, or undefined if there is none. */
 function lineOf(path: string): string | undefined {
   const parts = path.split("/");
   const folders = parts.map((_, index) => parts.slice(0, parts.length - index).join("/"));
@@ -136,12 +136,12 @@ const forbidden = files.flatMap((file) =>
     .map((to) => ({ file, to })),
 );
 
-test("every folder is in the table, and imports what that allows", () => {
+test("every folder is in the table, and imports only what its entry allows", () => {
   expect(files.filter((file) => lineOf(file) === undefined)).toEqual([]);
   expect(forbidden.map(({ file, to }) => `${file} imports ${to}`)).toEqual([]);
 });
 
-test("a language imports only types of other folders", () => {
+test("locales/ imports only types from other folders", () => {
   const values = files
     .filter((file) => file.startsWith("locales/"))
     .flatMap((file) => importsOf(file, readFileSync(join(root, file), "utf8").replace(/^(?:im|ex)port type\b/gm, "")));
@@ -229,7 +229,7 @@ test("every entry of the table matches some file", () => {
   expect(Object.keys(table).filter((line) => !lines.has(line))).toEqual([]);
 });
 
-test("the table forbids what it does not name", () => {
+test("an import that the table does not list is forbidden", () => {
   const rules = "protocols/raft/algorithm/log.ts";
   expect(mayImport(rules, "compare/results-per-protocol.ts")).toBe(false);
   expect(mayImport(rules, "protocols/raft/explain/explanation-types.ts")).toBe(false);

@@ -9,7 +9,7 @@ test.each([
   ["ZK1:2182, 10.0.0.2,[::1]:2183/kafka/a", ["zk1:2182", "10.0.0.2:2181", "[::1]:2183"]],
   ["http://zk1:8080/commands/srvr?token=x,https://zk2/", ["http://zk1:8080", "https://zk2"]],
   ["zk1,http://ann:a,b@proxy/zk2/commands", ["zk1:2181", "http://proxy/zk2/commands"]],
-])("the argument %s names %j", (argument, addresses) => {
+])("the argument %s is parsed as the addresses %j", (argument, addresses) => {
   expect(parseTargets(argument, false).map(({ address }) => address)).toEqual(addresses);
 });
 

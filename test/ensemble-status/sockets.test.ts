@@ -27,7 +27,7 @@ const tcp = (respond: (socket: Socket, word: string) => void) =>
 const http = async (respond: RequestListener) => `http://${await listen(createHttpServer(respond))}`;
 const leaderResponse = (word: string) => readRecording("leader", `${word}.txt`) ?? "";
 
-/** The default timeout here is long, so that a busy machine cannot cause one. */
+/** Runs `status` against an address. The default timeout is long, so that a busy machine cannot cause a timeout. */
 async function ask(address: string, ...flags: string[]) {
   const { out, code } = await run(["status", address, "--json", "--timeout", "60000", ...flags], {
     network: nodeNetwork,
@@ -108,7 +108,7 @@ test.each([
   expect((await run(["status", address], { network: nodeNetwork })).out).toMatch(/^[ -~\n]+$/);
 });
 
-test("garbage in response to the optional commands costs only the details", async () => {
+test("garbage in response to the optional commands loses only the details, not the state", async () => {
   const address = await tcp((socket, word) =>
     socket.end(word === "srvr" ? leaderResponse(word) : "server.1=\0\nserverId=x"),
   );

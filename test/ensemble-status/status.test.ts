@@ -151,7 +151,7 @@ describe("the prediction", () => {
     expect((await status({ ...healthy, zk3: writing })).next?.doubts).toEqual(["writes"]);
   });
 
-  test("assumes that a member that was not given is current, says so, and does not contact it", async () => {
+  test("assumes that an unlisted member is up to date, reports the assumption, and does not contact the member", async () => {
     const result = await status({ zk1, zk3: freshLeader });
     expect(result).toMatchObject({
       code: 0,
@@ -170,7 +170,7 @@ describe("the prediction", () => {
     expect(await status({ zk3: srvrOnly(zk3) })).toMatchObject({ code: 0, quorum: null, next: null });
   });
 
-  test("follows groups and weights", async () => {
+  test("takes groups and weights into account", async () => {
     const groups = ["version=0", "group.1=1:2:3\nweight.1=3\nweight.2=0\nweight.3=1\nversion=0"] as const;
     const hosts = {
       zk1: recorded("follower", asSid(1), groups),
@@ -266,7 +266,7 @@ describe("a failure", () => {
     expect(result.notes).toContainEqual({ kind: "followers-missing", synced: 1, followers: 2 });
   });
 
-  test("of an observer costs no voter", async () => {
+  test("of an observer does not reduce the number of spare voters", async () => {
     expect(await status({ ...healthy, zk4: stopped })).toMatchObject({
       code: 1,
       quorum: { mayFail: 1 },

@@ -14,7 +14,7 @@ test.each([
   ["explode", undefined],
   ["x", undefined],
   ["", undefined],
-])("%s is probably %s", (word, meant) => {
+])("the closest known word to %s is %s", (word, meant) => {
   expect(findClosestWord(word, known)).toBe(meant);
 });
 
@@ -54,7 +54,7 @@ test("a system's name is resolved to the protocol it uses", () => {
   ]);
 });
 
-test("a part that many names share gets no suggestion", () => {
+test("a substring that many names share gets no suggestion", () => {
   const all = ["kafka-a", "kafka-b", "kafka-c", "kafka-d"];
   expect(unknownNameErrorCode("step", "kafka", all)).toEqual(["unknownOf", "step", '"kafka"', all]);
 });

@@ -4,7 +4,7 @@ import { expect, test } from "vitest";
 import { builtinScenarios } from "../../src/scenario/importers/builtin-scenarios.ts";
 import { chineseTexts } from "./chinese-messages.ts";
 
-/** Six characters or more in a row: part of a sentence. */
+/** Matches six or more Chinese characters in a row, which are taken to be part of a sentence. */
 const phrases = /\p{Script=Han}{6,}/gu;
 
 test.each(["commands", "quick"])("the main bundle has no Chinese except in the built-in scenarios: %s", (name) => {

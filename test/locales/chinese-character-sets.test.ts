@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
 import { chineseTexts } from "./chinese-messages.ts";
 
-// A character of the other script is easily overlooked: simplified Chinese is what GB 2312 has, traditional what
-// Big5 has.
+// A character from the wrong script is easy to overlook. This test defines simplified Chinese as the characters in GB
+// 2312, and traditional Chinese as those in Big5.
 
 const scripts = [
   ["zh-CN", "gbk", [0xb0, 0xf7]],
@@ -22,7 +22,7 @@ test.each(scripts)("the messages in %s use only that script's characters", (lang
   }
 });
 
-/** What the pairs of bytes with these first bytes stand for; of GBK, the part that is GB 2312. */
+/** Returns the two-byte characters whose lead byte is from `first` to `last`. For GBK, it covers only GB 2312. */
 function charactersOf(encoding: string, first: number, last: number): Set<string> {
   const decoder = new TextDecoder(encoding);
   const characters = new Set<string>();

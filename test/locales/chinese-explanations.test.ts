@@ -25,10 +25,10 @@ describe("an explanation in Chinese", () => {
   });
 });
 
-describe("the marks in Chinese", () => {
+describe("Chinese output uses full-width punctuation", () => {
   test.each(readdirSync(golden, { recursive: true, encoding: "utf8" }).filter(isChinese))("%s", (file) => {
     const text = readFileSync(join(golden, file), "utf8");
-    // Latin notation keeps its own: votes, and "2: (2, 8)" in a table.
+    // Notation in Latin characters keeps ASCII punctuation: votes, and "2: (2, 8)" in a table.
     expect(text).not.toMatch(/\p{Script=Han}[,:;()]|[,:;()]\p{Script=Han}|\)[,:;]/u);
     expect(text).not.toMatch(/[，：；（、。] +[^ │]/);
   });
@@ -45,7 +45,7 @@ const groups = [
   "steps: [{ start: [1, 2] }]",
 ];
 
-// What no built-in scenario comes to.
+// Situations that no built-in scenario reaches.
 const cases: [about: string, scenario: string[], en: string, zhCN: string, zhTW: string][] = [
   [
     "all servers being down",
@@ -55,14 +55,14 @@ const cases: [about: string, scenario: string[], en: string, zhCN: string, zhTW:
     "沒有 Leader：有投票權的伺服器都不在線。",
   ],
   [
-    "a leader that nobody can hear",
+    "a leader that is cut off by a partition",
     [...leader3, "steps: [{ partition: [[1, 2], [3]] }]"],
     "S3  not heard: a network partition blocked its vote; its vote would have won (zxid 9 > 8)",
     "S3  没有收到它的选票：网络分区把它隔开了（如果收到，它会胜出，zxid 9 > 8）",
     "S3  沒有收到它的選票：網路分割把它隔開了（如果收到，它會勝出，zxid 9 > 8）",
   ],
   [
-    "the winner of those that could be heard",
+    "the winner among the reachable servers",
     [...leader3, "steps: [{ partition: [[1, 2], [3]] }]"],
     "Among the servers that voted for S2, epochs and zxids were equal, and S2 had the higher sid.",
     "投它的服务器中，epoch、zxid 都相同，它的 sid 更大。",
@@ -97,14 +97,14 @@ const cases: [about: string, scenario: string[], en: string, zhCN: string, zhTW:
     "沒有 Leader：在線的伺服器（S1、S2）只能湊成 1/3 組，需要 2 組（組 1 的權重為 1/1，需要 1；組 2 的權重為 1/2，需要 2；組 3 的權重為 0/1，需要 1）。",
   ],
   [
-    "a step that elects nobody, and what was expected",
+    "an unmet expectation after a step without an election",
     [...leader3, "steps: [{ write: 3 }]", "expect: { leader: 1 }"],
     "Expected leader S1, found S3.",
     "预期 Leader 是 S1，实际是 S3。",
     "預期 Leader 是 S1，實際是 S3。",
   ],
   [
-    "a step that the facts do not show",
+    "a write step that causes no election",
     [...leader3, "steps: [{ write: 3 }]"],
     "3 transactions are written.",
     "写入 3 个事务。",

@@ -4,7 +4,9 @@ import { isSimplified, traditionalModule } from "../../src/build/generate-tradit
 
 const folder = join(import.meta.dirname, "../../src");
 
-/** The sources of all texts in simplified Chinese, and what the build makes of them in traditional Chinese. */
+/**
+ * The source of every simplified Chinese message file, and the traditional Chinese that the build generates from it.
+ */
 export const chineseTexts = readdirSync(folder, { recursive: true, encoding: "utf8" })
   .filter((file) => isSimplified.test(file))
   .map((file) => ({ file, source: readFileSync(join(folder, file), "utf8") }))

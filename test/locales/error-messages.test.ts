@@ -14,7 +14,7 @@ import { phrasesZhCN as phrasesZhTW } from "../../src/locales/zh-CN/error-messag
 };
 import { phrasesZhCN } from "../../src/locales/zh-CN/error-message-fragments.ts";
 
-/** One of each kind, with something to tell of. */
+/** Requires one sample of each code in the union, with its arguments. */
 type Samples<Union extends readonly [string, ...unknown[]]> = { readonly [Each in Union as Each[0]]: Each };
 
 const word = '"fial"';
@@ -298,13 +298,13 @@ const parts: Samples<MessagePart> = {
   EFBIG: ["EFBIG"],
 };
 
-/** Simplified characters, each with the traditional one. */
+/** Pairs of a simplified character and its traditional form. */
 const characters =
   "务務 选選 应應 为為 实實 际際 现現 个個 过過 项項 错錯 误誤 没沒 写寫 时時 间間 组組 类類 显顯 从從 标標 输輸 动動 启啟 机機 内內 请請 场場 数數 档檔 层層 参參 给給 结結 权權 单單 长長 读讀 对對 与與 两兩 号號 后後 头頭 执執 断斷".split(
     " ",
   );
 
-/** Every name and number that a text tells of, in its order or another. */
+/** Returns the names and numbers in a message, sorted so that word order does not matter. */
 function facts(text: string): string[] {
   return (text.match(/"[^"]*"|0x[0-9a-f]+|\d+|--\w+|zk-elect \w+|[a-z]+[A-Z]\w+|servers\[\d+\]|`\w+`/g) ?? []).sort();
 }
@@ -319,11 +319,11 @@ describe.each<[Language, MessagePartCatalog]>([
     expect(text).not.toMatch(/undefined|\[object|NaN/);
     expect(text).not.toBe(formatErrorCode(fault));
     expect(facts(text)).toEqual(facts(formatErrorCode(fault)));
-    // What Chinese ends or parts its clauses with is Chinese, too.
+    // Punctuation after a Chinese character must be full-width.
     expect(text).not.toMatch(/\p{Script=Han}[,;:?!()]/u);
   });
 
-  // What the user wrote has no language.
+  // "written" only quotes the user's input, so it is not translated.
   test.each(Object.entries(parts).filter(([key]) => key !== "written"))("formats the phrase %s", (key, part) => {
     const text = formatByCode(translated, part);
     expect(text).toMatch(/\p{Script=Han}/u);
@@ -347,7 +347,7 @@ describe.each<[Language, MessagePartCatalog]>([
   });
 });
 
-describe("sids", () => {
+describe("the error for an unknown server lists the known sids", () => {
   test.each<[Language, string[]]>([
     ["en", ["no server 9; the only server is 1", "no server 9; servers are 1, 2", "no server 9; servers are 1, 3, …"]],
     ["zh-CN", ["没有服务器 9；只有服务器 1", "没有服务器 9；现有服务器 1、2", "没有服务器 9；现有服务器 1、3……"]],
@@ -372,7 +372,7 @@ test("every error message belongs to an error that the program can raise", () =>
   );
   const source = finders.map((file) => readFileSync(join(root, file), "utf8")).join("\n");
   const keys = [...Object.keys(en), ...Object.keys(phrases).filter((key) => !/^E[A-Z]+$/.test(key))];
-  // As the head of a fault or phrase, or where its name alone stands for it.
+  // A code is used either as the first item of an error or phrase tuple, or as a plain string.
   const uses = source.matchAll(
     /(?<=\[|refuse\()"([^"\n]+)(?=")|(?<=[:=] )"([^"\n]+)(?="[ ,)])|(?<=, )"([^"\n]+)(?="\))/g,
   );

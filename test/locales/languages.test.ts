@@ -16,7 +16,7 @@ test.each([
   ["zh_HK", "zh-TW"],
   ["zh-Hant", "zh-TW"],
   ["zh_Hans_CN", "zh-CN"],
-])("the locale %j is %s", (locale, language) => {
+])("the locale %j selects the language %s", (locale, language) => {
   expect(languageOfLocale(locale)).toBe(language);
 });
 
@@ -62,7 +62,7 @@ test.each([
     "写入 1 个事务，在下一步之前只有 Leader 自己有",
     "寫入 1 個交易，在下一步之前只有 Leader 自己有",
   ],
-])("a step that writes %j says so in every language", (write, ...texts) => {
+])("a scenario step that writes %j is described in every language", (write, ...texts) => {
   expect(
     (["en", "zh-CN", "zh-TW"] as const).map((language) =>
       tableMessagesOf(language)

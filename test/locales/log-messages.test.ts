@@ -19,7 +19,7 @@ const kinds = [
   "older-config",
 ] as const;
 
-/** Sentences with what they may tell of. */
+/** Returns the messages about logs, formatted with sample arguments. */
 function texts(words: LogMessages): string[] {
   return [
     ...kinds.map((kind) => words.warning({ kind, args: [3, "zookeeper-2.log"] })),

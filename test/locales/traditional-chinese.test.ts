@@ -3,7 +3,7 @@ import { traditional, traditionalModule } from "../../src/build/generate-traditi
 import { builtinScenarios } from "../../src/scenario/importers/builtin-scenarios.ts";
 import { chineseTexts } from "./chinese-messages.ts";
 
-/** Words of the mainland, in traditional characters. Taiwan has others for them. */
+/** Mainland Chinese terms, written in traditional characters. Taiwan uses different terms. */
 const mainland = [
   ...["服務器", "集群", "節點數據", "數據", "事務", "會話", "進程", "線程", "程序", "內存", "緩存", "硬盤", "磁盤"],
   ...["網絡", "協議", "端口", "地址", "客戶端", "帶寬", "鏈接", "防火墻", "丟包", "分割槽", "分區", "隊列", "軟件"],
@@ -37,7 +37,7 @@ test("traditional Chinese contains no mainland vocabulary", () => {
   ];
   const found = texts.flatMap(([where, text]) =>
     text
-      // Has a word of the mainland in it, and is Taiwan's own.
+      // This is the correct term in Taiwan, although it contains the mainland term 算法.
       .replaceAll("演算法", "")
       .split("\n")
       .flatMap((line) => mainland.filter((word) => line.includes(word)).map((word) => [where, word, line])),
@@ -46,13 +46,21 @@ test("traditional Chinese contains no mainland vocabulary", () => {
 });
 
 test.each([
-  ["words of Taiwan", "服务器 3 宕机，集群里还有 4 台在线", "伺服器 3 當機，叢集裡還有 4 台在線"],
+  ["terms that differ in Taiwan", "服务器 3 宕机，集群里还有 4 台在线", "伺服器 3 當機，叢集裡還有 4 台在線"],
   ["a word that is part of a longer one", "网络分区后，这个分区没有 Leader", "網路分割後，這個分割區沒有 Leader"],
-  ["words that run into each other", "这不影响应答，现在线程都存在线索", "這不影響回應，現在執行緒都存在線索"],
-  ["a word after what OpenCC takes for one", "提交 2 个事务，最多只有 1 个", "提交 2 個交易，最多只有 1 個"],
-  ["words that stay English, set off by blanks", "它的会话过期；会话超时", "它的 session 過期；session 逾時"],
+  [
+    "adjacent words whose characters spell another term",
+    "这不影响应答，现在线程都存在线索",
+    "這不影響回應，現在執行緒都存在線索",
+  ],
+  ["words that OpenCC would split wrongly", "提交 2 个事务，最多只有 1 个", "提交 2 個交易，最多只有 1 個"],
+  [
+    "terms that are written in English, with spaces around them",
+    "它的会话过期；会话超时",
+    "它的 session 過期；session 逾時",
+  ],
   ["quotation marks", "“zxid 更大的‘总是’当选”", "「zxid 較大的『總是』當選」"],
-  ["what is not Chinese, as it is", '"(1, 8) “en”\\n"', '"(1, 8) 「en」\\n"'],
+  ["text that is not Chinese", '"(1, 8) “en”\\n"', '"(1, 8) 「en」\\n"'],
 ])("the conversion handles %s", (_, simplified, expected) => {
   expect(traditional(simplified)).toBe(expected);
 });

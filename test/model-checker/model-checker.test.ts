@@ -18,7 +18,7 @@ function grid(size: number): Model {
   };
 }
 
-/** A grid that runs out of ids after this many actions. */
+/** Returns a grid that runs out of ids after the given number of actions. */
 function overflowingGrid(actions: number): Model {
   const model = grid(10);
   let left = actions;

@@ -9,8 +9,10 @@ export const zooKeeperScenarios = builtinScenarios().flatMap(({ name, protocol }
 );
 
 /**
+ * Runs a scenario with the user's changes, as the page does.
+ *
  * @param scenario the name of a built-in scenario, or a scenario
- * @param changes the changes as the address writes them
+ * @param changes the changes in the format of the page's URL
  */
 export function runOnPage(scenario: string | object, changes = ""): Run {
   const { zkElectEngine } = globalThis as unknown as { zkElectEngine: Engine };

@@ -23,7 +23,8 @@ export function findOverlaps() {
       }
     }
   };
-  // The board's headings and the footer stay in place while other content scrolls under them, so each has its own group.
+  // The election table's headings and the footer stay in place while other content scrolls under them, so each is
+  // checked as a separate group.
   for (const picture of document.querySelectorAll("svg")) {
     const texts = measure(picture.querySelectorAll("text"));
     const frame = picture.getBoundingClientRect();

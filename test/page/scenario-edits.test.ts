@@ -29,7 +29,7 @@ function offeredChange({ presence = [], moment }: Scene, sids: readonly number[]
 
 test.each(
   zooKeeperScenarios,
-)("a change in any scene of %s keeps the past and happens in the millisecond shown", (name) => {
+)("a change in any scene of %s keeps the earlier events and happens in the millisecond shown", (name) => {
   const original = runOnPage(name);
   const { scenes, columns } = original.animation("en");
   const sids = columns.map((column) => Number(column.slice(1)));
@@ -45,7 +45,8 @@ test.each(
     const shownLines = before.slice(0, Math.max(...scene.cells.map(({ line = 1 }) => line)));
     const [shown, past] = [visible(shownLines), visible(after.slice(0, inserted))];
     expect(past.slice(0, shown.length), where).toEqual(shown);
-    // A step cannot begin within a millisecond, so the rest of the one that is shown still happens.
+    // A scenario step cannot begin in the middle of a millisecond, so the remaining events of that millisecond still
+    // happen.
     const lastMs = shownLines.findLast(({ type }) => ["step", "state", "vote", "phase"].includes(type))?.t;
     expect(
       past.slice(shown.length).filter(({ t }) => t !== lastMs),
@@ -68,7 +69,7 @@ test("the YAML of a changed run is as short as a handwritten scenario", () => {
   );
 });
 
-test("later steps of the scenario lose the servers for which they have become impossible", () => {
+test("a server is removed from later scenario steps that a change has made impossible for it", () => {
   expect(stepsOf("five-server-restart", "fail-3@0")).toEqual([{ fail: [3] }, { fail: [5] }]);
   expect(stepsOf("five-server-restart", "fail-3@0,fail-5@1")).toEqual([{ fail: [3] }, { fail: [5] }]);
   expect(stepsOf("partition", "heal@2-0ms").filter((step) => "heal" in step)).toHaveLength(1);

@@ -5,13 +5,13 @@ import { type JsonLine, runOnPage, traceOf, zooKeeperScenarios } from "./engine.
 import { readPageData } from "./page-data.ts";
 
 const scenesOf = (scenario: string | object, changes = "") => runOnPage(scenario, changes).animation("en").scenes;
-/** Lists the flights of a scene by sid, for clusters whose sids start at 1. */
+/** Lists the messages in flight in a scene by sid, for clusters whose sids start at 1. */
 const flightsOf = (scene: Scene | undefined) =>
   scene?.flights?.map(({ from, to, fate }) => `${from + 1}>${to + 1} ${fate}`).sort();
 
 test.each(
   zooKeeperScenarios,
-)("every vote that arrives in the animation of %s is in the trace, with that fate", (name) => {
+)("every vote that arrives in the animation of %s is in the trace, with the same outcome", (name) => {
   const page = runOnPage(name);
   const { scenes, columns } = page.animation("en");
   const trace = traceOf(page);
@@ -36,7 +36,7 @@ test.each(
   }
 });
 
-test("the default scenario shows votes that are sent, lose, win and are counted", () => {
+test("the default scenario shows votes being sent, rejected, adopted and counted", () => {
   expect(scenesOf("five-server-restart").slice(3, 8).map(flightsOf)).toEqual([
     ["1>2 sent", "1>4 sent", "2>1 sent", "2>4 sent", "4>1 sent", "4>2 sent"],
     ["4>1 rejected", "4>2 rejected"],
@@ -46,7 +46,7 @@ test("the default scenario shows votes that are sent, lose, win and are counted"
   ]);
 });
 
-test("the count fills up to the quorum, and then the leader waits", () => {
+test("the vote count rises to the quorum, and then the winning candidate waits", () => {
   const scenes = scenesOf("five-server-restart").slice(3, 9);
   const counts = scenes.map(
     ({ tallies: [first] = [] }) => `${first?.candidate ?? "each"} ${first?.have}/${first?.need}`,
@@ -72,7 +72,7 @@ test("a server that starts late gets replies that name the leader", () => {
   expect(flightsOf(joined)).toEqual(["1>4 reply", "2>4 reply", "3>4 reply"]);
 });
 
-test("each scene has the last writes of its own moment", () => {
+test("each scene shows the servers' last writes at the time of that scene", () => {
   const writes = scenesOf("partition").map((scene) => scene.writes?.join(""));
   expect([writes[0], writes[1], writes.at(-1)]).toEqual(["88888", "99888", "88888"]);
 });
@@ -124,7 +124,7 @@ test.each([
       canHeal: true,
     },
   ],
-  // Overlapping groups are one side, in which S1 and S3 lack their link.
+  // Overlapping groups form one side, in which the link between S1 and S3 is cut.
   [
     [{ partition: [[1, 2], [2, 3], [4]] }],
     { sides: [[0, 1, 2], [3]], cuts: [{ from: 0, to: 2, isOneWay: false }], canHeal: true },

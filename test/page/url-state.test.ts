@@ -6,7 +6,7 @@ test.each([
   "#show=partition",
   "#show=3&scene=5&server=4&lang=zh-CN",
   "#changes=zxid-4-1:9,cut-1-2@2-1ms,heal@3&scene=2",
-])("the address %s is written as it is read", (fragment) =>
+])("the URL fragment %s is unchanged after parsing and formatting", (fragment) =>
   expect(formatAddress(parseAddress(fragment))).toBe(fragment));
 
 test("a malformed change does not affect its neighbours", () => {

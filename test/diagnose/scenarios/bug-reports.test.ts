@@ -1,4 +1,4 @@
-/** What trouble reports have in common: a few lines around the fault, copied by hand, the start script's among them. */
+/** Tests input as it appears in bug reports: a few pasted lines around the fault, often with start script output. */
 import { describe, expect, test } from "vitest";
 import type { Finding } from "../../../src/diagnose/model/finding.ts";
 import { run } from "../../cli/fake-io.ts";
@@ -7,7 +7,7 @@ import { diagnosed } from "../support/rule-tester.ts";
 
 const kindsIn = async (text: string) => (await diagnosed({ "zookeeper-1.log": text })).findings.map(({ kind }) => kind);
 
-/** By the program, which looks at the end of a log, too. */
+/** Returns the findings of the `diagnose` command, which also checks how each log ends. */
 async function toldOf(files: Record<string, string>): Promise<Finding[]> {
   const { out } = await run(["diagnose", ...Object.keys(files), "--json"], { files });
   return (JSON.parse(out) as { findings: Finding[] }).findings;
@@ -29,7 +29,7 @@ describe("an error from a start script", () => {
     ["/conf/java.env: line 2: syntax error: unexpected end of file", "aborted"],
   ])("is reported unless the server starts anyway: %s", async (line, kind) => {
     expect(await kindsIn(`Preparing\n${line}\n`)).toEqual([kind]);
-    // One that goes on has started the server all the same.
+    // If the script continues and the server starts, the error is not a fault.
     expect(await kindsIn(`Preparing\n${line}\n${start}`)).toEqual([]);
   });
 
@@ -184,7 +184,7 @@ test("a log line is read wherever a mail program wrapped it", async () => {
   ] as Said).split("\n");
   const quoted = (text: string) => text.replace(/^(?=.)/gm, "> ");
   expect(await findingsOf({ "mail.txt": lines.join("\n") })).toEqual(["error cannot-follow [3] mail.txt:1"]);
-  // The line of a message is the one in which it begins.
+  // The evidence points to the line on which the message begins.
   const known = expect.stringMatching(/^error cannot-follow \[3\] mail\.txt:[12]$/);
   for (const [at, line] of lines.slice(0, 2).entries()) {
     for (const { index } of line.slice(0, -1).matchAll(/(?<=.{45}) (?=\S)/g)) {

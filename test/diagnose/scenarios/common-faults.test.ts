@@ -2,15 +2,14 @@ import { describe, expect, test } from "vitest";
 import { cfg, findingsOf, heard, logOf, refused, type Said } from "../support/log-builder.ts";
 import { diagnosed } from "../support/rule-tester.ts";
 
-// Every cause of which field reports tell, by the lines that ZooKeeper's source writes; the numbers are the order of
-// how often they were found.
+// Tests each cause that appears in reports of real failures, using the log messages in ZooKeeper's source.
 
 const three = { "zoo.cfg": cfg([1, 2, 3]) };
 const looking: Said = [0, "LOOKING"];
 const following: Said = [1, "FOLLOWING"];
 const broadcast: Said = [2, "Peer state changed: following - broadcast"];
 
-/** Tries to reach a peer for a time, once a second. */
+/** Returns one log entry per second, from second `from` to second `to` inclusive. */
 const tries = (from: number, to: number, each: (seconds: number) => Said): Said[] =>
   Array.from({ length: to - from + 1 }, (_, at) => each(from + at));
 

@@ -1,9 +1,9 @@
-/** Ensembles as people deploy them: each once right, and with the mistakes that are often made. */
+/** Tests typical deployments, each in a correct form and with common mistakes. */
 import { describe, expect, test } from "vitest";
 import { run } from "../../cli/fake-io.ts";
 import { cfg } from "../support/log-builder.ts";
 
-/** The exit code, and what people are told of. */
+/** Returns the exit code, followed by the kinds of the reported errors and warnings, or by the error output. */
 async function told(files: Readonly<Record<string, string>>, given = Object.keys(files)): Promise<string> {
   const { out, code, err } = await run(["diagnose", ...given, "--json"], { files });
   if (out === "") return `${code} ${err}`;
@@ -24,13 +24,17 @@ done
 `;
 
   test.each([
-    ["one that counts", script("1 2 3", "$n").replace("coord-a:", "coord-1:").replace("coord-b:", "coord-2:"), "0"],
-    ["from 0", script("0 1 2", "$((n + 1))"), "0"],
-    ["with one id for all", script("1 2 3", "1"), "1 duplicate-sid"],
-    ["without a network, in which alone there are names", script("1 2 3", "$n", ""), "1 no-such-host"],
-    ["whose network is joined later", `${script("1 2 3", "$n", "")}docker network connect coord coord-1\n`, "0"],
-    ["with links", script("1 2 3", "$n", "--link coord-a"), "0"],
-  ])("is evaluated: %s", async (_, text, expected) => {
+    [
+      "the ids count from 1",
+      script("1 2 3", "$n").replace("coord-a:", "coord-1:").replace("coord-b:", "coord-2:"),
+      "0",
+    ],
+    ["the names count from 0 and the ids from 1", script("0 1 2", "$((n + 1))"), "0"],
+    ["all containers have the same id", script("1 2 3", "1"), "1 duplicate-sid"],
+    ["there is no network, so container names do not resolve", script("1 2 3", "$n", ""), "1 no-such-host"],
+    ["the network is connected later", `${script("1 2 3", "$n", "")}docker network connect coord coord-1\n`, "0"],
+    ["the containers use --link", script("1 2 3", "$n", "--link coord-a"), "0"],
+  ])("is checked if %s", async (_, text, expected) => {
     expect(await told({ "start.sh": text })).toBe(expected);
   });
 });
@@ -55,7 +59,7 @@ describe("a compose file with variables in other files", () => {
       told({ "compose.yml": text, "common.env": env }, ["compose.yml"]);
     expect(await with_(`ZOO_SERVERS=${list}\n`)).toBe("0");
     expect(await with_(`ZOO_SERVERS=${list.replace("coord-c", "coord-d")}\n`)).toBe("1 no-such-host");
-    // What a service has itself counts for more.
+    // A service's own `environment` overrides its `env_file`.
     expect(await with_(`ZOO_SERVERS=${list}\nZOO_MY_ID=1\n`)).toBe("0");
     const listed = compose("    env_file: common.env\n    environment:\n      - ZOO_MY_ID=NUMBER\n");
     expect(await with_(`ZOO_SERVERS=${list}\nZOO_MY_ID=1\n`, listed)).toBe("0");
@@ -115,12 +119,12 @@ spec:
   const own = `\${HOSTNAME##*-}`;
 
   test.each([
-    ["from 1", manifest(1, `$((${own} + 1))`), "0"],
-    ["from 0", manifest(0, own), "0"],
-    ["from 0, where the lines count from 1", manifest(1, own), "1 not-in-list"],
-    ["and that has more pods than lines", manifest(1, `$((${own} + 1))`, 5), "1 not-in-list"],
-    ["by a way that is not known", manifest(1, "$(cat /etc/coord-id)"), "0"],
-  ])("has its ids checked against the server lines: %s", async (_, text, expected) => {
+    ["both count from 1", manifest(1, `$((${own} + 1))`), "0"],
+    ["both count from 0", manifest(0, own), "0"],
+    ["the ids count from 0 and the lines from 1", manifest(1, own), "1 not-in-list"],
+    ["there are more pods than lines", manifest(1, `$((${own} + 1))`, 5), "1 not-in-list"],
+    ["the ids cannot be determined", manifest(1, "$(cat /etc/coord-id)"), "0"],
+  ])("has its ids checked against the server lines if %s", async (_, text, expected) => {
     expect(await told({ "coord.yaml": text })).toBe(expected);
   });
 

@@ -18,7 +18,7 @@ async function report(files: Record<string, string>): Promise<string> {
   return out.replace(/\s+/g, " ");
 }
 
-test("a running server that calls removed servers has an old list, however briefly it calls them", async () => {
+test("a running server that tries to connect to removed servers has an old list, however briefly it tries", async () => {
   const calls = [looking, refused(1, 4), refused(6, 5)];
   const findingsAfter = async (...before: Said[]) =>
     (await diagnosed({ "zoo.cfg": threeServers, "zk1.log": logOf(1, ...before, ...calls) })).findings;
@@ -26,7 +26,7 @@ test("a running server that calls removed servers has an old list, however brief
   expect(kindsOf(await findingsAfter(starts(0, 1)))).not.toContain("old-list");
 });
 
-test("an observer is not said to follow", async () => {
+test("an observer is not reported as a follower", async () => {
   const observes: Said[] = [
     looking,
     heard(0.5, 3, "LEADING"),
@@ -51,7 +51,7 @@ test("a smaller id in a broken connection is a member, because the server opened
   expect(service.unlogged).toContain(2);
 });
 
-test("a failed connection without an exception is not called refused", async () => {
+test("a failed connection without an exception is not reported as refused", async () => {
   const calls = keepsCalling(2, 3).map(([seconds, message]): Said => [seconds, message]);
   const { findings } = await diagnosed({ "zk1.log": logOf(1, looking, newElection(1), ...calls) });
   expect(findings).toMatchObject([{ kind: "no-quorum", missing: [{ why: "other" }, { why: "other" }] }]);
@@ -85,7 +85,7 @@ test.each([
   expect(code === 1).toBe(isEvent);
 });
 
-test("a dead thread is over once the same process follows again, unless the disk is full", async () => {
+test("a dead thread is a past problem once the same process follows again, unless the disk is full", async () => {
   const dies = (exception: string): Said => [-5, "Severe unrecoverable error, from thread : SyncThread:1", exception];
   const findingsOf = async (...said: Said[]) => {
     const own = said.map(([seconds, ...rest]): Said => [seconds + 10, ...rest]);
@@ -115,7 +115,7 @@ test("a leader's timeout is only a symptom if its follower cannot write the epoc
   expect(kindsOf(explained)).toContain("never-synchronised");
 });
 
-test("a server whose vote receiver died is not also reported for hearing no peer", async () => {
+test("a server whose vote receiver died is not also reported for receiving no votes", async () => {
   const dies: Said = [0, "Exception occurred from thread WorkerReceiver[myid=1]", "java.nio.BufferUnderflowException"];
   const { findings, explained } = await diagnosed({
     "zoo.cfg": threeServers,

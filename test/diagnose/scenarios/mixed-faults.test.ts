@@ -296,7 +296,7 @@ test("a server that missed the election is reported as waiting for its next retr
   expect(await found(60)).toMatchObject([
     { kind: "left-out", sids: [4], leader: 3, why: { is: "waits", asksInMs: 40_500 } },
   ]);
-  // It has asked since there is a leader.
+  // If S4 has retried since the leader was elected, it is no longer just waiting.
   const [early] = await found(20);
   expect(early).toMatchObject({ sids: [4] });
   expect(early).not.toMatchObject({ why: { is: "waits" } });

@@ -1,4 +1,4 @@
-/** Servers under several names: pods that count from 0, and hosts whose names have other addresses elsewhere. */
+/** Tests servers with several names: pods numbered from 0, and names that resolve differently on different hosts. */
 
 import { expect, test } from "vitest";
 import type { Diagnosis } from "../../../src/diagnose/model/diagnosis.ts";
@@ -36,7 +36,7 @@ const follower = logOf(
 );
 const hosts = (own: string) => `[root@zk3 ~]# cat /etc/hosts\n127.0.0.1 localhost\n10.0.0.1 zk1\n${own} zk3\n`;
 
-test("a follower that uses a wrong address for the leader is told the right one", async () => {
+test("if a follower uses a wrong address for the leader, the finding has the right one", async () => {
   const cut = { kind: "cannot-follow", leader: 3, address: "zk3/10.0.0.33:2888" };
   const elsewhere = { name: "zk3", address: "10.0.0.3" };
   expect(await told({ "zk1.log": follower })).toMatchObject({ code: 1, found: [cut] });
@@ -64,7 +64,7 @@ test("status output and a pod list take their server ids from a log", async () =
   const all = [answer(0, "follower"), answer(1, "follower"), answer(2, "leader")].join("");
   const well = { code: 0, service: { leader: 3, following: [1, 2] }, found: [] };
   expect(await told({ "status.txt": `${pods}${all}`, "zk-1.log": log })).toMatchObject(well);
-  // Without the first pod only the log tells from where they count.
+  // Without pod 0, only the log shows how pod numbers map to server ids.
   const two = `${answer(1, "follower")}${answer(2, "leader")}`;
   expect(await told({ "status.txt": two, "zk-1.log": log })).toMatchObject({ code: 0, service: { leader: 3 } });
 });

@@ -6,14 +6,14 @@ import type { Finding } from "../../../src/diagnose/model/finding.ts";
 import { runIn } from "../../cli/fake-io.ts";
 import { diagnosed, diagnosedFolder } from "../support/rule-tester.ts";
 
-// Logs of real servers. What was wrong with them is known, and most were well.
+// Logs recorded from real servers. The fault in each recording is known, and many have none.
 
 const folder = join(import.meta.dirname, "../../../fixtures/logs");
 
 interface Expected {
   readonly kind: Finding["kind"];
   readonly sids: readonly number[];
-  /** A line that proves it. */
+  /** The file that contains the evidence line. */
   readonly file: string;
   readonly says: string;
 }
@@ -25,7 +25,7 @@ const silent = "Exception when following the leader";
 const unheard = one("leader-silent", [1, 2], "zookeeper-1.log", silent);
 const notListed = "server.4=127.0.0.1:22804:23804";
 
-/** What is found in the recordings in which something was wrong, in order; in all others, nothing. */
+/** The expected findings, in order, for each recording with a fault. All other recordings must have none. */
 const ill: Record<string, readonly Expected[]> = {
   "3.4.14-pause3-restart": [unheard],
   "3.5.9-restarts-and-pauses": [one("leader-silent", [1], "zookeeper-1.log", silent)],
@@ -43,7 +43,7 @@ const ill: Record<string, readonly Expected[]> = {
     one("duplicate-sid", [2], "zookeeper-3.log", "Exception while listening to address /127.0.0.1:23802"),
   ],
   "epoch-older-than-zxid": [one("database", [1], "zookeeper-1.log", "Unable to load database on disk")],
-  // Two of three groups were killed at last.
+  // Two of the three groups were killed at the end.
   hierarchical: [one("no-quorum", [1, 2, 3, 5], "zookeeper-3.log", "Cannot open channel to 4 at election address")],
   "id-not-in-list": [one("not-in-list", [4], "zookeeper-4.log", "Unexpected exception, exiting abnormally")],
   "leader-port-blocked": [one("cannot-follow", [1, 2], "zookeeper-1.log", "Exception when following the leader")],
@@ -62,7 +62,7 @@ const ill: Record<string, readonly Expected[]> = {
   partition: [one("partition", [1, 5, 2, 3, 4], "zookeeper-2.log", silent)],
   "paused-leader": [unheard],
   "port-taken": [one("cannot-bind", [2], "zookeeper-2.log", "Exception while listening to address /127.0.0.1:23802")],
-  // Server 1 reached 2 by way of a program that held its packets back.
+  // Server 1 connected to server 2 through a proxy that delayed its packets.
   "joined-between-epochs": [one("members-differ", [1], "zoo-1.cfg", "server.2=127.0.0.1:31292:31222")],
   "removed-member": [one("no-quorum", [1], "zookeeper-1.log", "Cannot open channel to 2 at election address")],
   "restored-copy": [one("overwritten", [3], "zookeeper-3.log", "New election. My id = 3, proposed zxid=0x200000015")],
@@ -95,10 +95,10 @@ const ill: Record<string, readonly Expected[]> = {
 describe.each(readdirSync(folder))("%s", (name) => {
   const expected = ill[name] ?? [];
 
-  test(expected.length === 0 ? "is silent" : "names the cause, with its line", async () => {
+  test(expected.length === 0 ? "has no findings" : "has the expected findings and evidence", async () => {
     const { findings: all, looked } = await diagnosedFolder(join(folder, name));
-    // That a server was killed at last, and the others go on, is a note; so is that one was started again and again.
-    // Nor are clocks of other time zones put right here.
+    // Ignore the notes about a server that was killed at the end while the others kept serving, and about repeated
+    // restarts. Also ignore notes about log times, because this test does not correct for time zones.
     const noted: ReadonlySet<string> = new Set(["server-down", "stopped-outside", "other-times"]);
     const findings = all.filter(({ kind, severity }) => !noted.has(kind) || severity !== "note");
     expect(looked.logs).toBeGreaterThan(1);
@@ -113,8 +113,10 @@ describe.each(readdirSync(folder))("%s", (name) => {
   });
 });
 
-/** The program finds more than logs in files, and in logs. */
-test.each(readdirSync(folder).filter((name) => !ill[name]))("%s: the program raises no alarm", async (name) => {
+/** The command also runs checks that `diagnosedFolder` skips, so it could raise false alarms of its own. */
+test.each(
+  readdirSync(folder).filter((name) => !ill[name]),
+)("%s: the diagnose command reports no error or warning", async (name) => {
   const { out } = await runIn(join(folder, name), ["diagnose", ".", "--json"]);
   const { findings } = JSON.parse(out) as Diagnosis;
   expect(findings.filter(({ severity }) => severity !== "note")).toEqual([]);

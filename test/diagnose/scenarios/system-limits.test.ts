@@ -1,4 +1,4 @@
-/** What a machine, another version or another system keeps a server from. */
+/** Tests failures that are caused by the operating system, the JVM or a different ZooKeeper version. */
 import { expect, test } from "vitest";
 import { logOf, type Said } from "../support/log-builder.ts";
 import { diagnosed } from "../support/rule-tester.ts";

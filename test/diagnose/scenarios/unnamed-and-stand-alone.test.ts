@@ -1,4 +1,4 @@
-/** Servers that are no part of the ensemble beside them, or have no name there. */
+/** Tests servers that run standalone next to an ensemble, or whose id or host name is unknown. */
 import { expect, test } from "vitest";
 import { run } from "../../cli/fake-io.ts";
 import { heard, logOf, type Said } from "../support/log-builder.ts";

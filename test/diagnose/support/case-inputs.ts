@@ -5,22 +5,22 @@ import type { Files } from "./test-rule.ts";
 /** A correct configuration of three servers. */
 export const threeServers = cfg([1, 2, 3]);
 
-/** Returns that configuration with more lines, as the only file. */
+/** Returns the three-server zoo.cfg with extra lines, as the only file. */
 export function configWith(...lines: readonly string[]): Files {
   return { "zoo.cfg": cfg([1, 2, 3], ...lines) };
 }
 
-/** Returns that configuration and the log of one server. */
+/** Returns the three-server zoo.cfg and the log of one server. */
 export function serverLog(sid: number, ...said: readonly Said[]): Files {
   return { "zoo.cfg": threeServers, [`zk${sid}.log`]: logOf(sid, ...said) };
 }
 
-/** Returns that configuration and a pasted terminal session. */
+/** Returns the three-server zoo.cfg and a pasted terminal session. */
 export function terminal(...lines: readonly string[]): Files {
   return { "zoo.cfg": threeServers, "paste.txt": `${lines.join("\n")}\n` };
 }
 
-/** Returns one folder per server, each with that configuration and the given content of `myid`. */
+/** Returns one folder per server, each with the three-server zoo.cfg and the given content of `myid`. */
 export function myidFiles(...ids: readonly (number | string)[]): Files {
   return Object.fromEntries(
     ids.flatMap((id, index) => [

@@ -51,7 +51,7 @@ const streams = (rows: readonly Row[]) =>
 
 const documents: Readonly<Record<string, (rows: readonly Row[]) => unknown>> = {
   "Loki's API": (rows) => ({ status: "success", data: { resultType: "streams", result: streams(rows) } }),
-  "Google's console, the newest first": (rows) =>
+  "Google's console (newest first)": (rows) =>
     rows
       .toReversed()
       .map((row) => ({ textPayload: row.line, resource: { labels: { pod_name: pod(row) } }, timestamp: row.at })),
@@ -72,7 +72,7 @@ const documents: Readonly<Record<string, (rows: readonly Row[]) => unknown>> = {
       message: row.line,
     })),
   }),
-  "a query of CloudWatch": (rows) => ({
+  "a CloudWatch query": (rows) => ({
     results: rows.map((row) => [
       { field: "@timestamp", value: row.at },
       { field: "@message", value: row.line },
@@ -80,7 +80,7 @@ const documents: Readonly<Record<string, (rows: readonly Row[]) => unknown>> = {
     ]),
     status: "Complete",
   }),
-  "a query of Azure": (rows) => ({
+  "an Azure query": (rows) => ({
     tables: [
       {
         name: "PrimaryResult",
@@ -91,7 +91,9 @@ const documents: Readonly<Record<string, (rows: readonly Row[]) => unknown>> = {
   }),
 };
 
-test.each(Object.entries(documents))("%s", async (_, write) => {
+test.each(
+  Object.entries(documents),
+)("a JSON export from %s gets the same diagnosis as the original logs", async (_, write) => {
   for (const files of recordings) {
     const expected = await told(files);
     const document = write(rowsOf(files));
@@ -122,7 +124,9 @@ const yaml: Readonly<Record<string, (rows: readonly Row[]) => string>> = {
     }),
 };
 
-test.each(Object.entries(yaml))("%s", async (_, write) => {
+test.each(
+  Object.entries(yaml),
+)("a YAML export from %s gets the same diagnosis as the original logs", async (_, write) => {
   for (const files of recordings)
     expect(await told({ "export.yaml": write(rowsOf(files)) })).toEqual(await told(files));
 });

@@ -102,7 +102,7 @@ describe("times", () => {
     ["2000-03-01 00:00:00,000", "2000-03-01T00:00:00.000Z"],
     ["1970-01-01 00:00:00,000", "1970-01-01T00:00:00.000Z"],
     ["2100-03-01 00:00:00,000", "2100-03-01T00:00:00.000Z"],
-  ])("%s", async (stamp, utc) => {
+  ])("the timestamp %s is parsed as %s", async (stamp, utc) => {
     const record = await at(stamp);
     expect(record?.ms).toBe(Date.parse(utc));
     expect(record?.at).toBe(stamp.replace(/[[\]]/g, ""));

@@ -29,7 +29,7 @@ const texts: [version: string, message: string, entry: Entry][] = [
     heardAs("3.4.6"),
   ],
   [
-    "3.6, from 3.4",
+    "3.6, from a 3.4 server",
     "Notification: my state:LOOKING; n.sid:2, n.state:FOLLOWING, n.leader:3, n.round:0x2, n.peerEpoch:0x1, " +
       "n.zxid:0x100000008, message format version:0x0, n.config version:0x0",
     { ...heardAs("3.6.0"), unversioned: true } as Entry,
@@ -63,7 +63,7 @@ const texts: [version: string, message: string, entry: Entry][] = [
     "Notification: 3 (n.leader), 4294967304 (n.zxid), 2 (n.round), FOLLOWING (n.state), 2 (n.sid), LOOKING (my state)",
     heardAs("3.4.0"),
   ],
-  ["3.3.1, without names", "Notification: 3, 4294967304, 2, 1, LOOKING, FOLLOWING, 2", heardAs("3.4.0")],
+  ["3.3.1, without field names", "Notification: 3, 4294967304, 2, 1, LOOKING, FOLLOWING, 2", heardAs("3.4.0")],
   [
     "3.8, from an observer",
     "Notification: my state:LEADING; n.sid:4, n.state:LOOKING, n.leader:-9223372036854775808, n.round:0x1, " +
@@ -91,7 +91,7 @@ const texts: [version: string, message: string, entry: Entry][] = [
     },
   ],
   [
-    "3.4.6, from a leader whose vote has no election",
+    "3.4.6, from a leader whose vote has no election epoch",
     "Notification: 1 (message format version), 2 (n.leader), 0xffffffffffffffff (n.zxid), 0xffffffffffffffff (n.round), " +
       "LEADING (n.state), 2 (n.sid), 0x1 (n.peerEpoch) LOOKING (my state)",
     {
@@ -129,7 +129,7 @@ const texts: [version: string, message: string, entry: Entry][] = [
     { kind: "proposal", leader: 3, zxid: 8n },
   ],
   [
-    "3.4.0, of an observer",
+    "3.4.0, on an observer",
     "Updating proposal: 3 (newleader), 8 (newzxid), -9223372036854775808 (oldleader), -9223372036854775808 (oldzxid)",
     { kind: "proposal", leader: 3, zxid: 8n },
   ],
@@ -147,9 +147,9 @@ const texts: [version: string, message: string, entry: Entry][] = [
   ["3.5", "New election. My id =  1, proposed zxid=0x10", { kind: "look", zxid: 16n }],
   ["3.4.0", "New election. My id =  1, Proposed zxid = 16", { kind: "look", zxid: 16n }],
   ["3.5", "Restarting Leader Election", { kind: "reconfigured" }],
-  ["3.8, where a server hears of it", "restarting leader election", { kind: "reconfigured" }],
+  ["3.8, when a server is notified of a new configuration", "restarting leader election", { kind: "reconfigured" }],
   [
-    "3.8, of every election that begins anew",
+    "3.8, whenever the election is restarted",
     "Clobbering already-set QuorumCnxManager (restarting leader election?)",
     { kind: "reconfigured" },
   ],
@@ -260,7 +260,7 @@ const texts: [version: string, message: string, entry: Entry][] = [
   ["3.6", "zookeeper.fastleader.maxNotificationInterval=60000", { kind: "interval", which: "max", ms: 60000 }],
 ];
 
-test.each(texts)("%s: %s", async (_, message, entry) => {
+test.each(texts)("a message is parsed (%s): %s", async (_, message, entry) => {
   expect(await said(message)).toEqual([entry]);
 });
 

@@ -9,7 +9,7 @@ import { recordings } from "../support/recordings.ts";
 
 const words = electionPatterns.flatMap((pattern) => pattern.words);
 
-/** Reads a log with the cache (`known`) and without it (`alone`). `apart` counts the cache misses. */
+/** Reads a log with the cache (`known`) and without it (`alone`). `apart` is the number of cache misses. */
 function readBoth(log: string): { known: unknown[]; alone: ParsedLine[]; apart: number } {
   const lines = new LineReader(electionPatterns, []);
   const both = { known: [] as unknown[], alone: [] as ParsedLine[], apart: 0 };
@@ -56,13 +56,16 @@ test("a line is parsed only twice, however often it repeats", () => {
 });
 
 test.each([
-  ["no clock shows it", ["08,070", "08,071", "08,072", "61,000", "0x,000"].map((end) => at(`2026-11-22 09:42:${end}`))],
   [
-    "it is a part of the message",
+    "the timestamp is not a valid time",
+    ["08,070", "08,071", "08,072", "61,000", "0x,000"].map((end) => at(`2026-11-22 09:42:${end}`)),
+  ],
+  [
+    "the timestamp is part of the message",
     [1, 2, 3, 4].map((n) => `Shutdown called. For the reason 2026-11-22 09:42:0${n},070\n`),
   ],
   [
-    "it tells the zone beside another",
+    "the time zone is inferred from a second timestamp",
     [9, 9, 9, 8].map((n) => `{"log":"${at(`2026-11-22 0${n}:42:08,070`).trim()}","time":"2026-11-22T01:42:08Z"}\n`),
   ],
 ])("a line is not cached by its timestamp if %s", (_, lines) => {

@@ -29,7 +29,7 @@ test.each([
   ["$ kubectl logs -n prod --tail 100 pod/quorum-0 -c main", "pod/quorum-0"],
   ["$ docker logs -f coordination_1", "coordination_1"],
   ["[root@zk3 bin]# tail -n 20 zookeeper.out", "zk3"],
-])("%s", async (title, name) => {
+])("the heading %j names the server %s", async (title, name) => {
   const text = bytes(`Hi\n${title}\n\n\`\`\`\n${log}\n`);
   expect(hasServerHeadings(text.split("\n"))).toBe(true);
   for (const size of [7, 1000]) expect(await shown(text, size)).toBe(`Hi\n==> ${name}.log <==\n\n\`\`\`\n${log}\n`);

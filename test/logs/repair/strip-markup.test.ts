@@ -48,30 +48,27 @@ test.each<[string, (text: string) => string]>([
   ["words that grep has coloured", (text) => text.replace(/leader|election/gi, "\x1b[01;31m\x1b[K$&\x1b[m\x1b[K")],
   ["colours as cat -v shows them", eachLine((line) => `^[[32m${line}^[[0m`)],
   ["colours as rsyslog writes them", eachLine((line) => `#033[1;33m${line}#033[0m`)],
-  ["colours as a page shows them", eachLine((line) => `[32m${line}[0;39m`)],
-  ["a page's line breaks", eachLine((line) => `${asPage(line)}<br>`)],
-  ["a page's rows", eachLine((line) => `<div class="line">${asPage(line)}</div>`)],
-  ["a page's source", asPage],
+  ["colour codes as a web page shows them", eachLine((line) => `[32m${line}[0;39m`)],
+  ["HTML line breaks", eachLine((line) => `${asPage(line)}<br>`)],
+  ["an HTML element around each line", eachLine((line) => `<div class="line">${asPage(line)}</div>`)],
+  ["HTML entities", asPage],
   [
-    "the quotes and dashes of a blog",
+    "typographic quotes and dashes",
     (text) =>
       text
         .replace(/'/g, "’")
         .replace(/"(.*?)"/g, "“$1”")
         .replace(/ - /g, " – "),
   ],
-  ["exceptions in the line, from rsyslog", entries("#012", "#011")],
-  ["exceptions in the line, with \\n", entries("\\n", "\\t")],
-  ["exceptions in the line, where line ends became blanks", entries(" ", "")],
+  ["stack traces that rsyslog joined into one line", entries("#012", "#011")],
+  ["stack traces joined into one line with \\n", entries("\\n", "\\t")],
+  ["stack traces joined into one line with spaces", entries(" ", "")],
   ["the text form of aws logs get-log-events", eachLine((line) => `EVENTS\t1795341210900\t${line}\t1795341210612`)],
-  ["words that a mail program moved to the next line", wrapped(78, "")],
-  ["the same, quoted", wrapped(72, "> ")],
-  [
-    "blanks that were doubled where lines were broken",
-    eachLine((line) => line.replace(/(?<=.{60}\S) (?=[\w(])/, "  ")),
-  ],
+  ["lines that a mail program wrapped", wrapped(78, "")],
+  ["lines that a mail program wrapped and quoted", wrapped(72, "> ")],
+  ["double spaces where lines were wrapped", eachLine((line) => line.replace(/(?<=.{60}\S) (?=[\w(])/, "  "))],
   ["a number above each line", (text) => text.replace(/^/gm, "17\n")],
-])("%s", async (_, change) => {
+])("the diagnosis is unchanged by %s", async (_, change) => {
   expect(await told(change)).toEqual(await told((text) => text));
 });
 

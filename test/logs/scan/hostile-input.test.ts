@@ -210,7 +210,7 @@ describe("bytes that are not text", () => {
   });
 });
 
-describe("causes", () => {
+describe("the cause of a log entry", () => {
   test.each([
     [
       "java.net.ConnectException: Connection refused\n\tat a.B.c(B.java:1)",
@@ -221,7 +221,7 @@ describe("causes", () => {
     ["\tat a.B.c(B.java:1)", undefined],
     [unreachable, undefined],
     ["", undefined],
-  ])("%j", async (below, cause) => {
+  ])("is taken from the exception, if any, in the following lines: %j", async (below, cause) => {
     expect((await read(`${unreachable}${below}\n`)).records[0]?.cause).toBe(cause);
   });
 });

@@ -67,18 +67,18 @@ export const exact: Readonly<Record<string, Layout>> = {
     (line) =>
       `${day(line)}-Nov-${line.at.slice(0, 4)} ${time(line)} ${line.level} [${line.thread}] ${className(line)} ${line.message}`,
   ),
-  "ms behind a colon": first(
+  "milliseconds after a colon": first(
     (line) => `${line.at.replace(",", ":")} | ${line.level} | ${line.thread} | ${simple(line)} | ${line.message}`,
   ),
   "ms since 1970": first((line) => `${ms(line)} ${line.level} [${line.thread}] ${simple(line)} - ${line.message}`),
   "seconds since 1970": first(
     (line) => `${ms(line) / 1000} [${line.thread}] ${line.level} ${simple(line)} - ${line.message}`,
   ),
-  "digits alone": first(
+  "a timestamp of digits only": first(
     (line) => `${line.at.replace(/[-: ,]/g, "")} ${line.level} [${line.thread}] ${simple(line)} - ${line.message}`,
   ),
-  "colons between": first((line) => `${line.at}:${line.level}:${line.thread}:${line.message}`),
-  "colons between, the class before the message": first(
+  "colons between the fields": first((line) => `${line.at}:${line.level}:${line.thread}:${line.message}`),
+  "colons between the fields, the class before the message": first(
     (line) => `${line.at}:${line.level}:${simple(line)}:${line.message}`,
   ),
   "fields before the message": first(
@@ -90,7 +90,7 @@ export const exact: Readonly<Record<string, Layout>> = {
     line.message,
     ...line.below,
   ],
-  "the message on a line of its own, behind a name": (line, sid) =>
+  "the message on a line of its own, after a container name": (line, sid) =>
     [`${line.at} ${line.level}`, line.message, ...line.below].map((text) => `zk${sid} | ${text}`),
   "every line twice": (line) => [apache(line), ...line.below].flatMap((text) => [text, text]),
   "every entry twice": (line) => [apache(line), ...line.below, apache(line), ...line.below],
@@ -115,7 +115,7 @@ export const exact: Readonly<Record<string, Layout>> = {
   ),
   "time, thread and message": first((line) => `${line.at} ${line.thread}: ${line.message}`),
   "time and message": first((line) => `${line.at} ${line.message}`),
-  "the source's line at the end": first(
+  "the source location at the end": first(
     (line) =>
       `${line.level} ${line.at} [${line.thread}] ${line.message} (${line.place.replace(/.*@/, "QuorumPeer.java:")})`,
   ),
@@ -224,7 +224,7 @@ export const exact: Readonly<Record<string, Layout>> = {
     message: line.message,
     ...(stack && { thrown: { extendedStackTrace: stack } }),
   })),
-  "JSON behind a container's name": (line, sid) => [
+  "JSON after a container name": (line, sid) => [
     `zoo${sid}  | ${JSON.stringify({ ts: ms(line) / 1000, thread: line.thread, msg: line.message, exception: line.below.join("\n") })}`,
   ],
   CSV: before((line, sid) => `"Nov ${day(line)}, ${line.at.slice(0, 4)} @ ${time(line)}",zk${sid},`),
@@ -255,13 +255,13 @@ export const coarse: Readonly<Record<string, Layout>> = {
     `${line.level === "WARN" ? "WARNUNG" : "INFORMATION"}: ${line.message}`,
     ...line.below,
   ],
-  "java.util.logging behind a container's name": (line, sid) =>
+  "java.util.logging after a container name": (line, sid) =>
     [
       `Nov ${day(line)}, ${line.at.slice(0, 4)} ${Number(line.at.slice(11, 13))}${line.at.slice(13, 19)}\u202fAM ${className(line)} run`,
       `${line.level === "WARN" ? "WARNING" : line.level}: ${line.message}`,
       ...line.below,
     ].map((text) => `zoo${sid}-1  | ${text}`),
-  "journald alone": (line, sid) =>
+  "only journald's timestamp": (line, sid) =>
     [`[myid:${line.myid}] - ${line.level} [${line.thread}:${line.place}] - ${line.message}`, ...line.below].map(
       (text) => `Nov ${day(line)} ${line.at.slice(11, 19)} zk${sid} java[4711]: ${text}`,
     ),
@@ -272,7 +272,7 @@ export const coarse: Readonly<Record<string, Layout>> = {
  */
 export const timeless: Readonly<Record<string, Layout>> = {
   "no time": first((line) => `${line.level} ${line.message} (${className(line)})`),
-  "no time, behind a name": (line, sid) =>
+  "no time, after a container name": (line, sid) =>
     [`${line.level} ${line.message} (${className(line)})`, ...line.below].map((text) => `zk${sid}  | ${text}`),
   "nothing but the message": first((line) => line.message),
 };
@@ -292,5 +292,5 @@ export const names: Readonly<Record<string, (sid: number, line: Logged) => strin
   "grep -Hn": (sid, line) => `zk${sid}/zookeeper.log:${line.at.slice(-3)}:`,
   "RFC 5424": (sid, line) => `<14>1 ${stampOf(line)}Z zk${sid} zookeeper 4711 - - `,
   "journald in Chinese": (sid, line) => `11月 22 ${line.at.slice(11, 19)} zk${sid} java[4711]: `,
-  "a node's folder": (sid) => `/var/log/containers/zk-${sid - 1}_default_zookeeper-4f0c.log:`,
+  "a log path on a Kubernetes node": (sid) => `/var/log/containers/zk-${sid - 1}_default_zookeeper-4f0c.log:`,
 };

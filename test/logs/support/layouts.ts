@@ -15,7 +15,7 @@ const recorded = /^(\d{4}-\d\d-\d\d \d\d:\d\d:\d\d,\d{3}) \[myid:(\d*)\] - ([A-Z
 
 const parsedLogs = new Map<string, readonly Logged[]>();
 
-/** Takes a recorded log apart. Each text is parsed only once. */
+/** Parses a recorded log into its entries. Each text is parsed only once. */
 export function logged(text: string): Logged[] {
   const lines = parsedLogs.get(text) ?? parseLog(text);
   parsedLogs.set(text, lines);

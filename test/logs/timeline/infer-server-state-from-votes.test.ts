@@ -24,8 +24,8 @@ describe("filtered logs show the same elections as the whole log", () => {
     ["states and votes", /LOOKING$|FOLLOWING$|LEADING$|Notification: |Starting quorum peer|Have quorum/],
     ["states in any line", /LOOKING|FOLLOWING|LEADING/],
     ["votes", /Notification: /],
-    ["votes and waits", /Notification/],
-    ["one class", /FastLeaderElection/],
+    ["votes and notification timeouts", /Notification/],
+    ["only the lines of FastLeaderElection", /FastLeaderElection/],
   ])("%s", async (_, kept) => {
     for (const name of ["leader-crash", "rejoin-established", "no-quorum"]) {
       const whole = outcomes(await elections(name, /^/));

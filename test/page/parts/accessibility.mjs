@@ -26,7 +26,11 @@ export async function run(session) {
   }
   const page = await session.open(`${playground}#scene=7`);
   const cells = await page.getByRole("table").getByRole("row").last().getByRole("cell").allTextContents();
-  session.checkEqual(cells, ["(2, 8)", "(2, 8)", "down", "(2, 8)", "down"], "the last row of the board as a table");
+  session.checkEqual(
+    cells,
+    ["(2, 8)", "(2, 8)", "down", "(2, 8)", "down"],
+    "the last row of the election table, as a screen reader gets it",
+  );
   await page.getByRole("button", { name: /^S4\s*\(2, 8\)/ }).press("Enter");
   await page.getByRole("button", { name: "Fail S4" }).press("Space");
   session.check((await readScene(page)).servers.includes("S4 down"), "a server cannot be failed with the keyboard");

@@ -1,4 +1,4 @@
-// Checks that the address carries the state: reloading, the browser's Back and Forward, old links, and the language.
+// Checks that the URL holds the page's state: reloading, the browser's Back and Forward, old links, and the language.
 import { clickAction, load, readLeaders, readScene } from "../session.mjs";
 
 export async function run(session) {

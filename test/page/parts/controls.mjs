@@ -65,6 +65,6 @@ async function checkMotion(session) {
   await page.waitForSelector('.server[data-column="0"][data-text="(2, 8)"]');
   await clickServer(page, 2);
   await clickAction(page, "fail");
-  // The run plays on from the change by itself.
+  // After a change, the animation continues automatically.
   await page.waitForFunction(() => !document.querySelector(".caption").textContent.startsWith("S2 fails"));
 }

@@ -20,7 +20,7 @@ function traced(cluster: Cluster, options: CuratorOptions) {
 
 const ofEither = fc.constantFrom(latch, selector);
 
-test("watches fire once, znodes end with their sessions", property, async () => {
+test("a watch fires only once, and a znode is deleted when its session ends", property, async () => {
   await fc.assert(
     fc.asyncProperty(faulty(all), ofEither, async (text, options) => {
       expect(faultsIn(traced(await read(text), options).events)).toEqual([]);

@@ -101,7 +101,7 @@ const either: [string, CuratorOptions][] = [
   ["a selector", selector],
 ];
 
-describe.each(either)("a queued %s", (_, options) => {
+describe.each(either)("%s in the queue", (_, options) => {
   test("creates an ephemeral sequential znode (LeaderLatch.reset, LockInternalsDriver.createsTheLock)", () => {
     expect(connected(options).asked).toEqual([creates(options, 7)]);
   });
@@ -283,7 +283,7 @@ describe("a selector", () => {
   });
 });
 
-describe.each(either)("with an initial %s leader", (_, options) => {
+describe.each(either)("with %s as the initial leader", (_, options) => {
   const up = [1, 2, 3];
   const inOffice = (address: Address) => new One(options, address).give({ kind: "initial-leader", leader: 2, up });
   const view = (change: Partial<ClusterView<CuratorState>> = {}): ClusterView<CuratorState> => ({

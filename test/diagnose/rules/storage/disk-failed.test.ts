@@ -1,4 +1,4 @@
-/** Servers that cannot write the epoch of a new leader, whatever language their system speaks. */
+/** Tests servers that cannot write a new leader's epoch, with the operating system's error in several languages. */
 import { expect, test } from "vitest";
 import { heard, logOf, type Said } from "../../support/log-builder.ts";
 import { diagnosed } from "../../support/rule-tester.ts";

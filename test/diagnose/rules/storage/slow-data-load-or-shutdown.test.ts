@@ -1,4 +1,4 @@
-/** Servers that are busy with themselves for minutes, followers that a leader loses, and which limit was too short. */
+/** Tests servers that stall for minutes, followers that a leader loses, and the detection of which timeout expired. */
 import { describe, expect, test } from "vitest";
 import { run } from "../../../cli/fake-io.ts";
 import { logOf, type Said } from "../../support/log-builder.ts";
