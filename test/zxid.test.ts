@@ -60,7 +60,7 @@ describe("parsing zxids", () => {
     ["8", "notZxid"],
     ["1:", "notZxid"],
     [null, "notZxid"],
-  ])("%s", (value, expected) => {
+  ])("%s is parsed as %s", (value, expected) => {
     expect(parseZxid(value)).toBe(expected);
   });
 

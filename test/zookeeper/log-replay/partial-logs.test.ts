@@ -28,7 +28,9 @@ function mismarked({ events }: Traced, logged: ReadonlySet<number>) {
 describe.each(recorded)("%s", async (name) => {
   const [logs, config] = [logsOf(name), configOf(name)];
 
-  test.each(subsets(logs))("%s", async (_, some) => {
+  test.each(
+    subsets(logs),
+  )("the trace is valid, has every notification and marks inferred events: %s", async (_, some) => {
     const trace = await traced(some, { config });
     expect(await read(ndjson(trace.lines))).toEqual(trace.lines);
     const logged = Object.values(some).flatMap((text) => text.match(/(?<!Sending )Notification: \S/g) ?? []);
@@ -42,7 +44,11 @@ describe.each(recorded)("%s", async (name) => {
   });
 });
 
-test.each(["zookeeper-1.log", "zookeeper-2.log", "zookeeper-4.log"])("%s shows the leader", async (file) => {
+test.each([
+  "zookeeper-1.log",
+  "zookeeper-2.log",
+  "zookeeper-4.log",
+])("%s shows the leader without the other servers' logs", async (file) => {
   const name = "rejoin-established";
   const { result, elections, header } = await traced({ [file]: logsOf(name)[file] ?? "" }, { config: configOf(name) });
   expect(result.servers.find(({ sid }) => `zookeeper-${sid}.log` === file)).toMatchObject({
@@ -75,7 +81,7 @@ describe("with only the bare state lines", () => {
     "rejoin-established",
     "3.8.0-two-leaders-killed-120ms",
     "3.4.0-once5-leader-killed",
-  ])("%s has the same leaders", async (name) => {
+  ])("%s has the same final leader as with complete logs", async (name) => {
     const config = configOf(name);
     const [whole, states] = [await traced(logsOf(name), { config }), await traced(statesOf(logsOf(name)), { config })];
     expect(leaderOf(states)).toBe(leaderOf(whole));

@@ -14,7 +14,7 @@ const sidsOf = (servers: readonly { readonly sid: number }[]) => servers.map(({ 
 describe("a removed server", () => {
   const logs = logsOf("removed-member");
 
-  test("a removed server votes until the line that removes it, and does not count afterwards", async () => {
+  test("votes until the line that removes it, and does not count afterwards", async () => {
     const { header, events, result } = await traced(logs);
     expect(sidsOf(votersIn(header.cluster.servers))).toEqual([1, 2, 3]);
     const changes = events.filter((event): event is MembersEvent => event.type === "members");
@@ -23,7 +23,7 @@ describe("a removed server", () => {
     expect(result.servers.filter(({ member }) => member === false)).toMatchObject([{ sid: 3 }]);
   });
 
-  test("a removed server is down once its leader loses it, because no other server dials it", async () => {
+  test("is down once its leader loses it, because no other server dials it", async () => {
     const { events, result } = await traced(logs);
     expect(result.servers.map(({ state }) => state)).toEqual(["LOOKING", "DOWN", "DOWN"]);
     const end = events.find((event) => event.type === "state" && event.sid === 3 && event.to === "DOWN");
@@ -34,7 +34,7 @@ describe("a removed server", () => {
     expect(going.result.servers.at(-1)).toMatchObject({ sid: 3, state: "FOLLOWING", member: false });
   });
 
-  test("a removed server does not appear in later elections", async () => {
+  test("does not appear in later elections", async () => {
     const { out } = await run(["trace", ...Object.keys(logs), "--election", "3"], { files: logs });
     const [header, ...rest] = out
       .trimEnd()
@@ -44,7 +44,7 @@ describe("a removed server", () => {
     expect(sidsOf(rest.at(-1).servers)).toEqual([1, 2]);
   });
 
-  test("a removed server is explained as not leading because it is not a member", async () => {
+  test("is explained as not leading because it is not a member", async () => {
     const { out } = await run(["explain", ...Object.keys(logs), "--why-not", "3"], { files: logs });
     expect(out).toContain("Not a member: it has no vote and cannot lead.");
   });
@@ -59,7 +59,7 @@ describe("a removed server", () => {
       ],
     ],
     ["zh-CN", ["成员变更后，由 S1、S2 投票，需要 2 票。", "04:30:52 成员变为 S1、S2", "S1: 1"]],
-  ])("the removal is reported in %s", async (language, texts) => {
+  ])("is reported as a membership change in %s", async (language, texts) => {
     const { out } = await run(["trace", ...Object.keys(logs), "--format", "table", "--lang", language], {
       files: logs,
     });

@@ -11,8 +11,8 @@ test.each(sane)("the trace of recording %s passes the reference check", async (n
   expect(wrongIn({ files, lines: await traced(files) }, true)).toEqual([]);
 });
 
-// In these recordings, the servers disagree about the members or their ids, so no single reading of an election fits
-// all logs.
+// In these recordings, the servers disagree about the members or their ids, so no single interpretation of an election
+// fits all logs.
 test.each([
   "members-disagree",
   "unlisted-follower",

@@ -28,7 +28,7 @@ vi.mock("../../../src/zookeeper/election/quorum.ts", async (load) => {
 
 /** S3 has the highest sid but the oldest data. */
 const servers = [9, 8, 7].map((zxid, at) => ({ sid: at + 1, zxid, epoch: 1 }));
-/** Without a working link to the others, S3 hears no better vote even on a fast network. */
+/** A scenario in which S3 has no working link to the others, so it receives no better vote even on a fast network. */
 const isolated = { servers, network: { cut: [{ to: 3 }, { from: 3 }] } };
 
 test.each([

@@ -1,4 +1,6 @@
-/** Every counterexample is a valid trace that violates its property, and every view of it is true. */
+/**
+ * Tests that every counterexample is a valid trace that violates its property, and that every view of it is accurate.
+ */
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { InputError } from "../../../src/errors/input-error.ts";
@@ -17,7 +19,7 @@ import { captionsOf, explainLines, findExplanationFaults } from "../referee/expl
 import { runOf } from "../simulation/arbitrary.ts";
 import { findViolatedProperties } from "./violations.ts";
 
-/** Returns what is wrong with the notifications and timers of a trace: its order, its causes or its times. */
+/** Returns one message for each notification or timer in a trace that has the wrong order, cause or time. */
 function findTimingFaults(lines: readonly TraceLine[]): string[] {
   const faults: string[] = [];
   const inFlight = new Map<string, { t: number; leader: number | null }[]>();

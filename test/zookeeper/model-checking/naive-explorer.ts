@@ -1,6 +1,6 @@
 /**
- * A plain search of three empty servers, to compare `check` with. It shares only the election step with the product. It
- * has no ids and no caches: every state is a tree of objects, and its key is a long string.
+ * A naive search of three servers without data, to compare `check` with. It shares only the election step with the
+ * product. It has no ids and no caches: every state is a tree of objects, and its key is a long string.
  */
 import { stepElection } from "../../../src/zookeeper/election/fast-leader-election.ts";
 import { QuorumVerifier } from "../../../src/zookeeper/election/quorum.ts";
@@ -15,9 +15,9 @@ export interface NaiveBounds {
 }
 
 interface World {
-  /** By sid. A crashed server is null. */
+  /** The state of each server by sid. A crashed server is null. */
   servers: Record<number, ServerState | null>;
-  /** By link, such as "12" for the link from S1 to S2. */
+  /** The notifications in transit on each link. The key "12" is the link from S1 to S2. */
   queues: Record<string, readonly Notification[]>;
   lastSent: Record<string, Notification | undefined>;
   slow: readonly string[];

@@ -19,7 +19,7 @@ const self = {
 };
 const timeout: ElectionInput = { kind: "timeout", delivered: true };
 
-// Few values, so that different histories often end in states with equal keys.
+// Use only a few votes, so that different histories often end in states with equal keys.
 const votes = [
   { leader: 1, zxid: 0n, peerEpoch: 1 },
   { leader: 2, zxid: 1n, peerEpoch: 1 },
@@ -69,7 +69,10 @@ const states = histories.map(
   ([zxid, inputs]) => feed(newServer(self, 0), [{ kind: "look", zxid, currentEpoch: 1 }, ...inputs]).state,
 );
 
-/** Compares each state with the first one that has its key. Returns the number of pairs, and the keys that differ. */
+/**
+ * Compares the behaviour of each state with that of the first state that has the same key. Returns the number of pairs
+ * compared, and the keys whose states behave differently.
+ */
 function compareEqualKeys(keyOf: (state: ServerState) => string): { pairs: number; different: string[] } {
   const behaviours = new Map<string, string>();
   const different = new Set<string>();
@@ -82,13 +85,17 @@ function compareEqualKeys(keyOf: (state: ServerState) => string): { pairs: numbe
   return { pairs: states.length - behaviours.size, different: [...different] };
 }
 
-test("server states with equal keys react equally to the same inputs", property, () => {
+test("server states with equal keys react in the same way to the same inputs", property, () => {
   const { pairs, different } = compareEqualKeys(serverKey);
   expect(different).toEqual([]);
   expect(pairs).toBeGreaterThan(count / 4);
 });
 
-test.each(["recvset", "outofelection", "initial"] as const)("a key that ignores %s is caught", property, (field) => {
-  const blank = newServer(self, 0)[field];
-  expect(compareEqualKeys((state) => serverKey({ ...state, [field]: blank })).different).not.toEqual([]);
-});
+test.each(["recvset", "outofelection", "initial"] as const)(
+  "a key that ignores %s merges states that behave differently",
+  property,
+  (field) => {
+    const blank = newServer(self, 0)[field];
+    expect(compareEqualKeys((state) => serverKey({ ...state, [field]: blank })).different).not.toEqual([]);
+  },
+);

@@ -1,4 +1,4 @@
-/** Judges a counterexample from its NDJSON text alone, with no code of the product. */
+/** Finds the properties that a counterexample violates, from its NDJSON text only. It uses no code from src/. */
 
 interface Line {
   type: string;

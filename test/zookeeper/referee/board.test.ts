@@ -12,7 +12,7 @@ import { claimsOf, findElectionTableFaults, toTrace } from "./board.ts";
 import { type ElectionTableClaims, findFalseElectionTableClaims, type RawTrace } from "./check-board.ts";
 import { cutsOf, randomScenario, seeds, simulateScenario } from "./runs.ts";
 
-test("the board of a random run is true", async () => {
+test("the election table of a random run matches its trace", async () => {
   const faults: string[] = [];
   for (const seed of seeds) {
     faults.push(
@@ -22,7 +22,7 @@ test("the board of a random run is true", async () => {
   expect(faults.slice(0, 20)).toEqual([]);
 });
 
-test("the board is also true with weights, groups, wiped disks and interrupted steps", property, () => {
+test("the election table matches the trace with weights, groups, wiped disks and interrupted steps", property, () => {
   fc.assert(
     fc.property(runOf(), ({ cluster }) => {
       expect(findElectionTableFaults(linesOf(cluster))).toEqual([]);
@@ -31,7 +31,9 @@ test("the board is also true with weights, groups, wiped disks and interrupted s
   );
 });
 
-test.each(recorded)("the board of the recording %s and of its cuts is true", async (recording) => {
+test.each(
+  recorded,
+)("the election table matches the trace of the recording %s and of its shortened versions", async (recording) => {
   const faults: string[] = [];
   for (const { name, logs, config } of cutsOf(recording)) {
     faults.push(...findElectionTableFaults((await traced(logs, { config })).lines).map((fault) => `${name}: ${fault}`));
@@ -39,7 +41,7 @@ test.each(recorded)("the board of the recording %s and of its cuts is true", asy
   expect(faults.slice(0, 5)).toEqual([]);
 });
 
-describe("the referee detects a fault injected into a correct board", async () => {
+describe("the referee detects a fault injected into a correct election table", async () => {
   const simulate = async (flags: string) => {
     const { out } = await run(["simulate", ...flags.split(" "), "--json"]);
     const revive = (_: string, value: unknown) =>

@@ -1,4 +1,4 @@
-/** Renders the board of a trace, and hands its statements to the independent checker. */
+/** Renders the election table of a trace, and passes its statements to the independent checker. */
 import { en } from "../../../src/locales/en/election-table.ts";
 import { symbolsFor } from "../../../src/render/output-style.ts";
 import type { Header, ResultEvent, TraceEvent, TraceLine } from "../../../src/trace/format/events.ts";
@@ -22,7 +22,7 @@ export function toTrace(lines: readonly TraceLine[]): RawTrace {
   return { header: lines[0] as Header, events, result: lines.at(-1) as ResultEvent };
 }
 
-/** Renders the board of a trace, and returns everything that it states. */
+/** Renders the election table of a trace, and returns everything that the table states. */
 export function claimsOf(trace: RawTrace): ElectionTableClaims {
   const view = new TraceView(trace);
   const blocks = renderElectionTable(view, { words: en, signs: symbolsFor(false), title: undefined, full: true });

@@ -28,7 +28,9 @@ test("the explanations and captions of the built-in scenarios are true", () => {
   expect(zookeeperScenarios.flatMap(({ name }) => findFaults(name, linesOf(builtin(name) as Cluster)))).toEqual([]);
 });
 
-test.each(recorded)("the explanations and captions of the recording %s and its cuts are true", async (recording) => {
+test.each(
+  recorded,
+)("the explanations and captions of the recording %s and its shortened versions are true", async (recording) => {
   const faults: string[] = [];
   for (const { name, logs, config } of cutsOf(recording))
     faults.push(...findFaults(name, (await traced(logs, { config })).lines));

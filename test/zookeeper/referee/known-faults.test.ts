@@ -108,7 +108,7 @@ test("the referee catches this fault: a crash is reported that is not in the inp
   expect(faults).toContain("not true that a crash during synchronization is in the trace");
 });
 
-test("the referee catches this fault: a caption counts the follower of another leader, or takes cut-off servers for down", () => {
+test("the referee catches this fault: a caption counts the follower of another leader, or lists the wrong servers as LOOKING", () => {
   const lines = linesOf(builtin("partition") as Cluster);
   const captions = captionsOf(lines);
   expect(checkCaptions(captions, lines)).toEqual([]);

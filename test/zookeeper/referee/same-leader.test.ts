@@ -48,7 +48,7 @@ async function collectVerdicts({ logs, config }: LogSet): Promise<Record<string,
 
 test.each(
   recorded,
-)("all commands name the same leader in %s and its cuts, or say that it is unknown", async (recording) => {
+)("all commands name the same leader in %s and its shortened versions, or say that it is unknown", async (recording) => {
   const disagreements: string[] = [];
   for (const cut of cutsOf(recording)) {
     const verdicts = await collectVerdicts(cut);

@@ -64,14 +64,16 @@ test("the timeline agrees with the raw events of random runs", async () => {
   }
 });
 
-test.each(recorded)("the timeline agrees with the raw events of the recording %s and its cuts", async (recording) => {
+test.each(
+  recorded,
+)("the timeline agrees with the raw events of the recording %s and its shortened versions", async (recording) => {
   for (const { name, logs, config } of cutsOf(recording)) {
     const { lines } = await traced(logs, { config });
     expect({ name, faults: findFaults(lines) }).toEqual({ name, faults: [] });
   }
 });
 
-test("the referee's reading of a trace imports no code from src/", () => {
+test("the referee's trace reader imports no code from src/", () => {
   const source = readFileSync(new URL("raw-trace.ts", import.meta.url), "utf8");
   expect(source.match(/^import (?!type)/gm)).toBeNull();
 });

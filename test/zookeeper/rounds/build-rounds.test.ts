@@ -141,7 +141,7 @@ describe("sections", () => {
   });
 });
 
-test("a large ensemble's notifications are only counted if the log is condensed", async () => {
+test("a condensed round log counts a large ensemble's notifications instead of listing them all", async () => {
   const heard = ({ sections }: RoundLog) =>
     sections[0]?.rounds.flatMap(({ rows }) => rows.map(({ heard }) => heard.length));
   expect(Math.max(...(heard(await roundLogOf({ servers: 12 })) ?? []))).toBe(11);

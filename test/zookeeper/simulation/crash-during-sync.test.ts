@@ -30,7 +30,7 @@ describe("the data on disk after a crash during synchronization", () => {
     ["3.8.5", "acknowledged", "2 2 1:9"],
     ["3.9.3", "transactions-written", "2 1 1:9"],
     ["3.9.3", "epoch-written", "2 2 1:9"],
-  ])("%s, %s: %s", async (release, at, expected) => {
+  ])("in %s, a crash at %s leaves acceptedEpoch, currentEpoch and last zxid at %s", async (release, at, expected) => {
     expect(await left(release, at)).toBe(expected);
   });
 });

@@ -1,4 +1,4 @@
-/** The answer to each question once more, from a trace read with a pencil. */
+/** Derives the answer to each quiz question from the trace, independently of the quiz's own code. */
 
 import type { PhaseEvent, TraceEvent } from "../../../src/trace/format/events.ts";
 import type { Question } from "../../../src/zookeeper/teaching/quiz-questions/question-types.ts";
@@ -11,7 +11,7 @@ function eventAt<T extends TraceEvent["type"]>(reading: Reading, line: number | 
   return event as Extract<TraceEvent, { type: T }>;
 }
 
-/** What is right, written as the choices are. */
+/** Returns the right answer to a question, in the same form as the values of its choices. */
 export function derived(question: Question, reading: Reading): unknown {
   const last = question.lines.at(-1) ?? 0;
   switch (question.kind) {
@@ -43,14 +43,17 @@ export function derived(question: Question, reading: Reading): unknown {
       const decision = decisions.at(-1)?.event;
       if (decision?.type !== "decide") return undefined;
       const { zxid } = decision.vote;
-      // Where an epoch begins is no write: whoever got that with a snapshot has what the leader had, which no line tells.
+      // A zxid with counter 0 marks the start of an epoch and is not a write. A server that got it with a snapshot has
+      // its leader's last write, which no trace line shows. So accept the quiz's answer if it is a lower zxid.
       const isWrite = zxid === 0n || (zxid & 0xffff_ffffn) !== 0n;
       return isWrite ? zxid : question.choices.find(({ value, mistake }) => !mistake && value < zxid)?.value;
     }
   }
 }
 
-/** Whom a quorum follows, itself among them. */
+/**
+ * Returns the LEADING server that forms a quorum with its followers after a line, or null. Paused servers do not count.
+ */
 function leaderAt(reading: Reading, line: number): number | null {
   const servers = [...reading.after(line).values()];
   const paused = reading.world(line).paused;
@@ -63,13 +66,16 @@ function leaderAt(reading: Reading, line: number): number | null {
   return leaders[0]?.sid ?? null;
 }
 
-/** What each of them had accepted, by the header and by what it has written since. */
+/**
+ * Returns the acceptedEpoch of each server in `heard` before a line: the last one it wrote, or else the one in the
+ * header.
+ */
 function acceptedBefore(reading: Reading, line: number, heard: readonly { sid: number }[]): number[] {
   return heard.map(({ sid }) => {
     const server = reading.cluster.servers.find((one) => one.sid === sid);
     const written = reading.events.flatMap(({ line: at, event }) => {
       if (at >= line) return [];
-      // On an empty disk no epoch is written.
+      // A wiped disk has no epoch files, so the epoch is 0 again.
       if (event.type === "step") return (event.action["wipe"] as number[] | undefined)?.includes(sid) ? [0] : [];
       return event.type === "epoch" && event.sid === sid && event.file === "acceptedEpoch" ? [event.epoch] : [];
     });

@@ -6,7 +6,7 @@ import { sourceTourNames } from "../../../src/zookeeper/teaching/content/source-
 
 const root = join(import.meta.dirname, "../../..");
 
-/** The members of each class, by its name with the classes around it. */
+/** The members of each Java class, by class name. The name of a nested class includes its enclosing classes. */
 const members = new Map(
   readFileSync(join(root, "fixtures/java/members.txt"), "utf8")
     .split("\n")
@@ -33,9 +33,9 @@ test("every Java name in the source tour and the glossary exists in ZooKeeper", 
   expect([...sourceTourNames, ...named].filter((name) => !exists(name))).toEqual([]);
 });
 
-/** `Class.member`, in texts and comments: of a class that the list has. */
+/** Matches `Class.member` in messages and comments. Only the classes in members.txt are checked. */
 const qualified = /\b((?:[A-Z]\w*\.)*[A-Z]\w*)\.([a-z]\w*)\b/g;
-/** What every thread has, and the ends of file names. */
+/** Names that are allowed after any class name: the methods of `Thread`, and file extensions. */
 const always = new Set(["start", "join", "java", "class", "ts"]);
 
 test("every Class.member named in src/zookeeper exists in ZooKeeper", () => {

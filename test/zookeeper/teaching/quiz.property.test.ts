@@ -33,7 +33,7 @@ function run(cluster: Cluster): { questions: Question[]; reading: Reading } {
   return { questions: buildQuestions(view), reading: new Reading([header, ...events, result]) };
 }
 
-/** What is wrong with the questions of an election, a line each. */
+/** Returns one message for each error in the quiz questions of an election. */
 function wrongIn({ questions, reading }: ReturnType<typeof run>): string[] {
   return questions.flatMap((question) => {
     const { kind, choices, before, lines } = question;
@@ -44,10 +44,11 @@ function wrongIn({ questions, reading }: ReturnType<typeof run>): string[] {
     const wrong = [
       ...(answers.join() === text(expected) ? [] : [`the answer is ${answers}, derived is ${text(expected)}`]),
       ...(new Set(texts).size === texts.length && choices.length >= 2 ? [] : [`choices: ${texts}`]),
-      // Line n + 2 has event n: of what proves the answer, the last is still to come. No board shows the other two.
+      // The last line that proves the answer must still be hidden (event n is on line n + 2). This does not apply to
+      // "needed" and "clock" questions, because the election table never shows their answers.
       ...(kind === "needed" || kind === "clock" || before <= (lines.at(-1) ?? 0) - 1
         ? []
-        : ["the board shows the answer"]),
+        : ["the election table shows the answer"]),
     ];
     if (question.kind === "leader") wrong.push(...wrongAbout(question, reading));
     if (question.kind === "needed") {
@@ -60,7 +61,10 @@ function wrongIn({ questions, reading }: ReturnType<typeof run>): string[] {
   });
 }
 
-/** Who could have won, had his vote been heard in time. */
+/**
+ * Checks a leader question's list of servers that could have won if their votes had arrived in time. Returns the
+ * errors.
+ */
 function wrongAbout({ choices, before, leads, unheard }: LeaderQuestion, reading: Reading): string[] {
   const leader = choices.find(({ mistake }) => mistake === undefined)?.value ?? null;
   if (leader === null || leader === leads) return [];

@@ -1,4 +1,4 @@
-/** Each scenario that the page of rules names shows what the page says. */
+/** Tests that each scenario named on the rules page shows what the page says. */
 
 import { describe, expect, test } from "vitest";
 import { builtin } from "../../../src/app/protocols/parse-scenario-for-any-protocol.ts";
@@ -10,7 +10,7 @@ import { simulate } from "../../../src/zookeeper/simulation/simulate.ts";
 import { buildRulesData } from "../../../src/zookeeper/teaching/reference-pages/election-rules-overview.ts";
 import { simulated, Told } from "../simulation/run-scenario.ts";
 
-/** Runs the scenario of a misunderstanding. */
+/** Simulates the built-in scenario that disproves the misconception with this id. */
 function shown(id: string): Told {
   const { misunderstandings } = buildRulesData(rulesMessagesOf("en"));
   const cluster = builtin(misunderstandings.find((each) => each.id === id)?.scenario ?? "");
@@ -24,7 +24,7 @@ function shown(id: string): Told {
   return told;
 }
 
-/** The votes with which servers begin, of the last election of each. */
+/** Returns each server's initial vote in its last election, by sid. */
 function initialVotes(told: Told): Map<number, { zxid: bigint; peerEpoch: number; electionEpoch: number }> {
   const votes = told.of("vote", ({ by }) => by === "initial");
   return new Map(votes.map(({ sid, vote, electionEpoch }) => [sid, { ...vote, electionEpoch }]));
@@ -39,7 +39,7 @@ describe("simulations disprove the misconceptions", () => {
       [2, 1],
       [3, 5],
     ]);
-    // The others join election 5, and start there from their own votes, for the zxid of 3 is lower.
+    // S1 and S2 join election 5 and vote for themselves again, because S3 has a lower zxid.
     const joined = told.of("vote", ({ by }) => by === "electionEpoch");
     expect(joined.map(({ sid, electionEpoch, vote }) => [sid, electionEpoch, vote.leader])).toEqual([
       [1, 5, 1],
@@ -55,7 +55,7 @@ describe("simulations disprove the misconceptions", () => {
     expect(told.result.leader).toBe(2);
     expect(third?.zxid).toBeGreaterThan(second?.zxid ?? 0n);
     expect(third?.peerEpoch).toBeLessThan(second?.peerEpoch ?? 0);
-    // The epoch is no part of the zxid: the upper halves are equal.
+    // The peerEpoch is separate from the zxid: both zxids have the same upper 32 bits.
     expect([second, third].map((vote) => (vote?.zxid ?? 0n) >> 32n)).toEqual([1n, 1n]);
   });
 
@@ -119,7 +119,7 @@ describe("simulations disprove the misconceptions", () => {
       [4, 1, 3],
       [3, 2, 3],
     ]);
-    // Two of the four come to agree, and that is no quorum.
+    // Two of the four servers agree, which is not a quorum.
     const pair = told.of("tally", ({ t, supporters }) => t < told.began(1) && supporters.length === 2);
     expect(pair.map(({ quorum }) => quorum)).toEqual([false, false]);
     expect(decided.every(({ t }) => t >= told.began(1))).toBe(true);

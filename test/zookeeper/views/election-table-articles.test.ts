@@ -136,11 +136,11 @@ async function printedRows(args: readonly string[], files: Record<string, string
 }
 
 describe.each(examples)("$name", (example) => {
-  test("the board from flags has the article's votes, counts and states", async () => {
+  test("the election table from flags has the article's votes, counts and states", async () => {
     expect(await printedRows(example.flags.split(" "))).toEqual(expectedRows(example));
   });
 
-  test("the board from a file has the article's votes, counts and states", async () => {
+  test("the election table from a file has the article's votes, counts and states", async () => {
     const { out } = await run(["scenarios", example.name]);
     expect(await printedRows(["example.yaml"], { "example.yaml": out })).toEqual(expectedRows(example));
   });
@@ -166,7 +166,7 @@ test.each([
   for (const text of ["round 1", "S2: 3", "LOOKING", "FOLLOWING", "LEADING"]) expect(out).toContain(text);
 });
 
-test("the board says why a late server's own vote changes nothing", async () => {
+test("the election table says why a late server's own vote changes nothing", async () => {
   const { out } = await run(["simulate", "five-server-cold-start"]);
   expect(out).toContain("The votes of S4 and S5 change nothing, because S3 is already the leader.");
 });

@@ -29,7 +29,7 @@ test("a lost write that a quorum had is described as possibly confirmed", async 
   }
 });
 
-test("the board notes that a lost write may have been committed before the ensemble grew", async () => {
+test("the election table notes that a lost write may have been committed before the ensemble grew", async () => {
   const text = await told("--servers 5 --zxid 1:3,1:3,1:2,0,0 --start 3,4,5,1,2");
   expect(text).toContain("S4 and S5 had no data. If they are new members, the old members had committed the write");
 });

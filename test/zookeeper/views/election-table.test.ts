@@ -80,7 +80,7 @@ function columnsOf(line: string): number {
   return [...line].reduce((sum, character) => sum + (/[\u2e80-\uffef]/.test(character) ? 2 : 1), 0);
 }
 
-test("the board names a server that was already LOOKING when others join its election", async () => {
+test("the election table names a server that was already LOOKING when others join its election", async () => {
   const steps = "[{ fail: [3] }, { fail: [2] }, { restart: [2, 3] }]";
   const { out } = await run(["simulate", "my.yaml"], {
     files: { "my.yaml": `{ servers: 3, leader: 3, steps: ${steps} }` },
@@ -103,7 +103,7 @@ test("each side of a split network has its own count, and the highest comes firs
   expect(await shown(`${split} 1,2/4,5/3`)).toContain("S2: 2");
 });
 
-test("the legend uses the winner's vote, and the board explains why a better vote lost", async () => {
+test("the legend uses the winner's vote, and the election table explains why a better vote lost", async () => {
   const split = await shown("simulate partition");
   expect(split).toContain("(5, 8) is a vote for S5");
   expect(split).toContain("Why not S2, whose zxid is higher? It was cut off");
@@ -114,7 +114,7 @@ test("the legend uses the winner's vote, and the board explains why a better vot
   expect(weights).toContain("Why not S3, whose sid is higher? Its weight is 0");
 });
 
-test("if nothing was written, no write is called newer, and the board says which server would win after a write", async () => {
+test("if nothing was written, no write is called newer, and the output says which server would win after a write", async () => {
   for (const command of ["simulate", "explain"]) {
     const text = (await shown(`${command} --servers 5 --start 5,4,3,2,1 --fail 5`)).replace(/\s+/g, " ");
     expect(text).not.toMatch(/newest last write|: newer last write/);
@@ -128,14 +128,14 @@ test("a scenario with a leader and no steps shows the leader, and suggests how t
   expect(await shown("quiz --servers 5 --leader 3")).toContain("no election to ask about");
 });
 
-test("the board shows the deciding epochs even if its columns are narrow", async () => {
+test("the election table shows the deciding epochs even if its columns are narrow", async () => {
   expect(await shown("simulate --servers 5 --zxid 8,8,8,7,7 --epoch 1,1,1,2,2")).toContain("(5,7,e2)");
   const short = await shown("simulate --servers 7 --zxid 8,8,8,7,7,7,7 --epoch 1,1,1,2,2,2,2");
   expect(short).toMatch(/epoch +1 +1 +1 +2 +2 +2 +2\n/);
   expect(short).toContain('"S7" means a vote for S7');
 });
 
-test.each([7, 8, 9])("%i servers that start one by one fit one board", async (count) => {
+test.each([7, 8, 9])("%i servers that start one by one fit in one election table", async (count) => {
   const sids = Array.from({ length: count }, (_, at) => at + 1);
   const text = await shown(`simulate --servers ${count} --start ${sids}`);
   expect(text.match(/ votes$/gm)).toHaveLength(1);

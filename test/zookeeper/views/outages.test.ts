@@ -10,7 +10,9 @@ const simulated = async (steps: string, ...more: string[]) => {
   return out;
 };
 
-/** Tests what the end of the election table and the explanation say about the time in which clients could not write. */
+/**
+ * Returns what the election table and the explanation of a trace say about the time in which clients could not write.
+ */
 async function told(trace: string, ...more: string[]): Promise<[string | undefined, string[]]> {
   const { out: electionTable } = await run(["table", ...more], { stdin: trace });
   const { out: story } = await run(["explain", ...more], { stdin: trace });
@@ -32,7 +34,7 @@ test("an outage caused by a pause is broken down, including the detection timeou
   ]);
 });
 
-test("several outages are listed in the explanation and summarized on the board", async () => {
+test("several outages are listed in the explanation and summarised in the election table", async () => {
   expect(await told(await simulated("[{ fail: [5] }, { fail: [4] }]", "--json"))).toEqual([
     "Clients could not write for 207 ms, 2 times.",
     [4, 3].map(

@@ -11,18 +11,18 @@ const restarted = "--servers 3 --leader 3 --write 5 --fail 3";
 
 test.each([
   [
-    "two writes of a new epoch",
+    "a server lacks two writes of a new epoch",
     `${restarted} --write 2 --restart 3`,
     "S3 the writes that it was missing (zxid 1:1 and 1:2)",
   ],
   [
-    "more than there were before",
+    "the new epoch has more writes than the old one",
     `${restarted} --write 7 --restart 3`,
     "S3 the writes that it was missing (zxid 1:1 to 1:7)",
   ],
-  ["what it has deleted", "deposed-leader-late", "S3 deletes writes 1:9 and 1:10"],
+  ["a server deletes writes", "deposed-leader-late", "S3 deletes writes 1:9 and 1:10"],
   [
-    "last writes of several epochs",
+    "the servers' last writes are from different epochs",
     "--servers 3 --zxid 1:3,1:3,2:8",
     "S1 and S2 the writes that they were missing (zxid 2:1 to 2:8)",
   ],
@@ -59,7 +59,7 @@ test("all servers that lacked writes are named, in one sentence even if they lac
   expect(await said("explain", `${flags} --lang zh-CN`)).toContain("S2-S5 最多缺少 4 个事务");
 });
 
-test("the legend's example vote appears in a cell of the board", async () => {
+test("the legend's example vote appears in a cell of the election table", async () => {
   const members = [1, 2, 3, 4, 5, 6, 7, 8, 9].map((sid) => `server.${sid}=zk${sid}:2888:3888`);
   const groups = ["group.1=1:2:3", "group.2=4:5:6", "group.3=7:8:9", "weight.9=0"];
   const flags = "zoo.cfg --zxid 8 --leader 8 --fail 1,2,4,8";

@@ -140,7 +140,7 @@ test("no change is found for a server that is cut off", async () => {
   expect(await smallestFor({ servers: 3, steps }, 3)).toBe("cut-off");
 });
 
-test("without an election there is nothing to win", async () => {
+test("no change is found if the scenario has no election", async () => {
   expect(await smallestFor({ servers: 3, leader: 1, steps: [{ write: 1 }] }, 3)).toBe("no-election");
 });
 

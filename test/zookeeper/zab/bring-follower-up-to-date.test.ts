@@ -38,7 +38,7 @@ describe("a leader that has proposals from 1:3 to 1:8 in memory", () => {
     // Here peerLastZxid > maxCommittedLog, but the first zxid of an epoch cannot be truncated, so ZooKeeper logs
     // "Unhandled scenario" and sends a snapshot.
     ["2:0", "SNAP 1:8 unknown [] 1:8"],
-  ])("%s: %s", (follower, expected) => expect(plan(follower, leader)).toBe(expected));
+  ])("sends a follower at %s: %s", (follower, expected) => expect(plan(follower, leader)).toBe(expected));
 });
 
 describe("a leader with proposals from two epochs, 1:3 to 1:5 and 2:1 to 2:2", () => {
@@ -54,7 +54,7 @@ describe("a leader with proposals from two epochs, 1:3 to 1:5 and 2:1 to 2:2", (
     ["2:3", "TRUNC 2:2 ahead [] 2:2"],
     // The follower's zxid is 2:0 because it took a snapshot at the start of epoch 2.
     ["2:0", "DIFF 2:2 new-epoch [2:1-2:2] 2:2"],
-  ])("%s: %s", (follower, expected) => expect(plan(follower, leader)).toBe(expected));
+  ])("sends a follower at %s: %s", (follower, expected) => expect(plan(follower, leader)).toBe(expected));
 
   test("a follower that diverged within an epoch gets a TRUNC and then the leader's proposals", () => {
     // The leader's first proposal after the follower's 2:4 is 2:6, and the one before that is 2:2.
@@ -74,7 +74,7 @@ describe("a serving leader that has proposed nothing in its epoch 2", () => {
     ["1:9", "TRUNC 1:8 ahead [] 1:8"],
     ["0:0", "SNAP 2:0 too-far [] 2:0"],
     ["3:0", "SNAP 2:0 unknown [] 2:0"],
-  ])("%s: %s", (follower, expected) => expect(plan(follower, serving("1:1-1:8"))).toBe(expected));
+  ])("sends a follower at %s: %s", (follower, expected) => expect(plan(follower, serving("1:1-1:8"))).toBe(expected));
 
   test("with nothing in memory, both bounds are lastProcessedZxid", () => {
     const leader = serving("1:1-1:8", "1:8");
@@ -105,7 +105,7 @@ describe("transactions that are no longer in memory are read from the newest log
     // The leader sends a snapshot, because it can rely on a log file only if the file begins below the follower's zxid.
     ["1:4", "SNAP 1:8 too-far [] 1:8"],
     ["1:3", "SNAP 1:8 too-far [] 1:8"],
-  ])("%s: %s", (follower, expected) => expect(plan(follower, disk("1:1-1:8", log))).toBe(expected));
+  ])("a follower at %s gets %s", (follower, expected) => expect(plan(follower, disk("1:1-1:8", log))).toBe(expected));
 
   test("if there is only one log file, it also serves a follower at its first zxid", () => {
     const leader = disk("1:4-1:8", { snapshot: "1:5", files: ["1:4"] });

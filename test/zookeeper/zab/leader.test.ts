@@ -90,11 +90,11 @@ describe("waitForEpochAck", () => {
   });
 
   test.each([
-    ["of a later epoch", 2, "1:1", true],
-    ["of the same epoch with a higher zxid", 1, "1:9", true],
-    ["of an earlier epoch, whatever its zxid", 0, "1:9", false],
-    ["equal", 1, "1:8", false],
-  ])("a follower %s", (_, currentEpoch, zxid, isAhead) => {
+    ["refuses a follower with a later epoch", 2, "1:1", true],
+    ["refuses a follower with the same epoch and a higher zxid", 1, "1:9", true],
+    ["accepts a follower with an earlier epoch, whatever its zxid", 0, "1:9", false],
+    ["accepts a follower with the same epoch and zxid", 1, "1:8", false],
+  ])("the leader %s", (_, currentEpoch, zxid, isAhead) => {
     const leader = leading(5);
     leader.comes(2, 1);
     leader.comes(3, 1);

@@ -18,11 +18,11 @@ import { logOf, logText } from "./builders.ts";
 
 describe("append", () => {
   test.each([
-    ["nothing to nothing", "", "", ""],
-    ["the next joins the run", "1:1-1:3", "1:4-1:5", "1:1-1:5"],
-    ["another epoch is a run of its own", "1:1-1:3", "2:1", "1:1-1:3 2:1"],
-    ["what stood there gives way, and all behind it", "1:1-1:9 2:1-2:4", "1:6 3:1", "1:1-1:6 3:1"],
-    ["all of it gives way", "1:5", "1:2", "1:2"],
+    ["appending nothing to an empty log leaves it empty", "", "", ""],
+    ["consecutive zxids extend the last range", "1:1-1:3", "1:4-1:5", "1:1-1:5"],
+    ["a new epoch starts a new range", "1:1-1:3", "2:1", "1:1-1:3 2:1"],
+    ["existing zxids from the first appended one onwards are replaced", "1:1-1:9 2:1-2:4", "1:6 3:1", "1:1-1:6 3:1"],
+    ["a zxid lower than all existing ones replaces the whole log", "1:5", "1:2", "1:2"],
   ])("%s", (_, log, more, expected) => {
     expect(logText(appendToLog(logOf(log), logOf(more)))).toBe(expected);
   });

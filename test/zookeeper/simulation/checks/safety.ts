@@ -13,16 +13,19 @@ import type { QuorumVerifier } from "../../../../src/zookeeper/election/quorum.t
 import { verifierOf } from "../arbitrary.ts";
 
 /**
- * - A leader is a participant that has weight.
- * - A leader decided by a quorum of votes has a vote at least as high as the one that each server of that quorum cast
- *   for itself in that election, but for those that have joined the leader since.
- * - In one electionEpoch no two leaders are each decided on by a quorum. finalizeWait is a wager, so single servers may
- *   still decide on somebody else. And electionEpochs recur: a logical clock begins at 0 again when its server restarts,
- *   and goes back when it joins an ensemble that was elected in an older election. What a server decided in elections
- *   above the one that it goes back to counts no longer, for it can hold them again.
- * - An epoch is established by one leader only, ever: currentEpoch survives a crash, and any two quorums share a
- *   server. It is what keeps ZooKeeper safe when electionEpochs recur. A leader that the description puts in office
- *   has established its epoch only where a quorum is described as having it.
+ * Checks these properties on the events of a trace:
+ *
+ * - A leader is a participant whose weight is not 0.
+ * - If a quorum of votes elects a leader, the winning vote is at least as high as each supporter's vote for itself in
+ *   that election. Servers that have joined the leader since are excepted.
+ * - In one electionEpoch, a quorum decides on at most one leader. Individual servers may still decide on another,
+ *   because finalizeWait does not guarantee that all votes have arrived.
+ * - Only one leader ever establishes an epoch, because currentEpoch survives a crash and any two quorums share a
+ *   server. The scenario's initial leader has established its epoch only if the scenario gives that epoch to a quorum.
+ *
+ * An electionEpoch can occur again. A server's logical clock restarts at 0 when the server restarts, and goes back when
+ * it joins an ensemble that was elected in an older election. Its decisions in higher electionEpochs then no longer
+ * count, because it can hold those elections again. The last property keeps ZooKeeper safe when this happens.
  */
 export class SafetyCheck {
   readonly #cluster: Cluster;

@@ -36,13 +36,17 @@ interface Options {
 }
 
 /**
- * - Phases come in order, a learner's after its leader's; the epochs are written between them: acceptedEpoch first.
- * - Epochs only rise; a new one is above those of the quorum that the leader heard, and one leader alone ever has it.
- * - How a learner is brought up to date is what `syncFollower` says, and so is what it drops and gets.
- * - A leader serves when a quorum has taken its epoch for its own, and commits what a quorum has logged.
- * - Votes, phases and the result tell the last zxid that a server really has: it falls by TRUNC and SNAP, and by what
- *   a crash takes from memory.
- * - Nothing committed is lost.
+ * Checks these properties on the events of a trace:
+ *
+ * - Phases occur in order, and a learner's phase follows its leader's. The epochs are written between the phases,
+ *   acceptedEpoch first.
+ * - Epochs only increase. A new epoch is higher than those that the quorum reported to the leader, and only one leader
+ *   ever has it.
+ * - A learner's synchronization mode, and the transactions that it discards and receives, match `syncFollower`.
+ * - A leader serves once a quorum has its epoch as currentEpoch, and commits the transactions that a quorum has logged.
+ * - Votes, phases and the result report a server's real last zxid. That zxid can decrease through a TRUNC or SNAP, or
+ *   when a crash loses data in memory.
+ * - No committed transaction is lost.
  */
 export class ZabCheck {
   readonly #accounts: Map<number, Account>;
@@ -310,10 +314,7 @@ export class ZabCheck {
     account[file] = epoch;
   }
 
-  /**
-   * Checks that a follower for which the leader gives up really is ahead of the leader
-   * (`StateSummary.isMoreRecentThan`).
-   */
+  /** Checks that a follower that the leader refuses really is ahead of the leader (`StateSummary.isMoreRecentThan`). */
   #refuse({ sid, from, currentEpoch, zxid }: RefuseEvent): void {
     const [leader, follower] = [this.#met.get(sid), this.#met.get(from)];
     same("phase", this.#account(sid).phase, "discovery");

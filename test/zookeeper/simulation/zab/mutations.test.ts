@@ -14,7 +14,7 @@ const clusters: Record<string, object> = {
     servers: 3,
     steps: [{ start: [1, 2, 3] }, { write: 2 }, { write: { n: 2, reach: [] } }, { fail: [3] }, { restart: [3] }],
   },
-  "it comes back when the next leader has written": {
+  "a deposed leader returns after the next leader has written": {
     servers: 3,
     steps: [
       { start: [1, 2, 3] },
@@ -26,7 +26,7 @@ const clusters: Record<string, object> = {
       { write: 1 },
     ],
   },
-  "one is far behind, one is not": {
+  "one follower is far behind and another only slightly": {
     servers: [1, 2, 3, 4, 5].map((sid) => ({ sid })),
     commitLogCount: 2,
     steps: [
@@ -39,15 +39,15 @@ const clusters: Record<string, object> = {
       { restart: [1, 2] },
     ],
   },
-  "a paused leader": {
+  "the leader is paused": {
     servers: 3,
     steps: [{ start: [1, 2, 3] }, { write: 1 }, { pause: [3] }, { write: 1 }, { resume: [3] }],
   },
-  "an observer": {
+  "the ensemble has an observer": {
     servers: [{ sid: 1 }, { sid: 2 }, { sid: 3, role: "observer" }],
     steps: [{ start: [1, 2, 3] }, { write: 3 }, { fail: [1] }],
   },
-  "a leader in office": {
+  "the scenario has an initial leader": {
     servers: [8, 8, 8, 7, 7].map((zxid, at) => ({ sid: at + 1, zxid })),
     leader: 3,
     steps: [{ write: 2 }, { fail: [3, 5] }],
@@ -65,7 +65,7 @@ function passes(lines: readonly TraceLine[]): boolean {
   }
 }
 
-test.each(Object.entries(clusters))("%s", async (_, cluster) => {
+test.each(Object.entries(clusters))("the Zab checker rejects every altered trace when %s", async (_, cluster) => {
   const lines = await linesOf(cluster);
   expect(passes(lines)).toBe(true);
   const unnoticed = mutated(lines).filter((change) => passes(change.lines));

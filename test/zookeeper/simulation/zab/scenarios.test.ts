@@ -16,7 +16,7 @@ const unsafe: Readonly<Record<string, RegExp>> = {
   "promised-too-early.yaml": /leader 1 of epoch 3 has undefined where 4294967305 is committed/,
 };
 
-test.each([...builtIns, ...told])("%s", async (name, text) => {
+test.each([...builtIns, ...told])("the Zab checker finds no unexpected error in %s", async (name, text) => {
   const cluster = await readScenario(text, name);
   // Skip the safety checks if a disk is wiped, because committed transactions can then be lost.
   const consistent = cluster.steps.every(({ action }) => action.kind !== "wipe");
