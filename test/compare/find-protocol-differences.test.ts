@@ -52,7 +52,7 @@ describe("the reported differences", () => {
       "zookeeper and raft have no leader: 2 of 5 servers are up, and 3 are needed.",
     ]);
     expect(told(row("zookeeper", none), row("curator", { leader: 1, up: [1, 2], service: true }))).toEqual([
-      "zookeeper has no leader: 2 of 5 servers are up, and 3 are needed. curator does have a leader. It uses an external ZooKeeper, so it needs no majority of these servers.",
+      "zookeeper has no leader: 2 of 5 servers are up, and 3 are needed. curator does have a leader, because it elects through an external ZooKeeper and needs no majority of its own servers.",
     ]);
     // Enough servers are up, so the server counts do not explain the missing leader.
     expect(told(row("zookeeper"), row("raft", { leader: null }))).toEqual(["raft has no leader."]);

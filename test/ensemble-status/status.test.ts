@@ -59,8 +59,9 @@ describe("a healthy ensemble", () => {
         3    LEADING    0x100000007  zk3:2181
         4    OBSERVING  0x100000007  zk4:2181
 
-      1 more voter may fail (3 of 3 voters serving).
-      If S3 crashes now, S2 should be elected: the zxids tie, and its sid is highest.
+      The ensemble can tolerate 1 more voter failure (3 of 3 voters serving).
+      If S3 crashes now, S2 should be elected: the zxids are equal, and it has the
+      highest sid.
 
       A network partition takes about 10 s (syncLimit) to show in this report.
       "
@@ -86,9 +87,10 @@ describe("a healthy ensemble", () => {
         ?    LEADING    0x100000007  zk3:2181
         ?    OBSERVING  0x100000007  zk4:2181
 
-      If these are all the members, 1 more voter may fail (3 of 3 voters serving).
-      If zk3:2181 crashes now, zk1:2181 and zk2:2181 tie on zxid, so the one with the
-      highest sid wins.
+      If these are all the members, the ensemble can tolerate 1 more voter failure
+      (3 of 3 voters serving).
+      If zk3:2181 crashes now, one of these servers wins: zk1:2181 and zk2:2181. Their
+      zxids are equal, so the highest sid decides.
       This is uncertain. The sids are not known. The ensemble may have more members
       than you listed.
 
@@ -200,7 +202,7 @@ describe("a failure", () => {
 
       zk1:2181: connection refused.
 
-      No more voters may fail (2 of 3 voters serving).
+      The ensemble cannot tolerate another voter failure (2 of 3 voters serving).
       If S3 crashes now, no quorum is left to elect a leader.
 
       A network partition takes about 10 s (syncLimit) to show in this report.
@@ -229,8 +231,8 @@ describe("a failure", () => {
 
       zk3:2181: connected, but no answer within the timeout. The process may be paused
       or overloaded.
-      The servers still report a leader. Either you did not list the leader's address,
-      or the leader did not answer or has just failed.
+      The servers still report a leader. You may not have listed the leader's address.
+      If you did, the leader did not answer or has just failed.
 
       A network partition takes about 10 s (syncLimit) to show in this report.
       "

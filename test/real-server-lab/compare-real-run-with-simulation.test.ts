@@ -8,8 +8,8 @@ function judge(real: (number | null)[], simulated: (number | null)[], divergence
   return [verdict.kind, ...formatVerdict(verdict, "(replay)\n", labMessagesOf("en")).trimEnd().split("\n")];
 }
 
-const timing = expect.stringContaining("timing probably caused the difference");
-const contradiction = expect.stringContaining("The real logs contradict the model.");
+const timing = expect.stringContaining("the results probably differ because of timing");
+const contradiction = expect.stringContaining("The real logs contradict zk-elect's model of the election.");
 
 test("the verdict is agreement if the real and simulated leaders are the same after every step", () => {
   expect(judge([3, null], [3, null])).toEqual([

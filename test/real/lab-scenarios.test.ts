@@ -59,7 +59,7 @@ test("each write takes one zxid, a wiped server restarts empty, and --keep leave
   expect(readFileSync(join(kept, "server-1/zoo.cfg"), "utf8")).toContain("tickTime=500");
   expect(await runProgram(["trace", kept, "--replay"])).toMatchObject({
     code: 0,
-    out: expect.stringContaining("agrees"),
+    out: expect.stringContaining("The logs agree with the election algorithm"),
   });
 });
 
@@ -69,7 +69,7 @@ test("logs that contradict the election algorithm give exit code 1, even with --
   const lab = new LabProcess("--servers 2 --zxid 5,7 --quiet", environmentWithOnlyJava(falsify));
   expect(await lab.ended, lab.err).toBe(1);
   expect(lab.out).toMatch(/^server-1\/zookeeper\.log:\d+: /m);
-  expect(lab.err).toContain("The real logs contradict the model.");
+  expect(lab.err).toContain("The real logs contradict zk-elect's model of the election.");
 });
 
 test("steps that cause no election print no election table, because the only election is not part of the scenario", async () => {

@@ -89,7 +89,7 @@ test.each([
   [
     "five-server-restart",
     "start=1,2,3",
-    "--what-if: start: the start order cannot be changed, because the scenario begins with server 3 as the leader and has no start step; mark a server as up or down instead",
+    "--what-if: start: the start order cannot be changed, because the scenario has no start step. Server 3 is already the leader when the scenario begins. Mark a server as up or down instead",
   ],
   ["no-quorum", "1.down 2.down", "--what-if: no server is left to start"],
 ])("%s cannot be changed by %j", async (name, text, problem) => {

@@ -33,8 +33,8 @@ const difference: DifferenceMessages = {
     const text = `${list(without)} ${pluralForm(without, "has", "have")} no leader${why ? `: ${why}` : ""}.`;
     if (!short || elsewhere.length === 0) return text;
     return elsewhere.length === 1
-      ? `${text} ${list(elsewhere)} does have a leader. It uses an external ZooKeeper, so it needs no majority of these servers.`
-      : `${text} ${list(elsewhere)} do have a leader. They use an external ZooKeeper, so they need no majority of these servers.`;
+      ? `${text} ${list(elsewhere)} does have a leader, because it elects through an external ZooKeeper and needs no majority of its own servers.`
+      : `${text} ${list(elsewhere)} do have a leader, because they elect through an external ZooKeeper and need no majority of their own servers.`;
   },
   sessions: ({ waiting: { protocols } }) =>
     `${list(protocols)} ${protocols.length === 1 ? "waits" : "wait"} for the failed server's ZooKeeper session to expire (see the sessionTimeout setting).`,
@@ -95,7 +95,7 @@ export const en = {
     write: "writes that were not committed when the leader failed",
     writes: {
       none: '"-" means that there were no such writes',
-      outside: '"elsewhere" means that the protocol only elects and stores no writes',
+      outside: '"elsewhere" means that the protocol only elects a leader and does not store writes',
     },
   },
   ofSteps: (steps: readonly number[]) =>

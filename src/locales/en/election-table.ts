@@ -58,7 +58,7 @@ export type PassedOverReason =
 
 const staysLeader = "A leader stays until it fails or loses its majority.";
 
-function passedOverText(leader: number, why: PassedOverReason): string {
+function passedOverText(sid: number, leader: number, why: PassedOverReason): string {
   switch (why.kind) {
     case "late":
       return `It started after S${leader} was elected, so its own vote changes nothing. ${staysLeader}`;
@@ -66,15 +66,15 @@ function passedOverText(leader: number, why: PassedOverReason): string {
     case "led":
       return `It came back after S${leader} was elected, so its own vote changes nothing. ${staysLeader}`;
     case "early":
-      return `Its vote came too early, while S${leader} was still FOLLOWING. S${leader} was then elected without counting that vote.`;
+      return `The vote of S${sid} came too early, while S${leader} was still FOLLOWING. S${leader} was then elected without counting that vote.`;
     case "leading":
-      return `It was still LEADING and waiting for followers, so it did not vote when S${leader} was elected.`;
+      return `S${sid} was still LEADING and waiting for followers, so it did not vote when S${leader} was elected.`;
     case "uncounted":
-      return `S${leader} already had a majority, and decided without counting that server's vote.`;
+      return `S${leader} already had a majority, and decided without counting the vote of S${sid}.`;
     case "weightless":
       return "Its weight is 0, and a server with weight 0 cannot lead.";
     case "slow":
-      return `Its vote takes ${formatSpan(why.latency, " to ")} ms to reach S${leader}, and S${leader} decided without it.`;
+      return `The vote of S${sid} takes ${formatSpan(why.latency, " to ")} ms to reach S${leader}, and S${leader} decided without it.`;
     case "cut-off":
       return `It was cut off: its side of the network has only ${formatSupport(why.side)}${why.side.unit === "votes" ? " votes" : ""}.`;
   }
@@ -99,11 +99,11 @@ function doubtText({ why, empty, isOddStart }: Doubt, count: number): string {
   const theWrites = pluralForm(count, "the write", "the writes");
   switch (why) {
     case "observer":
-      return `An observer gets only committed writes, so clients were told that ${theWrites} succeeded. A real ensemble cannot reach this initial state.`;
+      return `An observer had ${theWrites}, and observers get only committed writes. So clients were told that ${theWrites} succeeded. A real ensemble cannot reach this scenario's initial state.`;
     case "quorum":
-      return `A quorum had ${theWrites}, so clients may have been told that ${pluralForm(count, "it", "they")} succeeded.${isOddStart ? " A real ensemble reaches this initial state only through a bug such as ZOOKEEPER-4643." : ""}`;
+      return `A quorum had ${theWrites}, so clients may have been told that ${pluralForm(count, "it", "they")} succeeded.${isOddStart ? " A real ensemble reaches this scenario's initial state only through a bug such as ZOOKEEPER-4643." : ""}`;
     case "members":
-      return `${shortServers(empty)} had no data. If ${pluralForm(empty, "it is a new member", "they are new members")}, the old members had committed ${theWrites} and reported success to clients.`;
+      return `${shortServers(empty)} had no data. If ${pluralForm(empty, "it is a new member", "they are new members")}, the old members had already committed ${theWrites} and reported success to clients.`;
   }
 }
 
@@ -203,7 +203,7 @@ export const en = {
   /** The legend that explains the filled shapes in a picture of the election. */
   filled: {
     leader: "Solid blue: the leader at the end.",
-    comparison: "Solid orange: the comparison won by the smallest margin.",
+    comparison: "Solid orange: the closest comparison of two votes.",
   },
 
   // Labels for the rows of the election table.
@@ -323,7 +323,7 @@ export const en = {
     ].join("");
     if (unit === "groups") {
       const which = groups.map((sids) => serverLabel(sids)).join(" | ");
-      return `${who} in ${plural(total, "group")} (${which})${aside}. A leader must win ${pluralForm(need, "this group", `${need} groups`)}. Winning a group takes more than half of its weight.`;
+      return `${who} in ${plural(total, "group")} (${which})${aside}. A leader needs votes with more than half of the weight in ${pluralForm(need, "this group", `each of ${need} groups`)}.`;
     }
     return `${who}${aside}, so ${need} vote${pluralForm(need, " is", "s are")} needed.`;
   },
@@ -387,7 +387,7 @@ export const en = {
       why.kind === "led" || by === undefined
         ? `Why does S${sid} not lead again?`
         : `Why not S${sid}, whose ${by === "peerEpoch" ? "epoch" : by} is higher?`;
-    return `${question} ${passedOverText(leader, why)}`;
+    return `${question} ${passedOverText(sid, leader, why)}`;
   },
   and: (texts: readonly string[]) => list(texts),
   range: (from: string, to: string) => `${from} to ${to}`,
@@ -404,7 +404,7 @@ export const en = {
    * wins.
    */
   newerElection: (sids: readonly number[], epoch: number, there: number | undefined) =>
-    `${there === undefined ? "Another server" : `S${there}`} was already in election ${epoch}, so ${shortServers(sids)} voted again in that election. The election number (electionEpoch, or n.round in logs) does not decide who wins.`,
+    `${there === undefined ? "Another server" : `S${there}`} was already in election ${epoch}, so ${shortServers(sids)} voted again in election ${epoch}. The election number (electionEpoch, or n.round in logs) does not decide who wins.`,
   /** Describes a step in which the same failed election repeats forever. */
   repeats: (ms: number, choices: readonly VainChoice[]) =>
     `This repeats forever, every ${duration(ms)}: ${choices.map(vainText).join("; ")}.`,
@@ -415,7 +415,7 @@ export const en = {
    * have won.
    */
   afterAnyWrite: (epoch: number, wins: number, isSame: boolean) =>
-    `If a client had written anything in epoch ${epoch}, all zxids would be equal, and S${wins} would ${isSame ? "still " : ""}win by its higher sid.`,
+    `If a client had written anything in epoch ${epoch}, all zxids would be equal, and S${wins} would ${isSame ? "still " : ""}win because its sid is higher.`,
   deleted: (written: Written, sids: readonly number[], doubt: Doubt | undefined) => {
     const deletes = `${shortServers(sids)} ${pluralForm(sids, "deletes", "delete")} ${write(written)}`;
     return doubt
@@ -424,13 +424,13 @@ export const en = {
   },
   /** Reports writes that a server removed from its log, but that clients can still read (ZOOKEEPER-1549). */
   staysInTree: (written: Written, sids: readonly number[]) =>
-    `${shortServers(sids)} ${pluralForm(sids, "removes", "remove")} ${write(written)} from ${pluralForm(sids, "its log", "their logs")}. But the last snapshot still contains ${pluralForm(written.count, "that write", "those writes")}, so clients that read from ${shortServers(sids)} keep seeing ${them(written.count)} (ZOOKEEPER-1549).`,
+    `${shortServers(sids)} ${pluralForm(sids, "removes", "remove")} ${write(written)} from ${pluralForm(sids, "its log", "their logs")}. But the last snapshot still contains ${write(written)}, so clients that read from ${shortServers(sids)} keep seeing ${them(written.count)} (ZOOKEEPER-1549).`,
   /** Reports a server that fails the epoch check at startup, in QuorumPeer.loadDataBase. */
   cannotStart: (sid: number, zxid: string) =>
     `S${sid} does not start: the epoch in its currentEpoch file is lower than the epoch of its last write (zxid ${zxid}). It exits at once and does not vote.`,
   /** Reports deleted writes that reappear, because the leader still has them in memory and sends them in a snapshot. */
   comesBack: (written: Written, leader: number, sids: readonly number[]) =>
-    `Uncommitted ${write(written)} ${pluralForm(written.count, "comes", "come")} back. S${leader} still had ${them(written.count)} in its data, and sends a snapshot of this data to ${shortServers(sids)}.`,
+    `Uncommitted ${write(written)} ${pluralForm(written.count, "comes", "come")} back. S${leader} still had ${pluralForm(written.count, "the write", "the writes")} in its data tree, and sends a snapshot of that tree to ${shortServers(sids)}.`,
   lost: (written: Written, sids: readonly number[], doubt: Doubt | undefined) => {
     const lost = `${capitalize(write(written))} ${pluralForm(written.count, "is", "are")} lost: only ${shortServers(sids)} had ${them(written.count)}`;
     return doubt
@@ -439,9 +439,9 @@ export const en = {
   },
   /** Reports committed writes that are lost because a server with a newer epoch but older data won. */
   undone: (written: Written, leader: number, left: readonly number[]) =>
-    `${capitalize(write(written))} ${pluralForm(written.count, "is", "are")} lost, though clients were told that ${pluralForm(written.count, "it", "they")} succeeded.${left.length > 0 ? ` Only ${shortServers(left)} still ${pluralForm(left, "has", "have")} ${them(written.count)}.` : ""} S${leader} won without ${them(written.count)}, because epochs are compared before zxids. Up to ZooKeeper 3.8.4 and 3.9.1, this can happen if a server crashes after it saves a new epoch but before it saves the data (ZOOKEEPER-4643).`,
+    `${capitalize(write(written))} ${pluralForm(written.count, "is", "are")} lost, though clients were told that ${pluralForm(written.count, "it", "they")} succeeded.${left.length > 0 ? ` Only ${shortServers(left)} still ${pluralForm(left, "has", "have")} ${them(written.count)}.` : ""} S${leader} won without ${pluralForm(written.count, "the write", "the writes")}, because epochs are compared before zxids. This loss can happen if a server saves a new epoch and crashes before it saves the data. The bug is ZOOKEEPER-4643, in releases up to 3.8.4 and 3.9.1.`,
   survived: (written: Written, leader: number, sids: readonly number[]) =>
-    `${capitalize(write(written))} ${pluralForm(written.count, "is", "are")} not lost: ${shortServers(sids)} had already logged ${them(written.count)}, including the new leader, S${leader}.`,
+    `${capitalize(write(written))} ${pluralForm(written.count, "is", "are")} not lost: ${shortServers(sids)} had already logged ${them(written.count)}, and the new leader S${leader} is one of these servers.`,
   open: (written: Written, sids: readonly number[]) =>
     `${capitalize(write(written))} ${pluralForm(written.count, "is", "are")} not committed: only ${shortServers(sids)} ${pluralForm(sids, "has", "have")} ${them(written.count)}, and no client has been told that ${pluralForm(written.count, "it", "they")} succeeded.`,
   /** Reports committed writes that are lost because the disks of the servers in `wiped` were erased. */

@@ -30,7 +30,7 @@ export const en: ErrorMessages = {
   unfilledVariable: (name) =>
     `reads its server list from the variable ${name}, but no .env file in the same folder sets this variable; pass the output of docker compose config instead`,
   isTemplate: (place) =>
-    `is a template in which ${place} is not filled in; pass the zoo.cfg from a server instead. If this file already comes from a server, ZooKeeper uses the placeholder text as the value`,
+    `is a template in which ${place} is not filled in; pass the zoo.cfg from a server instead. If a server really uses this file, ZooKeeper reads ${place} literally as the value`,
   isKeeper: (command) =>
     `configures ClickHouse Keeper, which supports ZooKeeper clients but elects its leader with Raft; to see a Raft election, run: ${command}`,
   isDescription: "is a scenario, not a log; use zk-elect explain to see which server it elects",
@@ -85,7 +85,7 @@ export const en: ErrorMessages = {
   fieldOf: (field, owner) => `unknown field ${field}; it belongs in ${owner}`,
   unknownNear: (kind, word, words) => `unknown ${kind} ${word}; ${didYouMean(words)}`,
   electsBy: (system, protocol) =>
-    `unknown protocol ${system}; that system's election is based on ${protocol}, so use ${protocol}`,
+    `unknown protocol ${system}; use ${protocol} instead, because the election in that system is based on ${protocol}`,
   missing: "missing",
   missingField: (expected) => `missing; expected ${formatPart(expected)}`,
   expected: (what, found) => `expected ${formatPart(what)}, found ${formatPart(found)}`,
@@ -132,7 +132,8 @@ export const en: ErrorMessages = {
   logGap: (expected, before, zxid) => `expected ${expected} after ${before}, found ${zxid}`,
   epochBegins: (epoch, expected, zxid) =>
     `expected ${expected} as the first transaction of epoch ${epoch}, found ${zxid}`,
-  otherThanLog: (zxid, last) => `${zxid} is not the last zxid in the server's log; expected ${last}, or omit zxid`,
+  otherThanLog: (zxid, last) =>
+    `${zxid} is not the last zxid in the server's log; set the zxid field to ${last}, or remove the field`,
   snapshotAhead: (snapshot, zxid) => `the snapshot goes up to zxid ${snapshot}, but the server's last zxid is ${zxid}`,
   snapshotGap: (expected, first, snapshot) =>
     `the snapshot ends at zxid ${snapshot}, but the log begins at ${first}, which leaves a gap; the snapshot must reach at least ${expected}`,
@@ -156,7 +157,7 @@ export const en: ErrorMessages = {
 
   // Errors in a zoo.cfg file.
   notInZooCfg: "is not a zoo.cfg setting; use a flag or a scenario file instead",
-  commentBehind: "a comment after a value becomes part of the value; move it to its own line",
+  commentBehind: "a comment after a value becomes part of the value; move the comment to its own line",
   noServerLine: "no server.N line was found, so this is a standalone server, which has no election",
   serversElsewhere: (file) => `the servers are listed in another file, ${file}; pass that file instead`,
   sidAfterDot: (max) => `expected a server id from 0 to ${max} after "server."`,
@@ -185,7 +186,8 @@ export const en: ErrorMessages = {
     `${havingServers(sids)} not crashed; crash ${pluralForm(sids, "it", "them")} first: ${flags}`,
   pauseFirst: (sids, flags) =>
     `${havingServers(sids)} not been paused; pause ${pluralForm(sids, "it", "them")} first: ${flags}`,
-  momentOfMany: (sids) => `a fail step with the field at can crash only one server, but this step lists ${sids.length}`,
+  momentOfMany: (sids) =>
+    `a fail step with the field "at" can crash only one server, but this step lists ${sids.length}`,
   reachObserver: (sid, participants) =>
     `server ${sid} is an observer, so it receives no proposals; choose from the participants: ${sidsText(participants)}`,
   restartDown: (sid, word = "restart") => `server ${sid} is down; use ${word} instead`,
@@ -195,7 +197,7 @@ export const en: ErrorMessages = {
   leaderStarts: (sid, by) =>
     `server ${sid} is the initial leader, so it is already up and ${formatPart(by)} cannot start it; remove either ${formatPart(by)} or the initial leader`,
   unclearSentence: (found) =>
-    `${found} is not understood; reword it, or use flags. This general example shows how to use flags: ${flagExample}`,
+    `${found} is not understood; reword it, or use flags, as in this unrelated example: ${flagExample}`,
   whichUnsaid: (found) => `${found} does not say which servers are meant; name them by their ids`,
   tooMuchSaid: (max) => `the text has more than ${max} statements about the servers; shorten it, or write it as steps`,
   tooWordy: (max) => `has more than ${max} characters, too many for a scenario written in sentences; shorten it`,
@@ -208,7 +210,7 @@ export const en: ErrorMessages = {
   waitTooLong: (step, ms, maxEvents) =>
     `step ${step} lasts ${ms} ms, which would take the simulation past its limit of ${maxEvents} events; reduce \`wait\` or \`for\` in that step`,
   waitTraceTooLong: (step, ms, maxLines) =>
-    `step ${step} lasts ${ms} ms, so waiting would add more than the limit of ${maxLines} lines to the trace; reduce \`wait\` or \`for\` in that step`,
+    `step ${step} lasts ${ms} ms, which would add too many lines to the trace (the limit is ${maxLines}); reduce \`wait\` or \`for\` in that step`,
 
   // Errors in command-line arguments.
   noServers: "no servers given; pass --servers, a file, or the name of a built-in scenario",
@@ -233,7 +235,7 @@ export const en: ErrorMessages = {
   changedTwice: (target) => `${target} is changed twice`,
   takesNoValue: (found) => `takes no value, found ${found}`,
   nobodyStarts: (leader) =>
-    `the start order cannot be changed, because the scenario begins with server ${leader} as the leader and has no start step; mark a server as up or down instead`,
+    `the start order cannot be changed, because the scenario has no start step. Server ${leader} is already the leader when the scenario begins. Mark a server as up or down instead`,
   nobodyToStart: "no server is left to start",
   severalEnsembles: (commands) =>
     `these logs come from ${commands.length} ensembles; pass one ensemble at a time: ${commands.join(", or ")}`,
@@ -242,7 +244,7 @@ export const en: ErrorMessages = {
   encrypted: (command) => `is encrypted; unpack it first, with its password: ${command}`,
   archivePart: (command) => `is one part of a split archive; join the parts first: ${command}`,
   newestFirstTooLarge: (maxMiB) =>
-    `is sorted with the newest line first, and a log over ${maxMiB} MiB is too large to reverse in memory; export it with the oldest line first, or export a shorter period`,
+    `has the newest line first, and is too large to reverse in memory (over ${maxMiB} MiB); export the log with the oldest line first, or export a shorter period`,
   unpacksToMore: (command) =>
     `unpacks to more than 250 times its size, which is unusual for logs; if you trust it, unpack it yourself: ${command}`,
   longPipe: (megabytes) => `is an archive of more than ${megabytes} MB; save it to a file and pass the file name`,
@@ -296,7 +298,7 @@ export const en: ErrorMessages = {
   // Errors in a trace file.
   headless: (header) =>
     `the trace is missing its header line, ${header}; keep the first and last lines when you filter a trace`,
-  otherDocument: (type) => `is JSON of type ${type}, not a trace; zk-elect simulate --json writes one`,
+  otherDocument: (type) => `is JSON of type ${type}, not a trace; to create a trace, run zk-elect simulate --json`,
   notTrace: (header) =>
     `not a trace; a trace begins with the header ${header}, like the output of zk-elect simulate --json`,
   emptyTrace: "the trace is empty; expected its header as the first line",

@@ -70,7 +70,7 @@ export const en = {
     tz: "time zone of the logs, such as Asia/Shanghai or +08:00 (default: UTC)",
 
     servers: "number of servers, or their sids: 5, or 1,2,4",
-    zxid: "last zxid of each server (8,8,7), or one zxid for all; write a zxid as 8, 0x100000008 or 1:8, or as - if unknown",
+    zxid: "last zxid of each server (8,8,7), or one zxid for all; a zxid looks like 8, 0x100000008 or 1:8; - means unknown",
     epoch: "currentEpoch of each server, or one for all",
     observers: "servers that do not vote: 4,5",
     leader: "the initial leader",
@@ -245,7 +245,7 @@ export const en = {
       description: "try every order of messages in an election: who can win, and can two servers lead?",
       arguments: { scenario: `${scenario} (default: three servers without data)` },
       options: {
-        wait: "when a server may stop waiting for votes. any: at any time; own: when no message is in transit to that server; all: when no message is in transit at all",
+        wait: "when a server may stop waiting for votes: any (at any time), own (after all messages to this server have arrived) or all (after all messages to all servers have arrived)",
         slow: "allow at most k slow connections; other messages arrive in a fixed order (default: 2 if there are five or more voters)",
         faults: "maximum number of each kind of fault in a run, such as loss=1,timeout=1,crash=1",
         property: "check only these properties: agreement, one-leader, best-vote",
@@ -257,7 +257,7 @@ export const en = {
       },
       examples: [
         ["zk-elect check", "three servers, any delay"],
-        ["zk-elect check --wait own --faults loss=1", "fast network, one lost vote"],
+        ["zk-elect check --wait own --faults loss=1", "what if one vote is lost?"],
         ["zk-elect check five-server-restart", ""],
         ["zk-elect check --counterexample one-leader | zk-elect explain", ""],
         ["zk-elect check --servers 7 --walks 10000 --seed 1", ""],

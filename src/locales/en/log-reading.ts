@@ -30,7 +30,7 @@ const warnings: Record<LogWarning["kind"], (...args: readonly (string | number)[
   "no-server": (count) =>
     `skipped ${plural(Number(count), "line")}, because it is unknown which server wrote this log; put the server's id in the file name, such as zookeeper-1.log`,
   "voted-server": (sid) =>
-    `assumed to be the log of S${sid}, because the first vote in it is from S${sid}. A server normally receives its own vote first`,
+    `assumed to be the log of S${sid}, because the first vote in the log is from S${sid}. A server normally receives its own vote first`,
   "assumed-server": (sid, name) =>
     name === undefined
       ? `lines are assumed to be from S${sid}, based only on the text above them`
@@ -42,13 +42,13 @@ const warnings: Record<LogWarning["kind"], (...args: readonly (string | number)[
     `unknown log layout; lines are recognized by ZooKeeper's message text${at === undefined ? "" : `, and "${at}" is assumed to be a timestamp`}`,
   "no-time": () => "the lines have no timestamps; they are read in file order",
   repeated: () => "from here on, the log repeats earlier lines; each repeated line is used only once",
-  excerpt: () => "this log looks filtered, for example by grep; missing events are treated as unknown",
+  excerpt: () => "this log looks filtered, for example by grep; events that are not in the log may still have happened",
   nothing: () => "contains nothing about elections",
   "broken-archive": () => "the compressed file is damaged or truncated; only the intact part was read",
   "older-config": (count) =>
     Number(count) > 1
-      ? `skipped ${count} configurations in this archive, because the configurations outside the archive are probably newer; to read the skipped ones, pass the archive as an argument`
-      : "skipped the configuration in this archive, because the configuration outside the archive is probably newer; to read the skipped one, pass the archive as an argument",
+      ? `skipped ${count} configurations in this archive, because the configurations outside the archive are probably newer. To read the skipped files, pass the archive itself as an argument`
+      : "skipped the configuration in this archive, because the configuration outside the archive is probably newer. To read the skipped file, pass the archive itself as an argument",
 };
 
 /** English messages for reading logs, listing elections and `trace --replay`. */
@@ -108,13 +108,12 @@ export const en = {
   seconds: (text: string) => `${text} s`,
 
   agrees: (elections: number, notifications: number, votes: number, decisions: number) =>
-    `The protocol agrees with the logs: ${plural(elections, "election")}, ${plural(notifications, "notification")} received, ${plural(votes, "vote")} cast and ${plural(decisions, "decision")}, all as expected.`,
-  disagrees: (count: number) => `The protocol disagrees with the logs in ${plural(count, "place")}:`,
+    `The logs agree with the election algorithm: ${plural(elections, "election")}, ${plural(notifications, "notification")} received, ${plural(votes, "vote")} cast and ${plural(decisions, "decision")}, all as expected.`,
+  disagrees: (count: number) => `The logs disagree with the election algorithm in ${plural(count, "place")}:`,
   unknown: (count: number) =>
-    `${plural(count, "place")} in the logs cannot be checked. Either the votes that a server received are missing, or its member list after a membership change is unknown.`,
+    `${plural(count, "place")} in the logs cannot be checked. The logs do not show which votes a server received, or which members the server knew after a membership change.`,
   divergence: (sid: number, expected: FormattedAction, found: FormattedAction) =>
-    `S${sid} ${formatAction(found, "does")}; the protocol ${expected.kind === "none" ? "does not expect this" : `expects it to ${formatAction(expected, "to")}`}`,
-  because: (line: string) => `last received before this: ${line}`,
+    `S${sid} ${formatAction(found, "does")}; the election algorithm ${expected.kind === "none" ? "does not expect this" : `expects it to ${formatAction(expected, "to")}`}`,
 };
 
 function formatAction(text: FormattedAction, form: "does" | "to"): string {
@@ -123,7 +122,7 @@ function formatAction(text: FormattedAction, form: "does" | "to"): string {
     case "vote":
       return `vote${s} ${text.vote} in election epoch ${text.election}`;
     case "decide":
-      return `become${s} ${text.state}${text.leader === null ? "" : `, leader S${text.leader}`}`;
+      return `become${s} ${text.state}${text.leader === null ? "" : ` with S${text.leader} as the leader`}`;
     case "none":
       return form === "does" ? "stays LOOKING" : "do nothing";
   }

@@ -25,7 +25,7 @@ export const en = {
   atCut: (office: string, leading: readonly number[]) => {
     const [one, ...more] = leading;
     const who = one === undefined ? `there is no ${office}` : `S${one} is the ${office}`;
-    return `Where the incomplete trace ends, ${more.length > 0 ? takes(leading, office) : who}.`;
+    return `At the end of the incomplete trace, ${more.length > 0 ? takes(leading, office) : who}.`;
   },
   /** Added to the heading of the last scenario step if the trace is cut off. */
   upToCut: (at: string | undefined) => (at === undefined ? "until the trace ends" : `${at}, until the trace ends`),

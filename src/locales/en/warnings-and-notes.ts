@@ -78,10 +78,10 @@ export const en = {
    * log.100000001.
    */
   bareHex: (zxid: string) =>
-    `note: the zxid ${zxid} is read as decimal; if it is hexadecimal, as in log file names, write 0x${zxid}`,
+    `note: the zxid ${zxid} is read as decimal; if it is hexadecimal, as in the names of transaction log files, write 0x${zxid}`,
   /** Warns that `--fail` was given without a leader, so the servers first elect one and only then fail. */
   failWithoutLeader: (sids: readonly number[]) =>
-    `note: the servers elect a first leader before --fail takes effect, and this makes their zxids equal. To skip that election, use --down ${sids.join(",")} instead, or add --leader SID`,
+    `note: the servers elect a first leader before --fail takes effect. After that election, all servers have the same zxid. To skip the election, use --down ${sids.join(",")} instead, or add --leader SID`,
   /** Warns that a single `start` step starts all its servers at the same time. */
   startsTogether: (sids: readonly number[]) =>
     `note: a single start step starts the servers together; to start them in turn, use one step per server or --start ${sids.join(",")}`,
@@ -90,9 +90,9 @@ export const en = {
     inOrder: (sids: readonly number[]) =>
       `note: the pods start one after another (podManagementPolicy: OrderedReady). The simulation assumes that a pod becomes ready even without a leader. To start the pods together, use --start ${sids.join("+")}`,
     firstAlone: (sids: readonly number[]) =>
-      `note: only S${sids[0]} starts, because the other pods wait until it is ready (podManagementPolicy: OrderedReady). S${sids[0]} never becomes ready: its readiness probe requires a leader, and a leader needs a quorum. Set podManagementPolicy: Parallel to start the pods together. To simulate that, use --start ${sids.join("+")}`,
+      `note: only S${sids[0]} starts, because the other pods wait until it is ready (podManagementPolicy: OrderedReady). S${sids[0]} never becomes ready: its readiness probe requires a leader, and a leader needs a quorum. To start the pods together, set podManagementPolicy: Parallel. To simulate that setting, use --start ${sids.join("+")}`,
     joining: (sids: readonly number[]) =>
-      `note: the operator starts S${sids[0]} as a one-server ensemble, and the others join it; to start them together, use --start ${sids.join("+")}`,
+      `note: the Kubernetes operator starts S${sids[0]} as a one-server ensemble, and then the other servers join. To start all servers together, use --start ${sids.join("+")}`,
   },
   /** Reports servers that a manifest lists as members but does not start. */
   off: (sids: readonly number[]) =>

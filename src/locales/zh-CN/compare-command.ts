@@ -72,7 +72,7 @@ export const zhCN: CompareMessages = {
       const why = short ? shortText(short) : split && "网络分区后，没有一边过半";
       const text = `${list(without)} 没有 Leader${why ? `：${why}` : ""}。`;
       if (!short || elsewhere.length === 0) return text;
-      return `${text}${list(elsewhere)} 却有 Leader：由在别处运行的 ZooKeeper 裁决，不需要这些服务器过半。`;
+      return `${text}${list(elsewhere)} 却有 Leader：选举通过外部的 ZooKeeper 进行，不需要自己的服务器过半。`;
     },
     sessions: ({ waiting }) =>
       `${list(waiting.protocols)} 要等故障服务器的 ZooKeeper 会话过期（时长由 sessionTimeout 设置）。`,

@@ -47,9 +47,9 @@ function vainText({ sids, leader, reason, isCutOff }: Parameters<ElectionTableMe
 function doubtText({ why, empty, isOddStart }: NonNullable<Parameters<ElectionTableMessages["lost"]>[2]>): string {
   switch (why) {
     case "observer":
-      return "观察者只会收到已提交的写入，所以客户端已得到确认：正常运行的集群不会有这样的起点。";
+      return "观察者只会收到已提交的写入，所以客户端已得到确认。真实的集群不会出现本场景的初始状态。";
     case "quorum":
-      return `过半服务器都有，所以可能已向客户端确认过。${isOddStart ? "除非遇到 ZOOKEEPER-4643 这类缺陷，正常运行的集群不会有这样的起点。" : ""}`;
+      return `过半服务器都有，所以可能已向客户端确认过。${isOddStart ? "除非遇到 ZOOKEEPER-4643 这类缺陷，真实的集群不会出现本场景的初始状态。" : ""}`;
     case "members":
       return `如果没有数据的 ${servers(empty)} 是新加入的，那么在它们加入之前就已提交，并向客户端确认过。`;
   }
@@ -57,7 +57,7 @@ function doubtText({ why, empty, isOddStart }: NonNullable<Parameters<ElectionTa
 
 const staysLeader = "只有 Leader 宕机或失去过半支持，才会重新选举。";
 
-function passedOverText(leader: number, why: PassedOverReason): string {
+function passedOverText(sid: number, leader: number, why: PassedOverReason): string {
   switch (why.kind) {
     case "late":
       return `它启动时 S${leader} 已经当选，投给自己的票不起作用。${staysLeader}`;
@@ -65,15 +65,15 @@ function passedOverText(leader: number, why: PassedOverReason): string {
     case "led":
       return `它恢复时 S${leader} 已经当选，投给自己的票不起作用。${staysLeader}`;
     case "early":
-      return `它投票时 S${leader} 还处于 FOLLOWING 状态，之后 S${leader} 没有统计这张票就当选了。`;
+      return `S${sid} 投票时 S${leader} 还处于 FOLLOWING 状态，之后 S${leader} 没有统计这张票就当选了。`;
     case "leading":
-      return `S${leader} 当选时，它还处于 LEADING 状态等待跟随者，没有参加投票。`;
+      return `S${leader} 当选时，S${sid} 还处于 LEADING 状态等待跟随者，没有参加投票。`;
     case "uncounted":
-      return `S${leader} 得票过半，在统计到这张票之前就作出了决定。`;
+      return `S${leader} 得票过半，在统计到 S${sid} 的选票之前就作出了决定。`;
     case "weightless":
       return "它的权重为 0，不能当选。";
     case "slow":
-      return `它的选票要 ${formatSpan(why.latency, " 至 ")} ms 才能送到 S${leader}，S${leader} 没有等到就当选了。`;
+      return `S${sid} 的选票要 ${formatSpan(why.latency, " 至 ")} ms 才能送到 S${leader}，S${leader} 没有等到就当选了。`;
     case "cut-off":
       return `它被网络分区隔开，所在一侧只有 ${why.side.have}/${why.side.of} ${why.side.unit === "votes" ? "票" : "组"}。`;
   }
@@ -148,7 +148,7 @@ export const zhCN: ElectionTableMessages = {
   leaderLeaves: (leader, how) =>
     `Leader S${leader} ${{ exits: "退出", down: "停止运行", silent: "无响应", "gives-up": "放弃领导" }[how]}`,
   leaderDeserted: (leader) => `Leader S${leader} 失去过半的跟随者`,
-  nothingHappens: (leader) => `这里什么也没有发生。${staysLeader}想看选举，请加上 --fail ${leader}`,
+  nothingHappens: (leader) => `这个场景没有发生选举。${staysLeader}想看选举，请加上 --fail ${leader}`,
   leaderOutcome: {
     stays: (leader) => `Leader 仍是 S${leader}`,
     is: (leader) => `Leader 是 S${leader}`,
@@ -225,7 +225,7 @@ export const zhCN: ElectionTableMessages = {
       why.kind === "led" || by === undefined
         ? `S${sid} 为什么没有重新成为 Leader？`
         : `S${sid} 的 ${by === "peerEpoch" ? "epoch" : by} 更大，为什么没有当选？`;
-    return `${question}${passedOverText(leader, why)}`;
+    return `${question}${passedOverText(sid, leader, why)}`;
   },
   and: (texts) => list(texts),
   range: (from, to) => `${from} 到 ${to}`,

@@ -91,7 +91,7 @@ export const zhCN: ErrorMessages = {
   unknownOf: (kind, word, known) => `${unknown[kind]} ${word}；可用：${list(known)}`,
   fieldOf: (field, owner) => `${unknown.field} ${field}；应写在 ${owner} 里`,
   unknownNear: (kind, word, words) => `${unknown[kind]} ${word}；${didYouMean(words)}`,
-  electsBy: (system, protocol) => `没有协议 ${system}；它按 ${protocol} 选举，请写 ${protocol}`,
+  electsBy: (system, protocol) => `没有协议 ${system}；它的选举基于 ${protocol}，请改用 ${protocol}`,
   missing: "缺少该字段",
   missingField: (what) => `缺少该字段，${mustBe(what)}`,
   expected: (what, seen) => `${mustBe(what)}，${found(seen)}`,
@@ -134,7 +134,7 @@ export const zhCN: ErrorMessages = {
   logDescends: (zxid, before) => `${zxid} 排在 ${before} 之后；事务日志里的 zxid 应从小到大，且不重复`,
   logGap: (what, before, zxid) => `${before} 之后应为 ${what}，实际是 ${zxid}`,
   epochBegins: (epoch, what, zxid) => `epoch ${epoch} 的第一个事务应为 ${what}，实际是 ${zxid}`,
-  otherThanLog: (zxid, last) => `${zxid} 不是事务日志的最后一个 zxid；应为 ${last}，或者有了 log 就不写 zxid`,
+  otherThanLog: (zxid, last) => `${zxid} 不是事务日志的最后一个 zxid；请把 zxid 字段改为 ${last}，或删除该字段`,
   snapshotAhead: (snapshot, zxid) => `快照到 ${snapshot}，但该服务器最后的 zxid 是 ${zxid}`,
   snapshotGap: (what, first, snapshot) => `事务日志从 ${first} 开始，快照应到 ${what} 或更后，实际到 ${snapshot}`,
   committedNowhere: (zxid) => `${zxid} 已提交，却没有一台服务器有它`,
@@ -176,7 +176,7 @@ export const zhCN: ErrorMessages = {
   failFirst: (sids, flags) => `服务器 ${list(sids)} 没有宕机；先让它宕机：${flags}`,
   pauseFirst: (sids, flags) => `服务器 ${list(sids)} 没有暂停；先让它暂停：${flags}`,
   restartDown: (sid, word = "restart") => `服务器 ${sid} 已宕机；请用 ${word}`,
-  momentOfMany: (sids) => `带 at 字段的 fail 步骤只能让一台服务器宕机，这里写了 ${sids.length} 台`,
+  momentOfMany: (sids) => `带 "at" 字段的 fail 步骤只能让一台服务器宕机，这里写了 ${sids.length} 台`,
   reachObserver: (sid, participants) =>
     `服务器 ${sid} 是观察者，收不到提案；提案只发给参与者 ${sidsText(participants)}`,
   leaderObserves: (sid) => `服务器 ${sid} 是观察者，不能当 Leader`,
@@ -220,7 +220,8 @@ export const zhCN: ErrorMessages = {
   notIn: (protocol) => `不适用于协议 ${protocol}，只用于 ZooKeeper 自己的选举`,
   changedTwice: (target) => `${target} 改了两次`,
   takesNoValue: (seen) => `不带值，实际是 ${seen}`,
-  nobodyStarts: (leader) => `开始时已有 Leader ${leader}，也没有步骤启动服务器；可以用 up 或 down 改变一台服务器`,
+  nobodyStarts: (leader) =>
+    `场景没有 start 步骤，无法改变启动顺序：服务器 ${leader} 一开始就是 Leader；请改用 up 或 down 指定某台服务器在线或宕机`,
   nobodyToStart: "已没有可以启动的服务器",
   severalEnsembles: (commands) =>
     `这些日志来自 ${commands.length} 个集群；请只给出其中一个的：${commands.join("，或 ")}`,

@@ -224,7 +224,7 @@ export const zhCN: HelpMessages = {
       description: "穷举一次选举中消息的所有顺序：谁可能当选，会不会有两个 Leader",
       arguments: { scenario: `${scenario}；默认是三台没有数据的服务器` },
       options: {
-        wait: "服务器何时可以结束等待：任何时候、收完发给自己的消息后，或所有消息都到达后",
+        wait: "服务器何时可以结束等待：any（任何时候）、own（收完发给自己的消息后）或 all（所有消息都到达后）",
         slow: "最多允许 k 条慢连接，其余消息按固定顺序到达（五台及以上时默认为 2）",
         faults: "一次运行中最多允许的故障数，例如 loss=1,timeout=1,crash=1",
         property: "只检查这些性质：agreement、one-leader、best-vote",
@@ -235,7 +235,7 @@ export const zhCN: HelpMessages = {
       },
       examples: [
         ["zk-elect check", "三台服务器，任意延迟"],
-        ["zk-elect check --wait own --faults loss=1", "网络很快，丢失一张选票"],
+        ["zk-elect check --wait own --faults loss=1", "如果丢失一张选票会怎样"],
         ["zk-elect check five-server-restart", ""],
         ["zk-elect check --counterexample one-leader | zk-elect explain", ""],
         ["zk-elect check --servers 7 --walks 10000 --seed 1", ""],

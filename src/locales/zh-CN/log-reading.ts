@@ -17,7 +17,7 @@ const warnings: Record<
   "clock-backwards": (ms) => `时钟在此处倒退了 ${ms} ms；保持原来的行序`,
   "no-server": (count) =>
     `不知道这份日志是哪台服务器写的，其中 ${count} 行略去；请在文件名中写上服务器 ID，例如 zookeeper-1.log`,
-  "voted-server": (sid) => `当作 S${sid} 的日志：其中最先收到的是它的选票，而服务器最先收到自己的`,
+  "voted-server": (sid) => `当作 S${sid} 的日志：日志中的第一张选票来自 S${sid}，而服务器通常最先收到自己的选票`,
   "assumed-server": (sid, name) =>
     name === undefined ? `仅凭日志行上方的文字，把这些行当作 S${sid} 的` : `仅凭名称（${name}）当作 S${sid}`,
   "same-server": (sid, other) => `这份日志与 ${other} 在同一时段都声称来自 S${sid}`,
@@ -25,7 +25,7 @@ const warnings: Record<
   guessed: (at) => `格式未知；按 ZooKeeper 的日志消息识别各行${at === undefined ? "" : `，以“${at}”为时间`}`,
   "no-time": () => "各行没有时间戳；按行的顺序处理",
   repeated: () => "日志从此处起又重复一遍；重复的内容只处理一次",
-  excerpt: () => "此日志缺了一些行（如 grep 的输出）；其中没有的内容视为未知",
+  excerpt: () => "此日志缺了一些行（如 grep 的输出）；日志中没有的事件仍可能发生过",
   nothing: () => "其中没有与选举有关的内容",
   "broken-archive": () => "压缩文件已损坏或不完整；能解压的部分已经读取",
   "older-config": (count) => `其中 ${count} 份配置与外面的配置不同，视为旧备份，未读取；如需读取，请直接指定该压缩包`,
@@ -44,7 +44,7 @@ export const zhCN: LogMessages = {
   },
   inferred: (sids) => `注意：成员取自日志：${servers(sids)}；--config 可给出准确的成员`,
   weightless: (sids) =>
-    `注意：投给 ${servers(sids)} 的选票更优，却没有别的服务器投它：在设有分组的 zoo.cfg 中，它的权重为 0；请用 --config 给出该文件，过半才能算对`,
+    `注意：投给 ${servers(sids)} 的选票更优，却没有别的服务器投它：在设有分组的 zoo.cfg 中，它的权重可能为 0；请用 --config 给出该文件，过半才能算对`,
   moreFiles: (count, text) => `另有 ${count} 个文件：${text}`,
   configured: (file) => `注意：成员取自 ${file}`,
   differ: (folder) =>
@@ -52,7 +52,7 @@ export const zhCN: LogMessages = {
   alone: (sids, place) =>
     `${padBeforeChinese(sids.length === 0 ? "服务器" : servers(sids))}${sids.length > 1 ? "各自" : ""}以单机模式运行（${place}）：zoo.cfg 里没有 server.N 行，所以没有集群，也没有选举；请在每台服务器上写入相同的 server.N 行`,
   noElection: "注意：这些日志里没有选票，因此没有可显示的选举",
-  diverged: (count) => `注意：有 ${count} 行与协议应有的行为不同；--replay 会指出是哪些`,
+  diverged: (count) => `注意：有 ${count} 行与选举算法不符；--replay 会指出是哪些`,
   picked: (shown, of) => `注意：共 ${of} 次选举，这里是 ${shown} 次；--list 列出全部，--all 显示全部`,
   last: (of) =>
     `注意：这是 ${of} 次选举中的最后一次；zk-elect trace … --list 列出全部，zk-elect trace … --election N | zk-elect explain 说明其中某一次`,
@@ -73,13 +73,12 @@ export const zhCN: LogMessages = {
   seconds: (text) => `${text} s`,
 
   agrees: (elections, notifications, votes, decisions) =>
-    `日志与协议一致：${elections} 次选举，收到 ${notifications} 个通知，投出 ${votes} 张选票，作出 ${decisions} 个决定，都与协议相符。`,
-  disagrees: (count) => `日志与协议有 ${count} 处不一致：`,
+    `日志与选举算法一致：${elections} 次选举，收到 ${notifications} 个通知，投出 ${votes} 张选票，作出 ${decisions} 个决定，都符合预期。`,
+  disagrees: (count) => `日志与选举算法有 ${count} 处不一致：`,
   unknown: (count) =>
     `另有 ${count} 处无法判断：日志里没有服务器收到的选票，或者那时集群成员已经变更，日志没有说明它所知的成员是哪些。`,
   divergence: (sid, expected, found) =>
-    `S${sid} ${formatAction(found)}；按协议${expected.kind === "none" ? "不该如此" : `应当${formatAction(expected)}`}`,
-  because: (line) => `此前最后收到：${line}`,
+    `S${sid} ${formatAction(found)}；按选举算法${expected.kind === "none" ? "不该如此" : `应当${formatAction(expected)}`}`,
 };
 
 function formatAction(text: FormattedAction): string {

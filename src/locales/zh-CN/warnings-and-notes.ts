@@ -43,7 +43,7 @@ export const zhCN: NoticeMessages = {
   serverOfExample: (sids) =>
     `注意：--server ${sids.join(",")} 只显示示例中的 ${serversInOrder(sids)}；要定义自己的集群，请用 --servers`,
   silentPipe: (seconds) => `注意：标准输入 ${seconds} 秒内没有内容，不再等待；要一直等待，请把名称写成 -`,
-  bareHex: (zxid) => `注意：zxid ${zxid} 按十进制读取；如果是十六进制（例如来自日志文件名），请写成 0x${zxid}`,
+  bareHex: (zxid) => `注意：zxid ${zxid} 按十进制读取；如果是十六进制（例如来自事务日志的文件名），请写成 0x${zxid}`,
   failWithoutLeader: (sids) =>
     `注意：在 --fail 之前，所有服务器会先选出 Leader，zxid 因此变得相同；要跳过这次选举，请改用 --down ${sids.join(",")}，或加上 --leader SID`,
   startsTogether: (sids) =>

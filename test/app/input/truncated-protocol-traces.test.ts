@@ -36,7 +36,7 @@ describe.each(Object.keys(protocols))("a trace of %s that is cut short", (name) 
       expect(leading.length).toBeLessThan(2);
       const [who = "there is no"] = leading.map((sid) => `S${sid} is the`);
       expect(told.split("\n")[0]).toMatch(
-        new RegExp(`^Where the incomplete trace ends, ${who} (leader|controller|master)\\.$`),
+        new RegExp(`^At the end of the incomplete trace, ${who} (leader|controller|master)\\.$`),
       );
       const { out: full } = await run(["explain", "cut.ndjson", "--full"], { files });
       expect(full.split("\n")[0]).toBe(told.split("\n")[0]);

@@ -154,7 +154,7 @@ describe("a trace", () => {
 describe("trace --replay", () => {
   test("reports agreement in one line", async () => {
     expect((await trace("article-8-8-8-7-7", "--replay")).out).toBe(
-      "The protocol agrees with the logs: 1 election, 18 notifications received, 6 votes cast and 3 decisions, all as expected.\n",
+      "The logs agree with the election algorithm: 1 election, 18 notifications received, 6 votes cast and 3 decisions, all as expected.\n",
     );
   });
 
@@ -175,7 +175,9 @@ describe("trace --replay", () => {
     const input = log.replace(/.* Notification: .*\n/g, "");
     const { code, out } = await run(["trace", "-", "--replay"], { stdin: input });
     expect(code).toBe(0);
-    expect(out).toContain("0 decisions, all as expected.\n1 place in the logs cannot be checked. Either the votes");
+    expect(out).toContain(
+      "0 decisions, all as expected.\n1 place in the logs cannot be checked. The logs do not show which votes",
+    );
   });
 
   test("names the line that disagrees, and exits with 1", async () => {

@@ -93,7 +93,7 @@ test("zxids written as sid:zxid are read as epoch:counter, and a note shows the 
 test("a hexadecimal zxid without its prefix is read as decimal, and a note says so", async () => {
   const { err } = await traced("--servers", "3", "--zxid", "0x100000008,0x100000008,200000001");
   expect(err).toBe(
-    "zk-elect: note: the zxid 200000001 is read as decimal; if it is hexadecimal, as in log file names, write 0x200000001\n",
+    "zk-elect: note: the zxid 200000001 is read as decimal; if it is hexadecimal, as in the names of transaction log files, write 0x200000001\n",
   );
   // No note for 4294967304, which is 1:8 in decimal, or for 123456789, which does not resemble a log file's suffix.
   expect((await traced("--servers", "2", "--zxid", "4294967304,123456789")).err).toBe("");

@@ -39,7 +39,7 @@ describe("one-line errors for other formats", () => {
   test("a trailing comment and a scenario field in a zoo.cfg are rejected", async () => {
     const config = "tickTime=2000\nserver.1=a:1:2\nserver.2=b:1:2 # the second\nleader=2\n#server.3=c:1:2\n";
     expect(await problemsOf(config, "zoo.cfg")).toEqual([
-      "zoo.cfg:3:1: server.2: a comment after a value becomes part of the value; move it to its own line",
+      "zoo.cfg:3:1: server.2: a comment after a value becomes part of the value; move the comment to its own line",
       "zoo.cfg:4:1: leader: is not a zoo.cfg setting; use a flag or a scenario file instead",
     ]);
   });

@@ -31,14 +31,16 @@ test("a lost write that a quorum had is described as possibly confirmed", async 
 
 test("the election table notes that a lost write may have been committed before the ensemble grew", async () => {
   const text = await told("--servers 5 --zxid 1:3,1:3,1:2,0,0 --start 3,4,5,1,2");
-  expect(text).toContain("S4 and S5 had no data. If they are new members, the old members had committed the write");
+  expect(text).toContain(
+    "S4 and S5 had no data. If they are new members, the old members had already committed the write",
+  );
 });
 
 test("a write that an observer has is described as committed", async () => {
   const servers =
     "[{ sid: 1, zxid: 8 }, { sid: 2, zxid: 8 }, { sid: 3, zxid: 7 }, { sid: 4, zxid: 9, role: observer }]";
   const text = await told("my.yaml", { "my.yaml": `{ servers: ${servers} }` });
-  expect(text).toContain("An observer gets only committed writes");
+  expect(text).toContain("observers get only committed writes");
 });
 
 test("a server that has deleted a lost write is listed among those that had it", async () => {

@@ -85,9 +85,7 @@ test("the election table names a server that was already LOOKING when others joi
   const { out } = await run(["simulate", "my.yaml"], {
     files: { "my.yaml": `{ servers: 3, leader: 3, steps: ${steps} }` },
   });
-  expect(out.replace(/\s+/g, " ")).toContain(
-    "S1 was already in election 3, so S2 and S3 voted again in that election.",
-  );
+  expect(out.replace(/\s+/g, " ")).toContain("S1 was already in election 3, so S2 and S3 voted again in election 3.");
 });
 
 async function shown(words: string, files: Record<string, string> = {}): Promise<string> {
@@ -118,7 +116,7 @@ test("if nothing was written, no write is called newer, and the output says whic
   for (const command of ["simulate", "explain"]) {
     const text = (await shown(`${command} --servers 5 --start 5,4,3,2,1 --fail 5`)).replace(/\s+/g, " ");
     expect(text).not.toMatch(/newest last write|: newer last write/);
-    expect(text).toContain("all zxids would be equal, and S4 would win by its higher sid");
+    expect(text).toContain("all zxids would be equal, and S4 would win because its sid is higher");
   }
 });
 
@@ -193,7 +191,7 @@ test("two LEADING servers are reported in every language, and a leader that does
 
 test("a lost write is not blamed on a crash that the scenario does not have", async () => {
   const text = await shown("simulate --servers 5 --zxid 8,8,8,7,7 --epoch 1,1,1,2,1 --leader 3 --fail 3,5");
-  expect(text.replace(/\s+/g, " ")).toMatch(/Write 8 is lost.* before it saves the data \(ZOOKEEPER-4643\)/);
+  expect(text.replace(/\s+/g, " ")).toMatch(/Write 8 is lost.* before it saves the data\. The bug is ZOOKEEPER-4643/);
   expect(text).not.toContain("crashed");
 });
 

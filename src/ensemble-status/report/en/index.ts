@@ -31,7 +31,7 @@ const doubts: Record<Doubt, string> = {
   sids: "The sids are not known.",
   members: "The ensemble may have more members than you listed.",
   "not-asked": "Some voters were not contacted. They may be down or have older data.",
-  "not-serving": "The prediction treats a voter as down unless it was seen serving, but that voter may still vote.",
+  "not-serving": "The prediction counts only the voters that were seen serving, but the other voters may also vote.",
   unsynced: "Not every follower is synchronized with the leader.",
 };
 
@@ -64,20 +64,22 @@ export const texts = {
     const count = `${serving} of ${plural(voters, "voter")}`;
     if (mayFail === null)
       return `${count} ${pluralForm(serving, "is", "are")} known to be serving. A quorum could not be confirmed.`;
-    const spare = mayFail === 0 ? "no more voters may fail" : `${plural(mayFail, "more voter")} may fail`;
-    return `${assumes ? assumptions[assumes] + spare : spare.replace(/^no/, "No")} (${count} serving).`;
+    const ensemble = assumes ? `${assumptions[assumes]}the ensemble` : "The ensemble";
+    return mayFail === 0
+      ? `${ensemble} cannot tolerate another voter failure (${count} serving).`
+      : `${ensemble} can tolerate ${plural(mayFail, "more voter failure")} (${count} serving).`;
   },
   elected: (leader: string, next: string, by: "zxid" | "sid", isDoubtful: boolean) =>
-    `If ${leader} crashes now, ${next} ${isDoubtful ? "may" : "should"} be elected: ${by === "zxid" ? "it has the highest zxid" : "the zxids tie, and its sid is highest"}.`,
+    `If ${leader} crashes now, ${next} ${isDoubtful ? "may" : "should"} be elected: ${by === "zxid" ? "it has the highest zxid" : "the zxids are equal, and it has the highest sid"}.`,
   tie: (leader: string, names: Names) =>
-    `If ${leader} crashes now, ${list(names)} tie on zxid, so the one with the highest sid wins.`,
+    `If ${leader} crashes now, one of these servers wins: ${list(names)}. Their zxids are equal, so the highest sid decides.`,
   noQuorum: (leader: string) => `If ${leader} crashes now, no quorum is left to elect a leader.`,
   noPrediction: "The next leader cannot be predicted.",
   uncertain: "This is uncertain.",
   doubts,
 
   severalLeadersHint:
-    "An old leader steps down within syncLimit ticks. If you still see several leaders after that, the addresses belong to different ensembles, or they point to the same server.",
+    "An old leader steps down within syncLimit ticks. If you still see several leaders after that time, the addresses belong to different ensembles, or several addresses point to one server.",
   notInEnsemble: (names: Names) =>
     `${list(names)}: standalone, so not part of an ensemble. Check the server.N lines in zoo.cfg.`,
   otherLeader: (names: Names) =>
@@ -86,18 +88,19 @@ export const texts = {
   membersMismatch:
     "The servers' answers do not match the member list. Check that the addresses and zoo.cfg belong to one ensemble.",
   duplicateSid: (addresses: Names) =>
-    `${list(addresses)} do not all have different sids. Either you listed a server twice, or two servers have the same myid.`,
+    `A sid appears more than once among ${list(addresses)}. Either you listed a server twice, or two servers have the same myid.`,
   followersMissing: (synced: number, followers: number) =>
     `The leader counts only ${synced} of its ${plural(followers, "follower")} as synchronized.`,
   leaderNotSeen: (sid: number | null) =>
-    `The servers still report a leader${sid === null ? "" : `, S${sid}`}. Either you did not list the leader's address, or the leader did not answer or has just failed.`,
+    `The servers still report a leader${sid === null ? "" : `, S${sid}`}. You may not have listed the leader's address. If you did, the leader did not answer or has just failed.`,
   notAsked: (count: number) =>
     `${plural(count, "member was", "members were")} not asked. zk-elect contacts only the addresses that you pass.`,
   noSids: (refused: boolean): string =>
     refused
       ? "To see the sids, add conf to 4lw.commands.whitelist, or give a zoo.cfg or the AdminServer URLs."
       : "Some servers did not report their sid. To see the sids, give a zoo.cfg.",
-  newEpoch: "Nothing has been written in this epoch yet, so a server with a lower zxid is not lagging behind.",
+  newEpoch:
+    "Nothing has been written in this epoch yet, so a lower zxid does not mean that a server is missing writes.",
   partitionDelay: (ms: number | null) =>
     `A network partition takes about ${ms === null ? "syncLimit ticks" : `${duration(ms)} (syncLimit)`} to show in this report.`,
   maybeTls: "The port may require TLS. If so, use --tls or an https URL.",

@@ -23,7 +23,7 @@ function describeProblem(problem: LabProblem): string {
     case "large-epoch":
       return `the lab supports epochs up to 2^30; give S${problem.sid} a smaller epoch`;
     case "large-counter":
-      return `the initial leader's zxid needs more than ${problem.max} real writes, which is the lab's limit; use smaller zxids, or remove the initial leader`;
+      return `the lab makes at most ${problem.max} real writes, which is too few to reach the initial leader's zxid; use smaller zxids, or remove the initial leader`;
     case "exact-time":
       return `this step must end after exactly ${problem.ms} ms, but the lab always waits until the servers have settled; remove the field "for"`;
     case "never-settles":
@@ -33,7 +33,7 @@ function describeProblem(problem: LabProblem): string {
     case "leader-without-quorum":
       return "too few servers are running before the first step, so there is no quorum to elect the initial leader";
     case "zxids-change-result":
-      return "real followers copy the leader's writes, and new writes use the leader's epoch. The zxids would therefore differ from the scenario, and this step would have another result. Remove the initial leader, or make it fail first";
+      return "this step would have a different result on real servers, because their zxids would differ from the scenario. Real followers copy the leader's writes, and new writes use the leader's epoch. Remove the initial leader, or make it fail first";
     case "no-java":
       return `Java was not found in JAVA_HOME or PATH; on Debian or Ubuntu, run: ${install}`;
     case "no-zookeeper":
@@ -60,7 +60,7 @@ export const texts = {
   step: (number: number) => `step ${number}`,
   /** Tells the user that the lab had to change the scenario's zxids. `zxids` looks like `S1 1:8, S2 1:7`. */
   changedZxids: (zxids: string) =>
-    `note: the zxids differ from the scenario, because a real leader writes in its own epoch. The real zxids are: ${zxids}`,
+    `note: the zxids differ from the scenario, because a real leader puts its own epoch into the zxid of each write. The real zxids are: ${zxids}`,
   prelude: (servers: number, leader: number) => `Starting ${plural(servers, "server")} with S${leader} as the leader`,
   waiting: (seconds: number) => `waiting for the servers: ${seconds} s`,
   onlyPrelude: "The steps caused no election. The logs show only the election of the initial leader.",
@@ -70,8 +70,9 @@ export const texts = {
   firstDifference: (step: number, real: number | null, expected: number | null) =>
     `After step ${step}, ${leads(real)} on the real servers, but in the simulation ${simulated(expected)}.`,
   timing:
-    "The real votes follow the algorithm, so timing probably caused the difference. Another run may have another result.",
-  contradiction: "The real logs contradict the model. Please report this, with the files that --keep DIR saves.",
+    "The real servers voted as the election algorithm requires, so the results probably differ because of timing. Another run may have a different result.",
+  contradiction:
+    "The real logs contradict zk-elect's model of the election. Please report this problem, and attach the files that --keep DIR saves.",
   /** Says that the servers timed out in scenario step `step`. Step 0 is the election of the initial leader. */
   unfinished: (step: number) =>
     `The servers did not settle ${step === 0 ? "under the initial leader" : `after step ${step}`}, so the result is unknown. The machine may be too busy.`,

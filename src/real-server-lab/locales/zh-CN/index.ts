@@ -65,7 +65,7 @@ export const texts: LabMessages = {
   otherLeader: (real, expected) => `真实集群${leads(real)}，而模拟中${leads(expected)}。`,
   firstDifference: (step, real, expected) => `第 ${step} 步之后，真实集群${leads(real)}，而模拟中${leads(expected)}。`,
   timing: "选票都符合算法，所以差异很可能是时序造成的。再运行一次，结果可能不同。",
-  contradiction: "真实日志与模型矛盾。请报告这个问题，并附上用 --keep DIR 保存的文件。",
+  contradiction: "真实日志与 zk-elect 的选举模型矛盾。请报告这个问题，并附上用 --keep DIR 保存的文件。",
   unfinished: (step) =>
     `${step === 0 ? "选举初始 Leader 时" : `第 ${step} 步之后`}，集群一直没有稳定下来，所以结果未知。可能是这台机器太忙。`,
   kept: (folder) => `配置、数据和日志保存在 ${folder}`,
