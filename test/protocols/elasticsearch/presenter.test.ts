@@ -167,7 +167,7 @@ test("the explanation of a node that needs no other node uses the singular", asy
   for (const command of ["simulate", "explain"]) {
     const { out } = await program([command, ...flags.split(" ")]);
     expect(out.replace(/\s+/g, " ")).toContain(
-      "S2 sees no other master-eligible node, and chooses itself: one node is enough.",
+      "S2 sees no other master-eligible node, and chooses itself as master: an election needs only one node.",
     );
     expect(out).not.toMatch(/1 must see|\b1 of the \d+ master-eligible nodes must see|\b1 votes/);
   }

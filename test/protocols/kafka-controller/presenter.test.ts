@@ -114,8 +114,8 @@ test("each batch of RPCs is reported when it is sent, with whether it was still 
   const steps = [at({ kind: "command", name: "reassign", argument: { a: [3] } })];
   const told = said(traceOf(clusterOf([9, 9, 9], steps), { partitions }))[0]?.filter((text) => text?.includes("RPC"));
   expect(told).toEqual([
-    "Controller S1 sends RPCs with controller epoch 1. LeaderAndIsr goes to S1, S2, S3. UpdateMetadata goes to S1, S2, S3.",
-    "Controller S1 sends RPCs with controller epoch 1. LeaderAndIsr goes to S3. UpdateMetadata goes to S1, S2, S3. StopReplica goes to S1, S2.",
+    "Controller S1 sends RPCs with controller epoch 1. It sends LeaderAndIsr requests to S1, S2, S3. It sends UpdateMetadata requests to S1, S2, S3.",
+    "Controller S1 sends RPCs with controller epoch 1. It sends LeaderAndIsr requests to S3. It sends UpdateMetadata requests to S1, S2, S3. It sends StopReplica requests to S1, S2.",
   ]);
   const cut = [at({ kind: "command", name: "reassign", argument: { a: [3] } }, 4), at({ kind: "fail", sids: [1] })];
   expect(said(traceOf(clusterOf([9, 9, 9], cut), { partitions }))[0]?.join()).toContain(

@@ -265,12 +265,12 @@ test("a write that a later step commits is not reported as lost", async () => {
   };
   const alone = [{ fail: [1, 2] }, { write: 1 }];
   expect(await writtenIn([...alone, { restart: [1] }])).toEqual([
-    "Leader S3 appends entry 1 in term 1. Only S3 (1 of 3 servers) has the entry, but 2 servers are needed. The entry is not committed until step 3.",
+    "Leader S3 appends entry 1 in term 1. Only S3 (1 of 3 servers) has the entry, but a commit needs 2 servers. The entry is not committed until step 3.",
   ]);
-  expect((await writtenIn(alone)).join()).toContain("2 servers are needed. The entry is not committed.");
+  expect((await writtenIn(alone)).join()).toContain("a commit needs 2 servers. The entry is not committed.");
   // The next leader has the written entry, and commits it together with the first entry of its own term.
   expect((await writtenIn([{ write: { n: 1, reach: [2] } }, { fail: [3] }])).join()).toContain(
-    "S2 and S3 (2 of 3 servers) have the entry, but S3 gets no confirmation. The entry is not committed until step 2.",
+    "S2 and S3 (2 of 3 servers) have the entry, but S3 does not get enough acknowledgements. The entry is not committed until step 2.",
   );
 });
 

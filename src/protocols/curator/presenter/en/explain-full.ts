@@ -33,7 +33,7 @@ export const en: CuratorFullMessages = {
     leads: ({ leader, znode, inTurns }) =>
       inTurns
         ? `It is S${leader}'s turn to lead: its znode ${znode} has the lowest number in the queue. After its turn, S${leader} ${inTurns === "again" ? "goes to the back of the queue" : "does not rejoin the queue"}.`
-        : `S${leader} leads: its znode ${znode} has the lowest number in the queue. The first server to join the queue leads. There is no vote, and the sid and zxid do not matter.`,
+        : `S${leader} leads: its znode ${znode} has the lowest number in the queue. The first server to join the queue leads. There is no vote, and a server's id (sid) and data (zxid) do not matter.`,
     nobody: ({ down, empty }) => {
       if (down) return "There is no leader: every server is down.";
       return empty
@@ -46,7 +46,7 @@ export const en: CuratorFullMessages = {
       if (woken.length === 0)
         return `S${departed}'s znode was deleted. No watch fired, because no server was behind S${departed} in the queue.`;
       const rest = asleep === 0 ? "" : ` ${others(asleep)} not woken.`;
-      return `S${departed}'s znode was deleted. ${woken.length === 1 ? "1 watch" : `${woken.length} watches`} fired and woke ${servers(woken)}, the next in the queue.${rest}`;
+      return `S${departed}'s znode was deleted. ${woken.length === 1 ? "1 watch" : `${woken.length} watches`} fired and woke ${servers(woken)}, the next ${pluralForm(woken, "server", "servers")} in the queue.${rest}`;
     },
     first: ({ sid, since, znode }) =>
       `S${sid} read the queue and found that its own znode ${znode} has the lowest number. S${sid} became the leader after ${since} ms.`,
@@ -55,11 +55,11 @@ export const en: CuratorFullMessages = {
     stopped: ({ sid, since, silence }) =>
       `S${sid} gave up its leadership ${since} ms into this step, when its connection became SUSPENDED. S${sid} had heard nothing from ZooKeeper for ${silence} ms, which is two thirds of the session timeout.`,
     "led-on": ({ sid, ms }) =>
-      `After its pause, S${sid} acted as the leader for another ${ms} ms. The application's threads resume before Curator reports that the connection is SUSPENDED. The simulation assumes a delay of ${ms} ms. The real delay depends on the machine (Curator's Tech Note 10).`,
+      `After its pause, S${sid} acted as the leader for another ${ms} ms, because the application resumed before Curator reported the connection as SUSPENDED. The ${ms} ms are an assumption of the simulation. The real delay depends on the machine (see Curator's Tech Note 10).`,
     closed: ({ sid, led }) =>
       led
-        ? `S${sid} closed its latch. Its znode was deleted at once, which ended its leadership. S${sid} is no longer a candidate (OBSERVING).`
-        : `S${sid} withdrew from the election and left the queue, so it is no longer a candidate (OBSERVING).`,
+        ? `S${sid} closed its LeaderLatch. S${sid}'s znode was deleted at once, so S${sid} stopped leading. S${sid} is no longer a candidate, and is shown as OBSERVING.`
+        : `S${sid} withdrew from the election and left the queue. S${sid} is no longer a candidate, and is shown as OBSERVING.`,
     turns({ order, ms, holds: lastLeader, inTurns }) {
       const last =
         lastLeader === null
@@ -70,19 +70,19 @@ export const en: CuratorFullMessages = {
     keeps: () =>
       "Since Curator 5.4 (CURATOR-644), a LeaderLatch that reconnects in the same session keeps its znode and its place in the queue. Earlier versions created a new znode at the end of the queue. The simulation follows Curator 5.9.",
     policy: () =>
-      "A LeaderLatch stops leading when its connection is SUSPENDED, although its session may still be alive. With SessionConnectionStateErrorPolicy, the latch keeps leading until its session expires (LOST). When ZooKeeper's own ensemble elects a new leader, every connection breaks for a moment, so every latch is suspended.",
+      "A LeaderLatch stops leading when its connection is SUSPENDED, although its session may still be alive. If you configure SessionConnectionStateErrorPolicy, the latch keeps leading until its session expires (connection state LOST). Every connection is SUSPENDED for a moment whenever ZooKeeper's own ensemble elects a new leader.",
     listener: () =>
-      "After a connection problem, a LeaderSelector gives up its leadership only if its listener throws CancelLeadershipException. A listener that extends LeaderSelectorListenerAdapter does this. Even then, Curator only interrupts the takeLeadership method. If your code implements LeaderSelectorListener directly or ignores the interrupt, it keeps leading at the same time as the next leader.",
+      "After a connection problem, a LeaderSelector gives up its leadership only if its listener throws CancelLeadershipException. A listener that extends LeaderSelectorListenerAdapter throws this exception. Curator then interrupts your takeLeadership method, which must return. If your listener does not throw the exception, or your method ignores the interrupt, two servers lead at the same time.",
     timeout: ({ ms }) =>
-      `The session timeout in this scenario is ${ms} ms. Curator asks for 60000 ms by default, but a ZooKeeper server grants only 2 to 20 ticks. With tickTime=2000, that is 4000 to 40000 ms. With a shorter timeout, a crash is detected sooner, but a pause is more often mistaken for a crash.`,
+      `The session timeout in this scenario is ${ms} ms. Curator asks for a timeout of 60000 ms by default, but ZooKeeper allows only 2 to 20 times its tickTime. With tickTime=2000, the allowed range is 4000 to 40000 ms. With a shorter timeout, a crash is detected sooner, but a pause is more often mistaken for a crash.`,
     names: ({ znode }) =>
-      `Real znode names are longer: _c_<uuid>-${znode}. Only the number at the end determines the order of the queue. If ls sorts the znodes by name, it shows a different order.`,
+      `Real znode names are longer: _c_<uuid>-${znode}. Only the number at the end determines the order of the queue. A list that is sorted by name, such as the output of ls, shows the znodes in a different order.`,
     container: () =>
       "Curator 5 needs ZooKeeper 3.5 or later. In these versions, the parent of the queue's znodes is a container znode. ZooKeeper deletes a container znode once it is empty.",
     rounds: ({ inTurns }) =>
       inTurns === "again"
-        ? "With autoRequeue, a LeaderSelector creates a new znode at the end of the queue for every turn. This option is on by default in the simulation, but off by default in Curator. In each step, the simulation stops once every server has had a turn. Real servers keep taking turns."
-        : "Without autoRequeue, each server has one turn and is then no longer a candidate (OBSERVING). This option is on by default in the simulation, but off by default in Curator.",
+        ? "With autoRequeue, a LeaderSelector creates a new znode at the end of the queue for every turn. The autoRequeue option is on by default in the simulation, but off by default in Curator. Real servers keep taking turns forever. The simulation ends a scenario step once every server has had a turn."
+        : "Without autoRequeue, each server leads for one turn only. Afterwards, the server is no longer a candidate, and is shown as OBSERVING. The autoRequeue option is on by default in the simulation, but off by default in Curator.",
   },
   above: (inTurns) => [
     `Each server joins a queue by creating a znode in ZooKeeper. The first server in the queue leads${inTurns ? " for one turn. With autoRequeue, it then goes to the back of the queue" : ""}. Every other server watches only the server just before it.`,
@@ -113,7 +113,7 @@ export const en: CuratorFullMessages = {
       }
     },
     after: (ms, what) => (what === "" ? `${ms} ms` : `${ms} ms: ${what}`),
-    watches: (fired, held) => `Watches fired: ${fired}. Watches held by ZooKeeper: ${held}.`,
+    watches: (fired, held) => `Watches fired: ${fired}. Watches registered in ZooKeeper: ${held}.`,
     turnsHead: ["server", "turn begins after", "ends after"],
     turnEnds: (how) => ({ ends: "", interrupted: "interrupted", crash: "crashes" })[how],
   },

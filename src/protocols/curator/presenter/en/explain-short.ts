@@ -31,7 +31,7 @@ export const en: CuratorShortMessages = {
     leads: ({ leader, inTurns }) =>
       inTurns
         ? `S${leader} leads: it is first in the queue. After its turn as leader, each server ${inTurns === "again" ? "goes to the back of the queue" : "leaves the queue"}.`
-        : `S${leader} leads: it is first in the queue. Servers queue in the order in which they arrive. There is no vote, and the sid and zxid do not matter.`,
+        : `S${leader} leads: it is first in the queue. Servers queue in the order in which they arrive. There is no vote, and a server's id (sid) and data (zxid) do not matter.`,
     line: ({ sids }, isNew) =>
       isNew("line")
         ? `The queue was ${serversInOrder(sids)}.${pluralForm(sids, "", " The first server leads, and every other server watches only the server just before it.")}`
@@ -41,15 +41,15 @@ export const en: CuratorShortMessages = {
       const rest =
         asleep === 0 || !isNew("herd")
           ? ""
-          : ` ${asleep === 1 ? "The other server is" : `The other ${asleep} servers are`} not woken, so there is no herd effect.`;
-      return `The deletion of S${departed}'s znode wakes ${servers(woken)}, the next in the queue.${rest}`;
+          : ` ${asleep === 1 ? "The other server is" : `The other ${asleep} servers are`} not woken, which avoids the herd effect (waking every server at once).`;
+      return `The deletion of S${departed}'s znode wakes ${servers(woken)}, the next ${pluralForm(woken, "server", "servers")} in the queue.${rest}`;
     },
     first: ({ sid }) => `S${sid} is now first in the queue, and becomes the leader.`,
     behind: ({ sid, behind }) => `S${sid} watches S${behind} from now on.`,
     stopped: ({ sid, silence }) =>
       `S${sid} hears nothing from ZooKeeper for ${formatThousands(silence)} ms (two thirds of the session timeout). Its connection becomes SUSPENDED, so S${sid} gives up its leadership.`,
     "led-on": ({ sid }) =>
-      `S${sid} still considers itself the leader until Curator reports that the connection is SUSPENDED. The length of this delay depends on the machine.`,
+      `S${sid} still considers itself the leader until Curator reports that the connection is SUSPENDED. How soon Curator reports this depends on the machine.`,
     closed: ({ sid, led }) =>
       led
         ? `S${sid}'s znode is deleted at once, without waiting for the session to expire.`
@@ -62,7 +62,7 @@ export const en: CuratorShortMessages = {
     policy: () => undefined,
     listener: ({ interrupted }) =>
       interrupted
-        ? "A real LeaderSelector gives up its leadership like this only under two conditions. Its listener must throw CancelLeadershipException, as LeaderSelectorListenerAdapter does. Its takeLeadership method must respond to the interrupt. Otherwise the server keeps leading at the same time as the next leader."
+        ? "After a connection problem, a real LeaderSelector stops leading only under two conditions. First, your listener must throw CancelLeadershipException, as LeaderSelectorListenerAdapter does. Second, your takeLeadership method must return when Curator interrupts it. Otherwise two servers lead at the same time."
         : undefined,
     timeout: () => undefined,
     names: () => undefined,

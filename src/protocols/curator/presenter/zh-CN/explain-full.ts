@@ -32,7 +32,7 @@ export const zhCN: CuratorFullMessages = {
     closed: ({ sid, led }) =>
       led
         ? `S${sid} 关闭了 latch：它的 znode 立即被删除，它也不再是 Leader，此后不再参选（OBSERVING）。`
-        : `S${sid} 关闭，并离开了队列，此后不再参选（OBSERVING）。`,
+        : `S${sid} 退出选举，离开了队列，此后不再参选（OBSERVING）。`,
     turns({ order, ms, holds, inTurns }) {
       const last = holds === null ? "" : `在模拟中，最后一任（S${holds}）持续到下一个事件为止。`;
       return `轮流担任 Leader，每任 ${ms} ms：${serversInOrder(order)}。每一任结束后让位给下一个，自己${inTurns === "again" ? "重新排到队尾" : "不再排队"}。${last}`;
@@ -42,9 +42,9 @@ export const zhCN: CuratorFullMessages = {
     policy: () =>
       "连接一旦断开（SUSPENDED），latch 就不再是 Leader，尽管会话可能还在；使用 SessionConnectionStateErrorPolicy 时，它要到会话过期（LOST）才退位。ZooKeeper 集群自己重新选举 Leader 时，所有连接都会短暂断开，所有 latch 也都随之进入 SUSPENDED。",
     listener: () =>
-      "只有当 listener 抛出 CancelLeadershipException 时（继承 LeaderSelectorListenerAdapter 就会如此），selector 才会主动退位；而且 takeLeadership 只是收到中断。直接实现 LeaderSelectorListener、或者忽略中断的程序，会继续当 Leader，与下一任并存。",
+      "只有当 listener 抛出 CancelLeadershipException 时（继承 LeaderSelectorListenerAdapter 就会如此），selector 才会主动退位；而且 takeLeadership 只是收到中断。如果 listener 不抛出这个异常，或者 takeLeadership 忽略中断，就会同时有两个 Leader。",
     timeout: ({ ms }) =>
-      `这里的会话超时是 ${ms} ms。Curator 默认请求 60000，而 ZooKeeper 服务器只批准 2 到 20 个 tick：tickTime 为 2000 时，就是 4000 到 40000。超时越短，宕机发现得越早，但也越容易把暂停误当成宕机。`,
+      `这里的会话超时是 ${ms} ms。Curator 默认请求 60000 ms，而 ZooKeeper 只允许 tickTime 的 2 到 20 倍：tickTime 为 2000 时，就是 4000 到 40000 ms。超时越短，宕机发现得越早，但也越容易把暂停误当成宕机。`,
     names: ({ znode }) =>
       `真实的名字更长：_c_<uuid>-${znode}。只有末尾的序号决定谁排第一；按名字排序（例如 ls 的输出）得到的是另一种顺序。`,
     container: () =>

@@ -6,15 +6,15 @@ import type { ZenFact } from "../../explain/explanation-types.ts";
 const givenUp: Record<Extract<ZenFact, { kind: "lost" }>["why"], (tries: number, sids: readonly number[]) => string> = {
   "master-crashed": () => "the connection to the master broke",
   "master-silent": (tries) => `the master did not answer ${tries === 1 ? "a ping" : `${tries} pings in a row`}`,
-  "no-longer-master": () => "that node reports that it is no longer master",
+  "no-longer-master": () => "the former master reports that it is no longer master",
   "not-in-cluster": (_, sids) => `the master had removed ${shortServers(sids)} from its cluster`,
 };
 
 export const steppedDown = {
   "not-enough-nodes": (have: number, need: number) =>
-    `it needs ${need} master-eligible nodes, but has only ${have} left, including itself`,
+    `a master needs ${need} master-eligible nodes in its cluster, including itself, but only ${have} ${pluralForm(have, "is", "are")} left`,
   "failed-to-publish": (have: number, need: number) =>
-    `only ${plural(have, "node")} acknowledged its cluster state, but ${need} are needed`,
+    `${need} nodes must acknowledge a new cluster state, but only ${have} did`,
   "older-state": () => "the other master's cluster state is newer",
   "told-to": () => "the other master told it to step down",
 };
@@ -55,12 +55,12 @@ export const en = {
       if (why === "named")
         return `${shortServers(sids)} ${pluralForm(sids, "learns", "learn")} that S${chosen} is master, and ${pluralForm(sids, "joins", "join")} its cluster.`;
       if (visibleNodes.length === 1)
-        return `S${chosen} sees no other master-eligible node, and chooses itself: one node is enough.`;
+        return `S${chosen} sees no other master-eligible node, and chooses itself as master: an election needs only one node.`;
       const newest = versions[visibleNodes.indexOf(chosen)] ?? 0;
       const isLowest = chosen === Math.min(...visibleNodes);
       return isLowest
-        ? `${shortServers(visibleNodes)} see each other (${plural(need, "node is", "nodes are")} needed). S${chosen} has the lowest id, so it is chosen.`
-        : `${shortServers(visibleNodes)} see each other. S${chosen} has the newest cluster state (version ${newest}), so it is chosen.`;
+        ? `${shortServers(visibleNodes)} see each other, and an election needs ${plural(need, "node")}. S${chosen} is chosen as master, because it has the lowest id.`
+        : `${shortServers(visibleNodes)} see each other. S${chosen} is chosen as master, because it has the newest cluster state (version ${newest}).`;
     },
     "another-master": ({ sid, other, yields }) =>
       `Masters S${sid} and S${other} discover each other: S${yields} must step down.`,
@@ -68,7 +68,7 @@ export const en = {
       `Masters ${shortServers(masters)} never discover each other: a master pings only the nodes of its own cluster.`,
     overlap: ({ need, majority, eligible }, isNew) =>
       need < majority && isNew("split brain")
-        ? `minimum_master_nodes is only ${need}, so two sides of the network could each have a master. Set it to ${majority} (a majority of the ${eligible} nodes) to prevent this.`
+        ? `minimum_master_nodes is only ${need}, so each side of a split network can have a master. To prevent this, set it to ${majority} (a majority of the ${eligible} nodes).`
         : undefined,
   } as ShortFactMessages<ZenFact>,
 };

@@ -18,7 +18,7 @@ function side({ master, nodes: its }: Side): string {
 const lost: Record<Extract<ZenFact, { kind: "lost" }>["why"], (tries: number, sids: readonly number[]) => string> = {
   "master-crashed": () => "the connection to the master broke",
   "master-silent": (count) => `the master did not answer ${tries(count)}`,
-  "no-longer-master": () => "that node reports that it is no longer master",
+  "no-longer-master": () => "the former master reports that it is no longer master",
   "not-in-cluster": (_, sids) => `the master had removed ${shortServers(sids)} from its cluster`,
 };
 
@@ -31,9 +31,9 @@ const again: Record<Extract<ZenFact, { kind: "again" }>["why"], (chosen: number)
 };
 
 const steppedDown: Record<Extract<ZenFact, { kind: "stepped-down" }>["why"], (have: number, need: number) => string> = {
-  "not-enough-nodes": (have, need) => `it needs ${need} master-eligible nodes, but has only ${have} left`,
-  "failed-to-publish": (have, need) =>
-    `only ${have} of the nodes acknowledged its cluster state, but ${need} are needed`,
+  "not-enough-nodes": (have, need) =>
+    `a master needs ${need} master-eligible nodes in its cluster, but only ${have} ${pluralForm(have, "is", "are")} left`,
+  "failed-to-publish": (have, need) => `${need} nodes must acknowledge a new cluster state, but only ${have} did`,
   "older-state": () => "the other master's cluster state is newer",
   "told-to": () => "the other master told it to step down and rejoin the cluster",
 };
@@ -41,7 +41,7 @@ const steppedDown: Record<Extract<ZenFact, { kind: "stepped-down" }>["why"], (ha
 const facts: FactMessages<ZenFact> = {
   master: ({ sid, sees: visibleNodes, newest, alike, have, need, eligible }) => {
     const rule = newest === undefined ? "the lowest id" : `the newest cluster state (version ${newest})`;
-    const tie = newest === undefined && alike ? " Their cluster states are equally new." : "";
+    const tie = newest === undefined && alike ? " All these nodes have the same cluster state version." : "";
     const why =
       visibleNodes.length === 1
         ? "it sees no other master-eligible node."
@@ -49,13 +49,13 @@ const facts: FactMessages<ZenFact> = {
     const votes =
       have === 1
         ? `S${sid}'s own vote was enough.`
-        : `S${sid} got ${have} votes, including its own. A node votes by asking to join.`;
+        : `S${sid} got ${have} votes, including its own. A node votes for a candidate by sending it a join request.`;
     return `S${sid} is master: ${why} A master needs votes from ${need} of the ${eligible} master-eligible nodes. ${votes}`;
   },
   stays: ({ sid, nodes: its }) =>
     `S${sid} is still master, with ${shortServers(its)} in its cluster. No election is held while there is a master.`,
   two: ({ sides, need, majority }) =>
-    `There are ${sides.length} masters at once: ${list(sides.map(side))}. ${need < majority ? `minimum_master_nodes is only ${need}, so each side of the network had enough nodes. A value of ${majority} would have allowed only one master.` : "One master has not yet noticed that it has lost its nodes."}`,
+    `There are ${sides.length} masters at once: ${list(sides.map(side))}. ${need < majority ? `minimum_master_nodes is only ${need}, so each side of the split network had enough nodes to have a master. A value of ${majority} would have allowed only one master.` : "One master has not yet noticed that the other nodes no longer follow it."}`,
   nobody: ({ most, need, eligible }) =>
     most >= need
       ? "There is no master. Enough master-eligible nodes see each other, but the run ended before they agreed on a master."
@@ -87,10 +87,10 @@ const facts: FactMessages<ZenFact> = {
     switch (why) {
       case "named":
         return masters.length === 1
-          ? `${pings}. The answers name S${chosen} as master, so ${joins}.`
-          : `${pings}. The answers name ${shortServers(masters)} as masters. ${joins}, the master with the lowest id.`;
+          ? `${pings}. The replies say that S${chosen} is master, so ${joins}.`
+          : `${pings}. The replies say that ${shortServers(masters)} are masters. ${joins}, the master with the lowest id.`;
       case "unreachable":
-        return `${pings}. The answers name S${chosen} as master, but S${chosen} itself does not answer. ${pingsAgain}`;
+        return `${pings}. The replies say that S${chosen} is master, but S${chosen} itself does not reply. ${pingsAgain}`;
       case "first":
         return `${pingsAndSees} An election needs ${plural(need, "node")}. ${shortServers(sids)} ${pluralForm(sids, "chooses", "choose")} ${sids.length === 1 && sids[0] === chosen ? "itself" : `S${chosen}`} as the best candidate.`;
       case "too-few":
@@ -100,7 +100,7 @@ const facts: FactMessages<ZenFact> = {
   again: ({ sids, chosen, why }) =>
     `${shortServers(sids)} ${pluralForm(sids, "pings", "ping")} again: ${again[why](chosen)}.`,
   elected: ({ sid, have, need, afterMs }) =>
-    `S${sid} becomes master ${after(afterMs)}. It has ${have} ${pluralForm(have, "vote", "votes")}, including its own, and needs ${need}. Enough nodes have acknowledged its cluster state.`,
+    `S${sid} becomes master ${after(afterMs)}. S${sid} needs ${plural(need, "vote")} and has ${have}, including its own. Enough nodes have acknowledged the cluster state that S${sid} published.`,
   joined: ({ sids, master }) => `${shortServers(sids)} ${pluralForm(sids, "follows", "follow")} master S${master}.`,
   "another-master": ({ sid, other, version, otherVersion, yields }) =>
     `Master S${sid} gets three pings from another master, S${other}. S${sid} has cluster state version ${version}, and S${other} has version ${otherVersion}. ${version === otherVersion ? `On a tie, the master that sent the pings (S${yields}) must step down.` : `S${yields} must step down, because its cluster state is older.`}`,
@@ -115,13 +115,13 @@ const facts: FactMessages<ZenFact> = {
   },
 
   unaware: ({ masters }) =>
-    `${shortServers(masters)} remain masters and do not discover each other. Each master has removed the other side's nodes from its cluster, and pings only its own nodes (NodesFaultDetection). A node that is looking for a master would find both masters, but no node is looking.`,
+    `${shortServers(masters)} remain masters and do not discover each other. A master pings only the nodes in its own cluster (NodesFaultDetection), and each master has removed the nodes on the other side of the split. Only a node that is looking for a master would find both masters, but no node is looking for one.`,
   overlaps: () => "Two masters at once",
   overlap: ({ masters, from, to, cut, need, majority, eligible }) =>
-    `${shortServers(masters)} were masters at the same time. This began ${from} ms into the run, and lasted ${to === null ? (cut ? "until the trace ends" : "until the run ends") : `${to - from} ms`}. ${
+    `${shortServers(masters)} were masters at the same time. The overlap began ${from} ms into the run, and ${to === null ? `continues until the ${cut ? "trace" : "run"} ends` : `lasted ${to - from} ms`}. ${
       need < majority
-        ? `minimum_master_nodes is only ${need}. With a value of ${majority} (a majority of the ${eligible} nodes), only one side of a network partition could have had enough nodes.`
-        : "One master had not yet noticed that it had lost its nodes. Without enough nodes, a master cannot change the cluster state."
+        ? `minimum_master_nodes is only ${need}. A value of ${majority} (a majority of the ${eligible} nodes) would have allowed a master on only one side of a network partition.`
+        : "One master had not yet noticed that the other nodes no longer followed it. Without enough nodes, a master cannot change the cluster state."
     }`,
 
   others: () => "Why not the others",
@@ -132,24 +132,24 @@ const facts: FactMessages<ZenFact> = {
       case "paused":
         return "paused";
       case "data-only":
-        return "not master-eligible: an observer in the scenario stands for a data-only node";
+        return "not master-eligible: the scenario's observers are simulated as data-only nodes";
       case "higher-id":
         return `higher id than S${master}`;
       case "older-state":
         return `cluster state older than S${master}'s (ids are compared only on a tie)`;
       case "late":
-        return `not seen when S${master} was elected, and no new election is held while S${master} is master`;
+        return `S${master} did not see this node during the election, and no new election is held while S${master} is master`;
       case "unseen":
         return `not seen by S${master}`;
     }
   },
 
   today: () =>
-    "The simulation follows Zen discovery, the election algorithm of Elasticsearch 5.0 to 6.8. Up to version 2.4, a master did not wait until enough nodes had acknowledged its cluster state. In 1.x, a master did not wait for nodes to join either. Up to 1.3, a node that lost its master chose a new one from its own node list, without pinging. Elasticsearch 7 replaced Zen discovery with a new algorithm (cluster.coordination.Coordinator). The cluster now maintains the set of voting nodes automatically (the voting configuration). Each node votes once per term, and a master needs votes from more than half of the voting nodes. The setting minimum_master_nodes no longer exists.",
+    "The simulation follows Zen discovery, the election algorithm of Elasticsearch 5.0 to 6.8. Older versions made fewer checks. Up to version 2.4, a master did not wait until enough nodes had acknowledged its cluster state. In version 1.x, a new master also did not wait for nodes to join. Up to version 1.3, a node that lost its master chose a new master from the nodes that it knew, without pinging them. Elasticsearch 7 replaced Zen discovery with a new algorithm (cluster.coordination.Coordinator). The cluster now decides automatically which nodes may vote (the voting configuration). Each node votes once per term, and a master needs votes from more than half of the voting nodes. The setting minimum_master_nodes no longer exists.",
   default: () =>
-    "By default, Elasticsearch did not set discovery.zen.minimum_master_nodes. One node was then enough to elect a master, so each side of a network partition could have its own master. The simulation defaults to the recommended value: more than half of the master-eligible nodes. The ranking of candidates changed over time. Up to version 1.3, the lowest id won (to simulate this, set the order option to id). Versions 1.4 to 2.4 preferred nodes that had been in the cluster before. Versions 5.0 and later prefer the node with the newest cluster state.",
+    "By default, Elasticsearch did not set discovery.zen.minimum_master_nodes. One node was then enough to elect a master, so each side of a network partition could have its own master. The simulation defaults to the recommended value: more than half of the master-eligible nodes. The ranking of candidates changed over time. Up to version 1.3, the node with the lowest id won (to simulate this, add --set elasticsearch.order=id). Versions 1.4 to 2.4 preferred nodes that had been in the cluster before. Versions 5.0 and later prefer the node with the newest cluster state.",
   "left-out": () =>
-    "Shards and their copies, which receive the writes, are not simulated. Real nodes refuse writes while there is no master (discovery.zen.no_master_block). A real master that shuts down cleanly notifies its nodes, so the election begins at once. In the simulation, a crash has the same effect. From version 1.4 until a fix in May 2018, two masters that met behaved differently. The master that received the pings stayed master, even if its cluster state was older. The simulation also makes two simplifications. It uses the sids as node ids, although real node ids are random strings. It uses the master's pings as a heartbeat, although real nodes also ping the master regularly.",
+    "The simulation leaves out shards and their replicas, which store the data. Real nodes refuse writes while there is no master (discovery.zen.no_master_block). In the simulation, an election begins as soon as the master crashes, as if the master had shut down cleanly and notified its nodes. The simulation uses server ids (sids) as node ids, but real node ids are random strings. In the simulation, only the master sends regular pings, but real nodes also ping the master. When two simulated masters discover each other, the master with the older cluster state steps down. From version 1.4 until a fix in May 2018, the master that received the pings always stayed master instead.",
 };
 
 /** Short texts for table cells that say why a node failed to join a master or to become master. */
@@ -165,7 +165,7 @@ const failures: Record<Extract<ZenFact, { kind: "again" }>["why"], (chosen: numb
 export const en = {
   facts,
   decides:
-    "the node with the newest cluster state, or the lowest id on a tie; at least minimum_master_nodes nodes must see each other (5.0 to 6.8)",
+    "the node with the newest cluster state (on a tie, the lowest id), if enough nodes see each other (minimum_master_nodes; versions 5.0 to 6.8)",
 
   each: (who: string, text: string) => `${who}: ${text}`,
   columns: ["node", "sees", "enough?", "chooses", "then"],

@@ -9,13 +9,13 @@ export const en: ShortFactMessages<ZenFact> = {
   ...inTable.reasons,
   master({ sid, sees: visibleNodes, newest, alike, need, eligible }) {
     if (visibleNodes.length === 1)
-      return `S${sid} is the master: it sees no other master-eligible node, and one node is enough.`;
+      return `S${sid} is the master: it sees no other master-eligible node, and an election needs only one node.`;
     const rule = newest === undefined ? "the lowest id" : `the newest cluster state (version ${newest})`;
-    return `S${sid} is the master: it has ${rule} among ${shortServers(visibleNodes)}. These nodes see each other${alike ? ", and their cluster states are equally new" : ""}. An election needs ${need} of the ${eligible} master-eligible nodes.`;
+    return `S${sid} is the master: it has ${rule} among ${shortServers(visibleNodes)}. These nodes see each other${alike ? " and have the same cluster state version" : ""}. An election needs ${need} of the ${eligible} master-eligible nodes.`;
   },
   stays: ({ sid }) => `S${sid} is still the master. No election is held while there is a master.`,
   two: ({ sides, need, majority }) =>
-    `${shortServers(sides.map(({ master }) => master))} are masters at the same time. ${need < majority ? `A master needs only ${plural(need, "node")}, and each side of the split network had enough.` : "One master has not yet noticed that it has lost its nodes."}`,
+    `${shortServers(sides.map(({ master }) => master))} are masters at the same time. ${need < majority ? `A master needs only ${plural(need, "node")}, and each side of the split network had enough nodes.` : "One master has not yet noticed that the other nodes no longer follow it."}`,
   nobody: ({ most, need, eligible }) =>
     most >= need
       ? "There is no master. Enough nodes see each other, but the run ended before they agreed on a master."
@@ -35,7 +35,7 @@ export const en: ShortFactMessages<ZenFact> = {
   joined: () => undefined,
   sides: () => undefined,
   today: () =>
-    "Elasticsearch 7 replaced this algorithm. Now each node votes once per term, and a master needs more than half of the votes.",
+    "Elasticsearch 7 replaced the simulated algorithm. Since version 7, each node votes once per term, and a master needs more than half of the votes.",
   default: () => undefined,
   "left-out": () => undefined,
 };

@@ -44,13 +44,13 @@ const facts: FactMessages<ZenFact> = {
       sees.length === 1
         ? "它看不到其他有 master 资格的节点"
         : `在它看到的有 master 资格的节点（${servers(sees)}）中，${rule}`;
-    const votes = have === 1 ? "只有它自己就够了" : `连它自己共 ${have} 个选它，加入就是投票`;
+    const votes = have === 1 ? "只有它自己就够了" : `连它自己共 ${have} 票；节点向候选者发送加入请求，就是投票给它`;
     return `S${sid} 是 master：${which}。这样的节点共 ${eligible} 个，需要 ${need} 个；${votes}。`;
   },
   stays: ({ sid, nodes: its }) =>
     `S${sid} 仍是 master，与第一步之前一样，集群里有 ${servers(its)}；有 master 时不会选举。`,
   two: ({ sides, need, majority }) =>
-    `同时有 ${sides.length} 个 master：${sides.map(side).join("；")}。${need < majority ? `minimum_master_nodes 只有 ${need}，每一边的节点数都够；若设为 ${majority}，就只可能有一个 master。` : "其中一个还没有发现自己已经失去了节点。"}`,
+    `同时有 ${sides.length} 个 master：${sides.map(side).join("；")}。${need < majority ? `minimum_master_nodes 只有 ${need}，每一边的节点数都够；若设为 ${majority}，就只可能有一个 master。` : "其中一个 master 还没有发现其他节点已不再跟随它。"}`,
   nobody: ({ most, need, eligible }) =>
     most >= need
       ? "没有 master：虽然有足够多有 master 资格的节点互相看得到，但到最后还没有选出来。"
@@ -106,7 +106,7 @@ const facts: FactMessages<ZenFact> = {
     `${servers(masters)} 从整个运行的第 ${from} ms 起，${to === null ? (cut ? "到 trace 中断为止" : "直到最后") : `到第 ${to} ms 为止`}，同时是 master${to === null ? "" : `，共 ${to - from} ms`}。${
       need < majority
         ? `minimum_master_nodes 为 ${need}；若设为 ${majority}，即 ${eligible} 个节点的过半数，网络分区的两边就不可能都有足够的节点。`
-        : "其中一个还没有发现自己的节点已经不在；没有足够多的节点，它改变不了集群。"
+        : "其中一个 master 还没有发现其他节点已不再跟随它。没有足够多的节点，master 无法修改集群状态。"
     }`,
 
   others: () => "为什么不是其他节点",
@@ -132,7 +132,7 @@ const facts: FactMessages<ZenFact> = {
   today: () =>
     "以上是 Elasticsearch 5.0 到 6.8 的 Zen discovery。在 2.4 及更早的版本里，master 不等足够多的节点确认它的集群状态；1.x 也不等节点加入；1.3 及更早的版本里，失去 master 的节点不发 ping，直接从自己的列表里选下一个。Elasticsearch 7 已换成另一套：由系统自己维护的投票配置（voting configuration）；有 term，每个节点在一个 term 里只投一次票；要得到投票配置里过半的票才能当选（cluster.coordination.Coordinator）。minimum_master_nodes 不再存在。",
   default: () =>
-    "Elasticsearch 默认不限制最少节点数：不设置 discovery.zen.minimum_master_nodes 的话，一个节点就够了，网络分区的每一边都可能有自己的 master。这里的默认值是官方推荐的：有 master 资格的节点的过半数。谁优先，各版本不同：1.3 及更早只看 id，最小的优先（这里的选项 order: id）；1.4 到 2.4，曾经加入过集群的节点优先；从 5.0 起，集群状态最新的优先。",
+    "Elasticsearch 默认不限制最少节点数：不设置 discovery.zen.minimum_master_nodes 的话，一个节点就够了，网络分区的每一边都可能有自己的 master。这里的默认值是官方推荐的：有 master 资格的节点的过半数。谁优先，各版本不同：1.3 及更早只看 id，最小的优先（模拟方法：--set elasticsearch.order=id）；1.4 到 2.4，曾经加入过集群的节点优先；从 5.0 起，集群状态最新的优先。",
   "left-out": () =>
     "没有模拟的：分片及其副本（数据实际写在那里）；没有 master 时，节点会拒绝写入（discovery.zen.no_master_block）。正常停止的 master 会通知其他节点，选举立即开始，与这里的宕机相同。两个 master 相遇时，从 1.4 到 2018 年 5 月的修正为止，留任的总是被 ping 的那个，不管它的集群状态多旧。简化之处：id 用的是 sid（真实的节点 id 是随机字符串）；master 对节点的 ping 也代替了节点对 master 的 ping。",
 };
@@ -147,7 +147,7 @@ const failures: Record<Extract<ZenFact, { kind: "again" }>["why"], (chosen: numb
 
 export const zhCN: ZenFullMessages = {
   facts,
-  decides: "集群状态最新的节点，相同则 id 最小者；在场节点须达到 minimum_master_nodes（5.0 到 6.8）",
+  decides: "集群状态最新的节点，相同则 id 最小者；互相可见的节点数须达到 minimum_master_nodes（5.0 到 6.8）",
 
   each: (who, text) => `${who}：${text}`,
   columns: ["节点", "看到", "是否足够", "选择", "结果"],

@@ -15,7 +15,7 @@ export const zhCN: ShortFactMessages<ZenFact> = {
   },
   stays: ({ sid }) => `master 仍是 S${sid}：有 master 时不会选举。`,
   two: ({ sides, need, majority }) =>
-    `同时有 ${sides.length} 个 master：${servers(sides.map(({ master }) => master))}。${need < majority ? `网络分区后，每一边都有所需的 ${need} 个节点。` : "其中一个还没有发现自己已经失去了节点。"}`,
+    `同时有 ${sides.length} 个 master：${servers(sides.map(({ master }) => master))}。${need < majority ? `网络分区后，每一边都有所需的 ${need} 个节点。` : "其中一个 master 还没有发现其他节点已不再跟随它。"}`,
   nobody: ({ most, need, eligible }) =>
     most >= need
       ? "没有 master：互相可见的节点够多，但到最后还没有选出来。"

@@ -42,7 +42,7 @@ function changedText(fact: Changed): string {
   const replicaList = replicas === null ? "the replica list" : `the replica list (${serversInOrder(replicas)})`;
   const epochs = epoch === null ? "" : ` (leader epoch ${epoch})`;
   const prefix = which.count > 1 ? `${partitions(which)}: ` : "";
-  const before = `${prefix}ZooKeeper still lists ${who(was)} as the leader from before the first step.`;
+  const before = `${prefix}ZooKeeper still lists ${who(was)} as the leader, as stored before the scenario began.`;
   const now = leader === null ? "Now there is no leader." : `Now S${leader} leads${epochs}.`;
   const change = fromBefore
     ? `${before} ${now}`
@@ -54,12 +54,12 @@ function changedText(fact: Changed): string {
   const by = selector === null || selector === "no-op" ? "" : ` (${classOf[selector]})`;
   const rules: Record<Changed["reason"], string> = {
     "in-sync": `${change} ${chosen} is the first broker in ${replicaList} that is live and in sync${by}.`,
-    unclean: `${change} No in-sync replica is live, but unclean election is allowed${by}. So the first live broker in ${replicaList} leads. The partition keeps only the records that this broker has.`,
-    "no-isr-live": `${change} No in-sync replica is live, and out-of-sync replicas are not allowed to lead${by}. The last in-sync replica stays in the in-sync list. The partition is offline until that replica returns.`,
+    unclean: `${change} No in-sync replica is live, but unclean election is allowed${by}. So the first live broker in ${replicaList} leads. The partition keeps only the records that the new leader has.`,
+    "no-isr-live": `${change} No in-sync replica is live, and out-of-sync replicas are not allowed to lead${by}. The partition is offline until its last in-sync replica returns. Kafka keeps that replica in the in-sync list.`,
     "no-replica-live": `${change} No broker in ${replicaList} is live${by}.`,
-    "replica-gone": `${stays} A failed replica is no longer in sync.`,
+    "replica-gone": `${stays} A replica has failed, and is removed from the in-sync list.`,
     preferred: `${change} ${chosen} is the preferred replica, the first in ${replicaList}. It is live and in sync${by}.`,
-    reassigning: `${stays} Until the new replicas are in sync, both the old and the new replicas hold the partition${replicas === null ? "" : ` (${serversInOrder(replicas)})`}.`,
+    reassigning: `${stays} Until the new replicas are in sync, the partition is stored on both the old and the new replicas${replicas === null ? "" : ` (${serversInOrder(replicas)})`}.`,
     reassigned:
       was === leader
         ? `${stays} All new replicas are in sync, and the leader is one of them${by}. The old replicas are removed.`
@@ -99,9 +99,9 @@ function keptText({ partitions: which, offline, selector, reason }: Extract<Kafk
 function toldText(fact: Extract<KafkaFact, { kind: "told" }>): string {
   const { by, epoch, leaderAndIsr, updateMetadata, stopReplica, underway } = fact;
   const parts = [
-    ...(leaderAndIsr.length > 0 ? [`LeaderAndIsr goes to ${serversInOrder(leaderAndIsr)}.`] : []),
-    ...(updateMetadata.length > 0 ? [`UpdateMetadata goes to ${serversInOrder(updateMetadata)}.`] : []),
-    ...(stopReplica.length > 0 ? [`StopReplica goes to ${serversInOrder(stopReplica)}.`] : []),
+    ...(leaderAndIsr.length > 0 ? [`It sends LeaderAndIsr requests to ${serversInOrder(leaderAndIsr)}.`] : []),
+    ...(updateMetadata.length > 0 ? [`It sends UpdateMetadata requests to ${serversInOrder(updateMetadata)}.`] : []),
+    ...(stopReplica.length > 0 ? [`It sends StopReplica requests to ${serversInOrder(stopReplica)}.`] : []),
   ];
   return `Controller S${by} sends RPCs with controller epoch ${epoch}. ${parts.join(" ")}${underway ? " The RPCs are still in transit when the step ends." : ""}`;
 }
@@ -113,7 +113,7 @@ function inSyncText({ partitions: which, by, joined, fell, isr }: Extract<KafkaF
       : []),
     ...(fell.length > 0
       ? [
-          `${servers(fell)} ${pluralForm(fell, "has", "have")} gone too long without fetching records from leader S${by}.`,
+          `${servers(fell)} ${pluralForm(fell, "has", "have")} not fetched records from leader S${by} within the time limit.`,
         ]
       : []),
   ];
@@ -124,7 +124,7 @@ function inSyncText({ partitions: which, by, joined, fell, isr }: Extract<KafkaF
 export function describeDataLoss(sid: number, which: Alike, committed: number, uncommitted: number): string {
   const lacks = `S${sid} lacks ${plural(committed, "committed record")}${uncommitted > 0 ? ` and ${plural(uncommitted, "uncommitted record")}` : ""}${which.count > 1 ? " in each partition" : ""}.`;
   const isOne = committed === 1 && which.count === 1;
-  return `${lacks} ${isOne ? "The committed record is lost, although it was" : "The committed records are lost, although they were"} acknowledged to clients.`;
+  return `${lacks} ${isOne ? "The committed record is lost, although Kafka had acknowledged it" : "The committed records are lost, although Kafka had acknowledged them"} to clients.`;
 }
 
 /** The English messages of Kafka's full explanation. */
@@ -136,10 +136,10 @@ export const words: FactMessages<KafkaFact> = {
   stayed: ({ sid, epoch, ...end }) =>
     `S${sid} is still the controller (epoch ${epoch}): its session has not expired, so it still owns /controller. ${standing(end)}`,
   nobody: ({ up, ...end }) =>
-    `There is no controller: ${up.length === 0 ? "no broker is up" : "no running broker owns the znode /controller in its current ZooKeeper session"}. ${standing(end)}`,
+    `There is no controller: ${up.length === 0 ? "no broker is up" : "the znode /controller does not belong to the current session of any running broker"}. ${standing(end)}`,
   step: ({ number: index, of: replicaList, action }) => tables.step(index, replicaList, action),
   before: ({ brokers: all, partitions: count, replicas }) =>
-    `Brokers ${servers(all)} hold ${plural(count, "partition")}, with ${plural(replicas, "replica")} in total. The broker that owns the ephemeral ZooKeeper znode /controller is the controller, and picks each partition's leader. The other brokers watch that znode.`,
+    `Brokers ${servers(all)} hold ${plural(count, "partition")}, with ${plural(replicas, "replica")} in total. The controller is the broker that owns the ephemeral ZooKeeper znode /controller. It picks each partition's leader. The other brokers watch the znode.`,
   ended: ({ sid, how, ms, controller }) =>
     `${
       how === "expired"
@@ -152,26 +152,26 @@ export const words: FactMessages<KafkaFact> = {
       again > 0
         ? ` A watch fires only once, so the brokers set their watches again. When /controller is created again, ${plural(again, "watch fires", "watches fire")}.`
         : "";
-    const comparison = ` The number of these watches does not depend on the number of partitions. If every follower watched its partition's leader instead, ${count === 1 ? "this partition" : `these ${count} partitions`} would need ${plural(followers, "watch", "watches")}.`;
+    const comparison = ` More partitions do not need more watches. Without a controller, every follower would watch its partition's leader, and ${count === 1 ? "this partition" : `these ${count} partitions`} would need ${plural(followers, "watch", "watches")}.`;
     const atScale =
       count === 0 || count === 1000
         ? ""
-        : ` A cluster with 1000 partitions would need ${Math.round((followers / count) * 1000)} watches.`;
+        : ` A similar cluster with 1000 partitions would need ${Math.round((followers / count) * 1000)} watches.`;
     const controllerWatches =
       " The simulated controller also watches /brokers/ids. In addition, a real controller watches /admin, /brokers/topics, each topic and (since Kafka 1.1) each broker.";
     return notified + setAgain + comparison + atScale + controllerWatches;
   },
   race: ({ tried, winner, epoch, ms }) =>
-    `${servers(tried)} try to create /controller. S${winner}'s request arrives first. Every other broker finds that the znode exists, and watches it. After ${ms} ms, S${winner} raises /controller_epoch to ${epoch} and is the controller.`,
+    `${servers(tried)} try to create /controller. S${winner}'s request arrives first. Every other broker finds that the znode exists, and watches it. After ${ms} ms, S${winner} raises /controller_epoch to ${epoch} and becomes the controller.`,
   unopposed: ({ sid, epoch, ms }) =>
-    `S${sid} creates /controller before any other broker tries. After ${ms} ms, S${sid} raises /controller_epoch to ${epoch} and is the controller.`,
+    `S${sid} creates /controller before any other broker tries. After ${ms} ms, S${sid} raises /controller_epoch to ${epoch} and becomes the controller.`,
   vacant: ({ ms }) => `There was no controller for ${ms} ms.`,
   stale: ({ sid, epoch, ms, step }) =>
     `S${sid} does not know that it has been replaced. It still considers itself the controller (epoch ${epoch}) ${ms !== null ? `for ${ms} ms` : step !== null ? `until step ${step}` : "until the run ends"}.`,
   resigned: ({ sid, epoch, reason }) =>
     reason === "epoch-raised"
-      ? `S${sid} owns /controller, but resigns: another broker raised /controller_epoch after S${sid} had read the epoch.`
-      : `S${sid} is no longer the controller of epoch ${epoch}: ${reason === "shut-down" ? "it shuts down" : "it learns that its session has expired"}.`,
+      ? `S${sid} owns /controller, but resigns as controller. After S${sid} read /controller_epoch, another broker raised the epoch.`
+      : `S${sid} ${reason === "shut-down" ? "shuts down" : "learns that its session has expired"}, so it is no longer the controller (epoch ${epoch}).`,
   changed: changedText,
   more: ({ partitions: count }) => `The same applies to ${plural(count, "more partition")}.`,
   kept: keptText,
@@ -208,7 +208,7 @@ export const words: FactMessages<KafkaFact> = {
         ? `${plural(kept, "uncommitted record")} ${pluralForm(kept, "is", "are")} kept, because the new leader S${sid} has ${pluralForm(kept, "it", "them")}. The other ${lost === 1 ? "one is" : `${lost} are`} lost`
         : kept > 0
           ? `${plural(kept, "uncommitted record")} ${pluralForm(kept, "is", "are")} kept: the new leader S${sid} has ${pluralForm(kept, "it", "them")}`
-          : `${plural(lost, "uncommitted record")} ${pluralForm(lost, "is", "are")} lost: ${pluralForm(lost, "it was", "they were")} not on every in-sync replica`
+          : `${plural(lost, "uncommitted record")} ${pluralForm(lost, "is", "are")} lost, because ${pluralForm(lost, "it", "they")} had not reached every in-sync replica`
     }.`,
   dataLoss: ({ partitions: which, sid, committedLost, lost }) =>
     `${partitions(which)}: S${sid} became the leader although it was out of sync. ${describeDataLoss(sid, which, committedLost, lost)}`,
@@ -223,18 +223,18 @@ export const words: FactMessages<KafkaFact> = {
   left: ({ sid, remaining }) =>
     remaining === 0
       ? `S${sid} completes its controlled shutdown: it no longer leads any partition.`
-      : `S${sid} completes its controlled shutdown, but still leads ${plural(remaining, "partition")} with no other in-sync replica. S${sid} had asked the controller three times, 5 s apart, to choose other leaders.`,
+      : `S${sid} completes its controlled shutdown, but still leads ${plural(remaining, "partition")}, because no other replica is in sync. S${sid} had asked the controller three times, at intervals of 5 s, to move the leadership to another broker.`,
   nothing: () => "Nothing changes for the controller or the partitions.",
   kraft: () =>
-    "The simulation follows Kafka 0.8 to 3.9 with ZooKeeper. Since Kafka 3.3, a cluster can run without ZooKeeper, and Kafka 4.0 no longer supports ZooKeeper. Instead, the controllers form their own quorum and elect a leader with Raft (KRaft). They store the state of the partitions in the Raft log.",
+    "The simulation follows Kafka 0.8 to 3.9 with ZooKeeper. ZooKeeper is optional since Kafka 3.3, and was removed in Kafka 4.0. Without ZooKeeper, several controllers elect a leader among themselves with Raft (KRaft). The controllers store the state of the partitions in the Raft log.",
   defaults: () =>
-    "The simulation has the same defaults as Kafka 2.5 and later: the session timeout is 18000 ms, and replica.lag.time.max.ms is 30000. Earlier versions used 6000 ms and 10000 ms, so they detected a failed broker sooner. Unclean election has been off by default since Kafka 0.11.",
+    "As in Kafka 2.5 and later, the default session timeout is 18000 ms, and the default replica.lag.time.max.ms is 30000. Before 2.5, these defaults were 6000 and 10000, so a failed broker was detected sooner. Since Kafka 0.11, electing an out-of-sync replica (unclean election) is off by default.",
   rebalance: () =>
-    "Real Kafka also restores preferred leaders automatically (auto.leader.rebalance.enable). Since version 0.8.2, it checks every 300 s whether each broker leads the partitions for which it is the preferred replica. If a broker has lost more than 10 % of those partitions, Kafka holds an election. The simulation does this only on request.",
+    "The simulation gives the leadership back to preferred replicas only on request. Since version 0.8.2, real Kafka does this automatically (auto.leader.rebalance.enable). Every 300 s, Kafka holds an election if a broker has lost more than 10 % of the partitions that it should lead.",
   epochs: () =>
-    "Leader epochs are simplified. The simulation adds 1 to the epoch for each change, but real Kafka adds 1 for each stage of a change. For example, since Kafka 2.3, a new controller replaces a failed leader in two stages: it removes the leader from the in-sync replicas, and then elects another. In a reassignment, real Kafka adds 1 for each old replica that it removes, and keeps the order of the in-sync replicas.",
+    "Leader epochs are simplified. The simulation adds 1 to the epoch for each change, but real Kafka adds 1 for each stage of a change. For example, since Kafka 2.3, a new controller first removes a failed leader from the in-sync list, and then elects a new leader. In a reassignment, real Kafka adds 1 for each old replica that it removes, and does not reorder the in-sync list.",
   model: () =>
-    "As in Kafka up to 2.0, a broker creates /controller, and then raises /controller_epoch with a version check. As in 0.11 and later, logs are truncated by leader epoch. As in 2.3 and later, a new controller removes failed replicas from the in-sync replicas. Before 2.3, each partition leader removed them after replica.lag.time.max.ms. In the simulation, a slow follower is out of sync after replica.lag.time.max.ms. Real Kafka checks only twice in that time, so it can take up to 50 % longer. The selector names are class names from Kafka 0.8 to 1.0. Since 1.1, the selectors are functions in PartitionLeaderElectionAlgorithms. A fifth selector, NoOpLeaderSelector, is a default that no election uses. A controller writes a partition's state only in the session that owns /controller, and only if the state's version has not changed since the controller read it. Transactions, quotas and client behaviour after a failed write are not simulated. Neither is min.insync.replicas, which makes a leader refuse acks=all writes if too few replicas are in sync.",
+    "The simulation combines several Kafka versions. As in Kafka 2.0 and earlier, a broker creates /controller, and then raises /controller_epoch unless another broker has changed it. As in 0.11 and later, leader epochs decide where a log is truncated. As in 2.3 and later, a new controller removes failed replicas from the in-sync list. Before 2.3, each partition's leader removed them after replica.lag.time.max.ms. In the simulation, a slow follower is out of sync after replica.lag.time.max.ms. Real Kafka checks only twice in that time, so it can notice a slow follower up to 50 % later. The four rules that pick a leader (selectors) have their class names from Kafka 0.8 to 1.0. Since 1.1, the selectors are functions in PartitionLeaderElectionAlgorithms. No election uses the fifth class, the default NoOpLeaderSelector. A controller can write a partition's state only in the session that owns /controller. The write fails if the state has changed since the controller read it. The simulation leaves out transactions, quotas and what clients do after a failed write. It also leaves out min.insync.replicas, which makes a leader refuse acks=all writes if too few replicas are in sync.",
 };
 
 export const tableWords: KafkaTableMessages = {
@@ -272,11 +272,11 @@ export const tableWords: KafkaTableMessages = {
   more: (count) => `… and ${plural(count, "more partition")}`,
   counts: ["broker", "led before", "leads now"],
   watches: (deleted, created, held, ofController) =>
-    `${plural(deleted, "watch", "watches")} fired when /controller was deleted, and ${created} when it was created. The simulated ZooKeeper now holds ${plural(held, "watch", "watches")}${ofController ? ", including the controller's watch on /brokers/ids" : ""}.`,
+    `${plural(deleted, "watch", "watches")} fired when /controller was deleted, and ${created} fired when it was created. The simulated ZooKeeper now holds ${plural(held, "watch", "watches")}${ofController ? ", including the controller's watch on /brokers/ids" : ""}.`,
   ended: (sid, ms, controller) =>
     `S${sid}'s session ended after ${ms} ms${controller ? ", so /controller was deleted" : ""}.`,
   fenced: (from, epoch, by, current) =>
-    `S${from} is fenced: ${servers(by)} refused its RPCs. S${from} used controller epoch ${epoch}, but the current epoch is ${current}.`,
+    `${servers(by)} refused the RPCs of the old controller S${from} (fencing). S${from} used controller epoch ${epoch}, but the current epoch is ${current}.`,
   offline: (names) => `Offline partitions: ${names}.`,
   lost: (committed, uncommitted) =>
     `Records lost: ${committed} committed${uncommitted > 0 ? `, ${uncommitted} not committed` : ""}.`,
@@ -286,5 +286,5 @@ export const tableWords: KafkaTableMessages = {
 
 /** The rule that decides which broker becomes the controller, as shown by `compare`. */
 export const decides =
-  "the first broker to create /controller; it picks the first live in-sync replica as each partition's leader (Kafka 0.8 to 3.9 with ZooKeeper)";
+  "the first broker to create /controller; this broker picks the first live in-sync replica as each partition's leader (Kafka 0.8 to 3.9 with ZooKeeper)";
 export const office = "controller";

@@ -73,7 +73,7 @@ function changedText(fact: Changed, isNew: (rule: string) => boolean): string {
     unclean: `No in-sync replica is live, but unclean election is allowed. S${leader} is the first live broker in ${replicaList}.`,
     "no-isr-live": "No in-sync replica is live, and out-of-sync replicas are not allowed to lead.",
     "no-replica-live": `No broker in ${replicaList} is live.`,
-    "replica-gone": "The failed replica is no longer in sync.",
+    "replica-gone": "The failed replica is removed from the in-sync list.",
     preferred: `S${leader} is the preferred replica, the first in ${replicaList}.`,
     reassigning: "The reassignment waits until the new replicas are in sync.",
     reassigned:
@@ -95,7 +95,7 @@ function commandText({ command }: StepAction): string | undefined {
     return `${servers(sids)} ${pluralForm(sids, "shuts", "shut")} down cleanly`;
   }
   if (given["preferred-election"])
-    return "an election is requested to make each partition's preferred (first) replica its leader";
+    return "an election is requested, so that each partition's preferred (first) replica becomes the leader";
   if (!given["reassign"]) return undefined;
   const moves = Object.entries(given["reassign"] as Readonly<Record<string, readonly number[]>>);
   return list(moves.map(([name, sids]) => `partition ${name} is reassigned to ${list(sids.map((sid) => `S${sid}`))}`));
@@ -111,7 +111,7 @@ export const en: KafkaShortMessages = {
   above: (withEpochs) => [
     "The controller owns the ZooKeeper znode /controller. The other brokers watch it.",
     "The controller picks the first live in-sync replica as each partition's leader.",
-    ...(withEpochs ? ["Each new controller has a higher epoch, and brokers reject any lower epoch."] : []),
+    ...(withEpochs ? ["Each new controller has a higher epoch, so brokers can reject an old controller."] : []),
   ],
   partitionLeaders: "Partition leaders",
   partitionsLed: (count) => `Partitions led by each broker (${count} in total)`,
@@ -136,7 +136,7 @@ export const en: KafkaShortMessages = {
     },
     woken: ({ woken, followers, partitions: count }, isNew) =>
       isNew("woken") && count > 100
-        ? `ZooKeeper notifies the ${plural(woken, "broker")} watching /controller. Having a controller avoids the herd effect: if every follower watched its partition's leader, there would be ${formatThousands(followers)} watches.`
+        ? `ZooKeeper notifies the ${plural(woken, "broker")} watching /controller. Without a controller, every follower would watch its partition's leader. That would need ${formatThousands(followers)} watches and cause a herd effect.`
         : undefined,
     race: ({ tried, winner, epoch }) =>
       `${servers(tried)} try to create /controller. S${winner} is first, and becomes the controller (epoch ${epoch}).`,
@@ -149,7 +149,7 @@ export const en: KafkaShortMessages = {
         ? `S${sid} learns that its session has expired: it is no longer the controller.`
         : reason === "shut-down"
           ? undefined
-          : `S${sid} owns /controller, but resigns: another broker has raised the controller epoch.`,
+          : `S${sid} owns /controller, but resigns as controller: another broker has raised the controller epoch.`,
     changed: changedText,
     kept: () => undefined,
     told: ({ by, underway }) =>
@@ -174,15 +174,15 @@ export const en: KafkaShortMessages = {
     registered: () => undefined,
     "not-started": ({ sid }) =>
       `S${sid} starts too soon: the znode from its previous session still exists. S${sid} cannot register, and its process exits. S${sid} must be started again after that session has expired.`,
-    left: ({ remaining }) =>
+    left: ({ sid, remaining }) =>
       remaining === 0
         ? undefined
-        : `After three shutdown attempts, the broker still leads ${plural(remaining, "partition")} that no other broker can lead.`,
+        : `After three attempts to shut down cleanly, S${sid} still leads ${plural(remaining, "partition")}, because no other replica is in sync.`,
     kraft: () => "Kafka 4.0 no longer uses ZooKeeper: its controllers elect a leader with Raft (KRaft).",
     defaults: () => undefined,
     rebalance: ({ asked }, isNew) =>
       asked && isNew("rebalance")
-        ? "Real Kafka also checks every 300 s whether to restore the preferred leaders (auto.leader.rebalance.enable). The simulation does not."
+        ? "Real Kafka also checks every 300 s whether the preferred replicas should lead again (auto.leader.rebalance.enable). The simulation has no such check."
         : undefined,
     epochs: () => undefined,
     model: () => undefined,

@@ -124,7 +124,7 @@ export const words: FactMessages<KafkaFact> = {
     `S${sid} 对此一无所知，仍自认为是控制器（epoch ${epoch}），${ms !== null ? `持续 ${ms} ms` : step !== null ? `直到第 ${step} 步` : "一直到最后"}。`,
   resigned: ({ sid, epoch, reason }) =>
     reason === "epoch-raised"
-      ? `S${sid} 拥有 /controller，但在它读取之后，/controller_epoch 已被其他 broker 递增，于是放弃控制器身份。`
+      ? `S${sid} 拥有 /controller，但它读取 /controller_epoch 之后，其他 broker 抢先递增了这个值，于是 S${sid} 放弃控制器身份。`
       : `S${sid} 不再是控制器（原来的控制器 epoch 为 ${epoch}）：${reason === "shut-down" ? "它要关闭了" : "它得知自己的会话已经过期"}。`,
   changed: changedText,
   more: ({ partitions: count }) => `另有 ${count} 个分区也是这样。`,

@@ -125,10 +125,10 @@ export const zhCN: KafkaShortMessages = {
     registered: () => undefined,
     "not-started": ({ sid }) =>
       `S${sid} 启动得太早：先前的会话还占着它的 znode，它无法注册，进程退出。要等那个会话过期之后再启动一次。`,
-    left: ({ remaining }) =>
+    left: ({ sid, remaining }) =>
       remaining === 0
         ? undefined
-        : `该 broker 三次请求关闭后，仍是 ${remaining} 个分区的 Leader：没有别的副本可以接任。`,
+        : `S${sid} 三次请求有序关闭后，仍是 ${remaining} 个分区的 Leader：ISR 里没有其他副本。`,
     kraft: () => "Kafka 4.0 已经不用 ZooKeeper：控制器之间用 Raft 选主（KRaft）。",
     defaults: () => undefined,
     rebalance: ({ asked }, isNew) =>

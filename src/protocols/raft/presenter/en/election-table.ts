@@ -9,7 +9,7 @@ export const entries = ({ first, last }: Pick<Entries, "first" | "last">) =>
 export function describeOlderLog(sid: number, { sids, end, candidate }: Answer): string {
   const voters = shortServers(sids);
   if (candidate.index === 0)
-    return `S${sid} has an empty log, but ${voters} ${pluralForm(sids, "has", "have")} entries.`;
+    return `S${sid} has an empty log, but ${voters} already ${pluralForm(sids, "has", "have")} log entries.`;
   const newerLogsEnd = pluralForm(sids, `the log of ${voters} ends`, `the logs of ${voters} end`);
   return end.term === candidate.term
     ? `S${sid}'s log ends at entry ${candidate.index}, but ${newerLogsEnd} at entry ${end.index}.`
@@ -37,7 +37,7 @@ export const en = {
   /** The first line above the table: how many votes are needed, and what a cell such as "LEADS t2" means. */
   needed: (voters: number, need: number, term: number) =>
     `${plural(voters, "server")}, so ${need} vote${pluralForm(need, " is", "s are")} needed. "LEADS t${term}" means leader in term ${term}.`,
-  rule: "If a server hears from no leader within a random timeout, it becomes a candidate in a new term. Each server votes for the first candidate of a term, unless the candidate's log is older than its own.",
+  rule: "If a server hears from no leader within a random timeout, it becomes a candidate in a new term. Each server votes for the first candidate of a term, unless the candidate's log is older than the voter's log.",
   preVote: "Pre-vote: before starting a term, a server asks if the others would vote for it.",
 
   reasons: {
@@ -60,16 +60,17 @@ export const en = {
           : undefined;
       }
       if (votes >= need)
-        return `S${sid} does not win term ${term}: enough servers voted for it, but a later term began before their votes arrived.`;
+        return `S${sid} does not win term ${term}: enough servers voted for S${sid}, but a later term began before their votes arrived.`;
       if (rivals.length > 0 && isNew("split")) {
         return `Term ${term} has no winner: ${shortServers([sid, ...rivals])} were candidates at the same time, and split the votes.`;
       }
       if (silent.length > of - need && isNew("silent")) {
-        return `S${sid} cannot reach a majority (${need} servers), so it keeps starting new terms without winning.`;
+        return `S${sid} cannot reach a majority (${need} servers), so it keeps starting new terms without winning an election.`;
       }
       return undefined;
     },
-    "won-late": ({ sid, term }) => `S${sid} wins term ${term} with votes that it had requested earlier.`,
+    "won-late": ({ sid, term }) =>
+      `S${sid} wins term ${term}: the votes that it had requested in an earlier step arrive now.`,
     "led-on": ({ sid, beside: otherLeaders }) =>
       `S${sid} has been replaced by ${shortServers(otherLeaders)}, but considers itself the leader until it reads its pending messages. S${sid} cannot commit writes, but may answer reads with stale data.`,
     "steps-down": ({ sid, from }) =>
@@ -77,9 +78,9 @@ export const en = {
     written({ leader, entries: written, on, of, need, committed, later }) {
       const isOne = written.first === written.last;
       const what = `Leader S${leader}'s ${entries(written)} ${isOne ? "is" : "are"}`;
-      const have = `${shortServers(on)} (${on.length} of ${of} servers) ${pluralForm(on, "has", "have")} ${isOne ? "it" : "them"}`;
+      const have = `${shortServers(on)} (${on.length} of ${of} servers) ${pluralForm(on, "has", "have")} ${isOne ? "the entry" : "the entries"}`;
       if (committed) return `${what} committed: ${have}.`;
-      const why = on.length < need ? `only ${have}` : `${have}, but S${leader} gets no confirmation`;
+      const why = on.length < need ? `only ${have}` : `${have}, but S${leader} does not get enough acknowledgements`;
       return later === undefined
         ? `${what} not committed: ${why}.`
         : `${what} not committed until step ${later}. At first, ${why}.`;

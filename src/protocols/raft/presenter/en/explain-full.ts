@@ -4,8 +4,6 @@ import type { FactMessages } from "../../../api/protocol-output-interface.ts";
 import type { End } from "../../algorithm/log.ts";
 import type { Answer, Entries, LateFact, RaftFact, WonLateFact } from "../../explain/explanation-types.ts";
 
-const log = ({ term, index }: End) => `(${term}, ${index})`;
-
 function range({ first, last }: Entries): string {
   return first === last ? `entry ${first}` : `entries ${first} to ${last}`;
 }
@@ -27,7 +25,7 @@ function refusal({ sids, why, end, term, votedFor, leader, candidate }: Answer):
     case "granted":
       return `${shortServers(sids)} ${pluralForm(sids, "agrees", "agree")}`;
     case "log-behind":
-      return `${shortServers(sids)} ${pluralForm(sids, "refuses", "refuse")}: ${many ? `their logs ${log(end)} are` : `its log ${log(end)} is`} newer than the candidate's log ${log(candidate)}`;
+      return `${shortServers(sids)} ${many ? "refuse because they have newer logs. Their logs end" : "refuses because it has a newer log. Its log ends"} at (term ${end.term}, index ${end.index}), but the candidate's log ${logEnd(candidate)}`;
     case "already-voted":
       if (votedFor === sid)
         return `${shortServers(sids)} ${many ? "have already voted for themselves" : "has already voted for itself"}`;
@@ -51,7 +49,7 @@ const logEnd = (end: End) => (end.index === 0 ? "is empty" : `ends at (term ${en
 function logComparison(leader: number, end: End, votes: readonly number[]): string {
   const others = votes.filter((sid) => sid !== leader);
   if (others.length === 0) return `S${leader} is the only voter.`;
-  return `S${leader}'s log ${logEnd(end)}, and the ${pluralForm(others, "log", "logs")} of ${shortServers(others)} ${pluralForm(others, "is", "are")} not newer.`;
+  return `S${leader}'s log ${logEnd(end)}, and ${shortServers(others)} ${pluralForm(others, "does", "do")} not have a newer log.`;
 }
 
 /** The English messages of Raft's full explanation. */
@@ -73,11 +71,14 @@ export const words: FactMessages<RaftFact> = {
   "too-few": ({ up, of: total, need, terms }) =>
     `There is no leader: a leader needs ${need} of ${total} votes, but ${up === 0 ? "no voter is up" : `only ${plural(up, "voter is", "voters are")} up`}.${terms > 0 ? ` Every election fails.` : ""}`,
   "cut-off": ({ leader, term, need, of: total }) =>
-    `No leader has a majority. S${leader} considers itself the leader of term ${term}, but cannot reach a majority (${need} of ${total} voters).`,
+    `No leader is followed by a majority. S${leader} considers itself the leader of term ${term}, but cannot reach the required ${need} of ${total} voters.`,
   "no-winner": ({ terms, won, split, slow }) => {
-    const begun = `There is no leader after ${plural(terms, "term")}.`;
+    const begun =
+      terms === 0
+        ? "There is no leader, and no new term was started."
+        : `There is no leader after ${plural(terms, "term")}.`;
     const why = slow
-      ? ` Votes may take ${slow.roundTrip} ms to come back, but the election timeout is only ${slow.timeout.join(" to ")} ms. So candidates time out before their votes arrive. In Raft, a broadcast must take far less time than the election timeout (§5.6).`
+      ? ` Votes may take ${slow.roundTrip} ms to come back, but the election timeout is only ${slow.timeout.join(" to ")} ms. So candidates time out before their votes arrive. Raft requires messages to take far less time than the election timeout (§5.6 of the Raft paper).`
       : "";
     if (won > 0) {
       return `${begun} ${plural(won, "term")} had a winner, but ${pluralForm(won, "that", "each")} winner learned of a higher term and stepped down.${why}`;
@@ -91,7 +92,7 @@ export const words: FactMessages<RaftFact> = {
   "beside-zookeeper": () => "Compared with ZooKeeper",
 
   "leader-gone": ({ leader, term, alone }) =>
-    `Leader S${leader} of term ${term} is gone${alone ? ", and no other voter is up." : ". The followers are not notified. Each one waits for a heartbeat until its own random timeout expires (§5.2)."}`,
+    `Leader S${leader} of term ${term} is gone${alone ? ", and no other voter is up." : ". The followers are not notified. Each follower waits for a heartbeat until its own random timeout expires (§5.2)."}`,
   candidacy: ({ sid, term, pre, encouraged, ms, end, yes, no, silent, votes, need, of: total, won, first, rivals }) => {
     const when = encouraged
       ? ""
@@ -99,7 +100,7 @@ export const words: FactMessages<RaftFact> = {
         ? `S${sid} is the first server to time out, after ${ms} ms. `
         : `S${sid} times out after ${ms} ms. `;
     const asks = pre
-      ? `S${sid} asks which servers would vote for it.`
+      ? `S${sid} holds a pre-vote: it asks the other servers whether they would vote for it.`
       : `${encouraged ? "After the pre-vote, " : ""}S${sid} starts term ${term} and votes for itself.`;
     const verb = pre ? "would vote" : pluralForm(yes, "votes", "vote");
     const agree = yes.length > 0 ? ` ${shortServers(yes)} ${verb} for S${sid}.` : "";
@@ -138,15 +139,15 @@ export const words: FactMessages<RaftFact> = {
   "steps-down": ({ sid, was, term, from }) =>
     `S${sid} led in term ${was}. Now it learns of term ${term} from S${from}, and steps down: the higher term always wins (§5.1).`,
   "no-op": ({ leader, term, index, commits, later, on, of: total }) =>
-    `S${leader} begins term ${term} by appending an empty log entry, entry ${index} (§8). A leader can commit entries from earlier terms only together with an entry from its own term (§5.4.2). The empty entry reaches ${shortServers(on)} (${on.length} of ${total} servers). ${commits === undefined ? unfinished(1, later) : `So all entries up to entry ${commits} are committed.`}`,
+    `S${leader} begins term ${term} by appending an empty entry to its log, as entry ${index} (§8). S${leader} needs this entry, because a leader can commit older entries only by committing an entry from its own term (§5.4.2). The empty entry reaches ${shortServers(on)} (${on.length} of ${total} servers). ${commits === undefined ? unfinished(1, later) : `So all entries up to entry ${commits} are committed.`}`,
   written({ leader, term, entries, on, of: total, need, committed, later }) {
     const count = entries.last - entries.first + 1;
     const appends = `Leader S${leader} appends ${range(entries)} in term ${term}.`;
     const have = `${shortServers(on)} (${on.length} of ${total} servers) ${pluralForm(on, "has", "have")} ${pluralForm(count, "the entry", "the entries")}`;
     if (committed) return `${appends} ${have}, so ${pluralForm(count, "it is", "they are")} committed.`;
     return on.length < need
-      ? `${appends} Only ${have}, but ${need} servers are needed. ${unfinished(count, later)}`
-      : `${appends} ${have}, but S${leader} gets no confirmation. ${unfinished(count, later)}`;
+      ? `${appends} Only ${have}, but a commit needs ${need} servers. ${unfinished(count, later)}`
+      : `${appends} ${have}, but S${leader} does not get enough acknowledgements. ${unfinished(count, later)}`;
   },
   "not-written": () => "Client writes are not accepted: there is no leader.",
   "caught-up": ({ sids, last }) =>
@@ -162,36 +163,36 @@ export const words: FactMessages<RaftFact> = {
   quiet: ({ leader, term }) =>
     leader === undefined ? "Nothing changes." : `Nothing changes: S${leader} leads in term ${term}.`,
   "two-leaders": ({ old, oldTerm, leader, term }) =>
-    `S${leader} leads in term ${term}, but S${old} does not know this and still considers itself the leader of term ${oldTerm}. Without a majority, S${old} cannot commit writes. It should not answer reads without asking a majority first (§8).`,
+    `S${leader} leads in term ${term}, but S${old} does not know this and still considers itself the leader of term ${oldTerm}. Without a majority, S${old} cannot commit writes. Before S${old} answers a read, it should check that a majority still follows it (§8).`,
 
   "led-on": ({ sid, term, beside: otherLeaders, ms }) =>
-    `After its pause, S${sid} acted as the leader of term ${term} for another ${ms} ms, although ${shortServers(otherLeaders)} had replaced it. S${sid} had not read its pending messages yet. It could not commit writes, but could have answered reads with stale data. To prevent this, a leader must ask a majority before it answers a read (§8).`,
+    `After its pause, S${sid} acted as the leader of term ${term} for another ${ms} ms, although ${shortServers(otherLeaders)} had replaced it. S${sid} had not read its pending messages yet. S${sid} could not commit writes, but could have answered reads with stale data. To prevent stale reads, a leader must check before each read that a majority still follows it (§8).`,
 
   down: () => "down",
   "not-up": ({ leader }) => `was not up when S${leader} was elected`,
   "heard-another": ({ leader, other }) =>
-    `was cut off together with leader S${other}, so it kept following S${other} and did not get S${leader}'s vote request`,
+    `was on the same side of the network split as leader S${other}, so it kept following S${other} and did not get S${leader}'s vote request`,
   "out-of-reach": ({ leader }) => `did not get S${leader}'s vote request, and did not hear from the other voters`,
   deposed: ({ term, now }) => `led in term ${term}, until it learned of term ${now}`,
   observer: () => "is an observer: it receives log entries, but never votes or becomes a candidate",
   "log-behind": ({ end, newer, newest, need }) =>
-    `its log is too old to win ${need} votes: ${log(end)} < ${log(newest)}, so ${shortServers(newer)} would not vote for it`,
+    `cannot win ${need} votes, because ${shortServers(newer)} ${pluralForm(newer, "has a newer log", "have newer logs")}: its own log ${logEnd(end)}, but the newest log ${logEnd(newest)}`,
   "too-late": ({ leader, asked }) =>
     asked
-      ? `its log was new enough, but it timed out too late: S${leader} already had the votes`
-      : `its log was new enough, but S${leader} timed out first and asked for votes`,
+      ? `had a log that was new enough, but became a candidate too late: S${leader} already had the votes`
+      : `had a log that was new enough, but S${leader} timed out first and asked for votes`,
   stale: ({ term, now }) => `was the leader in term ${term}, but the newer term ${now} has another leader`,
   "no-majority": ({ need }) => `does not get the required ${need} votes`,
-  follows: ({ leader }) => `hears from leader S${leader}, so it does not ask for votes`,
+  follows: ({ leader }) => `gets heartbeats from leader S${leader}, so it does not become a candidate`,
   contrast: () =>
-    "In Raft the first candidate wins, unless the votes are split or the candidate's log is too old. In ZooKeeper each server votes for the best candidate that it knows. So the server with the highest (epoch, zxid, sid) wins, even if it was not the first candidate.",
+    "In Raft the first candidate wins, unless the votes are split or the candidate's log is too old. In ZooKeeper each server votes for the best candidate that it knows. The best candidate has the highest epoch, then the highest zxid, then the highest sid. That server wins even if it was not the first candidate.",
   "contrast-none": () => "ZooKeeper's election also needs a majority, and elects no leader without one.",
   "pre-vote-today": ({ preVote }) =>
     preVote
       ? "The simulation offers pre-vote as an option, as described in the Raft thesis (§9.6). Pre-vote is on by default in etcd since 3.5, and in HashiCorp's Raft library (used by Consul) since 1.7."
-      : "The simulation follows the Raft paper. Current systems also hold a pre-vote before they start a term (Raft thesis, §9.6). This is the default in etcd since 3.5, in HashiCorp's Raft library (used by Consul) since 1.7, and in Kafka's KRaft since 4.0. To simulate a pre-vote, set the preVote option.",
+      : "The simulation follows the Raft paper. Current systems add a pre-vote: before a server starts a term, it asks whether the others would vote for it (Raft thesis, §9.6). Pre-vote is the default in etcd since 3.5, in HashiCorp's Raft library (used by Consul) since 1.7, and in Kafka's KRaft since 4.0. To simulate pre-vote, add --set raft.preVote=true",
   "left-out": () =>
-    "Snapshots and membership changes are not simulated (§6, §7). Two safeguards are also left out. In the Raft paper, a server ignores vote requests and their terms if it has heard from a leader within the minimum election timeout (§6). In etcd, a leader steps down when it no longer hears from a majority (check quorum).",
+    "Snapshots and membership changes are not simulated (§6 and §7 of the Raft paper). Two safeguards are also left out. First, in the Raft paper, a server ignores vote requests completely if it has heard from a leader within the minimum election timeout (§6). Second, in etcd, a leader steps down when it no longer hears from a majority (etcd calls this check quorum).",
 };
 
 /** The English messages of Raft's tables. */
@@ -211,9 +212,10 @@ export const tables = {
     many ? `no, their logs ${own} are newer than ${its}` : `no, its log ${own} is newer than ${its}`,
   votedItself: (many: boolean): string => (many ? "no, voted for themselves" : "no, voted for itself"),
   votedFor: (whom: number) => `no, voted for S${whom}`,
-  olderTerm: (term: number, many: boolean) => `no, ${many ? "are" : "is"} already in term ${term}`,
-  leadsItself: (many: boolean): string => (many ? "no, are leaders" : "no, is the leader"),
-  leaderAlive: (leader: number, many: boolean) => `no, ${many ? "hear" : "hears"} from leader S${leader}`,
+  olderTerm: (term: number, many: boolean) => `no, ${many ? "they are" : "it is"} already in term ${term}`,
+  leadsItself: (many: boolean): string => (many ? "no, they are leaders" : "no, it is the leader"),
+  leaderAlive: (leader: number, many: boolean) =>
+    `no, ${many ? "they still hear from" : "it still hears from"} leader S${leader}`,
   silent: "no answer",
   amount: (have: number, total: number) => `${have} of ${total}`,
   leads: "leads",

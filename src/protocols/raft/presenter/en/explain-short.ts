@@ -34,7 +34,7 @@ export const en: ShortFactMessages<RaftFact> = {
   "leader-gone": ({ alone }, isNew) =>
     alone || !isNew("gone")
       ? undefined
-      : "The followers are not told that the leader is gone. Each one waits until its own random timeout expires.",
+      : "The followers are not told that the leader is gone. Each follower waits until its own random timeout expires.",
   likewise: () => undefined,
   late: () => undefined,
   quiet: ({ leader }) => (leader === undefined ? undefined : `S${leader} still leads.`),
@@ -46,21 +46,22 @@ export const en: ShortFactMessages<RaftFact> = {
       : `S${leader} begins its term with an empty log entry (entry ${index}). Once a majority has this entry, all entries before it are committed, too.`,
   "not-up": ({ leader }) => `not up when S${leader} was elected`,
   "heard-another": ({ leader, other }) =>
-    `cut off together with leader S${other}, and did not get S${leader}'s vote request`,
+    `was isolated together with leader S${other}, and did not get S${leader}'s vote request`,
   "out-of-reach": ({ leader }) => `did not get S${leader}'s vote request`,
   deposed: () => "was the leader until it learned of a higher term",
   "log-behind": ({ end, newest }) =>
-    `log too old to win a majority (last ${end.term === newest.term ? `entry ${end.index} < ${newest.index}` : `term ${end.term} < ${newest.term}`})`,
+    `log too old to win a majority: it ends ${end.term === newest.term ? `at entry ${end.index}, but another log ends at entry ${newest.index}` : `in term ${end.term}, but another log ends in term ${newest.term}`}`,
   "too-late": ({ leader, asked }) =>
     asked
       ? `asked for votes, but S${leader} already had a majority`
-      : `its log was new enough, but S${leader} asked for votes first`,
+      : `had a log that was new enough, but S${leader} asked for votes first`,
   follows: ({ leader }) => `still following leader S${leader}`,
-  contrast: () => "In Raft the first suitable candidate wins. In ZooKeeper the best candidate wins.",
+  contrast: () =>
+    "In Raft, the first candidate whose log is new enough wins. In ZooKeeper, the best candidate wins (newest data, then highest id).",
   "contrast-none": () => undefined,
   "pre-vote-today": ({ preVote }) =>
     preVote
       ? undefined
-      : "etcd and other systems hold a pre-vote before each new term. To simulate this, add --set raft.preVote=true",
+      : "etcd and other systems hold a trial election (pre-vote) before each new term. To simulate pre-vote, add --set raft.preVote=true",
   "left-out": () => undefined,
 };

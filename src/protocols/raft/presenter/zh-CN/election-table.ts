@@ -71,7 +71,7 @@ export const zhCN: RaftElectionTableMessages = {
       const why =
         on.length < need
           ? `只有 ${servers(on)} 有，${on.length}/${of}`
-          : `${servers(on)} 都有，${on.length}/${of}，但 S${leader} 没有收到答复`;
+          : `${servers(on)} 都有，${on.length}/${of}，但 S${leader} 没有收到足够的确认`;
       return later === undefined ? `${what}：没有提交，${why}。` : `${what}：到第 ${later} 步才提交；起初，${why}。`;
     },
     "not-written": () => "没有 Leader，客户端无法写入。",

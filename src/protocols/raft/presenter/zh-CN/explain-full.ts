@@ -54,7 +54,7 @@ export const words: FactMessages<RaftFact> = {
   "cut-off": ({ leader, term, need, of }) =>
     `没有 Leader 得到过半服务器的跟随：S${leader} 自认为是 term ${term} 的 Leader，却连不上 ${of} 台中的 ${need} 台。`,
   "no-winner": ({ terms, won, split, slow }) => {
-    const begun = `没有 Leader：一共开始了 ${terms} 个 term，`;
+    const begun = terms === 0 ? "没有 Leader：没有开始新的 term，" : `没有 Leader：一共开始了 ${terms} 个 term，`;
     const why = slow
       ? `答复最多要 ${slow.roundTrip} ms 才到，而选举超时是 ${slow.timeout.join(" 到 ")} ms：选票还没到齐就又超时了（广播的时间必须远小于选举超时，§5.6）。`
       : "";
@@ -111,7 +111,7 @@ export const words: FactMessages<RaftFact> = {
     if (committed) return `${appends}${servers(on)} 都有，${on.length}/${of}：已提交。`;
     return on.length < need
       ? `${appends}只有 ${servers(on)} 有，${on.length}/${of}，需要 ${need} 台：${unfinished(later)}。`
-      : `${appends}${servers(on)} 都有，${on.length}/${of}，但 S${leader} 没有收到答复：${unfinished(later)}。`;
+      : `${appends}${servers(on)} 都有，${on.length}/${of}，但 S${leader} 没有收到足够的确认：${unfinished(later)}。`;
   },
   "not-written": () => "没有 Leader，客户端无法写入。",
   "caught-up": ({ sids, last }) => `${servers(sids)} 原来缺少条目，现在补齐到 ${log(last)}。`,
@@ -120,9 +120,9 @@ export const words: FactMessages<RaftFact> = {
   quiet: ({ leader, term }) =>
     leader === undefined ? "没有变化。" : `没有变化：S${leader} 是 term ${term} 的 Leader。`,
   "two-leaders": ({ old, oldTerm, leader, term }) =>
-    `S${old} 对此一无所知，仍自认为是 term ${oldTerm} 的 Leader；但没有过半的服务器，它什么也提交不了，回答读请求之前也应先征询过半的服务器（§8）。term ${term} 的 Leader 是 S${leader}。`,
+    `S${old} 对此一无所知，仍自认为是 term ${oldTerm} 的 Leader；但没有过半的服务器，它什么也提交不了，处理读请求之前也应先确认过半的服务器仍跟随自己（§8）。term ${term} 的 Leader 是 S${leader}。`,
   "led-on": ({ sid, term, beside, ms }) =>
-    `暂停结束后，S${sid} 又当了 ${ms} ms term ${term} 的 Leader，与 ${servers(beside)} 并存：暂停期间收到的消息它还没有读。它什么也提交不了；但如果回答读请求之前不先征询过半的服务器（§8），就可能返回旧数据。`,
+    `暂停结束后，S${sid} 又当了 ${ms} ms term ${term} 的 Leader，与 ${servers(beside)} 并存：暂停期间收到的消息它还没有读。它什么也提交不了；但如果处理读请求之前不先确认过半的服务器仍跟随自己（§8），就可能返回旧数据。`,
 
   down: () => "已宕机",
   "not-up": ({ leader }) => `S${leader} 当选时不在线`,
@@ -146,7 +146,7 @@ export const words: FactMessages<RaftFact> = {
   "pre-vote-today": ({ preVote }) =>
     preVote
       ? "这里的 pre-vote 是一个选项，依据 Raft 博士论文（§9.6）。etcd 从 3.5 起默认打开，Consul 所用的 HashiCorp 库从 1.7 起默认打开。"
-      : "这里是论文中的 Raft。如今的系统在开始新的 term 之前先进行 pre-vote（博士论文 §9.6；这里是选项 preVote）：etcd 从 3.5 起默认如此，Consul 所用的 HashiCorp 库从 1.7 起、Kafka 的 KRaft 从 4.0 起也是如此。",
+      : "这里是论文中的 Raft。如今的系统在开始新的 term 之前先进行 pre-vote（博士论文 §9.6；模拟方法：--set raft.preVote=true）：etcd 从 3.5 起默认如此，Consul 所用的 HashiCorp 库从 1.7 起、Kafka 的 KRaft 从 4.0 起也是如此。",
   "left-out": () =>
     "没有模拟的：快照和成员变更（§6、§7）；论文自己防止干扰 Leader 的办法，即在最短选举超时之内收到过 Leader 消息的服务器，不理会拉票请求及其 term（§6）；以及 Leader 收不到过半服务器的消息时自行退位（etcd 的 check quorum）。",
 };

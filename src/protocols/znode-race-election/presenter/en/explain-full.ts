@@ -38,21 +38,21 @@ export const en: RaceFullMessages = {
       const total = partitions === 1 ? "" : ` In total, S${leader} leads ${led} of the ${partitions} partitions.`;
       if (tried === 0) return `${leads}: it never lost the leader znode.${total}`;
       if (tried === 1) return `${leads}: no other server tried to create the leader znode.${total}`;
-      return `${leads}: ${tried} servers tried to create the leader znode, and S${leader}'s request reached ZooKeeper first. The order of the requests is random, so another seed may give another winner.${total}`;
+      return `${leads}: ${tried} servers tried to create the leader znode, and S${leader}'s request reached ZooKeeper first. The order of the requests is random, so a different --seed may give a different winner.${total}`;
     },
     nobody: ({ down }) =>
       down
         ? "There is no leader: every server is down."
-        : "There is no leader: the leader znode is not owned by any server that is running and can reach ZooKeeper.",
+        : "There is no leader: none of the running servers that can reach ZooKeeper owns the leader znode.",
     herd({ fired, partitions, woken, before, after }) {
       const perServer =
         partitions > 1 && fired === partitions * woken.length
-          ? ` That is one watch per server for each of the ${partitions} partitions.`
+          ? ` For each of the ${partitions} partitions, one watch fired per server.`
           : "";
       const held =
         before === after
           ? `Afterwards, ZooKeeper holds ${watches(after)} again.`
-          : `ZooKeeper held ${watches(before)} before, and holds ${after} afterwards.`;
+          : `ZooKeeper held ${watches(before)} before this step, and holds ${after} after it.`;
       return `Herd effect: ${watches(fired)} fired and woke ${servers(woken)}.${perServer} ${held}`;
     },
     race({ order, winner }) {
@@ -75,14 +75,14 @@ export const en: RaceFullMessages = {
     views({ first, last, ms, worst, partitions }) {
       const most =
         partitions === 1 || worst === ms ? "" : ` For other partitions, the disagreement lasted up to ${worst} ms.`;
-      return `The replicas disagreed about the leader for ${ms} ms: S${first} already knew that it had won, but S${last} had not yet read the znode.${most}`;
+      return `For ${ms} ms, the servers disagreed about who the leader was. S${first} already knew that it had won, but S${last} had not yet read the leader znode.${most}`;
     },
     load: ({ messages, held, replicas, partitions }) =>
-      `The race took ${messages} messages. ZooKeeper now holds ${watches(held)}: ${partitions === 1 ? "one per replica" : `${replicas} for each of the ${partitions} partitions, one per replica`}.`,
+      `The race for leadership needed ${messages} messages. ZooKeeper now holds ${watches(held)}. ${partitions === 1 ? "Each replica has one watch" : `Each of the ${partitions} partitions has ${plural(replicas, "replica")}, and each replica has one watch`}.`,
     choice: () =>
-      "ZooKeeper's own recipe for leader election avoids the herd effect: each client watches only the znode before its own. Curator's LeaderLatch does it that way (--protocol curator).",
+      "ZooKeeper's own recipe for leader election avoids the herd effect. The clients form a queue of znodes, and each client watches only the znode just before its own. Curator's LeaderLatch uses this recipe (--protocol curator).",
     kafka: () =>
-      "An early design of Kafka's replication let the replicas of each partition race like this. In the released design, one controller chooses the leaders of all partitions (--protocol kafka-controller). Today Kafka uses KRaft, without ZooKeeper.",
+      "In an early design of Kafka's replication, the replicas of each partition raced to create a leader znode, as they do here. In the released design, one controller chooses the leaders of all partitions (--protocol kafka-controller). Today Kafka uses KRaft, without ZooKeeper.",
   },
   above: (partitions) => [
     "The server that creates the leader znode in ZooKeeper leads until its session ends. All other servers watch that znode.",

@@ -27,35 +27,35 @@ export const en: RaceShortMessages = {
       const total = partitions === 1 ? "" : ` In total, S${leader} leads ${led} of the ${partitions} partitions.`;
       if (tried === 0) return `${leads}: it never lost the leader znode.${total}`;
       if (tried === 1) return `${leads}: no other server tried to create the leader znode.${total}`;
-      return `${leads}: ${formatThousands(tried)} servers tried to create the leader znode, and S${leader} was first. The order is random, so another --seed may give another winner.${total}`;
+      return `${leads}: ${formatThousands(tried)} servers tried to create the leader znode, and S${leader} was first. The order of the requests is random, so a different --seed may give a different winner.${total}`;
     },
     herd({ fired, partitions, woken }, isNew) {
       const perServer =
         partitions > 1 && fired === partitions * woken.length
-          ? ` That is one watch per server for each of the ${partitions} partitions.`
+          ? ` For each of the ${partitions} partitions, one watch fires per server.`
           : "";
-      const name = isNew("herd") && fired > 1 ? " This is called the herd effect." : "";
+      const name = isNew("herd") && fired > 1 ? " Waking all waiting servers at once is called the herd effect." : "";
       return `${fired === 1 ? "1 watch fires" : `${formatThousands(fired)} watches fire at once`} and ${pluralForm(fired, "wakes", "wake")} ${servers(woken)}.${perServer}${name}`;
     },
     race({ order, winner }) {
       const late = order.filter((sid) => sid !== winner);
       if (winner === null)
-        return `${servers(order)} ${pluralForm(order, "tries", "try")} to create the znode, which already exists.`;
-      if (late.length === 0) return `S${winner} creates the znode.`;
-      return `S${winner}'s request arrives first and creates the znode. ${servers(late)} ${pluralForm(late, "gets", "get")} the error NodeExists.`;
+        return `${servers(order)} ${pluralForm(order, "tries", "try")} to create the leader znode, but the znode already exists.`;
+      if (late.length === 0) return `S${winner} creates the leader znode.`;
+      return `S${winner}'s request arrives first and creates the leader znode. ${servers(late)} ${pluralForm(late, "gets", "get")} the error NodeExists.`;
     },
     spread({ won, tried, refused }) {
       if (won.length === 0) return undefined;
       const shares = won.map(([sid, partitions]) => `S${sid} wins ${plural(partitions, "partition")}`);
-      return `${list(shares)}. Of the ${formatThousands(tried)} create requests, ${formatThousands(refused)} ${pluralForm(refused, "fails", "fail")} because the znode already exists.`;
+      return `${list(shares)}. Of the ${formatThousands(tried)} requests to create a leader znode, ${formatThousands(refused)} ${pluralForm(refused, "fails", "fail")} because the znode already exists.`;
     },
     views: () => undefined,
     load: ({ messages, replicas, partitions }) =>
       partitions === 1
         ? undefined
-        : `The race takes ${formatThousands(messages)} messages, and the servers set ${formatThousands(partitions * replicas)} new watches.`,
+        : `The race for leadership needs ${formatThousands(messages)} messages, and the servers set ${formatThousands(partitions * replicas)} new watches.`,
     choice: () =>
-      "To avoid the herd effect, put the servers in a queue where each watches only the server before it, as Curator does (--protocol curator).",
+      "To avoid the herd effect, use a queue in which each server watches only the server before it. Curator uses such a queue (--protocol curator).",
     kafka: () => undefined,
   },
   why: (why) => {

@@ -9,7 +9,7 @@ export const zhCN: RaceFullMessages = {
       const what = partitions === 1 ? "是 Leader" : `是分区 1 的 Leader，在全部 ${partitions} 个分区中共领导 ${led} 个`;
       if (tried === 0) return `S${leader} ${what}：它的 znode 从未消失。`;
       if (tried === 1) return `S${leader} ${what}：只有它尝试创建 znode。`;
-      return `S${leader} ${what}：${tried} 台服务器争抢创建 znode，它的请求最先到达 ZooKeeper。到达顺序是随机的，换一个随机种子可能是另一台。`;
+      return `S${leader} ${what}：${tried} 台服务器争抢创建 znode，它的请求最先到达 ZooKeeper。到达顺序是随机的，换一个 --seed，当选的可能是另一台。`;
     },
     nobody: ({ down }) =>
       down ? "没有 Leader：所有服务器都已宕机。" : "没有 Leader：在线且连得上 ZooKeeper 的服务器都没有抢到 znode。",
@@ -39,7 +39,7 @@ export const zhCN: RaceFullMessages = {
     },
     views({ first, last, ms, worst, partitions }) {
       const most = partitions === 1 || worst === ms ? "" : `（其他分区最长 ${worst} ms）`;
-      return `各副本看到的 Leader 有 ${ms} ms 不一致${most}：从 S${first} 知道自己是 Leader，到 S${last} 读到为止。`;
+      return `各副本看到的 Leader 有 ${ms} ms 不一致${most}：S${first} 已经知道自己当选，而 S${last} 还没有读取 Leader 的 znode。`;
     },
     load({ messages, held, replicas, partitions }) {
       const each =

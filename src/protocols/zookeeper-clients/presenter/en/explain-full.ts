@@ -23,9 +23,9 @@ export const en: FactMessages<SessionFact> = {
     return `Split brain: S${one} and S${other} both considered themselves the leader ${until === null ? `for ${ms} ms` : `until step ${until}`}.`;
   },
   fence: () =>
-    "Neither leader knows about the other, and no ZooKeeper recipe can prevent this. If a leader writes to other systems, use fencing. With each write, the leader sends a number that increases with each new leader, such as the czxid of its znode. The other system rejects a write if it has already seen a higher number.",
+    "Neither leader knows about the other, and no ZooKeeper recipe can prevent such an overlap. If a leader writes to an external system, protect that system with fencing. The leader sends a token with each write, and each new leader has a higher token. The token can be the zxid that created the leader's znode (czxid). The external system rejects a write if it has already seen a higher token.",
   gap: ({ ms, next }) => `There was no leader for ${ms} ms, until S${next} took over.`,
   nothing: () => "Nothing changed.",
   simulated: () =>
-    "ZooKeeper's own ensemble is not simulated. Here ZooKeeper is a single service that is always up, and stays on the larger side of a network partition. A real ZooKeeper rounds session timeouts up to the next tick, but the simulation does not.",
+    "ZooKeeper's own ensemble is not simulated. The simulation treats ZooKeeper as a single service that is always up. If the network splits, only the larger side can reach ZooKeeper. A real ZooKeeper rounds a session's expiry time up to a multiple of tickTime, but the simulation does not.",
 };

@@ -38,7 +38,7 @@ export const en: SessionShortMessages = {
         ? `${formatThousands(since)} ms after the crash`
         : `${formatThousands(since)} ms into the step`;
       if (!isNew("session")) return `S${sid}'s session expires ${when}${gone}.`;
-      return `ZooKeeper ${crashed ? "cannot detect a crash, so it " : ""}waits ${formatThousands(timeout)} ms for a heartbeat. S${sid}'s session expires ${when}${gone}.`;
+      return `ZooKeeper ${crashed ? "does not notice a crash at once. It " : ""}waits ${formatThousands(timeout)} ms for a heartbeat. S${sid}'s session expires ${when}${gone}.`;
     },
     learned: ({ sid, since, led }) =>
       led
@@ -51,7 +51,7 @@ export const en: SessionShortMessages = {
     },
     fence: (_, isNew) =>
       isNew("fence")
-        ? "Both leaders may write to other systems, so use fencing. Each write carries a number that increases with each new leader, such as the czxid of the leader's znode. The other system rejects writes with an outdated number."
+        ? "Both leaders may write to an external system, so use fencing. Give each new leader a higher token, such as the creation zxid (czxid) of its znode. The external system then rejects writes that carry an old token."
         : undefined,
     gap: ({ ms }) => `There was no leader for ${formatThousands(ms)} ms.`,
     simulated: () => undefined,

@@ -27,5 +27,5 @@ export const zhCN: FactMessages<SessionFact> = {
   gap: ({ ms, next }) => `有 ${ms} ms 的时间没有 Leader，直到 S${next} 成为 Leader。`,
   nothing: () => "没有变化。",
   simulated: () =>
-    "没有模拟的：ZooKeeper 自己的集群（这里是一个始终在线的服务，网络分区时位于较大的一侧），以及会话（session）超时向上取整到下一个 tick。",
+    "没有模拟的：ZooKeeper 自己的集群（这里是一个始终在线的服务，网络分区时位于较大的一侧），以及会话（session）的过期时间向上取整到 tickTime 的整数倍。",
 };
