@@ -78,7 +78,7 @@ const cases: [about: string, scenario: string[], en: string, zhCN: string, zhTW:
   [
     "a better vote during the wait",
     [...starts3, "steps: [{ start: [1, 2], for: 100 }, { start: [3] }]"],
-    "S1 had a quorum for (2, 8), but the better vote (3, 9) arrived 100 ms later, during the wait. This is why servers wait before they decide.",
+    "S1 had a quorum for (2, 8), but had not decided yet. The better vote (3, 9) arrived 100 ms later. This is why servers wait before they decide.",
     "先前 S1 统计到 (2, 8) 已过半，等到 100 ms 时却收到了更优的 (3, 9)：等待就是为了应对这种情况。",
     "先前 S1 統計到 (2, 8) 已過半，等到 100 ms 時卻收到了更優的 (3, 9)：等待就是為了應對這種情況。",
   ],
@@ -92,7 +92,7 @@ const cases: [about: string, scenario: string[], en: string, zhCN: string, zhTW:
   [
     "groups without a quorum",
     groups,
-    "There is no leader: the running servers (S1 and S2) have a majority in 1 of 3 groups, but a quorum is 2 groups. In group 1, the running servers have weight 1 out of 1, and a majority is 1. In group 2, the running servers have weight 1 out of 2, and a majority is 2. In group 3, the running servers have weight 0 out of 1, and a majority is 1.",
+    "There is no leader: the running servers (S1 and S2) have a majority in 1 of 3 groups, but a quorum needs a majority in 2 groups. Group 1 has a total weight of 1. A majority needs weight 1, and the running servers have weight 1. Group 2 has a total weight of 2. A majority needs weight 2, and the running servers have weight 1. Group 3 has a total weight of 1. A majority needs weight 1, and the running servers have weight 0.",
     "没有 Leader：在线的服务器（S1、S2）只能凑成 1/3 组，需要 2 组（组 1 的权重为 1/1，需要 1；组 2 的权重为 1/2，需要 2；组 3 的权重为 0/1，需要 1）。",
     "沒有 Leader：在線的伺服器（S1、S2）只能湊成 1/3 組，需要 2 組（組 1 的權重為 1/1，需要 1；組 2 的權重為 1/2，需要 2；組 3 的權重為 0/1，需要 1）。",
   ],

@@ -148,7 +148,9 @@ describe("discovery", () => {
     expect(first?.refusals).toHaveLength(1);
     expect(second?.phases).toEqual([]);
     const text = textOf(story, { selection: phases });
-    expect(text.search(/2 of 3, a\s+quorum\.\s+S2\s+serves in epoch 3\./)).toBeGreaterThan(0);
+    expect(
+      text.search(/That\s+is\s+a\s+quorum\s+\(2\s+of\s+3\)\.\s+S2\s+serves\s+clients\s+in\s+epoch\s+3\./),
+    ).toBeGreaterThan(0);
     expect(text.indexOf("acknowledge NEWLEADER")).toBeLessThan(text.indexOf("After 205 ms"));
   });
 
@@ -161,7 +163,7 @@ describe("discovery", () => {
 
 describe("synchronization", () => {
   test("shows how and why each follower is synchronized, and which have acknowledged and are serving", () => {
-    expect(part(textOf(deposed(), { selection: phases }), "Synchronization", "are lost")).toEqual([
+    expect(part(textOf(deposed(), { selection: phases }), "Synchronization", "still has them")).toEqual([
       "Synchronization  leader S2 has all transactions up to 1:8",
       "┌──────────┬─────┬────────────────────────────┬─────────┬─────┬─────┐",
       "│ server   │ had │ mode, why                  │ gets    │ has │ ACK │",
@@ -172,14 +174,17 @@ describe("synchronization", () => {
       "│ S5       │ 1:6 │ DIFF, lacks 2 transactions │ 1:7–1:8 │ 1:8 │     │",
       "└──────────┴─────┴────────────────────────────┴─────────┴─────┴─────┘",
       "",
-      "S1, S2 and S4 write currentEpoch 2 and acknowledge NEWLEADER: 3 of 5, a quorum.",
-      "They serve in epoch 2.",
-      "1:9–1:10 are lost: leader S2 serves without them. Only S3 still has them.",
+      "S1, S2 and S4 write currentEpoch 2 and acknowledge NEWLEADER. That is a quorum",
+      "(3 of 5). They serve clients in epoch 2.",
+      "Transactions 1:9–1:10 are lost: leader S2 serves clients without them. Only S3",
+      "still has them.",
     ]);
   });
 
   test("of a returning server is shown separately, with the transactions that it drops", () => {
-    expect(part(textOf(deposed(), { selection: phases }), "is already serving in epoch 2", "It serves")).toEqual([
+    const text = textOf(deposed(), { selection: phases });
+    expect(text).toMatch(/It serves clients in\nepoch 2\./);
+    expect(part(text, "is already serving in epoch 2", "It serves")).toEqual([
       "Discovery  leader S2 is already serving in epoch 2",
       "┌────────┬───────────┬───────────────┬──────────────┐",
       "│ server │ last zxid │ acceptedEpoch │ currentEpoch │",
@@ -194,7 +199,7 @@ describe("synchronization", () => {
       "│ S3     │ 1:10 │ TRUNC, 2 writes the leader lacks │ 1:9–1:10 │ 1:8 │ ✔   │",
       "└────────┴──────┴──────────────────────────────────┴──────────┴─────┴─────┘",
       "",
-      "S3 writes currentEpoch 2 and acknowledges NEWLEADER. It serves in epoch 2.",
+      "S3 writes currentEpoch 2 and acknowledges NEWLEADER. It serves clients in",
     ]);
   });
 
@@ -291,7 +296,7 @@ describe("broadcast", () => {
       ...elected.map((event) => (event.type === "vote" && event.sid === 2 ? initial(1, 2, "1:9", 1) : event)),
     ];
     const text = textOf(told(head, states, ...carried), { selection: phases });
-    expect(text).toContain("1:9 is committed now: leader S2 has it in its history.");
+    expect(text).toContain("Transaction 1:9 is committed now: leader S2 has it in its history.");
     expect(text).toContain("Step 1 of 2: 1 transaction is written, but only S2");
   });
 });

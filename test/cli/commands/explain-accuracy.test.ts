@@ -178,7 +178,7 @@ describe("FAQ answers agree with simulations", () => {
 
   test("a server that is still LOOKING gets answers after the election", async () => {
     expect(await told(["simulate", "late-joiner", "--messages"])).toContain("Answers and older votes");
-    expect(await card("notification")).toContain("it only replies to servers that are still LOOKING");
+    expect(await card("notification")).toContain("a server only replies to servers that are still LOOKING");
     expect(await told(["rules", "--source"])).not.toContain("nothing more is sent");
   });
 
@@ -186,7 +186,9 @@ describe("FAQ answers agree with simulations", () => {
     const servers = [1, 2, 3, 4, 5, 6, 7, 8, 9].map((sid) => `{ sid: ${sid}, group: ${Math.ceil(sid / 3)} }`);
     const scenario = `servers: [${servers}]\nsteps: [{ start: [1, 2, 4, 5] }]\n`;
     expect(await told(["simulate", "my.yaml"], scenario)).toContain("S5 becomes the leader");
-    expect(await card("groups")).toContain("With three groups of three servers, four servers can be enough");
+    expect(await card("groups")).toContain(
+      "With three groups of three servers, two servers in each of two groups are a quorum",
+    );
   });
 
   test("one lost disk can lose a confirmed write", async () => {
@@ -205,7 +207,7 @@ describe("--what-if", () => {
   test("reports what changed if the leader stays the same", async () => {
     const more = await told(["explain", "five-server-restart", "--what-if", "5.up"]);
     expect(more).toContain(
-      "S2 still leads. What changes: the votes are 4 of 5: S1,S2,S4,S5 instead of 3 of 5: S1,S2,S4;",
+      "S2 still leads. What changes: the leader's votes were 3 of 5: S1,S2,S4, and are now 4 of 5: S1,S2,S4,S5.",
     );
     expect(more).toContain("S5 ends as FOLLOWING instead of DOWN.");
     const write = await told(["explain", "five-server-restart", "--what-if", "3.zxid=9"]);

@@ -83,7 +83,9 @@ test("a simulated trace can be run again, but a trace of real logs cannot", asyn
   const { code, out } = await run(["explain", "--why-not", "4"], { stdin: real });
   expect(code).toBe(0);
   expect(out).toContain("It lost to S2 in round 2: lower zxid (7 < 8)");
-  expect(out).toContain("Unknown: an election from real logs cannot be rerun with changes.");
+  expect(out.replace(/\s+/g, " ")).toContain(
+    "The answer is unknown: an election from real logs cannot be rerun with changes.",
+  );
   expect(await problems(["explain", "-", "--what-if", "5.up"], { stdin: real })).toEqual([
     "--what-if: an election from real logs cannot be simulated again; expected a scenario, or the trace of a simulation",
   ]);

@@ -131,7 +131,7 @@ describe("a truncated trace", async () => {
   test("is explained up to the cut, with a note", async () => {
     const { code, out, err } = await run(["explain"], { stdin: `${lines.slice(0, 30).join("\n")}\n` });
     expect({ code, err }).toEqual({ code: 0, err: "" });
-    expect(out).toMatch(/^The trace is incomplete, and there is no leader at its end/);
+    expect(out).toMatch(/^The trace is incomplete, and there is no leader when the trace ends/);
     expect(out).toContain("The trace is cut off after line 30");
     expect(out).not.toContain("Decision");
   });
@@ -245,7 +245,7 @@ describe("filtering an explanation", () => {
     expect(new Set(parts.flatMap(({ facts }) => facts.map(({ round }) => round)))).toEqual(new Set([2]));
     const { out } = await run(["explain", "five-server-restart", "--round", "2"]);
     expect(out).toMatch(/^Round 2 {2}the votes arrive\n {2}S1 changes its vote to/);
-    expect(out.split("\n")).toHaveLength(7);
+    expect(out.split("\n")).toHaveLength(8);
   });
 
   test("--source names the Java method for each fact", async () => {

@@ -60,7 +60,7 @@ test("the final question simulates any change that the user types", async () => 
   expect(out).toContain("6 of 6 right.");
   expect(out).toContain("Wrong: with 4.zxid=5, S2 leads.");
   expect(err).toContain('found "what?"');
-  expect(out).toContain("That is 2 changes, but one is enough.");
+  expect(out).toContain("You made 2 changes, but one is enough.");
   expect(out).toContain("Right: with 4.epoch=3, S4 leads.");
   expect(open).toMatchObject({ server: 4, example: "4.zxid=8" });
 });

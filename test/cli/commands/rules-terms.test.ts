@@ -320,7 +320,7 @@ test("a question without any known term is rejected", async () => {
 /** Questions that contain server counts. Each row starts with the answer that must be calculated from them. */
 const counted: readonly (readonly [answer: string, ...phrases: readonly string[]])[] = [
   [
-    "With 7 servers, 4 are needed and 3 may fail",
+    "With 7 servers, 4 must be up and 3 may fail",
     ...["how many of 7 servers may fail?", "7 台最多挂几台", "What is the quorum of a seven-node ensemble?"],
   ],
   [

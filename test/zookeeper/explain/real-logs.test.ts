@@ -61,7 +61,7 @@ test.each([
 });
 
 test.each([
-  ["en", "But that is not a quorum of the known members"],
+  ["en", "too low for a quorum of the known members"],
   ["zh-CN", "按这里已知的成员，尚未过半"],
   ["zh-TW", "按這裡已知的成員，尚未過半"],
 ])("a decision whose supporters are not a quorum of the known members is flagged: %s", async (language, words) => {
@@ -149,7 +149,7 @@ test("no election is invented for a leader whose log does not contain one", asyn
   const line = (text: string) => `2024-05-06 10:00:00,100 [myid:2] - INFO  [QuorumPeer:QuorumPeer@1] - ${text}\n`;
   const log = `${line("LEADING")}${line("Shutdown called. For the reason Not sufficient followers synced")}`;
   const { out } = await run(["explain", "a.log"], { files: { "a.log": log } });
-  expect(out).toBe("S2 already leads at the start of this part of the logs. No election follows.\n");
+  expect(out).toBe("S2 is already the leader when this part of the logs starts. No election follows.\n");
 });
 
 test("pasted notifications are read as the log of the server whose vote comes first", async () => {

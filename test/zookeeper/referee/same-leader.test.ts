@@ -16,7 +16,7 @@ function readVerdict(text: string): Verdict {
   const line = first.replace(/\s+/g, " ");
   if (/no quorum (follows|is following)|no leader|nobody leads/i.test(line)) return "none";
   const named =
-    /S(\d+) (?:(?:already )?leads|was the leader|(?:is|becomes|stays) (?:and stays )?the leader|is elected again)/.exec(
+    /S(\d+) (?:(?:already )?leads|(?:was|is already) the leader|(?:is|becomes|stays) (?:and stays )?the leader|is elected again)/.exec(
       line,
     );
   if (named) return Number(named[1]);

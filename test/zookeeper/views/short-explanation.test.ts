@@ -50,7 +50,7 @@ test("a better vote that arrives during the wait for a decision is reported", as
 test("a server with a newer epoch than the leader's is reported once as unable to follow", async () => {
   const servers = ["1:1", "1:1", "2:1"].map((zxid, at) => ({ sid: at + 1, zxid }));
   const text = await told({ servers, leader: 1, steps: [{ fail: [3] }, { restart: [3] }, { wait: 100 }] });
-  expect(text.match(/S3 has a newer epoch or newer data than S1, cannot follow that server/g)).toHaveLength(1);
+  expect(text.match(/S3 has a newer epoch or newer data than S1\. So S3 cannot follow S1/g)).toHaveLength(1);
   expect(text).not.toContain("not a quorum");
 });
 
@@ -61,7 +61,7 @@ test("the explanation says why a briefly paused leader was not replaced", async 
 
 test("a single server that elects itself is described in the singular", async () => {
   const text = await told({ servers: 1 });
-  expect(text).toContain("S1 starts. It votes for itself: (1, 0). Its own vote is a quorum.");
+  expect(text).toContain("S1 starts. It votes for itself: (1, 0). There is only one voter, so one vote is a quorum.");
 });
 
 test("an even split has no leader, and no server is said to lose by its vote", async () => {
@@ -97,7 +97,7 @@ test("late servers with different advantages get separate reasons", async () => 
 test("the explanation of a truncated trace says that it is truncated", async () => {
   const lines = linesOf(await readScenario("servers: 5", "test"));
   const text = await explained(lines.slice(0, 40));
-  expect(text).toMatch(/^The trace is incomplete, and there is no leader at its end\./);
+  expect(text).toMatch(/^The trace is incomplete, and there is no leader when the trace ends\./);
   expect(text).toContain("The trace is cut off after line 40, so this explanation stops there.");
   expect(text).not.toContain("Why");
 });

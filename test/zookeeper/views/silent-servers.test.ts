@@ -116,7 +116,7 @@ test("a follower that becomes LOOKING at once is not described as frozen", async
 
 test("a part of the logs without an election shows the existing leader, and no server as down", async () => {
   const told = await fixture("follower-restarts", "--election", "3");
-  expect(told).toContain("S3 already leads at the start of this part of the logs");
+  expect(told).toContain("S3 is already the leader when this part of the logs starts");
   expect(told).not.toMatch(/S2 down/);
 });
 

@@ -28,12 +28,12 @@ export const en = {
     return `${act(sids, "changes its vote", "change their votes")} to ${vote}: ${why}.`;
   },
   refused: ({ sids, from, rule }: Claim<"refused">) =>
-    `${act(sids, "rejects", "reject")} the vote for S${from}. S${from} has a higher sid, but its lower ${rule === "zxid" ? "zxid" : "epoch"} is compared first.`,
+    `${act(sids, "rejects", "reject")} the vote for S${from}. S${from} has a higher sid, but a lower ${rule === "zxid" ? "zxid" : "epoch"}, which matters more.`,
   majority: ({ sids, support }: Claim<"majority">, vote: string) =>
-    `${act(sids, "votes", "vote")} for ${vote}${support.guessed ? "" : `: ${formatSupport(support)}, which is a quorum`}.`,
+    `${act(sids, "votes", "vote")} for ${vote}${support.guessed ? "" : `. That is a quorum (${formatSupport(support)})`}.`,
   waited: ({ sid, ms, isRestarted }: Claim<"waited">) =>
     isRestarted
-      ? `S${sid} waits ${duration(ms)} for a better vote, because each incoming message restarts its timer. No better vote arrives.`
+      ? `S${sid} waits for a better vote, but none arrives. Each incoming message restarts the timer, so the wait takes ${duration(ms)}.`
       : `S${sid} waits ${duration(ms)} for a better vote. None arrives.`,
   leading: ({ leader, followers, rivals }: Claim<"leading">) =>
     [

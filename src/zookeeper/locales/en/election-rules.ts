@@ -45,7 +45,7 @@ export const en = {
     duration: {
       question: "How long does an election take?",
       answer:
-        "A little over 200 ms, which is how long a server waits for a better vote. But first the followers must detect the failure. They do so at once if the leader's process dies, or after syncLimit ticks if the leader is only silent. Without a majority, the election never ends.",
+        "A little over 200 ms, because a server waits 200 ms for a better vote. But first the followers must detect that the leader has failed. They notice at once if the leader's process dies. If the leader is only silent, they notice after syncLimit ticks. Without a majority, the election never ends.",
     },
     "why-leader": {
       question: "Why is there a leader?",
@@ -60,12 +60,12 @@ export const en = {
     kept: {
       question: "What does a new leader keep?",
       answer:
-        "It keeps every write in its own log, confirmed to clients or not. It sends these writes to the followers, and only followers discard writes.",
+        "A new leader keeps every write that is in its own log, even an unconfirmed one, and sends these writes to its followers. Only followers discard writes.",
     },
     disks: {
       question: "Can a confirmed write be lost?",
       answer:
-        "Not in a crash, because the next leader has the write. (Versions before 3.8.5 and 3.9.2 have a rare exception.) It can be lost if you replace a disk: a server with an empty disk may vote for a server that lacks the write. So replace one disk at a time, with all other servers up, and let that server catch up.",
+        "Not in a crash, because the next leader has the write. (Versions before 3.8.5 and 3.9.2 have a rare exception.) A write can be lost if you replace a disk: a server with an empty disk may vote for a server that lacks the write. So replace one disk at a time, with all other servers up, and let that server catch up.",
     },
     "first-start": {
       question: "Does the first election differ from later elections?",
@@ -85,7 +85,7 @@ export const en = {
     during: {
       question: "What if a server fails during the election?",
       answer:
-        "The others continue as long as they are a majority. If they have just elected the failed server, they cannot connect to it, so they hold a new election.",
+        "The other servers continue as long as they are a majority. If they have just elected the failed server, they cannot connect to that server and hold a new election.",
     },
     noticed: {
       question: "How do followers detect that the leader has failed?",
@@ -115,7 +115,7 @@ export const en = {
     older: {
       question: "Can a server with older data lead?",
       answer:
-        "Yes, if the servers with newer data do not vote, because they are down or start too late. A server with older data can also win if the newer data is left over from an older epoch. No confirmed write is lost this way: a majority has that write, and a leader cannot be elected without one of those servers.",
+        "Yes, if the servers with newer data do not vote, because they are down or start too late. A server with older data can also win if it has a higher epoch than the servers with newer data. No confirmed write is lost this way. A majority has each confirmed write, and a leader needs a vote from at least one server of that majority.",
     },
     choose: {
       question: "Can I choose the leader?",
@@ -140,7 +140,7 @@ export const en = {
     "two-sites": {
       question: "How are servers spread over data centres?",
       answer:
-        "Make sure that no data centre has half of the servers or more. That needs three data centres. With only two data centres, one of them has at least half of the servers. If that one fails, the other cannot elect a leader.",
+        "Make sure that no data centre has half of the servers or more. That needs three data centres. With only two data centres, one of them has at least half of the servers. If that data centre fails, the remaining servers cannot elect a leader.",
     },
     grow: {
       question: "How are servers added?",
@@ -150,12 +150,12 @@ export const en = {
     uneven: {
       question: "How many are needed with observers, weights or groups?",
       answer:
-        "Observers do not vote, so all of them may fail. You need more than half of the other servers. With weights and groups, you need more than half of the weight in more than half of the groups.",
+        "Observers do not vote, so all of them may fail. You need more than half of the voting servers. With weights and groups, you need more than half of the groups. A group counts if servers with more than half of its weight agree.",
     },
     "same-id": {
       question: "What if two servers have the same id?",
       answer:
-        "Usually the second server cannot take part. It looks up its id in zoo.cfg (server.N) and tries to listen on that address, but the address belongs to the first server. If both servers can listen, the others treat them as one server with one vote. Whenever one of the two connects, the connection of the other is closed. So each myid file must contain the number from that server's own server.N line.",
+        "Usually the second server cannot take part. It looks up its id in zoo.cfg (server.N) and tries to listen on that address, but the address belongs to the first server. If both servers can listen, the others treat them as one server with one vote. Each time one of the two servers connects, the other server with that id is disconnected. So each myid file must contain the number from that server's own server.N line.",
     },
   },
   epochs: {
@@ -245,7 +245,7 @@ export const en = {
         },
         "late-server": {
           term: "late server",
-          text: "the servers that have decided reply to the late server. It joins once a quorum names the same leader and that leader reports LEADING",
+          text: "the servers that have decided reply to the late server. The late server joins once a quorum names the same leader and that leader reports LEADING",
         },
       },
     },
@@ -280,7 +280,8 @@ export const en = {
     },
     "zxid-and-sid-only": {
       claim: "Only zxid and sid count.",
-      truth: "peerEpoch is compared first. It is the server's currentEpoch, which is not part of its zxid.",
+      truth:
+        "peerEpoch is compared first. It is the proposed server's currentEpoch, which is stored separately from the zxid.",
     },
     "epoch-per-vote": {
       claim: "The epoch rises with each vote.",

@@ -73,12 +73,12 @@ function candidatesHave(candidates: readonly string[], support: Support): string
 /**
  * Describes a hierarchical quorum, one sentence per group. Each sentence starts with a space.
  *
- * @param holder the words before the weight, such as "the candidate has"
+ * @param holder the words before the weight, such as "the running servers have"
  */
 function groupsText(groups: readonly GroupSupport[] | undefined, holder: string): string {
   const texts = groups?.map(
     ({ group, have, need, of: total }) =>
-      ` In group ${group}, ${holder} weight ${have} out of ${total}, and a majority is ${need}.`,
+      ` Group ${group} has a total weight of ${total}. A majority needs weight ${need}, and ${holder} weight ${have}.`,
   );
   return texts?.join("") ?? "";
 }
@@ -86,9 +86,9 @@ function groupsText(groups: readonly GroupSupport[] | undefined, holder: string)
 const ahead = { zxid: "its higher zxid does not matter", sid: "its higher sid does not matter" };
 
 function judged({ vote, by, sign, to }: ComparedVote): string {
-  const loses = to ? `${vote} loses to ${to}` : `${vote} loses`;
+  const loses = to ? `The vote ${vote} loses to ${to}` : `The vote ${vote} loses`;
   if (by === "weight") return `${loses}, because it proposes a server with weight 0`;
-  return sign === "" ? loses : `${loses}, ${sign}`;
+  return sign === "" ? loses : `${loses}, because ${sign}`;
 }
 
 function whyBest({ leader, field, epoch, zxid }: WinnerNumbers, by: "peerEpoch" | "zxid" | "sid"): string {
@@ -140,12 +140,12 @@ const lookingBecause: Partial<Record<StateReason, (sids: readonly number[], lost
   "sync-timeout": (sids) =>
     `${servers(sids)} cannot synchronize with ${pluralForm(sids, "its", "their")} leader in time`,
   "leader-behind": (sids, lost) =>
-    `${servers(sids)} ${pluralForm(sids, "has", "have")} a newer epoch or newer data than ${lost === null ? "the leader" : `leader S${lost}`}, cannot follow that leader,`,
+    `${servers(sids)} ${pluralForm(sids, "has", "have")} a newer epoch or newer data than ${lost === null ? "the leader" : `leader S${lost}`}. So ${servers(sids)} cannot follow that leader,`,
   "zxid-rollover": (sids) =>
     `${servers(sids)} ${pluralForm(sids, "is the leader, runs", "are leaders, run")} out of zxids for this epoch,`,
   left: (sids) => `${servers(sids)} ${pluralForm(sids, "gives", "give")} up`,
   heard: (sids) =>
-    `${servers(sids)}, whose ${pluralForm(sids, "log is", "logs are")} missing, ${pluralForm(sids, "appears", "appear")} in another server's log`,
+    `The ${pluralForm(sids, "log", "logs")} of ${servers(sids)} ${pluralForm(sids, "is", "are")} missing. According to another server's log, ${servers(sids)} ${pluralForm(sids, "is", "are")} up`,
 };
 
 const cutOff: Record<NonNullable<Loss["how"]>, string> = {
@@ -176,7 +176,7 @@ function lossText({ loss, sign, ahead: number, votes: best, since, better }: Los
         ? "too late: the leader was already elected when this server went LOOKING"
         : loss.leaderBegan === undefined
           ? `too late: its vote is better than the winner's (${sign}). But ${lateText(loss)}`
-          : `too early: its vote is better than the winner's (${sign}). But it voted at ${loss.began} ms, when the other servers still had a leader, so they did not count the vote. A server resends its vote only after a timeout`,
+          : `too early: its vote is better than the winner's (${sign}). But this server voted at ${loss.began} ms. At that time the other servers still had a leader, so they did not count the vote. A server resends its vote only after a timeout`,
     "cut-off": () =>
       `not heard: ${loss.how ? cutOff[loss.how] : "cut off"}${sign ? `; its vote would have ${better ? "won" : "lost"} (${sign})` : ""}`,
     short: () => (best ? shortText(best) : "no server votes for it"),
@@ -208,8 +208,8 @@ function lateText({ began = 0, decided, latency }: Loss): string {
 function countedShort(sids: readonly number[], vote: string, support: Support, supporters: readonly number[]): string {
   const decides = `${servers(sids)} ${pluralForm(sids, "decides", "decide")} on ${vote}`;
   if (supporters.length === 0) return `${decides}. The trace does not show which servers formed the quorum.`;
-  const treats = `${servers(sids)} ${pluralForm(sids, "counts", "count")} ${votes(support)} for ${vote}, cast by ${servers(supporters)}, and ${pluralForm(sids, "treats", "treat")} that as a quorum`;
-  return support.guessed ? `${treats}.` : `${treats}. But it is not a quorum of the known members.`;
+  const treats = `${servers(sids)} ${pluralForm(sids, "counts", "count")} ${votes(support)} for ${vote}, cast by ${servers(supporters)}, and ${pluralForm(sids, "treats", "treat")} this count as a quorum`;
+  return support.guessed ? `${treats}.` : `${treats}. But the count is too low for a quorum of the known members.`;
 }
 
 /** The messages of the full explanation, in English. */
@@ -235,7 +235,8 @@ export const en = {
     if (winner.supporters.length === 0) return `${who}. The trace does not show which servers voted for it.`;
     const count = `${who}: ${votedText(winner)}`;
     if (winner.support.guessed && (by === null || by === "only")) return `${count}, as far as the logs show.`;
-    if (winner.support.have < winner.support.need) return `${count}. But that is not a quorum of the known members.`;
+    if (winner.support.have < winner.support.need)
+      return `${count}. But that count is too low for a quorum of the known members.`;
     if (by === null) return `${count}. Some votes are missing from the trace.`;
     return by === "only" ? `${count}. There was no other candidate.` : `${count}. ${capitalize(whyBest(winner, by))}.`;
   },
@@ -252,13 +253,13 @@ export const en = {
   noElection: "These logs do not show which server leads.",
   unseen: (leader: number) => `S${leader} leads. The trace does not show how it was elected.`,
   tookOver: (leader: number) => `S${leader} leads: it took over when the members changed, without an election.`,
-  nobodyAtCut: "The trace is incomplete, and there is no leader at its end.",
+  nobodyAtCut: "The trace is incomplete, and there is no leader when the trace ends.",
   open: "The logs end before a leader is elected.",
   nobodyUp: "There is no leader: no voting server is up.",
   tooFewUp: (up: readonly number[], support: Support, groups: readonly GroupSupport[] | undefined) =>
     support.unit === "votes"
       ? `There is no leader: only ${support.have} of ${support.of} voting servers ${pluralForm(support.have, "is", "are")} up (${servers(up)}), and ${support.need} are needed.`
-      : `There is no leader: the running servers (${servers(up)}) have a majority in ${formatSupport(support)}, but a quorum is ${plural(support.need, "group")}.${groupsText(groups, "the running servers have")}`,
+      : `There is no leader: the running servers (${servers(up)}) have a majority in ${formatSupport(support)}, but a quorum needs a majority in ${plural(support.need, "group")}.${groupsText(groups, "the running servers have")}`,
   /** States that no vote has reached a quorum. `tied` lists the candidates that share first place. */
   nobodyShort: (tied: readonly string[], support: Support) =>
     `There is no leader: ${candidatesHave(tied, support)}, but a quorum is ${support.need}.`,
@@ -341,12 +342,12 @@ export const en = {
     if (rest.length === 0 && first.by === "sid")
       return `${who} ${first.vote}: epoch and zxid are equal, and ${first.sign}.${aside}`;
     if (rest.length === 0) return `${who} ${first.vote}${first.sign ? `: ${first.sign}` : ""}.${aside}`;
-    const each = steps.map(({ vote, sign }) => `${vote}${sign ? `, ${sign}` : ""}`);
-    return `${who} ${each.join(first.sign ? "; then to " : "; then ")}.${aside}`;
+    const each = steps.map(({ vote, sign }) => `${vote}${sign ? ` because ${sign}` : ""}`);
+    return `${who} ${each.join(first.sign ? ", then to " : ", then ")}.${aside}`;
   },
   keeps: (sids: readonly number[], vote: string, lost: readonly ComparedVote[]) =>
-    `${servers(sids)} ${pluralForm(sids, "keeps", "keep")} ${vote}: ${lost.map(judged).join("; ")}.`,
-  alsoLost: (lost: readonly ComparedVote[]) => `${lost.map(judged).join("; ")}.`,
+    `${servers(sids)} ${pluralForm(sids, "keeps", "keep")} the vote ${vote}. ${lost.map(judged).join(". ")}.`,
+  alsoLost: (lost: readonly ComparedVote[]) => `${lost.map(judged).join(". ")}.`,
   agrees: (sids: readonly number[], from: readonly number[], vote: string) =>
     `${servers(sids)} ${pluralForm(sids, "hears", "hear")} that ${servers(from)} ${pluralForm(from, "votes", "vote")} ${vote}, too.`,
   electionJoined: (
@@ -361,7 +362,7 @@ export const en = {
     const joins = `${servers(sids)} ${pluralForm(sids, "joins", "join")} the newer election of S${from} (election epoch ${epoch}). ${pluralForm(sids, "It discards the votes that it has", "They discard the votes that they have")} counted, and ${pluralForm(sids, "resends its vote", "resend their votes")} to all servers.`;
     if (received.by === "equal")
       return `${joins} ${servers(sids)} ${pluralForm(sids, "votes", "vote")} ${vote}, as before.`;
-    const first = `the first ${pluralForm(sids, "vote", "votes")} of ${servers(sids)}`;
+    const first = `the initial ${pluralForm(sids, "vote", "votes")} of ${servers(sids)}`;
     return wins
       ? `${joins} The received vote ${received.vote} beats ${first}${sign}.`
       : `${joins} The received vote ${received.vote} loses to ${first}${sign}, so ${servers(sids)} ${pluralForm(sids, "votes", "vote")} ${vote}.`;
@@ -389,21 +390,21 @@ export const en = {
       readonly leader: number | null;
     }[],
   ) =>
-    `${servers(sids)} ${pluralForm(sids, "hears", "hear")} that ${list(
+    `${servers(sids)} ${pluralForm(sids, "hears", "hear")} ${list(
       states.map(({ from, state, leader }) =>
         state === "LEADING"
-          ? `${servers(from)} is LEADING`
-          : `${servers(from)} ${pluralForm(from, "is", "are")} ${state} ${leader === null ? "without a leader" : `S${leader}`}`,
+          ? `that ${servers(from)} is LEADING`
+          : `that ${servers(from)} ${pluralForm(from, "is", "are")} ${state} ${leader === null ? "without a leader" : `S${leader}`}`,
       ),
     )}.`,
   notYet: (reason: ReportedFact["reason"]): string => {
-    if (reason === "quorum") return "That is not a quorum yet.";
+    if (reason === "quorum") return "No leader has been reported by a quorum yet.";
     return reason === "leader" ? "The leader itself has not reported LEADING." : "";
   },
   reached: (sids: readonly number[], vote: string, support: Support) =>
-    `${servers(sids)} ${pluralForm(sids, "counts", "count")} ${votes(support)} for ${vote}${support.guessed ? "" : ": a quorum"}.`,
+    `${servers(sids)} ${pluralForm(sids, "counts", "count")} ${votes(support)} for ${vote}${support.guessed ? "" : ", which is a quorum"}.`,
   waitBroken: (sids: readonly number[], vote: string, better: string, waited: number) =>
-    `${servers(sids)} had a quorum for ${vote}, but the better vote ${better} arrived ${waited} ms later, during the wait. This is why servers wait before they decide.`,
+    `${servers(sids)} had a quorum for ${vote}, but had not decided yet. The better vote ${better} arrived ${waited} ms later. This is why servers wait before they decide.`,
 
   waited: (sids: readonly number[], waits: readonly number[]) => {
     const [first = 0, ...rest] = waits;
@@ -441,7 +442,7 @@ export const en = {
     `${servers(sids)} each count at least ${votes(least)} for ${vote}. That is a quorum.`,
   /** A note that is printed after the votes that an observer has received. */
   toldObserver:
-    "A server replies to an observer with its stored vote (currentVote). While the server is LOOKING, the stored vote can differ from the vote that the server proposes.",
+    "When a voter replies to an observer, the voter sends its stored vote (currentVote). While the voter is LOOKING, the stored vote can differ from the vote that it proposes to the other voters.",
   inElection: (epoch: number, text: string) => `Election epoch ${epoch}: ${text}`,
   /**
    * States that servers wait for a better vote and none arrives. If `isNamed` is true, writes "S1 waits" instead of "It
@@ -454,15 +455,15 @@ export const en = {
     if (reporters.length === 0)
       return `${joins}. The trace does not show which servers reported S${leader} as the leader.`;
     const because = `${joins}, because ${servers(reporters)} ${pluralForm(reporters, "reports", "report")} that S${leader} is the leader.`;
-    if (!isQuorum) return `${because} But that is not a quorum of the known members.`;
+    if (!isQuorum) return `${because} But the reports do not come from a quorum of the known members.`;
     return reporters.includes(leader)
-      ? `${because} That is a quorum, and it includes the leader, so there is no new election.`
-      : `${because} That is a quorum, so there is no new election.`;
+      ? `${because} The reports come from a quorum that includes the leader, so there is no new election.`
+      : `${because} The reports come from a quorum, so there is no new election.`;
   },
   wouldHaveWon: (sid: number, vote: string, leader: number, elected: string) =>
     `S${sid}'s own vote ${vote} is better than ${elected}, the vote that elected S${leader}. But S${sid}'s vote was not counted in time.`,
   short: (sids: readonly number[], vote: string, support: Support, groups: readonly GroupSupport[] | undefined) =>
-    `Candidate ${vote} has ${votes(support)}, but a quorum is ${support.need}.${groupsText(groups, "the candidate has")} So ${servers(sids)} ${pluralForm(sids, "stays", "stay")} LOOKING.`,
+    `Candidate ${vote} has ${votes(support)}, but a quorum is ${support.need}.${groupsText(groups, "the votes for the candidate have")} So ${servers(sids)} ${pluralForm(sids, "stays", "stay")} LOOKING.`,
   pending: (vote: string, support: Support) =>
     support.guessed
       ? `Candidate ${vote} has ${votes(support)}. The logs do not show how many votes are needed.`
@@ -470,7 +471,7 @@ export const en = {
   tooFew: ({ have, need, unit }: Support) =>
     unit === "votes"
       ? `With ${have} voting ${pluralForm(have, "server", "servers")} up, no candidate can get the ${need} votes that it needs.`
-      : `The servers that are up have a majority in ${have} ${pluralForm(have, "group", "groups")}, but ${need} groups are needed.`,
+      : `The servers that are up have a majority in ${have} ${pluralForm(have, "group", "groups")}, but a quorum needs a majority in ${need} groups.`,
 
   loss: lossText,
   zab,
@@ -481,7 +482,7 @@ export const en = {
       `The logs contain no events from ${servers(sids)}. They show only what the other servers received.`,
     "no-sends": "The logs do not show sent votes, so lost votes cannot be seen.",
     condensed: (servers: number) =>
-      `With ${servers} servers, individual notifications are left out. Use --json to see them all.`,
+      `There are ${servers} servers, so individual notifications are not shown. Use --json to see them all.`,
   },
 
   /** The stages that a notification passes from sender to receiver, each with its untranslated Java name. */
@@ -499,7 +500,7 @@ export const en = {
     ["QuorumCnxManager.RecvWorker", "reads the message on the receiving server and puts it into recvQueue"],
     [
       "Messenger.WorkerReceiver",
-      "puts the message into recvqueue if this server is LOOKING. It also replies if the message is from an older election. If this server has already decided, it replies to senders that are LOOKING. A message from an observer gets a reply, but is not queued",
+      "puts the message into recvqueue if this server is LOOKING. If the message is from an older election, WorkerReceiver also replies. If this server has already decided, WorkerReceiver replies to senders that are LOOKING. A message from an observer gets a reply, but is not queued",
     ],
     [
       "FastLeaderElection.lookForLeader",

@@ -51,7 +51,7 @@ function describeLooking({ sids, from, reason, leader }: Claim<"looking">): stri
     case "sync-timeout":
       return `${shortServers(sids)} cannot synchronize with ${whom} in time and ${become}.`;
     case "leader-behind":
-      return `${act(sids, "has", "have")} a newer epoch or newer data than ${whom}, cannot follow that server, and ${become} again.`;
+      return `${act(sids, "has", "have")} a newer epoch or newer data than ${whom}. So ${shortServers(sids)} cannot follow ${whom}, and ${become} again.`;
     case "zxid-rollover":
       return `${act(sids, "has", "have")} used up the zxid counter and ${become} to start a new epoch.`;
     default:
@@ -149,7 +149,7 @@ export const en = {
     return {
       returned: `S${leader} leads: it learned that the other servers were already following it.`,
       "from-start": `S${leader} was the leader at the start, and still is.`,
-      "from-log-start": `S${leader} already leads at the start of this part of the logs. No election follows.`,
+      "from-log-start": `S${leader} is already the leader when this part of the logs starts. No election follows.`,
       "took-over": `S${leader} leads: it took over when the members changed, without an election.`,
       unseen: `S${leader} leads. The trace does not show how it was elected.`,
     }[how];
@@ -159,7 +159,7 @@ export const en = {
       ? `For ${duration(ms)}${isTotal ? " in total" : ""}, ${shortServers(sids)} were LEADING at the same time.`
       : `${shortServers(sids)} are LEADING at the same time when the trace ends.`,
   leaderUnknown: {
-    cut: "The trace is incomplete, and there is no leader at its end.",
+    cut: "The trace is incomplete, and there is no leader when the trace ends.",
     open: "The logs end before a leader is elected.",
     "no-votes": "These logs contain no votes, and they do not show which server leads.",
     "not-shown": "These logs do not show which server leads.",
@@ -170,7 +170,7 @@ export const en = {
     if (claim.why === "split")
       return `There is no leader: the best candidate has ${votesOf(claim.support)}, but a quorum is ${need}.`;
     if (unit === "groups")
-      return `There is no leader: a quorum is ${need} of ${total} groups, but the running servers have a majority in ${have === 0 ? "no group" : `only ${plural(have, "group")}`}.`;
+      return `There is no leader: a quorum needs a majority in ${need} of ${total} groups, but the running servers have a majority in ${have === 0 ? "no group" : `only ${plural(have, "group")}`}.`;
     if (have === 0)
       return `There is no leader: ${total === 1 ? "the only voting server is" : "all voting servers are"} down.`;
     return `There is no leader: a quorum is ${need} of ${total} votes, and only ${plural(have, "voter is", "voters are")} up.`;
@@ -217,7 +217,9 @@ export const en = {
   },
   quorumSize: ({ need, of: total, unit, guessed }: Support) => {
     if (guessed) return explainUnknownQuorum(total, guessed);
-    return total === 1 && unit === "votes" ? "Its own vote is a quorum." : `A quorum is ${need} of ${total} ${unit}.`;
+    return total === 1 && unit === "votes"
+      ? "There is only one voter, so one vote is a quorum."
+      : `A quorum is ${need} of ${total} ${unit}.`;
   },
   /** Explains why servers changed their votes. `numbers` is the deciding comparison, such as "8 > 7". */
   voteChanged: (
@@ -269,7 +271,7 @@ export const en = {
   resumedInTime: (outage: Outage, { syncLimit, tickTime }: SyncTimeout) =>
     `${capitalize(service.noService([outage]))}. Followers start an election only after ${formatThousands(syncLimit * tickTime)} ms of silence (syncLimit ${syncLimit} × tickTime ${tickTime}).`,
   twoLeaders: ({ sids, ms, isOver }: Claim<"two-leaders">) =>
-    `${shortServers(sids)} are now ${sids.length === 2 ? "both" : "all"} LEADING${isOver ? `, for ${duration(ms)}` : ""}.`,
+    `${shortServers(sids)} are now ${sids.length === 2 ? "both" : "all"} LEADING.${isOver ? ` This lasts ${duration(ms)}.` : ""}`,
   /**
    * Explains why two LEADING servers cannot both commit. For real logs, adds that this is true only if the
    * configuration is correct.
@@ -286,7 +288,7 @@ export const en = {
   },
   seen: ({ sids, state }: Claim<"seen">) =>
     `${act(sids, "is", "are")} ${state}. The logs do not show how ${pluralForm(sids, "it", "they")} reached this state.`,
-  members: (sids: readonly number[]) => `The members change to ${shortServers(sids)}.`,
+  members: (sids: readonly number[]) => `The member list changes: the ensemble now consists of ${shortServers(sids)}.`,
   takesOver: (leader: number) => `S${leader} takes over as the leader, without an election.`,
   repeats: (ms: number) => `Without intervention, this repeats forever, every ${duration(ms)}.`,
 

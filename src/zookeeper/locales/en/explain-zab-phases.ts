@@ -88,7 +88,7 @@ export const zab = {
   refused: (leader: number, from: number, ahead: readonly [string, string] | undefined) =>
     `S${leader} rejects S${from}, because S${from} has a newer epoch or newer data${ahead ? ` (${ahead[0]} > ${ahead[1]})` : ""}. A leader must have everything that its followers have.`,
   acceptedAhead: (sids: readonly number[], leader: number) =>
-    `${servers(sids)} ${pluralForm(sids, "has", "have")} already accepted an epoch (acceptedEpoch) that is higher than the epoch of leader S${leader}. As long as S${leader} leads, every attempt of ${servers(sids)} to join is rejected.`,
+    `${servers(sids)} ${pluralForm(sids, "has", "have")} already accepted an epoch (acceptedEpoch) that is higher than the epoch of leader S${leader}. So ${servers(sids)} cannot join as long as S${leader} leads.`,
   epochSign: (epoch: number) => `epoch ${epoch}`,
   zxidSign: (zxid: string) => `zxid ${zxid}`,
 
@@ -113,9 +113,9 @@ export const zab = {
   snapshot: ({ sids, leader, from, to, discarded, inTree }: SyncDescription, why: string | undefined) => {
     const last = `The last zxid of ${servers(sids)}${from === undefined ? "" : ` (${from})`}`;
     const reasons: Record<string, string> = {
-      "too-far": `${last} is too old: leader S${leader} can send only more recent transactions one by one`,
+      "too-far": `${last} is too old. Leader S${leader} can send individual transactions only if they are recent`,
       "other-epoch": `${last} is not in the log of leader S${leader}. S${leader} has already written in a later epoch and cannot use TRUNC`,
-      unknown: `${last} is unusable: leader S${leader} cannot continue the log from that zxid`,
+      unknown: `${last} cannot be used: leader S${leader} cannot send the transactions that follow that zxid`,
     };
     const reason = why === undefined ? undefined : reasons[why];
     const receives = `${pluralForm(sids, "receives", "receive")} leader S${leader}'s snapshot${to === undefined ? "" : `, up to zxid ${to}`} (SNAP)`;
@@ -154,17 +154,17 @@ export const zab = {
   lost: (txns: ZxidListText, { leader, sids, voters, both }: Electors, doubt: boolean) =>
     both.length === 0
       ? `${Transactions(txns)} ${was(txns)} only on ${servers(sids)}, not on any server that elected S${leader} (${servers(voters)}). ${doubt ? `${pluralForm(txns.count, "It", "They")} may still have been committed before the trace begins.` : `${pluralForm(txns.count, "It was", "They were")} not committed, so no committed transaction is lost.`}`
-      : `${Transactions(txns)} ${was(txns)} on ${servers(sids)}. But ${servers(both)} still lost the election, because the epoch is compared before the zxid. Leader S${leader} starts without ${theTransactions(txns)}.`,
+      : `${Transactions(txns)} ${was(txns)} on ${servers(sids)}. But ${servers(both)} lost the election anyway, because the epoch is compared before the zxid. Leader S${leader} starts without ${theTransactions(txns)}.`,
   committedLost: (txns: ZxidListText, leader: number, wiped: readonly number[]) =>
     `${lostWithDisks(txns, wiped)} Leader S${leader} starts without ${theTransactions(txns)}. Committed transactions are safe only as long as a majority of the servers keep their disks.`,
   kept: (zxid: string, electors: Electors) =>
-    `Nothing committed is lost. A quorum (${servers(electors.sids)}) had logged all transactions up to zxid ${zxid}, and any two quorums share a server. ${votersHad("these transactions", electors)} Within one epoch, a server without these transactions has a lower zxid and cannot win.`,
+    `No committed transaction is lost. A quorum (${servers(electors.sids)}) had logged all transactions up to zxid ${zxid}, and any two quorums share a server. ${votersHad("these transactions", electors)} Within one epoch, a server without these transactions has a lower zxid and cannot win.`,
   undone: (txns: ZxidListText, { leader, sids, voters, both }: Electors) =>
-    `${Transactions(txns)} ${was(txns)} logged by ${servers(sids)} and committed, but ${is(txns)} lost. S${leader} won without ${theTransactions(txns)}, because S${leader} has a newer epoch, and the epoch is compared before the zxid.${both.length === 0 ? "" : ` ${votersHad(theTransactions(txns), { leader, sids, voters, both })}`} In ZooKeeper up to 3.8.4 and 3.9.1, a server writes its currentEpoch first, and then the leader's transactions. If it crashes between these two writes, it appears more up to date than it is. Later releases write the transactions first (ZOOKEEPER-4643).`,
+    `${Transactions(txns)} ${was(txns)} logged by ${servers(sids)} and committed, but ${is(txns)} lost. S${leader} won without ${theTransactions(txns)}, because S${leader} has a newer epoch, and the epoch is compared before the zxid.${both.length === 0 ? "" : ` ${votersHad(theTransactions(txns), { leader, sids, voters, both })}`} In ZooKeeper up to 3.8.4 and 3.9.1, a server writes its currentEpoch first, and then the leader's transactions. If the server crashes between these two writes, its epoch is new but its data is old. Later releases write the transactions first (ZOOKEEPER-4643).`,
   keptAgain: (zxid: string, { leader, both }: Electors) =>
     `All committed transactions (up to zxid ${zxid}) are kept, because ${servers(both)} had them and voted for S${leader}.`,
   snapshotVotes: (sids: readonly number[], zxid: string, leader: number, epoch: number) =>
-    `${servers(sids)} ${pluralForm(sids, "votes", "vote")} with zxid ${zxid} because ${pluralForm(sids, "it", "they")} received a snapshot from leader S${leader}. This zxid marks the start of epoch ${epoch} and is not a transaction. In contrast, a server that was synchronized by DIFF kept the zxid of its last transaction.`,
+    `${servers(sids)} ${pluralForm(sids, "votes", "vote")} with zxid ${zxid} because ${pluralForm(sids, "it", "they")} received a snapshot from leader S${leader}. This zxid marks the start of epoch ${epoch} and is not a transaction. A server that received no snapshot, only the missing transactions (DIFF), kept the zxid of its last transaction.`,
 
   fates: {
     lost: (

@@ -77,7 +77,7 @@ export const en: GlossaryMessages = {
     groups: {
       label: "hierarchical quorum",
       what: "servers are divided into groups, such as data centres, and the majority is counted by group",
-      not: "a majority of all servers. With three groups of three servers, four servers can be enough",
+      not: "a majority of all servers. With three groups of three servers, two servers in each of two groups are a quorum",
     },
 
     state: {
@@ -168,7 +168,7 @@ export const en: GlossaryMessages = {
     },
     FastLeaderElection: {
       what: "ZooKeeper's election algorithm. The default setting, electionAlg=3, selects it",
-      not: "one of several algorithms to choose from. Algorithms 0, 1 and 2 were removed, and ZooKeeper rejects them since 3.6.0",
+      not: "one of several algorithms to choose from. The older algorithms (electionAlg=0, 1 and 2) were removed, and ZooKeeper has rejected these values since 3.6.0",
     },
 
     Messenger: {
@@ -177,11 +177,11 @@ export const en: GlossaryMessages = {
     },
     queueSendMap: {
       what: "holds one unsent message for each other server; a newer message replaces it",
-      not: "a queue of all votes. If a server changes its vote quickly, the earlier vote may never be sent. A server that starts late first receives an old vote",
+      not: "a queue of all votes. If a server changes its vote quickly, the earlier vote may never be sent. The first vote that a late server receives is an old one",
     },
     recvQueue: {
       what: "messages from the network that are waiting for WorkerReceiver; a server puts its own votes here directly",
-      not: "the same as recvqueue (in lower case). That queue holds the votes that WorkerReceiver passes to the election",
+      not: "the same as recvqueue (in lower case). The lower-case recvqueue holds the votes that WorkerReceiver passes to the election",
     },
     QuorumCnxManager: {
       what: "manages the connections for votes, one per pair of servers. The server with the higher id opens the connection (port 3888)",
@@ -199,7 +199,7 @@ export const en: GlossaryMessages = {
     },
     discovery: {
       what: "the new leader and its followers agree on a new epoch",
-      not: "a second election. The leader is already known, and only its epoch must still be chosen",
+      not: "a second election. The leader is already known. Discovery only chooses the new epoch",
     },
     synchronization: {
       what: "the followers update their data to match the leader's",
@@ -211,7 +211,7 @@ export const en: GlossaryMessages = {
     },
     established: {
       what: "a majority follows the leader in its new epoch, so the leader starts serving clients",
-      not: "the same as elected. An elected leader can still fail before it is established",
+      not: "the same as being elected. An elected leader can still fail before a majority follows it",
     },
     DIFF: { what: "the leader sends a follower its missing writes one by one", not: "a comparison of files" },
     TRUNC: {
@@ -232,7 +232,7 @@ export const en: GlossaryMessages = {
     },
     commit: {
       what: "a majority has logged a write, and clients are told that it succeeded",
-      not: "required for a write to survive a change of leader. The new leader keeps every write in its log, confirmed or not",
+      not: "required for a write to survive a change of leader. The new leader keeps every write that is in its log, committed or not",
     },
     "two-phase-commit": {
       label: "two-phase commit",
@@ -259,7 +259,7 @@ export const en: GlossaryMessages = {
       not: "possible in ZooKeeper. A paused leader may believe that it still leads, but it gets no majority for its writes",
     },
     fencing: {
-      what: "each leader gets a higher number than the previous leader, and sends this number with every write to another system. That system rejects writes with a lower number",
+      what: "each leader gets a higher number than the previous leader. When the leader writes to an external system, it includes its number. The external system rejects writes that carry an older leader's number",
       not: "something that ZooKeeper does for its clients. A lock by itself does not stop a paused client from writing when it resumes",
     },
     "herd-effect": {
@@ -281,10 +281,10 @@ export const en: GlossaryMessages = {
     },
     LeaderLatch: {
       what: "a Curator class for leader election, created with new LeaderLatch(client, latchPath, id, closeMode). The client leads until it closes the latch or loses its connection. hasLeadership() tells whether the client leads, and await() waits until it does. The callbacks are isLeader() and notLeader()",
-      not: "guaranteed to call notLeader() when it is closed. It does so only with the close mode NOTIFY_LEADER, and the default is SILENT",
+      not: "guaranteed to call notLeader() when it is closed. The latch calls notLeader() only in the close mode NOTIFY_LEADER. The default mode is SILENT",
     },
     LeaderSelector: {
-      what: "a Curator class for leading in turns, created with new LeaderSelector(client, path, listener). The client leads while the listener's takeLeadership() runs. When that returns, the next client leads",
+      what: "a Curator class for leading in turns, created with new LeaderSelector(client, path, listener). The client leads while the listener's takeLeadership() runs. When takeLeadership() returns, the next client leads",
       not: "automatically a candidate again after its turn. To rejoin the queue, call autoRequeue() or requeue()",
     },
     controller: {
@@ -292,16 +292,16 @@ export const en: GlossaryMessages = {
       not: "always the only controller. An old controller may keep running for a while, but it is rejected because its controller epoch is older",
     },
     ISR: {
-      what: "the replicas of a Kafka partition that keep up with its leader, including the leader. If the leader fails, the controller picks the first of the partition's assigned replicas that is live and in the ISR. The list is stored in ZooKeeper or, with KRaft, in the controllers' own log",
+      what: "the replicas of a Kafka partition that keep up with its leader, including the leader. If the leader fails, the controller picks the first of the partition's assigned replicas that is live and in the ISR. The ISR is stored in ZooKeeper or, with KRaft, in the controllers' own log",
       not: "necessarily a majority of the replicas. The ISR can shrink to a single replica",
     },
     KRaft: {
-      what: "Kafka without ZooKeeper. A few servers are controllers, and a majority of them elects one with Raft. That controller chooses the partition leaders. Production-ready since 3.3, and the only mode since 4.0",
+      what: "Kafka without ZooKeeper. A few servers are controllers, and they elect one active controller with Raft. The active controller chooses the partition leaders. KRaft has been production-ready since Kafka 3.3, and the only mode since 4.0",
       not: "the way that a partition gets its leader. A partition's leader is still the first assigned replica that is live and in the ISR",
     },
     PartitionLeaderSelector: {
-      what: "the strategy with which Kafka's controller chose a partition's leader, up to Kafka 1.0. The Offline selector picks the first live, in-sync replica. Reassigned does the same among the new replicas. PreferredReplica picks the first of all replicas. ControlledShutdown picks a replica that is not shutting down",
-      not: "always a choice of the preferred replica. Also, the NoOp selector chooses no leader, and was never called",
+      what: "the strategy with which Kafka's controller chose a partition's leader, up to Kafka 1.0. The Offline selector picks the first live, in-sync replica. The Reassigned selector does the same among the new replicas. The PreferredReplica selector picks the first of all replicas. The ControlledShutdown selector picks a replica that is not shutting down",
+      not: "always a choice of the preferred replica. One selector (NoOp) even chooses no leader, but Kafka never called it",
     },
     candidate: {
       what: "in Raft, a server that asks for votes. A follower becomes a candidate and starts a new term when it stops hearing from its leader. Each server votes for the first candidate whose log is not behind its own, and a majority makes it the leader. The leader accepts and replicates all writes; followers only respond",
@@ -313,7 +313,7 @@ export const en: GlossaryMessages = {
     },
     "zen-discovery": {
       label: "Zen discovery",
-      what: "how Elasticsearch elects its master, up to version 6. A node without a master asks the others, and joins the node with the newest cluster state. On a tie, the lowest id wins. Since version 7, nodes vote once per term, and more than half must agree",
+      what: "how Elasticsearch elects its master, up to version 6. A node without a master contacts the other nodes, and joins the node with the newest cluster state. On a tie, the lowest id wins. Since version 7, nodes vote once per term, and more than half must agree",
       not: "safe without configuration. The setting minimum_master_nodes decides how many nodes must join a master",
     },
     minimum_master_nodes: {

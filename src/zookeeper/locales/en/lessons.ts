@@ -65,7 +65,7 @@ export const en: LessonMessages = {
         "S5 and leader S3 fail. Round 1: the others are LOOKING and vote for themselves.",
         "Round 2: they receive each other's votes. S1 and S4 change their votes (*).",
         "S2 has 3 of 5 votes, a majority. After 200 ms without a better vote, it leads.",
-        "S4 is missing write 8 and gets it from S2. Then clients are served again:",
+        "S4 lacks the write with zxid 8 and gets it from S2. Then clients are served:",
       ],
     },
     start: {
@@ -84,7 +84,7 @@ export const en: LessonMessages = {
         "Each new leader starts an epoch. Its writes are newer than all earlier writes.",
         "So votes are compared by epoch (shown as e1, e2), then by zxid, then by id.",
         "The election epoch (n.round in logs) is different: it only counts elections.",
-        "That count never decides who wins. In a table, a round is one exchange of votes.",
+        "n.round never decides who wins. A round in the table is one exchange of votes.",
         "Here S3 returns as the only server with write 9, but it missed epoch 2 (e2):",
       ],
     },
@@ -102,7 +102,7 @@ export const en: LessonMessages = {
       title: "when the old leader returns",
       lines: [
         "S3 is the leader. It fails with two writes that no other server has.",
-        "No client was told that these writes succeeded, because that needs a majority.",
+        "No client was told that these writes succeeded: a majority never logged them.",
         "The others elect S5 and continue. When S3 returns, it follows S5.",
         "There is no new election, although S3 has the newest write.",
         "S3 discards its two writes, so all servers have the same data again:",
@@ -123,7 +123,7 @@ export const en: LessonMessages = {
       lines: [
         "The leader confirms a write to the client once a majority has logged it.",
         "A new leader also needs a majority, so one of its voters has that write.",
-        "That voter never votes for a server whose data is older than its own.",
+        "A server that has the write never votes for a server with older data.",
         "A write that only a minority has was never confirmed. It may be kept or lost.",
         "Here only S3 had write 9 when it failed:",
       ],
@@ -145,13 +145,13 @@ export const en: LessonMessages = {
         "totalOrderPredicate decides which vote is better: by epoch, zxid, then id.",
         "The server adopts a better vote (updateProposal, then sendNotifications).",
         "Votes go into recvset. With a majority, the 200 ms wait (finalizeWait) starts.",
-        "In this election S1, S2 and S4 each ran that loop:",
+        "In the election below, S1, S2 and S4 each ran the lookForLeader loop:",
       ],
     },
     others: {
       title: "how other systems elect a leader",
       lines: [
-        "Raft: the first server to time out asks for votes, and wins if it is not behind.",
+        "Raft: the first server to time out asks for votes. It wins unless it lacks data.",
         "ZooKeeper's clients each create a numbered znode, and the lowest number leads.",
         "If all clients watch one znode, a failure wakes them all (the herd effect).",
         "Kafka with ZooKeeper: the first broker to create a znode becomes the controller.",
@@ -181,10 +181,10 @@ export const en: LessonMessages = {
     guarantee: {
       title: "two servers can be elected, and why that is safe",
       lines: [
-        "The election alone does not guarantee one leader: it relies on fast messages.",
+        "The election alone does not guarantee one leader: slow messages can elect two.",
         "Below, S2 does not learn that S1 now votes for S3. So S2 and S3 become LEADING.",
         "This is safe: a leader commits nothing until a majority joins its new epoch.",
-        "S1 follows only S3, so S2 gives up after initLimit. That costs time, not data.",
+        "S1 follows only S3, so S2 gives up after initLimit. Time is lost, but no data.",
         "zk-elect check tries every order of messages, and finds runs like this one:",
       ],
     },

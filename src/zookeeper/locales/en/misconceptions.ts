@@ -36,7 +36,7 @@ export const en = {
     "two-at-least": {
       claim: "An ensemble needs at least two servers.",
       truth:
-        "One server is enough: by default it runs without an election, or else it elects itself. Two servers are no safer than one, because both must be up for a majority.",
+        "One server is enough. By default it runs standalone, without an election. Otherwise it elects itself. Two servers are no safer than one, because both must be up for a majority.",
     },
     "last-one-goes-on": {
       claim: "When the others have failed, the last server keeps serving.",
@@ -54,7 +54,7 @@ export const en = {
     "only-one-elected": {
       claim: "The election guarantees that only one server becomes LEADING.",
       truth:
-        "If messages are slow, two servers can become LEADING. Each of them counts a majority for itself, but one of them counts a vote that has since changed.",
+        "If messages are slow, two servers can become LEADING. Each of the two counts a majority for itself. But one count includes a vote that the sender has already changed.",
     },
     "majority-ends-it": {
       claim: "The election is over as soon as one server has more than half of the votes.",
@@ -63,7 +63,7 @@ export const en = {
     "result-is-sent": {
       claim: "After the election, the result is sent to all servers.",
       truth:
-        "No server sends a result: each one counts the votes that it receives. Afterwards it only replies to servers that are still LOOKING.",
+        "No server sends a result: each server counts the votes that it receives. After it decides, a server only replies to servers that are still LOOKING.",
     },
     "late-vote-loses": {
       claim: "A server that starts late is outvoted by the others.",
@@ -83,7 +83,7 @@ export const en = {
     "vote-has-two-rounds": {
       claim: "A vote contains the sender's round and the proposed server's round.",
       truth:
-        "A vote contains only the sender's round. The other number is the peerEpoch, which shows how recent the proposed server's data is.",
+        "A vote contains only the sender's round. For the proposed server, the vote contains the peerEpoch, which shows how recent that server's data is.",
     },
     "zxid-is-checked": {
       claim: "A vote is valid if its zxid is valid.",
@@ -93,7 +93,7 @@ export const en = {
     "minority-writes-go": {
       claim: "A new leader discards writes that only a minority has.",
       truth:
-        "A new leader keeps every write in its own log. It sends these writes to the followers, and only followers discard writes.",
+        "A new leader keeps every write that is in its own log, and sends these writes to the followers. Only followers discard writes.",
     },
     "logs-stay-apart": {
       claim: "When an old leader returns, its log stays different forever.",
@@ -129,7 +129,7 @@ export const en = {
     "server-leads": {
       claim: "A leader runs new LeaderZooKeeperServer().lead().",
       truth:
-        "LeaderZooKeeperServer has no lead() method. makeLeader() wraps the server in a Leader object, and Leader has lead().",
+        "LeaderZooKeeperServer has no lead() method. makeLeader() wraps the server in a Leader object, and lead() is a method of Leader.",
     },
     "one-election-only": {
       claim: "lookForLeader compares every vote that it receives.",
@@ -157,12 +157,12 @@ export const en = {
     "only-candidates": {
       claim: "In Zab any server can win, but in Raft only candidates can.",
       truth:
-        "Any server can win in both Zab and Raft. In Raft, a server only needs a log that is not behind. In Zab, all servers are candidates and the best vote wins.",
+        "Any server can win in both Zab and Raft. In Raft, a server only needs a log that is at least as new as its voters' logs. In Zab, all servers are candidates and the best vote wins.",
     },
     "kafka-no-herd": {
       claim: "Kafka's controller election has no herd effect.",
       truth:
-        "With ZooKeeper, all brokers watch the znode /controller, and all try to create it when it is deleted. But there is only one such znode, not one per partition. KRaft uses no znodes.",
+        "With ZooKeeper, all brokers watch the znode /controller, and all try to create it when it is deleted. That is a herd effect, but only on one znode, not on one znode per partition. KRaft uses no znodes.",
     },
     "kafka-no-split-brain": {
       claim: "Kafka never has two controllers.",

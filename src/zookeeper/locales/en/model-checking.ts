@@ -31,7 +31,10 @@ export const en = {
   election: (voters: readonly number[], step: number | undefined) =>
     `Election${step === undefined ? "" : ` in step ${step}`}${voters.length === 0 ? "" : ` among ${servers(voters)}`}:`,
   winners: (sids: readonly number[], complete: boolean): string => {
-    if (!complete) return sids.length === 0 ? "no winner was found." : `${anyServer(sids)} can win, and maybe others.`;
+    if (!complete)
+      return sids.length === 0
+        ? "no winner was found."
+        : `${anyServer(sids)} can win. Other servers may also be able to win.`;
     if (sids.length === 0) return "no server can win within the search bounds.";
     return sids.length === 1 ? `only S${sids[0]} can win within the search bounds.` : `${anyServer(sids)} can win.`;
   },
@@ -47,7 +50,7 @@ export const en = {
   properties: {
     agreement: "all servers choose the same leader",
     "one-leader": "at most one server is LEADING",
-    "best-vote": "the leader is as up to date as a quorum",
+    "best-vote": "the leader's data is as new as a quorum's",
   } satisfies Record<PropertyName, string>,
 
   run: (property: PropertyName, steps: number, isShortest: boolean) =>
@@ -56,7 +59,7 @@ export const en = {
   decidesEarly: (sid: number, better: number) => `S${sid} decides before any vote for S${better} reaches it.`,
   costsTime:
     "Clients wait longer, but lose no data. A leader without a quorum of followers never commits a write, and gives up after initLimit ticks.",
-  risksData: "A leader that is less up to date than a quorum may lack committed writes.",
+  risksData: "The leader's data is not as new as a quorum's, so the leader may lack committed writes.",
   traceHint: (property: PropertyName) => `To see how a run ends, add: --counterexample ${property} | zk-elect table`,
   slowHint: "A property may still fail with more slow connections. Try --walks 100000.",
   incompleteHint: "To search further, raise --states, or try --slow 2 or --walks 100000.",

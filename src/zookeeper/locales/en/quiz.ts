@@ -55,7 +55,7 @@ export const en = {
     changes: number,
     newer: { readonly sid: number; readonly electionEpoch: number } | undefined,
   ) =>
-    `S${sid} was in election ${was} (n.round in logs) and then became LOOKING. Since then it has ${newer ? `received a vote from S${newer.sid}, which is in election ${newer.electionEpoch}` : `changed its vote ${times(changes)}`}. Which election is S${sid} in now?`,
+    `S${sid} was in election ${was} (n.round in logs) and then became LOOKING. Since then, S${sid} has ${newer ? `received a vote from S${newer.sid}, which is in election ${newer.electionEpoch}` : `changed its vote ${times(changes)}`}. Which election is S${sid} in now?`,
   data: (sid: number, leader: number, own: string, leaders: string) =>
     `S${sid} starts following S${leader}. S${sid}'s last write has zxid ${own}, and S${leader}'s has zxid ${leaders}. What happens to S${sid}'s data?`,
   lastWrite: (
@@ -63,7 +63,7 @@ export const en = {
     leader: number,
     writes: readonly { readonly sids: readonly number[]; readonly zxid: string }[],
   ) =>
-    `When leader S${failed} failed, the last write (zxid) was ${list(writes.map(({ sids, zxid }) => `${zxid} on ${servers(sids)}`))}. What is the last write once S${leader} leads?`,
+    `When leader S${failed} failed, the last write (zxid) was ${writes.map(({ sids, zxid }) => `${zxid} on ${servers(sids)}`).join(", and ")}. What is the last write after S${leader} becomes the leader?`,
 
   nobody: "nobody",
   moment: (moment: DecisionTiming, total: number, waitMs: number) =>
@@ -95,7 +95,7 @@ export const en = {
 
   reasons: (texts: readonly string[]) => texts.join("; "),
   wins: (winner: string | undefined, over: readonly { readonly vote: string; readonly sign: string }[]) =>
-    `${winner ?? "it"} beats ${list(over.map(({ vote, sign }) => `${vote} (${sign})`))}`,
+    `${winner ?? "it"} beats ${over.map(({ vote, sign }) => `${vote} because ${sign}`).join(", and it beats ")}`,
   older: (sid: number) => `S${sid} ignores votes from older elections, and changes its vote only for a better one`,
   restarts: (sid: number, election: number, initial: string) =>
     `Election ${election} is newer, so S${sid} joins it and restarts from its initial vote, ${initial}`,
@@ -123,7 +123,7 @@ export const en = {
         : fate === "copies"
           ? `S${leader} can no longer send all the missing writes one by one`
           : `S${leader} sends its followers the writes that they lack`,
-    lastWrite: "the new leader keeps every write in its own log, and no others",
+    lastWrite: "the new leader keeps all writes that are in its own log, and no other writes",
   },
 
   /** What the user is told after a wrong answer, for each kind of mistake. */
@@ -132,9 +132,9 @@ export const en = {
     "zxid-alone": "You compared only the last writes. If they are equal, the higher id wins.",
     "epoch-ignored": "You ignored the epoch. It is compared first, before the last write.",
     clock:
-      "You chose the newer election. Its number only shows which election a vote belongs to, and never decides who wins.",
+      "You chose the vote from the newer election. The election number only shows which election a vote belongs to, and never decides who wins.",
     "held-vote":
-      "You kept the server's current vote. In a newer election, a server restarts from its initial vote for itself.",
+      "You kept the server's current vote. In a newer election, a server starts again with a vote for itself.",
     "older-election": "You compared votes from different elections. A vote from an older election is ignored.",
     "at-once": "A majority does not end the election at once. For 200 ms, a better vote can still win.",
     "all-needed": "Not every server has to vote: more than half of all servers are enough.",
@@ -144,7 +144,7 @@ export const en = {
     "old-leader-stays":
       "A leader that has lost its majority keeps running for a while, but it cannot confirm writes and must step down.",
     "epoch-stays": "Each new leader starts a new epoch, so that its writes are newer than all earlier writes.",
-    "epoch-is-clock": "That is the number of the election (n.round in logs), which is not the same as the epoch.",
+    "epoch-is-clock": "You chose the election number (n.round in logs), which is not the same as the epoch.",
     "epoch-per-vote": "The election number increases only when a server becomes LOOKING, not with each vote.",
     "clock-stays": "A server that becomes LOOKING starts a new election, so the election number increases.",
     "clock-counts-up":
@@ -157,8 +157,7 @@ export const en = {
       "A leader can send only its latest writes one by one. A server that is further behind gets a snapshot.",
     "newest-write-stays":
       "A write is lost if none of the servers that elect the new leader has it. Such a write was never confirmed to a client.",
-    "only-committed-stay":
-      "The new leader cannot tell which writes were confirmed, and does not need to: it keeps its whole log.",
+    "only-committed-stay": "The new leader cannot tell which writes were confirmed. It simply keeps its whole log.",
   } satisfies Record<Mistake, string>,
 
   /**
@@ -172,7 +171,7 @@ export const en = {
   openRight: (sid: number, change: string) => `Right: with ${change}, S${sid} leads.`,
   openWrong: (change: string, leader: number | null) =>
     `Wrong: with ${change}, ${leader === null ? "nobody leads" : `S${leader} leads`}. Try again.`,
-  openSeveral: (changes: number) => `That is ${changes} changes, but one is enough. Try again.`,
+  openSeveral: (changes: number) => `You made ${changes} changes, but one is enough. Try again.`,
   openSmallest: (sid: number, change: string) => `For example, with ${change}, S${sid} leads.`,
 };
 

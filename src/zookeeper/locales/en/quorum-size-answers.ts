@@ -42,8 +42,8 @@ export const en = {
     const fewer =
       servers % 2 === 0 ? ` An ensemble of only ${servers - 1} servers survives just as many failures.` : "";
     return {
-      answer: `With ${servers} servers, ${needed} are needed and ${mayFail} may fail`,
-      why: `More than half must be up and vote for the same leader. Observers do not count.${fewer}`,
+      answer: `With ${servers} servers, ${needed} must be up and ${mayFail} may fail`,
+      why: `More than half of the servers must be up and vote for the same leader. Observers do not count.${fewer}`,
     };
   },
 };
@@ -51,7 +51,7 @@ export const en = {
 function afterFailures({ servers, needed, mayFail }: QuorumCounts, failed: number): QuorumAnswer {
   const up = servers - failed;
   const left = up === 0 ? "No server is left" : `${plural(up, "server is", "servers are")} left`;
-  const why = `${left}, and a leader needs ${needed} (more than half of ${servers}).`;
+  const why = `${left}, and a leader needs ${plural(needed, "vote")} (more than half of ${servers}).`;
   return failed <= mayFail
     ? { answer: `With ${failed} of ${plural(servers, "server")} down, the others keep working`, why }
     : { answer: `With ${failed} of ${plural(servers, "server")} down, there is no leader and no service`, why };

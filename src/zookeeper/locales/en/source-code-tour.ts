@@ -14,12 +14,12 @@ export const en = {
   steps: {
     main: "the entry point; its argument is the path of zoo.cfg",
     initializeAndRun:
-      "reads zoo.cfg and the myid file. It continues if args.length == 1 && config.isDistributed(), that is, if zoo.cfg lists more than one voter. Otherwise it starts a standalone server, which holds no election",
+      "reads zoo.cfg and the myid file. Startup continues if zoo.cfg lists more than one voter (args.length == 1 && config.isDistributed()). Otherwise this method starts a standalone server, which holds no election",
     runFromConfig: "creates the QuorumPeer, passes it the settings from zoo.cfg, and calls quorumPeer.start()",
     loadDataBase: "reads the snapshot and the log, so the server knows its last write (zxid) and its epochs",
     startServerCnxnFactory: "opens the client port (cnxnFactory.start()); votes do not use this port",
     adminServer: "starts the admin web server for operators",
-    startLeaderElection: "sets currentVote to a vote for itself, with its last zxid and its currentEpoch",
+    startLeaderElection: "sets currentVote to a vote for this server, with its last zxid and its currentEpoch",
     createElectionAlgorithm:
       "runs once, not at each election. It opens the election port (QuorumCnxManager.Listener) and starts the two threads of FastLeaderElection (Messenger: WorkerSender, WorkerReceiver)",
     superStart: "starts the QuorumPeer thread, which calls run()",
@@ -28,7 +28,7 @@ export const en = {
     following: "calls makeFollower(), then runs followLeader() until the server loses its leader",
     leading:
       "calls makeLeader() with a LeaderZooKeeperServer, and runs Leader.lead() until too few servers follow. Then it calls setLeader(null)",
-    observing: "calls makeObserver(), then observeLeader(). Only a server that does not vote runs this",
+    observing: "calls makeObserver(), then observeLeader(). Only observers take this branch",
   } satisfies Record<TourStepId, string>,
 
   /** The branches of the loop in lookForLeader. */
@@ -45,7 +45,7 @@ export const en = {
     wait: "once there is a quorum (hasAllQuorums), waits 200 ms (finalizeWait) for a better vote. Votes that are not better are dropped",
     decide: "if no better vote arrived, becomes LEADING if its vote is for itself, otherwise FOLLOWING (setPeerState)",
     report:
-      "stores a notification from a server that has already decided in recvset or outofelection. This server joins once a majority names the same leader and that leader reports LEADING (checkLeader)",
+      "a notification from a server that has already decided: it is stored in recvset or outofelection. This server joins a leader once a majority names that leader and the leader reports LEADING (checkLeader)",
   } satisfies Record<JavaBranch, string>,
 };
 

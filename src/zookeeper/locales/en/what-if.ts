@@ -81,7 +81,7 @@ function actionText(deed: ActionText): string {
     case "votes":
       return `votes ${deed.vote}`;
     case "changes":
-      return `changes to ${deed.vote}${deed.sign === "" ? "" : `, ${deed.sign}`}`;
+      return `changes its vote to ${deed.vote}${deed.sign === "" ? "" : `, because ${deed.sign}`}`;
     case "election":
       return `joins election epoch ${deed.epoch} and votes ${deed.vote}`;
     case "decides":
@@ -108,13 +108,13 @@ function placeText({ step, afterMs, round }: PlaceText): string {
 }
 
 const noChange: Record<NoChange, string> = {
-  log: "Unknown: an election from real logs cannot be rerun with changes.",
+  log: "The answer is unknown: an election from real logs cannot be rerun with changes.",
   "no-election": "No change helps: no leader was elected, so there was no election to win.",
-  "cut-off": "No change helps: the other servers cannot receive this server's vote, however good the vote is.",
+  "cut-off": "No change helps: the other servers cannot receive this server's vote, even if it is the best vote.",
   "no-quorum": "No change helps: this server would have the best vote, but it cannot get a quorum.",
   limit: "No change helps: the winner's epoch and zxid are already the highest possible.",
   "not-found":
-    "No change was found that makes this server win. The search tried changing the server's values, its role, whether it is up, and the start order.",
+    "No change was found that makes this server win. The search tried other values and another role for this server. It also tried changing whether the server is up, and the start order.",
 };
 
 /** The messages of `--what-if` and `--why-not`, in English. */
@@ -148,8 +148,9 @@ export const en = {
   },
   /** Messages for two runs that have the same leader but differ in other ways. */
   differences: {
-    all: (texts: readonly string[]) => `What changes: ${texts.join("; ")}.`,
-    votes: (is: string, was: string) => `the votes are ${is} instead of ${was}`,
+    all: (texts: readonly string[]) =>
+      `What changes: ${texts.map((text, at) => (at === 0 ? text : capitalize(text))).join(". ")}.`,
+    votes: (is: string, was: string) => `the leader's votes were ${was}, and are now ${is}`,
     by: (is: string, was: string) => `the election is decided by ${is} instead of ${was}`,
     state: (sids: readonly number[], is: ServerState, was: ServerState) =>
       `${servers(sids)} ${pluralForm(sids, "ends", "end")} as ${is} instead of ${was}`,
@@ -174,7 +175,7 @@ export const en = {
   },
   by: { only: "no other candidate", office: "initial leader", told: "still followed" },
   parting: (place: PlaceText, sid: number, original: ActionText, changed: ActionText) =>
-    `The runs first differ${placeText(place)}. In the original run, S${sid} ${actionText(original)}. With the change, it ${actionText(changed)}.`,
+    `The runs first differ${placeText(place)}. In the original run, S${sid} ${actionText(original)}. With the change, S${sid} ${actionText(changed)}.`,
   otherLeader: (original: number | null, changed: number | null) =>
     `Every server votes and decides the same way in both runs. But ${leads(original)} in the original run, and ${leads(changed)} with the change.`,
   same: "The runs do not differ: every server votes and decides as before.",

@@ -3,8 +3,9 @@ import { serverCell } from "../../../locales/message-helpers/format-server-lists
 import type { Support } from "../../../trace/cluster/count-votes-toward-quorum.ts";
 
 const transactions = (count: number) => plural(count, "transaction", "transactions");
+const namedTransactions = (zxids: string, count: number) =>
+  `${pluralForm(count, "Transaction", "Transactions")} ${zxids}`;
 const groups = ({ unit }: Support) => (unit === "votes" ? "" : " groups");
-const needed = (support: Support) => `${support.need}${groups(support)} needed`;
 const are = (count: number) => pluralForm(count, "is", "are");
 
 /** Formats a number of writes for a narrow table cell. `count` is undefined if the trace does not show it. */
@@ -85,12 +86,14 @@ export const en = {
     const many = sids.length > 1;
     const says = `${servers(sids)} ${many ? "write" : "writes"} currentEpoch ${epoch} and ${many ? "acknowledge" : "acknowledges"} NEWLEADER`;
     if (!support) return `${says}.`;
-    return `${says}: ${formatSupport(support)}, ${isQuorum ? "a quorum" : needed(support)}.`;
+    return isQuorum
+      ? `${says}. That is a quorum (${formatSupport(support)}).`
+      : `${says}. That is ${formatSupport(support)}, but a quorum is ${support.need}${groups(support)}.`;
   },
   /** States that servers begin to serve clients. If `same` is true, writes "It" or "They" instead of their names. */
   serving: (sids: readonly number[], epoch: number | undefined, same: boolean) => {
     const who = !same ? servers(sids) : sids.length > 1 ? "They" : "It";
-    return `${who} ${sids.length > 1 ? "serve" : "serves"}${epoch === undefined ? "" : ` in epoch ${epoch}`}.`;
+    return `${who} ${sids.length > 1 ? "serve" : "serves"} clients${epoch === undefined ? "" : ` in epoch ${epoch}`}.`;
   },
 
   committed: "committed",
@@ -98,11 +101,11 @@ export const en = {
   unheard: (leader: number) => `logged by a quorum, but leader S${leader} does not know yet`,
   lostHere: "lost",
   carriedOn: (zxids: string, count: number, leader: number) =>
-    `${zxids} ${are(count)} committed now: leader S${leader} has ${pluralForm(count, "it", "them")} in its history.`,
+    `${namedTransactions(zxids, count)} ${are(count)} committed now: leader S${leader} has ${pluralForm(count, "it", "them")} in its history.`,
   lost: (zxids: string, count: number, leader: number, on: readonly number[]) =>
-    `${zxids} ${are(count)} lost: leader S${leader} serves without ${pluralForm(count, "it", "them")}${on.length === 0 ? "" : `. Only ${servers(on)} still ${pluralForm(on, "has", "have")} ${pluralForm(count, "it", "them")}`}.`,
+    `${namedTransactions(zxids, count)} ${are(count)} lost: leader S${leader} serves clients without ${pluralForm(count, "it", "them")}${on.length === 0 ? "" : `. Only ${servers(on)} still ${pluralForm(on, "has", "have")} ${pluralForm(count, "it", "them")}`}.`,
   undone: (zxids: string, count: number, leader: number, on: readonly number[]) =>
-    `${zxids} ${pluralForm(count, "was", "were")} committed but ${are(count)} lost: leader S${leader} serves without ${pluralForm(count, "it", "them")}${on.length === 0 ? "" : `. Only ${servers(on)} still ${pluralForm(on, "has", "have")} ${pluralForm(count, "it", "them")}`}.`,
+    `${namedTransactions(zxids, count)} ${pluralForm(count, "was", "were")} committed but ${are(count)} lost: leader S${leader} serves clients without ${pluralForm(count, "it", "them")}${on.length === 0 ? "" : `. Only ${servers(on)} still ${pluralForm(on, "has", "have")} ${pluralForm(count, "it", "them")}`}.`,
   drops: (sids: readonly number[], zxids: string, mode: string | undefined) =>
     `${servers(sids)} ${pluralForm(sids, "drops", "drop")} ${zxids}${mode === undefined ? "" : ` (${mode})`}.`,
   /** Marks a zxid that TRUNC removes from the log but leaves in the data tree. */
