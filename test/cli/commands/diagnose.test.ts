@@ -17,7 +17,8 @@ duplicate-myid/zookeeper-2.log and duplicate-myid/zookeeper-3.log.
   duplicate-myid/zookeeper-3.log:10  Starting quorum peer, myid=2
   duplicate-myid/zookeeper-3.log:84  Exception while listening to address /127.0.0.1:23802: java.net.BindException: Address already in use
   Error, first 09:57:27, last 09:57:30, 5 times
-  Effect: Only one server per id can take part in elections.
+  Effect: If several servers have the same id, only one of them can take part in
+  elections.
   Fix:
     1. Correct the myid files (ZOO_MY_ID in containers), so that each id is used
        once.

@@ -165,7 +165,9 @@ test("duplicate ids in the server lines explain the duplicate myid files", async
 test("a server with a different id in one file is one finding", async () => {
   const moved = hosts([[1, 2, 3], 1], [[1, 2, 3], 2], [[1, 2, 4], 4]);
   expect(await kindsOf(moved)).toEqual(["members-differ"]);
-  expect(await diagnosisOf(moved)).toMatch(/^hostc is server\.4 in c\/zoo\.cfg, but server\.3 in the other files\./);
+  expect(await diagnosisOf(moved)).toMatch(
+    /^Host hostc is listed as server\.4 in c\/zoo\.cfg, but as server\.3 in the other files\./,
+  );
   // The third zoo.cfg numbers the servers from 0.
   expect(await kindsOf(hosts([[1, 2, 3], 1], [[1, 2, 3], 2], [[0, 1, 2], 2]))).toEqual(["members-differ"]);
   // The third zoo.cfg has no server line for that host's own id.
@@ -187,7 +189,7 @@ test("different ports in one configuration explain two leaders", async () => {
   };
   expect(await kindsOf(files)).toEqual(["two-leaders"]);
   const told = await diagnosisOf(files);
-  expect(told).toContain("because the ports in the server lines of h3/zoo.cfg differ");
+  expect(told).toContain("The reason is that the ports in the server lines of h3/zoo.cfg differ");
   expect(told).toContain("Stop S3 now, so that clients write no more data to S3.");
   // With only two configurations that disagree, the program cannot know which one is right.
   const even = { "h2/zoo.cfg": files["h2/zoo.cfg"] ?? "", "h3/zoo.cfg": files["h3/zoo.cfg"] };
@@ -237,7 +239,7 @@ test("a refusal at the address that the server listens on points to a proxy in f
   const files = { "zk1.log": log(1, 2, 3), "zk2.log": log(2, 1, 3), "zk3.log": log(3, 1, 2) };
   const told = await diagnosisOf(files);
   expect(told).toContain("My election bind port: zoo2/10.0.3.2:3888");
-  expect(told).toContain("In Docker Swarm, the cause is the virtual address of the service");
+  expect(told).toContain("In Docker Swarm, the cause is the virtual IP address of the service");
   const open = Object.entries(files).map(([file, text]) => [file, text.replace(/zoo\d\/10\S*$/m, "0.0.0.0:3888")]);
   expect(await diagnosisOf(Object.fromEntries(open))).not.toContain("Swarm");
 });
@@ -343,7 +345,7 @@ test("a connection that the leader closes after initLimit is not blamed on a pro
   ]);
   const named = logOf(3, [0, "LEADING"], ...leader).replaceAll("[main:", "[LearnerHandler-/10.0.0.1:39638:");
   const told = await diagnosisOf({ "zk1.log": logOf(1, ...follower), "zk3.log": named });
-  expect(told).toMatch(/^Leader S3 dropped S1: synchronization did not finish within initLimit ticks.* Error, /);
+  expect(told).toMatch(/^Leader S3 dropped S1: synchronization did not finish within the initLimit timeout.* Error, /);
   expect(told).not.toContain("proxy");
 });
 

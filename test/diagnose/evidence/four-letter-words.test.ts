@@ -173,7 +173,7 @@ test("a log that ends early in an election explains why the server is not servin
 test("two leaders without known ids are named by their addresses", async () => {
   const text = "=== 10.0.0.1 ===\nMode: leader\n=== 10.0.0.2 ===\nMode: leader\n";
   const { out } = await run(["diagnose", "paste.txt"], { files: { "paste.txt": text } });
-  expect(out).toMatch(/^10\.0\.0\.1 and 10\.0\.0\.2 lead at the same time/);
+  expect(out).toMatch(/^10\.0\.0\.1 and 10\.0\.0\.2 are leaders at the same time/);
 });
 
 test.each([
@@ -453,5 +453,5 @@ test("servers that respond only with imok are named together", async () => {
   const { out } = await run(["diagnose", "paste.txt", "zoo.cfg"], {
     files: { "paste.txt": text, "zoo.cfg": cfg([1, 2, 3]) },
   });
-  expect(out).toContain("S1, S2 and S3 are running (imok)");
+  expect(out).toContain('S1, S2 and S3 are running (the reply is "imok")');
 });

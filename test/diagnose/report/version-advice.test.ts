@@ -11,7 +11,7 @@ describe.each(["en", "zh-CN"] as const)("advice in %s", (language) => {
   // ZOOKEEPER-3781: a follower that gets a DIFF writes no snapshot, and would fail again at its next start.
   test("snapshot.trust.empty must stay set until the server has a snapshot", () => {
     const { fix } = describeFinding({ ...common, kind: "database", problem: "no-snapshot", reason: "" }, messages);
-    expect(fix).toMatch(/until version-2 has a snapshot\.\* file|出现 snapshot\.\* 文件之前/);
+    expect(fix).toMatch(/until the version-2 folder has a snapshot\.\* file|出现 snapshot\.\* 文件之前/);
     expect(fix).toContain("3.5.6");
   });
 

@@ -149,7 +149,7 @@ const actions: Record<string, Action> = {
   },
 
   // Configuring
-  'Write the same server.N lines into zoo.cfg on every server (zkServer.sh prints the path after "Using config"), with initLimit=10 and syncLimit=5 if these are not set. Write each server\'s own number into the myid file in its dataDir. Do not start any server yet.':
+  'Write the same server.N lines into zoo.cfg on every server (zkServer.sh prints the path after "Using config"). Add initLimit=10 and syncLimit=5 if these settings are missing. Write each server\'s own number into the myid file in its dataDir. Do not start any server yet.':
     ({ deployment }) => configureAsEnsemble(deployment),
   "Change the configuration as described above. Do not start any server yet.": ({ deployment }) =>
     configureAsEnsemble(deployment),

@@ -5,7 +5,7 @@ import type { Doubt, Leadership } from "../../model/diagnosis.ts";
 import { serverLogLocations, verb } from "../../shared-messages/en/common-phrases.ts";
 
 const howToGetLogs =
-  "Use the log files, or the output of docker compose logs --no-color or kubectl logs --tail=-1 POD. Without --tail=-1, kubectl logs -l prints only the last 10 lines.";
+  'You can use log files, or the output of "docker compose logs --no-color" or "kubectl logs --tail=-1 POD". If you select pods by label (-l), kubectl prints only the last 10 lines unless you add --tail=-1.';
 
 const checkStatusOrLogs = `Run zkServer.sh status on each server, or provide the server logs. ${howToGetLogs}`;
 
@@ -19,7 +19,7 @@ export function doubtText(
   switch (doubt.why) {
     case "few-lines":
       return {
-        why: `The input seems to be only the last ${doubt.lines === 1 ? "line" : `${doubt.lines ?? "few"} lines`} of each log. The input shows no problem, but does not show who the leader is.`,
+        why: `The input seems to be only the last ${doubt.lines === 1 ? "line" : `${doubt.lines ?? "few"} lines`} of each log. These lines show no problem, but they do not show who the leader is.`,
         get: `Provide the complete logs. ${howToGetLogs}`,
       };
     case "excerpt":
@@ -40,7 +40,7 @@ export function doubtText(
         why:
           elected === null
             ? "The logs end during an election, or just after one."
-            : `S${elected} was elected without a problem, but the logs end before they show that a quorum follows S${elected}.`,
+            : `S${elected} was elected without a problem. However, the logs end too early to show whether a quorum follows S${elected}.`,
         get: `Provide up-to-date logs of ${others}. ${howToGetLogs}`,
       };
     case "no-log":
@@ -55,7 +55,7 @@ export function doubtText(
       };
     case "awaited":
       return {
-        why: `${hasLeader}, but the logs end soon after startup. At that time, ${servers(doubt.sids)} could not be reached yet.`,
+        why: `${hasLeader}, but the logs end soon after startup. When the logs end, ${servers(doubt.sids)} could not be reached yet.`,
         get: `Run zkServer.sh status on ${servers(doubt.sids)}, or provide the rest of the logs. ${howToGetLogs}`,
       };
     case "served":
@@ -66,7 +66,7 @@ export function doubtText(
     case "starting":
       return {
         why: "The log ends during startup, and shows no problem up to that point.",
-        get: `If the log has more lines, provide the whole log. ${howToGetLogs} If nothing is logged for a minute, run jstack PID to see what the server is waiting for. A server often waits for DNS, a slow disk or random numbers (entropy). If it waits for random numbers, try the JVM option -Djava.security.egd=file:/dev/./urandom.`,
+        get: `If the log has more lines, provide the whole log. ${howToGetLogs} If nothing is logged for a minute, run jstack PID to see what the server is waiting for. A server often waits for DNS, a slow disk or random numbers (entropy). If the server waits for random numbers, try the JVM option -Djava.security.egd=file:/dev/./urandom.`,
       };
     case "no-states":
       return {
@@ -85,7 +85,7 @@ export function doubtText(
       };
     case "answers":
       return {
-        why: "The input has only status output, which describes a single moment. This output does not show a leader with a quorum.",
+        why: "The input contains only the output of status commands, which describes a single moment. The output does not show a leader with a quorum.",
         get: `Provide the status output or the logs of all servers. ${howToGetLogs}`,
       };
     case "machines":

@@ -45,7 +45,7 @@ export const clientTlsText = {
       case "missing":
         return `${refuse} clients that present no certificate.`;
       case "version":
-        return `Clients and ${who} have no TLS version or cipher in common.`;
+        return `Clients have no TLS version or cipher in common with ${who}.`;
       default:
         return `TLS between clients and ${who} fails${reasonSuffix(tls)}.`;
     }
@@ -54,7 +54,7 @@ export const clientTlsText = {
     const who = sids.length === 0 ? "the server" : servers(sids);
     if (by === "client" && problem !== "version") {
       if (problem === "time") return `Renew the certificate in ssl.keyStore.location of ${who}, then ${restart(sids)}.`;
-      return `Check the expiry date, host names and issuer of the certificate in ssl.keyStore.location of ${who} (keytool -list -v). Renew the certificate, or add its CA to the trust store of the rejecting clients (zookeeper.ssl.trustStore.location).`;
+      return `Check the expiry date, host names and issuer of the certificate in ssl.keyStore.location of ${who} (keytool -list -v). Renew the certificate, or add its CA to the trust store of the clients that reject the certificate (zookeeper.ssl.trustStore.location).`;
     }
     switch (problem) {
       case "time":
@@ -68,10 +68,10 @@ export const clientTlsText = {
       case "missing":
         return "Give the rejected clients a key store (zookeeper.ssl.keyStore.location). If you do not need client certificates, set ssl.clientAuth=none on all servers.";
       case "version":
-        return "Compare the Java version, ssl.protocol, ssl.enabledProtocols and ssl.ciphersuites between the servers and the clients. On a client, the names of these settings start with zookeeper.ssl.";
+        return "Compare the Java version, ssl.protocol, ssl.enabledProtocols and ssl.ciphersuites between the servers and the clients. On a client, the names of these settings have the prefix zookeeper.ssl, as in zookeeper.ssl.protocol.";
       default:
         return reason === null
-          ? 'ZooKeeper logs the reason for a TLS failure in an "Exception caught" line, but this log has no such line. Enable the log level WARN to get that line, or check the log of a client. Health checks that only open a connection also cause this error.'
+          ? 'ZooKeeper logs the reason for a TLS failure in an "Exception caught" line, but this log has no such line. To see the reason, enable the log level WARN on the server, or check the log of a client. A health check that only opens a connection also causes a TLS failure.'
           : "Compare the key stores and trust stores of the affected clients (zookeeper.ssl.*) with those of the servers (ssl.*).";
     }
   },
@@ -83,24 +83,25 @@ export const messages: Messages<
   "client-ahead": {
     what: ({ sids, seen, own, begun, alone, fresh }) => {
       const zxids = `The clients have seen zxid ${seen}, but the server's last zxid is ${own}.`;
-      if (fresh) return `${Servers(sids)} started with empty data, but clients remember the earlier data. ${zxids}`;
+      if (fresh)
+        return `${Servers(sids)} started with no data, but clients have seen the data that existed before. ${zxids}`;
       if (begun)
-        return `${Servers(sids)} ${verb(sids, "rejects", "reject")} clients that have already seen the newer epoch of a new leader. ${zxids}`;
+        return `${Servers(sids)} ${verb(sids, "rejects", "reject")} clients, because the clients have already seen a zxid from a newer leader. ${zxids}`;
       return alone
         ? `${servers(sids)} runs standalone. Its clients were previously connected to another server that has different data. ${zxids}`
         : `Clients have seen newer data than ${servers(sids)} ${verb(sids, "has", "have")}. ${zxids}`;
     },
     effect: ({ sids, begun, alone, fresh }) =>
       fresh
-        ? "The server rejects those clients at every attempt. Other clients are not affected."
+        ? "The server rejects the clients that have seen the earlier data, every time they connect. Other clients are not affected."
         : begun
           ? `${subject(sids)} ${verb(sids, "has", "have")} no transaction from the new epoch yet. Either the server does not follow the new leader, or nothing has been written since the election.`
           : alone
-            ? "The server rejects those clients, and never receives the writes of the other servers."
-            : "The server rejects those clients until it has caught up with the zxid that the clients have seen.",
+            ? "The server rejects the clients that have seen a newer zxid. A standalone server never receives the writes of other servers."
+            : "The server rejects the clients that have seen newer data, until its own data is just as new.",
     fix: ({ sids, begun, alone, fresh }) =>
       fresh
-        ? `If you do not need the old data, restart the clients, so that they forget the old zxid. The quoted lines show the clients' addresses. The address 127.0.0.1 means an older client process on the server's host. Continue only if you need the old data. ${restoreLostData()}`
+        ? `If you do not need the old data, restart the clients, so that they forget the old zxid. The quoted lines show the clients' addresses. If an address is 127.0.0.1, an old client process is still running on the server's host. Follow the steps below only if you need the old data. ${restoreLostData()}`
         : begun
           ? numberSteps([
               "Find the leader: run echo srvr | nc HOST 2181 for each server.",
@@ -108,7 +109,7 @@ export const messages: Messages<
               "If the clients are still rejected, restart the leader while the other servers are running. Do not delete any data.",
             ])
           : alone
-            ? `To keep ${nameServers(sids)} standalone, give each client the address of only one server. Continue only if you want an ensemble. ${joinServers("Write the same server.N lines into zoo.cfg on all servers, and a myid file into each dataDir.")}`
+            ? `To keep ${nameServers(sids)} standalone, give each client the address of only one server. Follow the steps below only if you want an ensemble. ${joinServers("Write the same server.N lines into zoo.cfg on all servers, and a myid file into each dataDir.")}`
             : "Check whether data was lost or restored from a backup, or whether the clients used another ensemble before. If the server has the data that you want, restart the clients, so that they forget the old zxid.",
   },
   "client-cut-off": {
@@ -138,11 +139,11 @@ export const messages: Messages<
       if (expiredMs !== undefined)
         return `A client lost its connection to ${at}, and its session expired after ${duration(expiredMs)}.`;
       return {
-        "too-long": `A client drops its connection to ${at}: a response is longer than the client's jute.maxbuffer.`,
+        "too-long": `A client drops its connection to ${at}: a response is longer than the client's size limit (jute.maxbuffer).`,
         "unknown-user": `A client cannot authenticate (SASL) to ${at}.`,
         forbidden: `A client's request to ${at} is denied by the ACL of a znode.`,
         paused: `A client's process or host paused for ${duration(pausedMs)}, which is longer than the client's session timeout.`,
-        "too-new": `A client sends ${at} a request that this version of ZooKeeper does not support (Unimplemented).`,
+        "too-new": `A client sends a request to ${at}, but the server's ZooKeeper version does not support the request (error "Unimplemented").`,
         foreign: `A client connects to ${at}, which responds with ${protocolNames[speaks ?? "text"]}. That is the wrong port for this client.`,
         leaderless: "A Kubernetes operator queried all servers, and found no leader.",
         refused: `A client's connection to ${at} is refused: no process listens there.`,
@@ -167,12 +168,12 @@ export const messages: Messages<
       ({
         "too-long": numberSteps([
           "On the client, set the system property jute.maxbuffer to more than the length in the error. Use the same value on the servers.",
-          "Find the znode whose data or list of children is large enough to exceed the limit.",
+          "Find the znode that is too large: either its data or its list of children exceeds jute.maxbuffer.",
         ]),
         "unknown-user":
           "Compare the Client section of the client's JAAS file (java.security.auth.login.config) with the Server section on the servers. With Kerberos, also check the keytab and the clocks. The server's principal must be zookeeper/HOST.",
         "too-new":
-          "Check the servers' version with the srvr command. Use a client release that supports that version, or upgrade the servers to 3.5 or later. Upgrade one server at a time, and the leader last. After an upgrade from 3.4, a server without a snapshot needs snapshot.trust.empty=true until it has written a snapshot.",
+          "Check the servers' version with the srvr command. Use a client release that supports that version, or upgrade the servers to 3.5 or later. Upgrade one server at a time, and the leader last. If you upgrade from 3.4 and a server has no snapshot, set snapshot.trust.empty=true until that server has written a snapshot.",
         forbidden:
           "Make the client authenticate as the user that created the znode. In zkCli.sh, getAcl PATH shows the permissions, and setAcl changes them.",
         paused:
@@ -212,8 +213,8 @@ export const messages: Messages<
     what: ({ sids, clients, limit }) =>
       `${Servers(sids)} ${verb(sids, "refuses", "refuse")} connections from ${list(clients)}: maxClientCnxns allows only ${plural(limit, "connection")} per address.`,
     effect: () =>
-      "Once an address has reached the connection limit, its clients must connect to another server. Otherwise their sessions expire.",
+      "The server refuses further connections from an address that has reached the limit. The refused clients must connect to another server, or their sessions expire.",
     fix: () =>
-      "Check whether a client at that address leaks connections. If all the connections are needed, raise maxClientCnxns in zoo.cfg.",
+      "Check whether a client at the refused address opens connections and never closes them. If all the connections are needed, raise maxClientCnxns in zoo.cfg.",
   },
 };

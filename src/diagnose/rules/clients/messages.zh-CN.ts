@@ -90,7 +90,7 @@ export const messages: Messages<
           ? `${servers(sids)} 还没有这个 epoch 的任何数据：没有跟随那个 Leader，或者选举之后还没有写入。`
           : alone
             ? "该服务器会拒绝这些客户端，也收不到其他服务器写入的数据。"
-            : "在服务器达到那个 zxid 之前，这些客户端都会被拒绝。",
+            : "在服务器的数据追上之前，见过较新数据的客户端都会被拒绝。",
     fix: ({ sids, begun, alone, fresh }) =>
       fresh
         ? `如果不需要旧的数据，重新启动这些客户端，让客户端忘掉见过的 zxid；地址写在这几行里（127.0.0.1 是本机上较早启动的进程）。如果需要，按下面的步骤${restoreLostData()}`

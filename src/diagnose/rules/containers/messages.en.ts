@@ -30,14 +30,14 @@ export const messages: Messages<
         "list-format": `${name} is not in the format that Bitnami's image expects.`,
         "bare-addresses": `${name} has addresses without "server.N=". The official image requires that prefix.`,
         "client-port-suffix": `${name} has client ports after a semicolon, which ZooKeeper 3.4 does not support.`,
-        "empty-entry": `${name} has an extra semicolon, so the image writes an empty server line.`,
+        "empty-entry": `${name} has an extra semicolon, so the image writes an empty server line into the configuration.`,
         "no-client-port": `${name} is not set${where}.`,
         "no-id": `${name} is not set${where}, although a server list is configured.`,
       }[problem];
     },
     effect: ({ problem }) =>
       problem === "bare-addresses"
-        ? "The image writes no server lines, so the servers do not form an ensemble."
+        ? "The image writes no server lines into zoo.cfg, so the servers do not form an ensemble."
         : problem === "list-format"
           ? "The servers do not start as an ensemble."
           : "The container exits at startup.",
@@ -57,7 +57,7 @@ export const messages: Messages<
   },
   "hasty-update": {
     what: ({ started, ended, age }) =>
-      `The rolling update was too fast. ${ended} was stopped when ${started} was only ${plural(age, "second")} old, probably before ${started} had rejoined the ensemble.`,
+      `The rolling update was too fast. ${ended} was stopped when ${started} was only ${plural(age, "second")} old. At that time, ${started} had probably not rejoined the ensemble yet.`,
     effect: () =>
       "Two pods were probably out of the ensemble at the same time. If the remaining servers are not a quorum, no clients are served until one of the two pods has rejoined.",
     fix: () =>
@@ -68,14 +68,14 @@ export const messages: Messages<
   },
   "host-port": {
     what: ({ addresses, port }) =>
-      `${list(addresses)} ${pluralForm(addresses, "uses a port that is", "use ports that are")} published on the host, but other containers must connect to port ${port}.`,
+      `${list(addresses)} ${pluralForm(addresses, "uses a port that is", "use ports that are")} published on the Docker host. Other containers must connect to port ${port} instead.`,
     effect: () => "Clients in other containers cannot connect.",
     fix: ({ addresses, port }) =>
       `In the client's connect string, use ${list(addresses.map((one) => one.replace(/:\d+$/, `:${port}`)))}. Published ports are only for clients outside the Docker network.`,
   },
   "ignored-variable": {
     what: ({ name, wanted, servers }) =>
-      `The image does not read ${list(servers?.names ?? [name])}. It expects ${servers ? "all servers in " : ""}${wanted}.`,
+      `The image does not read ${list(servers?.names ?? [name])}. The image expects ${servers ? "all servers in " : ""}${wanted}.`,
     effect: ({ wanted, isRequired }) =>
       isRequired
         ? `The container exits at startup, because ${wanted} is missing.`
@@ -107,20 +107,20 @@ export const messages: Messages<
         scaled
           ? `${oneByOne(scaled, { id, list: variable })} For testing, one replica is enough.`
           : id === ""
-            ? `This image can only run a standalone server. Use an image that supports ensembles, such as zookeeper:3.9. Give each container its own ZOO_MY_ID, and the same ZOO_SERVERS: ${formatImageServerList("ZOO_MY_ID", hosts)}. For testing, one server is enough.`
-            : `Give each container its own ${id} (1, 2, …), and the same ${variable}: ${formatImageServerList(id, hosts)}. For testing, one server is enough.`,
+            ? `This image can only run a standalone server. Use an image that supports ensembles, such as zookeeper:3.9. Give each container its own ZOO_MY_ID, and give all containers the same ZOO_SERVERS: ${formatImageServerList("ZOO_MY_ID", hosts)}. For testing, one server is enough.`
+            : `Give each container its own ${id} (1, 2, …), and give all containers the same ${variable}: ${formatImageServerList(id, hosts)}. For testing, one server is enough.`,
       ),
   },
   "no-such-host": {
     what: ({ ids, hosts, self, contained, known, isolated }) => {
       if (isolated)
         return `${list(isolated)} ${pluralForm(isolated, "shares", "share")} no Docker network with ${list(hosts)}.`;
-      const lines = `The server ${pluralForm(ids, "line", "lines")} of ${servers(ids)} ${pluralForm(ids, "names", "name")} ${list(hosts)}`;
+      const lines = `The server ${pluralForm(ids, "line", "lines")} of ${servers(ids)} ${pluralForm(ids, "uses", "use")} the ${pluralForm(hosts, "address", "addresses")} ${list(hosts)}`;
       return self
         ? `${lines}. ${contained ? "Inside a container, such an address refers to the container itself" : "On each machine, such an address refers to the machine itself"}.`
         : known.length === 0
           ? `${lines}. However, containers that are started without --network cannot resolve each other's names.`
-          : `${lines}, but no container in the file has such a name. The known names are ${list(known)}.`;
+          : `${lines}, but no container in the file has such a name. The file defines the names ${list(known)}.`;
     },
     effect: ({ ids, isolated }) => `The other servers cannot reach ${isolated ? list(isolated) : servers(ids)}.`,
     fix: ({ self, contained, known, isolated, hosts }) =>
@@ -132,7 +132,7 @@ export const messages: Messages<
             ? `Put the containers on one network:${numberSteps(["Run docker network create zk.", "Use the container names (--name) in the server lines. Every container can then use the ports 2888 and 3888.", "Start all containers with --network zk."])}`
             : self
               ? "Use the service names in the server lines, or set network_mode: host for all services."
-              : "Use the service name in the server line. Or keep the host name in that line, and give the service a network alias with that name.",
+              : "Use the name of the Compose service in the server line. Or keep the current host name, and add that host name to the service as a network alias.",
   },
   "pods-unnamed": {
     what: ({ why, set, service, wanted, has }) =>
@@ -140,7 +140,7 @@ export const messages: Messages<
         ? `The Service ${service} selects pods with the label "${wanted}", but the pods of the StatefulSet ${set} have ${has ? `"${has}"` : "no such label"}.`
         : why === "service"
           ? `The host names in the server lines use the Service ${wanted}, but the StatefulSet ${set} has "serviceName: ${has}".`
-          : `The Service ${service} of the StatefulSet ${set} is not headless.`,
+          : `The Service ${service} of the StatefulSet ${set} is not headless (it lacks "clusterIP: None").`,
     effect: ({ set, service, ids, hosts }) =>
       `Names such as ${hosts[0] ?? `${set}-0.${service}`} do not resolve, so ${ids.length === 0 ? "the servers" : servers(ids)} cannot be reached.`,
     fix: ({ why, set, service, wanted, has }) =>
@@ -161,7 +161,7 @@ export const messages: Messages<
     what: () =>
       "The pods have an Istio sidecar, and zoo.cfg does not set quorumListenOnAllIPs=true. That is probably why the servers cannot reach each other.",
     effect: () =>
-      "ZooKeeper listens for other servers only on the address of its pod. Before Istio 1.10, the sidecar forwards connections to 127.0.0.1 instead.",
+      "ZooKeeper accepts connections from other servers only on the pod's IP address. Before Istio 1.10, the sidecar forwards these connections to 127.0.0.1, where ZooKeeper does not listen.",
     fix: () =>
       `Add quorumListenOnAllIPs=true to zoo.cfg (the ConfigMap) for all servers, and restart the pods ${oneAtATime}. Alternatively, bypass the sidecar by setting traffic.sidecar.istio.io/excludeInboundPorts and excludeOutboundPorts to "2888,3888". If the problem remains, run diagnose again with a server log.`,
   },
@@ -169,7 +169,7 @@ export const messages: Messages<
     what: ({ sids, hosts, ports }) =>
       `The ${pluralForm(Math.max(1, sids.length + hosts.length), "container", "containers")} of ${serversAndHosts(sids, hosts)} ${pluralForm(Math.max(1, sids.length + hosts.length), "does", "do")} not publish ${pluralForm(ports, "port", "ports")} ${list(ports.map(String))}.`,
     effect: () =>
-      "Servers on other hosts cannot connect to a port that is not published. They cannot use that port to exchange votes or to follow a leader.",
+      "Servers on other hosts cannot connect to a port that is not published. The servers need the election port to exchange votes, and the quorum port to follow a leader.",
     fix: ({ ports }) =>
       `Start every container with ${ports.map((port) => `-p ${port}:${port}`).join(" ")} (in a Compose file, use "ports"). Alternatively, start all containers with --network host.`,
   },

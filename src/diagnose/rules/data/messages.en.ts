@@ -42,16 +42,17 @@ export const messages: Messages<
   "data-lost": {
     what: ({ sids, lost }) => `${Servers(sids)} restarted with less data than before: ${zxidText(lost)}.`,
     effect: ({ severity, holder }) => {
-      if (severity !== "error") return "The other servers still have the data, and the leader sends the missing part.";
+      if (severity !== "error")
+        return "The other servers still have the data. The leader sends the missing data to each restarted server.";
       const kept = holder === null ? "" : ` S${holder.sid} has newer data (zxid ${holder.zxid}).`;
-      return `If servers without the data form a quorum, they elect a leader. They then serve clients as if the data had never been written.${kept}`;
+      return `If the servers that lost the data form a quorum, they elect a leader. The ensemble then serves clients as if the lost data had never been written.${kept}`;
     },
     fix: ({ sids, severity, holder }) => {
       const why = `Check whether dataDir of ${nameServers(sids)} is on temporary storage, which is emptied at a restart.`;
       if (severity !== "error") return `No action is needed if the data was removed on purpose. ${why}`;
       return holder === null
         ? `${why} ${restoreLostData()}`
-        : `Do not remove the data of S${holder.sid}. ${why} Rebuild the ensemble from the data of S${holder.sid}. Writes made since the data loss will remain only in the backup copies that you make below:${rebuildFrom(holder.sid)}`;
+        : `Do not remove the data of S${holder.sid}. ${why} Rebuild the ensemble from the data of S${holder.sid}. The rebuild discards all writes made since the data loss. Only the backup copies from step 2 will still contain those writes:${rebuildFrom(holder.sid)}`;
     },
   },
   digest: {
@@ -62,18 +63,19 @@ export const messages: Messages<
   },
   diverged: {
     what: ({ sids, snapshot, truncated }) =>
-      `S${sids[0]} still has transactions that its leader discarded. The transaction log of S${sids[0]} was truncated to zxid ${truncated}, but its snapshot has the later zxid ${snapshot}.`,
+      `S${sids[0]} still has transactions that its leader discarded. The transaction log of S${sids[0]} was truncated to zxid ${truncated}. However, a snapshot of S${sids[0]} contains later transactions, up to zxid ${snapshot}.`,
     effect: ({ sids }) => `Clients of S${sids[0]} may see data that no other server has (ZOOKEEPER-1549).`,
     fix: ({ sids }) => resyncFromLeader(sids),
   },
   "other-epoch": {
-    what: ({ sids, from }) => `S${from} acknowledges an epoch that differs from the epoch of leader S${sids[0]}.`,
+    what: ({ sids, from }) => `S${from} sends leader S${sids[0]} an acknowledgement for the wrong epoch.`,
     effect: ({ from }) => `The acknowledgement of S${from} does not count, so the leader may not reach a quorum.`,
-    fix: ({ from }) => `First ${restart([from])}. Continue only if the error returns. ${resyncFromLeader([from])}`,
+    fix: ({ from }) =>
+      `First ${restart([from])}. Follow the steps below only if the error returns. ${resyncFromLeader([from])}`,
   },
   overwritten: {
     what: ({ sids, had, leader, taken }) =>
-      `${first(sids)} replaced its data (zxid ${had}) with the data of leader S${leader}. S${leader} was elected with ${taken === "0x0" ? "no data" : `older data (zxid ${taken})`}.`,
+      `${first(sids)} replaced its data (zxid ${had}) with the data of leader S${leader}. S${leader} had ${taken === "0x0" ? "no data" : `older data (zxid ${taken})`} when it was elected.`,
     effect: ({ taken }) =>
       taken === "0x0"
         ? "The ensemble has lost all earlier writes."
@@ -90,10 +92,10 @@ export const messages: Messages<
     },
     effect: () => spreadsIfLeader,
     fix: ({ sids, hosts }) =>
-      `Query the servers again, because their znode counts can differ briefly during writes. Continue only if the znode counts still differ. ${resyncFromLeader(sids, { hosts })}`,
+      `Query the servers again, because their znode counts can differ briefly during writes. Follow the steps below only if the znode counts still differ. ${resyncFromLeader(sids, { hosts })}`,
   },
   "zxid-rollover": {
-    what: ({ sids }) => `Leader S${sids[0]} ran out of zxids (transaction ids) in its epoch.`,
+    what: ({ sids }) => `Leader S${sids[0]} used up all the zxids (transaction ids) that are available in one epoch.`,
     effect: () =>
       "The leader steps down to start a new epoch. This causes a short election every 4,294,967,295 transactions.",
     fix: () =>

@@ -44,7 +44,7 @@ function missingText(all: readonly { readonly sid: number; readonly why: Missing
 
 const electionTriggers: Partial<Record<StateReason, string>> = {
   "leader-lost": "the leader was lost",
-  "leader-silent": "the leader was silent for syncLimit ticks",
+  "leader-silent": "the leader sent nothing within the syncLimit timeout",
   "leader-unreachable": "the leader was unreachable",
   "quorum-lost": "the leader lost its quorum",
   "quorum-never": "the leader never got a quorum",
@@ -65,7 +65,7 @@ export const messages: Messages<"left-out" | "no-quorum" | "repeated-elections" 
         case "few":
           return `${looks}. S${leader} was elected, but ${why.followers.length === 0 ? "no server" : `only ${servers(why.followers)}`} reported following S${leader}, so there is no quorum.`;
         case "leads":
-          return `${first(sids)} has been LEADING without followers for ${duration(ms)}, although ${led}. A quorum agrees on that leader.`;
+          return `${first(sids)} has been in the LEADING state for ${duration(ms)}, but has no followers. A quorum agrees that ${leader === null ? "another server" : `S${leader}`} is the leader.`;
         case "old-list":
           return `${looks}, although ${led}. ${first(sids)} still connects to ${servers(why.removed)}, which ${pluralForm(why.removed, "was", "were")} removed from the ensemble.`;
         case "rounds":
@@ -76,7 +76,7 @@ export const messages: Messages<"left-out" | "no-quorum" | "repeated-elections" 
     },
     effect: ({ sids, leader, why }) => {
       if (why?.is === "few")
-        return `No client is served until S${leader} steps down after initLimit ticks. Then a new election begins.`;
+        return `S${leader} steps down when the initLimit timeout expires, and a new election begins. Until then, no client is served.`;
       return why?.is === "leads"
         ? `S${sids[0]} serves no clients and cannot commit writes. There is no split brain, because only the real leader commits writes.`
         : `S${sids[0]} serves no clients and does not count towards a quorum.`;
@@ -86,13 +86,13 @@ export const messages: Messages<"left-out" | "no-quorum" | "repeated-elections" 
         case "old-list":
           return `S${sids[0]} has an outdated member list.${numberSteps([`Back up the dynamic configuration file of S${sids[0]}.`, `Copy the server lines from the newest dynamic file of a working server into the dynamic file of S${sids[0]}.`, `Restart S${sids[0]}.`])}`;
         case "few":
-          return `${why.unheard.length === 0 ? "" : `Start ${servers(why.unheard)}, or find out why no votes from ${servers(why.unheard)} arrive. `}The next election should resolve the problem. A large initLimit delays that election. Usually, initLimit=10 is enough.`;
+          return `${why.unheard.length === 0 ? "" : `Start ${servers(why.unheard)}, or find out why no votes from ${servers(why.unheard)} arrive. `}The next election should resolve the problem. That election starts only after the initLimit timeout, so a large initLimit causes a long wait. Usually, initLimit=10 is enough.`;
         case "leads":
-          return `Wait until initLimit ticks have passed. S${sids[0]} then steps down and follows ${leaderName(leader)}. If that does not happen, restart S${sids[0]}.`;
+          return `Wait until the initLimit timeout expires. S${sids[0]} then steps down and follows ${leaderName(leader)}. If that does not happen, restart S${sids[0]}.`;
         case "rounds":
           return `Restart ${leaderName(leader)} at a quiet time, while all other servers are running. After the election, all servers are in the same election round. Do not change any data. Releases from 3.4.4 on do not have this bug (ZOOKEEPER-1514).`;
         case "waits":
-          return `Wait, or restart S${sids[0]}. S${sids[0]} last sent its vote before there was a leader, and will send its vote again in ${duration(why.asksInMs)}.`;
+          return `Wait, or restart S${sids[0]}. When S${sids[0]} last sent its vote, there was no leader yet. S${sids[0]} will send its vote again in ${duration(why.asksInMs)}.`;
         default:
           return `Check that S${sids[0]} and ${leader === null ? "the other servers" : `S${leader}`} can reach each other's election and quorum ports, and have the same server lines.`;
       }
@@ -123,14 +123,14 @@ export const messages: Messages<"left-out" | "no-quorum" | "repeated-elections" 
       // If none of the LOOKING servers has a vote, they must all be observers.
       if (support.have === 0 && support.unit === "votes")
         return `No quorum: ${servers(looking)} ${look}, but ${pluralForm(looking, "is only an observer", "are only observers")}. A quorum needs ${support.need} of the ${support.of} voting servers${away}.`;
-      return `No quorum: ${servers(looking)} ${look}. Only ${countSupport(support)} ${support.have === 1 ? "is" : "are"} present, and ${support.need} are needed${away}.${more}`;
+      return `No quorum: ${servers(looking)} ${look}. Only ${countSupport(support)} ${support.have === 1 ? "is" : "are"} present, but a quorum needs ${support.need}${away}.${more}`;
     },
     effect: ({ looking, perhaps, support }) => {
       if (support.guessed)
         return `${servers(looking)} ${pluralForm(looking, "serves", "serve")} no clients. Only the logs of the other servers can show whether there is a leader.`;
       return perhaps.length === 0
         ? "There is no leader, so the ensemble serves no clients."
-        : `${servers(looking)} ${pluralForm(looking, "serves", "serve")} no clients. There is no leader, unless ${servers(perhaps)} elected a leader separately.`;
+        : `${servers(looking)} ${pluralForm(looking, "serves", "serve")} no clients. There is no leader, unless ${servers(perhaps)} elected a leader without ${servers(looking)}.`;
     },
     fix: ({ looking, missing, support, voteless, unwalled, pinged, open }) => {
       const short = support.need - support.have;
@@ -141,7 +141,7 @@ export const messages: Messages<"left-out" | "no-quorum" | "repeated-elections" 
         return `Start ${servers(sids)}. The ensemble uses groups or weights, so run diagnose again with zoo.cfg to see which servers are enough for a quorum.`;
       if (short <= 0)
         return missing.some(({ why }) => why === "timeout")
-          ? `Start ${servers(sids)}, or upgrade to 3.5.8, 3.6.1 or later. In older releases, a server delays all its votes while it waits for a peer that does not answer. As a workaround, set the system property zookeeper.cnxTimeout=500.`
+          ? `Start ${servers(sids)}, or upgrade to 3.5.8, 3.6.1 or later. In older releases, a server sends no votes while it is waiting for a connection to a server that does not answer. As a workaround, set the system property zookeeper.cnxTimeout=500.`
           : `Restart ${servers(looking)} one at a time, so that they reconnect and vote again. If that does not help, compare their server lines and versions. If zoo.cfg has groups or weights, run diagnose again with that file.`;
       const isShut = missing.every(({ why }) => why === "timeout" || why === "no-route");
       if (pinged && isShut && !(unwalled && pinged === "all")) return pingHint(sids, pinged, open);
@@ -163,7 +163,7 @@ export const messages: Messages<"left-out" | "no-quorum" | "repeated-elections" 
           : `Check that ${servers(sids)} ${pluralForm(sids, "is", "are")} up, and that no firewall, security group or route blocks the election and quorum ports.`;
       const some = support.unit === "votes" && short < sids.length ? `at least ${short} of ` : "";
       const isLocal = missing.every(({ why }) => why === "local");
-      const elsewhere = ` ${first(looking)} tries to reach ${servers(sids)} at a local address. If ${servers(sids)} should run on another host, put the real addresses in the server lines. Or start the program that forwards the local ports, such as a sidecar or stunnel.`;
+      const elsewhere = ` ${first(looking)} tries to reach ${servers(sids)} at a local address. If ${servers(sids)} should run on another host, put the real addresses in the server lines. If a program such as a sidecar or stunnel should forward the local ports, start that program.`;
       return `Start ${some}${servers(sids)}.${isLocal ? elsewhere : ""}${voteless ? ` ${addVotersFix(voteless)}` : ""}`;
     },
   },
@@ -183,9 +183,9 @@ export const messages: Messages<"left-out" | "no-quorum" | "repeated-elections" 
   "two-leaders": {
     what: ({ leaders, hosts, both, lists }) => {
       const why = lists
-        ? `, because the ${lists.ports ? "ports in the server lines of" : "server lines in"} ${list(lists.files)} differ from those in the other files`
+        ? `. The reason is that the ${lists.ports ? "ports in the server lines of" : "server lines in"} ${list(lists.files)} differ from the ${lists.ports ? "ports" : "server lines"} in the other files`
         : "";
-      return `${list([...(leaders.length > 0 ? [servers(leaders)] : []), ...hosts])} lead at the same time${both.length === 0 ? "" : `, and ${servers(both)} ${pluralForm(both, "follows", "follow")} both`}. There are two ensembles${why}.`;
+      return `${list([...(leaders.length > 0 ? [servers(leaders)] : []), ...hosts])} are leaders at the same time${both.length === 0 ? "" : `, and ${servers(both)} ${pluralForm(both, "follows", "follow")} both leaders`}. The servers form two separate ensembles${why}.`;
     },
     effect: () => "Data that clients write to one ensemble is missing from the other ensemble.",
     fix: ({ leaders, lists }) => {

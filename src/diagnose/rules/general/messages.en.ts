@@ -24,7 +24,7 @@ interface MishapMessage {
 const inSentence = (who: string) => who.replace(/^A /, "a ");
 
 const repairFix = (sids: readonly number[]) =>
-  `A full disk can truncate files. No action is needed if ${nameServers(sids)} serves clients. Continue only if ${nameServers(sids)} does not start. ${resyncFromLeader(sids)}`;
+  `A full disk can truncate files. No action is needed if ${nameServers(sids)} ${verb(sids, "serves", "serve")} clients. Follow the steps below only if ${nameServers(sids)} ${verb(sids, "does", "do")} not start. ${resyncFromLeader(sids)}`;
 
 const mishaps: Readonly<Record<RecoverableError, MishapMessage>> = {
   "members-unwritten": {
@@ -39,14 +39,14 @@ const mishaps: Readonly<Record<RecoverableError, MishapMessage>> = {
       `Compare the zoo.cfg.dynamic files of all servers. The newest file has the highest number at the end of its name. On ${nameServers(sids)}, back up the old file, and then replace the old file with the newest file. Then ${restart(sids)}.`,
   },
   "epoch-unwritten": {
-    what: (who, about) => `${who} cannot write its epoch${about === "" ? "" : ` (${about})`}`,
+    what: (who, about) => `${who} cannot save its epoch number to disk${about === "" ? "" : ` (${about})`}`,
     effect: "The server cannot follow a new leader.",
     fix: (sids) =>
       `Give the user that runs ${nameServers(sids)} write access to dataDir, and check whether that disk is full or read-only. Then ${restart(sids)}.`,
   },
   "log-damaged": {
     what: (who) => `A transaction log of ${inSentence(who)} is truncated`,
-    effect: "The end of this file is lost. The server copies the missing data from the leader.",
+    effect: "The end of the transaction log is lost. The server copies the missing data from the leader.",
     fix: repairFix,
   },
   "snapshot-damaged": {
@@ -56,7 +56,7 @@ const mishaps: Readonly<Record<RecoverableError, MishapMessage>> = {
   },
   "init-short": {
     what: (who) =>
-      `${who} was elected and enough followers connected, but the followers did not synchronize within initLimit ticks`,
+      `${who} was elected, and enough followers connected. However, the followers did not synchronize within the initLimit timeout`,
     effect: "The leader steps down, and a new election begins.",
     fix: "Raise initLimit on all servers, and check for a large snapshot, a slow disk or a slow network.",
   },
@@ -67,7 +67,7 @@ const mishaps: Readonly<Record<RecoverableError, MishapMessage>> = {
   },
   unpurged: {
     what: (who) => `${who} cannot remove old snapshots and logs`,
-    effect: "The old files will fill the disk.",
+    effect: "Old snapshots and transaction logs will fill the disk.",
     fix: "Check that dataDir, dataLogDir and their version-2 folders belong to the user that runs ZooKeeper (chown).",
   },
   "user-unknown": {
@@ -85,16 +85,16 @@ const mishaps: Readonly<Record<RecoverableError, MishapMessage>> = {
     what: (_, about) => `The shell cannot read ${about === "" ? "a settings file" : about}`,
     effect: "The server starts without the settings in that file, such as the heap size.",
     fix: (sids) =>
-      `In the settings file, correct the line that the error names, or an earlier line. Quote values that contain spaces, and put no spaces around =. Then ${restart(sids)}.`,
+      `In the settings file, correct the line that the error names. The mistake may also be in an earlier line. Quote values that contain spaces, and put no spaces around =. Then ${restart(sids)}.`,
   },
   "keys-unread": {
     what: (who) => `${who} cannot read a key store or trust store`,
     effect:
-      "The server keeps using the keys that it loaded before. If the server has not loaded any keys, TLS connections fail now. Otherwise they fail after the next restart.",
+      "The server keeps using the keys that it loaded before. TLS connections will fail after the next restart. If the server has not loaded any keys yet, TLS connections already fail now.",
     fix: "Check the path, password, type and permissions of the store that was changed last. Connections between servers use ssl.quorum.keyStore and ssl.quorum.trustStore. Client connections use ssl.keyStore and ssl.trustStore. To replace a store safely, write a new file first, and then rename that file to the old name (mv).",
   },
   "keys-unwatched": {
-    what: (who) => `${who} cannot watch its key store or trust store for changes`,
+    what: (who) => `${who} cannot detect changes to its key store or trust store`,
     effect: "The server keeps using its old certificate, even after the certificate expires.",
     fix: (sids) =>
       `Check that the folder of the key store and trust store exists, and that the ZooKeeper user can read that folder. Then ${restart(sids)}.`,
@@ -113,7 +113,8 @@ const mishaps: Readonly<Record<RecoverableError, MishapMessage>> = {
     fix: "Check the clients' user names and passwords. If the servers do not support the clients' authentication scheme, add a provider for that scheme on all servers (authProvider.N in zoo.cfg), or use a different scheme.",
   },
   "ensemble-strange": {
-    what: (who, about) => `${who} has clients that expect a different ensemble${about === "" ? "" : `, "${about}"`}`,
+    what: (who, about) =>
+      `Clients connect to ${inSentence(who)}, but expect an ensemble with a different name${about === "" ? "" : `, "${about}"`}`,
     effect: "These clients are rejected.",
     fix: "Correct the connect string of these clients. If the connect string is right, correct zookeeper.ensembleAuthName on the servers.",
   },
@@ -126,7 +127,7 @@ const mishaps: Readonly<Record<RecoverableError, MishapMessage>> = {
       resyncFromLeader(sids, { change: "Make the user that runs ZooKeeper the owner of dataLogDir (chown)." }),
   },
   "log-short": {
-    what: (who) => `The transaction logs of ${inSentence(who)} end before its last snapshot`,
+    what: (who) => `The transaction logs of ${inSentence(who)} end at an earlier transaction than its last snapshot`,
     effect:
       "Transaction logs were lost or moved, or the server was killed while it was writing a log. The server's data may differ from the data of the other servers.",
     fix: (sids) =>
@@ -145,13 +146,13 @@ const mishaps: Readonly<Record<RecoverableError, MishapMessage>> = {
   },
   "quota-exceeded": {
     what: (who, about) =>
-      `${who} has clients that write more data than the quota${about === "" ? "" : ` of ${about}`} allows`,
+      `Clients of ${inSentence(who)} write more data than the quota${about === "" ? "" : ` of ${about}`} allows`,
     effect: "If the quota is a hard limit and quotas are enforced, these writes fail.",
-    fix: "Find the client that writes to that path, or raise the quota (setquota in zkCli.sh).",
+    fix: "Find the client that writes to the znode with the quota, or raise the quota (setquota in zkCli.sh).",
   },
   "vote-unread": {
     what: (who, about) => `${who} cannot parse the votes of ${about === "" ? "another server" : `S${about}`}`,
-    effect: "Those votes do not count.",
+    effect: "Votes that cannot be parsed do not count in the election.",
     fix: "Check that both servers run the same release, and that no proxy changes the traffic between them.",
   },
   "answer-misread": {
@@ -185,14 +186,14 @@ export const messages: Messages<"harmless" | "log-copy" | "mishap" | "other-time
         command:
           "A program connects without opening a session. Health checks do this, for example with ruok, srvr or a port check.",
         early:
-          "Some peers could not be reached, probably because they had not started yet. A starting server connects to all peers at once.",
+          "Some servers could not be reached, probably because they had not started yet. When a server starts, it immediately tries to connect to all other servers.",
         admin: `${sids.length === 0 ? "A server runs" : `${Servers(sids)} ${verb(sids, "runs", "run")}`} without an AdminServer, because the AdminServer failed to start. The usual reason is that the AdminServer port is in use.`,
       })[what],
     effect: ({ what }) =>
       what === "expiry"
         ? "The clients' ephemeral znodes are removed. The server is not affected."
         : what === "early"
-          ? "There is no harm if those peers start later, because each peer connects when it starts."
+          ? "There is no harm if the unreachable servers start later. Each server connects to the others when it starts."
           : what === "admin"
             ? "Elections and clients are not affected. Only the AdminServer's HTTP commands are unavailable."
             : "The server and other clients are not affected.",

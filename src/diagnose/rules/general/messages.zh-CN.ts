@@ -61,7 +61,7 @@ const mishaps: Readonly<Record<RecoverableError, MishapMessage>> = {
   },
   unpurged: {
     what: (who) => `${who}无法删除旧快照和旧日志`,
-    effect: "旧文件会占满磁盘。",
+    effect: "旧的快照和事务日志会占满磁盘。",
     fix: "检查 dataDir 和 dataLogDir（包括其中的 version-2）是否属于运行 ZooKeeper 的用户（chown）。",
   },
   "user-unknown": {
@@ -86,7 +86,7 @@ const mishaps: Readonly<Record<RecoverableError, MishapMessage>> = {
     fix: "检查最近改过的那个文件的路径、密码和类型（服务器之间是 ssl.quorum.keyStore 和 ssl.quorum.trustStore，客户端是 ssl.keyStore 和 ssl.trustStore），以及运行 ZooKeeper 的用户能否读取。更换时先在旁边写好新文件，再改名（mv），以免读到只写了一半的文件。",
   },
   "keys-unwatched": {
-    what: (who) => `${who}发现不了 keyStore 或 trustStore 的更改`,
+    what: (who) => `${who}无法检测 keyStore 或 trustStore 的更改`,
     effect: "该服务器继续使用旧证书，过期了也不换。",
     fix: (sids) => `不要移动或删除这些文件所在的目录，并让运行 ZooKeeper 的用户能读取；然后${restart(sids)}。`,
   },
@@ -111,7 +111,7 @@ const mishaps: Readonly<Record<RecoverableError, MishapMessage>> = {
     fix: (sids) => resyncFromLeader(sids, { change: "把 dataLogDir 交给运行 ZooKeeper 的用户（chown）。" }),
   },
   "log-short": {
-    what: (who) => `${who}的事务日志比最新的快照结束得早`,
+    what: (who) => `${who}的事务日志中，最后一个事务早于最新的快照`,
     effect: "事务日志丢失或被移走，或者写日志时进程被杀。该服务器的数据可能与其他服务器不同。",
     fix: (sids) => `检查${nameServers(sids)}的 dataLogDir 是否还是原来的目录。然后${resyncFromLeader(sids)}`,
   },
@@ -128,7 +128,7 @@ const mishaps: Readonly<Record<RecoverableError, MishapMessage>> = {
   "quota-exceeded": {
     what: (who, about) => `${who}有客户端${about === "" ? "" : `在 ${about} 下`}写入的内容超过了配额`,
     effect: "如果是硬限制并且启用了配额检查，这些写入会失败。",
-    fix: "查出是谁在写入，或调大配额（在 zkCli.sh 中用 setquota）。",
+    fix: "查出是哪个客户端在写入设有配额的 znode，或调大配额（在 zkCli.sh 中用 setquota）。",
   },
   "vote-unread": {
     what: (who, about) => `${who}无法读取${about === "" ? "另一台服务器" : ` S${about} `}在选举中发来的消息`,

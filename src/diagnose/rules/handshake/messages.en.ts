@@ -22,7 +22,7 @@ function saslFix(sids: readonly number[], peer: number | null, reason: string): 
   if (/clock skew/i.test(reason)) return clockFix;
   return /digest/i.test(reason)
     ? `Look up the user and password in the QuorumLearner section of the JAAS file of ${peer === null ? "the rejected server" : `S${peer}`}. On the other servers, the QuorumServer section must have a matching user_NAME entry. Check this for both directions of the connection.`
-    : `Check whether the keytab of ${nameServers(sids)} is out of date: compare the key versions that klist -kt KEYTAB and kvno PRINCIPAL print. Also check whether the host name matches the principal. Then generate the keytab again.`;
+    : `Check whether the keytab of ${nameServers(sids)} is out of date. To do so, run klist -kt KEYTAB and kvno PRINCIPAL, and compare the key versions in their output. Also check whether the host name matches the principal. Then generate the keytab again.`;
 }
 
 const clockFix = "Synchronize the clocks of all hosts (NTP), including the Kerberos server.";
@@ -40,7 +40,7 @@ const certificates = (of: readonly number[]) =>
 function certificateValidity({ of, ends, begins }: Certificate): string {
   const isOne = of.length < 2;
   if (begins) return `${isOne ? "is" : "are"} not valid until ${begins}`;
-  if (ends) return isOne ? `expired on ${ends}` : `have expired (the earliest on ${ends})`;
+  if (ends) return isOne ? `expired on ${ends}` : `have expired (the first one expired on ${ends})`;
   return `${isOne ? "is" : "are"} not currently valid`;
 }
 
@@ -88,7 +88,7 @@ export const certificateText = {
           ? `Add the CA that issued these certificates to ssl.quorum.trustStore of ${servers(by)}, and restart ${servers(by)}.`
           : `Check which CA issued ${certificate} (keytool -list -v). Give ${owners} ${isOne ? "a certificate" : "certificates"} from a CA that the other servers trust, or add the issuing CA to ssl.quorum.trustStore of ${by.length === 0 ? "all servers" : servers(by)}.`;
       default:
-        return `Look for the reason in the log of ${by.length === 0 ? "each connecting server" : servers(by)}. "NotAfter" means an expired certificate, "Failed to verify host" means a wrong host name (check reverse DNS), and "PKIX path" means an untrusted CA.`;
+        return `Look for the reason in the log of ${by.length === 0 ? "each connecting server" : servers(by)}. "NotAfter" means that a certificate has expired. "Failed to verify host" means that a host name is wrong (check reverse DNS). "PKIX path" means that the CA is not trusted.`;
     }
   },
 };
@@ -111,12 +111,12 @@ export const messages: Messages<
   "bad-greeting": {
     what: ({ sids, version, speaks }) => {
       if (speaks === "much-newer")
-        return `${Servers(sids)} ${verb(sids, "is", "are")} older than ZooKeeper 3.4.6, and cannot read connections from newer servers.`;
+        return `${Servers(sids)} ${verb(sids, "is", "are")} older than ZooKeeper 3.4.6, and cannot parse the connection requests of newer servers.`;
       if (speaks === "ipv6") return `${Servers(sids)} cannot parse the IPv6 addresses that other servers send.`;
       if (speaks === "newer")
-        return `${Servers(sids)} cannot read connections from servers that run ZooKeeper 3.6 or later.`;
+        return `${Servers(sids)} cannot parse the connection requests of servers that run ZooKeeper 3.6 or later.`;
       return speaks === null || speaks === "text"
-        ? `${Servers(sids)} received a connection that does not use ZooKeeper's election protocol${version === null ? "" : ` (version ${version})`}.`
+        ? `${Servers(sids)} received a connection that does not use ZooKeeper's election protocol${version === null ? "" : ` (the connection sent protocol version ${version})`}.`
         : `${Servers(sids)} received ${protocolNames[speaks]} connections on the election port.`;
     },
     effect: ({ speaks }) =>
@@ -137,7 +137,7 @@ export const messages: Messages<
         return "Set multiAddress.enabled=false on the newer servers, until all servers run 3.6 or later.";
       if (speaks === "tls") return sslQuorumFix;
       if (speaks === "http" || speaks === "ssh")
-        return "Find the program that connects to the election port, such as a health check, a monitoring tool or a port scanner. ZooKeeper servers do not use that protocol on the election port.";
+        return "Find the program that connects to the election port, such as a health check, a monitoring tool or a port scanner. The program is not a ZooKeeper server, because servers use neither HTTP nor SSH on the election port.";
       return "Find out what connects to the election port. It may be a server with another version, a server that uses TLS, or a port scanner.";
     },
   },
@@ -155,7 +155,7 @@ export const messages: Messages<
       `That program gets no response, and each attempt is logged.${port === "client" ? " Other clients are not affected." : ""}`,
     fix: ({ speaks, port }) => {
       if (port === "client" && speaks === "tls")
-        return "Connect to that port without TLS, or set secureClientPort and use that port for TLS.";
+        return "Connect to the client port without TLS. To use TLS, set secureClientPort, and connect to the secure port instead.";
       if (speaks === "http")
         return "Find the browser, health check or monitoring tool that uses this port. Send its HTTP requests to the AdminServer (port 8080, path /commands/ruok) or to the metricsProvider port instead. A load balancer can use a TCP check. Do not change jute.maxbuffer.";
       return "Find the program that connects to this port: it is not a ZooKeeper client. Do not change jute.maxbuffer.";
@@ -175,9 +175,9 @@ export const messages: Messages<
       const rejected = peer === null ? list(addresses) || "a server" : `S${peer}`;
       const why =
         principal !== null
-          ? `the host name in its Kerberos principal (${principal}) is not in any server line`
+          ? `the host name in the Kerberos principal ${principal} is not in any server line`
           : reason === null
-            ? "SASL is required, but that server does not authenticate"
+            ? "SASL authentication is required, but the rejected server does not authenticate"
             : `SASL authentication fails (${reason})`;
       return `${servers(sids)} ${pluralForm(sids, "rejects", "reject")} ${rejected}: ${why}.`;
     },
@@ -202,7 +202,7 @@ export const messages: Messages<
       certificate
         ? certificateText.effect(standing.without, standing)
         : peers.length === 0
-          ? "The programs or servers that open these connections cannot reach the server."
+          ? "A program or server whose TLS connection is rejected cannot communicate with this server."
           : isMutual(sids, peers)
             ? standing.support.have < standing.support.need
               ? hearsOnlyItself
@@ -231,7 +231,7 @@ export const messages: Messages<
     fix: () =>
       numberSteps([
         "Set the system property jute.maxbuffer to more than the length of that packet. Use the same value on all servers and clients.",
-        "Find the znode whose data or list of children is large enough to exceed the limit.",
+        "Find the znode that is too large: either its data or its list of children exceeds jute.maxbuffer.",
       ]),
   },
 };

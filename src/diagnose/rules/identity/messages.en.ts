@@ -1,7 +1,7 @@
 /** English messages for the findings about server ids. */
 
 import { capitalize, list, pluralForm, servers, spellOutCount } from "../../../locales/en/grammar.ts";
-import { first, subject } from "../../shared-messages/en/common-phrases.ts";
+import { first, subject, verb } from "../../shared-messages/en/common-phrases.ts";
 import { copiesOf, oneByOne } from "../../shared-messages/en/container-replica-phrases.ts";
 import { moveDataDir, nameServers, oneAtATime, restart } from "../../shared-messages/en/data-recovery-procedures.ts";
 import { numberSteps } from "../../shared-messages/language-independent/data-recovery-steps.ts";
@@ -21,7 +21,7 @@ function addByReconfig(id: number, file: string): string {
   return numberSteps([
     `Add server.${id} to the ${file} that S${id} reads, next to the lines of the current members.`,
     `Start S${id}.`,
-    `In zkCli.sh, connected to a current member, run reconfig -add "server.${id}=…".`,
+    `Connect zkCli.sh to a current member, and run reconfig -add "server.${id}=…".`,
   ]);
 }
 
@@ -37,7 +37,7 @@ export const messages: Messages<
   "addresses-exchanged": {
     what: ({ sids, peers }) => `${first(sids)} has the addresses of ${servers(peers)} swapped.`,
     effect: ({ sids }) =>
-      `${subject(sids)} sends votes to the wrong server, and tries to follow a server that does not lead. As a result, one of the servers may find no leader.`,
+      `${subject(sids)} ${verb(sids, "sends", "send")} votes to the wrong server, and ${verb(sids, "tries", "try")} to follow a server that is not the leader. As a result, one of the servers may find no leader.`,
     fix: ({ sids, peers }) =>
       numberSteps([
         `On ${nameServers(sids)}, correct ${list(peers.map((sid) => `server.${sid}`))} in zoo.cfg to match the other servers, or correct /etc/hosts.`,
@@ -55,7 +55,7 @@ export const messages: Messages<
           : `The id ${sids[0]} is used ${files.length > 2 ? `${spellOutCount(files.length)} times` : "twice"}: ${list(shortenFileLabels(files))}.`;
     },
     effect: ({ free }) =>
-      `Only one server per id can take part in elections.${free.length === 0 ? "" : ` No server has the ${pluralForm(free, "id", "ids")} ${list(free)}.`}`,
+      `If several servers have the same id, only one of them can take part in elections.${free.length === 0 ? "" : ` No server has the ${pluralForm(free, "id", "ids")} ${list(free)}.`}`,
     fix: ({ how, setup, scaled }) => {
       if (setup && scaled) return oneByOne(scaled, setup);
       if (setup)
@@ -77,7 +77,7 @@ export const messages: Messages<
       const mismatch = `${host === "" ? "A server" : `The server on ${host}`} runs as S${sids[0]}, but its myid file says ${file}`;
       if (how === "changed") return `${mismatch}. The server has not been restarted since the myid file changed.`;
       return how === "elsewhere"
-        ? `${mismatch}. That file was written before the server started, so the server must have read a different myid file.`
+        ? `${mismatch}. The file has not changed since the server started, so the server must have read a different myid file.`
         : `The log is from S${sids[0]}, but the myid file says ${file}.`;
     },
     effect: ({ sids, file, how }) =>
@@ -97,11 +97,11 @@ export const messages: Messages<
     what: ({ hosts }) =>
       `${hosts.length === 1 ? "A server has the id of another server" : "Servers have each other's ids"}: ${list(hosts.map(({ host, id, wanted }) => `${host} has the id ${id} instead of ${wanted}`))}.`,
     effect: () =>
-      "A server with the wrong id takes no part in elections. Either it cannot listen on the address that belongs to that id, or it is mistaken for another server.",
+      "A server with the wrong id takes no part in elections. Either the server cannot listen on the address that is configured for the wrong id, or the other servers mistake it for another server.",
     fix: ({ hosts }) =>
       numberSteps([
         `Stop ZooKeeper on ${list(hosts.map(({ host }) => host))}.`,
-        `Correct the myid files: write ${list(hosts.map(({ host, wanted }) => `${wanted} into myid on ${host}`))}. Do not remove any data.`,
+        `Correct the myid files: write ${list(hosts.map(({ host, wanted }) => `the id ${wanted} on ${host}`))}. Do not remove any data.`,
         `Start ZooKeeper on ${list(hosts.map(({ host }) => host))} again.`,
         "If disks or volumes were swapped, bind each disk or volume to its own host or pod, so that the problem does not return.",
       ]),
@@ -115,13 +115,13 @@ export const messages: Messages<
         : swept
           ? `The system may have emptied /tmp at boot, which removes both myid and the data.${moveDataDir(sids)}`
           : cut
-            ? "Use / or \\\\ in the dataDir path in zoo.cfg. Java drops a single backslash, which changes the path."
-            : "Write the server's id into the file myid in its dataDir. If the version-2 folder is also gone on several servers, do not start those servers together. They could elect a leader that has no data.",
+            ? "In zoo.cfg, separate the folders in the dataDir path with / or \\\\. Java ignores a single backslash, so the server reads a different path."
+            : "Write the server's id into the file myid in its dataDir. If several servers have also lost their data folder (version-2), do not start those servers together. They could elect a leader that has no data.",
   },
   "myid-not-number": {
     what: ({ sids, found, field, variable }) =>
       field
-        ? `${variable} is set to the pod's ${field}, and "${found}" is not a number.`
+        ? `${variable} is set to the pod's ${field}. The resulting value "${found}" is not a number.`
         : `${sids.length === 0 ? "A myid file" : `The myid file of S${sids[0]}`} ${found === "" ? "is empty" : `does not contain a number: "${found}"`}.`,
     effect: () => "The server does not start.",
     fix: ({ sids, found, variable, field }) => {
@@ -148,16 +148,17 @@ export const messages: Messages<
       if (pods)
         return pods.from === pods.wanted
           ? `The StatefulSet ${pods.set} has ${pods.count} pods. Give every pod a server line, or pass the number of pods to the start script with --servers. Or set "replicas: ${listed.length}" in the StatefulSet.`
-          : `The start script gives ${pods.set}-0 the id ${pods.from}, but the server list has that pod as server.${pods.wanted}. Make the script write the pod's number${pods.wanted === 0 ? "" : ` plus ${pods.wanted}`} into myid.`;
+          : `The start script gives ${pods.set}-0 the id ${pods.from}, but that pod is server.${pods.wanted} in the server list. Make the script write the pod's number${pods.wanted === 0 ? "" : ` plus ${pods.wanted}`} into myid.`;
       if (refused)
         return `If the refused reconfiguration was meant to add ${servers(ids)}, fix the cause of the refusal, and run the reconfiguration again. Otherwise correct ${myids}.`;
       if (setup?.isNumbered)
-        return `The addresses in ${setup.list} are numbered from 1. ${setup.id === "ZOO_SERVER_ID" ? `Add the id after each address (HOST:2888:3888::${id}), or set` : "Set"} ${setup.id} to the server's position in that list.`;
+        return `The image numbers the addresses in ${setup.list} from 1, and uses these numbers as server ids. ${setup.id === "ZOO_SERVER_ID" ? `Add the id after each address (HOST:2888:3888::${id}), or set` : "Set"} ${setup.id} to the server's position in that list.`;
       if (setup)
         return `Correct ${setup.id}, or add the missing ${pluralForm(ids, "server", "servers")} to ${setup.list} in all containers.`;
       if (removed)
-        return `S${id} was a member of the ensemble before, so its myid file is right. If S${id} was removed on purpose, leave S${id} stopped. To add S${id} again without dynamic reconfiguration, write server.${id} into zoo.cfg on every server. With dynamic reconfiguration:${addByReconfig(id, "server list")}`;
-      if (dynamic) return `Correct ${myids}. Or, if S${id} is meant to join:${addByReconfig(id, "dynamic file")}`;
+        return `S${id} was a member of the ensemble before, so its myid file is right. If S${id} was removed on purpose, leave S${id} stopped. To add S${id} again without dynamic reconfiguration, write server.${id} into zoo.cfg on every server. With dynamic reconfiguration, follow these steps:${addByReconfig(id, "server list")}`;
+      if (dynamic)
+        return `Correct ${myids}. If S${id} is meant to join the ensemble, follow these steps instead:${addByReconfig(id, "dynamic file")}`;
       return `Correct ${myids}, or add ${list(ids.map((one) => `server.${one}`))} to zoo.cfg on every server.`;
     },
   },

@@ -9,7 +9,7 @@ const refusals = {
   off: "reconfiguration is disabled",
   auth: "the client does not have permission",
   few: "too few voting members would be left",
-  groups: "incremental changes are not allowed with groups or weights",
+  groups: "single members cannot be added or removed if the ensemble uses groups or weights",
   quorum: "too few of the new members are connected and up to date",
 };
 
@@ -29,9 +29,9 @@ export const messages: Messages<
     what: ({ ids, how, files, ports, renamed = [] }) => {
       const [one] = renamed;
       if (one && renamed.length === 1)
-        return `${one.host} is server.${one.id} in ${list(files)}, but server.${one.other} in the other files.`;
+        return `Host ${one.host} is listed as server.${one.id} in ${list(files)}, but as server.${one.other} in the other files.`;
       if (how === "id")
-        return `${list(renamed.map(({ host }) => host))} have the ids ${list(renamed.map(({ id }) => String(id)))} in ${list(files)}, but the ids ${list(renamed.map(({ other }) => String(other)))} in the other files.`;
+        return `${list(renamed.map(({ host }) => host))} have the ids ${list(renamed.map(({ id }) => String(id)))} in ${list(files)}. In the other files, the same hosts have the ids ${list(renamed.map(({ other }) => String(other)))}.`;
       const lines = ids.length > 2 ? `The server lines of ${servers(ids)}` : list(ids.map((id) => `server.${id}`));
       if (how === "missing") return `${lines} ${pluralForm(ids, "is", "are")} missing from ${list(files)}.`;
       const other =
@@ -45,7 +45,7 @@ export const messages: Messages<
     effect: ({ ids, how, standing }) => {
       if (standing)
         return withQuorumState(
-          `The other servers connect to ${servers(standing.without)} at an address where nothing listens, and receive no votes from ${servers(standing.without)}`,
+          `The other servers connect to ${servers(standing.without)} at an address where no process listens. They therefore receive no votes from ${servers(standing.without)}`,
           standing,
         );
       if (how === "missing")
@@ -81,10 +81,10 @@ export const messages: Messages<
     effect: ({ sids, stranger }) =>
       isRemoved(sids, stranger)
         ? `S${stranger} cannot take part in elections.`
-        : `The votes of S${stranger} do not count, and the servers calculate the quorum differently. S${stranger} may be unable to join the ensemble, or two leaders may be elected.`,
+        : `The votes of S${stranger} do not count, and the servers disagree about which servers form a quorum. S${stranger} may be unable to join the ensemble, or two leaders may be elected.`,
     fix: ({ sids, stranger }) =>
       isRemoved(sids, stranger)
-        ? `If a reconfiguration removed S${stranger} on purpose, stop S${stranger}. Otherwise add S${stranger} again: connect zkCli.sh to a working server, and run reconfig -add. Or correct server.${stranger} in the configuration of S${stranger}, including the dynamic file, and restart S${stranger}.`
+        ? `If a reconfiguration removed S${stranger} on purpose, stop S${stranger}. Otherwise add S${stranger} again: connect zkCli.sh to a working server, and run reconfig -add. Or correct the line server.${stranger} in zoo.cfg and in the dynamic configuration file of S${stranger}, and restart S${stranger}.`
         : `Make the server lines identical on all servers, starting with ${servers(sids)}. Then restart the servers ${oneAtATime}.`,
   },
   "no-vote": {
@@ -106,8 +106,8 @@ export const messages: Messages<
   "old-list": {
     what: ({ sids, strangers, how }) =>
       how === "unread"
-        ? `${servers(sids)} still ${pluralForm(sids, "runs", "run")} with an old member list, and ${pluralForm(sids, "connects", "connect")} to ${servers(strangers)}, which ${pluralForm(strangers, "is", "are")} no longer in any zoo.cfg.`
-        : `${servers(sids)} ${pluralForm(sids, "connects", "connect")} to ${servers(strangers)}, which ${pluralForm(strangers, "is", "are")} not in any zoo.cfg. The old member list probably came from the other servers.`,
+        ? `${servers(sids)} still ${pluralForm(sids, "runs", "run")} with an old member list, and ${pluralForm(sids, "connects", "connect")} to ${servers(strangers)}. No zoo.cfg lists ${servers(strangers)} any more.`
+        : `${servers(sids)} ${pluralForm(sids, "connects", "connect")} to ${servers(strangers)}, which ${pluralForm(strangers, "is", "are")} not in any zoo.cfg. ${servers(sids)} probably received an old member list from the other servers.`,
     effect: ({ sids, strangers, isLed }) =>
       isLed
         ? `${servers(strangers)} still ${pluralForm(strangers, "counts", "count")} as ${pluralForm(strangers, "a member that is", "members that are")} down, so the ensemble tolerates fewer failures.`
@@ -127,10 +127,10 @@ export const messages: Messages<
     effect: ({ why, joins, waiting = [] }) =>
       joins
         ? `The server exits repeatedly.${waiting.length === 0 ? "" : ` ${servers(waiting)} ${pluralForm(waiting, "is", "are")} LOOKING without a quorum, so no client is served. The ensemble will not recover by itself.`}`
-        : `The member list is unchanged${why === "few" ? "" : ", so a server that was being added has no vote"}.`,
+        : `The member list is unchanged${why === "few" ? "" : ". If the reconfiguration was meant to add a server, that server has no vote"}.`,
     fix: ({ why, joins }) =>
       joins && why === "quorum"
-        ? "Keep all data. Start the missing servers with their old data and the old member list. This restores the quorum without a reconfiguration. Or update the Kubernetes operator, because its script requests the reconfiguration. In future, delete one pod at a time, and wait until the new pod is ready."
+        ? "Keep all data. Start the missing servers with their old data and the old member list. This restores the quorum without a reconfiguration. Alternatively, update the Kubernetes operator, because the refused request comes from the operator's script. In future, delete one pod at a time, and wait until the new pod is ready."
         : {
             off: `Set reconfigEnabled=true on all servers, or change the server lines on all servers. Then restart the servers ${oneAtATime}.`,
             few: "Keep at least two voting members. With standaloneEnabled=false, one voting member is enough.",
@@ -144,6 +144,6 @@ export const messages: Messages<
     what: ({ sids }) =>
       `Leader S${sids[0]} stepped down, because some servers that had voted for S${sids[0]} started a new election (LOOKING).`,
     effect: () => "Another election follows.",
-    fix: () => "Check whether those servers lost their connections or restarted.",
+    fix: () => "Check whether the servers that started the new election had lost their connections or restarted.",
   },
 };

@@ -133,6 +133,6 @@ export const messages: Messages<
   "voter-left": {
     what: ({ sids }) => `Leader S${sids[0]} 主动退位，因为投过它的服务器又回到了 LOOKING。`,
     effect: () => "接着又是一次选举。",
-    fix: () => "查明那些服务器为什么又去寻找 Leader：连接断开，或重新启动。",
+    fix: () => "检查重新发起选举的服务器是否断开过连接，或者重启过。",
   },
 };

@@ -71,14 +71,14 @@ export const messages: Messages<
         callers.length === 0
           ? ""
           : `. That is ${ports.length === 0 ? "probably " : ""}why ${servers(callers)} cannot connect`;
-      return `The firewall of ${serversAndHosts(sids, hosts)} is on${closed}${cut}.`;
+      return `The firewall of ${serversAndHosts(sids, hosts)} is enabled${closed}${cut}.`;
     },
     effect: ({ sids, hosts, callers, peers, standing }) =>
       callers.length > 0 && peers.length === 0
         ? `${serversAndHosts(sids, hosts)} can be elected leader, but no follower can connect, so a new election begins.`
         : peers.length > 0
           ? withQuorumState(`${servers(peers)} cannot vote`, standing)
-          : "Other servers cannot connect to that host, unless the firewall has an allow rule that the input does not show.",
+          : "The firewall blocks connections from other servers, unless it has a rule that allows them. The input shows no such rule.",
     fix: ({ by, ports, open }) =>
       `Open the quorum and election ports on every server: ${openPortsFix(open, by, ports)}.`,
   },
@@ -87,12 +87,12 @@ export const messages: Messages<
       reached
         ? `${first(sids)} listens for elections only on ${list(addresses)}, but the other servers connect to ${list(reached)}.`
         : unlisted
-          ? `A host resolves its own name to an address that no other host can reach: ${list(addresses)}.`
+          ? `On one host, the host's own name resolves to an address that no other host can reach: ${list(addresses)}.`
           : `${sids.length === 0 ? "A server" : servers(sids)} ${verb(sids, "listens", "listen")} for elections only on the loopback interface: ${list(addresses)}.`,
     effect: ({ unlisted }) =>
       unlisted
-        ? "If the server line uses that host name, the server probably listens only on that address, and receives no votes."
-        : "The other servers cannot connect to that address, so their votes do not arrive.",
+        ? "If the server line uses the host's own name, the server probably listens only on the unreachable address. The server then receives no votes."
+        : "The other servers cannot connect to the address on which the server listens, so their votes do not arrive.",
     fix: ({ sids, reached }) =>
       reached
         ? `Set quorumListenOnAllIPs=true. With ZooKeeper 3.5.8, 3.6.1 or later, you can use 0.0.0.0 in the server's own server line instead. Then ${restart(sids)}. In Docker Swarm, you can instead set endpoint_mode: dnsrr, so that the service name resolves to the container.`
@@ -129,7 +129,7 @@ export const messages: Messages<
       return `${first(sids)} ${silentMs === null ? "has " : ""}received no votes from ${servers(peers)}${time}, although ${servers(peers)} ${running}.`;
     },
     effect: ({ sids, peers, longestWaitMs }) =>
-      `Votes between ${servers([...sids, ...peers])} are probably lost${longestWaitMs > 0 ? `. The wait before a server sends its vote again has grown to ${duration(longestWaitMs)}` : ""}.`,
+      `Votes between ${servers([...sids, ...peers])} are probably lost${longestWaitMs > 0 ? `. A server waits longer each time before it resends its vote. This delay has reached ${duration(longestWaitMs)}` : ""}.`,
     fix: ({ sids, peers, mutual, isHeard }) =>
       isHeard && !mutual
         ? reconnectFix(peers, sids)
@@ -154,12 +154,12 @@ export const messages: Messages<
         ? "Neither side has a quorum, so no client is served until the network is restored."
         : "Only a side with a quorum can elect a leader and serve clients.",
     fix: ({ leader }) =>
-      `Check the network between the two sides (switch, firewall, route)${leader === null ? "" : ". The cause is not a pause of the leader: a paused leader loses all its followers, not only some"}.`,
+      `Check the network between the two sides (switch, firewall, route)${leader === null ? "" : ". A pause of the leader is not the cause. A paused leader would lose all its followers, but this leader kept some"}.`,
   },
   unreachable: {
     what: ({ sids, peer, peers, cause, peerRuns, movedTo, port, uncalled }) =>
       port !== undefined
-        ? `${cannotReachText(sids, peers)}: the election port of S${peer} is ${port}, but connections from the other servers go to a different port.`
+        ? `${cannotReachText(sids, peers)}. The election port of S${peer} is ${port}, but connections from the other servers go to a different port.`
         : movedTo !== null
           ? `${cannotReachText(sids, peers)} at its old address. The new address of S${peer} is ${movedTo}.${uncalled ? ` Also, ${servers(uncalled.by)} ${pluralForm(uncalled.by, "does", "do")} not connect back to ${servers(uncalled.sids)}.` : ""}`
           : `${cannotReachText(sids, peers)}: ${connectionErrors[cause]}${peerRuns ? `, although ${servers(peers)} ${pluralForm(peers, "is", "are")} running` : ""}.`,
@@ -169,7 +169,7 @@ export const messages: Messages<
         : isMutual(sids, peers)
           ? hearsOnlyItself
           : peerRuns
-            ? withQuorumState(`Votes do not reach ${servers(peers)} over this connection`, standing)
+            ? withQuorumState(`Votes that are sent over the failed connection do not reach ${servers(peers)}`, standing)
             : withQuorumState(`${servers(peers)} cannot vote`, standing),
     fix: ({
       sids,
@@ -187,9 +187,9 @@ export const messages: Messages<
       open,
     }) => {
       if (fronted)
-        return `S${peer} listens on the address that the other servers connect to, so something between the servers probably refuses the connection. In Docker Swarm, the cause is the virtual address of the service. To avoid that address, use 0.0.0.0 in each server's own server line, set quorumListenOnAllIPs=true, or set endpoint_mode: dnsrr. Outside Docker Swarm, look for a firewall that rejects connections to ${address}.`;
+        return `S${peer} listens on the right address, so something between the servers probably refuses the connection. In Docker Swarm, the cause is the virtual IP address of the service. There are three ways to avoid the virtual address: use 0.0.0.0 in each server's own server line, set quorumListenOnAllIPs=true, or set endpoint_mode: dnsrr. Outside Docker Swarm, look for a firewall that rejects connections to ${address}.`;
       if (port !== undefined)
-        return `Compare server.${peer} in all zoo.cfg files. If the other servers all use port ${/\d+$/.exec(address)?.[0]}, correct that line on S${peer}, and restart only S${peer}.`;
+        return `Compare server.${peer} in all zoo.cfg files. If the other servers all use port ${/\d+$/.exec(address)?.[0]}, write that port into the zoo.cfg of S${peer} too, and restart only S${peer}.`;
       if (movedTo !== null && uncalled) {
         const all = [...new Set([...sids, ...uncalled.by])].sort((a, b) => a - b);
         return `Do not change any data.${numberSteps([`On ${servers(all)}, look up the host name of S${peer} (getent hosts NAME).`, "If you get the old address, correct DNS.", `If you get the new address, ${restart(all)}. Java and older ZooKeeper releases cache addresses (networkaddress.cache.ttl).`])}`;
@@ -205,7 +205,7 @@ export const messages: Messages<
       if (cause === "no-route") return noRouteHint(peers, unwalled, open);
       const self = loopbackOf(address);
       if (self)
-        return `If S${peer} is on another host, correct /etc/hosts on ${servers(sids)}. The host name of S${peer} now resolves to the local address ${self}. If all servers share one host, start ${servers(peers)}.`;
+        return `If S${peer} is on another host, correct /etc/hosts on ${servers(sids)}. The host name of S${peer} currently resolves to the local address ${self}. If all servers share one host, start ${servers(peers)}.`;
       return mayBeRefused(cause)
         ? `Start ${servers(peers)}, or check ${pluralForm(peers, "its log", "their logs")} to see why the process exited. If S${peer} is running, check that S${peer} listens on ${address}.`
         : `Check that ${servers(peers)} ${pluralForm(peers, "is", "are")} up, and that no firewall, network policy or route blocks ${address}.`;
@@ -243,17 +243,17 @@ export const messages: Messages<
       peers.length === 0
         ? `${Servers(sids)} ${verb(sids, "has", "have")} 0.0.0.0 as ${verb(sids, "its", "their")} own election address.`
         : proven
-          ? `${first(sids)} has 0.0.0.0 as its own address, so ${servers(peers)} cannot connect back.`
-          : `${first(sids)} repeatedly drops its connections to ${servers(peers)}. That is normal, because the server with the higher id must connect back. However, ${servers(peers)} never ${pluralForm(peers, "connects", "connect")} back.`,
+          ? `${first(sids)} has 0.0.0.0 as its own address, so ${servers(peers)} cannot connect to ${first(sids)}.`
+          : `${first(sids)} repeatedly drops its connections to ${servers(peers)}. That is normal: between two servers, the server with the higher id must open the connection. However, ${servers(peers)} never ${pluralForm(peers, "connects", "connect")} to ${first(sids)}.`,
     effect: ({ sids, peers }) =>
       peers.length === 0
-        ? "In ZooKeeper 3.5.0 to 3.5.7 and in 3.6.0, servers with higher ids cannot connect back to a server whose address is 0.0.0.0. Later releases are not affected."
+        ? "In ZooKeeper 3.5.0 to 3.5.7 and in 3.6.0, a server with a higher id cannot answer a connection from a server whose own address is 0.0.0.0. Later releases are not affected."
         : `S${sids[0]} receives no votes from ${servers(peers)}, and cannot join the ensemble.`,
     fix: ({ sids, peers, proven }) => {
       const own = `server.${sids.length === 1 ? sids[0] : "N"}`;
       return proven || peers.length === 0
         ? `In ${verb(sids, "that", "each")} server's own zoo.cfg, replace 0.0.0.0 in ${own} with the real address. Set quorumListenOnAllIPs=true if needed. Or upgrade to 3.5.8, 3.6.1 or later.`
-        : `The logs do not show the cause.${numberSteps([`Check whether ${servers(peers)} can connect to the election port of S${sids[0]} (firewall, NAT, network policy).`, `If you run ZooKeeper 3.5.0 to 3.5.7 or 3.6.0, check whether ${own} is 0.0.0.0 in the zoo.cfg of S${sids[0]}. If so, use the real address.`, `If S${sids[0]} has a new address, as a new pod does, ${restart(peers)}.`])}`;
+        : `The logs do not show the cause.${numberSteps([`Check whether ${servers(peers)} can connect to the election port of S${sids[0]} (firewall, NAT, network policy).`, `If you run ZooKeeper 3.5.0 to 3.5.7 or 3.6.0, check whether ${own} is 0.0.0.0 in the zoo.cfg of S${sids[0]}. If so, use the real address.`, `If S${sids[0]} has a new address, for example because its pod was recreated, ${restart(peers)}.`])}`;
     },
   },
 };

@@ -72,7 +72,7 @@ export const messages: Messages<
         ? `${serversAndHosts(sids, hosts)}即使当选，也没有服务器能跟随它，选举又会重新开始。`
         : peers.length > 0
           ? withQuorumState(`${servers(peers)} 不能投票`, standing)
-          : "其他服务器连不上该主机，除非有这里没有显示的规则放行。",
+          : "除非有放行规则，否则防火墙会阻止其他服务器的连接。输入中没有这样的规则。",
     fix: ({ by, ports, open }) => `在每台服务器上开放 quorum 端口和选举端口：${openPortsFix(open, by, ports)}。`,
   },
   loopback: {

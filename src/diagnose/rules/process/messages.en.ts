@@ -28,18 +28,18 @@ const isUnstarted = (by: Killer): by is NotStartedCause => Object.hasOwn(notStar
 
 const notStartedReasons: Readonly<Record<NotStartedCause, (its: string, areMany: boolean) => string>> = {
   pending: (its, areMany) => `Kubernetes cannot schedule ${its} ${areMany ? "pods" : "pod"} on any node`,
-  forbidden: (its, areMany) => `a quota or policy forbids ${its} ${areMany ? "pods" : "pod"}`,
+  forbidden: (its, areMany) => `a quota or policy prevents Kubernetes from creating ${its} ${areMany ? "pods" : "pod"}`,
   image: (its) => `${its} image cannot be pulled`,
   volume: (its, areMany) => `${its} ${areMany ? "volumes" : "volume"} cannot be attached or mounted`,
-  unit: (its, areMany) => `systemd cannot run the command in ${its} ${areMany ? "units" : "unit"}`,
+  unit: (its, areMany) => `systemd cannot run the command in ${its} ${areMany ? "unit files" : "unit file"}`,
   setup: (its, areMany) => `${its} ${areMany ? "containers" : "container"} cannot be created as configured`,
 };
 
 const exitCodeMeanings: Readonly<Record<ExitCode, string>> = {
-  2: "an invalid configuration",
-  3: "an unusable dataDir",
+  2: "that the configuration is invalid",
+  3: "that dataDir cannot be used",
   4: "that the AdminServer could not start, usually because port 8080 is in use",
-  10: "a failed write to disk",
+  10: "that a write to disk failed",
   12: "that a commit did not match the leader's proposal",
   13: "that the server's data did not match the leader's data",
   14: "that the election port could not be opened",
@@ -49,7 +49,7 @@ const exitCodeMeanings: Readonly<Record<ExitCode, string>> = {
 function readyText({ namespace, ready, of }: PodEnsemble): string {
   const need = Math.floor(of / 2) + 1;
   const where = namespace === "" ? "" : ` in ${namespace}`;
-  const left = `${ready === 0 ? "None" : ready} of the ${of} servers${where} ${ready > 1 ? "are" : "is"} ready, and ${of === 2 ? "both" : need} are needed`;
+  const left = `${ready === 0 ? "None" : ready} of the ${of} servers${where} ${ready > 1 ? "are" : "is"} ready, and a quorum needs ${of === 2 ? "both" : need}`;
   return `${left}. ${ready < need ? "No client is served" : ready === need ? "The next failure stops the ensemble" : "The ensemble keeps serving"}.`;
 }
 
@@ -59,7 +59,7 @@ const exitFixes: Readonly<Record<ExitCause, (sids: readonly number[]) => string>
   jars: () => abortFixes.jars,
   "old-java": () => abortFixes["old-java"],
   "out-of-step": (sids) =>
-    `Start ${nameServers(sids)} again, so that ${nameServers(sids)} can fetch the missing writes from the leader. Continue only if the same error returns. ${resyncFromLeader(sids)}`,
+    `Start ${nameServers(sids)} again. At startup, a server fetches the missing writes from the leader. Follow the steps below only if the same error returns. ${resyncFromLeader(sids)}`,
   bug: (sids) =>
     `Restart ${nameServers(sids)}. This is probably a bug in ZooKeeper. If the exception returns, search ZooKeeper's issue tracker for the text of the exception, and upgrade to the newest release.`,
 };
@@ -111,7 +111,7 @@ export const messages: Messages<
       if (isUnstarted(by))
         return `${Servers(sids)} ${verb(sids, "was", "were")} never started: ${notStartedReasons[by](verb(sids, "its", "their"), sids.length > 1)}.`;
       if (by === "evicted")
-        return `${Servers(sids)} ${verb(sids, "was", "were")} evicted: ${verb(sids, "its node", "their nodes")} had too little memory or disk left.`;
+        return `${Servers(sids)} ${verb(sids, "was", "were")} evicted by Kubernetes: ${verb(sids, "its node", "their nodes")} had too little memory or disk left.`;
       if (by === "node")
         return `${Servers(sids)} ${verb(sids, "is", "are")} on ${verb(sids, "a node that does", "nodes that do")} not answer.`;
       if (by === "stopped") return `${Servers(sids)} ${verb(sids, "was", "were")} stopped, and not started again.`;
@@ -123,7 +123,7 @@ export const messages: Messages<
       if (by === "signal")
         return `${Servers(sids)} ${verb(sids, "was", "were")} killed from outside (SIGKILL)${often}.`;
       if (by === "itself")
-        return `${Servers(sids)} ${verb(sids, "does", "do")} not stay up${restarts === null ? "" : `, and ${verb(sids, "was", "were")} restarted ${plural(restarts, "time")}`}${code === null ? "" : `. In ZooKeeper, exit code ${code} means ${exitCodeMeanings[code]}`}.`;
+        return `${Servers(sids)} ${verb(sids, "does", "do")} not keep running${restarts === null ? "" : `, and ${verb(sids, "was", "were")} restarted ${plural(restarts, "time")}`}${code === null ? "" : `. In ZooKeeper, exit code ${code} means ${exitCodeMeanings[code]}`}.`;
       return `${Servers(sids)} failed ${verb(sids, "its liveness probe, and was", "their liveness probes, and were")} restarted${timesText(restarts ?? 1)}.`;
     },
     effect: ({ by, sids, restarts, severity, ensemble }) =>
@@ -138,13 +138,13 @@ export const messages: Messages<
               : "After each failure, the server is unavailable until it has started and synchronized again.",
     fix: ({ by, unit, pod }) =>
       ({
-        pending: `Check the pod's events${pod ? ` (kubectl describe pod ${pod})` : ""}. Often there are too few nodes to satisfy podAntiAffinity, or the nodes have too little memory. Other common causes are an unbound volume claim, and a volume that only another node can use.`,
+        pending: `Check the pod's events${pod ? ` (kubectl describe pod ${pod})` : ""}. Often there are too few nodes to satisfy podAntiAffinity, or the nodes have too little memory. The pod's volume claim may also be unbound, or its volume may be usable only on another node.`,
         forbidden:
-          "Fix the problem that the event names: a quota, a security policy (PodSecurity, SCC), or a missing service account.",
+          "Fix the problem that the Kubernetes event names: a quota, a security policy (PodSecurity, SCC), or a missing service account.",
         image:
           "Correct the image's name, tag or pull secret. Old Bitnami images have moved to docker.io/bitnamilegacy.",
         volume:
-          "Find out which node or pod still uses the volume (kubectl get pod -o wide, kubectl get volumeattachment). If that is a failed node or an old pod, it must release the volume first.",
+          "Find out which node or pod still uses the volume (kubectl get pod -o wide, kubectl get volumeattachment). A failed node or an old pod must release the volume before the new pod can start.",
         setup: `Check the pod's events${pod ? ` (kubectl describe pod ${pod})` : ""} for a missing ConfigMap, Secret, volume or command, and create or correct the missing item.`,
         unit: "The command, user or working directory in the systemd unit file does not exist, or is not accessible. Show the unit file with systemctl cat UNIT, and correct the wrong setting.",
         evicted:
@@ -175,7 +175,7 @@ export const messages: Messages<
     what: ({ sids, pid, port }) => {
       const held = port === null ? "" : `${pid === null ? "the process that" : ", which"} held port ${port}`;
       const process = pid === null ? held || "that process" : `process ${pid}${held}${port === null ? "" : ","}`;
-      return `${Servers(sids)} was killed by hand: ${process} was ZooKeeper itself.`;
+      return `${Servers(sids)} was killed by a user: ${process} was the ZooKeeper server.`;
     },
     effect: () => "The server has not been started again, so clients cannot connect.",
     fix: ({ port }) =>
@@ -188,7 +188,7 @@ export const messages: Messages<
     effect: () => "ZooKeeper is not the cause.",
     fix: ({ reason }) =>
       /memory|reserve/i.test(reason)
-        ? "Give the container's host more memory, or reduce that program's heap (KAFKA_HEAP_OPTS for Kafka)."
+        ? "Give the container's host more memory, or reduce the heap size of the program that exited (KAFKA_HEAP_OPTS for Kafka)."
         : "Fix the problem that the quoted line names, and start that container again.",
   },
   "not-running": {
@@ -211,7 +211,7 @@ export const messages: Messages<
     effect: ({ severity }) =>
       severity === "warning"
         ? servedAfterRestart
-        : "The server exits. Before that, it often pauses several times for a long time.",
+        : "The server exits. Before it exits, the server often has several long pauses.",
     fix: ({ reason, heapVariable = "-Xmx in SERVER_JVMFLAGS or ZK_SERVER_HEAP" }) =>
       /thread/i.test(reason)
         ? "Raise the thread limit of the server's user or container (ulimit -u, pids limit). If a container reports EPERM, update Docker to 20.10.10 or later, because older Docker versions do not let newer images create threads."
@@ -223,7 +223,7 @@ export const messages: Messages<
     what: ({ sids, longestMs, count }) =>
       `The JVM or host of ${sids.length === 0 ? "a server" : first(sids)} paused for ${pluralForm(count, "", "up to ")}${duration(longestMs)}.`,
     effect: () =>
-      "If a pause is longer than syncLimit ticks, the leader and its followers disconnect, and sessions may expire.",
+      "If a pause is longer than the syncLimit timeout, the leader and its followers disconnect, and sessions may expire.",
     fix: () =>
       "Check in the GC log whether the heap is too small. Also check whether the host was swapping, paused or overloaded.",
   },
@@ -238,7 +238,7 @@ export const messages: Messages<
           : `${pluralForm(sids, "has", "have")} probably been down since ${timeOf(since)}`;
       const left = support.guessed
         ? ""
-        : `. ${countSupport(support)} ${support.have === 1 ? "is" : "are"} up, and ${support.need} are needed`;
+        : `. ${countSupport(support)} ${support.have === 1 ? "is" : "are"} up, and a quorum needs ${support.need}`;
       return `${servers(sids)} ${down}${left}.`;
     },
     effect: ({ sids, until, standing }) =>
@@ -259,8 +259,8 @@ export const messages: Messages<
         : "After each restart, the server must synchronize again.",
     fix: ({ mute }) =>
       mute
-        ? "Remove leaderServes=no, or use ruok in health checks. With leaderServes=no, a leader answers the srvr command as if it were not serving. A health check that uses srvr then restarts the leader."
-        : "Find out what stops the server. It may be a failing liveness probe (kubectl describe pod), the out-of-memory (OOM) killer (exit code 137, dmesg), or a supervisor. If a probe is the cause, give the probe more time.",
+        ? "Remove leaderServes=no, or use ruok in health checks. With leaderServes=no, a leader answers the srvr command as if it were not serving. A health check that uses srvr then fails, which causes a restart of the leader."
+        : "Find out what stops the server. The cause may be a failing liveness probe (see kubectl describe pod) or a process supervisor. It may also be the kernel's out-of-memory killer (see dmesg, and look for exit code 137). If a probe is the cause, give the probe more time.",
   },
   supervised: {
     what: ({ by, problem, servers: count, list: managed }) => {

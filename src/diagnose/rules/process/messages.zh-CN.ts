@@ -196,7 +196,7 @@ export const messages: Messages<
   paused: {
     what: ({ sids, longestMs, count }) =>
       `${of(sids)}的 JVM 或主机${count === 1 ? "停顿了" : "多次停顿，最长"} ${duration(longestMs)}。`,
-    effect: () => "超过 syncLimit 个 tick，Leader 和跟随者就会断开，会话也可能过期。",
+    effect: () => "如果停顿超过 syncLimit 个 tick，Leader 和跟随者就会断开，会话也可能过期。",
     fix: () => "查看垃圾回收日志（堆太小、使用了交换空间），以及主机是否被暂停或过载。",
   },
   "server-down": {

@@ -85,21 +85,21 @@ export const messages: Messages<
       `${servers(sids)} is the leader, but is not allowed to commit writes. Its configuration designates another server as the leader.`,
     effect: () => "Clients cannot write or open sessions.",
     fix: ({ sids }) =>
-      `Restart ${servers(sids)} as soon as the host name of ${servers(sids)} resolves. If the members never change, set reconfigEnabled=false.`,
+      `Wait until the host name of ${servers(sids)} resolves, then restart ${servers(sids)}. If you never add or remove servers, set reconfigEnabled=false.`,
   },
   "cannot-follow": {
     what: ({ sids, leader, cause, reason, address, elsewhere, elected, ports }) =>
       elected
-        ? `The servers cannot follow any leader that they elect: ${servers(elected)} ${verb(elected, "was", "were")} elected, but ${pluralForm(elected, "its quorum port", "their quorum ports")}${portsInBrackets(ports)} cannot be reached.`
+        ? `The servers cannot follow any leader that they elect. ${servers(elected)} ${verb(elected, "was", "were")} elected, but ${pluralForm(elected, "its quorum port", "their quorum ports")}${portsInBrackets(ports)} cannot be reached.`
         : elsewhere
-          ? `${Servers(sids)} cannot follow ${leaderName(leader)} at ${address}. On another host, the name ${elsewhere.name} has the address ${elsewhere.address}.`
+          ? `${Servers(sids)} cannot follow ${leaderName(leader)} at ${address}. On another host, the name ${elsewhere.name} has a different address: ${elsewhere.address}.`
           : `${Servers(sids)} cannot follow ${leaderName(leader)}: ${cause === "other" && reason !== "" ? reason : followProblem(cause, address)}.`,
     effect: ({ sids, observes, elected }) =>
       elected
         ? "No leader gets a quorum of followers, so elections repeat and no client is served."
         : observes
           ? `${Servers(sids)} ${verb(sids, "serves", "serve")} no clients. Observers have no vote, so the other servers are not affected.`
-          : `${Servers(sids)} ${verb(sids, "returns", "return")} to LOOKING. If too few followers remain, the leader steps down too.`,
+          : `${Servers(sids)} ${verb(sids, "starts", "start")} looking for a leader again. If too few followers remain, the leader steps down too.`,
     fix: ({ sids, leader, cause, newer, wildcard, address, reason, elsewhere, elected, ports }) => {
       if (elected)
         return `Allow connections to ${ports?.length ? list(ports.map(String)) : "the quorum port (2888 by default)"} between all servers (firewall, security group, network policy). Check that each server listens on the address in its server line.`;
@@ -113,11 +113,11 @@ export const messages: Messages<
         return `Correct server.${leader ?? "N"} in zoo.cfg on ${servers(sids)}, or correct the host's entry in /etc/hosts or DNS.`;
       if (cause === "closed")
         return `Check what ${leaderName(leader)} logged at the times of these failures. If that log has no error, a proxy or sidecar probably closes the connection. In that case, let the quorum port (2888 by default) bypass the proxy.`;
-      if (cause === "too-long") return "Raise jute.maxbuffer to the same value on all servers.";
+      if (cause === "too-long") return "Raise jute.maxbuffer, and use the same value on all servers.";
       if (cause === "tls")
         return "Use the same sslQuorum setting on all servers, and compare their certificates, host names and trust stores (ssl.quorum.*).";
       if (cause === "gap")
-        return `Check that the other servers are a quorum, then restart ${leaderName(leader)} to reload its transactions from disk. ZooKeeper 3.9.3 has a bug that causes missing transactions, so upgrade all servers to 3.9.4 or later.`;
+        return `Check that the servers other than the leader are a quorum. Then restart ${leaderName(leader)}, so that the leader reloads its transactions from disk. ZooKeeper 3.9.3 has a bug that causes missing transactions, so upgrade all servers to 3.9.4 or later.`;
       if (cause === "other" && reason === "")
         return `The exception below the quoted line is missing from the input. Provide the full log of ${servers(sids)}, and the log of ${leaderName(leader)} for the same time.`;
       if (cause === "other")
@@ -125,17 +125,18 @@ export const messages: Messages<
       if (cause === "leader-older" && newer)
         return `The data of ${nameServers(sids)} is newer than the data of ${leaderName(leader)}. ${chooseSide(sids)}`;
       if (cause === "unreachable" && wildcardAddress.test(address))
-        return `${address} is a local address on ${servers(sids)}, not the leader's address. Put the real address in server.${leader ?? "N"} in zoo.cfg on all servers, including the leader. In ZooKeeper 3.5.0 to 3.5.7 and in 3.6.0, a server that has 0.0.0.0 in its own line sends that address to the other servers.`;
+        return `${address} is a local address on ${servers(sids)}, not the leader's address. Put the real address in server.${leader ?? "N"} in zoo.cfg on all servers, including the leader. In ZooKeeper 3.5.0 to 3.5.7 and in 3.6.0, a server that has 0.0.0.0 in its own server line tells the other servers to connect to 0.0.0.0.`;
       if (cause === "unreachable")
         return `${address === "" ? "Open the leader's quorum port (2888 by default)" : `Allow ${servers(sids)} to connect to ${address} (firewall, security group)`}. Check that the leader's server line is the same on the leader and its followers. The leader's host name must also resolve to the same address on all these servers.`;
       if (cause === "leader-older") return chooseSide(sids);
-      return "If the snapshot is large, raise initLimit. Check the leader for a slow disk, a slow network and long GC pauses. Test with ping -M do -s 1472 whether large packets get through. If only small packets do, correct the MTU of the network.";
+      return "If the snapshot is large, raise initLimit. Check the leader for a slow disk, a slow network and long GC pauses. To test whether large packets get through, run ping -M do -s 1472. If only small packets get through, correct the MTU of the network.";
     },
   },
   "follower-returns": {
     what: ({ sids, follower, count }) =>
       `S${follower} joined leader S${sids[0]} ${count} times, and disconnected each time.`,
-    effect: ({ follower }) => `Each time, S${follower} is unavailable until synchronization is complete.`,
+    effect: ({ follower }) =>
+      `After each disconnection, S${follower} is unavailable until it has synchronized with the leader again.`,
     fix: ({ sids, follower, reason }) =>
       reason === undefined
         ? `Run diagnose again with the log of S${follower}. That log should show why S${follower} exits or disconnects.`
@@ -144,23 +145,25 @@ export const messages: Messages<
   "follower-silent": {
     what: ({ sids, followers, hosts, ended, late, loading, mutual }) => {
       const whom = lostFollowers(followers, hosts);
-      if (loading) return `Leader S${sids[0]} dropped ${whom}: synchronization did not finish within initLimit ticks.`;
-      if (mutual) return `Leader S${sids[0]} and ${whom} received nothing from each other for syncLimit ticks.`;
+      if (loading)
+        return `Leader S${sids[0]} dropped ${whom}: synchronization did not finish within the initLimit timeout.`;
+      if (mutual)
+        return `Leader S${sids[0]} received nothing from ${whom} within the syncLimit timeout. Nothing arrived in the opposite direction either.`;
       if (ended) return `Leader S${sids[0]} lost its connections to ${whom}.`;
       return late
-        ? `Leader S${sids[0]} dropped ${whom}: a write was not acknowledged within syncLimit ticks.`
-        : `Leader S${sids[0]} received nothing from ${whom} for syncLimit ticks.`;
+        ? `Leader S${sids[0]} dropped ${whom}: a write was not acknowledged within the syncLimit timeout.`
+        : `Leader S${sids[0]} received nothing from ${whom} within the syncLimit timeout.`;
     },
     effect: ({ followers, hosts }) =>
       `${followers.length + hosts.length > 1 ? "Those followers" : "That follower"} must reconnect and synchronize again.`,
     fix: ({ sids, followers, hosts, loading, mutual }) => {
       const whom = lostFollowers(followers, hosts, "that follower");
       if (loading)
-        return `Raise initLimit in zoo.cfg on all servers. Synchronization takes longer with a large snapshot, a slow network or a slow disk. Restart S${sids[0]}, then the other servers, ${oneAtATime}.`;
+        return `Raise initLimit in zoo.cfg on all servers. Synchronization takes longer with a large snapshot, a slow network or a slow disk. Restart the servers ${oneAtATime}. Begin with S${sids[0]}.`;
       if (mutual)
-        return `Check the network between S${sids[0]} and ${whom} for packet loss, or a firewall or VPN that drops connections. You can also raise syncLimit.`;
+        return `Check the network from S${sids[0]} to ${whom}. Look for packet loss, and for a firewall or VPN that drops connections. You can also raise syncLimit.`;
       return followers.length + hosts.length > 1
-        ? `First check the network between S${sids[0]} and ${whom}. Disconnections at regular intervals suggest that a network policy, firewall or NAT drops open connections. Then check whether S${sids[0]} had GC pauses, or the followers were restarted.`
+        ? `First check the network from S${sids[0]} to ${whom}. Disconnections at regular intervals suggest that a network policy, firewall or NAT drops open connections. Then check whether S${sids[0]} had GC pauses, or the followers were restarted.`
         : `Check ${whom} for long pauses (GC, a stopped process), a slow disk or network problems. You can also raise syncLimit.`;
     },
   },
@@ -168,32 +171,32 @@ export const messages: Messages<
     what: ({ sids, leader, times: count, together }) =>
       `${servers(sids)} lost the connection to ${leaderName(leader)} ${count} times${together ? ". They always lost the connection at the same moment, so the leader itself probably failed" : ""}.`,
     effect: () =>
-      "Each time, no client is served until a new leader is elected. These logs contain only warnings, so they do not show the new leader.",
+      "Each time the leader is lost, no client is served until a new leader is elected. These logs contain only warnings, so they do not show the new leader.",
     fix: ({ leader, together }) =>
       `Check whether ${leaderName(leader)} exited or was restarted at those times. ${together ? "Provide the leader's log, including the log from before its restart (kubectl logs --previous POD, and kubectl describe pod)" : "Set the log level to INFO to see the elections"}.`,
   },
   "leader-silent": {
     what: ({ sids, leader, alone: isAlone }) =>
       isAlone
-        ? `Leader S${leader} lost all its followers at once: ${servers(sids)} received nothing from S${leader} for syncLimit ticks.`
-        : `${Servers(sids)} received nothing from ${leaderName(leader)} for syncLimit ticks.`,
+        ? `Leader S${leader} lost all its followers at once: ${servers(sids)} received nothing from S${leader} within the syncLimit timeout.`
+        : `${Servers(sids)} received nothing from ${leaderName(leader)} within the syncLimit timeout.`,
     effect: ({ sids, observed }) =>
       observed
         ? "The observers serve no clients until they reconnect. The other servers are not affected."
         : `${verb(sids, "The follower disconnects and starts", "The followers disconnect and start")} a new election.`,
     fix: ({ leader, ticks }) =>
-      `Check ${leaderName(leader)} for long pauses (GC, a stopped process), a slow disk or network problems. You can also raise syncLimit${ticks === undefined ? "" : `, which is ${ticks}. The usual value is 5, or more between distant sites`}.`,
+      `Check ${leaderName(leader)} for long pauses (GC, a stopped process), a slow disk or network problems. You can also raise syncLimit${ticks === undefined ? "" : `, which is currently ${ticks}. The usual value is 5, and distant sites need more`}.`,
   },
   "never-synchronised": {
     what: ({ sids, synced, count, deserted, late }) => {
       if (deserted)
         return `${first(sids)} was elected leader, but ${late.length === 0 ? "no server" : `only ${servers(late)}`} connected as a follower. At the end of the election, ${servers(deserted.by)} voted for S${deserted.to} instead.`;
       const known = syncedText(synced);
-      return `${first(sids)} was elected${count === 1 ? "" : ` ${count} times`}, but too few followers synchronized within initLimit ticks${known === "" ? "" : `: ${known}`}.`;
+      return `${first(sids)} was elected${count === 1 ? "" : ` ${count} times`}, but too few followers synchronized within the initLimit timeout${known === "" ? "" : `: ${known}`}.`;
     },
     effect: (finding) =>
       finding.deserted
-        ? `No client is served until S${finding.sids[0]} steps down after initLimit ticks. Then a new election begins${neededText(finding)}.`
+        ? `S${finding.sids[0]} steps down when the initLimit timeout expires, and a new election begins. Until then, no client is served${neededText(finding)}.`
         : `S${finding.sids[0]} steps down, and a new election begins${neededText(finding)}.`,
     fix: ({ sids, deaf, late, deserted }) =>
       deserted
@@ -213,7 +216,7 @@ export const messages: Messages<
       `S${finding.sids[0]} steps down, and no client is served until a new leader is elected${neededText(finding)}.`,
     fix: ({ late }) =>
       late
-        ? "The followers did not acknowledge writes within syncLimit ticks. Check the followers' disks and the network."
+        ? "The followers did not acknowledge writes within the syncLimit timeout. Check the followers' disks and the network."
         : "Check the followers' logs to see why they disconnected. Possible reasons are a shutdown, long GC pauses, network problems, or a syncLimit that is too small.",
   },
 };

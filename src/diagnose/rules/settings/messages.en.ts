@@ -30,7 +30,7 @@ function describeRefusal({ problem, key, value, other }: FindingOf<"refused-sett
     case "needs":
       return key.endsWith("Address")
         ? [`${key} is set, but ${other} is not.`, `Set ${other}, or remove ${key}.`]
-        : [`${key} is true, but ${other} is not true.`, `Set ${other}=true, or set ${key}=false.`];
+        : [`${key}=true requires ${other}=true, which is not set.`, `Set ${other}=true, or set ${key}=false.`];
     case "session-timeouts":
       return [
         `The minimum session timeout (${value} ms) is above the maximum (${other} ms).`,
@@ -58,7 +58,10 @@ function describeRefusal({ problem, key, value, other }: FindingOf<"refused-sett
         "The server does not start unless its JVM has the option -Dzookeeper.multiAddress.enabled=true.",
       ];
     case "group-twice":
-      return [`S${value} is listed more than once in the groups.`, `List S${value} in exactly one group.N line.`];
+      return [
+        `S${value} is listed more than once in the group.N lines.`,
+        `List S${value} in exactly one group.N line.`,
+      ];
     case "group-member":
       return [`${key} contains ${value}, which is not the id of a voting server.`, `Remove ${value} from ${key}.`];
     case "no-data-dir":
@@ -104,12 +107,12 @@ export const messages: Messages<
     what: ({ id, times }) => `server.${id} is defined ${times === 2 ? "twice" : `${spellOutCount(times)} times`}.`,
     effect: ({ times, alone }) =>
       alone
-        ? "ZooKeeper uses only the last of these lines. With a single server in the list, each server runs standalone and keeps its own data."
-        : `ZooKeeper uses only the last of these lines, so the other ${times === 2 ? "server is" : "servers are"} not in the ensemble.`,
+        ? "ZooKeeper uses only the last of the duplicate lines. The server list then has only one entry, so each server runs standalone and keeps its own data."
+        : `ZooKeeper uses only the last of the duplicate lines, so the ${times === 2 ? "server in the earlier line is" : "servers in the earlier lines are"} not in the ensemble.`,
     fix: ({ id, times, free, alone }) => {
       const correction =
         free !== undefined
-          ? `On all servers, change the ${free > id ? "second" : "first"} of these lines to server.${free}. On the host in that line, write ${free} into the myid file.`
+          ? `On all servers, change the ${free > id ? "second" : "first"} of the duplicate lines to server.${free}. On the host that the changed line names, write ${free} into the myid file.`
           : `Give each server its own id (server.1, server.2${times > 2 ? ", server.3" : ""}, …), and use the same lines on all servers. Write each server's id into its myid file.`;
       return alone ? joinIfUsed(correction) : correction;
     },
@@ -124,7 +127,7 @@ export const messages: Messages<
     what: ({ key, ticks, ms, keys }) =>
       `${list(keys)} ${pluralForm(keys, "is", "are")} measured in ticks, not in milliseconds: ${key}=${ticks} means ${duration(ms)}.`,
     effect: () =>
-      "If a server hangs or stops responding, the other servers may wait until this long limit expires before they react.",
+      "If a server hangs or stops responding, the other servers may not react until this very long timeout expires.",
     fix: ({ keys }) =>
       `Set ${list(keys.map((key) => `${key}=${usualValues[key]}`))} on all servers. A large data set may need a higher initLimit.`,
   },
@@ -136,8 +139,8 @@ export const messages: Messages<
   "misread-key": {
     what: ({ key, keys, read }) =>
       keys.length > 1
-        ? `ZooKeeper does not recognize ${list(keys)} as written. The first key is read as "${read}".`
-        : `ZooKeeper reads ${key} as "${read}", which is not a known setting.`,
+        ? `ZooKeeper does not recognize the keys ${list(keys)} as they are written. For example, ZooKeeper reads ${key} as "${read}".`
+        : `ZooKeeper reads the key ${key} as "${read}", and does not know a setting with that name.`,
     effect: ({ keys }) =>
       keys.every((key) => /^server\./.test(key))
         ? `The server ignores ${list(keys)}, so it calculates the quorum from an incomplete member list.`
@@ -155,9 +158,9 @@ export const messages: Messages<
         return comment
           ? `ZooKeeper reads the comments after ${list(keys)} as part of the values.`
           : `ZooKeeper cannot use the values of ${list(keys)} as written. For example, ${key} is "${read}".`;
-      if (want === "number") return `ZooKeeper reads ${key} as "${read}", which is not a number.`;
-      if (want === "switch") return `ZooKeeper reads ${key} as "${read}", which is not true or false.`;
-      return `ZooKeeper reads ${key} as "${read}".`;
+      if (want === "number") return `ZooKeeper reads the value of ${key} as "${read}", which is not a number.`;
+      if (want === "switch") return `ZooKeeper reads the value of ${key} as "${read}", which is not true or false.`;
+      return `ZooKeeper reads the value of ${key} as "${read}".`;
     },
     effect: ({ want, readAsFalse, keys }) =>
       readAsFalse
@@ -193,7 +196,7 @@ export const messages: Messages<
     effect: ({ severity, timeoutMs, otherTickMs }) =>
       severity === "error"
         ? `A follower with the shorter tickTime waits only ${timeoutMs} ms for a ping from the leader. A leader with the longer tickTime sends a ping only every ${otherTickMs / 2} ms. The follower therefore keeps disconnecting.`
-        : "The servers use different timeouts. Their default minimum and maximum session timeouts also differ.",
+        : "The servers use different timeouts, because timeouts are measured in ticks. The default limits for session timeouts also differ between the servers.",
     fix: ({ otherTickMs }) => `Use the same tickTime on all servers, such as tickTime=${otherTickMs}.`,
   },
   "setting-missing": {

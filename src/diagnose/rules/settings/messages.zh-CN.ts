@@ -122,7 +122,7 @@ export const messages: Messages<
   },
   "long-limit": {
     what: ({ key, ticks, ms, keys }) => `${list(keys)} 的单位是 tick，不是毫秒：${key}=${ticks} 就是 ${duration(ms)}。`,
-    effect: () => "如果某台服务器卡住或不再响应，其他服务器可能要等这么久才会处理。",
+    effect: () => "如果某台服务器卡住或不再响应，其他服务器可能要等到这个很长的超时到期才会处理。",
     fix: ({ keys }) =>
       `在所有服务器上设置 ${list(keys.map((key) => `${key}=${usualValues[key]}`))}；数据量很大时，可能需要更大的 initLimit。`,
   },

@@ -48,7 +48,7 @@ function describeChange({ unread, listed, image }: StandAlone): string {
   if (image?.list)
     return `Give each container its own ${image.id} (1, 2, …), and give all containers the same ${image.list}${hosts.length > 0 ? `: ${formatImageServerList(image.id, hosts)}` : ""}.`;
   const lines = list(hosts.map((host, at) => `server.${at + 1}=${host}:2888:3888`)) || "the same server.N lines";
-  return `Write ${lines} into zoo.cfg on every server (zkServer.sh prints the path after "Using config"), with initLimit=10 and syncLimit=5 if these are not set. Write each server's own number into the myid file in its dataDir.`;
+  return `Write ${lines} into zoo.cfg on every server (zkServer.sh prints the path after "Using config"). Add initLimit=10 and syncLimit=5 if these settings are missing. Write each server's own number into the myid file in its dataDir.`;
 }
 
 const standAlone: Messages["stand-alone"] = {
@@ -83,11 +83,11 @@ const standAlone: Messages["stand-alone"] = {
 
 const settingFixes: Readonly<Record<SettingProblem, string>> = {
   "client-port":
-    "Versions before 3.5 do not accept a client port at the end of a server line. Remove ;2181 and set clientPort, or upgrade.",
+    "Versions before 3.5 do not accept a client port at the end of a server line. Remove ;2181 from the server lines and set clientPort instead, or upgrade to 3.5 or later.",
   "no-file":
     "Create the file (for example, run cp zoo_sample.cfg zoo.cfg in conf), or start the server with the path of an existing file. In a container, check whether a folder or an old volume is mounted over conf. Such a mount hides the image's files. Remove that mount, or put the file into the mounted folder.",
   template:
-    "A template variable was not substituted. Look for the reason in the preceding log lines, and correct zoo.cfg.",
+    "A template variable in zoo.cfg was not replaced with its value. Look for the reason in the preceding log lines, and correct zoo.cfg.",
   port: "Remove whatever follows the port number in the line that the error names. Even a trailing space causes this error.",
   line: "Write one server.N=host:2888:3888 line per server. Use the same lines on all servers.",
   number:
@@ -139,15 +139,15 @@ const cannotBind: Messages["cannot-bind"] = {
     if (loner) return `${first(sids)} cannot listen on its client port: a standalone server holds that port.`;
     if (swapped)
       return sids.length === 1
-        ? `${first(sids)} has the id of another server. The address for that id is not a local address, so the server cannot listen on that address.`
-        : `${Servers(sids)} have the ids of other servers. The addresses for those ids are not local addresses, so the servers cannot listen on those addresses.`;
+        ? `${first(sids)} has the id of another server. The server cannot listen on the address that is configured for that id, because the address does not belong to the server's host.`
+        : `${Servers(sids)} have the ids of other servers. A server cannot listen on the address that is configured for a wrong id, because the address does not belong to the server's host.`;
     if (why === "foreign" && sids.length > 1)
       return `${Servers(sids)} cannot listen on their ${portPurposes[port]}s: the addresses in their server lines${address === "" ? "" : `, such as ${address},`} are not local addresses.`;
     if (why === "unresolved")
       return `${Servers(sids)} cannot open ${verb(sids, "its", "their")} ${portPurposes[port]}: ${verb(sids, "its", "their")} own host name did not resolve at startup.`;
     const reason = {
       "in-use": holder === undefined ? ": the port is in use" : `: ${holder} holds the port`,
-      foreign: ": that is not a local address",
+      foreign: ": that address does not belong to the host",
       denied: ": permission is denied",
       family: ": the JVM and the address differ in IP version (IPv4 or IPv6)",
       other: "",
@@ -157,7 +157,7 @@ const cannotBind: Messages["cannot-bind"] = {
       : `${first(sids)} cannot listen on its ${portPurposes[port]}${address === "" ? "" : ` ${address}`}${reason}.`;
   },
   effect: ({ port, sids, serves }) => {
-    if (serves) return "The second process exits. The first process keeps running.";
+    if (serves) return "The newly started process exits. The server that was already running keeps running.";
     if (port === "election") return `${subject(sids)} cannot take part in elections, and may exit.`;
     if (port !== "quorum") return doesNotStart;
     return `${subject(sids)} can be elected leader, but no follower can connect. Another election then starts.`;
@@ -184,21 +184,21 @@ const cannotBind: Messages["cannot-bind"] = {
         ],
       )}`;
     if (why === "foreign" && sids.length > 1)
-      return "In containers or behind NAT, set quorumListenOnAllIPs=true. If the addresses in the server lines are the hosts' real addresses, the myid files are mixed up. Each myid file must contain the number N from the server.N line of its own host.";
+      return "In containers or behind NAT, set quorumListenOnAllIPs=true. If the addresses in the server lines are the hosts' real addresses, the myid files contain the wrong ids. On each host, myid must contain the number N of that host's server.N line.";
     if (why === "unresolved")
-      return `A server resolves its own name only at startup. Once the ${verb(sids, "name resolves", "names resolve")}, ${restart(sids)}. To prevent this problem, set quorumListenOnAllIPs=true, or upgrade to 3.8.4, 3.9.2 or later.${isPodHost(address) ? " If the name never resolves, check whether the Kubernetes cluster uses another domain. The search line in /etc/resolv.conf of any pod shows the domain. If the domain differs, set clusterDomain for ZooKeeper too. In a parent Helm chart, that setting is zookeeper.clusterDomain." : ""}`;
+      return `A server resolves its own name only at startup. Once the ${verb(sids, "name resolves", "names resolve")}, ${restart(sids)}. To prevent this problem, set quorumListenOnAllIPs=true, or upgrade to 3.8.4, 3.9.2 or later.${isPodHost(address) ? " If the name never resolves, check whether the Kubernetes cluster uses another domain. The search line in /etc/resolv.conf of any pod shows the domain. If the domain differs, set clusterDomain for ZooKeeper too. If ZooKeeper is part of another Helm chart, the setting is zookeeper.clusterDomain." : ""}`;
     if (why === "family")
       return "Remove -Djava.net.preferIPv4Stack=true from the JVM options, or use IPv4 names or addresses in the server lines.";
     if (why === "denied" && privilegedPortOf(address) !== undefined)
       return `Only root may use ports below 1024. Set ${portSettings[port]} in zoo.cfg, or choose any other port from 1024 up. Then start ${name} again.`;
     if (why === "denied")
-      return "Use another port, or allow ZooKeeper to use this port. Only root may use ports below 1024. SELinux may deny other ports: check with ausearch -m avc -ts recent, and allow the port with semanage port. Windows reserves some ports, which netsh interface ipv4 show excludedportrange protocol=tcp lists.";
+      return "Use another port, or allow ZooKeeper to use this port. Only root may use ports below 1024. SELinux may deny other ports: check with ausearch -m avc -ts recent, and allow the port with semanage port. Windows reserves some ports. To list the reserved ports, run netsh interface ipv4 show excludedportrange protocol=tcp.";
     if (port === "admin")
       return "Set admin.serverPort in zoo.cfg to a different port (the default is 8080), or set admin.enableServer=false.";
     if (port === "metrics") return "Set metricsProvider.httpPort in zoo.cfg to a different port (the default is 7000).";
     if (port === "client")
       return numberSteps([
-        "Find the process that uses the port (ss -ltnp). It may be a ZooKeeper server that is already running. HBase also starts its own ZooKeeper, which jps lists as HQuorumPeer. To prevent that, set HBASE_MANAGES_ZK=false.",
+        "Find the process that uses the port (ss -ltnp). It may be a ZooKeeper server that is already running. HBase also starts its own ZooKeeper, which jps lists as HQuorumPeer. To stop HBase from starting ZooKeeper, set HBASE_MANAGES_ZK=false.",
         "Stop that process, or set clientPort to a different port.",
         `Start ${name} again.`,
       ]);
@@ -240,7 +240,7 @@ export const messages: Messages<
     what: ({ sids, file }) => `${first(sids)} reads its server lines from ${file}, which is empty.`,
     effect: () => "The server has no member list, and does not start.",
     fix: ({ sids }) =>
-      `Copy the dynamic file from a server that is serving clients, then start ${nameServers(sids)} again.`,
+      `Copy the dynamic configuration file from a server that is serving clients, then start ${nameServers(sids)} again.`,
   },
   "invalid-config": {
     what: ({ sids, reason, problem }) =>
@@ -283,7 +283,7 @@ export const messages: Messages<
         ? "Check the output of echo %JAVA_HOME%. JAVA_HOME must be the path of a JDK. The path must have no quotes, and must not end with a space or with \\bin. Open a new terminal window after you change JAVA_HOME."
         : why === "unknown"
           ? `Change to the script's folder (bin, or bin\\windows for Kafka), and run .\\${script}.`
-          : `Add the action to the command: ${call}.`,
+          : `Add the missing argument to the command: ${call}.`,
   },
   "stand-alone": standAlone,
   "start-unfinished": {

@@ -47,7 +47,7 @@ export const messages: Messages<
           if (mute) return `${who} is the leader, and does not serve clients (leaderServes=no)`;
           return `${who} ${mode === "follower" && leader !== null ? `follows S${leader}` : (roles[mode] ?? mode)}${zxid === null ? "" : ` (zxid ${zxid})`}`;
         });
-      const run = `${list(alive)} ${pluralForm(alive, "is", "are")} running (imok), but that answer does not show whether there is a leader`;
+      const run = `${list(alive)} ${pluralForm(alive, "is", "are")} running (the reply is "imok"), but that reply does not show whether there is a leader`;
       const parts = [...(told.length > 0 ? [list(told)] : []), ...(alive.length > 0 ? [run] : [])];
       return `According to the status output, ${parts.join("; ")}.`;
     },
@@ -64,7 +64,7 @@ export const messages: Messages<
     fix: ({ commands, variable }) =>
       variable
         ? `Set ${formatWhitelistSetting(variable, commands)} ${variable === helmWhitelistKey ? "in the chart's values, and run helm upgrade" : "in the environment of each server. Then recreate the containers one at a time, keeping their data volumes (docker compose up -d SERVICE, kubectl apply)"}.`
-        : `Add ${list(commands)} to 4lw.commands.whitelist in the zoo.cfg of each server, and restart the servers ${oneAtATime}. Or use ${commands.includes("srvr") ? "" : "srvr, which is always allowed, or "}the AdminServer.`,
+        : `Add ${list(commands)} to 4lw.commands.whitelist in the zoo.cfg of each server, and restart the servers ${oneAtATime}. Or use the AdminServer.${commands.includes("srvr") ? "" : " You can also use the srvr command, which is always allowed."}`,
   },
   "commands-closed": {
     what: ({ allowed }) =>
@@ -76,7 +76,7 @@ export const messages: Messages<
   "followers-missing": {
     what: ({ sids, host, synced, voters }) => {
       const who = sids.length > 0 ? `Leader ${servers(sids)}` : host === "" ? "The leader" : `Leader ${host}`;
-      return `${who} has ${plural(synced, "synchronized follower")}, instead of ${voters - 1}.`;
+      return `${who} has ${plural(synced, "synchronized follower")}, but should have ${voters - 1}.`;
     },
     effect: ({ synced, voters }) => {
       const spare = synced + 1 - (Math.floor(voters / 2) + 1);
@@ -89,7 +89,7 @@ export const messages: Messages<
   },
   "no-answer": {
     what: ({ sids, hosts, ports, left }) =>
-      `${left ? `No quorum: only ${left.sids.length} of ${left.of} servers ${pluralForm(left.sids, "is", "are")} running, and ${left.need} are needed. ` : ""}There is no response on ${ports.length === 0 ? "the client port" : `${pluralForm(ports, "port", "ports")} ${list(ports.map(String))}`} of ${sids.length > 0 ? servers(sids) : hosts.length > 0 ? list(hosts) : "a server"}.`,
+      `${left ? `No quorum: only ${left.sids.length} of ${left.of} servers ${pluralForm(left.sids, "is", "are")} running, but a quorum needs ${left.need}. ` : ""}There is no response on ${ports.length === 0 ? "the client port" : `${pluralForm(ports, "port", "ports")} ${list(ports.map(String))}`} of ${sids.length > 0 ? servers(sids) : hosts.length > 0 ? list(hosts) : "a server"}.`,
     effect: ({ sids, left }) =>
       left
         ? `There is no leader, so ${servers(left.sids)} cannot serve clients.`
@@ -99,7 +99,7 @@ export const messages: Messages<
         ? noRouteHint(sids)
         : left
           ? `Start ${servers(sids)}. If a server exits immediately, look for the reason at the end of its log. Do not change the server lines, because the stopped servers may have newer data than the running servers.`
-          : "On that host, check that ZooKeeper is running. Check which ports are set in zoo.cfg. Then read the end of the server's log.",
+          : "On the host that does not respond, check that ZooKeeper is running. Check which ports are set in zoo.cfg. Then read the end of the server's log.",
   },
   "not-ready": {
     what: ({ sids, hosts }) => {
@@ -125,7 +125,7 @@ export const messages: Messages<
       first
         ? notServingFix(nameServers(sids), restartedAt)
         : isUp
-          ? `Check the log of ${nameServers(sids)}. A server reports that it is not serving while it has no leader or is still starting. A leader with leaderServes=no reports the same.`
+          ? `Check the log of ${nameServers(sids)}. A server reports that it is not serving while it has no leader or is still starting. A leader with leaderServes=no also reports that it is not serving.`
           : numberSteps([
               `On ${nameServers(sids)}, check whether jps lists QuorumPeerMain.`,
               "If jps lists QuorumPeerMain, the server probably has no leader. Check that more than half of the servers are running and can reach each other.",
@@ -139,11 +139,11 @@ export const messages: Messages<
         : `A program connects to the ${list(ports)} ${pluralForm(ports, "port", "ports")} of ${servers(sids)} and disconnects without sending data. The program is probably a health check, a load balancer, a monitoring tool or a port scanner.`,
     effect: ({ sids, ports }) =>
       ports.includes("client")
-        ? "Each of these connections hangs, so a health check on the client port fails until there is a leader."
+        ? "Each client connection hangs, so a health check on the client port fails until there is a leader."
         : `The server logs an exception for each connection. Elections and clients are not affected.${ports.includes("quorum") ? ` Only a leader listens on the quorum port, so ${servers(sids)} was the leader at that time.` : ""}`,
     fix: ({ ports }) =>
       ports.includes("client")
-        ? "This is probably ZOOKEEPER-3988, a bug of the Netty server in 3.6.0 to 3.6.3 and 3.7.0. Upgrade to 3.6.4, 3.7.1 or later. If clients do not use TLS, you can instead set serverCnxnFactory=org.apache.zookeeper.server.NIOServerCnxnFactory."
+        ? "This is probably ZOOKEEPER-3988, a bug in ZooKeeper's Netty connection handling. The bug affects versions 3.6.0 to 3.6.3 and 3.7.0. Upgrade to 3.6.4, 3.7.1 or later. If clients do not use TLS, you can instead set serverCnxnFactory=org.apache.zookeeper.server.NIOServerCnxnFactory."
         : "No action is needed. To keep the logs quiet, point the load balancer only at the client port, not at 2888 or 3888. From 3.5, a health check can use the AdminServer: http://HOST:8080/commands/ruok.",
   },
 };

@@ -11,6 +11,7 @@ import {
   servedAfterRestart,
   serversAndHosts,
   timeOf,
+  verb,
 } from "../../shared-messages/en/common-phrases.ts";
 import {
   freeDiskSpace,
@@ -27,7 +28,7 @@ import { numberSteps } from "../../shared-messages/language-independent/data-rec
 import type { Messages } from "../../shared-messages/message-catalog-type.ts";
 
 const databaseProblems: Record<DatabaseProblem, string> = {
-  "current-epoch": "the epoch in its currentEpoch file is older than the data",
+  "current-epoch": "the epoch in its currentEpoch file is older than the epoch of its last transaction",
   "accepted-epoch": "the epoch in its acceptedEpoch file is older than the epoch in its currentEpoch file",
   "no-snapshot": "there are transaction logs but no snapshot",
   "cut-short": "a data file is empty, truncated or damaged (a full disk can cause this)",
@@ -55,7 +56,7 @@ const standaloneDatabaseFix = (sids: readonly number[], problem: DatabaseProblem
 };
 
 const trustEmptySnapshotFix = (sids: readonly number[]) =>
-  `If ${nameServers(sids)} was upgraded from 3.4, set snapshot.trust.empty=true (available from 3.5.6). Then start ${nameServers(sids)}, and skip the steps below. Keep that setting until version-2 has a snapshot.* file. In releases before 3.5.10, 3.6.4 and 3.7.0, a follower does not always write a snapshot at startup.`;
+  `If ${nameServers(sids)} ${verb(sids, "was", "were")} upgraded from 3.4, set snapshot.trust.empty=true (available from 3.5.6). Then start ${nameServers(sids)}, and skip the steps below. Keep the setting until the version-2 folder has a snapshot.* file. One start may not be enough: in releases before 3.5.10, 3.6.4 and 3.7.0, a follower does not always write a snapshot at startup.`;
 
 const diskProblems: Record<Exclude<DiskProblem, "broken">, string> = {
   full: "its disk is full",
@@ -111,7 +112,7 @@ export const messages: Messages<"database" | "disk-failed" | "disk-full" | "no-d
           : `${first(sids)} cannot load its data: ${databaseProblems[problem]}${quotesException.has(problem) && reason !== "" ? ` (${reason})` : ""}.`,
       effect: ({ problem }) =>
         problem === "epoch-large"
-          ? "The server starts, but the next epoch number is too large for a zxid. If this server helps to elect a leader, no server can follow the elected leader."
+          ? "The server starts, but its next epoch number does not fit into a zxid. If this server is in the quorum that elects a leader, no server can follow that leader."
           : "The server does not start.",
       fix: ({ sids, problem, leader, empty, alone }) => {
         const name = nameServers(sids);
@@ -124,7 +125,7 @@ export const messages: Messages<"database" | "disk-failed" | "disk-full" | "no-d
         if (leader !== undefined) return `S${leader} is the leader. ${resyncFromLeader(sids)}`;
         if (alone) return standaloneDatabaseFix(sids, problem);
         if (problem === "no-snapshot")
-          return `${trustEmptySnapshotFix(sids)} Continue only if ${name} was not upgraded. ${resyncFromLeader(sids)}`;
+          return `${trustEmptySnapshotFix(sids)} Follow the steps below only if ${name} ${verb(sids, "was", "were")} not upgraded. ${resyncFromLeader(sids)}`;
         return problem === "cut-short"
           ? `If a log.* file of ${name} has 0 bytes, use procedure A. Otherwise use procedure B.\nA: ${removeEmptyLogs(sids)}\nB: ${resyncFromLeader(sids)}`
           : resyncFromLeader(sids);
@@ -137,7 +138,7 @@ export const messages: Messages<"database" | "disk-failed" | "disk-full" | "no-d
       },
       effect: ({ severity, runs }) =>
         runs
-          ? "The server either cannot keep its role as leader or follower, or cannot acknowledge writes."
+          ? "The server loses its role as leader or follower, or it cannot acknowledge writes."
           : severity === "warning"
             ? servedAfterRestart
             : "The server serves no clients, and does not count towards a quorum.",
@@ -145,21 +146,22 @@ export const messages: Messages<"database" | "disk-failed" | "disk-full" | "no-d
     },
     "disk-full": {
       what: ({ sids, hosts, mounts }) =>
-        `The ${pluralForm(mounts, "disk", "disks")} ${list(mounts)} of ${serversAndHosts(sids, hosts)} ${pluralForm(mounts, "is", "are")} full.`,
+        `On ${serversAndHosts(sids, hosts)}, the ${pluralForm(mounts, "disk", "disks")} mounted at ${list(mounts)} ${pluralForm(mounts, "is", "are")} full.`,
       effect: () => "A server that writes its data to a full disk exits, and cannot start again.",
       fix: ({ sids, hosts }) => freeDiskSpace(sids, hosts),
     },
     "no-database": {
       what: ({ sids }) =>
         `${Servers(sids)} cannot vote: ${pluralForm(sids, "its database is", "their databases are")} empty, and db.autocreate=false forbids voting without data.`,
-      effect: () => "Without these votes no leader is elected, although the servers can reach each other.",
+      effect: () =>
+        "No leader can be elected without the votes of the servers that have no data, although the servers can reach each other.",
       fix: () =>
         `If the servers should have data, do not initialize anything. Check that dataDir is the right folder, and that its disk is mounted. Follow these steps only for a new ensemble:${initializeEnsemble()}`,
     },
     "slow-disk": {
       what: ({ sids, longestMs, count, lost }) =>
         `The ${pluralForm(sids, "disk", "disks")} of ${servers(sids)} ${pluralForm(sids, "is", "are")} slow: writing the transaction log took ${pluralForm(count, "", "up to ")}${duration(longestMs)}${lost ? `, and leader S${lost.leader} lost its followers at ${timeOf(lost.at)}` : ""}.`,
-      effect: () => "Writes are slow. If a write takes longer than syncLimit ticks, followers disconnect.",
+      effect: () => "Writes are slow. If a write takes longer than the syncLimit timeout, followers disconnect.",
       fix: () => "Put dataLogDir on a dedicated disk, and check which other processes write to the current disk.",
     },
     standstill: {
@@ -170,8 +172,8 @@ export const messages: Messages<"database" | "disk-failed" | "disk-full" | "no-d
       },
       effect: ({ left }) =>
         left
-          ? "The server neither voted nor served clients during that time. If the other servers needed its vote, they had no quorum."
-          : "The server may be unavailable for a similar time after each restart or leader change.",
+          ? "While it was stalled, the server neither voted nor served clients. If the other servers needed this server's vote, they had no quorum."
+          : "After each restart or leader change, the server may again be unavailable while it reads or writes its data.",
       fix: ({ sids }) =>
         `Check the disk (iostat -x), memory, swap and GC pauses of ${nameServers(sids)} at that time. To make the data load faster, lower snapCount, and keep fewer or smaller znodes. The mntr command shows the number of znodes (zk_znode_count) and their size (zk_approximate_data_size).`,
     },

@@ -26,7 +26,7 @@ import {
 } from "../../shared-messages/zh-CN/data-recovery-procedures.ts";
 
 const databaseProblems: Record<DatabaseProblem, string> = {
-  "current-epoch": "currentEpoch 文件比数据旧",
+  "current-epoch": "currentEpoch 文件中的 epoch 小于最后一个事务的 epoch",
   "accepted-epoch": "acceptedEpoch 文件比 currentEpoch 旧",
   "no-snapshot": "有事务日志却没有快照",
   "cut-short": "有文件是空的、不完整或已损坏，磁盘写满可能导致这种情况",
@@ -152,7 +152,7 @@ export const messages: Messages<"database" | "disk-failed" | "disk-full" | "no-d
       effect: ({ left }) =>
         left
           ? "这段时间该服务器既不投票，也不提供服务。如果其他服务器需要这一票，就无法过半。"
-          : "每次启动或更换 Leader，该服务器都可能有这么长时间不可用。",
+          : "每次重启或更换 Leader 后，该服务器都可能因读写数据而再次不可用。",
       fix: ({ sids }) =>
         `查看${nameServers(sids)}在那段时间的磁盘（iostat -x）、内存和 swap，以及停顿（GC）。减少要读的数据：调小 snapCount，减少或缩小 znode（mntr 中的 zk_znode_count、zk_approximate_data_size）。`,
     },

@@ -30,7 +30,7 @@ export const messages: Messages<
   groupless: {
     what: ({ ids, weightsOnly }) =>
       weightsOnly
-        ? "The configuration has weights, but no groups."
+        ? "The configuration has weight.N lines, but no group.N lines."
         : `The configuration has groups, but ${servers(ids)} ${pluralForm(ids, "is", "are")} in none of them.`,
     effect: () =>
       "The server does not start. With groups or weights, every voting server must be in exactly one group.",
@@ -47,16 +47,16 @@ export const messages: Messages<
   "observer-votes": {
     what: ({ sids }) => `${first(sids)} has peerType=observer, but its server line lacks :observer.`,
     effect: () => "The server line takes precedence over peerType, so the server votes and counts towards the quorum.",
-    fix: () => "On all servers, add :observer after the election port in that server line.",
+    fix: () => "In the zoo.cfg of all servers, add :observer after the election port in the observer's server line.",
   },
   "port-collision": {
     what: ({ host, port, uses: all, lines }) =>
       lines
         ? `${list(lines.map((id) => `server.${id}`))} ${lines.length > 1 ? "each use" : "uses"} port ${port} twice. The quorum port and the election port must differ.`
-        : `Port ${port} of ${host} is assigned ${all.length > 2 ? `${all.length} times` : "twice"}: ${list(all.map(portUseText))}.`,
+        : `Port ${port} of ${host} is assigned ${all.length > 2 ? `${all.length} times` : "twice"}: ${list(all.map((use) => `as ${portUseText(use)}`))}.`,
     effect: ({ lines }) =>
       lines
-        ? "Depending on its version, the server either does not start or cannot open both ports."
+        ? "Depending on the ZooKeeper version, the server either does not start or cannot open both ports."
         : "A port can be opened only once. A server therefore fails to start, or cannot take part in elections.",
     fix: ({ lines, port }) =>
       lines

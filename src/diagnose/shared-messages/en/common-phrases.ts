@@ -19,14 +19,14 @@ export const protocolNames: Readonly<Record<ForeignProtocol, string>> = {
 
 /** The "effect" text of a finding, for a failure that ended when the server restarted. */
 export const servedAfterRestart =
-  "The server was unavailable until it restarted, and served clients after the restart.";
+  "The server was unavailable until it restarted. After the restart, the server served clients again.";
 
 /** Returns the fix for the case that the servers in `to` receive no votes from the servers in `from`. */
 export function reconnectFix(from: readonly number[], to: readonly number[]): string {
   return numberSteps([
     `Check that ${servers(from)} can connect to ${servers(to)} on the election port (3888 by default). Also check the opposite direction.`,
     "If a firewall drops idle connections, raise the firewall's idle timeout, or set the system property zookeeper.tcpKeepAlive=true.",
-    `To replace the old connection, ${restart(from)}. You do not need to delete any data.`,
+    `To force a new connection, ${restart(from)}. You do not need to delete any data.`,
   ]);
 }
 
@@ -96,7 +96,7 @@ function quorumStateText({ without, left, support, elsewhere, leader }: QuorumSt
     return spare === 0 ? `${bareQuorum}.` : `${stillQuorum} of the ${of} groups.`;
   }
   if (spare < 0)
-    return `${have === 0 ? "No voting server is" : `Only ${servers(left)} ${pluralForm(left, "is", "are")}`} left, and a quorum needs ${need} of the ${of} voting servers. The ensemble cannot serve clients.`;
+    return `${have === 0 ? "No voting server is" : `Only ${servers(left)} ${pluralForm(left, "is", "are")}`} left, but a quorum needs ${need} of the ${of} voting servers. The ensemble cannot serve clients.`;
   if (spare === 0) return `${bareQuorum}, so the next failure stops the ensemble.`;
   return `${stillQuorum}, and can tolerate ${plural(spare, "more failure")}.`;
 }
@@ -146,7 +146,7 @@ export const noFirewallHint = (sids: readonly number[]) =>
 export const noRouteHint = (sids: readonly number[], unwalled?: true, open?: readonly number[]) =>
   unwalled
     ? noFirewallHint(sids)
-    : `Check that ${servers(sids)} ${pluralForm(sids, "is", "are")} up. If a ping gets an answer, a firewall probably blocks the connection. In that case, open the election and quorum ports: ${openPortsFix(open)}.`;
+    : `Check that ${servers(sids)} ${pluralForm(sids, "is", "are")} up. If the host answers a ping, a firewall probably blocks the connection. In that case, open the election and quorum ports: ${openPortsFix(open)}.`;
 
 /** Lists servers and hosts, as in "S1, S2 and zk3". Returns "a machine" if there are none. */
 export function serversAndHosts(sids: readonly number[], hosts: readonly string[]): string {
@@ -173,10 +173,10 @@ export const abortFixes: Readonly<Record<AbortProblem, string>> = {
   cpu: "Use an image that is built for the CPU of the host (arm64 or amd64). Choose a newer tag, or use docker pull --platform.",
   shell: "The script needs bash. Run the script directly or with bash, not with sh.",
   script:
-    "Save the script with Unix line endings (LF, not CRLF) and rebuild the image, or correct the path of the command.",
+    "Save the start script with Unix line endings (LF, not CRLF), and rebuild the image. If the line endings are right, correct the path of the start command.",
   ordinal: "Run the servers as a StatefulSet, because the server id comes from the number at the end of the pod name.",
   arguments:
-    'Pass the path of zoo.cfg as the only argument. With several arguments, ZooKeeper reads the first argument as a port. On Windows, run zkServer.cmd without arguments. Only zkServer.sh accepts the argument "start".',
+    'Pass the path of zoo.cfg as the only argument. If there are several arguments, ZooKeeper reads the first argument as a port number. On Windows, run zkServer.cmd without arguments. Only zkServer.sh accepts the argument "start".',
   running:
     "Check whether the process in the quoted line is a ZooKeeper server (ps -p PID). If not, remove zookeeper_server.pid from dataDir, and start the server again.",
   variable:
@@ -184,7 +184,7 @@ export const abortFixes: Readonly<Record<AbortProblem, string>> = {
   netty:
     "Set serverCnxnFactory=org.apache.zookeeper.server.NettyServerCnxnFactory in zoo.cfg, or remove secureClientPort from zoo.cfg.",
   program:
-    "The start script probably does not match the image: the folder in the error is missing or holds another version. Use a fixed image tag instead of latest, and pull the image again. If you start the server by hand, correct the path.",
+    "The start script probably does not match the image: the folder that the error names is missing, or contains another ZooKeeper version. Use a fixed image tag instead of latest, and pull the image again. If you start the server by hand, correct the path.",
   missing:
     "Create the folder that the error names (mkdir -p). Make the user that runs ZooKeeper the owner of that folder.",
   quotes:
@@ -195,12 +195,12 @@ export const abortFixes: Readonly<Record<AbortProblem, string>> = {
     "Correct the mount path, command, network or port that Docker names in the error, then start the container again.",
   "name-taken": `Start the existing container (docker start). If you want a new container instead:${replaceContainer()}`,
   supervisor:
-    "Correct the systemd unit. With zkServer.sh start, use Type=forking, and set PIDFile= to the file zookeeper_server.pid in dataDir. Or use Type=simple with zkServer.sh start-foreground.",
+    "Correct the systemd unit. If the unit runs zkServer.sh start, use Type=forking, and set PIDFile= to the file zookeeper_server.pid in dataDir. Or use Type=simple with zkServer.sh start-foreground.",
   "own-name": "Add the host's own name and address to /etc/hosts.",
   "large-id":
     "Give the server a smaller id, in its myid file and in the server.N lines on all servers. If you do not need TTL nodes, you can remove zookeeper.extendedTypesEnabled instead.",
   authority:
-    "The server's certificate is not signed by any CA certificate in its pod. Check in the operator's log whether the certificates are being renewed. With Strimzi, the secrets CLUSTER-cluster-ca-cert and CLUSTER-zookeeper-nodes must match.",
+    "The server's certificate is not signed by any CA certificate in its pod. Check in the log of the Kubernetes operator whether the certificates are being renewed. With Strimzi, the secrets CLUSTER-cluster-ca-cert and CLUSTER-zookeeper-nodes must match.",
   other: "Correct the problem that the quoted line names, then start the server again.",
 };
 

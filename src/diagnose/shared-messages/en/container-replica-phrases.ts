@@ -20,9 +20,9 @@ export function oneByOne({ as, name }: Scaled, { id, list: variable }: Pick<Setu
   }
   const set =
     as === "Deployment"
-      ? "Replace the Deployment with a StatefulSet, which numbers its pods, and add a headless Service. "
+      ? "Replace the Deployment with a StatefulSet, because a StatefulSet numbers its pods. Also add a headless Service. "
       : "";
-  return `${set}In the start command, derive the id from the pod name (export ${id}=$((\${HOSTNAME##*-}+1))). In ${variable}, list the pods by their names under the headless Service: ${formatImageServerList(
+  return `${set}In the start command, derive the id from the pod name (export ${id}=$((\${HOSTNAME##*-}+1))). In ${variable}, list each pod by the DNS name that the headless Service gives it: ${formatImageServerList(
     id,
     [0, 1, 2].map((at) => `${name}-${at}.SERVICE`),
   )}.`;

@@ -76,7 +76,7 @@ test("ZooKeeper's own exit codes and a container's last message are reported", a
   const { out } = await run(["diagnose", "a.txt"], {
     files: { "a.txt": "zoo1  | no secret is there\nzoo1  | \tat a.B.c(B.java:1)\nzoo1 exited with code 3\n" },
   });
-  expect(out.replace(/\s+/g, " ")).toContain("exit code 3 means an unusable dataDir");
+  expect(out.replace(/\s+/g, " ")).toContain("exit code 3 means that dataDir cannot be used");
   expect(out).toContain("no secret is there");
   expect(out).not.toContain("B.java");
 });
@@ -252,7 +252,7 @@ test("a list with one Deployment per server shows what is left of the ensemble",
     "my-zk-3-7d4fd5fb-pv42c  0/1   ImagePullBackOff   0     26h",
   );
   expect(await told(text)).toEqual(["memory [1] 177 :3", "image [3] null :5"]);
-  expect(await listed(text)).toContain("1 of the 3 servers is ready, and 2 are needed. No client is served.");
+  expect(await listed(text)).toContain("1 of the 3 servers is ready, and a quorum needs 2. No client is served.");
   // Pods that are numbered from 0 are also reported by name.
   expect(await listed(text.replace("zk-3", "zk-0"))).toContain("Server my-zk-0 was never started");
 });
@@ -260,7 +260,7 @@ test("a list with one Deployment per server shows what is left of the ensemble",
 test("ensembles in two namespaces are separated, and the commands name the pod", async () => {
   const rows = ["dev  zk-0  1/1  Running  0  9h", "dev  zk-1  1/1  Running  7  9h", "prod  zk-0  1/1  Running  0  9h"];
   const text = pods(...rows, "prod  zk-1  0/1  CrashLoopBackOff  97 (2m ago)  9h");
-  expect(await listed(text)).toMatch(/97 times.* 1 of the 2 servers in prod is ready, and both are needed/);
+  expect(await listed(text)).toMatch(/97 times.* 1 of the 2 servers in prod is ready, and a quorum needs both/);
   expect(await listed(text)).toContain("kubectl logs --previous zk-1 -n prod");
 });
 

@@ -212,7 +212,7 @@ test("several servers that cannot bind to other hosts' addresses are one finding
   );
   const { out } = await run(["diagnose", ...Object.keys(files)], { files });
   expect(out).toContain("1 problem found");
-  expect(out).toMatch(/myid\s+files\s+are\s+mixed\s+up/);
+  expect(out).toMatch(/myid\s+files\s+contain\s+the\s+wrong\s+ids/);
 });
 
 test.each([
