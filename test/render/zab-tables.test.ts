@@ -338,7 +338,6 @@ test("a trace from logs shows the server, time and method, and omits columns wit
     phase(41, 1, "broadcast", 2, 2, { zxid: "1:8" }),
   );
   const text = textOf(story, { selection: phases });
-  expect(part(text, "Discovery", "zzz")).toEqual([]);
   expect(text.slice(text.indexOf("Discovery"))).toBe(
     `${[
       "Discovery  leader S2, epoch 2",

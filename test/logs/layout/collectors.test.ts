@@ -36,7 +36,7 @@ async function traced(layout: Layout): Promise<Event[]> {
   const { code, out, err } = await run(["trace", ...Object.keys(files), "--all"], { files });
   expect({ code, err }).toEqual({
     code: 0,
-    err: expect.not.stringMatching(/in an unknown format|nothing about elections|No server/),
+    err: expect.not.stringMatching(/in an unknown format|nothing about elections|unknown which server/),
   });
   const events = out
     .trimEnd()

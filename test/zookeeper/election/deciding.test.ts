@@ -85,7 +85,7 @@ describe("after the decision", () => {
   test("a new election increments the logical clock and discards the old votes", () => {
     const { state } = take(decided.state, { kind: "look", zxid: 5n, currentEpoch: 1 });
     expect(state).toMatchObject({ peerState: "LOOKING", logicalClock: 2, proposal: vote(1, 5n, 1), round: 1 });
-    expect(state.recvset.supporters(vote(3), 1, false)).toEqual([]);
+    expect(state.recvset.supporters(vote(3), 1, "all")).toEqual([]);
     expect(state.current.vote, "it still reports its old leader to observers").toEqual(vote(3));
   });
 

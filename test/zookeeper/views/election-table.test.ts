@@ -115,7 +115,7 @@ test("the legend uses the winner's vote, and the election table explains why a b
 test("if nothing was written, no write is called newer, and the output says which server would win after a write", async () => {
   for (const command of ["simulate", "explain"]) {
     const text = (await shown(`${command} --servers 5 --start 5,4,3,2,1 --fail 5`)).replace(/\s+/g, " ");
-    expect(text).not.toMatch(/newest last write|: newer last write/);
+    expect(text).not.toMatch(/(had|has) the newest|: newer/);
     expect(text).toContain("all zxids would be equal, and S4 would win because its sid is higher");
   }
 });
