@@ -57,7 +57,7 @@ describe.each(documents)("%s", (name) => {
     for (const { 0: whole, 1: language, 2: body = "", index } of text.matchAll(block)) {
       const [, fileName] = /^(?:#|\/\/) ([\w.-]+)\n/.exec(body) ?? [];
       if (fileName) writeFileSync(join(folder, fileName), body);
-      actual += text.slice(end, index) + (language === "console" ? await sample(body) : whole);
+      actual += text.slice(end, index) + (language === "console" ? await renderConsoleBlock(body) : whole);
       end = index + whole.length;
     }
     actual += text.slice(end);
@@ -67,7 +67,7 @@ describe.each(documents)("%s", (name) => {
 
   if (firstPages.includes(name)) {
     test.each(commandsWithoutOutput(text))("`%s` works in a fresh clone", (command) => {
-      const output = shell(`{ ${command}; } 2>&1 >/dev/null </dev/null; echo "exit code $?"`, "");
+      const output = runShell(`{ ${command}; } 2>&1 >/dev/null </dev/null; echo "exit code $?"`, "");
       // The pages run `diagnose` on a broken ensemble, and `check` finds violations. Both exit with 1.
       expect(output).toMatch(/^zk-elect (diagnose|check)/.test(command) ? /exit code 1\n$/ : /exit code 0\n$/);
     });
@@ -128,7 +128,7 @@ test("docs/findings.md is generated from the rules, and has one row for each kin
   expect(Array.from(rows, ([, kind]) => kind).sort()).toEqual(findingKinds.toSorted());
 });
 
-async function sample(body: string): Promise<string> {
+async function renderConsoleBlock(body: string): Promise<string> {
   let shown = "```console\n";
   for (const line of body.split("\n").filter((line) => line.startsWith("$ "))) shown += await run(line);
   return `${shown}\`\`\``;
@@ -144,11 +144,11 @@ async function run(line: string): Promise<string> {
     ran = await runIn(folder, argumentsOf(String(stages.shift())), ran.out);
   }
   if (stages.length === 0) expect(ran.code, ran.err).toBe(0);
-  const output = stages.length === 0 ? ran.out : shell(stages.join(" | "), ran.out);
+  const output = stages.length === 0 ? ran.out : runShell(stages.join(" | "), ran.out);
   return `${line}\n${output.replaceAll("\r\n", "\n")}`;
 }
 
-function shell(command: string, input: string): string {
+function runShell(command: string, input: string): string {
   const env = {
     ...process.env,
     PATH: `${join(folder, "bin")}:${process.env["PATH"]}`,

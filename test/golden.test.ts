@@ -15,16 +15,16 @@ const scenarios = readdirSync(join(root, "fixtures/scenarios")).map((file) => {
 });
 const names = scenarios.filter(({ isZooKeepers }) => isZooKeepers).map(({ name }) => name);
 /** The names of the scenarios for protocols other than ZooKeeper. */
-const foreign = scenarios.filter(({ isZooKeepers }) => !isZooKeepers).map(({ name }) => name);
+const otherProtocolScenarios = scenarios.filter(({ isZooKeepers }) => !isZooKeepers).map(({ name }) => name);
 
 /** The scenarios that are also tested in Chinese. One or two per protocol cover most of its messages. */
-const chinese = [
+const chineseScenarios = [
   ...["five-server-restart", "deposed-leader", "elasticsearch-two-masters", "kafka-controller-fails"],
   ...["kafka-zombie-controller", "latch-suspended", "selector-in-turns", "raft-stale-leader", "znode-race-split-brain"],
 ];
-const languagesOf = (name: string) => (chinese.includes(name) ? ["en", "zh-CN", "zh-TW"] : ["en"]);
+const languagesOf = (name: string) => (chineseScenarios.includes(name) ? ["en", "zh-CN", "zh-TW"] : ["en"]);
 
-const foreignOutputs = foreign.flatMap((name) =>
+const otherProtocolOutputs = otherProtocolScenarios.flatMap((name) =>
   languagesOf(name).flatMap((lang): [string, string[]][] => {
     const file = lang === "en" ? `${name}.txt` : `${name}.${lang}.txt`;
     return [
@@ -35,7 +35,7 @@ const foreignOutputs = foreign.flatMap((name) =>
 );
 
 /** The detailed output of the other protocols, which their election tables and short explanations summarise. */
-const foreignInFull = foreign.flatMap((name) =>
+const otherProtocolDetailedOutputs = otherProtocolScenarios.flatMap((name) =>
   languagesOf(name).flatMap((lang): [string, string[]][] => {
     const file = lang === "en" ? `${name}.txt` : `${name}.${lang}.txt`;
     return [
@@ -45,7 +45,7 @@ const foreignInFull = foreign.flatMap((name) =>
   }),
 );
 
-const others: [string, string[]][] = [
+const miscellaneousOutputs: [string, string[]][] = [
   ["five-server-restart.ndjson", ["simulate", "five-server-restart", "--json"]],
   ["five-server-restart.md", ["simulate", "five-server-restart", "--format", "markdown"]],
   ["five-server-restart.csv", ["simulate", "five-server-restart", "--format", "csv"]],
@@ -85,13 +85,13 @@ const others: [string, string[]][] = [
  * ZooKeeper's detailed output, with every message and comparison. The election table and the short explanation
  * summarise it.
  */
-const inFull = names.flatMap((name): [string, string[]][] => [
+const detailedOutputs = names.flatMap((name): [string, string[]][] => [
   [`messages/${name}.txt`, ["simulate", name, "--messages"]],
   [`explain/full/${name}.txt`, ["explain", name, "--full"]],
 ]);
 
 const explanations: [string, string[]][] = [
-  ...inFull,
+  ...detailedOutputs,
   ...names.flatMap((name) =>
     languagesOf(name).map((lang): [string, string[]] => [
       lang === "en" ? `explain/${name}.txt` : `explain/${name}.${lang}.txt`,
@@ -110,13 +110,13 @@ const explanations: [string, string[]][] = [
 ];
 
 /** The scenarios that are tested with `--phases`: those about the phases after the vote, and one that is not. */
-const phased = [
+const phaseScenarios = [
   ...["deposed-leader", "deposed-leader-late", "far-behind", "five-server-restart", "late-joiner", "late-joiners-win"],
   ...["leader-dies-in-discovery", "leader-dies-in-synchronization", "leader-fails-after-commit"],
   ...["leader-fails-before-commit", "leader-fails-while-committing", "repeated-failures"],
 ];
 const phases: [string, string[]][] = [
-  ...phased.map((name): [string, string[]] => [`phases/${name}.txt`, ["simulate", name, "--phases"]]),
+  ...phaseScenarios.map((name): [string, string[]] => [`phases/${name}.txt`, ["simulate", name, "--phases"]]),
   ...["zh-CN", "zh-TW"].map((lang): [string, string[]] => [
     `phases/deposed-leader.${lang}.txt`,
     ["simulate", "deposed-leader", "--phases", "--lang", lang],
@@ -137,23 +137,23 @@ const comparisons: [string, string[]][] = [
 
 describe("the output matches the golden file", () => {
   test.each(names)("%s", async (name) => {
-    await expect(await printed(["simulate", name])).toMatchFileSnapshot(join(golden, `${name}.txt`));
+    await expect(await runAndGetOutput(["simulate", name])).toMatchFileSnapshot(join(golden, `${name}.txt`));
   });
 
   test.each([
-    ...others,
+    ...miscellaneousOutputs,
     ...phases,
     ...explanations,
     ...comparisons,
-    ...foreignOutputs,
-    ...foreignInFull,
+    ...otherProtocolOutputs,
+    ...otherProtocolDetailedOutputs,
   ])("%s", async (file, args) => {
-    await expect(await printed(args)).toMatchFileSnapshot(join(golden, file));
+    await expect(await runAndGetOutput(args)).toMatchFileSnapshot(join(golden, file));
   });
 });
 
 /** Commands that together load the separately bundled parts of the build: the protocols and the languages. */
-const partsOfTheBuild = [
+const bundleCommands = [
   ["simulate"],
   ["simulate", "five-server-restart", "--json"],
   ["simulate", "deposed-leader", "--phases", "--lang", "zh-CN"],
@@ -168,25 +168,32 @@ const partsOfTheBuild = [
 ];
 
 test.each(
-  partsOfTheBuild.map((args) => [args.join(" "), args] as const),
+  bundleCommands.map((args) => [args.join(" "), args] as const),
 )("%s: the built program prints the same output as the source code", async (_, args) => {
   const options = { encoding: "utf8", env: { ...process.env, LC_ALL: "C" }, stdio: "pipe" } as const;
-  expect(execFileSync(process.execPath, [join(root, "bin/zk-elect.cjs"), ...args], options)).toBe(await printed(args));
+  expect(execFileSync(process.execPath, [join(root, "bin/zk-elect.cjs"), ...args], options)).toBe(
+    await runAndGetOutput(args),
+  );
 });
 
 test("every golden file belongs to a test", () => {
   const expected = [
     ...names.map((name) => `${name}.txt`),
-    ...[...others, ...phases, ...explanations, ...comparisons, ...foreignOutputs, ...foreignInFull].map(
-      ([file]) => file,
-    ),
+    ...[
+      ...miscellaneousOutputs,
+      ...phases,
+      ...explanations,
+      ...comparisons,
+      ...otherProtocolOutputs,
+      ...otherProtocolDetailedOutputs,
+    ].map(([file]) => file),
   ];
   const files = readdirSync(golden, { recursive: true, withFileTypes: true }).filter((entry) => entry.isFile());
   const found = files.map(({ parentPath, name }) => relative(golden, join(parentPath, name)).replaceAll("\\", "/"));
   expect(found.sort()).toEqual(expected.filter((file) => !file.startsWith("..")).sort());
 });
 
-async function printed(args: string[]): Promise<string> {
+async function runAndGetOutput(args: string[]): Promise<string> {
   const { code, out, err } = await run(args);
   expect(code, err).toBe(0);
   return out;

@@ -7,7 +7,7 @@ import { dirname, join, normalize } from "node:path";
 import { expect, test } from "vitest";
 
 /** Every other folder may import these. */
-const ground = ["errors", "text", "parsers/object-type-guards.ts", "zxid.ts"];
+const sharedModules = ["errors", "text", "parsers/object-type-guards.ts", "zxid.ts"];
 
 /** `*` stands for a protocol: the same one within `protocols/`, and any one elsewhere. */
 const table: Record<string, string> = {
@@ -110,7 +110,7 @@ function importsOf(file: string, text: string): string[] {
 const protocolOf = (path: string) => /^protocols\/([^/]+)\//.exec(path)?.[1] ?? "";
 
 /** Returns the key of the table entry that covers a path, or undefined if there is none. */
-function lineOf(path: string): string | undefined {
+function findTableEntry(path: string): string | undefined {
   const parts = path.split("/");
   const folders = parts.map((_, index) => parts.slice(0, parts.length - index).join("/"));
   return folders
@@ -119,11 +119,11 @@ function lineOf(path: string): string | undefined {
 }
 
 function mayImport(from: string, to: string): boolean {
-  const [line, target = to] = [lineOf(from), lineOf(to)];
+  const [line, target = to] = [findTableEntry(from), findTableEntry(to)];
   if (line === undefined) return false;
   const isSame = protocolOf(from) === protocolOf(to);
   if (line === target && isSame) return true;
-  const allowed = [...(table[line] ?? "").split(/\s+/), ...(ground.includes(line) ? [] : ground)];
+  const allowed = [...(table[line] ?? "").split(/\s+/), ...(sharedModules.includes(line) ? [] : sharedModules)];
   if (allowed.includes(target.replace("*", protocolOf(to)))) return true;
   return allowed.includes(target) && (isSame || protocolOf(from) === "");
 }
@@ -137,7 +137,7 @@ const forbidden = files.flatMap((file) =>
 );
 
 test("every folder is in the table, and imports only what its entry allows", () => {
-  expect(files.filter((file) => lineOf(file) === undefined)).toEqual([]);
+  expect(files.filter((file) => findTableEntry(file) === undefined)).toEqual([]);
   expect(forbidden.map(({ file, to }) => `${file} imports ${to}`)).toEqual([]);
 });
 
@@ -165,7 +165,7 @@ function findCycle(imports: ReadonlyMap<string, ReadonlySet<string>>): string[] 
 }
 
 /** Returns the import graph, with all files for which `nameOf` gives the same name merged into one node. */
-function importsBy(nameOf: (file: string) => string): Map<string, Set<string>> {
+function buildImportGraph(nameOf: (file: string) => string): Map<string, Set<string>> {
   const imports = new Map(files.map((file) => [nameOf(file), new Set<string>()]));
   for (const file of files) {
     for (const to of importsOf(file, readFileSync(join(root, file), "utf8"))) {
@@ -176,11 +176,11 @@ function importsBy(nameOf: (file: string) => string): Map<string, Set<string>> {
 }
 
 test("no files import each other in a cycle", () => {
-  expect(findCycle(importsBy((file) => file))).toEqual([]);
+  expect(findCycle(buildImportGraph((file) => file))).toEqual([]);
 });
 
 test("no folders import each other in a cycle, not even a folder and its subfolder", () => {
-  expect(findCycle(importsBy((file) => (file.includes("/") ? dirname(file) : file)))).toEqual([]);
+  expect(findCycle(buildImportGraph((file) => (file.includes("/") ? dirname(file) : file)))).toEqual([]);
 });
 
 /** The parts of diagnose/. Each may import only those listed before it. */
@@ -204,7 +204,7 @@ test("diagnose/ is layered, and a rule imports neither another rule nor messages
 });
 
 test("no top-level folders import each other in a cycle", () => {
-  expect(findCycle(importsBy((file) => file.replace(/\/.*/, "")))).toEqual([]);
+  expect(findCycle(buildImportGraph((file) => file.replace(/\/.*/, "")))).toEqual([]);
 });
 
 test("no folder has more than 20 files", () => {
@@ -225,7 +225,7 @@ test("the cycle check finds a cycle from any starting point", () => {
 });
 
 test("every entry of the table matches some file", () => {
-  const lines = new Set(files.map(lineOf));
+  const lines = new Set(files.map(findTableEntry));
   expect(Object.keys(table).filter((line) => !lines.has(line))).toEqual([]);
 });
 

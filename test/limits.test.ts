@@ -11,7 +11,7 @@ import { maxMegabytes } from "../src/archives/memory-budget.ts";
 import { maxQuestions } from "../src/cli/commands/quiz.ts";
 import { maxResponseBytes } from "../src/cli/node/tcp-and-http-requests.ts";
 import { maxTasks } from "../src/container-configs/compose-project.ts";
-import { maxConfig, maxHeadLines } from "../src/diagnose/input/peek-at-start-of-file.ts";
+import { maxConfigLength, maxHeadLines } from "../src/diagnose/input/peek-at-start-of-file.ts";
 import { maxLength as maxExportBytes } from "../src/logs/exports/read-json-export.ts";
 import { maxServersPerLog } from "../src/logs/identity/which-server-wrote-line.ts";
 import { maxRun } from "../src/logs/model/truncate-very-long-words.ts";
@@ -74,12 +74,12 @@ const enforced: Record<string, readonly (number | bigint)[]> = {
   "simulations tried for one server": [maxTrials],
   "length of a line": [maxLineBytes],
   "length of a word or of a run of spaces (quotes, commas and semicolons end a word)": [maxRun],
-  "text searched for commands, answers and configurations next to a log": [maxHeadLines, maxConfig],
+  "text searched for commands, answers and configurations next to a log": [maxHeadLines, maxConfigLength],
   "size of an export that is one JSON or YAML document, or one table": [maxExportBytes],
   "size of a log with the newest line first": [maxReversedBytes],
   "servers told apart in one file": [maxServersPerLog],
   "election lines read ahead to find members and clock skew": [readAheadPerLog, totalReadAhead],
-  "size of a configuration file": [maxConfig],
+  "size of a configuration file": [maxConfigLength],
   addresses: [maxTargets],
   "size of one answer": [maxResponseBytes],
   "bytes before the first text": [maxBytesWithoutText],

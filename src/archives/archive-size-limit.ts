@@ -8,7 +8,7 @@ import { formatUnpackCommand, looksLikeGzip } from "./detect-binary-format.ts";
 
 /** The number of unpacked bytes at the start that are never held back. Many callers need only the start of a file. */
 const unbufferedBytes = 256 << 10;
-const stepBytes = 16 << 10;
+const inputBlockBytes = 16 << 10;
 /**
  * The maximum number of unpacked bytes that are held back while a file looks like a decompression bomb. Beyond that,
  * they are discarded, and unpacked again if the file proves harmless.
@@ -17,7 +17,7 @@ const maxHeldBytes = 16 << 20;
 /**
  * After this many compressed bytes, unpacked data is no longer held back. A decompression bomb is detected before then.
  */
-const decidingBytes = alwaysAllowedBytes / maxRatio;
+const bombDetectionBytes = alwaysAllowedBytes / maxRatio;
 
 /**
  * Decompresses a stream and enforces the limit on its unpacked size.
@@ -46,15 +46,19 @@ export async function* decompressWithLimit(
       for await (const chunk of unpack(input.blocks())) {
         count(chunk);
         if (isDiscarding) {
-          if (input.bytesFed > decidingBytes) break;
+          if (input.bytesFed > bombDetectionBytes) break;
           continue;
         }
         held.push(chunk);
-        const isDecided = input.isPacked === false || input.bytesFed > decidingBytes;
+        const isDecided = input.isPacked === false || input.bytesFed > bombDetectionBytes;
         if (isDecided) input.disableRestart();
         // Yield the unpacked data if the compression ratio so far looks harmless. The ratio leaves out the last input
         // block, which may not be fully unpacked yet.
-        if (isDecided || unpackedBytes <= unbufferedBytes || unpackedBytes <= (input.bytesFed - stepBytes) * maxRatio) {
+        if (
+          isDecided ||
+          unpackedBytes <= unbufferedBytes ||
+          unpackedBytes <= (input.bytesFed - inputBlockBytes) * maxRatio
+        ) {
           delivered = unpackedBytes;
           yield* held.splice(0);
         } else if (unpackedBytes - delivered > maxHeldBytes) {
@@ -108,18 +112,18 @@ class RestartableInput {
   /** Yields the input in small blocks. Each call starts again at the first byte, until `disableRestart` is called. */
   async *blocks(): AsyncGenerator<Uint8Array> {
     this.bytesFed = 0;
-    for (const step of [...this.#kept]) {
-      this.bytesFed += step.length;
-      yield step;
+    for (const block of [...this.#kept]) {
+      this.bytesFed += block.length;
+      yield block;
     }
     if (this.#failure) throw this.#failure;
     while (this.#rest.length > 0 || (await this.#fill())) {
       // Cut compressed input into small blocks. Pass on empty chunks too, because they signal a pause in the input.
-      const step = this.isPacked ? this.#rest.subarray(0, stepBytes) : this.#rest;
-      this.#rest = this.#rest.subarray(step.length);
-      if (this.isPacked !== false && this.#isKeeping) this.#kept.push(new Uint8Array(step));
-      this.bytesFed += step.length;
-      yield step;
+      const block = this.isPacked ? this.#rest.subarray(0, inputBlockBytes) : this.#rest;
+      this.#rest = this.#rest.subarray(block.length);
+      if (this.isPacked !== false && this.#isKeeping) this.#kept.push(new Uint8Array(block));
+      this.bytesFed += block.length;
+      yield block;
     }
   }
 

@@ -5,14 +5,20 @@
 
 import { BrokenArchiveError } from "./byte-stream-interface.ts";
 import { decompress } from "./decompress.ts";
-import { type ArchiveKind, detectCompression, documentOf, hex, isCompressed } from "./detect-binary-format.ts";
+import {
+  type ArchiveKind,
+  detectCompression,
+  detectDocumentFormat,
+  hex,
+  isCompressed,
+} from "./detect-binary-format.ts";
 import { looksLikeTar } from "./tar-headers.ts";
 
 /** Detects a supported archive format from a file's first bytes. Returns undefined for any other file. */
 export async function archiveKindOf(head: Uint8Array): Promise<ArchiveKind | undefined> {
   // A zip archive starts with a file header or, if it is empty, with its end record (504b0506).
   if (hex(head).startsWith("504b0506") || detectCompression(head)?.[0] === "zip")
-    return documentOf(head) === undefined ? "zip" : undefined;
+    return detectDocumentFormat(head) === undefined ? "zip" : undefined;
   if (looksLikeTar(head)) return "tar";
   return isCompressed(head) && looksLikeTar(await unpackedHead(head)) ? "tar.gz" : undefined;
 }

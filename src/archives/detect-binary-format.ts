@@ -76,7 +76,7 @@ function latin(head: Uint8Array): string {
   return Buffer.from(head.subarray(0, headLength)).toString("latin1");
 }
 
-export function documentOf(head: Uint8Array): string | undefined {
+export function detectDocumentFormat(head: Uint8Array): string | undefined {
   return documents.find(([begin]) => begin.test(latin(head)))?.[1];
 }
 
@@ -101,7 +101,7 @@ export async function* rejectUnreadableFormats(
 
 function unreadableFormatError(file: string, bytes: Uint8Array): ErrorCode | undefined {
   const head = latin(bytes);
-  const program = documentOf(bytes);
+  const program = detectDocumentFormat(bytes);
   if (program !== undefined) return ["isDocument", program];
   const [, image] = images.find(([begin]) => begin.test(head)) ?? [];
   if (image !== undefined) return ["isImage", image];

@@ -56,7 +56,7 @@ export async function readTarEntries(
       add({ ...target, name: next.value.name });
       continue;
     }
-    const { name, from, length, isCut: isTruncated, taken } = next.value;
+    const { name, from, length, isTruncated, taken } = next.value;
     add({
       name,
       length,

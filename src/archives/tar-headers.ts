@@ -11,7 +11,7 @@ export interface TarMember<Taken> {
   /** What the `take` callback of `readTarMembers` returned for this file. */
   readonly taken: Taken;
   /** True if the archive is truncated in the middle of this file. */
-  readonly isCut: boolean;
+  readonly isTruncated: boolean;
 }
 
 /** A hard link: another name for a file that comes earlier in the archive. */
@@ -83,12 +83,12 @@ export async function* readTarMembers<Taken>(
       optionalDataBytes = /[1-6]/.test(type) ? length : 0;
       if (optionalDataBytes > 0) continue;
       const end = bytes.at + length;
-      if (hasSparseMap) await skipMap(bytes);
+      if (hasSparseMap) await skipSparseMap(bytes);
       const from = bytes.at;
       if (/[0\0S7]/.test(type) && name.at(-1) !== slash) {
         const taken = await take(name, end - from);
         await bytes.skip(end - bytes.at);
-        yield { name, from, length: bytes.at - from, taken, isCut: bytes.at < end };
+        yield { name, from, length: bytes.at - from, taken, isTruncated: bytes.at < end };
       } else await bytes.skip(length);
       if (bytes.at < end) return false;
       await bytes.skip(padding(length));
@@ -137,7 +137,7 @@ function parsePaxRecords(text: Uint8Array): ExtendedHeader {
  * Skips the list at the start of a sparse file that says where its non-empty regions are. The list has one number per
  * line: the count, then each region's offset and length.
  */
-async function skipMap(bytes: SequentialReader): Promise<void> {
+async function skipSparseMap(bytes: SequentialReader): Promise<void> {
   let text = "";
   for (let lines = 1; text.split("\n").length <= lines && text.length < maxHeaderBytes; ) {
     const block = latin.decode(await bytes.take(blockBytes));

@@ -45,7 +45,7 @@ export async function* undoTtyChanges(
   { messageBytes, hasCarriageReturns }: Changes,
 ): AsyncGenerator<Uint8Array> {
   let left = messageBytes;
-  let isReturn = false;
+  let hasPendingCarriageReturn = false;
   for await (const chunk of chunks) {
     const bytes = chunk.subarray(left);
     left = Math.max(0, left - chunk.length);
@@ -56,9 +56,9 @@ export async function* undoTtyChanges(
     const restored = new Uint8Array(bytes.length + 1);
     let length = 0;
     for (const byte of bytes) {
-      if (isReturn && byte !== lineFeed) restored[length++] = carriageReturn;
-      isReturn = byte === carriageReturn;
-      if (!isReturn) restored[length++] = byte;
+      if (hasPendingCarriageReturn && byte !== lineFeed) restored[length++] = carriageReturn;
+      hasPendingCarriageReturn = byte === carriageReturn;
+      if (!hasPendingCarriageReturn) restored[length++] = byte;
     }
     yield restored.subarray(0, length);
   }

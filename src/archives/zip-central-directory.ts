@@ -17,7 +17,7 @@ export interface ZipMember {
   readonly method: number;
   readonly isEncrypted: boolean;
   /** True if the archive is truncated in the middle of this file. */
-  readonly isCut: boolean;
+  readonly isTruncated: boolean;
 }
 
 const signature = { member: 0x04034b50, listed: 0x02014b50, end: 0x06054b50, end64: 0x06064b50, locator: 0x07064b50 };
@@ -83,11 +83,11 @@ function parseCentralDirectory(list: Buffer, shift: number): ZipMember[] {
       packed: list.readUInt32LE(at + 20),
       at: list.readUInt32LE(at + 42),
     };
-    const { name = list.subarray(at + 46, nameEnd), ...long } = parseExtraFields(extraFields, headerSizes);
+    const { name = list.subarray(at + 46, nameEnd), ...zip64Sizes } = parseExtraFields(extraFields, headerSizes);
     const flags = list.readUInt16LE(at + 8);
-    const sizes = { ...headerSizes, ...long };
-    const how = { method: list.readUInt16LE(at + 10), isEncrypted: (flags & 1) === 1, isCut: false };
-    if (!isLink && !isFolder(name)) members.push({ ...sizes, ...how, name, at: sizes.at + shift });
+    const sizes = { ...headerSizes, ...zip64Sizes };
+    const storage = { method: list.readUInt16LE(at + 10), isEncrypted: (flags & 1) === 1, isTruncated: false };
+    if (!isLink && !isFolder(name)) members.push({ ...sizes, ...storage, name, at: sizes.at + shift });
     at = extraEnd + list.readUInt16LE(at + 32);
   }
   return members;
@@ -127,7 +127,7 @@ async function scanLocalHeaders(reader: BufferedReader, end: number): Promise<Zi
     // If the archive was written to a pipe, a file's sizes come after its data instead of in its header.
     const hasDataDescriptor = (flags & 8) !== 0 && sizes.packed === 0;
     const { length, packed } = hasDataDescriptor ? await findDataDescriptor(reader, start, end) : sizes;
-    const place = { at, length, packed: Math.min(packed, Math.max(0, end - start)), isCut: start + packed > end };
+    const place = { at, length, packed: Math.min(packed, Math.max(0, end - start)), isTruncated: start + packed > end };
     if (!isFolder(name) && name.length > 0) members.push({ name, ...place, method, isEncrypted: (flags & 1) === 1 });
     at = await nextHeaderOffset(reader, start + packed);
   }

@@ -42,22 +42,22 @@ export async function readZipEntries(
     throw new InputError([{ file, fault: ["encrypted", command] }]);
   const files: ArchiveEntry[] = [];
   for (const member of members) {
-    const { name, length, packed, method, isCut: isTruncated } = member;
+    const { name, length, packed, method, isTruncated } = member;
     const from = await findDataOffset(reader, member);
     const fault = faultOf(member, command);
     const isWanted = !fault && from !== undefined && headLengthFor(name) > 0;
-    const begin = budget.keep(
+    const packedHead = budget.keep(
       isWanted ? await reader.part(from, from + Math.min(packed, headBytes)) : new Uint8Array(0),
     );
-    let packedInHead = begin.length;
+    let packedInHead = packedHead.length;
     files.push({
       name,
       length,
       isTruncated,
       ...(fault && { fault }),
       head() {
-        if (method !== 8) return begin;
-        const { bytes, used } = inflateHead(begin);
+        if (method !== 8) return packedHead;
+        const { bytes, used } = inflateHead(packedHead);
         packedInHead = used;
         return bytes;
       },

@@ -22,7 +22,7 @@ const common = {
 };
 
 /** Returns the folders of the packages that a build includes. */
-function bundled({ inputs }) {
+function bundledPackageFolders({ inputs }) {
   return Object.keys(inputs).flatMap((file) => /^(node_modules\/(?:@[^/]+\/)?[^/]+)\//.exec(file)?.[1] ?? []);
 }
 
@@ -58,15 +58,19 @@ const [program, library] = await Promise.all([
 ]);
 // Record which source files are in each bundle, for test/build/bundles.test.ts.
 writeFileSync("dist/.contents.json", JSON.stringify(program.contents));
-const texts = licences([program, library].flatMap(({ metafile }) => bundled(metafile)));
+const texts = licences([program, library].flatMap(({ metafile }) => bundledPackageFolders(metafile)));
 writeFileSync("dist/THIRD_PARTY_LICENSES.txt", texts.join(`\n${"-".repeat(80)}\n\n`));
 
 // Run common commands once, so that V8 can cache their compiled code and later start faster. The two lists run in
 // separate processes, which keeps the cache of the main bundle (quick.cjs) small.
-const recording = "fixtures/logs/leader-crash";
+const sampleLogFolder = "fixtures/logs/leader-crash";
 for (const commands of [
   ["en", "zh"].flatMap((lang) => ["simulate", "explain"].map((name) => `${name} five-server-restart --lang ${lang}`)),
-  ["explain fixtures/scenarios/five-server-restart.yaml", `trace ${recording} --list`, `diagnose ${recording}`],
+  [
+    "explain fixtures/scenarios/five-server-restart.yaml",
+    `trace ${sampleLogFolder} --list`,
+    `diagnose ${sampleLogFolder}`,
+  ],
 ]) {
   execFileSync(process.execPath, ["src/build/create-v8-code-cache.cjs", ...commands], { stdio: "ignore" });
 }

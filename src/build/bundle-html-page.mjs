@@ -8,18 +8,18 @@ import { esbuildPlugin as traditionalPlugin } from "./generate-traditional-chine
 const moduleName = "virtual:page";
 const folder = fileURLToPath(new URL("../page/", import.meta.url));
 
-let made;
+let cachedSource;
 
 /** Returns the source of a module that exports `player`, `engine` and `style`. The result is cached. */
 function moduleSource() {
-  made ??= Promise.all(["entry-point.tsx", "in-browser-simulator.ts", "page.css"].map(bundled)).then(
+  cachedSource ??= Promise.all(["entry-point.tsx", "in-browser-simulator.ts", "page.css"].map(bundleFile)).then(
     ([player, engine, style]) =>
       `export const player = ${JSON.stringify(player)}, engine = ${JSON.stringify(engine)}, style = ${JSON.stringify(style)};`,
   );
-  return made;
+  return cachedSource;
 }
 
-async function bundled(file) {
+async function bundleFile(file) {
   const { outputFiles } = await build({
     entryPoints: [folder + file],
     bundle: true,

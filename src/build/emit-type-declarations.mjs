@@ -11,7 +11,7 @@ const program = builtProgram();
 const languages = "src/locales/languages.ts";
 
 /** Returns a .d.ts file that declares only the `Language` type. Library users do not need the rest of languages.ts. */
-function namesOfLanguages(source) {
+function emitLanguageType(source) {
   const checker = program.getTypeChecker();
   const names = checker.getExportsOfModule(checker.getSymbolAtLocation(source)).find(({ name }) => name === "Language");
   const union = checker.typeToString(checker.getDeclaredTypeOfSymbol(names));
@@ -22,8 +22,8 @@ function namesOfLanguages(source) {
 }
 
 /** Generates the .d.ts file of a source file, and returns its path and text. */
-function declaration(source) {
-  if (source.fileName.endsWith(languages)) return namesOfLanguages(source);
+function emitDeclaration(source) {
+  if (source.fileName.endsWith(languages)) return emitLanguageType(source);
   let made;
   const { diagnostics } = program.emit(source, (path, text) => (made = { path, text }), undefined, true);
   if (diagnostics.length > 0) fail(diagnostics);
@@ -34,7 +34,7 @@ function declaration(source) {
  * Finds the source file for an import in a .d.ts file. Throws if the import is an npm package, which library users may
  * not have.
  */
-function imported(name, source) {
+function resolveImport(name, source) {
   const found = ts.resolveModuleName(name, source.fileName, program.getCompilerOptions(), ts.sys).resolvedModule;
   if (found && !found.isExternalLibraryImport) return program.getSourceFile(found.resolvedFileName);
   throw new Error(`${source.fileName}: its declarations name "${name}", which is not installed with zk-elect`);
@@ -44,11 +44,12 @@ rmSync("dist/types", { recursive: true, force: true });
 const reached = new Set([program.getSourceFile("src/index.ts")]);
 // Write a .d.ts file for src/index.ts and for every file that its types import. `reached` grows during the loop.
 for (const source of reached) {
-  const { path, text } = declaration(source);
+  const { path, text } = emitDeclaration(source);
   mkdirSync(dirname(path), { recursive: true });
   writeFileSync(path, text);
   const { importedFiles, typeReferenceDirectives } = ts.preProcessFile(text);
-  for (const { fileName } of [...importedFiles, ...typeReferenceDirectives]) reached.add(imported(fileName, source));
+  for (const { fileName } of [...importedFiles, ...typeReferenceDirectives])
+    reached.add(resolveImport(fileName, source));
 }
 
 writeFileSync(schemasFile, JSON.stringify(documentSchemas(program)));

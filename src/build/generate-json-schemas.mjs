@@ -99,7 +99,7 @@ class SchemaMaker {
       if (!(symbol.flags & ts.SymbolFlags.Optional) && !mayBeUndefined(own)) required.push(symbol.name);
     }
     const rest = this.#checker.getIndexTypeOfType(type, ts.IndexKind.String);
-    const description = describes(type);
+    const description = unionMemberComment(type);
     return {
       type: "object",
       ...(description && { description }),
@@ -120,7 +120,7 @@ const isOwn = (symbol) => symbol.declarations?.some((node) => !node.getSourceFil
 const isOfLibrary = ({ symbol }) => symbol && !symbol.name.startsWith("__") && symbol.declarations && !isOwn(symbol);
 
 /** Returns the doc comment above one member of a union type (above its `|`). */
-function describes(type) {
+function unionMemberComment(type) {
   for (const one of type.types ?? [type]) {
     let node = one.symbol?.declarations?.[0];
     while (node && !ts.isUnionTypeNode(node.parent ?? node) && ts.isTypeNode(node.parent ?? node)) node = node.parent;

@@ -12,19 +12,22 @@ const terms = Object.entries(parse(readFileSync(new URL("../locales/zh-TW.yaml",
  * Returns a placeholder character for a term in zh-TW.yaml. The placeholder stops the OpenCC converter from translating
  * that term.
  */
-const mark = (at) => String.fromCharCode(0xe000 + at);
+const placeholderFor = (at) => String.fromCharCode(0xe000 + at);
 const convert = ConverterFactory(
-  [terms.map(([simplified], at) => [simplified, mark(at)])],
+  [terms.map(([simplified], at) => [simplified, placeholderFor(at)])],
   ...Locale.from.cn,
   ...Locale.to.twp,
-  [[...terms.map(([, traditional], at) => [mark(at), traditional]), ["臺", "台"]]],
+  [[...terms.map(([, traditional], at) => [placeholderFor(at), traditional]), ["臺", "台"]]],
 );
 
 /**
  * The English words used in traditional Chinese text, such as "session". They need a space next to a Chinese character.
  */
-const latin = terms.flatMap(([, traditional]) => /^[a-z]+/i.exec(traditional) ?? []).join("|");
-const unspaced = new RegExp(`(?<=\\p{Script=Han})(?=(?:${latin})\\b)|(?<=\\b(?:${latin}))(?=\\p{Script=Han})`, "gu");
+const englishTerms = terms.flatMap(([, traditional]) => /^[a-z]+/i.exec(traditional) ?? []).join("|");
+const unspaced = new RegExp(
+  `(?<=\\p{Script=Han})(?=(?:${englishTerms})\\b)|(?<=\\b(?:${englishTerms}))(?=\\p{Script=Han})`,
+  "gu",
+);
 
 /** Converts simplified Chinese to traditional characters and Taiwanese vocabulary. */
 export function traditional(text) {

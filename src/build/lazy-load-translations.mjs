@@ -13,11 +13,11 @@ export const otherLanguages = readdirSync("src/locales").filter(
  * The translation folders in which each file is loaded separately. In other folders, a whole language is loaded at
  * once.
  */
-const foldersByTopic = ["src/locales", "src/zookeeper/locales"];
+const foldersLoadedPerFile = ["src/locales", "src/zookeeper/locales"];
 
 /** The folders that have a `<language>/index.ts` for each language. */
 const folders = [
-  ...foldersByTopic,
+  ...foldersLoadedPerFile,
   "src/diagnose/report",
   "src/real-server-lab/locales",
   "src/ensemble-status/report",
@@ -26,7 +26,7 @@ const folders = [
 
 const indexFiles = (roots, languages) => roots.flatMap((root) => languages.map((name) => `${root}/${name}/index.ts`));
 const translations = indexFiles(folders, otherLanguages);
-const topicLists = indexFiles(foldersByTopic, ["en", ...otherLanguages]);
+const topicLists = indexFiles(foldersLoadedPerFile, ["en", ...otherLanguages]);
 const fromRoot = (path) => relative("", path).replaceAll("\\", "/");
 
 /**

@@ -174,8 +174,10 @@ function findRandomOutcomes(rows: readonly Row[]): Difference[] {
 }
 
 function compareEligible(rows: readonly Row[]): Difference[] {
-  const led = rows.flatMap((row) => (row.eligible === null || !isEligibleListComplete(row) ? [] : [row]));
-  const groups = groupRows(led, ({ eligible }) => eligible ?? []);
+  const rowsWithCandidates = rows.flatMap((row) =>
+    row.eligible === null || !isEligibleListComplete(row) ? [] : [row],
+  );
+  const groups = groupRows(rowsWithCandidates, ({ eligible }) => eligible ?? []);
   const several = groups.filter(({ is }) => is.length > 1);
   const one = groups.flatMap(({ protocols, is: [first, ...others] }) =>
     first === undefined || others.length > 0 ? [] : [{ protocols, is: first }],
@@ -199,11 +201,11 @@ const singleZnodeProtocols = ["znode-race", "kafka-controller"];
 function compareWatches(rows: readonly Row[]): Difference[] {
   const curator = rows.find(({ protocol }) => protocol === "curator");
   const curatorWatches = curator?.watches ?? 0;
-  const herds = rows.filter(
+  const rowsWithMoreWatches = rows.filter(
     ({ protocol, watches }) => singleZnodeProtocols.includes(protocol) && (watches ?? 0) > curatorWatches,
   );
-  if (!curator || curatorWatches === 0 || herds.length === 0) return [];
-  const groups = groupRows([curator, ...herds], (row) => row.watches ?? 0).sort((a, b) => b.is - a.is);
+  if (!curator || curatorWatches === 0 || rowsWithMoreWatches.length === 0) return [];
+  const groups = groupRows([curator, ...rowsWithMoreWatches], (row) => row.watches ?? 0).sort((a, b) => b.is - a.is);
   return [{ kind: "watches", groups }];
 }
 

@@ -23,12 +23,12 @@ export type ProtocolMeasurements = Summary & {
 export class RunMeter {
   readonly #times: LeadershipTimes;
   /** Whether the run began without a leader. */
-  readonly #beganVacant: boolean;
+  readonly #beganWithoutLeader: boolean;
   #messages = 0;
-  #service = false;
+  #usesZooKeeperService = false;
   #waitedForSession = false;
   /** Whether a crashed or paused server's session has expired while there is no leader. */
-  #expired = false;
+  #hasSessionExpired = false;
   readonly #downOrPaused = new Set<number>();
   #hasHadLeader: boolean;
   #lostLeader = false;
@@ -37,7 +37,7 @@ export class RunMeter {
   /** The possible winners of the most recent election. */
   #eligible: readonly number[] | undefined;
   /** Whether there is currently no leader. */
-  #isVacant: boolean;
+  #isLeaderless: boolean;
   /** The most recent leader, even if it has crashed or is paused. Null once it has stepped down. */
   #lastLeader: number | null;
 
@@ -46,15 +46,15 @@ export class RunMeter {
     this.#times = new LeadershipTimes(leader);
     this.#lastLeader = leader;
     this.#hasHadLeader = leader !== null;
-    this.#beganVacant = leader === null;
-    this.#isVacant = leader === null;
+    this.#beganWithoutLeader = leader === null;
+    this.#isLeaderless = leader === null;
   }
 
   /** Records the possible winners of the next election. Called when a scenario step starts without a leader. */
   vacant(eligible: readonly number[]): void {
     this.#eligibleAtStepStart = eligible;
     // A paused or unreachable leader still counts as leader until it steps down or another is elected.
-    if (this.#isVacant) this.#eligible = eligible;
+    if (this.#isLeaderless) this.#eligible = eligible;
   }
 
   add(event: AnyEvent): void {
@@ -64,7 +64,7 @@ export class RunMeter {
     else if (event.type === "message") {
       const { from, to } = event as MessageEvent;
       this.#messages++;
-      if (from === "zookeeper" || to === "zookeeper") this.#service = true;
+      if (from === "zookeeper" || to === "zookeeper") this.#usesZooKeeperService = true;
     } else if (event.type === "state") this.#onStateChange(event as RoleEvent);
     else if (event.type === "step") this.#onStep(event as StepEvent);
     else if (event.type === "session" && "change" in event && event.change === "expired" && "sid" in event) {
@@ -83,16 +83,16 @@ export class RunMeter {
   #onLeaderLost(sid: number): void {
     this.#lostLeader = true;
     if (sid !== this.#lastLeader) return;
-    this.#isVacant = true;
+    this.#isLeaderless = true;
     this.#eligible = this.#eligibleAtStepStart;
   }
 
   #onElected(sid: number): void {
     if (this.#hasHadLeader && sid !== this.#lastLeader) this.#lostLeader = true;
-    if (this.#isVacant || sid !== this.#lastLeader) this.#eligible = this.#eligibleAtStepStart;
-    this.#isVacant = false;
-    if (this.#expired) this.#waitedForSession = true;
-    this.#expired = false;
+    if (this.#isLeaderless || sid !== this.#lastLeader) this.#eligible = this.#eligibleAtStepStart;
+    this.#isLeaderless = false;
+    if (this.#hasSessionExpired) this.#waitedForSession = true;
+    this.#hasSessionExpired = false;
     this.#hasHadLeader = true;
     this.#lastLeader = sid;
   }
@@ -107,29 +107,32 @@ export class RunMeter {
   #onSessionExpired(sid: number): void {
     if (this.#times.leaders.length > 0) return;
     if (sid === this.#lastLeader) this.#waitedForSession = true;
-    else this.#expired = this.#downOrPaused.has(sid);
+    else this.#hasSessionExpired = this.#downOrPaused.has(sid);
   }
 
   finish({ leader, t, servers, messages = this.#messages }: RunResult, measurements: ProtocolMeasurements): Run {
-    const { withoutMs, lostMs, twoMs, twoUntil } = this.#times.finish(t);
-    const { leaders: leading, vacant } = this.#times;
+    const { withoutLeaderMs, afterLeaderLossMs, twoLeadersMs, twoLeadersUntil } = this.#times.finish(t);
+    const { leaders: leading, hasBeenLeaderless } = this.#times;
     const { watches, attempts, write } = measurements;
-    const { withoutServiceMs = leading.length === 0 ? null : lostMs, withoutServiceUntil = null } = measurements;
+    const { withoutServiceMs = leading.length === 0 ? null : afterLeaderLossMs, withoutServiceUntil = null } =
+      measurements;
     return {
       leader,
       leading,
       eligible:
-        this.#lostLeader || (this.#beganVacant && vacant) ? this.#eligibleOf(leader, measurements.eligible) : null,
+        this.#lostLeader || (this.#beganWithoutLeader && hasBeenLeaderless)
+          ? this.#eligibleOf(leader, measurements.eligible)
+          : null,
       messages,
       watches,
       attempts,
-      withoutLeaderMs: leading.length === 0 ? null : withoutMs,
+      withoutLeaderMs: leading.length === 0 ? null : withoutLeaderMs,
       withoutServiceMs,
       withoutServiceUntil,
-      twoLeadersMs: twoUntil === null ? twoMs : null,
-      twoLeadersUntil: twoUntil,
+      twoLeadersMs: twoLeadersUntil === null ? twoLeadersMs : null,
+      twoLeadersUntil,
       write,
-      service: this.#service,
+      service: this.#usesZooKeeperService,
       waitedForSession: this.#waitedForSession,
       lostLeader: this.#lostLeader,
       up: servers.flatMap(({ sid, state }) => (state === "DOWN" ? [] : [sid])),

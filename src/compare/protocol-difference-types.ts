@@ -111,11 +111,11 @@ export function needsSentence(difference: Difference): difference is NarratedDif
   return !(kindsInTables as readonly string[]).includes(difference.kind);
 }
 
-/** Groups protocols by one of their results, such as the leader. `of` reads that result from a protocol's row. */
-export function groupRows<T>(rows: readonly Row[], of: (row: Row) => T): Group<T>[] {
+/** Groups protocols by one of their results, such as the leader. `resultOf` reads that result from a protocol's row. */
+export function groupRows<T>(rows: readonly Row[], resultOf: (row: Row) => T): Group<T>[] {
   const groups = new Map<string, { protocols: string[]; is: T }>();
   for (const row of rows) {
-    const is = of(row);
+    const is = resultOf(row);
     const key = JSON.stringify(is);
     const group = groups.get(key) ?? { protocols: [], is };
     group.protocols.push(row.protocol);

@@ -42,34 +42,34 @@ function widthFor(min: number, max: number): number {
 }
 
 export class RunStatistics {
-  readonly #without: number[] = [];
+  readonly #withoutLeaderMs: number[] = [];
   readonly #withoutService: Span[] = [];
   readonly #messages: number[] = [];
   readonly #attempts: number[] = [];
-  readonly #two: Span[] = [];
+  readonly #twoLeaders: Span[] = [];
   readonly #writes = new Map<Run["write"], number>();
   readonly #leaders = new Map<number | null, number>();
 
   add(run: Run): void {
     const { leader, withoutLeaderMs, withoutServiceMs, withoutServiceUntil, messages, attempts, write } = run;
-    this.#without.push(withoutLeaderMs ?? Number.POSITIVE_INFINITY);
+    this.#withoutLeaderMs.push(withoutLeaderMs ?? Number.POSITIVE_INFINITY);
     this.#withoutService.push({ ms: withoutServiceMs, until: withoutServiceMs === null ? "end" : withoutServiceUntil });
     this.#messages.push(messages);
     if (attempts) this.#attempts.push(attempts.count);
-    this.#two.push({ ms: run.twoLeadersMs, until: run.twoLeadersUntil });
+    this.#twoLeaders.push({ ms: run.twoLeadersMs, until: run.twoLeadersUntil });
     this.#writes.set(write, (this.#writes.get(write) ?? 0) + 1);
     this.#leaders.set(leader, (this.#leaders.get(leader) ?? 0) + 1);
   }
 
   finish(chance: boolean): Runs {
-    const finite = this.#without.filter(Number.isFinite);
+    const finite = this.#withoutLeaderMs.filter(Number.isFinite);
     return {
-      count: this.#without.length,
+      count: this.#withoutLeaderMs.length,
       chance,
       median: this.#numbers(median, medianSpan),
       worst: this.#numbers((values) => values.reduce((a, b) => Math.max(a, b)), worstSpan),
       leaders: [...this.#leaders].map(([leader, runs]) => ({ leader, runs })).sort(mostRunsFirst),
-      histogram: { buckets: buildHistogram(finite), none: this.#without.length - finite.length },
+      histogram: { buckets: buildHistogram(finite), none: this.#withoutLeaderMs.length - finite.length },
       writes: [...this.#writes].map(([write, runs]) => ({ write, runs })).sort((a, b) => b.runs - a.runs),
     };
   }
@@ -77,9 +77,9 @@ export class RunStatistics {
   #numbers(of: (values: readonly number[]) => number, spanOf: (all: readonly Span[]) => Span): Numbers {
     const finite = (ms: number) => (Number.isFinite(ms) ? ms : null);
     const service = spanOf(this.#withoutService);
-    const two = spanOf(this.#two);
+    const two = spanOf(this.#twoLeaders);
     return {
-      withoutLeaderMs: finite(of(this.#without)),
+      withoutLeaderMs: finite(of(this.#withoutLeaderMs)),
       withoutServiceMs: service.ms,
       withoutServiceUntil: service.until === "end" ? null : service.until,
       twoLeadersMs: two.ms,

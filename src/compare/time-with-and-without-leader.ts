@@ -9,13 +9,13 @@ import { LeadershipTracker } from "../trace/trackers/leadership-tracker.ts";
  */
 export interface MeasuredTimes {
   /** Time without a leader. */
-  readonly withoutMs: number;
+  readonly withoutLeaderMs: number;
   /** Time without a leader after one was lost. The wait for the very first leader does not count. */
-  readonly lostMs: number;
+  readonly afterLeaderLossMs: number;
   /** Time with two or more leaders. */
-  readonly twoMs: number;
+  readonly twoLeadersMs: number;
   /** The scenario step that ended a period with two leaders, or `end` if none did. See `TwoLeadersUntil` for null. */
-  readonly twoUntil: TwoLeadersUntil;
+  readonly twoLeadersUntil: TwoLeadersUntil;
 }
 
 /**
@@ -45,7 +45,7 @@ export class LeadershipTimes {
   #hasTwoSinceStepStart = false;
   /** Number of the current scenario step, starting at 1. */
   #step = 0;
-  #vacant = false;
+  #hasBeenLeaderless = false;
 
   /** @param leader the initial leader, or null if there is none */
   constructor(leader: number | null) {
@@ -54,8 +54,8 @@ export class LeadershipTimes {
   }
 
   /** Whether there has been any moment without a leader since measuring started. */
-  get vacant(): boolean {
-    return this.#vacant;
+  get hasBeenLeaderless(): boolean {
+    return this.#hasBeenLeaderless;
   }
 
   /** The current leaders, in sid order. */
@@ -75,10 +75,10 @@ export class LeadershipTimes {
   finish(t: number): MeasuredTimes {
     this.#addElapsed(this.#clock.advanceTo(t));
     return {
-      withoutMs: this.#withoutMs,
-      lostMs: this.#lostMs,
-      twoMs: this.#twoMs,
-      twoUntil: this.#tracker.count > 1 ? "end" : this.#twoUntil,
+      withoutLeaderMs: this.#withoutMs,
+      afterLeaderLossMs: this.#lostMs,
+      twoLeadersMs: this.#twoMs,
+      twoLeadersUntil: this.#tracker.count > 1 ? "end" : this.#twoUntil,
     };
   }
 
@@ -87,7 +87,7 @@ export class LeadershipTimes {
    * leader disappeared.
    */
   #updateFlags(): void {
-    if (this.#tracker.isVacant) this.#vacant = true;
+    if (this.#tracker.isVacant) this.#hasBeenLeaderless = true;
     if (this.#tracker.count > 0) this.#hasHadLeader = true;
     if (this.#tracker.count > 1 || !this.#hasTwoSinceStepStart) return;
     this.#hasTwoSinceStepStart = false;

@@ -7,12 +7,12 @@ import type { Summary } from "./run-measurement-types.ts";
 /** The conditions under which a protocol's leader can serve requests. */
 export interface ServiceRequirements {
   /** Whether the leader can currently reach what it needs to work, such as a majority of the servers. */
-  isServed(leader: number, reachability: Reachability): boolean;
+  canServe(leader: number, reachability: Reachability): boolean;
   /**
    * Returns true for the event after which a new leader can serve requests. Without this method, it can serve as soon
    * as it is elected.
    */
-  begins?(event: AnyEvent): boolean;
+  startsServing?(event: AnyEvent): boolean;
 }
 
 type Times = Required<Pick<Summary, "withoutServiceMs" | "withoutServiceUntil">>;
@@ -29,7 +29,7 @@ export function measureTimeWithoutService(
   const reachability = new Reachability(cluster, states);
   const leading = new Set([...states].flatMap(([sid, state]) => (state === "LEADING" ? [sid] : [])));
   const serving = new Set(leading);
-  const isServed = () => [...serving].some((sid) => needs.isServed(sid, reachability));
+  const isServed = () => [...serving].some((sid) => needs.canServe(sid, reachability));
   const clock = new ActiveTimeClock();
   let served = isServed();
   let wasServed = served;
@@ -46,7 +46,7 @@ export function measureTimeWithoutService(
     if (event.type === "settled") isStuck = wasServed && !served;
     const hasChanged = reachability.add(event);
     if (event.type === "state") onStateChange(event as RoleEvent);
-    else if (needs.begins?.(event) && "sid" in event && leading.has(event.sid as number)) {
+    else if (needs.startsServing?.(event) && "sid" in event && leading.has(event.sid as number)) {
       serving.add(event.sid as number);
     } else if (!hasChanged) continue;
     served = isServed();
@@ -63,6 +63,6 @@ export function measureTimeWithoutService(
       return;
     }
     leading.add(sid);
-    if (!needs.begins) serving.add(sid);
+    if (!needs.startsServing) serving.add(sid);
   }
 }

@@ -93,8 +93,9 @@ export function findHostNames({ services }: ComposeProject, own: ComposeService)
 export function findHostsOnOtherNetworks(project: ComposeProject, own: ComposeService): string[] {
   const networks = networksOf(own, project);
   if (!networks) return [];
-  const isApart = (other: ComposeService) => networksOf(other, project)?.every((name) => !networks.includes(name));
-  const near = project.services.filter((other) => !isApart(other));
+  const sharesNoNetwork = (other: ComposeService) =>
+    networksOf(other, project)?.every((name) => !networks.includes(name));
+  const near = project.services.filter((other) => !sharesNoNetwork(other));
   const reachable = new Set([...near.flatMap(hostNamesOf), ...addedHostNamesOf(own)]);
   return project.services.flatMap(hostNamesOf).filter((name) => !reachable.has(name));
 }

@@ -81,13 +81,13 @@ export interface ContainerServer {
  * Predicts the zoo.cfg settings and myid that a container's image writes from its environment variables.
  *
  * @param image the image name; if undefined, the image is guessed from the names of the variables
- * @param outside mounted files and start commands that may change the settings
+ * @param externalInfluences mounted files and start commands that may change the settings
  */
 export function buildContainerServer(
   name: string,
   image: string | undefined,
   given: Variables,
-  outside: readonly Unevaluated[] = [],
+  externalInfluences: readonly Unevaluated[] = [],
 ): ContainerServer {
   const known = findImageProfile(image ?? "");
   const profile = known ?? guessProfile(given);
@@ -104,17 +104,21 @@ export function buildContainerServer(
 
   // Report missing or ignored variables only if the image is known and nothing else, such as a mounted file, can set
   // them.
-  const isFullyKnown = known !== undefined && outside.length === 0;
-  const isAsWritten = known !== undefined && outside.every(({ kind }) => kind === "file");
+  const isFullyKnown = known !== undefined && externalInfluences.length === 0;
+  const isAsWritten = known !== undefined && externalInfluences.every(({ kind }) => kind === "file");
   const ignored = isFullyKnown && idVariable ? findIgnoredVariables(profile, variables) : [];
   const id = variables.get(...(known ? [idVariable] : serverIdVariables));
   const hasDefaultId = isFullyKnown && lines.length > 0 && !profile.requiresIdAndPort;
-  const myid = id?.value ? id : hasDefaultId ? { value: "1", line: ignored[0]?.line ?? variables.top } : undefined;
+  const myid = id?.value
+    ? id
+    : hasDefaultId
+      ? { value: "1", line: ignored[0]?.line ?? variables.definitionLine }
+      : undefined;
   return {
     name,
     settings: [
-      { key: "dataDir", value: profile.dataDir, line: variables.top, column: 1 },
-      ...readSettings(profile, variables, outside.length === 0).map((one) =>
+      { key: "dataDir", value: profile.dataDir, line: variables.definitionLine, column: 1 },
+      ...readSettings(profile, variables, externalInfluences.length === 0).map((one) =>
         isUnknownImage ? { ...one, isAssumed: true } : one,
       ),
       ...lines,
@@ -128,7 +132,7 @@ export function buildContainerServer(
     setup: known && describeSetup(known, (variable) => variables.get(variable)?.value),
     unevaluated: [
       ...(isUnknownImage ? [{ kind: "image", name: image || name } as const] : []),
-      ...outside,
+      ...externalInfluences,
       ...files,
       ...findUnknownValues(profile, given),
     ],
@@ -165,7 +169,7 @@ function resolveValueFiles(variables: Variables, profile: ImageProfile) {
     all.set(name, { value: `$${name}`, line: file.line });
     files.push({ kind: "file", name: file.value });
   }
-  return { variables: new Variables(all, variables.top), files };
+  return { variables: new Variables(all, variables.definitionLine), files };
 }
 
 function findUnknownValues(profile: ImageProfile, variables: Variables): Unevaluated[] {
@@ -184,7 +188,7 @@ function readSettings(profile: ImageProfile, variables: Variables, areAllKnown: 
   for (const { key } of extra) keys.delete(key);
   const mapped = [...keys].flatMap((key): ContainerSetting[] => {
     const set = variables.get(settings[key] ?? "");
-    const place = { key, line: set?.line ?? variables.top, column: 1 };
+    const place = { key, line: set?.line ?? variables.definitionLine, column: 1 };
     if (set?.value && !hasPlaceholder(set.value))
       return [
         { ...place, value: yesNoSettings.includes(key) ? String(/^(?:yes|true|1)$/i.test(set.value)) : set.value },
@@ -239,9 +243,9 @@ function findMissingVariables(
   const { clientPort = "", secureClientPort } = settings;
   const missing: BadVariable[] = [];
   if (!isSet(clientPort) && !isSet(secureClientPort))
-    missing.push({ name: clientPort, problem: "no-client-port", line: variables.top });
+    missing.push({ name: clientPort, problem: "no-client-port", line: variables.definitionLine });
   if (isSet(list) && !isSet(id) && !ignored.some(({ wanted }) => wanted === id))
-    missing.push({ name: id, problem: "no-id", line: variables.top });
+    missing.push({ name: id, problem: "no-id", line: variables.definitionLine });
   return missing;
 }
 

@@ -16,7 +16,8 @@ import type { ComposeServer } from "./servers-from-compose-file.ts";
 import { suppliesConfig } from "./volume-mounts.ts";
 
 /** Matches a `docker run` option that does not use the next word as its value, such as `-d` or `--name=zk1`. */
-const flags = /^(?:-[dhitP]+|--(?:detach|interactive|tty|rm|init|privileged|publish-all|read-only)|--[\w-]+=.*)$/;
+const optionWithoutValue =
+  /^(?:-[dhitP]+|--(?:detach|interactive|tty|rm|init|privileged|publish-all|read-only)|--[\w-]+=.*)$/;
 
 /** Matches commands that inspect a container instead of starting the server. */
 const inspectionCommand = /^(?:.*\/)?(?:(?:ba|a|da|z)?sh|cat|ls|env|id|echo|printenv|nc|ping|zkCli\.sh)$/;
@@ -33,8 +34,8 @@ export function parseDockerRunCommands(text: string): ComposeServer[] {
     return unrollLoop(lines, at, to).flatMap((own) => parseCommand(own, at + 1, hasNetworkConnect) ?? []);
   });
   const found = isEnsemble ? servers : markUnlisted(servers);
-  return found.flatMap(({ isMounted, isSet, top, ...server }) =>
-    isSet || isEnsemble || server.unlisted !== undefined ? [server] : [],
+  return found.flatMap(({ hasMountedConfig, setsIdOrServerList, firstLine, ...server }) =>
+    setsIdOrServerList || isEnsemble || server.unlisted !== undefined ? [server] : [],
   );
 }
 
@@ -44,22 +45,22 @@ export function parseDockerRunCommands(text: string): ComposeServer[] {
  */
 function markUnlisted(servers: readonly StartedContainer[]): StartedContainer[] {
   const withoutList = servers.filter(
-    ({ setup, ignored, isMounted }) => setup && !setup.isListSet && !isMounted && !ignored[0],
+    ({ setup, ignored, hasMountedConfig }) => setup && !setup.isListSet && !hasMountedConfig && !ignored[0],
   );
-  const numbers = new Set(withoutList.flatMap(({ setup, myid }) => (setup?.isIdSet && myid ? [myid.text] : [])));
+  const serverIds = new Set(withoutList.flatMap(({ setup, myid }) => (setup?.isIdSet && myid ? [myid.text] : [])));
   const names = withoutList.map(({ name }) => name);
-  const isEnsemble = numbers.size > 1 || looksLikeEnsemble(names, []);
+  const isEnsemble = serverIds.size > 1 || looksLikeEnsemble(names, []);
   return servers.map((server) =>
-    isEnsemble && names.includes(server.name) ? { ...server, unlisted: server.top } : server,
+    isEnsemble && names.includes(server.name) ? { ...server, unlisted: server.firstLine } : server,
   );
 }
 
 interface StartedContainer extends ComposeServer {
   /** Whether the `docker run` command has a volume or env file that may configure the server. */
-  readonly isMounted: boolean;
+  readonly hasMountedConfig: boolean;
   /** Whether the `docker run` command sets a variable with the server id or the server list. */
-  readonly isSet: boolean;
-  readonly top: number;
+  readonly setsIdOrServerList: boolean;
+  readonly firstLine: number;
 }
 
 interface Word {
@@ -89,18 +90,19 @@ function parseCommand(
   const outside: Unevaluated[] = [];
   // Whether all of the container's ports are reachable: all are published, or the container has its own IP address.
   let areAllPortsOpen = false;
-  let isMounted = false;
+  let hasMountedConfig = false;
   let isScripted = false;
   let isLinked = hasNetworkConnect;
   let at = begin;
   for (; at < words.length && words[at]?.text.startsWith("-"); at++) {
     const { text, line } = words[at] as Word;
     const [, option = text, inside] = /^(--[\w-]+)=(.*)$/s.exec(text) ?? [];
-    const value = inside ?? (flags.test(text) ? "" : (words[++at]?.text ?? ""));
+    const value = inside ?? (optionWithoutValue.test(text) ? "" : (words[++at]?.text ?? ""));
     if (option === "--name") name = value;
     if (/^--net(?:work)?$/.test(option)) network = value;
     isLinked ||= /^--(?:link|add-host|dns|pod)$/.test(option);
-    isMounted ||= /^(?:-v|--volume|--mount|--env-file)$/.test(option) && /conf|\.cfg|\.properties|\.env/.test(value);
+    hasMountedConfig ||=
+      /^(?:-v|--volume|--mount|--env-file)$/.test(option) && /conf|\.cfg|\.properties|\.env/.test(value);
     if (option === "-v" || option === "--volume") volumes.push(value);
     if (option === "--env-file") outside.push({ kind: "file", name: value });
     isScripted ||= option === "--entrypoint";
@@ -113,8 +115,8 @@ function parseCommand(
   }
   const image = words[at];
   if (inspectionCommand.test(words[at + 1]?.text ?? "")) return undefined;
-  const isSet = [...serverIdVariables, ...serverListVariables].some((one) => variables.has(one));
-  const isZooKeeper = isSet || variablesOfImage(image?.text ?? "") !== undefined;
+  const setsIdOrServerList = [...serverIdVariables, ...serverListVariables].some((one) => variables.has(one));
+  const isZooKeeper = setsIdOrServerList || variablesOfImage(image?.text ?? "") !== undefined;
   if (
     !image ||
     !isZooKeeper ||
@@ -129,10 +131,20 @@ function parseCommand(
   if (isScripted) outside.push({ kind: "script", name: name || image.text });
   if (suppliesConfig(volumes)) outside.push({ kind: "config", name: name || image.text });
   const server = buildContainerServer(name, image.text, new Variables(variables, first), outside);
-  const own = { ...server, ...(!isSet && { settings: [] }) };
+  const own = { ...server, ...(!setsIdOrServerList && { settings: [] }) };
   const more = {
     ...(published && { forwarded: parsePortMappings(ports) }),
-    ...(isMounted && { isOpen: true as const }),
+    ...(hasMountedConfig && { isOpen: true as const }),
   };
-  return { ...own, ...more, neighbours, published, copies: 1, version, isMounted, isSet, top: first };
+  return {
+    ...own,
+    ...more,
+    neighbours,
+    published,
+    copies: 1,
+    version,
+    hasMountedConfig,
+    setsIdOrServerList,
+    firstLine: first,
+  };
 }

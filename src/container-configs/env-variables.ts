@@ -7,12 +7,12 @@ export interface Variable {
 
 export class Variables {
   /** The line number of the container's definition. An error about a missing variable points to this line. */
-  readonly top: number;
+  readonly definitionLine: number;
   readonly #all: ReadonlyMap<string, Variable>;
 
-  constructor(all: ReadonlyMap<string, Variable>, top: number) {
+  constructor(all: ReadonlyMap<string, Variable>, definitionLine: number) {
     this.#all = all;
-    this.top = top;
+    this.definitionLine = definitionLine;
   }
 
   get all(): (Variable & { readonly name: string })[] {

@@ -56,7 +56,7 @@ export interface Container {
    * Whether the container may get settings or a myid file from `envFrom`, an init container, a lifecycle hook or a
    * volume.
    */
-  readonly isOpen: boolean;
+  readonly mayHaveMoreSettings: boolean;
 }
 
 /**
@@ -73,7 +73,7 @@ export function extractContainers(
     const all = Object.entries(fieldsOf(data)).map(
       ([name, value]) => [name, { value: String(value), line: lineOf(["data"], name) }] as const,
     );
-    return [{ image: "", variables: new Variables(new Map(all), 1), isScripted: true, isOpen: true }];
+    return [{ image: "", variables: new Variables(new Map(all), 1), isScripted: true, mayHaveMoreSettings: true }];
   }
   const template = fieldsOf(fieldsOf(spec)["template"])["spec"];
   const path = template === undefined ? ["spec"] : ["spec", "template", "spec"];
@@ -91,12 +91,13 @@ export function extractContainers(
       image: String(image),
       variables: new Variables(new Map(all), lineOf([...path, "containers", index])),
       isScripted: command !== undefined || args !== undefined,
-      isOpen: [envFrom, initContainers, lifecycle].some((one) => one !== undefined) || mayHoldConfig(volumeMounts),
+      mayHaveMoreSettings:
+        [envFrom, initContainers, lifecycle].some((one) => one !== undefined) || mayHoldConfig(volumeMounts),
     };
   });
 }
 
 /** Returns one entry if a start command or volume may change the container's settings, and otherwise none. */
-export function findOutsideSources(name: string, { isScripted, isOpen }: Container): Unevaluated[] {
-  return isScripted || isOpen ? [{ kind: "script", name }] : [];
+export function findOutsideSources(name: string, { isScripted, mayHaveMoreSettings }: Container): Unevaluated[] {
+  return isScripted || mayHaveMoreSettings ? [{ kind: "script", name }] : [];
 }

@@ -36,7 +36,7 @@ function serversOf(object: KubernetesObject, isWanted: (one: Container) => boole
     .filter(isWanted)
     .map((one): ComposeServer => {
       const { image, variables } = one;
-      const version = parseImageVersion(image, () => variables.top);
+      const version = parseImageVersion(image, () => variables.definitionLine);
       return {
         ...buildContainerServer(name, image, variables, findOutsideSources(name, one)),
         ...{ neighbours: undefined, published: undefined, copies, version },
@@ -47,18 +47,18 @@ function serversOf(object: KubernetesObject, isWanted: (one: Container) => boole
 }
 
 /** Returns whether a container certainly has no server list: its image is known, and nothing could supply a list. */
-function cannotGetServerList({ image, variables, isScripted, isOpen }: Container): boolean {
+function cannotGetServerList({ image, variables, isScripted, mayHaveMoreSettings }: Container): boolean {
   return (
     !isScripted &&
-    !isOpen &&
+    !mayHaveMoreSettings &&
     variablesOfImage(image) !== undefined &&
     variables.get(...serverListVariables) === undefined
   );
 }
 
 /** Returns whether a container's server id is known, from a numeric variable or from the image's default. */
-export function hasKnownId({ image, variables, isScripted, isOpen }: Container): boolean {
+export function hasKnownId({ image, variables, isScripted, mayHaveMoreSettings }: Container): boolean {
   const id = variables.get(...serverIdVariables);
-  const isUsual = /zookeeper/i.test(image) && variables.get(...serverListVariables) !== undefined;
-  return !isScripted && (id ? /^\d+$/.test(id.value) : isUsual && !isOpen);
+  const hasImageAndList = /zookeeper/i.test(image) && variables.get(...serverListVariables) !== undefined;
+  return !isScripted && (id ? /^\d+$/.test(id.value) : hasImageAndList && !mayHaveMoreSettings);
 }

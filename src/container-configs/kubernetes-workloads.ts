@@ -77,13 +77,13 @@ export async function readWorkloads(text: string): Promise<KubernetesWorkloads> 
 /** Recognizes a script that derives the id from the pod's name, such as `echo $((ORD+1)) > /data/myid`. */
 function findIdOffset(text: string): StatefulSet["numbered"] {
   const lines = splitLines(text);
-  const own = lines.findIndex((line) => /\bstart-zookeeper\b/.test(line));
-  if (own >= 0) return { from: 1, line: own + 1 };
+  const tutorialScriptIndex = lines.findIndex((line) => /\bstart-zookeeper\b/.test(line));
+  if (tutorialScriptIndex >= 0) return { from: 1, line: tutorialScriptIndex + 1 };
   const at = lines.findIndex((line) => /(?:>|\btee\b)\s*["']?[^\s"']*\bmyid\b/.test(line));
   if (at < 0 || !/BASH_REMATCH|##\*-|\$NF/.test(text)) return undefined;
   const sums = text.match(/\$\(\([^()]*\)\)|\bexpr\b[^`)]*/g) ?? [];
-  const steps = new Set(sums.map((sum) => Number(/\+ *(\d{1,3})\b/.exec(sum)?.[1] ?? Number.NaN)));
-  const [from = 0, ...others] = steps;
+  const offsets = new Set(sums.map((sum) => Number(/\+ *(\d{1,3})\b/.exec(sum)?.[1] ?? Number.NaN)));
+  const [from = 0, ...others] = offsets;
   return others.length > 0 || Number.isNaN(from) ? undefined : { from, line: at + 1 };
 }
 
@@ -121,7 +121,7 @@ function readWorkload(object: KubernetesObject): KubernetesWorkloads {
   const servers = containers
     .filter(({ variables }) => containers.length === 1 || variables.all.some((one) => one.name.startsWith("ZOO")))
     .map(({ image, variables }) => buildContainerServer(name, image, variables, [{ kind: "script", name }]));
-  const isScripted = containers.some((one) => one.isScripted || one.isOpen);
+  const isScripted = containers.some((one) => one.isScripted || one.mayHaveMoreSettings);
   const set: StatefulSet = {
     ...nameOf(metadata),
     service: String(serviceName ?? ""),

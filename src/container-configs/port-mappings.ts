@@ -20,8 +20,8 @@ export function parsePublishedPorts(ports: unknown): number[] {
 export function parsePortMappings(ports: unknown): Map<number, number> {
   const pairs = (Array.isArray(ports) ? ports : []).flatMap((port): [number, number][] => {
     const { published, target } = fieldsOf(port);
-    const [, host = published, own = target] = /(?:^|:)(\d+):(\d+)(?:\/tcp)?$/.exec(String(port)) ?? [];
-    return host === undefined || own === undefined ? [] : [[Number(host), Number(own)]];
+    const [, hostPort = published, containerPort = target] = /(?:^|:)(\d+):(\d+)(?:\/tcp)?$/.exec(String(port)) ?? [];
+    return hostPort === undefined || containerPort === undefined ? [] : [[Number(hostPort), Number(containerPort)]];
   });
   return new Map(pairs);
 }

@@ -110,7 +110,7 @@ export async function readCompose(
       profiles: profilesOf(fields),
       ...(hasKnownPorts && { forwarded: parsePortMappings(fields["ports"]) }),
       ...(hasOutsideConfig(service) && { isOpen: true }),
-      ...(isUnlisted && { unlisted: variables.top }),
+      ...(isUnlisted && { unlisted: variables.definitionLine }),
       ...(isScaled && { scaled: { as: "service", name } }),
       ...(neighbours && { miscalled: findHostPortConnections(name, fields["ports"], settings) }),
     };

@@ -17,22 +17,23 @@ const variable = /^[\s>]*(?:[-*] +|export +|ENV +|declare -x +)?["']?((?:ZOO|ZOO
  */
 export function parseEnvDumps(text: string): ComposeServer[] {
   const servers: ComposeServer[] = [];
-  let own = new Map<string, { value: string; line: number }>();
-  const end = () => {
-    const [first] = own.values();
-    const server = first && buildContainerServer(`line ${first.line}`, undefined, new Variables(own, first.line));
+  let currentVariables = new Map<string, { value: string; line: number }>();
+  const finishServer = () => {
+    const [first] = currentVariables.values();
+    const server =
+      first && buildContainerServer(`line ${first.line}`, undefined, new Variables(currentVariables, first.line));
     if (server?.settings.some(({ key }) => key.startsWith("server.")))
       servers.push({ ...server, neighbours: undefined, published: undefined, copies: 1, version: undefined });
-    own = new Map();
+    currentVariables = new Map();
   };
   for (const [at, line] of splitLines(text).entries()) {
     const [, name, rest = ""] = variable.exec(line) ?? [];
     // Skip lines without a ZooKeeper variable, and values such as `$(hostname)`, whose output is not known.
     if (name === undefined || /^["']?(?:\$\(|`)/.test(rest)) continue;
     // A variable that appears a second time belongs to the next server.
-    if (own.has(name)) end();
-    own.set(name, { value: rest.replace(/^["']|["'],?\s*$|,\s*$|(?<!\s)\s+$/g, ""), line: at + 1 });
+    if (currentVariables.has(name)) finishServer();
+    currentVariables.set(name, { value: rest.replace(/^["']|["'],?\s*$|,\s*$|(?<!\s)\s+$/g, ""), line: at + 1 });
   }
-  end();
+  finishServer();
   return servers;
 }

@@ -71,8 +71,8 @@ export function arrangeForReport(
     const merged = mergeRepeats(findings, rules).map((finding) => ({ ...finding, basis: rules.basis(finding) }));
     return select(putObservedCausesFirst(merged.sort(reportOrder(findings, rules)), rules));
   };
-  const hidden = arrange(explained);
-  return { findings: quoteStartupComplaint(arrange(causes), hidden, rules), explained: hidden };
+  const symptoms = arrange(explained);
+  return { findings: quoteStartupComplaint(arrange(causes), symptoms, rules), explained: symptoms };
 }
 
 /** Runs the rules that need only the input, and then the rules that need the findings of other rules. */

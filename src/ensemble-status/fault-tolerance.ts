@@ -9,9 +9,9 @@ export function assessQuorum(view: EnsembleView): QuorumStatus {
   const { leader, followers, membership, voters, votersNotAsked } = view;
   // The highest possible number of followers. The leader may report more, because it still counts a paused follower for
   // syncLimit ticks.
-  const possible = followers.length + votersNotAsked;
+  const maxFollowers = followers.length + votersNotAsked;
   const isKnown = votersNotAsked === 0 || leader?.synced !== undefined;
-  const serving = isKnown ? 1 + Math.min(possible, leader?.synced ?? possible) : null;
+  const serving = isKnown ? 1 + Math.min(maxFollowers, leader?.synced ?? maxFollowers) : null;
   const spare = isHierarchical(view) ? countSpareInGroups(view) : (serving ?? 0) - majorityOf(voters);
   const assumes = view.areVotersAssumed ? "members" : (membership?.votersOnly ?? true) ? "majority" : null;
   return { voters, serving, mayFail: spare >= 0 ? spare : null, assumes };

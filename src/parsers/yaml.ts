@@ -49,7 +49,10 @@ export async function readYaml(text: string): Promise<ParsedYaml> {
   } catch (error) {
     const [, name] = /^Unresolved alias .*: (.*)$/s.exec((error as Error).message) ?? [];
     if (name !== undefined) return failed(unknownAliasProblem(text, name));
-    return failed({ offset: 0, fault: error instanceof AliasInItself ? ["aliasInItself"] : ["aliasesForTooMuch"] });
+    return failed({
+      offset: 0,
+      fault: error instanceof CircularAliasError ? ["aliasInItself"] : ["aliasesForTooMuch"],
+    });
   }
 }
 
@@ -103,7 +106,7 @@ function findTooIndentedOffset(text: string): number | undefined {
   return undefined;
 }
 
-class AliasInItself extends Error {}
+class CircularAliasError extends Error {}
 
 /**
  * Copies parsed YAML and converts small bigints to numbers. An object that several aliases refer to is copied only
@@ -117,7 +120,7 @@ function toPlainData(value: unknown, copies = new Map<object, unknown>()): unkno
   if (typeof value !== "object" || value === null) return value;
   if (copies.has(value)) {
     const copy = copies.get(value);
-    if (copy === undefined) throw new AliasInItself();
+    if (copy === undefined) throw new CircularAliasError();
     return copy;
   }
   copies.set(value, undefined);

@@ -45,14 +45,14 @@ export function findSettledLeader(
     return active.every(isStuck) ? null : undefined;
   }
   const reachable = reachableFrom(leader.sid);
-  const isInPlace = ({ sid, state }: PeerStatus) =>
+  const hasExpectedState = ({ sid, state }: PeerStatus) =>
     reachable.includes(sid)
       ? (state === "FOLLOWING" || state === "OBSERVING") && leader.learners.includes(sid)
       : state === "LOOKING";
   const isSettled =
     formsQuorum(members, reachable) &&
     leader.learners.every((sid) => reachable.includes(sid)) &&
-    active.every((server) => server === leader || isInPlace(server));
+    active.every((server) => server === leader || hasExpectedState(server));
   return isSettled ? leader.sid : undefined;
 }
 

@@ -16,15 +16,15 @@ export function findUnsupported(cluster: Cluster): LabProblem[] {
   if (protocol !== "zookeeper") return [{ path: "protocol", kind: "other-protocol", protocol }];
   if (servers.length > maxServers) return [{ path: "servers", kind: "too-many", of: "servers", max: maxServers }];
   if (steps.length > maxSteps) return [{ path: "steps", kind: "too-many", of: "steps", max: maxSteps }];
-  const fixed = (path: string, found: string | number, value: string | number): LabProblem[] =>
+  const requireDefault = (path: string, found: string | number, value: string | number): LabProblem[] =>
     found === value ? [] : [{ path, kind: "fixed-setting", value }];
   const { latency, loss, slow = [], cut = [] } = network;
-  const isPlain = latency.max <= defaultNetwork.latency.max && loss === 0 && slow.length + cut.length === 0;
+  const hasDefaultNetwork = latency.max <= defaultNetwork.latency.max && loss === 0 && slow.length + cut.length === 0;
   return [
-    ...fixed("until", cluster.until, "established"),
-    ...fixed("timing.finalizeWait", timing.finalizeWait, defaultTiming.finalizeWait),
-    ...fixed("commitLogCount", cluster.commitLogCount, defaultCommitLogCount),
-    ...(isPlain ? [] : [{ path: "network", kind: "network" } as const]),
+    ...requireDefault("until", cluster.until, "established"),
+    ...requireDefault("timing.finalizeWait", timing.finalizeWait, defaultTiming.finalizeWait),
+    ...requireDefault("commitLogCount", cluster.commitLogCount, defaultCommitLogCount),
+    ...(hasDefaultNetwork ? [] : [{ path: "network", kind: "network" } as const]),
     ...servers.flatMap((server) => checkServer(server, cluster.leader !== null)),
     ...steps.flatMap(({ action }, index) => checkStep(action, index + 1)),
   ];

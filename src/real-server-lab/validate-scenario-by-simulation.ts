@@ -50,7 +50,7 @@ export function checkLabRun(
     }
     if (rolesOf(settled[index]) !== rolesOf(expected[index])) return lastTimed;
     if (rolesOf(withLabZxids[index]) !== rolesOf(expected[index])) return { step, kind: "zxids-change-result" };
-    const started = cluster.servers.filter(({ sid }) => isMeantToRun(cluster, sid, index) && !paused.has(sid));
+    const started = cluster.servers.filter(({ sid }) => shouldBeRunning(cluster, sid, index) && !paused.has(sid));
     if (!isSettled(cluster, started, withLabZxids[index], partition)) return { step, kind: "never-settles" };
   }
   return undefined;
@@ -63,7 +63,7 @@ function rolesOf(result: ResultEvent | undefined): string {
 }
 
 /** Returns whether server `sid` should be running after the scenario step at `index`. */
-function isMeantToRun({ leader, steps }: Cluster, sid: number, index: number): boolean {
+function shouldBeRunning({ leader, steps }: Cluster, sid: number, index: number): boolean {
   const kinds = steps.map(({ action }) => ("sids" in action && action.sids.includes(sid) ? action.kind : undefined));
   const last = kinds.slice(0, index + 1).findLast((kind) => kind !== undefined);
   return last === undefined ? leader !== null && !kinds.includes("start") : last !== "fail" && last !== "wipe";

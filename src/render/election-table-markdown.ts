@@ -7,12 +7,12 @@ const maxColumns = 12;
 /**
  * Renders an election table as GitHub-flavoured Markdown, with changed votes in bold.
  *
- * @param asText escapes Markdown's special characters
+ * @param escapeText escapes Markdown's special characters
  */
 export function electionTableToMarkdown(
   electionTable: ElectionTable,
   join: HeaderJoiner,
-  asText: (text: string) => string,
+  escapeText: (text: string) => string,
 ): string {
   const { columns, counts, rows } =
     electionTable.columns.length > maxColumns
@@ -21,11 +21,11 @@ export function electionTableToMarkdown(
   const head = ["", ...columns, ...(counts === undefined ? [] : [counts])];
   const line = (cells: readonly string[]) => `| ${cells.join(" | ")} |`;
   const rowText = ({ label, within, cells, count }: ElectionTableRow) => {
-    const first = `${within ? "&nbsp;&nbsp;" : ""}${asText(label)}`;
-    const texts = cells.length === 0 ? columns.map(() => "") : cells.map((cell) => cellText(cell, asText));
-    return line([first, ...texts, ...(counts === undefined ? [] : [asText(count ?? "")])]);
+    const first = `${within ? "&nbsp;&nbsp;" : ""}${escapeText(label)}`;
+    const texts = cells.length === 0 ? columns.map(() => "") : cells.map((cell) => cellText(cell, escapeText));
+    return line([first, ...texts, ...(counts === undefined ? [] : [escapeText(count ?? "")])]);
   };
-  return [line(head.map(asText)), line(head.map(() => "---")), ...rows.map(rowText)].join("\n");
+  return [line(head.map(escapeText)), line(head.map(() => "---")), ...rows.map(rowText)].join("\n");
 }
 
 function cellText({ text, changed, tone }: ElectionTableCell, asText: (text: string) => string): string {

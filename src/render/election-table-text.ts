@@ -33,30 +33,33 @@ interface TableLayout {
  * merged columns. As a last resort, it splits the table.
  */
 export function electionTableToText(electionTable: ElectionTable, join: HeaderJoiner, style: TextStyle): string[] {
-  const whole = dropShortOnlyRows(electionTable);
+  const withoutExtraRows = dropShortOnlyRows(electionTable);
   const { tight, narrow, short, shortest } = electionTable.legends ?? {};
   // Merged columns may hide each server's zxid and epoch, so keep the extra rows that list them.
-  const neighbours = mergeEqualColumns(electionTable, join, true);
-  const alike = mergeEqualColumns(electionTable, join, false);
-  const shared = mergeEqualColumns(whole, join, false);
+  const adjacentMerged = mergeEqualColumns(electionTable, join, true);
+  const allMerged = mergeEqualColumns(electionTable, join, false);
+  const mergedWithoutExtraRows = mergeEqualColumns(withoutExtraRows, join, false);
   // First try the layouts that show votes in full: `(1, 8)` or `(1,8)`.
-  const complete = [...withGapVariants(whole), ...withGapVariants(shortenCells(whole, "tight"), tight)];
+  const complete = [
+    ...withGapVariants(withoutExtraRows),
+    ...withGapVariants(shortenCells(withoutExtraRows, "tight"), tight),
+  ];
   const best = drawShortestLayout(complete, style);
   if (best) return best;
   const candidates: TableLayout[] = [
-    ...(narrow === undefined ? [] : withGapVariants(shortenCells(whole, "narrow"), narrow)),
+    ...(narrow === undefined ? [] : withGapVariants(shortenCells(withoutExtraRows, "narrow"), narrow)),
     ...withGapVariants(shortenCells(electionTable, "short"), short),
-    { electionTable: neighbours, gap: margin },
-    { electionTable: shortenCells(neighbours, "short"), gap: margin, legend: short },
-    { electionTable: alike, gap: margin },
+    { electionTable: adjacentMerged, gap: margin },
+    { electionTable: shortenCells(adjacentMerged, "short"), gap: margin, legend: short },
+    { electionTable: allMerged, gap: margin },
     ...(narrow === undefined
       ? []
-      : [{ electionTable: shortenCells(alike, "narrow"), gap: margin, legend: narrow } as const]),
-    { electionTable: shortenCells(alike, "short"), gap: margin, legend: short },
+      : [{ electionTable: shortenCells(allMerged, "narrow"), gap: margin, legend: narrow } as const]),
+    { electionTable: shortenCells(allMerged, "short"), gap: margin, legend: short },
     ...withGapVariants(shortenCells(electionTable, "shortest"), shortest),
-    { electionTable: shared, gap: margin },
-    ...(narrow === undefined ? [] : withGapVariants(shortenCells(shared, "narrow"), narrow)),
-    { electionTable: shortenCells(shared, "short"), gap: margin, legend: short },
+    { electionTable: mergedWithoutExtraRows, gap: margin },
+    ...(narrow === undefined ? [] : withGapVariants(shortenCells(mergedWithoutExtraRows, "narrow"), narrow)),
+    { electionTable: shortenCells(mergedWithoutExtraRows, "short"), gap: margin, legend: short },
   ];
   const fitting = candidates.find((candidate) => requiredWidth(candidate) <= style.width);
   if (fitting) return drawLayout(fitting, style);

@@ -43,7 +43,7 @@ interface Arrow extends ArrowLabel {
 }
 
 /** If there are more servers than this, those that behave identically share one column of the diagram. */
-const maxLanes = 9;
+const maxColumns = 9;
 /** The maximum number of arrows for one row of the election table. `--full` removes the limit. */
 const maxArrows = 16;
 
@@ -60,7 +60,7 @@ export function blocksToMermaid(
   const found = blocks.find((block) => block.kind === "election-table");
   if (!found) throw new Error("a sequence diagram needs an election table");
   const whole = dropShortOnlyRows(found.electionTable);
-  const isMerged = whole.columns.length > maxLanes;
+  const isMerged = whole.columns.length > maxColumns;
   const electionTable = isMerged ? mergeEqualColumns(whole, found.join, false) : whole;
   const lanes = isMerged ? findEqualColumns(whole, false) : whole.columns.map((_, column) => [column]);
   const parties = whole.columns.map(partyOf);

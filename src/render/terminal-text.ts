@@ -126,7 +126,7 @@ function tableText(whole: Table, style: TableStyle): string {
       }),
     );
   }
-  return withoutRules(cliTable.toString(), Math.max(1, ...heads.map((lines) => lines.length)));
+  return removeRowSeparators(cliTable.toString(), Math.max(1, ...heads.map((lines) => lines.length)));
 }
 
 /** Shrinks the widest columns in `widths` until the table fits. No column becomes narrower than its longest word. */
@@ -152,7 +152,7 @@ function mergeColumnsIfNeeded(table: Table, width: number): Table {
   const { flexible, joins } = table;
   if (flexible === undefined || joins === undefined) return table;
   const widths = columnWidths(table, true);
-  widths[flexible] = Math.min(widths[flexible] ?? 0, brokenWidth(table, flexible));
+  widths[flexible] = Math.min(widths[flexible] ?? 0, widthAfterLineBreaks(table, flexible));
   if (totalWidth(widths) <= width) return table;
   const { column, into, marked } = joins;
   const room = marked ? " " : "";
@@ -167,7 +167,7 @@ function mergeColumnsIfNeeded(table: Table, width: number): Table {
 }
 
 /** Removes the horizontal lines between rows, keeping only the one below the header. */
-function withoutRules(table: string, headLines: number): string {
+function removeRowSeparators(table: string, headLines: number): string {
   const lines = table.split("\n");
   const below = headLines + 1;
   const rule = lines[below];
@@ -198,7 +198,11 @@ function flexibleColumnWidth(table: Table, column: number, room: number, natural
   // This column cannot shrink enough by itself. Keep its width, and let `narrowColumns` shrink all columns later.
   if (room < minFlexible) return natural;
   if (room < natural) {
-    return Math.max(Math.min(room, brokenWidth(table, column)), minFlexible, minColumnWidth(table, column, false));
+    return Math.max(
+      Math.min(room, widthAfterLineBreaks(table, column)),
+      minFlexible,
+      minColumnWidth(table, column, false),
+    );
   }
   const maxLines = Math.max(1, ...table.rows.map((row) => row[column]?.length ?? 0));
   const perLine = Math.min(maxLines, Math.floor((room + gap.length) / (natural + gap.length)));
@@ -206,7 +210,7 @@ function flexibleColumnWidth(table: Table, column: number, room: number, natural
 }
 
 /** Returns the width that a column needs if its lines are broken at their `breakAt` positions. */
-function brokenWidth(table: Table, column: number): number {
+function widthAfterLineBreaks(table: Table, column: number): number {
   const parts = table.rows.flatMap((row) =>
     (row[column] ?? []).map(({ text, breakAt = 0 }) =>
       Math.max(widthOf(text.slice(0, breakAt)), widthOf(text.slice(breakAt)) + (breakAt ? 1 : 0)),

@@ -24,7 +24,7 @@ export class Channel {
   }
 
   /** Decides at random whether one transmission is lost. */
-  loses(): boolean {
+  losesPacket(): boolean {
     const { loss } = this.#conditions;
     return loss > 0 && this.#random() < loss;
   }
@@ -39,10 +39,10 @@ export class Channel {
    *
    * @param isResent true if the message is retransmitted until it gets through
    */
-  arrivalOverTcp(now: number, isResent: boolean): number | undefined {
+  arrivalTimeOverTcp(now: number, isResent: boolean): number | undefined {
     if (this.#conditions.loss === 1) return undefined;
     let due = now + this.#latency();
-    while (this.loses()) {
+    while (this.losesPacket()) {
       if (!isResent) return undefined;
       due += retransmissionMs;
     }

@@ -38,15 +38,15 @@ export function stripPasteArtifacts(text: string): string {
 /**
  * Returns true if pasted JSON may need cleaning up, for example because of Markdown fences or `>` quote markers.
  *
- * @param begin the start of the input
+ * @param head the start of the input
  */
-export function mayHavePasteArtifacts(begin: string): boolean {
-  const isMac = begin.includes("\r") && !begin.includes("\n");
+export function mayHavePasteArtifacts(head: string): boolean {
+  const isMac = head.includes("\r") && !head.includes("\n");
   return (
     isMac ||
-    /^[^\S\n]*(?:```|~~~|>)/m.test(begin) ||
-    begin.trimStart().length < begin.replace(/^[ \t\r\n]+/, "").length ||
-    (nonJsonStart.test(begin) && /\{.{0,40}"(?:type|cluster)"/su.test(begin))
+    /^[^\S\n]*(?:```|~~~|>)/m.test(head) ||
+    head.trimStart().length < head.replace(/^[ \t\r\n]+/, "").length ||
+    (nonJsonStart.test(head) && /\{.{0,40}"(?:type|cluster)"/su.test(head))
   );
 }
 

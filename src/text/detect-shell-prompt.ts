@@ -39,9 +39,9 @@ const fileCommand = /^(?:sudo )?(cat|cd|du|find|grep|head|less|ls|more|tail)\b/;
 
 /**
  * Returns true if `line` is an error from a command such as `cat`, which the user typed on the previous line
- * (`before`).
+ * (`previousLine`).
  */
-export function isShellErrorReply(before: string | undefined, line: string): boolean {
-  const [, command] = fileCommand.exec(parsePromptCommand(before ?? "") ?? "") ?? [];
+export function isShellErrorReply(previousLine: string | undefined, line: string): boolean {
+  const [, command] = fileCommand.exec(parsePromptCommand(previousLine ?? "") ?? "") ?? [];
   return command !== undefined && new RegExp(`^(?:-?\\w*sh: )?${command}: `).test(line);
 }

@@ -10,7 +10,7 @@ export interface Span {
 }
 
 /** A quick test for whether a text may contain a secret. Most texts do not match, and are not scanned further. */
-const hint = /pass|pwd|secret|token|credential|digest|key|auth|user|:\/\/|-u |密码/i;
+const mayContainSecret = /pass|pwd|secret|token|credential|digest|key|auth|user|:\/\/|-u |密码/i;
 
 /**
  * Matches the names of password settings: `ssl.keyStore.password`, `ZOO_SERVER_PASSWORDS`, `DB_PASSWORD_2`,
@@ -18,7 +18,7 @@ const hint = /pass|pwd|secret|token|credential|digest|key|auth|user|:\/\/|-u |�
  */
 const passwordKey =
   /(?:pass(?:word|wd|phrase)s?(?:_(?!file|path|dir)[a-z\d]+)?|pwd|(?:^|[_.-]|store|key)pass|密码)\d*$/i;
-const otherKey =
+const secretOrTokenKey =
   /(?:secret|token|credential|super_?digest|authorization|(?:api|access|secret|private)[_.-]?key)s?\d*$/i;
 /** In a JAAS file, `user_NAME="…"` sets the password of NAME. */
 const jaasKey = /^user_./;
@@ -65,7 +65,7 @@ const nextLine = /\r?\n([ \t]*)/y;
 
 /** Returns where the secrets in a text are, in order and without overlaps. A secret can span several lines. */
 export function findSecrets(text: string): Span[] {
-  if (!hint.test(text)) return [];
+  if (!mayContainSecret.test(text)) return [];
   const spans: Span[] = [];
   const words = /[\w.-]+|密码/g;
   for (let word = words.exec(text); word; word = words.exec(text)) {
@@ -79,7 +79,7 @@ export function findSecrets(text: string): Span[] {
 
 function isSecretKey(word: string): boolean {
   const end = word.slice(-lookBehind);
-  return passwordKey.test(end) || otherKey.test(end) || jaasKey.test(word);
+  return passwordKey.test(end) || secretOrTokenKey.test(end) || jaasKey.test(word);
 }
 
 /** Returns the position of the secret after `word`, as in "password=…", or undefined. `word` is at offset `start`. */

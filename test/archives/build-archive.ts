@@ -34,7 +34,7 @@ export function tarOf(files: Record<string, string | Uint8Array> | readonly Memb
   return Buffer.concat([...members.map(tarMember), Buffer.alloc(2 * block)]);
 }
 
-interface Zipped extends Pick<Member, "name" | "text"> {
+interface ZipMember extends Pick<Member, "name" | "text"> {
   /**
    * Writes the entry's sizes after its data, as zip tools do when writing to a pipe. "short" uses 32 bits and "long"
    * 64, "bare" omits the descriptor's signature, and "twice" also writes the sizes in the local header.
@@ -49,14 +49,14 @@ interface Zipped extends Pick<Member, "name" | "text"> {
 /**
  * Builds a zip archive as Windows does: file names are raw bytes, with no flag that declares their encoding.
  *
- * @param isLong whether to add a Zip64 end record, as `zip - -` does
+ * @param isZip64 whether to add a Zip64 end record, as `zip - -` does
  */
-export function zipOf(files: Record<string, string | Uint8Array> | readonly Zipped[], isLong = false): Buffer {
+export function zipOf(files: Record<string, string | Uint8Array> | readonly ZipMember[], isZip64 = false): Buffer {
   const members = Array.isArray(files) ? files : Object.entries(files).map(([name, text]) => ({ name, text }));
   const parts: Buffer[] = [];
-  const list: Buffer[] = [];
+  const centralDirectory: Buffer[] = [];
   let at = 0;
-  for (const { name, text = "", sizes: written, isEncrypted = false, method = 8, length } of members as Zipped[]) {
+  for (const { name, text = "", sizes: written, isEncrypted = false, method = 8, length } of members as ZipMember[]) {
     const [plain, path] = [Buffer.from(text), Buffer.from(name)];
     const bytes = method === 8 ? deflateRawSync(plain) : plain;
     const sizes = Buffer.alloc(12);
@@ -68,36 +68,36 @@ export function zipOf(files: Record<string, string | Uint8Array> | readonly Zipp
     common.writeUInt16LE(method, 4);
     common.writeUInt16LE(path.length, 22);
     sizes.copy(common, 10);
-    const own = Buffer.from(common);
-    const more = written?.startsWith("long") ? Buffer.from(`01001000${"0".repeat(32)}`, "hex") : Buffer.alloc(0);
-    own.writeUInt16LE(more.length, 24);
-    if (written !== undefined && written !== "twice") own.fill(more.length > 0 ? 0xff : 0, 14, 22);
+    const localHeader = Buffer.from(common);
+    const extraField = written?.startsWith("long") ? Buffer.from(`01001000${"0".repeat(32)}`, "hex") : Buffer.alloc(0);
+    localHeader.writeUInt16LE(extraField.length, 24);
+    if (written !== undefined && written !== "twice") localHeader.fill(extraField.length > 0 ? 0xff : 0, 14, 22);
     const long = Buffer.alloc(20);
     long.writeUInt32LE(bytes.length, 4);
     long.writeUInt32LE(plain.length, 12);
     const signature = written?.endsWith("bare") ? "" : "PK\x07\x08";
-    const behind = written ? [Buffer.from(signature), more.length > 0 ? long : sizes] : [];
-    const member = Buffer.concat([Buffer.from("PK\x03\x04"), own, path, more, bytes, ...behind]);
+    const dataDescriptor = written ? [Buffer.from(signature), extraField.length > 0 ? long : sizes] : [];
+    const member = Buffer.concat([Buffer.from("PK\x03\x04"), localHeader, path, extraField, bytes, ...dataDescriptor]);
     const place = Buffer.alloc(14);
     place.writeUInt32LE(at, 10);
-    list.push(Buffer.concat([Buffer.from("PK\x01\x02\x14\0"), common, place, path]));
+    centralDirectory.push(Buffer.concat([Buffer.from("PK\x01\x02\x14\0"), common, place, path]));
     parts.push(member);
     at += member.length;
   }
   const end = Buffer.alloc(22);
   end.write("PK\x05\x06");
-  end.writeUInt16LE(list.length, 8);
-  end.writeUInt16LE(list.length, 10);
-  end.writeUInt32LE(Buffer.concat(list).length, 12);
+  end.writeUInt16LE(centralDirectory.length, 8);
+  end.writeUInt16LE(centralDirectory.length, 10);
+  end.writeUInt32LE(Buffer.concat(centralDirectory).length, 12);
   end.writeUInt32LE(at, 16);
-  const long = Buffer.alloc(isLong ? 76 : 0);
-  if (isLong) {
+  const long = Buffer.alloc(isZip64 ? 76 : 0);
+  if (isZip64) {
     long.write("PK\x06\x06");
     long.writeUInt32LE(44, 4);
     end.copy(long, 40, 12, 16);
     end.copy(long, 48, 16, 20);
     long.write("PK\x06\x07", 56);
-    long.writeUInt32LE(at + Buffer.concat(list).length, 64);
+    long.writeUInt32LE(at + Buffer.concat(centralDirectory).length, 64);
   }
-  return Buffer.concat([...parts, ...list, long, end]);
+  return Buffer.concat([...parts, ...centralDirectory, long, end]);
 }

@@ -8,7 +8,7 @@ import { readTarMembers } from "../../src/archives/tar-headers.ts";
 import { tarOf } from "./build-archive.ts";
 
 /** Returns a byte source that counts the bytes read. It reuses one buffer for all chunks, as the file reader does. */
-function counted(bytes: Uint8Array): ByteSource & { read: number } {
+function createCountingSource(bytes: Uint8Array): ByteSource & { read: number } {
   const raw = {
     read: 0,
     length: bytes.length,
@@ -27,28 +27,28 @@ function counted(bytes: Uint8Array): ByteSource & { read: number } {
 }
 
 /** A large text without repeated parts, so that reading at a wrong offset is noticed. */
-const many = Buffer.from(Array.from({ length: 400_000 }, (_, at) => `${at}\n`).join(""));
+const largeText = Buffer.from(Array.from({ length: 400_000 }, (_, at) => `${at}\n`).join(""));
 
 test("listing a tar archive reads only the headers and the start of each file", async () => {
-  const raw = counted(tarOf({ "1.log": many, "2.log": many, "3.log": "the end" }));
+  const raw = createCountingSource(tarOf({ "1.log": largeText, "2.log": largeText, "3.log": "the end" }));
   const heads: string[] = [];
   const bytes = new SequentialReader(raw);
   const beginnings = async (_: Uint8Array, length: number) => Buffer.from(await bytes.take(Math.min(length, 100)));
   for await (const { taken } of readTarMembers(bytes, beginnings)) heads.push(taken.toString());
-  expect(heads).toEqual([many.toString("latin1", 0, 100), many.toString("latin1", 0, 100), "the end"]);
+  expect(heads).toEqual([largeText.toString("latin1", 0, 100), largeText.toString("latin1", 0, 100), "the end"]);
   expect(raw.read).toBeLessThan(50_000);
 });
 
 describe("ranges of a compressed stream", () => {
-  const packed = gzipSync(many);
-  const size = many.length / 10;
+  const packed = gzipSync(largeText);
+  const size = largeText.length / 10;
   const read = async (order: readonly number[]) => {
-    const raw = counted(packed);
+    const raw = createCountingSource(packed);
     const passes = new RestartableReader(raw, decompress);
     for (const part of order) {
       const pieces: Uint8Array[] = [];
       for await (const piece of passes.part(part * size, (part + 1) * size)) pieces.push(new Uint8Array(piece));
-      expect(Buffer.concat(pieces).equals(many.subarray(part * size, (part + 1) * size))).toBe(true);
+      expect(Buffer.concat(pieces).equals(largeText.subarray(part * size, (part + 1) * size))).toBe(true);
     }
     return raw.read / packed.length;
   };
@@ -64,14 +64,14 @@ describe("ranges of a compressed stream", () => {
   });
 
   test("several ranges can be read in parallel", async () => {
-    const passes = new RestartableReader(counted(packed), decompress);
+    const passes = new RestartableReader(createCountingSource(packed), decompress);
     const texts = [6, 2, 4].map(async (part) => {
       let text = "";
       for await (const piece of passes.part(part * size, (part + 1) * size)) text += Buffer.from(piece);
       return text;
     });
     expect(await Promise.all(texts)).toEqual(
-      [6, 2, 4].map((part) => many.toString("latin1", part * size, (part + 1) * size)),
+      [6, 2, 4].map((part) => largeText.toString("latin1", part * size, (part + 1) * size)),
     );
   });
 });

@@ -2,7 +2,7 @@ import { once } from "node:events";
 import { closeSync, existsSync, openSync } from "node:fs";
 import { describe, expect, test } from "vitest";
 import { run } from "./fake-io.ts";
-import { ended, runProgram, start } from "./run-program.ts";
+import { runProgram, start, waitForExit } from "./run-program.ts";
 
 // These tests run the built program in its own process, to cover what tests with a fake Io cannot.
 
@@ -72,7 +72,7 @@ describe("a closed pipe ends the program quietly", () => {
 
   test("when it closes in the middle of a large simulation", { timeout: 60_000 }, async () => {
     const child = start(large);
-    const end = ended(child);
+    const end = waitForExit(child);
     await once(child.stdout ?? child, "data");
     child.stdout?.destroy();
     expect(await end).toMatchObject({ code: 0, err: "" });
@@ -81,14 +81,14 @@ describe("a closed pipe ends the program quietly", () => {
   test("when it closes before the first line is written", async () => {
     const child = start(["simulate", "five-server-restart", "--json"]);
     child.stdout?.destroy();
-    expect(await ended(child)).toMatchObject({ code: 0, err: "" });
+    expect(await waitForExit(child)).toMatchObject({ code: 0, err: "" });
   });
 
   test("when it closes while table copies a trace", { timeout: 60_000 }, async () => {
     const source = start(large);
     const copy = start(["table", "--format", "ndjson"], { input: source.stdout ?? "" });
     copy.stdin?.on("close", () => source.stdout?.destroy());
-    const end = ended(copy);
+    const end = waitForExit(copy);
     await once(copy.stdout ?? copy, "data");
     copy.stdout?.destroy();
     expect(await end).toMatchObject({ code: 0, err: "" });
@@ -98,7 +98,7 @@ describe("a closed pipe ends the program quietly", () => {
   test("when it is the pipe of standard error", async () => {
     const child = start(["simulat"]);
     child.stderr?.destroy();
-    expect(await ended(child)).toMatchObject({ code: 2, out: "" });
+    expect(await waitForExit(child)).toMatchObject({ code: 2, out: "" });
   });
 });
 

@@ -6,7 +6,7 @@ import { main } from "../../src/cli/parse-and-run-command.ts";
 import type { Network } from "../../src/ensemble-status/network-client-interface.ts";
 
 /** The fake environment in which a test runs the program. By default it is empty, and output is not a terminal. */
-interface World {
+interface FakeEnvironment {
   /** Standard input. If absent, standard input is a terminal on which nothing is typed. */
   stdin?: string | Uint8Array | AsyncIterable<string>;
   /** Whether `stdin` is typed at a terminal rather than piped. */
@@ -27,7 +27,7 @@ interface World {
   network?: Network;
 }
 
-interface Ran {
+interface RunOutput {
   code: number;
   out: string;
   err: string;
@@ -38,8 +38,8 @@ interface Ran {
 export const stateFile = "state/learn.json";
 
 /** Runs the program in this process with fake I/O, and returns its exit code, output and files. */
-export async function run(argv: readonly string[], world: World = {}): Promise<Ran> {
-  const ran: Ran = { code: -1, out: "", err: "", files: { ...world.files } };
+export async function run(argv: readonly string[], world: FakeEnvironment = {}): Promise<RunOutput> {
+  const ran: RunOutput = { code: -1, out: "", err: "", files: { ...world.files } };
   ran.code = await main(argv, fakeIo(world, ran));
   return ran;
 }
@@ -49,8 +49,8 @@ export async function runIn(
   folder: string,
   argv: readonly string[],
   stdin: string | Uint8Array = "",
-): Promise<Omit<Ran, "files">> {
-  const ran: Ran = { code: -1, out: "", err: "", files: {} };
+): Promise<Omit<RunOutput, "files">> {
+  const ran: RunOutput = { code: -1, out: "", err: "", files: {} };
   const { read, readBytes, raw, beginning, list, realPath, find, create } = createNodeIo();
   const inMemory = fakeIo({ stdin }, ran);
   const io = {
@@ -76,7 +76,10 @@ export function argumentsOf(line: string): string[] {
   return words.slice(1);
 }
 
-export function fakeIo(world: World = {}, ran: Ran = { code: -1, out: "", err: "", files: {} }): Surroundings {
+export function fakeIo(
+  world: FakeEnvironment = {},
+  ran: RunOutput = { code: -1, out: "", err: "", files: {} },
+): Surroundings {
   const { columns, env = {}, directories = [] } = world;
   return {
     stdout: {
@@ -107,11 +110,11 @@ export function fakeIo(world: World = {}, ran: Ran = { code: -1, out: "", err: "
     stdinIsPiped: world.stdin !== undefined && !world.isTyped,
     program: "zk-elect",
     env,
-    stdin: () => piecesOf(world.stdin),
-    read: (file) => inPieces(directories.includes(file) ? systemError("EISDIR", "read") : ran.files[file]),
-    stdinBytes: () => encoded(piecesOf(world.stdin)),
+    stdin: () => stdinChunksOf(world.stdin),
+    read: (file) => splitIntoChunks(directories.includes(file) ? systemError("EISDIR", "read") : ran.files[file]),
+    stdinBytes: () => encodeChunks(stdinChunksOf(world.stdin)),
     readBytes: (file) =>
-      encoded(inPieces(directories.includes(file) ? systemError("EISDIR", "read") : ran.files[file])),
+      encodeChunks(splitIntoChunks(directories.includes(file) ? systemError("EISDIR", "read") : ran.files[file])),
     raw: (file) => (file === "-" ? { length: undefined, part: () => rawStdin(world.stdin) } : rawText(ran.files[file])),
     beginning: (file) => String(ran.files[file] ?? ""),
     list: (directory) => {
@@ -135,7 +138,7 @@ function rawText(text: string | Error | undefined): ByteSource {
   };
 }
 
-function fakeFile(file: string, { createError, writeError }: World, ran: Ran): OutputFile {
+function fakeFile(file: string, { createError, writeError }: FakeEnvironment, ran: RunOutput): OutputFile {
   if (createError) throw createError;
   let written = "";
   return {
@@ -150,25 +153,25 @@ function fakeFile(file: string, { createError, writeError }: World, ran: Ran): O
   };
 }
 
-function piecesOf(stdin: World["stdin"]): AsyncIterable<string> {
+function stdinChunksOf(stdin: FakeEnvironment["stdin"]): AsyncIterable<string> {
   if (stdin instanceof Uint8Array) throw new Error("bytes on standard input are no text");
-  return typeof stdin === "object" ? stdin : inPieces(stdin ?? "");
+  return typeof stdin === "object" ? stdin : splitIntoChunks(stdin ?? "");
 }
 
-async function* rawStdin(stdin: World["stdin"]): AsyncGenerator<Uint8Array> {
+async function* rawStdin(stdin: FakeEnvironment["stdin"]): AsyncGenerator<Uint8Array> {
   if (stdin instanceof Uint8Array) {
     for (let at = 0; at < stdin.length; at += 1000) yield stdin.subarray(at, at + 1000);
-  } else yield* encoded(piecesOf(stdin));
+  } else yield* encodeChunks(stdinChunksOf(stdin));
 }
 
 /** Yields a fake file's text in chunks of 1,000 characters, regardless of line breaks, as a pipe would. */
-async function* inPieces(text: string | Error | undefined): AsyncGenerator<string> {
+async function* splitIntoChunks(text: string | Error | undefined): AsyncGenerator<string> {
   if (text === undefined) throw systemError("ENOENT", "open");
   if (text instanceof Error) throw text;
   for (let at = 0; at < text.length; at += 1000) yield text.slice(at, at + 1000);
 }
 
-async function* encoded(pieces: AsyncIterable<string>): AsyncGenerator<Uint8Array> {
+async function* encodeChunks(pieces: AsyncIterable<string>): AsyncGenerator<Uint8Array> {
   for await (const piece of pieces) yield Buffer.from(piece);
 }
 
@@ -181,10 +184,11 @@ export function systemError(code: string, syscall: string): Error {
  * Runs a command that must be rejected, and returns its error lines without the `zk-elect: ` prefix. Throws unless the
  * exit code is 2, standard output is empty, and every error line has the prefix and no control characters.
  */
-export async function problems(argv: readonly string[], world: World = {}): Promise<string[]> {
+export async function runAndGetErrors(argv: readonly string[], world: FakeEnvironment = {}): Promise<string[]> {
   const { code, out, err } = await run(argv, world);
   const lines = err.split("\n");
-  const well = code === 2 && out === "" && lines.pop() === "" && lines.every((line) => line.startsWith("zk-elect: "));
-  if (!well || /(?!\n)\p{Cc}/u.test(err)) throw new Error(`code ${code}, out ${JSON.stringify({ out, err })}`);
+  const isWellFormed =
+    code === 2 && out === "" && lines.pop() === "" && lines.every((line) => line.startsWith("zk-elect: "));
+  if (!isWellFormed || /(?!\n)\p{Cc}/u.test(err)) throw new Error(`code ${code}, out ${JSON.stringify({ out, err })}`);
   return lines.map((line) => line.slice("zk-elect: ".length));
 }

@@ -13,7 +13,7 @@ interface Options {
   stderr?: number;
 }
 
-interface Ended {
+interface ProcessResult {
   code: number | null;
   out: string;
   err: string;
@@ -32,13 +32,13 @@ export function start(argv: readonly string[], options: Options = {}): ChildProc
 }
 
 /** Runs the built program, and waits until it exits. */
-export async function runProgram(argv: readonly string[], options: Options = {}): Promise<Ended> {
-  return ended(start(argv, options));
+export async function runProgram(argv: readonly string[], options: Options = {}): Promise<ProcessResult> {
+  return waitForExit(start(argv, options));
 }
 
 /** Waits until a process exits, and returns its exit code and output. */
-export async function ended(child: ChildProcess): Promise<Ended> {
-  const ended: Ended = { code: null, out: "", err: "" };
+export async function waitForExit(child: ChildProcess): Promise<ProcessResult> {
+  const ended: ProcessResult = { code: null, out: "", err: "" };
   child.stdout?.setEncoding("utf8").on("data", (text: string) => {
     ended.out += text;
   });

@@ -17,11 +17,11 @@ interface Schema {
 }
 
 /** Returns where and why a document violates the schema, or undefined if it is valid. */
-export function problemWith(document: unknown, schema: object): string | undefined {
-  return new Check(schema as Schema).problem(schema as Schema, document, "$");
+export function findSchemaViolation(document: unknown, schema: object): string | undefined {
+  return new SchemaValidator(schema as Schema).problem(schema as Schema, document, "$");
 }
 
-class Check {
+class SchemaValidator {
   readonly #root: Schema;
 
   constructor(root: Schema) {
@@ -47,7 +47,7 @@ class Check {
     for (const schema of schemas) {
       const problem = this.problem(schema, value, path);
       if (problem === undefined) return undefined;
-      if (placeOf(problem).length > placeOf(furthest).length) furthest = problem;
+      if (pathOf(problem).length > pathOf(furthest).length) furthest = problem;
     }
     return furthest;
   }
@@ -87,6 +87,6 @@ class Check {
   }
 }
 
-function placeOf(problem: string): string {
+function pathOf(problem: string): string {
   return problem.slice(0, problem.indexOf(":"));
 }

@@ -14,7 +14,11 @@ import { property, runs } from "../property-runs.ts";
 const scenarios = builtinScenarios().map(({ name }) => name);
 
 /** Prepares a protocol for comparison on a cluster. Returns undefined if the protocol does not support the scenario. */
-async function onCluster(protocol: string, cluster: Cluster, scenario: string): Promise<ComparedProtocol | undefined> {
+async function loadProtocol(
+  protocol: string,
+  cluster: Cluster,
+  scenario: string,
+): Promise<ComparedProtocol | undefined> {
   try {
     const description = builtinDescription(scenario) as Description;
     const [found] = await loadComparedProtocols([protocol], cluster, description, new Set(), () => {});
@@ -26,7 +30,7 @@ async function onCluster(protocol: string, cluster: Cluster, scenario: string): 
 }
 
 /** Returns a run's measurements without `service`. That field is detected from messages, which repeated runs omit. */
-function measured({ run }: ReturnType<ComparedProtocol["run"]>): object {
+function measurementsOf({ run }: ReturnType<ComparedProtocol["run"]>): object {
   const { service: _, ...others } = run;
   return others;
 }
@@ -42,10 +46,10 @@ test.each(comparableProtocolNames.filter((name) => name !== "zookeeper"))(
       fc.asyncProperty(fc.constantFrom(...scenarios), fc.nat(2 ** 30), latency, async (name, seed, latency) => {
         const cluster = builtin(name) as Cluster;
         const network = { ...cluster.network, latency, loss: 0 };
-        const one = await onCluster(protocol, { ...cluster, network }, name);
+        const one = await loadProtocol(protocol, { ...cluster, network }, name);
         if (!one) return;
         ran++;
-        expect(measured(one.run(seed, true))).toEqual(measured(one.run(seed)));
+        expect(measurementsOf(one.run(seed, true))).toEqual(measurementsOf(one.run(seed)));
       }),
       runs(60),
     );

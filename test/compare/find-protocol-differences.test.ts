@@ -12,7 +12,7 @@ const cluster = {
 };
 
 /** Returns the English sentences for the differences. A difference that the tables already show has no sentence. */
-function told(...rows: Row[]): string[] {
+function describeDifferences(...rows: Row[]): string[] {
   const texts = findDifferences(rows, cluster).map((difference) =>
     formatDifference(difference, compareMessagesOf("en")),
   );
@@ -21,12 +21,12 @@ function told(...rows: Row[]): string[] {
 
 describe("the reported differences", () => {
   test("are empty for a single protocol", () => {
-    expect(told(row("zookeeper"))).toEqual([]);
+    expect(describeDifferences(row("zookeeper"))).toEqual([]);
   });
 
   test("omit what the tables show: the leader, the time without one and the eligible servers", () => {
     const rows = [row("zookeeper"), row("raft", { leader: 1, withoutLeaderMs: 150, eligible: [1, 2] })];
-    expect(told(...rows)).toEqual([]);
+    expect(describeDifferences(...rows)).toEqual([]);
     expect(findDifferences(rows, cluster)).toEqual([
       {
         kind: "leaders",
@@ -48,14 +48,16 @@ describe("the reported differences", () => {
 
   test("name the protocols that lack a majority and those that do not need one", () => {
     const none = { leader: null, up: [1, 2] };
-    expect(told(row("zookeeper", none), row("raft", none))).toEqual([
+    expect(describeDifferences(row("zookeeper", none), row("raft", none))).toEqual([
       "zookeeper and raft have no leader: 2 of 5 servers are up, and 3 are needed.",
     ]);
-    expect(told(row("zookeeper", none), row("curator", { leader: 1, up: [1, 2], service: true }))).toEqual([
+    expect(
+      describeDifferences(row("zookeeper", none), row("curator", { leader: 1, up: [1, 2], service: true })),
+    ).toEqual([
       "zookeeper has no leader: 2 of 5 servers are up, and 3 are needed. curator does have a leader, because it elects through an external ZooKeeper and needs no majority of its own servers.",
     ]);
     // Enough servers are up, so the server counts do not explain the missing leader.
-    expect(told(row("zookeeper"), row("raft", { leader: null }))).toEqual(["raft has no leader."]);
+    expect(describeDifferences(row("zookeeper"), row("raft", { leader: null }))).toEqual(["raft has no leader."]);
   });
 
   test("name the protocols that wait for a session to expire", () => {
@@ -65,10 +67,10 @@ describe("the reported differences", () => {
       row("elasticsearch", { withoutLeaderMs: 94_003 }),
       row("curator", { ...waiting, withoutLeaderMs: 6001 }),
     ];
-    expect(told(...rows)).toEqual([
+    expect(describeDifferences(...rows)).toEqual([
       "curator waits for the failed server's ZooKeeper session to expire (see the sessionTimeout setting).",
     ]);
-    expect(told(...rows, row("znode-race", { ...waiting, withoutLeaderMs: 6003 }))[0]).toMatch(
+    expect(describeDifferences(...rows, row("znode-race", { ...waiting, withoutLeaderMs: 6003 }))[0]).toMatch(
       /^curator and znode-race wait /,
     );
     expect(findDifferences(rows, cluster)[1]).toEqual({
@@ -121,7 +123,7 @@ describe("the reported differences", () => {
       return row(name, { twoLeadersMs: null, twoLeadersUntil });
     };
     expect(
-      told(
+      describeDifferences(
         row("zookeeper"),
         row("raft", { twoLeadersMs: 4 }),
         lasting("elasticsearch", "end"),
@@ -132,7 +134,7 @@ describe("the reported differences", () => {
       "With raft and kafka-controller, the other servers reject the old leader. With znode-race, an old leader can still write to other systems, so those systems must reject its writes (fencing). With elasticsearch, both masters keep working if minimum_master_nodes is less than a majority.",
     ]);
     // The overlap is brief, because the old master steps down regardless of minimum_master_nodes.
-    expect(told(row("zookeeper"), row("elasticsearch", { twoLeadersMs: 4 }))).toEqual([]);
+    expect(describeDifferences(row("zookeeper"), row("elasticsearch", { twoLeadersMs: 4 }))).toEqual([]);
   });
 
   test("give the outcome of uncommitted writes", () => {
@@ -141,17 +143,17 @@ describe("the reported differences", () => {
       row("raft", { write: "lost" }),
       row("curator", { write: "outside" }),
     ];
-    expect(told(...rows)).toEqual([
+    expect(describeDifferences(...rows)).toEqual([
       "Writes that were not committed when the leader failed are kept with zookeeper, lost with raft.",
     ]);
-    expect(told(row("raft"), row("zookeeper", { write: "committed-lost" }))).toEqual([
+    expect(describeDifferences(row("raft"), row("zookeeper", { write: "committed-lost" }))).toEqual([
       "Committed writes are lost with zookeeper.",
     ]);
   });
 
   test("point out the protocols in which all servers watch one znode", () => {
     const rows = [row("zookeeper"), row("curator", { watches: 1 }), row("znode-race", { watches: 4 })];
-    expect(told(...rows)).toEqual([
+    expect(describeDifferences(...rows)).toEqual([
       "With znode-race, all servers watch one znode, and all wake up when it is deleted (herd effect). With curator, each server watches only the znode of the server before it in the queue.",
     ]);
   });
@@ -172,7 +174,7 @@ describe("the reported differences", () => {
       { leader: 2, runs: 3 },
       { leader: null, runs: 1 },
     ];
-    expect(told(row("zookeeper"), row("raft", { runs: { ...runs, leaders } }))).toEqual([
+    expect(describeDifferences(row("zookeeper"), row("raft", { runs: { ...runs, leaders } }))).toEqual([
       "The leader varies from run to run with raft: see the counts below.",
     ]);
     // The leader varies, so the differences must not claim that only S2 was eligible.
@@ -263,12 +265,14 @@ describe.each(Object.values(samples))("a difference of kind $kind", (difference)
   test.each(languages)("has the same protocol names and numbers in %s as in English", (language) => {
     const text = formatDifference(difference, compareMessagesOf(language));
     expect(text).not.toMatch(/undefined|NaN|\[object/);
-    expect(facts(text)).toEqual(facts(formatDifference(difference, compareMessagesOf("en"))));
+    expect(extractNamesAndNumbers(text)).toEqual(
+      extractNamesAndNumbers(formatDifference(difference, compareMessagesOf("en"))),
+    );
     if (language.startsWith("zh")) expect(text).not.toMatch(/\p{Script=Han}[,;:?!()]/u);
   });
 });
 
 /** Returns the protocol names and numbers in a text, sorted and without duplicates. */
-function facts(text: string): string[] {
+function extractNamesAndNumbers(text: string): string[] {
   return [...new Set(text.match(/\b(?:zookeeper|raft|curator|znode-race|elasticsearch)\b|\d+/g) ?? [])].sort();
 }

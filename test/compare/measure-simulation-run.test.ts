@@ -2,48 +2,51 @@ import { expect, test } from "vitest";
 import { RunMeter, type RunResult } from "../../src/compare/measure-simulation-run.ts";
 import type { AnyEvent } from "../../src/trace/format/non-zookeeper-event-types.ts";
 
-const ended: RunResult = { leader: 2, t: 9000, servers: [] };
-const account = { eligible: [2], watches: null, attempts: null, write: "none" } as const;
+const runResult: RunResult = { leader: 2, t: 9000, servers: [] };
+const summary = { eligible: [2], watches: null, attempts: null, write: "none" } as const;
 
-function waited(...events: object[]): boolean {
+function hasWaitedForSession(...events: object[]): boolean {
   const measuring = new RunMeter(1);
   for (const event of events) measuring.add(event as AnyEvent);
-  return measuring.finish(ended, account).waitedForSession;
+  return measuring.finish(runResult, summary).waitedForSession;
 }
 
-const expired = (sid: number) => ({ type: "session", t: 5000, sid, session: sid, change: "expired" });
-const became = (to: string) => ({ type: "state", t: 10, sid: 1, from: "LEADING", to, reason: "any" });
+const sessionExpiry = (sid: number) => ({ type: "session", t: 5000, sid, session: sid, change: "expired" });
+const stateChange = (to: string) => ({ type: "state", t: 10, sid: 1, from: "LEADING", to, reason: "any" });
 
 test("waitedForSession is set if a crashed leader's session had to expire", () => {
-  expect(waited(became("DOWN"), expired(1))).toBe(true);
-  expect(waited({ type: "step", t: 0, index: 0, action: { pause: [1] } }, expired(1))).toBe(true);
+  expect(hasWaitedForSession(stateChange("DOWN"), sessionExpiry(1))).toBe(true);
+  expect(hasWaitedForSession({ type: "step", t: 0, index: 0, action: { pause: [1] } }, sessionExpiry(1))).toBe(true);
 });
 
 test("waitedForSession is not set if the leader stepped down, or for other servers' sessions", () => {
-  expect(waited(became("FOLLOWING"), expired(1))).toBe(false);
-  expect(waited(became("DOWN"), expired(3))).toBe(false);
-  expect(waited(expired(1))).toBe(false);
+  expect(hasWaitedForSession(stateChange("FOLLOWING"), sessionExpiry(1))).toBe(false);
+  expect(hasWaitedForSession(stateChange("DOWN"), sessionExpiry(3))).toBe(false);
+  expect(hasWaitedForSession(sessionExpiry(1))).toBe(false);
 });
 
 test("waitedForSession is set if the session of a crashed server that was next in line had to expire", () => {
-  const crashed = { ...became("DOWN"), sid: 3, from: "FOLLOWING" };
-  const over = became("LOOKING");
+  const crashed = { ...stateChange("DOWN"), sid: 3, from: "FOLLOWING" };
+  const over = stateChange("LOOKING");
   const elected = { type: "state", t: 5003, sid: 2, from: "FOLLOWING", to: "LEADING", reason: "lowest" };
-  expect(waited(crashed, over, expired(3), elected)).toBe(true);
-  expect(waited(over, expired(3), elected)).toBe(false);
-  expect(waited(crashed, expired(3), over, elected)).toBe(false);
+  expect(hasWaitedForSession(crashed, over, sessionExpiry(3), elected)).toBe(true);
+  expect(hasWaitedForSession(over, sessionExpiry(3), elected)).toBe(false);
+  expect(hasWaitedForSession(crashed, sessionExpiry(3), over, elected)).toBe(false);
 });
 
 test("eligible is null if there always was a leader", () => {
   const eligible = (...events: object[]) => {
     const measuring = new RunMeter(1);
     for (const event of events) measuring.add(event as AnyEvent);
-    const { eligible, lostLeader } = measuring.finish(ended, account);
+    const { eligible, lostLeader } = measuring.finish(runResult, summary);
     return { eligible, lostLeader };
   };
   expect(eligible()).toEqual({ eligible: null, lostLeader: false });
-  expect(eligible({ ...became("DOWN"), sid: 3, from: "FOLLOWING" })).toEqual({ eligible: null, lostLeader: false });
-  expect(eligible(became("DOWN"))).toEqual({ eligible: [2], lostLeader: true });
+  expect(eligible({ ...stateChange("DOWN"), sid: 3, from: "FOLLOWING" })).toEqual({
+    eligible: null,
+    lostLeader: false,
+  });
+  expect(eligible(stateChange("DOWN"))).toEqual({ eligible: [2], lostLeader: true });
 });
 
 test("a paused or partitioned leader counts as leader until another is elected", () => {
@@ -52,7 +55,7 @@ test("a paused or partitioned leader counts as leader until another is elected",
   const eligible = (...events: (AnyEvent | number[])[]) => {
     const measuring = new RunMeter(1);
     for (const event of events) Array.isArray(event) ? measuring.vacant(event) : measuring.add(event);
-    return measuring.finish(ended, account).eligible;
+    return measuring.finish(runResult, summary).eligible;
   };
   const pause = step({ pause: [1] });
   expect(eligible(pause, [2, 3], step({ resume: [1] }))).toBeNull();
@@ -71,7 +74,7 @@ test("message events do not lengthen the time with two leaders, because repeated
   const two = (...events: object[]) => {
     const measuring = new RunMeter(1);
     for (const event of events) measuring.add(event as AnyEvent);
-    return measuring.finish({ ...ended, t: 500 }, account).twoLeadersMs;
+    return measuring.finish({ ...runResult, t: 500 }, summary).twoLeadersMs;
   };
   const gone = { type: "state", t: 120, sid: 1, from: "LEADING", to: "FOLLOWING", reason: "higher-term" };
   expect(two(step, elected, message, gone, settled)).toBe(60);

@@ -7,7 +7,7 @@ import { runs } from "../property-runs.ts";
 
 type AnyEvent = OwnEvent | StepEvent | SettledEvent | RoleEvent;
 
-function times(leader: number | null, events: readonly AnyEvent[], end: number): MeasuredTimes {
+function measureTimes(leader: number | null, events: readonly AnyEvent[], end: number): MeasuredTimes {
   const measured = new LeadershipTimes(leader);
   for (const event of events) measured.add(event);
   return measured.finish(end);
@@ -18,72 +18,110 @@ const state = (t: number, sid: number, to: ServerState): AnyEvent => {
   return { type: "state", t, sid, from: "LOOKING", to, reason: "elected" };
 };
 const settled = (t: number): AnyEvent => ({ type: "settled", t, leader: null });
-const news = (t: number): AnyEvent => ({ type: "message", t });
+const messageEvent = (t: number): AnyEvent => ({ type: "message", t });
 
 describe("the time without a leader", () => {
   test("runs from the loss of a leader to the next one, excluding idle time at the end", () => {
-    const events = [step(0, { fail: [3] }), state(0, 3, "DOWN"), news(40), state(202, 2, "LEADING"), settled(900)];
-    expect(times(3, events, 900)).toEqual({ withoutMs: 202, lostMs: 202, twoMs: 0, twoUntil: null });
+    const events = [
+      step(0, { fail: [3] }),
+      state(0, 3, "DOWN"),
+      messageEvent(40),
+      state(202, 2, "LEADING"),
+      settled(900),
+    ];
+    expect(measureTimes(3, events, 900)).toEqual({
+      withoutLeaderMs: 202,
+      afterLeaderLossMs: 202,
+      twoLeadersMs: 0,
+      twoLeadersUntil: null,
+    });
   });
 
   test("runs from the first start in a cold start", () => {
-    const events = [step(0, { wait: 500 }), settled(500), step(500, { start: [1] }), news(510), settled(1000)];
+    const events = [step(0, { wait: 500 }), settled(500), step(500, { start: [1] }), messageEvent(510), settled(1000)];
     const rest = [step(1000, { start: [2] }), state(1300, 2, "LEADING"), settled(1900)];
     // The time counts from 500 to 510 and from 1000 to 1300. The idle time in between is excluded.
-    expect(times(null, [...events, ...rest], 1900)).toMatchObject({ withoutMs: 310 });
+    expect(measureTimes(null, [...events, ...rest], 1900)).toMatchObject({ withoutLeaderMs: 310 });
   });
 
   test("includes the time in which the leader is paused, even if it then crashes", () => {
     const events = [
       step(0, { pause: [1] }),
-      news(100),
+      messageEvent(100),
       settled(600),
       step(600, { resume: [1] }),
-      news(650),
+      messageEvent(650),
       settled(900),
     ];
-    expect(times(1, events, 900)).toMatchObject({ withoutMs: 100 });
-    const crash = [step(0, { pause: [1] }), news(10), step(20, { fail: [1] }), state(20, 1, "DOWN"), news(50)];
-    expect(times(1, [...crash, state(60, 1, "LEADING"), news(70)], 70)).toMatchObject({ withoutMs: 60 });
+    expect(measureTimes(1, events, 900)).toMatchObject({ withoutLeaderMs: 100 });
+    const crash = [
+      step(0, { pause: [1] }),
+      messageEvent(10),
+      step(20, { fail: [1] }),
+      state(20, 1, "DOWN"),
+      messageEvent(50),
+    ];
+    expect(measureTimes(1, [...crash, state(60, 1, "LEADING"), messageEvent(70)], 70)).toMatchObject({
+      withoutLeaderMs: 60,
+    });
   });
 
   test("includes the whole duration of a wait", () => {
     const events = [step(0, { fail: [3] }), state(0, 3, "DOWN"), settled(10), step(10, { wait: 1000 }), settled(1010)];
-    expect(times(3, events, 1010)).toMatchObject({ withoutMs: 1000 });
+    expect(measureTimes(3, events, 1010)).toMatchObject({ withoutLeaderMs: 1000 });
     // The scenario step settles after the wait ends. That remainder is idle time and does not count.
-    expect(times(3, [...events.slice(0, 4), settled(1500)], 1500)).toMatchObject({ withoutMs: 1000 });
+    expect(measureTimes(3, [...events.slice(0, 4), settled(1500)], 1500)).toMatchObject({ withoutLeaderMs: 1000 });
   });
 
   test("includes idle time in a scenario step with a fixed duration", () => {
-    expect(times(3, [step(0, { fail: [3], for: 300 }), state(0, 3, "DOWN")], 300)).toMatchObject({ withoutMs: 300 });
+    expect(measureTimes(3, [step(0, { fail: [3], for: 300 }), state(0, 3, "DOWN")], 300)).toMatchObject({
+      withoutLeaderMs: 300,
+    });
   });
 });
 
 describe("the time with two leaders", () => {
   test("runs from the second leader's election until the first one stops", () => {
     const events = [step(0, { partition: [[1], [2, 3]] }), state(200, 2, "LEADING"), state(230, 1, "FOLLOWING")];
-    expect(times(1, events, 230)).toEqual({ withoutMs: 0, lostMs: 0, twoMs: 30, twoUntil: null });
+    expect(measureTimes(1, events, 230)).toEqual({
+      withoutLeaderMs: 0,
+      afterLeaderLossMs: 0,
+      twoLeadersMs: 30,
+      twoLeadersUntil: null,
+    });
   });
 
   test("lasts to the end if nothing else happens", () => {
-    const events = [step(0, { partition: [[1], [2, 3]] }), state(200, 2, "LEADING"), news(210), settled(5000)];
-    expect(times(1, events, 5000)).toEqual({ withoutMs: 0, lostMs: 0, twoMs: 10, twoUntil: "end" });
+    const events = [step(0, { partition: [[1], [2, 3]] }), state(200, 2, "LEADING"), messageEvent(210), settled(5000)];
+    expect(measureTimes(1, events, 5000)).toEqual({
+      withoutLeaderMs: 0,
+      afterLeaderLossMs: 0,
+      twoLeadersMs: 10,
+      twoLeadersUntil: "end",
+    });
   });
 
   test("lasts until the step that heals the network, whether or not the previous step has a fixed duration", () => {
     const [first, ...more] = [step(0, { partition: [[1], [2, 3]] }), state(200, 2, "LEADING")];
     const healed = [{ ...step(5000, { heal: true }), index: 1 }, state(5003, 1, "FOLLOWING"), settled(6000)];
-    expect(times(1, [first, ...more, settled(5000), ...healed] as AnyEvent[], 6000)).toMatchObject({ twoUntil: 2 });
-    expect(times(1, [first, ...more, ...healed] as AnyEvent[], 6000)).toMatchObject({ twoUntil: 2 });
+    expect(measureTimes(1, [first, ...more, settled(5000), ...healed] as AnyEvent[], 6000)).toMatchObject({
+      twoLeadersUntil: 2,
+    });
+    expect(measureTimes(1, [first, ...more, ...healed] as AnyEvent[], 6000)).toMatchObject({ twoLeadersUntil: 2 });
     // Both servers still lead after the network heals.
     const kept = [first, ...more, settled(5000), healed[0], settled(6000)];
-    expect(times(1, kept as AnyEvent[], 6000)).toMatchObject({ twoUntil: "end" });
+    expect(measureTimes(1, kept as AnyEvent[], 6000)).toMatchObject({ twoLeadersUntil: "end" });
   });
 
   test("excludes a paused leader until it resumes", () => {
     const events = [step(0, { pause: [1] }), state(200, 2, "LEADING"), settled(800), step(800, { resume: [1] })];
     const end = state(803, 1, "FOLLOWING");
-    expect(times(1, [...events, end], 803)).toEqual({ withoutMs: 200, lostMs: 200, twoMs: 3, twoUntil: null });
+    expect(measureTimes(1, [...events, end], 803)).toEqual({
+      withoutLeaderMs: 200,
+      afterLeaderLossMs: 200,
+      twoLeadersMs: 3,
+      twoLeadersUntil: null,
+    });
   });
 });
 
@@ -99,7 +137,7 @@ const event = fc.tuple(
     fc
       .tuple(sid, fc.constantFrom<ServerState[]>("LEADING", "LEADING", "FOLLOWING", "LOOKING", "DOWN"))
       .map(([one, to]) => state(0, one, to)),
-    fc.constant(news(0)),
+    fc.constant(messageEvent(0)),
     fc.constant(settled(0)),
   ),
 );
@@ -122,22 +160,22 @@ test("the times agree with a naive count, millisecond by millisecond", () => {
   fc.assert(
     fc.property(fc.option(sid), trace, fc.nat(5), (leader, { events, end }, more) => {
       const last = events.at(-1)?.type === "settled" ? end : end + more;
-      const found = times(leader, events, last);
-      expect(found).toMatchObject(naive(leader, events, last));
+      const found = measureTimes(leader, events, last);
+      expect(found).toMatchObject(countTimesNaively(leader, events, last));
     }),
     runs(300),
   );
 });
 
-function naive(leader: number | null, events: readonly AnyEvent[], end: number) {
-  const sum = { withoutMs: 0, lostMs: 0, twoMs: 0 };
+function countTimesNaively(leader: number | null, events: readonly AnyEvent[], end: number) {
+  const sum = { withoutLeaderMs: 0, afterLeaderLossMs: 0, twoLeadersMs: 0 };
   for (let tick = 0; tick < end; tick++) {
     const before = events.filter((one) => one.t <= tick);
-    if (!isExpected(leader, before) || isQuiet(events, tick)) continue;
-    const many = [1, 2, 3].filter((one) => leads(one, leader, before)).length;
-    if (many === 0) sum.withoutMs++;
-    if (many === 0 && hasLed(leader, before)) sum.lostMs++;
-    if (many > 1) sum.twoMs++;
+    if (!isLeaderExpected(leader, before) || isIdle(events, tick)) continue;
+    const leaderCount = [1, 2, 3].filter((one) => leads(one, leader, before)).length;
+    if (leaderCount === 0) sum.withoutLeaderMs++;
+    if (leaderCount === 0 && hasLed(leader, before)) sum.afterLeaderLossMs++;
+    if (leaderCount > 1) sum.twoLeadersMs++;
   }
   return sum;
 }
@@ -149,7 +187,7 @@ function hasLed(leader: number | null, before: readonly AnyEvent[]): boolean {
   );
 }
 
-function isExpected(leader: number | null, before: readonly AnyEvent[]): boolean {
+function isLeaderExpected(leader: number | null, before: readonly AnyEvent[]): boolean {
   const runs = (one: AnyEvent) => one.type === "state" && "to" in one && one.to !== "DOWN";
   return leader !== null || before.some((one) => runs(one) || actionOf(one)["start"] !== undefined);
 }
@@ -170,13 +208,13 @@ function leads(sid: number, leader: number | null, before: readonly AnyEvent[]):
 }
 
 /** Returns whether this millisecond is between the last activity in a scenario step and that step's `settled` event. */
-function isQuiet(events: readonly AnyEvent[], tick: number): boolean {
+function isIdle(events: readonly AnyEvent[], tick: number): boolean {
   return events.some((one, at) => {
     if (one.type !== "settled") return false;
     const step = events.slice(0, at).findLast((each) => each.type === "step");
     const waited = step ? step.t + Number(actionOf(step)["wait"] ?? 0) : 0;
-    const lastNews = Math.max(events[at - 1]?.t ?? 0, waited);
-    return lastNews <= tick && tick < one.t;
+    const lastActivity = Math.max(events[at - 1]?.t ?? 0, waited);
+    return lastActivity <= tick && tick < one.t;
   });
 }
 

@@ -8,24 +8,24 @@ import { traceHeader } from "../../src/simulation/trace-header.ts";
 import { ZooKeeperSummary } from "../../src/zookeeper/api/metrics-for-protocol-comparison.ts";
 import { simulate } from "../../src/zookeeper/simulation/simulate.ts";
 
-function measured(cluster: Cluster) {
-  const account = new ZooKeeperSummary(traceHeader(cluster));
-  const measuring = new RunMeter(cluster.leader);
+function measureRun(cluster: Cluster) {
+  const summary = new ZooKeeperSummary(traceHeader(cluster));
+  const meter = new RunMeter(cluster.leader);
   const result = simulate(cluster, (event) => {
-    account.add(event);
-    measuring.add(event);
+    summary.add(event);
+    meter.add(event);
   });
-  return measuring.finish(result, account.finish(result));
+  return meter.finish(result, summary.finish(result));
 }
 
-function named(name: string) {
+function measureBuiltinScenario(name: string) {
   const cluster = builtin(name);
   if (!cluster) throw new Error(name);
-  return measured(switchProtocol(cluster, "zookeeper"));
+  return measureRun(switchProtocol(cluster, "zookeeper"));
 }
 
 test("the loss of a leader gives the same figures as the tables: 2 rounds, 202 ms", () => {
-  expect(named("five-server-restart")).toEqual({
+  expect(measureBuiltinScenario("five-server-restart")).toEqual({
     leader: 2,
     leading: [2],
     eligible: [2],
@@ -46,7 +46,7 @@ test("the loss of a leader gives the same figures as the tables: 2 rounds, 202 m
 });
 
 test("without a quorum there is no leader and no election time", () => {
-  expect(named("no-quorum")).toMatchObject({
+  expect(measureBuiltinScenario("no-quorum")).toMatchObject({
     leader: null,
     leading: [],
     eligible: [],
@@ -66,24 +66,24 @@ test.each([
   ["kafka-unclean-election", "none"],
   ["old-epoch-loses", "lost"],
 ])("the write outcome of %s is %s", (name, write) => {
-  expect(named(name).write).toBe(write);
+  expect(measureBuiltinScenario(name).write).toBe(write);
 });
 
-const writing = (reach: number[], fail: number[], more: string[] = []) =>
+const buildWriteScenario = (reach: number[], fail: number[], more: string[] = []) =>
   `servers: 5\nleader: 3\nsteps:\n  - write: { n: 1, reach: ${JSON.stringify(reach)} }\n  - fail: ${JSON.stringify(fail)}\n${more.map((step) => `  - ${step}\n`).join("")}`;
 
 test.each([
   // Two of five servers remain, and one of them has the write. There is no leader to decide its outcome.
-  ["open", writing([1], [3, 4, 5])],
+  ["open", buildWriteScenario([1], [3, 4, 5])],
   // The first write is only on the old leader and is lost. The second survives on S1 and S2.
-  ["split", `${writing([], [3], ["write: { n: 1, reach: [1, 2] }", "fail: [5]"])}  - restart: [3]\n`],
+  ["split", `${buildWriteScenario([], [3], ["write: { n: 1, reach: [1, 2] }", "fail: [5]"])}  - restart: [3]\n`],
 ])("the outcome of uncommitted writes can be %s", async (write, text) => {
-  expect(measured(normalize(await readDescription(text, "test.yaml"))).write).toBe(write);
+  expect(measureRun(normalize(await readDescription(text, "test.yaml"))).write).toBe(write);
 });
 
 test("a resumed leader overlaps with its successor until it next checks its followers", async () => {
   const text = "servers: 3\nleader: 3\nsteps:\n  - pause: [3]\n  - resume: [3]\n";
-  const run = measured(normalize(await readDescription(text, "test.yaml")));
+  const run = measureRun(normalize(await readDescription(text, "test.yaml")));
   expect(run).toMatchObject({ leader: 2, leading: [2], twoLeadersUntil: null });
   // The leader checks its followers once per tick, which is 2 s.
   expect(run.twoLeadersMs).toBeGreaterThan(10);

@@ -3,7 +3,7 @@ import { parseDockerRunCommands } from "../../src/container-configs/docker-run-c
 
 const list = "server.1=zk1:2888:3888;2181 server.2=zk2:2888:3888;2181";
 
-const shown = (text: string) =>
+const parseAndSummarize = (text: string) =>
   parseDockerRunCommands(text).map(({ name, myid, version, settings }) => ({
     name,
     myid,
@@ -13,7 +13,7 @@ const shown = (text: string) =>
 
 test("a multi-line command is parsed, with every syntax for a variable", () => {
   const text = `I ran\n\n$ docker run -d --name zoo1 --net=host -p 2181:2181 \\\n  -e ZOO_MY_ID=4 --env 'ZOO_SERVERS=${list}' \\\n  zookeeper:3.5.6 --help\n`;
-  expect(shown(text)).toEqual([
+  expect(parseAndSummarize(text)).toEqual([
     {
       name: "zoo1",
       myid: { text: "4", line: 4 },
@@ -21,7 +21,7 @@ test("a multi-line command is parsed, with every syntax for a variable", () => {
       servers: ["server.1:4", "server.2:4"],
     },
   ]);
-  expect(shown(`docker run --name=zk2 --env=ZOO_SERVERS="${list}" zookeeper`)).toMatchObject([
+  expect(parseAndSummarize(`docker run --name=zk2 --env=ZOO_SERVERS="${list}" zookeeper`)).toMatchObject([
     { name: "zk2", myid: { text: "1", line: 1 }, version: undefined, servers: ["server.1:1", "server.2:1"] },
   ]);
 });

@@ -3,7 +3,7 @@ import { interpolate } from "../../src/container-configs/compose-variable-interp
 import { parseEnvFile } from "../../src/container-configs/env-files.ts";
 
 /** Writes "@" for "$", so that the linter does not mistake these strings for templates. */
-const dollars = (text: string) => text.replaceAll("@", "$");
+const restoreDollarSigns = (text: string) => text.replaceAll("@", "$");
 
 test.each([
   ["@A-@{A}", "1-1"],
@@ -17,7 +17,7 @@ test.each([
   ["@{A:+x}/@{EMPTY:+x}/@{EMPTY+x}", "x//x"],
 ])("interpolate turns %s into %s", (text, expected) => {
   const known = new Map(Object.entries({ A: "1", EMPTY: "" }));
-  expect(interpolate(dollars(text), known)).toBe(dollars(expected));
+  expect(interpolate(restoreDollarSigns(text), known)).toBe(restoreDollarSigns(expected));
 });
 
 test.each([
@@ -32,7 +32,7 @@ test.each([
   ["X", "@{X}"],
   ["# X=y", undefined],
 ])("the env file %j sets X to %j", (text, expected) => {
-  expect(parseEnvFile(dollars(text)).get("X")).toBe(expected && dollars(expected));
+  expect(parseEnvFile(restoreDollarSigns(text)).get("X")).toBe(expected && restoreDollarSigns(expected));
 });
 
 test("variables that double in size with each line stay bounded", () => {

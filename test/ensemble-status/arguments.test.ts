@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { readZooCfgTargets } from "../../src/ensemble-status/addresses-from-zoo-cfg.ts";
 import { parseTargets } from "../../src/ensemble-status/parse-addresses.ts";
-import { problems, run } from "../cli/fake-io.ts";
+import { run, runAndGetErrors } from "../cli/fake-io.ts";
 import { fakeNetwork, healthy, srvrOnly, status } from "./recorded-servers.ts";
 
 test.each([
@@ -36,7 +36,7 @@ test.each([
   [["zk1", "--watch", "-o", "out.txt"], "--watch cannot be combined with --output"],
   [["http://zk1:8080", "--tls"], "--tls: expected https://"],
 ])("status %j is rejected", async (args, message) => {
-  expect(await problems(["status", ...args])).toEqual([expect.stringContaining(message)]);
+  expect(await runAndGetErrors(["status", ...args])).toEqual([expect.stringContaining(message)]);
 });
 
 test.each([
@@ -45,7 +45,7 @@ test.each([
   [["--cert", "cert.pem"], "cert.pem: has no PRIVATE KEY block"],
 ])("the TLS options %j are rejected", async (args, message) => {
   const world = { network: fakeNetwork({}), files: { "store.jks": "x", "cert.pem": "-----BEGIN CERTIFICATE-----" } };
-  expect(await problems(["status", "zk1", ...args], world)).toEqual([expect.stringContaining(message)]);
+  expect(await runAndGetErrors(["status", "zk1", ...args], world)).toEqual([expect.stringContaining(message)]);
 });
 
 test.each([
@@ -109,6 +109,6 @@ describe("a zoo.cfg", () => {
 
   test("without servers is rejected, instead of meaning localhost", async () => {
     const files = { "zoo.cfg": "clientPort=2181" };
-    expect(await problems(["status", "zoo.cfg"], { files })).toEqual([expect.stringContaining("server.")]);
+    expect(await runAndGetErrors(["status", "zoo.cfg"], { files })).toEqual([expect.stringContaining("server.")]);
   });
 });

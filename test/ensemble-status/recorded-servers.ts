@@ -6,7 +6,7 @@ import { expect } from "vitest";
 import type { Network, Reply, Request } from "../../src/ensemble-status/network-client-interface.ts";
 import type { StatusDocument } from "../../src/ensemble-status/status-json-types.ts";
 import { run } from "../cli/fake-io.ts";
-import { problemWith } from "../cli/strict-schema.ts";
+import { findSchemaViolation } from "../cli/strict-schema.ts";
 
 export type FakeServer = (request: Request) => Reply;
 /** The servers by host name. A request to any other host fails the test. */
@@ -24,7 +24,7 @@ export function readRecording(state: string, file: string): string | undefined {
  *
  * @param edits replacements to make in every response
  */
-export function recorded(state: string, ...edits: (readonly [string | RegExp, string])[]): FakeServer {
+export function createRecordedServer(state: string, ...edits: (readonly [string | RegExp, string])[]): FakeServer {
   return (request) => {
     const command = commandOf(request);
     const found = readRecording(state, "word" in request ? `${command}.txt` : `admin-${command}.json`);
@@ -50,10 +50,10 @@ export const paused: FakeServer = () => ({ failure: "silent" });
 
 /** The recorded ensemble: S3 leads, S1 and S2 follow, and S4 observes. */
 export const healthy = {
-  zk1: recorded("follower", asSid(1)),
-  zk2: recorded("follower"),
-  zk3: recorded("leader"),
-  zk4: recorded("observer"),
+  zk1: createRecordedServer("follower", asSid(1)),
+  zk2: createRecordedServer("follower"),
+  zk3: createRecordedServer("leader"),
+  zk4: createRecordedServer("observer"),
 };
 
 /** Returns a network of fake servers, and the list to which it adds each request. */
@@ -75,7 +75,7 @@ export function fakeNetwork(hosts: Hosts): Network & { readonly requests: Reques
 
 export function parseStatus(json: string): StatusDocument {
   const document = JSON.parse(json);
-  expect(problemWith(document, schemas["status"] ?? {})).toBeUndefined();
+  expect(findSchemaViolation(document, schemas["status"] ?? {})).toBeUndefined();
   return document;
 }
 

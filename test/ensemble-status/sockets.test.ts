@@ -4,7 +4,7 @@ import { type AddressInfo, createServer, type Server, type Socket } from "node:n
 import { Readable } from "node:stream";
 import { afterEach, expect, test } from "vitest";
 import { nodeNetwork } from "../../src/cli/node/tcp-and-http-requests.ts";
-import { problems, run } from "../cli/fake-io.ts";
+import { run, runAndGetErrors } from "../cli/fake-io.ts";
 import { runProgram } from "../cli/run-program.ts";
 import { parseStatus, readRecording } from "./recorded-servers.ts";
 
@@ -28,7 +28,7 @@ const http = async (respond: RequestListener) => `http://${await listen(createHt
 const leaderResponse = (word: string) => readRecording("leader", `${word}.txt`) ?? "";
 
 /** Runs `status` against an address. The default timeout is long, so that a busy machine cannot cause a timeout. */
-async function ask(address: string, ...flags: string[]) {
+async function runStatus(address: string, ...flags: string[]) {
   const { out, code } = await run(["status", address, "--json", "--timeout", "60000", ...flags], {
     network: nodeNetwork,
   });
@@ -43,7 +43,7 @@ test("a response that arrives slowly, in pieces, is read whole", async () => {
     socket.write(text.slice(0, middle));
     setTimeout(() => socket.end(text.slice(middle)), 30);
   });
-  expect(await ask(address)).toMatchObject({ state: "LEADING", sid: 3, zxid: "0x100000007", code: 0 });
+  expect(await runStatus(address)).toMatchObject({ state: "LEADING", sid: 3, zxid: "0x100000007", code: 0 });
 });
 
 test("all servers are asked at once", async () => {
@@ -53,12 +53,12 @@ test("all servers are asked at once", async () => {
     if (waiting.push(socket) === 3) for (const each of waiting) each.end(readRecording("looking", "srvr.txt") ?? "");
   };
   const addresses = await Promise.all([tcp(respond), tcp(respond), tcp(respond)]);
-  expect((await ask(addresses.join())).servers.map(({ state }) => state)).toEqual(Array(3).fill("NOT_SERVING"));
+  expect((await runStatus(addresses.join())).servers.map(({ state }) => state)).toEqual(Array(3).fill("NOT_SERVING"));
 });
 
 test("a silent server is reported as silent", async () => {
   const address = await tcp(() => {});
-  expect(await ask(address, "--timeout", "500")).toMatchObject({
+  expect(await runStatus(address, "--timeout", "500")).toMatchObject({
     state: "NO_ANSWER",
     error: { kind: "silent" },
     code: 1,
@@ -70,7 +70,7 @@ test("a response that never ends is cut off at the timeout", async () => {
     const timer = setInterval(() => socket.write("."), 5);
     socket.on("close", () => clearInterval(timer)).write(".");
   });
-  expect(await ask(address, "--timeout", "1000")).toMatchObject({
+  expect(await runStatus(address, "--timeout", "1000")).toMatchObject({
     state: null,
     error: { kind: "incomplete" },
     code: 4,
@@ -85,15 +85,15 @@ test("an endless flood is cut off at the size limit", async () => {
       },
     }).pipe(stream);
   for (const address of [await tcp(flood), await http((_, response) => flood(response))]) {
-    expect(await ask(address)).toMatchObject({ state: null, error: { kind: "too-long" }, code: 4 });
+    expect(await runStatus(address)).toMatchObject({ state: null, error: { kind: "too-long" }, code: 4 });
   }
 });
 
 test("a closed port is unreachable, and a connection that closes at once has no answer", async () => {
   const closing = await tcp((socket) => socket.resetAndDestroy());
-  expect(await ask(closing)).toMatchObject({ state: "NO_ANSWER", error: { kind: "closed" } });
+  expect(await runStatus(closing)).toMatchObject({ state: "NO_ANSWER", error: { kind: "closed" } });
   await new Promise((resolve) => servers.pop()?.close(resolve));
-  expect(await ask(closing)).toMatchObject({ state: "UNREACHABLE", error: { detail: "ECONNREFUSED" }, code: 1 });
+  expect(await runStatus(closing)).toMatchObject({ state: "UNREACHABLE", error: { detail: "ECONNREFUSED" }, code: 1 });
 });
 
 test.each([
@@ -104,7 +104,7 @@ test.each([
   ["a zxid of more than 64 bits", `Zxid: 0x${"f".repeat(99)}\nMode: leader\n`, `Zxid: 0x${"f".repeat(32)}`],
 ])("a response with %s is malformed, and only its sanitized start is printed", async (_, bytes, detail) => {
   const address = await tcp((socket) => socket.end(bytes));
-  expect(await ask(address)).toMatchObject({ state: null, error: { kind: "malformed", detail }, code: 4 });
+  expect(await runStatus(address)).toMatchObject({ state: null, error: { kind: "malformed", detail }, code: 4 });
   expect((await run(["status", address], { network: nodeNetwork })).out).toMatch(/^[ -~\n]+$/);
 });
 
@@ -112,7 +112,7 @@ test("garbage in response to the optional commands loses only the details, not t
   const address = await tcp((socket, word) =>
     socket.end(word === "srvr" ? leaderResponse(word) : "server.1=\0\nserverId=x"),
   );
-  expect(await ask(address)).toMatchObject({ state: "LEADING", sid: null, code: 0 });
+  expect(await runStatus(address)).toMatchObject({ state: "LEADING", sid: null, code: 0 });
 });
 
 test("an AdminServer gets the URL's credentials as basic authentication", async () => {
@@ -120,27 +120,27 @@ test("an AdminServer gets the URL's credentials as basic authentication", async 
     if (headers.authorization !== `Basic ${btoa("ann:p@ss")}`) response.writeHead(401);
     response.end(readRecording("leader", url.replace("/commands/", "admin-").concat(".json")));
   });
-  expect(await ask(url.replace("//", "//ann:p%40ss@"))).toMatchObject({ address: url, state: "LEADING", sid: 3 });
-  expect(await ask(url)).toMatchObject({ state: null, error: { kind: "http", detail: "401" }, code: 4 });
+  expect(await runStatus(url.replace("//", "//ann:p%40ss@"))).toMatchObject({ address: url, state: "LEADING", sid: 3 });
+  expect(await runStatus(url)).toMatchObject({ state: null, error: { kind: "http", detail: "401" }, code: 4 });
 });
 
 test("a redirect is not followed", async () => {
   let requests = 0;
   const location = await http((_, response) => response.end(String(++requests)));
   const url = await http((_, response) => response.writeHead(302, { location }).end());
-  expect(await ask(url)).toMatchObject({ error: { kind: "http", detail: "302" } });
+  expect(await runStatus(url)).toMatchObject({ error: { kind: "http", detail: "302" } });
   expect(requests).toBe(0);
 });
 
 test("HTTP or TLS to a port that speaks neither is reported, not thrown", async () => {
   const address = await tcp((socket) => socket.end("SSH-2.0-OpenSSH\r\n"));
-  expect(await ask(`http://${address}`)).toMatchObject({ error: { kind: "malformed", detail: null }, code: 4 });
-  expect(await ask(address, "--tls")).toMatchObject({ error: { kind: "tls" }, code: 4 });
+  expect(await runStatus(`http://${address}`)).toMatchObject({ error: { kind: "malformed", detail: null }, code: 4 });
+  expect(await runStatus(address, "--tls")).toMatchObject({ error: { kind: "tls" }, code: 4 });
 });
 
 test("a client certificate that OpenSSL rejects is bad input, and its content is not printed", async () => {
   const files = { "client.pem": "-----BEGIN CERTIFICATE-----\nhunter2\n-----BEGIN PRIVATE KEY-----" };
-  const [message] = await problems(["status", await tcp(() => {}), "--cert", "client.pem"], {
+  const [message] = await runAndGetErrors(["status", await tcp(() => {}), "--cert", "client.pem"], {
     network: nodeNetwork,
     files,
   });

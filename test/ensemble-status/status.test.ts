@@ -2,12 +2,12 @@ import { describe, expect, test } from "vitest";
 import { run } from "../cli/fake-io.ts";
 import {
   asSid,
+  createRecordedServer,
   type FakeServer,
   fakeNetwork,
   type Hosts,
   healthy,
   paused,
-  recorded,
   srvrOnly,
   status,
   stopped,
@@ -33,7 +33,7 @@ describe.each([
 ])("the recorded state %s", (name, state, zxid, sid, code) => {
   test.each(["zk:2181", "http://zk:8080"])("is read from %s", async (address) => {
     const servers = [{ address, sid, state, zxid, error: null }];
-    expect(await status({ zk: recorded(name) }, [address])).toMatchObject({ servers, code });
+    expect(await status({ zk: createRecordedServer(name) }, [address])).toMatchObject({ servers, code });
   });
 });
 
@@ -43,7 +43,7 @@ test.each([
   ["uncommitted-leader", "LEADING", "0x200000001"],
   ["uncommitted-follower", "FOLLOWING", "0x200000001"],
 ])("the recorded state %s is read from the client port", async (name, state, zxid) => {
-  expect((await status({ zk: recorded(name) })).servers).toMatchObject([{ state, zxid }]);
+  expect((await status({ zk: createRecordedServer(name) })).servers).toMatchObject([{ state, zxid }]);
 });
 
 describe("a healthy ensemble", () => {
@@ -111,13 +111,17 @@ describe("a healthy ensemble", () => {
 
   test("of ZooKeeper 3.4, whose conf has a sid but no members, still gets a prediction", async () => {
     const old = [/membership:.*|zk_quorum_size.*/s, ""] as const;
-    const hosts = { b: recorded("follower", old), a: recorded("follower", old, asSid(1)), c: recorded("leader", old) };
+    const hosts = {
+      b: createRecordedServer("follower", old),
+      a: createRecordedServer("follower", old, asSid(1)),
+      c: createRecordedServer("leader", old),
+    };
     expect((await status(hosts)).next).toMatchObject({ sid: 2, address: "b:2181", doubts: ["members"] });
   });
 });
 
 describe("the prediction", () => {
-  const freshLeader = recorded("leader", withZxid("0x200000000"));
+  const freshLeader = createRecordedServer("leader", withZxid("0x200000000"));
 
   test("does not treat the followers of a new leader as behind", async () => {
     const result = await status({ ...healthy, zk3: freshLeader });
@@ -126,14 +130,18 @@ describe("the prediction", () => {
   });
 
   test("lets a follower that got a snapshot of the new epoch beat a higher sid", async () => {
-    const hosts = { ...healthy, zk1: recorded("follower", asSid(1), withZxid("0x200000000")), zk3: freshLeader };
+    const hosts = {
+      ...healthy,
+      zk1: createRecordedServer("follower", asSid(1), withZxid("0x200000000")),
+      zk3: freshLeader,
+    };
     expect((await status(hosts)).next).toMatchObject({ sid: 1, decidedBy: "zxid", doubts: [] });
     expect((await status(defaultWhitelist(hosts))).next).toMatchObject({ sid: null, address: "zk1:2181" });
   });
 
   test("is uncertain while proposals are not committed, although all zxids are equal", async () => {
-    const follower = recorded("uncommitted-follower");
-    const result = await status({ a: follower, b: recorded("uncommitted-leader"), c: follower });
+    const follower = createRecordedServer("uncommitted-follower");
+    const result = await status({ a: follower, b: createRecordedServer("uncommitted-leader"), c: follower });
     expect(result.next?.doubts).toContain("writes");
     expect(result.text).toContain("This is uncertain. Writes may be in progress");
   });
@@ -142,14 +150,14 @@ describe("the prediction", () => {
     "0x100000006",
     "0x100000009",
   ])("is uncertain if a follower is at %s and the leader is not", async (zxid) => {
-    const result = await status({ ...healthy, zk2: recorded("follower", withZxid(zxid)) });
+    const result = await status({ ...healthy, zk2: createRecordedServer("follower", withZxid(zxid)) });
     expect(result).toMatchObject({ code: 0, next: { outcome: "elected", doubts: ["writes"] } });
   });
 
   test("is uncertain if the leader's zxid changes between two responses", async () => {
     let calls = 0;
     const writing: FakeServer = (request) =>
-      (calls++ % 4 === 0 ? zk3 : recorded("leader", withZxid("0x100000008")))(request);
+      (calls++ % 4 === 0 ? zk3 : createRecordedServer("leader", withZxid("0x100000008")))(request);
     expect((await status({ ...healthy, zk3: writing })).next?.doubts).toEqual(["writes"]);
   });
 
@@ -175,9 +183,9 @@ describe("the prediction", () => {
   test("takes groups and weights into account", async () => {
     const groups = ["version=0", "group.1=1:2:3\nweight.1=3\nweight.2=0\nweight.3=1\nversion=0"] as const;
     const hosts = {
-      zk1: recorded("follower", asSid(1), groups),
-      zk2: recorded("follower", groups),
-      zk3: recorded("leader", groups),
+      zk1: createRecordedServer("follower", asSid(1), groups),
+      zk2: createRecordedServer("follower", groups),
+      zk3: createRecordedServer("leader", groups),
     };
     expect(await status(hosts)).toMatchObject({ quorum: { mayFail: 0 }, next: { sid: 1 } });
   });
@@ -185,7 +193,7 @@ describe("the prediction", () => {
 
 describe("a failure", () => {
   test("of a follower leaves no spare voter and no next leader", async () => {
-    const result = await status({ ...healthy, zk1: stopped, zk3: recorded("leader", withSynced(1)) });
+    const result = await status({ ...healthy, zk1: stopped, zk3: createRecordedServer("leader", withSynced(1)) });
     expect(result).toMatchObject({
       code: 1,
       quorum: { serving: 2, mayFail: 0 },
@@ -240,7 +248,7 @@ describe("a failure", () => {
   });
 
   test("of the quorum is reported", async () => {
-    const result = await status({ zk1: recorded("looking"), zk2: stopped, zk3: stopped });
+    const result = await status({ zk1: createRecordedServer("looking"), zk2: stopped, zk3: stopped });
     expect(result.code).toBe(1);
     expect(result.screen).toMatchInlineSnapshot(`
       "No server reports that it is the leader.
@@ -263,7 +271,7 @@ describe("a failure", () => {
   });
 
   test("of a member that was not given is found through the leader's count", async () => {
-    const result = await status({ zk2, zk3: recorded("leader", withSynced(1)) });
+    const result = await status({ zk2, zk3: createRecordedServer("leader", withSynced(1)) });
     expect(result).toMatchObject({ code: 1, quorum: { serving: 2, mayFail: 0 } });
     expect(result.notes).toContainEqual({ kind: "followers-missing", synced: 1, followers: 2 });
   });
@@ -283,11 +291,11 @@ describe("a failure", () => {
 });
 
 test.each<[string, number, Hosts]>([
-  ["several-leaders", 1, { zk1, zk2: recorded("leader", asSid(2), withZxid("0x200000000")), zk3 }],
-  ["standalone", 1, { zk1: recorded("standalone"), zk2, zk3 }],
-  ["other-leader", 1, { zk1: recorded("follower", asSid(1), withZxid("0x200000001")), zk3 }],
-  ["members-differ", 1, { zk1, zk2: recorded("follower", [/server\.1=.*\n/, ""]), zk3 }],
-  ["members-mismatch", 4, { zk1: recorded("follower", asSid(9)), zk2, zk3 }],
+  ["several-leaders", 1, { zk1, zk2: createRecordedServer("leader", asSid(2), withZxid("0x200000000")), zk3 }],
+  ["standalone", 1, { zk1: createRecordedServer("standalone"), zk2, zk3 }],
+  ["other-leader", 1, { zk1: createRecordedServer("follower", asSid(1), withZxid("0x200000001")), zk3 }],
+  ["members-differ", 1, { zk1, zk2: createRecordedServer("follower", [/server\.1=.*\n/, ""]), zk3 }],
+  ["members-mismatch", 4, { zk1: createRecordedServer("follower", asSid(9)), zk2, zk3 }],
   ["duplicate-sid", 4, { zk1, zk2, zk3, alias: zk3 }],
   ["leader-not-seen", 4, { zk1, zk2 }],
 ])("with the note %s, nothing is predicted and the exit code is %i", async (kind, code, hosts) => {
@@ -310,7 +318,7 @@ describe("--format yaml", () => {
   };
 
   test("writes a scenario that simulate runs", async () => {
-    const { out, err, code } = await yaml({ ...healthy, zk3: recorded("leader", withZxid("0x200000000")) });
+    const { out, err, code } = await yaml({ ...healthy, zk3: createRecordedServer("leader", withZxid("0x200000000")) });
     expect({ err, code }).toEqual({ err: "", code: 0 });
     expect(out).toMatchInlineSnapshot(`
       "servers:

@@ -4,19 +4,19 @@ import { main } from "../../src/cli/parse-and-run-command.ts";
 import { fakeIo } from "../cli/fake-io.ts";
 import {
   asSid,
+  createRecordedServer,
   type FakeServer,
   fakeNetwork,
   type Hosts,
   healthy,
   parseStatus,
-  recorded,
   stopped,
   withZxid,
 } from "./recorded-servers.ts";
 
 const { zk1, zk2, zk3 } = healthy;
-const looking = recorded("looking");
-const leads = (sid: number, zxid: string) => recorded("leader", asSid(sid), withZxid(zxid));
+const looking = createRecordedServer("looking");
+const createLeader = (sid: number, zxid: string) => createRecordedServer("leader", asSid(sid), withZxid(zxid));
 
 /** Watches on a virtual clock. Each poll sees the next entry of `polls`. */
 async function watch(polls: readonly Hosts[], ...args: string[]) {
@@ -40,7 +40,7 @@ const failover: Hosts[] = [
   {},
   { zk1: looking, zk2: looking, zk3: stopped },
   {},
-  { zk1, zk2: leads(2, "0x200000000") },
+  { zk1, zk2: createLeader(2, "0x200000000") },
   {},
 ];
 
@@ -65,7 +65,7 @@ test("--watch --json prints one document per change", async () => {
 });
 
 test("--watch reports that the same server was elected again between two polls", async () => {
-  const { changes } = await watch([{ zk1, zk2, zk3 }, { zk3: leads(3, "0x200000000") }]);
+  const { changes } = await watch([{ zk1, zk2, zk3 }, { zk3: createLeader(3, "0x200000000") }]);
   expect(changes).toEqual(["09:54:13  S3 is the leader (epoch 2). The leader change took at most 1 s."]);
 });
 
@@ -75,14 +75,14 @@ test("--watch gives only a lower bound if there was no leader at the start", asy
 });
 
 test("--watch reports two leaders, and no gap when one of them steps down", async () => {
-  const { changes } = await watch([{ zk1, zk2, zk3 }, { zk2: leads(2, "0x200000000") }, { zk3: looking }]);
+  const { changes } = await watch([{ zk1, zk2, zk3 }, { zk2: createLeader(2, "0x200000000") }, { zk3: looking }]);
   expect(changes[1]).toContain("S2 and S3 each claim to be the leader.");
   expect(changes.at(-1)).toBe("09:54:13  S2 is the leader (epoch 2).");
 });
 
 test("--watch ignores writes, and sends only srvr while nothing changes", async () => {
   const once = await watch([{ zk1, zk2, zk3 }]);
-  const twice = await watch([{ zk1, zk2, zk3 }, { zk3: leads(3, "0x100000009") }]);
+  const twice = await watch([{ zk1, zk2, zk3 }, { zk3: createLeader(3, "0x100000009") }]);
   expect(twice.changes).toEqual([]);
   expect(twice.requests.slice(once.requests.length)).toMatchObject([
     { word: "srvr" },

@@ -305,7 +305,7 @@ const characters =
   );
 
 /** Returns the names and numbers in a message, sorted so that word order does not matter. */
-function facts(text: string): string[] {
+function extractNamesAndNumbers(text: string): string[] {
   return (text.match(/"[^"]*"|0x[0-9a-f]+|\d+|--\w+|zk-elect \w+|[a-z]+[A-Z]\w+|servers\[\d+\]|`\w+`/g) ?? []).sort();
 }
 
@@ -318,7 +318,7 @@ describe.each<[Language, MessagePartCatalog]>([
     expect(text).toMatch(/\p{Script=Han}/u);
     expect(text).not.toMatch(/undefined|\[object|NaN/);
     expect(text).not.toBe(formatErrorCode(fault));
-    expect(facts(text)).toEqual(facts(formatErrorCode(fault)));
+    expect(extractNamesAndNumbers(text)).toEqual(extractNamesAndNumbers(formatErrorCode(fault)));
     // Punctuation after a Chinese character must be full-width.
     expect(text).not.toMatch(/\p{Script=Han}[,;:?!()]/u);
   });
@@ -328,7 +328,8 @@ describe.each<[Language, MessagePartCatalog]>([
     const text = formatByCode(translated, part);
     expect(text).toMatch(/\p{Script=Han}/u);
     expect(text).not.toMatch(/undefined|\[object|NaN/);
-    if (key !== "fieldName") expect(facts(text)).toEqual(facts(formatByCode(phrases, part)));
+    if (key !== "fieldName")
+      expect(extractNamesAndNumbers(text)).toEqual(extractNamesAndNumbers(formatByCode(phrases, part)));
     expect(text).not.toMatch(/\p{Script=Han}[,;:?!()]/u);
   });
 

@@ -20,35 +20,35 @@ const kinds = [
 ] as const;
 
 /** Returns the messages about logs, formatted with sample arguments. */
-function texts(words: LogMessages): string[] {
+function formatSampleMessages(messages: LogMessages): string[] {
   return [
-    ...kinds.map((kind) => words.warning({ kind, args: [3, "zookeeper-2.log"] })),
-    words.skew(2, -3500, 1),
-    words.skew(2, 3500, 1),
-    words.inferred([1, 2]),
-    words.configured("zoo.cfg"),
-    words.differ("logs"),
-    words.noElection,
-    words.diverged(1),
-    words.diverged(2),
-    words.picked(1, 5),
-    words.reading(312),
-    words.elected(3, [1, 3]),
-    words.joined([1], 3),
-    words.joined([1, 2], 3),
-    words.none,
-    words.goesOn,
-    words.why([1, 2], "started"),
-    words.agrees(1, 18, 6, 3),
-    words.disagrees(2),
-    words.divergence(4, vote, decide),
-    words.divergence(4, decide, { kind: "none" }),
-    words.divergence(4, { kind: "none" }, vote),
+    ...kinds.map((kind) => messages.warning({ kind, args: [3, "zookeeper-2.log"] })),
+    messages.skew(2, -3500, 1),
+    messages.skew(2, 3500, 1),
+    messages.inferred([1, 2]),
+    messages.configured("zoo.cfg"),
+    messages.differ("logs"),
+    messages.noElection,
+    messages.diverged(1),
+    messages.diverged(2),
+    messages.picked(1, 5),
+    messages.reading(312),
+    messages.elected(3, [1, 3]),
+    messages.joined([1], 3),
+    messages.joined([1, 2], 3),
+    messages.none,
+    messages.goesOn,
+    messages.why([1, 2], "started"),
+    messages.agrees(1, 18, 6, 3),
+    messages.disagrees(2),
+    messages.divergence(4, vote, decide),
+    messages.divergence(4, decide, { kind: "none" }),
+    messages.divergence(4, { kind: "none" }, vote),
   ];
 }
 
 test.each(languages)("the log messages in %s are complete sentences", (language) => {
-  for (const text of texts(logMessagesOf(language))) {
+  for (const text of formatSampleMessages(logMessagesOf(language))) {
     expect(text).not.toMatch(/undefined|NaN|\[object|null| {2}/);
     if (!language.startsWith("zh")) continue;
     expect(text).toMatch(/\p{Script=Han}|started/u);

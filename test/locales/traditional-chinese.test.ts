@@ -4,7 +4,7 @@ import { builtinScenarios } from "../../src/scenario/importers/builtin-scenarios
 import { chineseTexts } from "./chinese-messages.ts";
 
 /** Mainland Chinese terms, written in traditional characters. Taiwan uses different terms. */
-const mainland = [
+const mainlandTerms = [
   ...["服務器", "集群", "節點數據", "數據", "事務", "會話", "進程", "線程", "程序", "內存", "緩存", "硬盤", "磁盤"],
   ...["網絡", "協議", "端口", "地址", "客戶端", "帶寬", "鏈接", "防火墻", "丟包", "分割槽", "分區", "隊列", "軟件"],
   ...["宕機", "超時", "響應", "應答", "丟失", "依次", "線上", "上線", "運行", "調用", "加載", "創建", "新建", "重啟"],
@@ -40,7 +40,7 @@ test("traditional Chinese contains no mainland vocabulary", () => {
       // This is the correct term in Taiwan, although it contains the mainland term 算法.
       .replaceAll("演算法", "")
       .split("\n")
-      .flatMap((line) => mainland.filter((word) => line.includes(word)).map((word) => [where, word, line])),
+      .flatMap((line) => mainlandTerms.filter((word) => line.includes(word)).map((word) => [where, word, line])),
   );
   expect(found).toEqual([]);
 });

@@ -15,7 +15,7 @@ export function expectedStateAt(lines, sid, until) {
   const { role } = cluster.servers.find((server) => server.sid === sid);
   const isUp = firstState ? firstState.from !== "DOWN" : !starts && (cluster.leader ?? null) !== null;
   const server = {
-    state: isUp && !(cluster.down ?? []).includes(sid) ? stateAtFirst(cluster, sid, role) : "off",
+    state: isUp && !(cluster.down ?? []).includes(sid) ? initialState(cluster, sid, role) : "off",
     ...{ vote: undefined, serves: true, isPaused: false, leader: cluster.leader },
   };
   for (const line of lines.slice(1, until)) {
@@ -41,7 +41,7 @@ export function expectedStateAt(lines, sid, until) {
   return { leads, text: mayShowState ? new RegExp(`${text.source}|^LOOKING$`) : text };
 }
 
-function stateAtFirst({ leader }, sid, role) {
+function initialState({ leader }, sid, role) {
   if (leader === sid) return "LEADING";
   return role === "observer" ? "OBSERVING" : "FOLLOWING";
 }

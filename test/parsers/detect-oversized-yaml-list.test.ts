@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { parse } from "yaml";
 import { blankLongList } from "../../src/parsers/detect-oversized-yaml-list.ts";
-import { problems, run } from "../cli/fake-io.ts";
+import { run, runAndGetErrors } from "../cli/fake-io.ts";
 
 test.each([
   "steps:\n  - fail: 1\n  # - no\n\n  - partition:\n    - [1]\n    - [2]\n  - heal\nservers: 3\n",
@@ -29,7 +29,7 @@ test.each([
   ["a.json", JSON.stringify({ servers: 3, leader: 3, steps: new Array(10_001).fill({ wait: 1 }) }), "1:33"],
 ])("%s with too many steps is refused, unless flags replace them", async (file, text, place) => {
   const world = { files: { [file]: text } };
-  expect(await problems(["simulate", file], world)).toEqual([
+  expect(await runAndGetErrors(["simulate", file], world)).toEqual([
     expect.stringContaining(`${file}:${place}: steps: expected at most 10000 steps, found 10001`),
   ]);
   expect((await run(["simulate", file, "--fail", "3"], world)).code).toBe(0);

@@ -72,11 +72,11 @@ describe("problems in JSON", () => {
 });
 
 /** Converts bigints to rounded numbers, for comparison with JSON.parse. */
-const rounded = (value: unknown): unknown => {
+const roundBigints = (value: unknown): unknown => {
   if (typeof value === "bigint") return Number(value);
-  if (Array.isArray(value)) return value.map(rounded);
+  if (Array.isArray(value)) return value.map(roundBigints);
   if (typeof value !== "object" || value === null) return value;
-  return Object.fromEntries(Object.entries(value).map(([key, item]) => [key, rounded(item)]));
+  return Object.fromEntries(Object.entries(value).map(([key, item]) => [key, roundBigints(item)]));
 };
 
 test("any JSON parses as in JSON.parse, also with comments and trailing commas", () => {
@@ -90,7 +90,7 @@ test("any JSON parses as in JSON.parse, also with comments and trailing commas",
         return `${between}${part}${between}`;
       });
       const spare = isSpare ? text.replace(/([\d"])(\s*[\]}]\s*)$/, "$1,$2") : text;
-      expect(rounded(readJson(spare).data)).toEqual(rounded(JSON.parse(plain)));
+      expect(roundBigints(readJson(spare).data)).toEqual(roundBigints(JSON.parse(plain)));
     }),
   );
 });

@@ -30,14 +30,14 @@ test.each([
   expect(await problemsOf(text, "f")).toEqual([`f:${problem}`]);
 });
 
-const signs = `{}[],:- \n\t"'#*&!|>%@\`?=;`.split("");
+const specialCharacters = `{}[],:- \n\t"'#*&!|>%@\`?=;`.split("");
 
 test("no random edit of a scenario produces an error in the parser's jargon", async () => {
   const edit = fc.record({
     text: fc.constantFrom(...builtinScenarios().map(({ text }) => text)),
     at: fc.nat(),
     without: fc.nat(3),
-    sign: fc.constantFrom("", ...signs),
+    sign: fc.constantFrom("", ...specialCharacters),
   });
   await fc.assert(
     fc.asyncProperty(edit, async ({ text, at, without, sign }) => {

@@ -8,13 +8,13 @@ import { expect, test } from "vitest";
 const library = pathToFileURL(join(import.meta.dirname, "../../dist/index.js")).href;
 
 /** Runs `source` as a module with the built library imported as `zk`, and returns its output parsed as JSON. */
-function printed(source: string): unknown {
+function runWithLibrary(source: string): unknown {
   const module = `import * as zk from ${JSON.stringify(library)};\n${source}`;
   return JSON.parse(execFileSync(process.execPath, ["--input-type=module", "-e", module], { encoding: "utf8" }));
 }
 
 test("the built library reads and simulates a YAML scenario", () => {
-  const result = printed(`
+  const result = runWithLibrary(`
     const cluster = await zk.readScenario("servers: 3\\nleader: 3\\nsteps: [{ fail: [3] }]\\n", "cluster.yaml");
     const { leader, servers } = zk.simulate(cluster);
     console.log(JSON.stringify({ leader, zxid: typeof servers[0].zxid, states: servers.map(({ state }) => state) }));
@@ -23,7 +23,7 @@ test("the built library reads and simulates a YAML scenario", () => {
 });
 
 test("the built library writes a trace and reads it back", () => {
-  const types = printed(`
+  const types = runWithLibrary(`
     const cluster = zk.builtin("observer");
     const lines = [zk.encodeLine(zk.traceHeader(cluster))];
     const result = zk.simulate(cluster, (event) => lines.push(zk.encodeLine(event)));
@@ -36,7 +36,7 @@ test("the built library writes a trace and reads it back", () => {
 });
 
 test("the built library's errors give the problem and its location", () => {
-  const errors = printed(`
+  const errors = runWithLibrary(`
     const wrong = await zk.readScenario("servers: 3\\nleader: 9\\n", "cluster.yaml").catch((error) => error);
     const foreign = await zk.readTrace(["{}"]).next().catch((error) => error);
     console.log(JSON.stringify([

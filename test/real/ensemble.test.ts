@@ -9,9 +9,11 @@ test("a standalone server keeps its data when it is reconfigured as a member of 
   first.writeDisk({ currentEpoch: 0, acceptedEpoch: 0, snapshot: 0n, log: [1n, 2n, 3n] });
   ensemble.configure(1, []);
   await ensemble.launch([1]);
-  const answer = await ensemble.waitFor("S1 to serve", async () => /Zxid: .*\nMode: .*/.exec(await first.ask("srvr")));
+  const answer = await ensemble.waitFor("S1 to serve", async () =>
+    /Zxid: .*\nMode: .*/.exec(await first.sendCommand("srvr")),
+  );
   expect(answer[0]).toBe("Zxid: 0x3\nMode: standalone");
-  expect(await first.ask("conf")).toContain("maxClientCnxns=10\n");
+  expect(await first.sendCommand("conf")).toContain("maxClientCnxns=10\n");
 
   await ensemble.kill([1]);
   ensemble.configure(1);

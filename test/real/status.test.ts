@@ -68,7 +68,7 @@ async function status(servers = ensemble.connectString, ...flags: string[]) {
 
 const findLeader = async () => (await ensemble.settle()) ?? Number.NaN;
 const readZxids = () =>
-  Promise.all(ensemble.servers.map(async (server) => /^Zxid: (\w+)/m.exec(await server.ask("srvr"))?.[1]));
+  Promise.all(ensemble.servers.map(async (server) => /^Zxid: (\w+)/m.exec(await server.sendCommand("srvr"))?.[1]));
 
 test("status reports a healthy ensemble with an observer correctly, and changes no zxid", async () => {
   const leader = await findLeader();

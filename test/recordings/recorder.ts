@@ -156,13 +156,14 @@ export class Recorder {
   /** Adds the zxid and the mode of servers to observed.txt, by default of all members. */
   async observe(...sids: readonly number[]): Promise<void> {
     for (const sid of sids.length > 0 ? sids : this.members) {
-      const lines = (await this.ensemble.server(sid).ask("srvr")).match(/^(?:Zxid|Mode).*\n/gm) ?? [];
+      const lines = (await this.ensemble.server(sid).sendCommand("srvr")).match(/^(?:Zxid|Mode).*\n/gm) ?? [];
       this.note(`server ${sid}: ${lines.join("").replaceAll("\n", " ")}`);
     }
   }
 
   async findLeader(): Promise<number> {
-    for (const sid of this.members) if ((await this.ensemble.server(sid).ask("srvr")).includes("leader")) return sid;
+    for (const sid of this.members)
+      if ((await this.ensemble.server(sid).sendCommand("srvr")).includes("leader")) return sid;
     throw new Error("there is no leader");
   }
 

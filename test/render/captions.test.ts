@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { splitIntoCaptions } from "../../src/render/animation/captions.ts";
 
-const words = (count: number, sign: string) => `${Array(count).fill("word").join(" ")}${sign}`;
+const words = (count: number, punctuation: string) => `${Array(count).fill("word").join(" ")}${punctuation}`;
 
 test("a note of 25 words is one caption, and a longer one is split between sentences", () => {
   const short = `${words(12, ".")} ${words(13, ".")}`;

@@ -3,17 +3,17 @@ import type { PageData } from "../../src/render/animation/html-page-data.ts";
 import { run } from "../cli/fake-io.ts";
 import { readPageData } from "../page/page-data.ts";
 
-async function page(
-  words: readonly string[],
+async function renderPage(
+  args: readonly string[],
   files: Record<string, string> = {},
 ): Promise<{ html: string; data: PageData }> {
-  const { code, out } = await run(["simulate", ...words, "-f", "html"], { files });
+  const { code, out } = await run(["simulate", ...args, "-f", "html"], { files });
   expect(code).toBe(0);
   return { html: out, data: readPageData(out) };
 }
 
 test("a page is one file with an animation in every language", async () => {
-  const { html, data } = await page([]);
+  const { html, data } = await renderPage([]);
   expect(html).not.toMatch(/<(?:script|link|img|iframe)[^>]* (?:src|href)=/);
   expect(Object.keys(data.animations)).toEqual(["en", "zh-CN", "zh-TW"]);
   const captions = data.animations["en"]?.scenes.map(({ caption }) => caption) ?? [];
@@ -28,7 +28,7 @@ test("an animation ends by naming the expected leader if another server leads", 
 });
 
 test("the compared votes match the votes in the cells", async () => {
-  const { data } = await page(["five-server-restart"]);
+  const { data } = await renderPage(["five-server-restart"]);
   const taken = data.animations["en"]?.scenes.filter(({ focus }) => focus?.kind === "taken") ?? [];
   expect(taken.map(({ compared }) => compared?.map(({ text }) => text))).toEqual([
     ["1 = 1", "8 = 8", "2 > 1"],
@@ -44,20 +44,20 @@ test.each([
   ["0:8,1:0,0:8", "S1 leads."],
   ["1:0,0:8,1:0", "S1 leads."],
 ])("the page shows which servers lack one of the leader's writes: %s", async (zxids, caption) => {
-  const { data } = await page(["--servers", "3", "--zxid", zxids, "--leader", "1", "--fail", "1"]);
+  const { data } = await renderPage(["--servers", "3", "--zxid", zxids, "--leader", "1", "--fail", "1"]);
   expect(data.animations["en"]?.scenes[0]?.caption).toBe(caption);
 });
 
 test("a title cannot close the script element that contains it", async () => {
   const title = "</script><script>alert(1)</script><!-- <SCRIPT>";
-  const { html, data } = await page(["t.json"], { "t.json": JSON.stringify({ title, servers: 3 }) });
+  const { html, data } = await renderPage(["t.json"], { "t.json": JSON.stringify({ title, servers: 3 }) });
   expect(data.animations["en"]?.title).toContain("</script><script>alert(1)");
   expect(html.match(/<script/gi)).toHaveLength(3);
   expect(html.match(/<\/script/gi)).toHaveLength(3);
 });
 
 test("each server lists the votes that it received, and the leader's list has an agreeing majority", async () => {
-  const { data } = await page(["five-server-restart"]);
+  const { data } = await renderPage(["five-server-restart"]);
   const { columns = [], scenes = [] } = data.animations["en"] ?? {};
   const counted = scenes.find(({ focus }) => focus?.kind === "counted");
   const known = counted?.known?.[columns.indexOf("S2")]?.map(({ from, text, agrees }) => [from, text, agrees]);
@@ -87,9 +87,9 @@ test("the lessons page has the same questions as learn in every language", async
         text,
       ).toBe(true);
     }
-    const told = JSON.parse((await run(["learn", "2", "--json", "--lang", language])).out);
+    const reported = JSON.parse((await run(["learn", "2", "--json", "--lang", language])).out);
     expect(all[1]?.questions.map(({ text }) => text)).toEqual(
-      told.questions.map(({ question }: { question: string }) => question),
+      reported.questions.map(({ question }: { question: string }) => question),
     );
   }
 });
@@ -112,7 +112,7 @@ test("explain adds its explanation to the same page, for both a scenario and its
   for (const { code, out } of pages) {
     expect(code).toBe(0);
     const { animations, why } = readPageData(out);
-    expect(animations).toEqual((await page(["five-server-restart"])).data.animations);
+    expect(animations).toEqual((await renderPage(["five-server-restart"])).data.animations);
     expect(why?.["en"]).toMatch(/^S2 leads: .*\n\nWhat happened\n/);
     expect(why?.["zh-CN"]).toMatch(/^S2 当选 Leader/);
   }

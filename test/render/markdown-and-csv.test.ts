@@ -7,10 +7,10 @@ import type { TraceEvent } from "../../src/trace/format/events.ts";
 import { simulate } from "../../src/zookeeper/simulation/simulate.ts";
 import { roundLogToCsv } from "../../src/zookeeper/views/message-tables/csv.ts";
 import { renderMessageTables } from "../../src/zookeeper/views/message-tables/render-message-tables.ts";
-import { storyOf, storyOfText } from "./round-fixtures.ts";
+import { buildRoundLog, roundLogFromYaml } from "./round-fixtures.ts";
 
 test("markup in a title is escaped in Markdown", async () => {
-  const story = await storyOfText('title: "<b>*a*</b> | `b` [c](d) & # _e_"\nservers: 1');
+  const story = await roundLogFromYaml('title: "<b>*a*</b> | `b` [c](d) & # _e_"\nservers: 1');
   const [title] = blocksToMarkdown(renderMessageTables(story, {}, tableMessagesOf("en"), symbolsFor(false))).split(
     "\n",
   );
@@ -18,7 +18,7 @@ test("markup in a title is escaped in Markdown", async () => {
 });
 
 test("every row of a Markdown table has as many cells as its header", async () => {
-  const story = await storyOfText("{ servers: 5, leader: 5, steps: [{ fail: [5] }] }");
+  const story = await roundLogFromYaml("{ servers: 5, leader: 5, steps: [{ fail: [5] }] }");
   const tables =
     blocksToMarkdown(renderMessageTables(story, {}, tableMessagesOf("en"), symbolsFor(false))).match(/(^\|.*\n)+/gm) ??
     [];
@@ -36,7 +36,7 @@ test("CSV has a line for every vote and every notification between LOOKING serve
   const cluster = await readScenario("servers: 12", "test.yaml");
   const events: TraceEvent[] = [];
   simulate(cluster, (event) => events.push(event));
-  const rows = roundLogToCsv(storyOf(cluster, false), {})
+  const rows = roundLogToCsv(buildRoundLog(cluster, false), {})
     .split("\r\n")
     .map((line) => line.split(","));
   const count = (kind: string) => rows.filter(([, , , , , event]) => event === kind).length;

@@ -12,7 +12,7 @@ interface Element {
 }
 
 /** Returns the elements of an SVG document. Throws if the document is not well-formed. */
-function parsed(svg: string): Element[] {
+function parseSvg(svg: string): Element[] {
   const elements: Element[] = [];
   const open: Element[] = [];
   for (const [, end, name = "", written = "", closed, text] of svg.matchAll(
@@ -37,16 +37,16 @@ function parsed(svg: string): Element[] {
   return elements;
 }
 
-async function slide(words: readonly string[], files: Record<string, string> = {}): Promise<Element[]> {
-  const { code, out, err } = await run(["simulate", ...words, "--format", "svg"], { files });
+async function renderSlide(args: readonly string[], files: Record<string, string> = {}): Promise<Element[]> {
+  const { code, out, err } = await run(["simulate", ...args, "--format", "svg"], { files });
   expect(err).toBe("");
   expect(code).toBeLessThan(2);
-  return parsed(out);
+  return parseSvg(out);
 }
 
 describe.each(["en", "zh-CN"])("a slide in %s", (language) => {
   test.each(names)("of %s stays within its borders, and shows the leader", async (name) => {
-    const elements = await slide([name, "--lang", language]);
+    const elements = await renderSlide([name, "--lang", language]);
     const [svg] = elements;
     const [width, height] = [Number(svg?.attributes["width"]), Number(svg?.attributes["height"])];
     expect([width, height]).toEqual([1280, 720]);
@@ -64,13 +64,13 @@ describe.each(["en", "zh-CN"])("a slide in %s", (language) => {
 });
 
 test("many servers with identical cells share a lane", async () => {
-  const texts = (await slide(["--servers", "200"])).filter(({ name }) => name === "text").map(({ text }) => text);
+  const texts = (await renderSlide(["--servers", "200"])).filter(({ name }) => name === "text").map(({ text }) => text);
   expect(texts).toContain("S1-S199");
   expect(texts).toContain("200 of 200 votes");
 });
 
 test("five servers that start in any order fit a slide", async () => {
-  const [svg] = await slide(["--servers", "5", "--start", "5,3,1,2,4"]);
+  const [svg] = await renderSlide(["--servers", "5", "--start", "5,3,1,2,4"]);
   expect(svg?.attributes["height"]).toBe("720");
 });
 
@@ -80,7 +80,7 @@ test.each([
 ])("a long title %s", async (_, words) => {
   const title = Array(words).fill("Friday evening").join(" ");
   const file = JSON.stringify({ title, servers: 3 });
-  const [first, second] = (await slide(["t.json"], { "t.json": file })).filter(({ name }) => name === "text");
+  const [first, second] = (await renderSlide(["t.json"], { "t.json": file })).filter(({ name }) => name === "text");
   expect(first?.text).toMatch(/^Friday evening/);
   expect(second?.text).toMatch(/S3 becomes the leader$/);
   expect(second?.attributes["font-weight"]).toBe("800");
@@ -88,7 +88,7 @@ test.each([
 
 test("markup in a title is escaped", async () => {
   const title = "</text><script>alert(1)</script>\u0007\u202e & ]]>";
-  const elements = await slide(["t.json"], { "t.json": JSON.stringify({ title, servers: 3 }) });
+  const elements = await renderSlide(["t.json"], { "t.json": JSON.stringify({ title, servers: 3 }) });
   expect(elements.map(({ name }) => name)).not.toContain("script");
   expect(elements.find(({ name }) => name === "title")?.text).toContain("<script>alert(1)</script>");
 });
@@ -103,7 +103,7 @@ test("the output file's name can select a picture format, and table-only options
 test("long zxids are broken into two lines rather than made too small to read", async () => {
   const zxids =
     "0x1200000abc,0x1200000abd,0x1100000fff,0x1200000abc,0x1200000abc,0x1200000abd,0x1200000aaa,0x1200000abc,0x1200000abd";
-  const elements = await slide(["--servers", "9", "--zxid", zxids, "--leader", "9", "--fail", "9"]);
+  const elements = await renderSlide(["--servers", "9", "--zxid", zxids, "--leader", "9", "--fail", "9"]);
   const texts = elements.filter(({ name }) => name === "text");
   expect(texts.map(({ text }) => text)).toContain("> 18:2748");
   for (const { attributes } of texts) expect(Number(attributes["font-size"])).toBeGreaterThan(11);
@@ -113,7 +113,7 @@ test.each([
   7, 9, 14, 40,
 ])("the picture of %i servers that start one by one includes the step that elects the leader", async (count) => {
   const sids = Array.from({ length: count }, (_, at) => at + 1);
-  const texts = (await slide(["--servers", String(count), "--start", sids.join()])).map(({ text }) => text);
+  const texts = (await renderSlide(["--servers", String(count), "--start", sids.join()])).map(({ text }) => text);
   expect(texts).toContain(`S${Math.floor(count / 2) + 1} is elected`);
   expect(texts.some((text) => text.startsWith(`S${count} starts`))).toBe(true);
 });

@@ -52,13 +52,13 @@ describe.each(Object.keys(protocols))("tables of %s are no wider than a terminal
     const shown = builtinScenarios().filter((one, at) => at % 2 === turn || builtin(one.name)?.protocol === name);
     for (const scenario of shown) {
       const cluster = builtin(scenario.name);
-      if (loaded && cluster) check(scenario.name, loaded, switchProtocol(cluster, name));
+      if (loaded && cluster) expectTablesFit(scenario.name, loaded, switchProtocol(cluster, name));
     }
   });
 
   test("for fifty servers", property, async () => {
     const loaded = await protocols[name]?.load();
-    if (loaded) check("fifty servers", loaded, switchProtocol(await readScenario(large, "large.yaml"), name));
+    if (loaded) expectTablesFit("fifty servers", loaded, switchProtocol(await readScenario(large, "large.yaml"), name));
   });
 });
 
@@ -86,12 +86,12 @@ test.each(languages)("the tables of a comparison are no wider than a terminal, i
   expect(linesOf(blocks, messages).filter((line) => widthOf(line) > width)).toEqual([]);
 });
 
-function check(of: string, loaded: ProtocolModule, cluster: Cluster): void {
+function expectTablesFit(label: string, loaded: ProtocolModule, cluster: Cluster): void {
   const trace = traceOf(loaded, cluster);
   if (!trace) return;
   for (const language of languages) {
     const wide = tablesOf(trace, loaded, language).filter((line) => widthOf(line) > width);
-    expect(wide, `${of} in ${language}`).toEqual([]);
+    expect(wide, `${label} in ${language}`).toEqual([]);
   }
 }
 
@@ -112,9 +112,9 @@ function traceOf({ protocol }: ProtocolModule, cluster: Cluster): ProtocolTrace 
 function tablesOf(trace: ProtocolTrace, { presenter }: ProtocolModule, language: Language): string[] {
   const messages = tableMessagesOf(language);
   const signs = symbolsFor(false);
-  const tell = (segment: Segment<ProtocolEvent>) => presenter.section(segment, trace, language, signs);
+  const renderSegment = (segment: Segment<ProtocolEvent>) => presenter.section(segment, trace, language, signs);
   const words = protocolMessagesOf(language);
-  const blocks = buildProtocolTableBlocks(trace, tell, {
+  const blocks = buildProtocolTableBlocks(trace, renderSegment, {
     messages,
     words,
     signs,

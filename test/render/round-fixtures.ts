@@ -15,20 +15,20 @@ import {
 } from "../../src/zookeeper/views/message-tables/render-message-tables.ts";
 import { zookeeperScenarios } from "../scenario/zookeeper-scenarios.ts";
 
-export function storyOf(cluster: Cluster, condenses = true): RoundLog {
+export function buildRoundLog(cluster: Cluster, condenses = true): RoundLog {
   const builder = new RoundLogBuilder(traceHeader(cluster), condenses);
   return builder.finish(simulate(cluster, (event) => builder.add(event)));
 }
 
-export async function storyOfText(yaml: string): Promise<RoundLog> {
-  return storyOf(await readScenario(yaml, "test.yaml"));
+export async function roundLogFromYaml(yaml: string): Promise<RoundLog> {
+  return buildRoundLog(await readScenario(yaml, "test.yaml"));
 }
 
-export function builtinStories(): [string, RoundLog][] {
+export function builtinRoundLogs(): [string, RoundLog][] {
   return zookeeperScenarios.map(({ name }) => {
     const cluster = builtin(name);
     if (!cluster) throw new Error(`no scenario ${name}`);
-    return [name, storyOf(cluster)];
+    return [name, buildRoundLog(cluster)];
   });
 }
 
@@ -40,8 +40,8 @@ interface Options {
   selection?: RoundSelection;
 }
 
-export function textOf(story: RoundLog, options: Options = {}): string {
+export function textOf(roundLog: RoundLog, options: Options = {}): string {
   const { width = 80, ascii = false, color = 0, language = "en", selection = {} } = options;
   const style: Style = { messages: tableMessagesOf(language), width, ascii, chalk: new Chalk({ level: color }) };
-  return blocksToText(renderMessageTables(story, selection, style.messages, symbolsFor(ascii)), style);
+  return blocksToText(renderMessageTables(roundLog, selection, style.messages, symbolsFor(ascii)), style);
 }

@@ -2,11 +2,11 @@ import { stripVTControlCharacters } from "node:util";
 import stringWidth from "string-width";
 import { describe, expect, test } from "vitest";
 import { widthOf } from "../../src/render/text-width.ts";
-import { builtinStories, storyOfText, textOf } from "./round-fixtures.ts";
+import { builtinRoundLogs, roundLogFromYaml, textOf } from "./round-fixtures.ts";
 
-const stories = builtinStories();
+const roundLogs = builtinRoundLogs();
 
-describe.each(stories)("the tables of %s", (_, story) => {
+describe.each(roundLogs)("the tables of %s", (_, story) => {
   test.each([
     [80, "en"],
     // zh-TW is not tested, because its characters are as wide as the zh-CN ones that they are converted from.
@@ -38,13 +38,13 @@ describe.each(stories)("the tables of %s", (_, story) => {
 });
 
 test("a wider terminal shows received votes side by side", async () => {
-  const story = await storyOfText("servers: 4");
+  const story = await roundLogFromYaml("servers: 4");
   expect(textOf(story, { width: 80 })).toContain("│ S2 (2, 0) wins, sid 2 > 1  │");
   expect(textOf(story, { width: 140 })).toContain("S2 (2, 0) wins, sid 2 > 1    S3 (3, 0) wins, sid 3 > 2");
 });
 
 test("a long line is wrapped after the vote, without splitting its numbers", async () => {
-  const story = await storyOfText(
+  const story = await roundLogFromYaml(
     "servers: [{ sid: 1, zxid: '3:4000000001', epoch: 4 }, { sid: 2, zxid: '3:4000000002', epoch: 3 }]",
   );
   const text = textOf(story);
@@ -60,7 +60,7 @@ test.each([
   ["zh-CN", "FOLLOWING S2，", "之前、之后"],
   ["zh-TW", "FOLLOWING S2，", "之前、之後"],
 ] as const)("in %s a report is wrapped before its epoch, and merged columns share a heading", async (language, who, head) => {
-  const story = await storyOfText(
+  const story = await roundLogFromYaml(
     "{ servers: [{ sid: 1, epoch: 4, zxid: '3:4000000001' }, { sid: 2, epoch: 3 }, { sid: 3, epoch: 3 }], leader: 2, steps: [{ fail: [1] }, { restart: [1], for: 3 }] }",
   );
   const text = textOf(story, { language, width: 66 });
@@ -69,13 +69,13 @@ test.each([
 });
 
 test("the tables of a large ensemble are summarized instead of having one row per server", async () => {
-  const text = textOf(await storyOfText("servers: 60"));
+  const text = textOf(await roundLogFromYaml("servers: 60"));
   expect(text).toContain("│ S1-S59  │ its own │ (60, 0) wins, sid  │ *(60, 0) │ 2 of 60 │");
   expect(text.split("\n").length).toBeLessThan(40);
 });
 
 test("--rounds and --server filter the tables but not the sentences", async () => {
-  const story = await storyOfText("servers: 3");
+  const story = await roundLogFromYaml("servers: 3");
   const text = textOf(story, { selection: { rounds: { from: 2, to: 2 }, servers: [1] } });
   expect(text).not.toContain("Round 1");
   expect(text).not.toContain("votes are counted");
@@ -84,7 +84,7 @@ test("--rounds and --server filter the tables but not the sentences", async () =
 });
 
 test("control characters of a scenario's title do not reach the terminal", async () => {
-  const story = await storyOfText('title: "\\e[31mred\\e[0m \\u202E title\\nsecond line"\nservers: 1');
+  const story = await roundLogFromYaml('title: "\\e[31mred\\e[0m \\u202E title\\nsecond line"\nservers: 1');
   const [title] = textOf(story).split("\n");
   // The scenario reader has joined the title into one line. Only printable characters may remain.
   expect(title).toMatch(/^[\x20-\x7e]*red[\x20-\x7e]*title second line$/);

@@ -24,9 +24,9 @@ import {
   state,
   step,
 } from "../trace/zab-events.ts";
-import { builtinStories, textOf } from "./round-fixtures.ts";
+import { builtinRoundLogs, textOf } from "./round-fixtures.ts";
 
-function told(head: Header, states: Record<number, ServerState>, ...events: TraceEvent[]): RoundLog {
+function roundLogFromEvents(head: Header, states: Record<number, ServerState>, ...events: TraceEvent[]): RoundLog {
   const builder = new RoundLogBuilder(head, true);
   for (const event of events) builder.add(event);
   return builder.finish(result(events.at(-1)?.t ?? 0, 2, states));
@@ -35,7 +35,7 @@ function told(head: Header, states: Record<number, ServerState>, ...events: Trac
 const phases = { phases: true };
 
 /** Returns the lines of `text` from the first that contains `first` to the next that contains `last`. */
-function part(text: string, first: string, last: string): string[] {
+function linesBetween(text: string, first: string, last: string): string[] {
   const lines = text.split("\n");
   const from = lines.findIndex((line) => line.includes(first));
   const to = lines.findIndex((line, at) => at >= from && line.includes(last));
@@ -90,11 +90,11 @@ const returned = [
   phase(219, 3, "broadcast", 2, 2, { zxid: "1:8" }),
 ];
 const states = { 1: "FOLLOWING", 2: "LEADING", 3: "FOLLOWING", 4: "FOLLOWING", 5: "FOLLOWING" } as const;
-const deposed = () => told(head, states, ...written, ...elected, ...returned);
+const deposed = () => roundLogFromEvents(head, states, ...written, ...elected, ...returned);
 
 describe("discovery", () => {
   test("shows the reported epochs, the resulting epoch and the servers that joined later", () => {
-    expect(part(textOf(deposed(), { selection: phases }), "Discovery", "└")).toEqual([
+    expect(linesBetween(textOf(deposed(), { selection: phases }), "Discovery", "└")).toEqual([
       "Discovery  epoch 2, because the quorum (S1,S2,S4) had accepted up to epoch 1",
       "┌──────────┬───────────┬───────────────┬──────────────┬─────────┐",
       "│ server   │ last zxid │ acceptedEpoch │ currentEpoch │ counted │",
@@ -109,7 +109,7 @@ describe("discovery", () => {
 
   /** Builds a run in which leader S2 finds that S1 is ahead of it, with the given epoch and zxid. */
   const refused = (epoch: number, zxid: string) =>
-    told(
+    roundLogFromEvents(
       header([zxid, "1:8", "1:8"]),
       { 1: "LOOKING", 2: "LEADING", 3: "FOLLOWING" },
       step(0, 0, { start: [1, 2, 3] }),
@@ -155,7 +155,7 @@ describe("discovery", () => {
   });
 
   test("is shown even if it fails", () => {
-    const story = told(head, { ...states, 3: "DOWN" }, ...elected.slice(0, -14));
+    const story = roundLogFromEvents(head, { ...states, 3: "DOWN" }, ...elected.slice(0, -14));
     expect(story.sections[0]?.phases.map(({ phase }) => phase)).toEqual(new Array(4).fill("discovery"));
     expect(textOf(story, { selection: phases })).toContain("Discovery  leader S2: no quorum accepts a new epoch\n");
   });
@@ -163,7 +163,7 @@ describe("discovery", () => {
 
 describe("synchronization", () => {
   test("shows how and why each follower is synchronized, and which have acknowledged and are serving", () => {
-    expect(part(textOf(deposed(), { selection: phases }), "Synchronization", "still has them")).toEqual([
+    expect(linesBetween(textOf(deposed(), { selection: phases }), "Synchronization", "still has them")).toEqual([
       "Synchronization  leader S2 has all transactions up to 1:8",
       "┌──────────┬─────┬────────────────────────────┬─────────┬─────┬─────┐",
       "│ server   │ had │ mode, why                  │ gets    │ has │ ACK │",
@@ -184,7 +184,7 @@ describe("synchronization", () => {
   test("of a returning server is shown separately, with the transactions that it drops", () => {
     const text = textOf(deposed(), { selection: phases });
     expect(text).toMatch(/It serves clients in\nepoch 2\./);
-    expect(part(text, "is already serving in epoch 2", "It serves")).toEqual([
+    expect(linesBetween(text, "is already serving in epoch 2", "It serves")).toEqual([
       "Discovery  leader S2 is already serving in epoch 2",
       "┌────────┬───────────┬───────────────┬──────────────┐",
       "│ server │ last zxid │ acceptedEpoch │ currentEpoch │",
@@ -230,14 +230,14 @@ describe("synchronization", () => {
     [{ mode: "SNAP", why: "unknown" }, "SNAP, history unknown"],
     [{ mode: "SNAP", why: "\u001b[31mred\n" }, "SNAP, red "],
   ])("gives the reason for the mode: %j", (detail, why) => {
-    const text = textOf(told(head, states, ...synced(detail)), { width: 140, selection: phases });
+    const text = textOf(roundLogFromEvents(head, states, ...synced(detail)), { width: 140, selection: phases });
     expect(text).toContain(why);
   });
 
   test("fits 80 columns with the longest zxids, in every language", () => {
     const long = "3:4000000001-3:4000000009";
     const detail = { zxid: "4:4000000009", mode: "SNAP", why: "other-epoch", from: "3:4000000009" };
-    const story = told(
+    const story = roundLogFromEvents(
       head,
       states,
       ...synced({ ...detail, discarded: [long], received: [long, "4:1", "4:3", "4:5"] }),
@@ -259,8 +259,8 @@ describe("broadcast", () => {
   ];
 
   test("shows which servers logged each write, and whether that commits it", () => {
-    const text = textOf(told(head, states, ...written, ...elected, ...committed), { selection: phases });
-    expect(part(text, "Broadcast", "└")).toEqual([
+    const text = textOf(roundLogFromEvents(head, states, ...written, ...elected, ...committed), { selection: phases });
+    expect(linesBetween(text, "Broadcast", "└")).toEqual([
       "Broadcast  leader S3, epoch 1; a write commits when a quorum acknowledges it",
       "┌──────────┬─────────────┬─────────────────────────┐",
       "│ zxids    │ proposed by │ logged by               │",
@@ -268,7 +268,9 @@ describe("broadcast", () => {
       "│ 1:9–1:10 │ S3          │ S3 → 1 of 5 only logged │",
       "└──────────┴─────────────┴─────────────────────────┘",
     ]);
-    expect(part(text, "2:1–2:3", "2:1–2:3")).toEqual(["│ 2:1–2:3 │ S2          │ S1,S2,S4,S5 → 4 of 5 ✔ committed │"]);
+    expect(linesBetween(text, "2:1–2:3", "2:1–2:3")).toEqual([
+      "│ 2:1–2:3 │ S2          │ S1,S2,S4,S5 → 4 of 5 ✔ committed │",
+    ]);
     expect(text).toContain("Leader S2 commits 3 transactions, up to zxid 2:3, on S1, S2, S4 and S5.\n");
     expect(text).toContain("Of 5 transactions proposed, 3 are committed and 2 are lost (1:9–1:10).\n");
   });
@@ -295,7 +297,7 @@ describe("broadcast", () => {
       logged(1, 2, 3, 1, "1:9"),
       ...elected.map((event) => (event.type === "vote" && event.sid === 2 ? initial(1, 2, "1:9", 1) : event)),
     ];
-    const text = textOf(told(head, states, ...carried), { selection: phases });
+    const text = textOf(roundLogFromEvents(head, states, ...carried), { selection: phases });
     expect(text).toContain("Transaction 1:9 is committed now: leader S2 has it in its history.");
     expect(text).toContain("Step 1 of 2: 1 transaction is written, but only S2");
   });
@@ -311,7 +313,7 @@ test("--server filters the rows but keeps the sentences", () => {
   expect(text).toContain("S1, S2 and S4 write currentEpoch 2");
 });
 
-describe.each([["deposed", deposed()] as const, ...builtinStories()])("with --phases, %s", (_, story) => {
+describe.each([["deposed", deposed()] as const, ...builtinRoundLogs()])("with --phases, %s", (_, story) => {
   test.each([80, 140])("fits %i columns, in every language", (width) => {
     for (const language of ["en", "zh-CN", "zh-TW"] as const) {
       const lines = textOf(story, { width, language, selection: phases }).split("\n");
@@ -326,7 +328,7 @@ describe.each([["deposed", deposed()] as const, ...builtinStories()])("with --ph
 
 test("a trace from logs shows the server, time and method, and omits columns without data", () => {
   const log: Header = { ...head, source: "log" };
-  const story = told(
+  const story = roundLogFromEvents(
     log,
     states,
     state(0, 1, "DOWN", "LOOKING", "start"),
@@ -371,7 +373,7 @@ test("servers with identical results share a row in a large ensemble", () => {
   const many = header(new Array(50).fill("1:8"));
   const sids = Array.from({ length: 50 }, (_, at) => at + 1);
   const heard = Object.fromEntries(sids.slice(24).map((sid) => [sid, 1]));
-  const story = told(
+  const story = roundLogFromEvents(
     many,
     {},
     step(0, 0, { start: sids }),
@@ -379,7 +381,7 @@ test("servers with identical results share a row in a large ensemble", () => {
     accepts(2, 50, 50, 2, 1, heard),
     ...sids.slice(0, -1).map((sid) => accepts(3, sid, 50, 2, 1)),
   );
-  expect(part(textOf(story, { selection: phases }), "│ S1-S24", "└")).toEqual([
+  expect(linesBetween(textOf(story, { selection: phases }), "│ S1-S24", "└")).toEqual([
     "│ S1-S24    │ 1:8       │ 1 → 2         │ 1            │ later   │",
     "│ S25-S49   │ 1:8       │ 1 → 2         │ 1            │ ✔       │",
     "│ S50 leads │ 1:8       │ 1 → 2         │ 1            │ ✔       │",

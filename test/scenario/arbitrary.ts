@@ -108,7 +108,7 @@ const timing = fc
     maxNotificationInterval: Math.max(a, b),
   }));
 
-const wish = fc.record({
+const stepRequest = fc.record({
   kind: fc.nat(8),
   picks: fc.array(fc.boolean(), { minLength: 6, maxLength: 6 }),
   ms,
@@ -127,10 +127,10 @@ const kinds = [
 /** Converts random step requests to valid steps, dropping what the servers' conditions do not allow. */
 export function possibleSteps(
   conditions: Map<number, Condition>,
-  wishes: readonly { kind: number; picks: boolean[]; ms: number; limit: number | null }[],
+  requests: readonly { kind: number; picks: boolean[]; ms: number; limit: number | null }[],
 ): Step[] {
   const steps: Step[] = [];
-  for (const { kind, picks, ms, limit } of wishes) {
+  for (const { kind, picks, ms, limit } of requests) {
     const forMs = limit === null ? {} : { forMs: limit };
     const picked = [...conditions.keys()].filter((_, index) => picks[index]);
     const change = kinds[kind];
@@ -163,7 +163,7 @@ export const cluster: fc.Arbitrary<Cluster> = fc
     committed: fc.boolean(),
     commitLogCount: fc.constantFrom(500, 0, 7),
     reaches: fc.array(fc.boolean(), { minLength: 6, maxLength: 6 }),
-    wishes: fc.array(wish, { maxLength: 8 }),
+    wishes: fc.array(stepRequest, { maxLength: 8 }),
     network: fc.option(network),
     links,
     timing: fc.option(timing),
@@ -189,10 +189,10 @@ export const cluster: fc.Arbitrary<Cluster> = fc
       ...(source !== undefined && { source }),
       servers,
       leader,
-      ...(parts.committed && { committed: hadByAll(servers) }),
+      ...(parts.committed && { committed: highestCommonZxid(servers) }),
       commitLogCount: parts.commitLogCount,
       until,
-      steps: steps.map((step, index) => (parts.reaches[index % 6] ? reaching(step, servers) : step)),
+      steps: steps.map((step, index) => (parts.reaches[index % 6] ? limitWriteReach(step, servers) : step)),
       network: {
         ...(network ?? defaultNetwork),
         ...(slow.length > 0 && { slow }),
@@ -204,7 +204,7 @@ export const cluster: fc.Arbitrary<Cluster> = fc
   });
 
 /** Limits a write step to some of the participants. */
-function reaching(step: Step, servers: readonly Server[]): Step {
+function limitWriteReach(step: Step, servers: readonly Server[]): Step {
   if (step.action.kind !== "write") return step;
   const { count } = step.action;
   const participants = servers.filter(({ role }) => role === "participant");
@@ -213,7 +213,7 @@ function reaching(step: Step, servers: readonly Server[]): Step {
 }
 
 /** Returns the highest zxid that every server is certain to have. */
-function hadByAll(servers: readonly Server[]): bigint {
+function highestCommonZxid(servers: readonly Server[]): bigint {
   const zxids = servers.map(({ log, zxid }) => log?.[0] ?? zxid);
   return zxids.reduce((least, zxid) => (zxid < least ? zxid : least));
 }

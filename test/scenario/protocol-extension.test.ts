@@ -14,7 +14,7 @@ import { applyChanges } from "../../src/scenario/what-if/apply-changes.ts";
 import { parseChanges } from "../../src/scenario/what-if/parse-changes.ts";
 import { runProtocol } from "../../src/simulation/protocol-runner/run-protocol.ts";
 import { protocol } from "../protocols/fake-protocol/protocol.ts";
-import { fakeAlone } from "../protocols/fake-protocol/register.ts";
+import { fakeOnlyExtensions } from "../protocols/fake-protocol/register.ts";
 import { failure } from "./helpers.ts";
 import { accepts } from "./json-schema-check.ts";
 
@@ -33,11 +33,11 @@ const problems = (data: object, parts: ProtocolExtensions) => failure(() => read
 
 describe("a protocol that is not built in", () => {
   test("can be used in a scenario and simulated if its extension is passed in", async () => {
-    const cluster = await read(description, fakeAlone);
+    const cluster = await read(description, fakeOnlyExtensions);
     expect(cluster).toMatchObject({ protocol: "fakeProtocol", parts: { fakeProtocol: { quiet: 5 } } });
     expect(cluster.steps[0]).toEqual({ action: { kind: "command", name: "lead", argument: 2 } });
-    expect(await read(serializeCluster(cluster), fakeAlone)).toEqual(cluster);
-    const options = resolveProtocolOptions(cluster, fakeAlone);
+    expect(await read(serializeCluster(cluster), fakeOnlyExtensions)).toEqual(cluster);
+    const options = resolveProtocolOptions(cluster, fakeOnlyExtensions);
     expect(options).toEqual({ quiet: 5 });
     expect(runProtocol(protocol, cluster, options as { quiet: number }).leader).toBe(2);
   });
@@ -50,32 +50,38 @@ describe("a protocol that is not built in", () => {
   });
 
   test("has its options validated, and can reject a cluster", async () => {
-    expect(await problems({ ...description, fakeProtocol: { quiet: 0 } }, fakeAlone)).toEqual([
+    expect(await problems({ ...description, fakeProtocol: { quiet: 0 } }, fakeOnlyExtensions)).toEqual([
       expect.stringContaining("fakeProtocol.quiet: expected an integer from 1 to 10000, found 0"),
     ]);
     const servers = [{ sid: 1 }, { sid: 2 }, { sid: 3, role: "observer" }];
-    expect(await problems({ ...description, servers }, fakeAlone)).toEqual([
+    expect(await problems({ ...description, servers }, fakeOnlyExtensions)).toEqual([
       expect.stringContaining("servers[2].role: "),
     ]);
   });
 
   test("works with --set, --what-if and the list of ignored fields", async () => {
     const base = await readDescription(text, "c.json");
-    expect(applySettings(base, ["fakeProtocol.quiet=7"], fakeAlone).data).toMatchObject({ fakeProtocol: { quiet: 7 } });
-    expect(findProtocolSettings(["fakeProtocol.quiet=7", "timing.tickTime=1"], fakeAlone)).toEqual([
+    expect(applySettings(base, ["fakeProtocol.quiet=7"], fakeOnlyExtensions).data).toMatchObject({
+      fakeProtocol: { quiet: 7 },
+    });
+    expect(findProtocolSettings(["fakeProtocol.quiet=7", "timing.tickTime=1"], fakeOnlyExtensions)).toEqual([
       { protocol: "fakeProtocol", name: "fakeProtocol.quiet" },
     ]);
-    expect(await failure(() => applySettings(base, ["raft.preVote=true"], fakeAlone))).toEqual([
+    expect(await failure(() => applySettings(base, ["raft.preVote=true"], fakeOnlyExtensions))).toEqual([
       '--set raft.preVote: unknown field "raft"; known: fakeProtocol, timing, release',
     ]);
-    expect(findIgnoredFields(description, "fakeProtocol", fakeAlone)).toEqual(["epoch"]);
-    expect(findIgnoredFields(description, "zookeeper", fakeAlone)).toEqual(["lead"]);
-    const cluster = applyChanges(await read(description, fakeAlone), parseChanges("3.zxid=9"), fakeAlone);
+    expect(findIgnoredFields(description, "fakeProtocol", fakeOnlyExtensions)).toEqual(["epoch"]);
+    expect(findIgnoredFields(description, "zookeeper", fakeOnlyExtensions)).toEqual(["lead"]);
+    const cluster = applyChanges(
+      await read(description, fakeOnlyExtensions),
+      parseChanges("3.zxid=9"),
+      fakeOnlyExtensions,
+    );
     expect(cluster).toMatchObject({ parts: { fakeProtocol: { quiet: 5 } }, servers: [{}, {}, { sid: 3, zxid: 9n }] });
   });
 
   test("is in the JSON Schema", async () => {
-    const schema = (await clusterJsonSchema(fakeAlone)) as Record<string, unknown>;
+    const schema = (await clusterJsonSchema(fakeOnlyExtensions)) as Record<string, unknown>;
     expect(accepts(schema, description)).toBe(true);
     expect(accepts(schema, { ...description, fakeProtocol: { quiet: 0 } })).toBe(false);
     expect(accepts(schema, { ...description, raft: {} })).toBe(false);
@@ -85,7 +91,7 @@ describe("a protocol that is not built in", () => {
 test("servers that a command stops are down for the steps that follow", async () => {
   const sids = listSchema(sid, ["sidList", "[3]"], 10);
   const commands = { hush: { argument: sids, stopsServers: true }, greet: { argument: sids } } as const;
-  const parts = { fakeProtocol: { ...fakeAlone.fakeProtocol, commands } };
+  const parts = { fakeProtocol: { ...fakeOnlyExtensions.fakeProtocol, commands } };
   const after = (command: object, next: object) =>
     problems({ protocol: "fakeProtocol", servers: 3, leader: 1, steps: [{ command }, next] }, parts);
   expect(await after({ hush: [2] }, { restart: [2] })).toEqual([]);

@@ -17,7 +17,7 @@ function scenario(name: string): Cluster {
   return found;
 }
 
-const changed = (name: string, text: string) => applyChanges(scenario(name), parseChanges(text));
+const changeScenario = (name: string, text: string) => applyChanges(scenario(name), parseChanges(text));
 const stepsOf = (cluster: Cluster) => cluster.steps.map(serializeStep);
 
 test.each([
@@ -93,24 +93,24 @@ test.each([
   ],
   ["no-quorum", "1.down 2.down", "--what-if: no server is left to start"],
 ])("%s cannot be changed by %j", async (name, text, problem) => {
-  expect(await failure(() => changed(name, text))).toEqual([problem]);
+  expect(await failure(() => changeScenario(name, text))).toEqual([problem]);
 });
 
 test("a changed scenario loses its title, source and expect", () => {
   const { title, source, expect: expected, servers, ...rest } = scenario("five-server-restart");
   expect([title, source, expected]).not.toContain(undefined);
-  const { servers: others, ...same } = changed("five-server-restart", "4.zxid=9");
+  const { servers: others, ...same } = changeScenario("five-server-restart", "4.zxid=9");
   expect(same).toEqual(rest);
   expect(others).toEqual(servers.map((server) => (server.sid === 4 ? { ...server, zxid: 9n } : server)));
 });
 
 test("a zxid from another epoch does not change the server's epoch", () => {
-  const [, , third] = changed("epoch-beats-zxid", "3.zxid=7:1").servers;
+  const [, , third] = changeScenario("epoch-beats-zxid", "3.zxid=7:1").servers;
   expect(third).toMatchObject({ zxid: (7n << 32n) + 1n, epoch: 1 });
 });
 
 test("a server that becomes an observer loses its weight and group", () => {
-  const { servers } = changed("hierarchical-groups", "9.role=observer 1.weight=3 1.group=2");
+  const { servers } = changeScenario("hierarchical-groups", "9.role=observer 1.weight=3 1.group=2");
   expect(servers.at(-1)).toEqual({ sid: 9, zxid: 8n, epoch: 1, acceptedEpoch: 1, electionEpoch: 1, role: "observer" });
   expect(servers[0]).toMatchObject({ weight: 3, group: 2, role: "participant" });
 });
@@ -129,7 +129,7 @@ test.each([
   ["three-server-first-pair", "start=3,2,1", [{ start: [3] }, { start: [2] }, { start: [1] }]],
   ["late-joiner", "start=1,2,3,4,5", [1, 2, 3, 4, 5].map((sid) => ({ start: [sid] }))],
 ])("%s changed by %j has the expected scenario steps", (name, text, steps) => {
-  expect(stepsOf(changed(name, text))).toEqual(steps);
+  expect(stepsOf(changeScenario(name, text))).toEqual(steps);
 });
 
 test("a step that becomes empty keeps its duration", async () => {

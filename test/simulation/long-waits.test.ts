@@ -7,10 +7,10 @@ import { loadProtocol } from "../../src/app/protocols/load-protocol.ts";
 import { normalize } from "../../src/app/protocols/parse-scenario-for-any-protocol.ts";
 import { readDescription } from "../../src/scenario/importers/read-scenario-text.ts";
 import { WaitForecast } from "../../src/simulation/estimate-number-of-events.ts";
-import { problems, run } from "../cli/fake-io.ts";
+import { run, runAndGetErrors } from "../cli/fake-io.ts";
 
 const day = 86_400_000;
-const longest = 2 ** 31 - 1;
+const maxWaitMs = 2 ** 31 - 1;
 
 function scenario(up: number, wait: number, more: object = {}): string {
   const start = Array.from({ length: up }, (_, index) => index + 1);
@@ -18,7 +18,7 @@ function scenario(up: number, wait: number, more: object = {}): string {
 }
 
 /** Runs a scenario that must be refused. Returns the error code and the number of events emitted before the error. */
-async function refusal(text: string, keepsEvents: boolean) {
+async function simulateUntilRefused(text: string, keepsEvents: boolean) {
   const cluster = normalize(await readDescription(text, "scenario.json"));
   const system = await loadProtocol(cluster.protocol);
   let events = 0;
@@ -32,7 +32,7 @@ async function refusal(text: string, keepsEvents: boolean) {
 
 describe("a long wait", () => {
   test("without a Raft quorum is refused before the trace reaches a tenth of its line limit", async () => {
-    const { fault, events } = await refusal(scenario(2, day, { protocol: "raft" }), true);
+    const { fault, events } = await simulateUntilRefused(scenario(2, day, { protocol: "raft" }), true);
     expect(fault).toEqual(["waitTraceTooLong", 2, day, 500_000]);
     expect(events).toBeLessThan(50_000);
   });
@@ -41,14 +41,14 @@ describe("a long wait", () => {
     "raft",
     "elasticsearch",
   ])("with only heartbeats is refused under %s, because it is predicted to exceed the limit", async (protocol) => {
-    const { fault } = await refusal(scenario(5, longest, { protocol }), false);
-    expect(fault).toEqual(["waitTooLong", 2, longest, 5_000_000]);
+    const { fault } = await simulateUntilRefused(scenario(5, maxWaitMs, { protocol }), false);
+    expect(fault).toEqual(["waitTooLong", 2, maxWaitMs, 5_000_000]);
   });
 
   test("is refused early under ZooKeeper if the servers send their votes very often", async () => {
     const timing = { maxNotificationInterval: 200 };
-    const { fault, events } = await refusal(scenario(2, longest, { timing }), false);
-    expect(fault).toEqual(["waitTooLong", 2, longest, 2_001_250]);
+    const { fault, events } = await simulateUntilRefused(scenario(2, maxWaitMs, { timing }), false);
+    expect(fault).toEqual(["waitTooLong", 2, maxWaitMs, 2_001_250]);
     expect(events).toBeLessThan(100_000);
   });
 
@@ -57,7 +57,7 @@ describe("a long wait", () => {
     ["explain", "--protocol", "raft"],
     ["compare"],
   ])("makes %s name the scenario step and exit with code 2", async (...command) => {
-    const [problem] = await problems([...command, "day.json"], { files: { "day.json": scenario(2, day) } });
+    const [problem] = await runAndGetErrors([...command, "day.json"], { files: { "day.json": scenario(2, day) } });
     expect(problem).toContain("step 2 lasts 86400000 ms");
   });
 

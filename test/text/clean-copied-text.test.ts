@@ -3,12 +3,12 @@ import { describe, expect, test } from "vitest";
 import { stripPasteArtifacts } from "../../src/text/clean-copied-text.ts";
 import { run } from "../cli/fake-io.ts";
 
-const eachLine = (text: string, change: (line: string) => string) =>
+const mapLines = (text: string, change: (line: string) => string) =>
   text.replace(/\n$/, "").split("\n").map(change).join("\n");
 
-const numbered = (text: string, front: (at: number) => string) => {
+const numberLines = (text: string, front: (at: number) => string) => {
   let at = 0;
-  return eachLine(text, (line) => `${front(++at)}${line}`);
+  return mapLines(text, (line) => `${front(++at)}${line}`);
 };
 
 /** Functions that change a text as copying it from a web page, an email or an old editor does. */
@@ -16,20 +16,20 @@ const copies: Readonly<Record<string, (text: string) => string>> = {
   "in a Markdown block": (text) => `\`\`\`yaml\n${text}\`\`\`\n`,
   "in a code block below a sentence": (text) => `Here it is:\n\n~~~\n${text}~~~\n\nWhy does it lead?\n`,
   "in a code block without a closing fence": (text) => `\`\`\`\n${text}`,
-  "as a quotation in an email": (text) => eachLine(text, (line) => `> ${line}`),
-  "as a nested quotation": (text) => eachLine(text, (line) => (line === "" ? ">>" : `>> ${line}`)),
-  "as a quoted code block": (text) => eachLine(`\`\`\`\n${text}\`\`\``, (line) => `> ${line}`),
-  "with line numbers from grep -n": (text) => numbered(text, (at) => `${at}:`),
-  "with line numbers from cat -n": (text) => numbered(text, (at) => `${String(at).padStart(6)}\t`),
-  "with line numbers from bat": (text) => numbered(text, (at) => `${String(at).padStart(4)}   │ `),
-  "in a diff": (text) => eachLine(text, (line) => `+${line}`),
+  "as a quotation in an email": (text) => mapLines(text, (line) => `> ${line}`),
+  "as a nested quotation": (text) => mapLines(text, (line) => (line === "" ? ">>" : `>> ${line}`)),
+  "as a quoted code block": (text) => mapLines(`\`\`\`\n${text}\`\`\``, (line) => `> ${line}`),
+  "with line numbers from grep -n": (text) => numberLines(text, (at) => `${at}:`),
+  "with line numbers from cat -n": (text) => numberLines(text, (at) => `${String(at).padStart(6)}\t`),
+  "with line numbers from bat": (text) => numberLines(text, (at) => `${String(at).padStart(4)}   │ `),
+  "in a diff": (text) => mapLines(text, (line) => `+${line}`),
   "with terminal colour codes": (text) =>
-    eachLine(text, (line) => line.replace(/^(\s*)(\S+)/, "$1\u001b[1;34m$2\u001b[0m")),
+    mapLines(text, (line) => line.replace(/^(\s*)(\S+)/, "$1\u001b[1;34m$2\u001b[0m")),
   "with shell prompts around it": (text) => `me@host:~$ cat it\n${text}me@host:~$ \n`,
   "with CR line endings": (text) => text.replaceAll("\n", "\r"),
   "with CRLF line endings": (text) => text.replaceAll("\n", "\r\n"),
-  "with indentation": (text) => eachLine(text, (line) => `    ${line}`),
-  "with no-break spaces as indentation": (text) => eachLine(text, (line) => `\u00a0\u00a0${line}`),
+  "with indentation": (text) => mapLines(text, (line) => `    ${line}`),
+  "with no-break spaces as indentation": (text) => mapLines(text, (line) => `\u00a0\u00a0${line}`),
 };
 
 describe.each(Object.entries(copies))("text that was copied %s", (_, copy) => {

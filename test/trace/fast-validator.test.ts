@@ -10,12 +10,12 @@ import { zookeeperSchemas } from "../../src/trace/format/zookeeper-schemas.ts";
 import { createFastValidator } from "../../src/trace/read/fast-validator.ts";
 import { run } from "../cli/fake-io.ts";
 import { property, runs } from "../property-runs.ts";
-import { complaint, linesOf, read, restart } from "./helpers.ts";
+import { linesOf, read, readTraceError, sampleScenario } from "./helpers.ts";
 
 const vote = '{"leader":2,"zxid":"0x8","peerEpoch":1}';
 /** Sample trace lines that cover every line type and every optional field. */
 const samples = [
-  ...new Map((await linesOf(restart)).map((line) => [line.type, encodeLine(line).trimEnd()])).values(),
+  ...new Map((await linesOf(sampleScenario)).map((line) => [line.type, encodeLine(line).trimEnd()])).values(),
   `{"type":"send","t":3,"sid":1,"to":2,"electionEpoch":1,"round":1,"vote":${vote},"state":"LOOKING","lost":true}`,
   `{"type":"receive","t":3,"sid":1,"from":2,"electionEpoch":2,"round":1,"vote":${vote},"state":"LOOKING","outcome":"adopted","by":"electionEpoch","rule":"zxid"}`,
   `{"type":"vote","t":0,"sid":1,"electionEpoch":1,"round":1,"vote":{"leader":null,"zxid":"0xffffffffffffffff","peerEpoch":0},"was":${vote},"by":"sid"}`,
@@ -34,13 +34,13 @@ const samples = [
 type Json = Record<string, unknown>;
 
 /** Returns every object and array nested in a value, starting with the value itself. */
-function containers(value: unknown): Json[] {
+function listContainers(value: unknown): Json[] {
   if (typeof value !== "object" || value === null) return [];
-  return [value as Json, ...Object.values(value).flatMap(containers)];
+  return [value as Json, ...Object.values(value).flatMap(listContainers)];
 }
 
 /** Generates unusual JSON texts for field values, including some that JSON.stringify never writes. */
-const odd = fc.oneof(
+const unusualJson = fc.oneof(
   fc.constantFrom(
     ..."null true false 0 -0 -1 1.5 1e3 1e400 9007199254740991 9007199254740992 123456789012345678".split(" "),
   ),
@@ -68,16 +68,16 @@ const change = fc.record({
   field: fc.nat(),
   how: fc.constantFrom("remove", "replace", "replace", "add", "last"),
   name: fc.constantFrom(...names),
-  value: odd,
+  value: unusualJson,
 });
 
 type Change = typeof change extends fc.Arbitrary<infer T> ? T : never;
 
-function changed(line: string, changes: readonly Change[]): string {
+function mutateLine(line: string, changes: readonly Change[]): string {
   const value = JSON.parse(line);
   const written: string[] = [];
   for (const { container, field, how, name, value: text } of changes) {
-    const all = containers(value);
+    const all = listContainers(value);
     const at = all[container % all.length] as Json;
     const keys = Object.keys(at);
     const key = Array.isArray(at) || how !== "add" ? (keys[field % keys.length] ?? "0") : name;
@@ -85,8 +85,8 @@ function changed(line: string, changes: readonly Change[]): string {
     if (how !== "replace" && !Array.isArray(at)) delete at[key];
     if (how === "remove") continue;
     // Insert a placeholder for the new value, because its text may be one that JSON.stringify cannot write.
-    const stand = how === "last" ? before : `<${written.push(text) - 1}>`;
-    Object.defineProperty(at, key, { value: stand, enumerable: true, configurable: true, writable: true });
+    const placeholder = how === "last" ? before : `<${written.push(text) - 1}>`;
+    Object.defineProperty(at, key, { value: placeholder, enumerable: true, configurable: true, writable: true });
   }
   return JSON.stringify(value).replace(/"<(\d+)>"/g, (_, at) => written[at] ?? "");
 }
@@ -95,12 +95,12 @@ function changed(line: string, changes: readonly Change[]): string {
  * Converts a value to a form that can be compared exactly, whatever its field names are. Bigints and -0 become distinct
  * strings.
  */
-function plain(value: unknown): unknown {
+function toComparable(value: unknown): unknown {
   if (typeof value === "bigint") return `bigint ${value}`;
   if (Object.is(value, -0)) return "minus zero";
   if (typeof value !== "object" || value === null) return value;
-  if (Array.isArray(value)) return value.map(plain);
-  const fields = Object.keys(value).map((key) => [key, plain((value as Json)[key])] as const);
+  if (Array.isArray(value)) return value.map(toComparable);
+  const fields = Object.keys(value).map((key) => [key, toComparable((value as Json)[key])] as const);
   return { fields: fields.sort(([a], [b]) => (a < b ? -1 : 1)) };
 }
 
@@ -118,7 +118,7 @@ function compare(type: string, line: string): void {
   const checked = checks.get(type)?.(JSON.parse(line));
   if (checked !== undefined) {
     expect(byValibot.success, line).toBe(true);
-    expect(plain(checked), line).toStrictEqual(plain(byValibot.output));
+    expect(toComparable(checked), line).toStrictEqual(toComparable(byValibot.output));
     accepted++;
   } else if (!byValibot.success) refused++;
 }
@@ -139,22 +139,22 @@ test("the fast validator agrees with valibot on arbitrarily changed lines", prop
   refused = 0;
   const changes = fc.array(change, { minLength: 1, maxLength: 3 });
   fc.assert(
-    fc.property(fc.constantFrom(...samples), changes, (line, made) => compare(typeOf(line), changed(line, made))),
+    fc.property(fc.constantFrom(...samples), changes, (line, made) => compare(typeOf(line), mutateLine(line, made))),
     runs(6000),
   );
   expect(Math.min(accepted, refused)).toBeGreaterThan(runs(600).numRuns);
 });
 
 test("the fast validator agrees with valibot for each missing or odd field value", () => {
-  const values = fc.sample(odd, { numRuns: 60, seed: 1 });
+  const values = fc.sample(unusualJson, { numRuns: 60, seed: 1 });
   for (const line of samples) {
-    const count = containers(JSON.parse(line)).length;
+    const count = listContainers(JSON.parse(line)).length;
     for (let container = 0; container < count; container++) {
-      const fields = Object.keys(containers(JSON.parse(line))[container] ?? {}).length;
+      const fields = Object.keys(listContainers(JSON.parse(line))[container] ?? {}).length;
       for (let field = 0; field < fields; field++) {
         const at = { container, field, name: "" };
-        compare(typeOf(line), changed(line, [{ ...at, how: "remove", value: "" }]));
-        for (const value of values) compare(typeOf(line), changed(line, [{ ...at, how: "replace", value }]));
+        compare(typeOf(line), mutateLine(line, [{ ...at, how: "remove", value: "" }]));
+        for (const value of values) compare(typeOf(line), mutateLine(line, [{ ...at, how: "replace", value }]));
       }
     }
   }
@@ -165,14 +165,14 @@ test("the fast validator agrees with valibot on values that are not objects", ()
 });
 
 test("a long trace is read like a short one, and its errors are reported", async () => {
-  const [header = "", ...others] = (await linesOf(restart)).map(encodeLine);
+  const [header = "", ...others] = (await linesOf(sampleScenario)).map(encodeLine);
   const result = others.pop();
   const odd = others[0]?.replace("}\n", ',"comment":"a field of a later version"}\n');
   const events = Array.from({ length: Math.ceil(12_000 / others.length) }, () => [...others, odd]).flat();
   const lines = [header, ...events, result];
   expect((await read(...lines.map((line) => `${line}`))).map(encodeLine)).toEqual(lines);
   const wrong = lines.with(-2, '{"type":"settled","t":-1,"leader":null}\n').join("");
-  expect(await complaint(wrong)).toBe(`${lines.length - 1}:t: expected a number of 0 or more, found -1`);
+  expect(await readTraceError(wrong)).toBe(`${lines.length - 1}:t: expected a number of 0 or more, found -1`);
 });
 
 const scenarios = builtinScenarios().filter(({ protocol }) => protocol !== undefined && protocol !== "zookeeper");

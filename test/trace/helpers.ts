@@ -26,7 +26,7 @@ export async function read(...chunks: string[]): Promise<TraceLine[]> {
 }
 
 /** Reads a trace and returns its error in the form `3:vote.zxid: message`, or an empty string if it is valid. */
-export async function complaint(text: string): Promise<string> {
+export async function readTraceError(text: string): Promise<string> {
   try {
     await read(text);
   } catch (error) {
@@ -37,7 +37,7 @@ export async function complaint(text: string): Promise<string> {
 }
 
 /** A small scenario whose trace has a line of nearly every type. */
-export const restart = {
+export const sampleScenario = {
   title: "Leader 3 and server 5 fail",
   servers: [8, 8, 8, 7, 7].map((zxid, index) => ({ sid: index + 1, zxid })),
   leader: 3,

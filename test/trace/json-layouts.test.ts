@@ -2,22 +2,25 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { property, runs } from "../property-runs.ts";
-import { complaint, linesOf, ndjson, read, restart } from "./helpers.ts";
+import { linesOf, ndjson, read, readTraceError, sampleScenario } from "./helpers.ts";
 
-const lines = await linesOf(restart);
+const lines = await linesOf(sampleScenario);
 const text = ndjson(lines);
-const each = (change: (line: string) => string) => text.trimEnd().split("\n").map(change);
+const mapLines = (change: (line: string) => string) => text.trimEnd().split("\n").map(change);
 
 describe("a trace is read the same way in any layout", () => {
   test.each([
-    ["on a single line", each((line) => line).join("")],
-    ["with a comma after each line", each((line) => `${line},`).join("\n")],
-    ["with the file name before each line, as grep -H prints it", each((line) => `trace.ndjson:${line}`).join("\n")],
+    ["on a single line", mapLines((line) => line).join("")],
+    ["with a comma after each line", mapLines((line) => `${line},`).join("\n")],
+    [
+      "with the file name before each line, as grep -H prints it",
+      mapLines((line) => `trace.ndjson:${line}`).join("\n"),
+    ],
     [
       "with the pod name before each line, as kubectl logs --prefix prints it",
-      each((line) => `[pod/zk-0/zookeeper] ${line}`).join("\n"),
+      mapLines((line) => `[pod/zk-0/zookeeper] ${line}`).join("\n"),
     ],
-    ["with timestamps from kubectl logs", each((line) => `2026-12-21T04:00:00.000000000Z ${line}`).join("\n")],
+    ["with timestamps from kubectl logs", mapLines((line) => `2026-12-21T04:00:00.000000000Z ${line}`).join("\n")],
     ["in a page that a browser saved", `<html><body><pre style="word-wrap: break-word">${text}</pre></body></html>\n`],
     ["below the command that wrote it", `$ zk-elect simulate --json\n${text}`],
   ])("%s", async (_, laidOut) => {
@@ -27,7 +30,7 @@ describe("a trace is read the same way in any layout", () => {
   test("a trace wrapped at any width is read in chunks of any size", property, async () => {
     await fc.assert(
       fc.asyncProperty(fc.integer({ min: 2, max: 300 }), fc.integer({ min: 1, max: 9000 }), async (width, size) => {
-        const broken = each((line) => line.replace(new RegExp(`.{${width}}(?=.)`, "gu"), "$&\n")).join("\n");
+        const broken = mapLines((line) => line.replace(new RegExp(`.{${width}}(?=.)`, "gu"), "$&\n")).join("\n");
         const chunks = Array.from({ length: Math.ceil(broken.length / size) }, (_, at) =>
           broken.slice(at * size, (at + 1) * size),
         );
@@ -39,9 +42,9 @@ describe("a trace is read the same way in any layout", () => {
 });
 
 test("a missing header and a JSON document of another type each get their own error", async () => {
-  const votes = each((line) => line).filter((line) => line.includes('"type":"vote"'));
-  expect(await complaint(votes.join("\n"))).toMatch(/^1:: the trace is missing its header line/);
-  expect(await complaint('{"type":"explanation","version":1,"events":[{"t":1}]}')).toBe(
+  const votes = mapLines((line) => line).filter((line) => line.includes('"type":"vote"'));
+  expect(await readTraceError(votes.join("\n"))).toMatch(/^1:: the trace is missing its header line/);
+  expect(await readTraceError('{"type":"explanation","version":1,"events":[{"t":1}]}')).toBe(
     '1:: is JSON of type "explanation", not a trace; to create a trace, run zk-elect simulate --json',
   );
 });

@@ -1,42 +1,42 @@
 /** Tests that an error in a trace is reported with its line number and the path of the field. */
 import { describe, expect, test } from "vitest";
 import { toJson } from "../../src/trace/format/encode-as-ndjson.ts";
-import { complaint, linesOf, ndjson, restart } from "./helpers.ts";
+import { linesOf, ndjson, readTraceError, sampleScenario } from "./helpers.ts";
 
-const lines = await linesOf(restart);
+const lines = await linesOf(sampleScenario);
 const text = ndjson(lines);
-const written = text.trimEnd().split("\n");
-const count = written.length;
+const textLines = text.trimEnd().split("\n");
+const count = textLines.length;
 
 /** Returns the number of the first trace line of the given type. */
 const lineOf = (type: string): number => lines.findIndex((line) => line.type === type) + 1;
 
 /** Returns the trace's text with `from` replaced by `to` in the first line of the given type. */
-function changed(type: string, from: string | RegExp, to: string): string {
+function replaceInLine(type: string, from: string | RegExp, to: string): string {
   const at = lineOf(type) - 1;
-  const line = written[at]?.replace(from, to) ?? "";
-  expect(line).not.toBe(written[at]);
-  return written.with(at, line).join("\n");
+  const line = textLines[at]?.replace(from, to) ?? "";
+  expect(line).not.toBe(textLines[at]);
+  return textLines.with(at, line).join("\n");
 }
 
 describe("a truncated trace", () => {
   test("truncation in the middle of a line is reported at that line", async () => {
     for (const line of [2, lineOf("vote"), lineOf("receive"), count]) {
-      const whole = written.slice(0, line - 1).join("\n");
-      const half = written[line - 1]?.slice(0, 20);
-      expect(await complaint(`${whole}\n${half}`)).toMatch(
+      const whole = textLines.slice(0, line - 1).join("\n");
+      const half = textLines[line - 1]?.slice(0, 20);
+      expect(await readTraceError(`${whole}\n${half}`)).toMatch(
         new RegExp(`^${line}:: this line is not JSON, or is cut short`),
       );
     }
   });
 
   test("truncation in the header is reported at line 1", async () => {
-    expect(await complaint(text.slice(0, 60))).toMatch(/^1:: /);
+    expect(await readTraceError(text.slice(0, 60))).toMatch(/^1:: /);
   });
 
   test("truncation after a line is reported after that line", async () => {
     for (const line of [1, 2, count - 1]) {
-      expect(await complaint(`${written.slice(0, line).join("\n")}\n`)).toMatch(
+      expect(await readTraceError(`${textLines.slice(0, line).join("\n")}\n`)).toMatch(
         new RegExp(`^${line}:: the trace is cut short after this line; expected a result`),
       );
     }
@@ -45,9 +45,9 @@ describe("a truncated trace", () => {
   test("truncation anywhere in an array is reported", async () => {
     const array = JSON.stringify(lines.map(toJson), null, 2);
     for (const end of [1, 2, 40, 2000, array.length - 20, array.length - 4, array.length - 1]) {
-      expect(await complaint(array.slice(0, end)), `the first ${end} characters`).not.toBe("");
+      expect(await readTraceError(array.slice(0, end)), `the first ${end} characters`).not.toBe("");
     }
-    expect(await complaint(`[${written.join(",\n")}`)).toMatch(new RegExp(`^${count}:: .*cut short`));
+    expect(await readTraceError(`[${textLines.join(",\n")}`)).toMatch(new RegExp(`^${count}:: .*cut short`));
   });
 });
 
@@ -60,25 +60,27 @@ describe("input that is not a trace", () => {
     ["an array of other objects", '[{"a":1},{"b":2}]', /^1:: not a trace/],
     ["an array of numbers", "[1,2]", /^1:: not a trace/],
     ["YAML", "servers: 5\n", /^1:: not a trace/],
-    ["an event without a header", `${written[1]}\n`, /^1:: the trace is missing its header line/],
+    ["an event without a header", `${textLines[1]}\n`, /^1:: the trace is missing its header line/],
   ])("is rejected: %s", async (_, input, expected) => {
-    expect(await complaint(input)).toMatch(expected);
+    expect(await readTraceError(input)).toMatch(expected);
   });
 
   test("a header of another version is rejected", async () => {
-    expect(await complaint(changed("trace", '"version":1', '"version":2'))).toMatch(/^1:version: expected 1, found 2/);
+    expect(await readTraceError(replaceInLine("trace", '"version":1', '"version":2'))).toMatch(
+      /^1:version: expected 1, found 2/,
+    );
   });
 
   test("a second header, as in two concatenated traces, is rejected", async () => {
-    expect(await complaint([written[0], ...written].join("\n"))).toMatch(/^2:: found a second trace header/);
+    expect(await readTraceError([textLines[0], ...textLines].join("\n"))).toMatch(/^2:: found a second trace header/);
   });
 
   test("anything after the result is rejected", async () => {
-    expect(await complaint(`${text}${written[1]}\n`)).toMatch(
+    expect(await readTraceError(`${text}${textLines[1]}\n`)).toMatch(
       new RegExp(`^${count + 1}:: unexpected text after the result`),
     );
-    expect(await complaint(`${text}what?\n`)).toMatch(new RegExp(`^${count + 1}:: this line is not JSON`));
-    expect(await complaint(`[${written.join(",")}] more`)).toMatch(/^1:: this line is not JSON/);
+    expect(await readTraceError(`${text}what?\n`)).toMatch(new RegExp(`^${count + 1}:: this line is not JSON`));
+    expect(await readTraceError(`[${textLines.join(",")}] more`)).toMatch(/^1:: this line is not JSON/);
   });
 });
 
@@ -122,18 +124,22 @@ describe("an invalid field", () => {
     ["a missing type", "vote", '"type":"vote",', "", "type: expected an object with a type"],
     ["a missing time", "timeout", /"t":\d+,/, "", "t: missing"],
   ])("is reported with its line and path: %s", async (_, type, from, to, expected) => {
-    expect(await complaint(changed(type, from, to))).toContain(`${lineOf(type)}:${expected}`);
+    expect(await readTraceError(replaceInLine(type, from, to))).toContain(`${lineOf(type)}:${expected}`);
   });
 
   test("an invalid nested field in the header or the result is reported", async () => {
-    expect(await complaint(changed("trace", '"zxid":"0x8"', '"zxid":"8"'))).toMatch(/^1:cluster\.servers\[0\]\.zxid: /);
-    expect(await complaint(changed("trace", /"servers":\[.*\]/, '"servers":[]'))).toMatch(/^1:cluster\.servers: /);
-    const result = changed("result", /("sid":2,.*?"peerEpoch":)\d+/, "$1null");
-    expect(await complaint(result)).toMatch(new RegExp(`^${count}:servers\\[1\\]\\.peerEpoch: `));
+    expect(await readTraceError(replaceInLine("trace", '"zxid":"0x8"', '"zxid":"8"'))).toMatch(
+      /^1:cluster\.servers\[0\]\.zxid: /,
+    );
+    expect(await readTraceError(replaceInLine("trace", /"servers":\[.*\]/, '"servers":[]'))).toMatch(
+      /^1:cluster\.servers: /,
+    );
+    const result = replaceInLine("result", /("sid":2,.*?"peerEpoch":)\d+/, "$1null");
+    expect(await readTraceError(result)).toMatch(new RegExp(`^${count}:servers\\[1\\]\\.peerEpoch: `));
   });
 
   test("an invalid array element is reported at the line on which it begins", async () => {
-    const array = `[\n${changed("vote", '"zxid":"0x8"', '"zxid":8').replaceAll("\n", ",\n")}\n]`;
-    expect(await complaint(array)).toMatch(new RegExp(`^${lineOf("vote") + 1}:vote.zxid: `));
+    const array = `[\n${replaceInLine("vote", '"zxid":"0x8"', '"zxid":8').replaceAll("\n", ",\n")}\n]`;
+    expect(await readTraceError(array)).toMatch(new RegExp(`^${lineOf("vote") + 1}:vote.zxid: `));
   });
 });

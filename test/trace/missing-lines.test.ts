@@ -5,26 +5,26 @@ import { builtinScenarios } from "../../src/scenario/importers/builtin-scenarios
 import type { TraceLine } from "../../src/trace/format/events.ts";
 import { GapFinder } from "../../src/trace/read/detect-missing-lines.ts";
 import { run } from "../cli/fake-io.ts";
-import { linesOf, ndjson, restart } from "./helpers.ts";
+import { linesOf, ndjson, sampleScenario } from "./helpers.ts";
 
-const lines = await linesOf(restart);
+const lines = await linesOf(sampleScenario);
 
-function gapIn(some: readonly TraceLine[]) {
+function findFirstGap(some: readonly TraceLine[]) {
   const gaps = new GapFinder();
   for (const [at, line] of some.entries()) gaps.add(line, at + 1);
   return gaps.first;
 }
 
 test("a complete trace has no gap, even with all its notifications omitted", () => {
-  expect(gapIn(lines)).toBeUndefined();
-  expect(gapIn(lines.filter(({ type }) => type !== "send" && type !== "receive"))).toBeUndefined();
+  expect(findFirstGap(lines)).toBeUndefined();
+  expect(findFirstGap(lines.filter(({ type }) => type !== "send" && type !== "receive"))).toBeUndefined();
 });
 
 test("no example has a gap under any protocol", async () => {
   for (const { name } of builtinScenarios().filter((one) => !one.name.endsWith("-herd"))) {
     const { out } = await run(["simulate", name, "--json"]);
     expect(
-      gapIn(
+      findFirstGap(
         out
           .trimEnd()
           .split("\n")
@@ -54,17 +54,17 @@ test("a trace with an observer has no gap under any protocol", async () => {
     ];
     const { out } = await run(args, { files: observer });
     const lines = out.trimEnd().split("\n");
-    expect(gapIn(lines.map((line) => JSON.parse(line))), protocol).toBeUndefined();
+    expect(findFirstGap(lines.map((line) => JSON.parse(line))), protocol).toBeUndefined();
   }
 });
 
 test("any missing state or initial vote is detected, except a state that the server returns to at once", () => {
-  const told = lines.flatMap((line, at) =>
+  const reported = lines.flatMap((line, at) =>
     line.type === "state" || (line.type === "vote" && line.by === "initial") ? [at] : [],
   );
   fc.assert(
-    fc.property(fc.constantFrom(...told), (at) => {
-      const gap = gapIn(lines.toSpliced(at, 1));
+    fc.property(fc.constantFrom(...reported), (at) => {
+      const gap = findFirstGap(lines.toSpliced(at, 1));
       const { sid } = lines[at] as { sid: number };
       // A missing initial vote is detected only if the server later decides on a leader.
       const decides = lines.slice(at).some((line) => line.type === "decide" && line.sid === sid);
@@ -78,7 +78,7 @@ test("any missing received vote is detected", () => {
   const count = received.length;
   fc.assert(
     fc.property(fc.subarray(received, { minLength: 1, maxLength: count - 1 }), (left) => {
-      const gap = gapIn(lines.filter((_, at) => !left.includes(at)));
+      const gap = findFirstGap(lines.filter((_, at) => !left.includes(at)));
       expect(gap).toEqual({ votes: count - left.length, of: count });
     }),
   );

@@ -22,7 +22,7 @@ export function naiveOutages(cluster: Cluster, all: readonly TraceEvent[]): Span
   const moments = [...new Set(events.map(({ t }) => t))];
   for (const t of moments) {
     const upTo = events.filter((event) => event.t <= t);
-    if (lost) lost.ms += lengthOf(last, t, events);
+    if (lost) lost.ms += measureActiveMs(last, t, events);
     last = t;
     const isServed = canCommit(cluster, upTo);
     if (wasServed && !isServed) lost = { began: t, ms: 0 };
@@ -36,13 +36,13 @@ export function naiveOutages(cluster: Cluster, all: readonly TraceEvent[]): Span
 }
 
 /** Returns the ms between two moments of a trace, excluding the idle time at the end of a scenario step. */
-function lengthOf(from: number, to: number, events: readonly TraceEvent[]): number {
+function measureActiveMs(from: number, to: number, events: readonly TraceEvent[]): number {
   const settled = events.find((event) => event.type === "settled" && event.t >= to);
   const before = events.filter((event) => settled && events.indexOf(event) < events.indexOf(settled));
   const step = before.findLast((event) => event.type === "step");
   const wait = step?.type === "step" ? Number(step.action["wait"] ?? 0) : 0;
-  const news = before.at(-1)?.t ?? 0;
-  const end = settled ? Math.max(news, (step?.t ?? 0) + wait) : to;
+  const lastEventMs = before.at(-1)?.t ?? 0;
+  const end = settled ? Math.max(lastEventMs, (step?.t ?? 0) + wait) : to;
   return Math.max(0, Math.min(to, end) - from);
 }
 
@@ -51,8 +51,10 @@ function canCommit(cluster: Cluster, events: readonly TraceEvent[]): boolean {
   return cluster.servers.some(({ sid: leader }) => {
     if (!isServing(leader, cluster, events)) return false;
     const sids = cluster.servers.map(({ sid }) => sid);
-    const with_ = sids.filter((sid) => runs(sid, events) && followedBy(sid, cluster, events) === leader);
-    return verifier.containsQuorum(with_.filter((sid) => areConnected(leader, sid, events)));
+    const supporters = sids.filter(
+      (sid) => isRunning(sid, events) && findFollowedLeader(sid, cluster, events) === leader,
+    );
+    return verifier.containsQuorum(supporters.filter((sid) => areConnected(leader, sid, events)));
   });
 }
 
@@ -63,10 +65,10 @@ function isServing(leader: number, cluster: Cluster, events: readonly TraceEvent
   const serves = own.findLastIndex((event) => {
     return event.type === "phase" && event.phase === "broadcast" && event.detail.leader === leader;
   });
-  return runs(leader, events) && (serves > left || (left < 0 && leader === cluster.leader));
+  return isRunning(leader, events) && (serves > left || (left < 0 && leader === cluster.leader));
 }
 
-function followedBy(sid: number, { leader }: Cluster, events: readonly TraceEvent[]): number | null {
+function findFollowedLeader(sid: number, { leader }: Cluster, events: readonly TraceEvent[]): number | null {
   const last = events.findLast((event) => {
     if (event.type === "decide") return event.sid === sid;
     return event.type === "state" && event.sid === sid && (event.to === "LOOKING" || event.to === "DOWN");
@@ -75,7 +77,7 @@ function followedBy(sid: number, { leader }: Cluster, events: readonly TraceEven
   return last.type === "decide" ? last.leader : null;
 }
 
-function runs(sid: number, events: readonly TraceEvent[]): boolean {
+function isRunning(sid: number, events: readonly TraceEvent[]): boolean {
   const last = events.findLast((event) => {
     if (event.type === "state") return event.sid === sid && (event.to === "DOWN" || event.from === "DOWN");
     return event.type === "step" && [event.action.pause, event.action.resume].some((sids) => includes(sids, sid));

@@ -18,13 +18,13 @@ vi.mock("../../src/app/protocols/registry.ts", async (original) => {
 
 const server = '{"sid":1,"zxid":"0x8","epoch":0,"electionEpoch":0,"role":"participant"}';
 const header = `{"type":"trace","version":1,"source":"simulation","protocol":"fakeProtocol","cluster":{"servers":[${server}]}}`;
-const heard = '{"type":"heard","t":2,"sid":1,"from":"zookeeper","text":"hi","zxid":"0x8"}';
+const receivedLine = '{"type":"heard","t":2,"sid":1,"from":"zookeeper","text":"hi","zxid":"0x8"}';
 const lines = [
   header,
   '{"type":"step","t":0,"index":0,"action":{"command":{"say":{"from":1}}}}',
   '{"type":"state","t":0,"sid":1,"from":"DOWN","to":"LEADING","reason":"start","term":3}',
   '{"type":"message","t":1,"from":"zookeeper","to":1,"kind":"say","content":{"zxid":"0x8"}}',
-  heard,
+  receivedLine,
   '{"type":"settled","t":2,"leader":null}',
   '{"type":"result","leader":1,"eligible":[1],"messages":1,"terms":3,"t":2,"servers":[{"sid":1,"state":"LEADING","leader":1,"log":[1]}]}',
 ];
@@ -38,7 +38,7 @@ async function read(...chunks: string[]): Promise<AnyLine[]> {
   return found;
 }
 
-async function complaint(trace: string): Promise<string> {
+async function readTraceError(trace: string): Promise<string> {
   try {
     await read(trace);
   } catch (error) {
@@ -69,12 +69,12 @@ describe("a trace of another protocol", () => {
     for (const other of [text.replaceAll("\n", "\r\n"), `\uFEFF${text}`, text.replaceAll("\n", "\n\n"), `[${lines}]`]) {
       expect(await read(other)).toEqual(found);
     }
-    const many = [header, ...Array.from({ length: 300 }, () => heard), lines.at(-1)].join("\n");
+    const many = [header, ...Array.from({ length: 300 }, () => receivedLine), lines.at(-1)].join("\n");
     expect((await read(many)).map(encodeLine).join("")).toBe(`${many}\n`);
   });
 
   test("events from later versions are skipped", async () => {
-    expect(await read(text.replace(heard, `{"type":"sang","t":2}\n${heard}`))).toEqual(await read(text));
+    expect(await read(text.replace(receivedLine, `{"type":"sang","t":2}\n${receivedLine}`))).toEqual(await read(text));
   });
 
   test.each<[string, string, string | RegExp]>([
@@ -84,11 +84,15 @@ describe("a trace of another protocol", () => {
       '1:protocol: unknown protocol "fakeProtocl"; did you mean fakeProtocol?',
     ],
     ["truncation after a line", lines.slice(0, 3).join("\n"), /^3:: the trace is cut short/],
-    ["truncation within a line", text.slice(0, text.indexOf(heard) + 9), /^5:: this line is not JSON, or is cut short/],
-    ["a second header", text.replace(heard, header), "5:: found a second trace header; expected only one trace"],
+    [
+      "truncation within a line",
+      text.slice(0, text.indexOf(receivedLine) + 9),
+      /^5:: this line is not JSON, or is cut short/,
+    ],
+    ["a second header", text.replace(receivedLine, header), "5:: found a second trace header; expected only one trace"],
     [
       "an event after the result",
-      `${text}${heard}`,
+      `${text}${receivedLine}`,
       "8:: unexpected text after the result, which must be the last line",
     ],
     ["a missing protocol-specific field", text.replace(',"text":"hi"', ""), "5:text: missing"],
@@ -100,8 +104,8 @@ describe("a trace of another protocol", () => {
     ],
     ["an unknown state", text.replace('"to":"LEADING"', '"to":"KING"'), /^3:to: expected /],
   ])("%s is reported", async (_, trace, expected) => {
-    if (typeof expected === "string") expect(await complaint(trace)).toBe(expected);
-    else expect(await complaint(trace)).toMatch(expected);
+    if (typeof expected === "string") expect(await readTraceError(trace)).toBe(expected);
+    else expect(await readTraceError(trace)).toMatch(expected);
   });
 
   test("a reader that knows only ZooKeeper rejects the trace", async () => {

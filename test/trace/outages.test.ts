@@ -10,7 +10,7 @@ import { runOf } from "../zookeeper/simulation/arbitrary.ts";
 import { linesOf } from "./helpers.ts";
 import { naiveOutages } from "./naive-outages.ts";
 
-function followed(cluster: TraceCluster, events: readonly TraceEvent[]): OutageTracker {
+function trackOutages(cluster: TraceCluster, events: readonly TraceEvent[]): OutageTracker {
   const tracker = new OutageTracker(cluster, initialServerStates(cluster));
   for (const event of events) tracker.add(event);
   tracker.finish();
@@ -20,34 +20,34 @@ function followed(cluster: TraceCluster, events: readonly TraceEvent[]): OutageT
 async function trackerOf(steps: readonly object[], more: object = {}): Promise<OutageTracker> {
   const [header, ...lines] = await linesOf({ servers: 5, leader: 5, steps, ...more });
   if (header?.type !== "trace") throw new Error("a trace begins with its header");
-  return followed(
+  return trackOutages(
     header.cluster,
     lines.filter((line): line is TraceEvent => line.type !== "result" && line.type !== "trace"),
   );
 }
 
-const partsOf = ({ noticedMs, tooFewMs, vainMs, votesMs, waitMs, servingMs }: Outage) =>
+const phaseDurationsOf = ({ noticedMs, tooFewMs, vainMs, votesMs, waitMs, servingMs }: Outage) =>
   Object.fromEntries(
     Object.entries({ noticedMs, tooFewMs, vainMs, votesMs, waitMs, servingMs }).filter(([, ms]) => ms > 0),
   );
 
 /** Simulates the steps and returns each outage as [duration in ms, next leader, durations of its phases]. */
-async function told(steps: readonly object[], more?: object) {
+async function summarizeOutages(steps: readonly object[], more?: object) {
   const { outages } = await trackerOf(steps, more);
-  return outages.map((outage) => [outage.ms, outage.leader, partsOf(outage)]);
+  return outages.map((outage) => [outage.ms, outage.leader, phaseDurationsOf(outage)]);
 }
 
 const election = { votesMs: 2, waitMs: 200, servingMs: 5 };
 
 describe("outages", () => {
   test("an outage lasts from a leader's crash until the next leader serves", async () => {
-    expect(await told([{ fail: [5] }])).toEqual([[207, 4, election]]);
+    expect(await summarizeOutages([{ fail: [5] }])).toEqual([[207, 4, election]]);
   });
 
   test("an outage includes the syncLimit ticks spent waiting for a paused leader", async () => {
-    expect(await told([{ pause: [5] }])).toEqual([[10_207, 4, { noticedMs: 10_000, ...election }]]);
+    expect(await summarizeOutages([{ pause: [5] }])).toEqual([[10_207, 4, { noticedMs: 10_000, ...election }]]);
     const timing = { tickTime: 100, syncLimit: 3 };
-    expect(await told([{ pause: [5] }], { timing })).toEqual([[507, 4, { noticedMs: 300, ...election }]]);
+    expect(await summarizeOutages([{ pause: [5] }], { timing })).toEqual([[507, 4, { noticedMs: 300, ...election }]]);
   });
 
   test("an outage begins when a partition leaves the leader on the smaller side", async () => {
@@ -60,9 +60,9 @@ describe("outages", () => {
       },
       { heal: true },
     ];
-    expect(await told(steps)).toEqual([[10_207, 3, { noticedMs: 10_000, ...election }]]);
+    expect(await summarizeOutages(steps)).toEqual([[10_207, 3, { noticedMs: 10_000, ...election }]]);
     expect(
-      await told([
+      await summarizeOutages([
         {
           partition: [
             [3, 4, 5],
@@ -78,18 +78,18 @@ describe("outages", () => {
     const steps = [{ fail: [1, 2, 3] }, { wait: 3000 }, { restart: [3] }];
     // The leader checks its followers after one tick. The remaining servers then exchange votes for 2 ms, and after
     // that they only wait.
-    expect(await told(steps)).toEqual([[5209, 5, { noticedMs: 2000, tooFewMs: 3002, ...election }]]);
+    expect(await summarizeOutages(steps)).toEqual([[5209, 5, { noticedMs: 2000, tooFewMs: 3002, ...election }]]);
   });
 
   test("an outage begins when the followers are paused, even if the leader does not notice", async () => {
     const steps = [{ pause: [1, 2, 3], for: 500 }, { resume: [3] }];
-    expect(await told(steps)).toEqual([[500, 5, { tooFewMs: 500 }]]);
+    expect(await summarizeOutages(steps)).toEqual([[500, 5, { tooFewMs: 500 }]]);
     expect((await trackerOf(steps)).outages[0]?.decided).toBeUndefined();
   });
 
   test("an outage that a step ends is measured from that step, whose real time is unknown", async () => {
     const revivals = async (steps: readonly object[]) =>
-      (await trackerOf(steps)).outages.map(({ revival, ...outage }) => [revival, partsOf(outage)]);
+      (await trackerOf(steps)).outages.map(({ revival, ...outage }) => [revival, phaseDurationsOf(outage)]);
     const restart = { restart: [3] };
     expect(await revivals([{ fail: [3, 4, 5] }, restart])).toEqual([[{ action: restart, ms: 208 }, expect.anything()]]);
     // Restart all servers at once, one with a wiped disk. Nothing happens while they are down, so no time passes.
@@ -102,7 +102,7 @@ describe("outages", () => {
   });
 
   test("each leader failure causes a separate outage", async () => {
-    expect(await told([{ fail: [5] }, { fail: [4] }])).toEqual([
+    expect(await summarizeOutages([{ fail: [5] }, { fail: [4] }])).toEqual([
       [207, 4, election],
       [207, 3, election],
     ]);
@@ -110,7 +110,7 @@ describe("outages", () => {
 
   test("there is only one outage if the new leader fails before it serves", async () => {
     const steps = [{ fail: [5], for: 204 }, { fail: [4] }];
-    expect(await told(steps)).toEqual([[411, 3, { vainMs: 204, ...election }]]);
+    expect(await summarizeOutages(steps)).toEqual([[411, 3, { vainMs: 204, ...election }]]);
   });
 
   test("an outage lasts until the end if no quorum is left", async () => {
@@ -128,7 +128,9 @@ test("there is no outage if no leader has ever served", async () => {
 });
 
 test("follower failures that leave a quorum cause no outage", async () => {
-  expect(await told([{ fail: [1] }, { fail: [2] }, { restart: [1, 2] }, { pause: [3], for: 20_000 }])).toEqual([]);
+  expect(
+    await summarizeOutages([{ fail: [1] }, { fail: [2] }, { restart: [1, 2] }, { pause: [3], for: 20_000 }]),
+  ).toEqual([]);
 });
 
 test(
@@ -141,7 +143,7 @@ test(
         const events: TraceEvent[] = [];
         simulate(cluster, (event) => events.push(event));
         const header = traceHeader(cluster);
-        const { outages } = followed(header.cluster, events);
+        const { outages } = trackOutages(header.cluster, events);
         found += outages.length;
         expect(outages.map(({ began, ended, ms }) => ({ began, ended, ms }))).toEqual(naiveOutages(cluster, events));
         for (const outage of outages) {

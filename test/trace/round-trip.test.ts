@@ -7,13 +7,13 @@ import type { TraceLine } from "../../src/trace/format/events.ts";
 import { simulate } from "../../src/zookeeper/simulation/simulate.ts";
 import { property, runs } from "../property-runs.ts";
 import { runOf } from "../zookeeper/simulation/arbitrary.ts";
-import { linesOf, ndjson, read, restart } from "./helpers.ts";
+import { linesOf, ndjson, read, sampleScenario } from "./helpers.ts";
 
-const lines = await linesOf(restart);
+const lines = await linesOf(sampleScenario);
 const text = ndjson(lines);
 
 /** Splits a text into chunks at the given positions. */
-function cutAt(whole: string, places: readonly number[]): string[] {
+function splitIntoChunks(whole: string, places: readonly number[]): string[] {
   const cuts = [0, ...places.map((place) => place % whole.length).sort((a, b) => a - b), whole.length];
   return cuts.slice(1).map((end, at) => whole.slice(cuts[at], end));
 }
@@ -65,7 +65,7 @@ const layouts: [string, string][] = [
 test.each(layouts)("a trace is read in chunks of any size: %s", async (_, layout) => {
   await fc.assert(
     fc.asyncProperty(fc.array(fc.nat(), { maxLength: 12 }), async (places) => {
-      expect(await read(...cutAt(layout, places))).toEqual(lines);
+      expect(await read(...splitIntoChunks(layout, places))).toEqual(lines);
     }),
     runs(15),
   );
@@ -74,7 +74,7 @@ test.each(layouts)("a trace is read in chunks of any size: %s", async (_, layout
 
 test("strings with brackets, quotes and escapes do not split an array", async () => {
   const title = 'a "quote], and [another}, \\" and \\\\';
-  const odd = await linesOf({ ...restart, title });
+  const odd = await linesOf({ ...sampleScenario, title });
   expect(await read(JSON.stringify(odd.map(toJson)))).toEqual(odd);
 });
 

@@ -9,7 +9,7 @@ import { simulate } from "../../src/zookeeper/simulation/simulate.ts";
 import { read } from "../scenario/helpers.ts";
 
 /** Builds a trace of five servers from handwritten events. */
-function traced(leader: number | null, events: readonly AnyEvent[], end?: number): WholeTrace {
+function buildTrace(leader: number | null, events: readonly AnyEvent[], end?: number): WholeTrace {
   const servers = [1, 2, 3, 4, 5].map((sid) => {
     return { sid, zxid: 0n, epoch: 0, electionEpoch: 0, role: "participant" } as const;
   });
@@ -41,7 +41,7 @@ describe("steps", () => {
   ];
 
   test("each step has its events, lines, times and settled event", () => {
-    const [first, second] = new TraceView(traced(1, events, 49)).steps;
+    const [first, second] = new TraceView(buildTrace(1, events, 49)).steps;
     expect(first).toMatchObject({ number: 1, from: 0, to: 3, start: 0, end: 40, settled: { line: 4 } });
     expect(first?.step?.action).toEqual({ fail: [5] });
     expect(first?.events).toEqual(events.slice(0, 3));
@@ -50,18 +50,18 @@ describe("steps", () => {
   });
 
   test("a truncated trace ends with its last event", () => {
-    expect(new TraceView(traced(1, events)).steps.at(-1)).toMatchObject({ end: 45, settled: undefined });
+    expect(new TraceView(buildTrace(1, events)).steps.at(-1)).toMatchObject({ end: 45, settled: undefined });
   });
 
   test("events before the first step, or in a trace without steps, form their own segment", () => {
-    const { segments, steps } = new TraceView(traced(1, [state(0, 5, "DOWN"), ...events]));
+    const { segments, steps } = new TraceView(buildTrace(1, [state(0, 5, "DOWN"), ...events]));
     expect(segments.map(({ number, from, to }) => [number, from, to])).toEqual([
       [0, 0, 1],
       [1, 1, 4],
       [2, 4, 6],
     ]);
     expect(steps).toEqual(segments.slice(1));
-    expect(new TraceView(traced(1, [])).segments).toEqual([]);
+    expect(new TraceView(buildTrace(1, [])).segments).toEqual([]);
   });
 });
 
@@ -73,7 +73,7 @@ test("ofType returns the events of one type in the whole trace or in a range", (
     step(2, { wait: 1 }),
     state(3, 2, "LOOKING"),
   ];
-  const view = new TraceView(traced(null, events));
+  const view = new TraceView(buildTrace(null, events));
   expect(view.ofType("state").map(({ index, line }) => [index, line])).toEqual([
     [1, 3],
     [4, 6],
@@ -87,7 +87,7 @@ test("ofType returns the events of one type in the whole trace or in a range", (
 describe("leaderships", () => {
   test("leaderships have their start, end and term, including one from before the first event", () => {
     const events = [step(0, { fail: [1] }), state(0, 1, "DOWN"), state(90, 3, "LEADING", { term: 7 })];
-    const view = new TraceView(traced(1, events, 100));
+    const view = new TraceView(buildTrace(1, events, 100));
     expect(view.leaderships.map((one) => [one.sid, one.term, ...linesOf(one)])).toEqual([
       [1, undefined, null, 3],
       [3, 7, 4, null],
@@ -104,7 +104,7 @@ describe("leaderships", () => {
       step(100, { resume: [1] }),
       state(130, 1, "FOLLOWING"),
     ];
-    const view = new TraceView(traced(1, events, 200));
+    const view = new TraceView(buildTrace(1, events, 200));
     expect(view.leaderships.map((one) => [one.sid, ...linesOf(one)])).toEqual([
       [1, null, 2],
       [2, 3, null],
@@ -118,7 +118,7 @@ describe("leaderships", () => {
 
   test("a leader that crashes while paused does not lead after it restarts", () => {
     const events = [step(0, { pause: [1] }), state(5, 1, "DOWN"), state(9, 1, "LOOKING"), step(10, { resume: [1] })];
-    expect(new TraceView(traced(1, events, 20)).leaderships.map(linesOf)).toEqual([[null, 2]]);
+    expect(new TraceView(buildTrace(1, events, 20)).leaderships.map(linesOf)).toEqual([[null, 2]]);
   });
 
   test("with three leaders at once, each set of leaders is a separate overlap, and zero-length ones are omitted", () => {
@@ -126,7 +126,7 @@ describe("leaderships", () => {
       ...[state(10, 2, "LEADING"), state(20, 3, "LEADING"), state(30, 1, "FOLLOWING"), state(30, 2, "FOLLOWING")],
       ...[state(40, 4, "LEADING"), state(40, 3, "FOLLOWING"), state(50, 4, "FOLLOWING"), state(50, 5, "LEADING")],
     ];
-    const view = new TraceView(traced(1, events, 60));
+    const view = new TraceView(buildTrace(1, events, 60));
     expect(view.overlaps.map(({ leaderships }) => leaderships.map(({ sid }) => sid))).toEqual([
       [1, 2],
       [1, 2, 3],
@@ -136,7 +136,7 @@ describe("leaderships", () => {
 
   test("there is no vacancy before any server has started", () => {
     const events = [step(0, { wait: 10 }), step(10, { start: [1] }), state(10, 1, "LOOKING", { from: "DOWN" })];
-    expect(new TraceView(traced(null, events, 99)).vacancies.map(linesOf)).toEqual([[3, null]]);
+    expect(new TraceView(buildTrace(null, events, 99)).vacancies.map(linesOf)).toEqual([[3, null]]);
   });
 });
 
@@ -158,7 +158,7 @@ describe("server status", () => {
     state(60, 4, "DOWN", { reason: "shut-down" }),
     state(70, 4, "LOOKING", { from: "DOWN", reason: "restart", term: 3 }),
   ];
-  const { servers } = new TraceView(traced(1, events, 99));
+  const { servers } = new TraceView(buildTrace(1, events, 99));
   const presences = (index: number) => [...servers.at(index).values()].map(({ presence }) => presence);
 
   test("a server's presence is off, up, paused, failed or stopped", () => {
@@ -187,7 +187,7 @@ describe("server status", () => {
 
   test("a server on no side of a partition reaches only itself, and a server on two sides reaches both", () => {
     const split = new TraceView(
-      traced(1, [
+      buildTrace(1, [
         step(0, {
           partition: [
             [1, 2],
@@ -204,7 +204,7 @@ describe("server status", () => {
 
 test("trackPerServer tracks per-server data from protocol-specific events", () => {
   const events = [state(0, 1, "LOOKING"), { type: "log", t: 1, sid: 1, end: 5 }, { type: "log", t: 2, sid: 2, end: 3 }];
-  const ends = new TraceView(traced(1, events)).trackPerServer(
+  const ends = new TraceView(buildTrace(1, events)).trackPerServer(
     new Map([
       [1, { end: 0 }],
       [2, { end: 1 }],
@@ -220,7 +220,7 @@ test("trackPerServer tracks per-server data from protocol-specific events", () =
 });
 
 test("viewOf returns the same view for the same trace", () => {
-  const trace = traced(1, []);
+  const trace = buildTrace(1, []);
   expect(viewOf(trace)).toBe(viewOf(trace));
   expect(viewOf(trace)).not.toBe(viewOf({ ...trace }));
 });

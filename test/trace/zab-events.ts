@@ -26,13 +26,13 @@ export function range(text: string): ZxidRange {
 export const zxidText = (zxid: bigint) => `${zxid >> 32n}:${zxid & 0xffff_ffffn}`;
 
 /** Describes a server for a test: either just its last zxid, or an object with further fields. */
-type Given = string | ({ zxid: string; log?: string[] } & Partial<Omit<TraceServer, "sid" | "zxid" | "log">>);
+type ServerSpec = string | ({ zxid: string; log?: string[] } & Partial<Omit<TraceServer, "sid" | "zxid" | "log">>);
 
 /**
  * Builds a trace header for servers 1, 2, … with the given last zxids. Each server's currentEpoch is the epoch of its
  * zxid.
  */
-export function header(servers: readonly Given[], cluster: { leader?: number; committed?: string } = {}): Header {
+export function header(servers: readonly ServerSpec[], cluster: { leader?: number; committed?: string } = {}): Header {
   const { committed, ...more } = cluster;
   return {
     type: "trace",
@@ -71,8 +71,8 @@ export function decide(t: number, sid: number, leader: number, zxid: string, sup
   return { type: "decide", t, sid, electionEpoch: 2, leader, via: "quorum", vote, round: 2, supporters };
 }
 
-type Told = Omit<PhaseEvent["detail"], "leader" | "epoch" | "zxid" | "from" | "discarded" | "received">;
-interface Detail extends Told {
+type PlainPhaseDetail = Omit<PhaseEvent["detail"], "leader" | "epoch" | "zxid" | "from" | "discarded" | "received">;
+interface Detail extends PlainPhaseDetail {
   zxid?: string;
   from?: string;
   discarded?: string[];

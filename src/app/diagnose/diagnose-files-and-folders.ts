@@ -17,7 +17,7 @@ export interface DiagnosisInputs {
   readonly files: readonly string[];
   /** Reads the input files, including those inside archives. */
   readonly io: Io;
-  readonly filter: Pick<DiagnosisFilter, "guessed" | "isCut" | "absent">;
+  readonly filter: Pick<DiagnosisFilter, "possiblyUnrelatedFiles" | "mayLackFiles" | "emptyArgumentErrors">;
 }
 
 /** Opens the archives among the paths and lists every file that may be useful for a diagnosis. */
@@ -26,14 +26,16 @@ export async function findDiagnosisInputs(
   baseIo: Io,
   listener: LogListener,
 ): Promise<DiagnosisInputs> {
-  let isCut = false;
+  let mayLackFiles = false;
   const io = await mountArchives(paths, baseIo, (warning) => {
-    isCut ||= warning.kind === "broken-archive";
+    mayLackFiles ||= warning.kind === "broken-archive";
     listener.warn(warning);
   });
-  const { files, faults: absent } = findLogsCollectingErrors(paths, io, isCompanionFile);
-  const guessed = files.filter((file) => !paths.includes(file) && (isManifest(file) || mayBeTerminalOutput(file)));
-  return { files, io, filter: { guessed: new Set(guessed), isCut, absent } };
+  const { files, faults: emptyArgumentErrors } = findLogsCollectingErrors(paths, io, isCompanionFile);
+  const guessed = files.filter(
+    (file) => !paths.includes(file) && (isNonComposeYaml(file) || mayBeTerminalOutput(file)),
+  );
+  return { files, io, filter: { possiblyUnrelatedFiles: new Set(guessed), mayLackFiles, emptyArgumentErrors } };
 }
 
 /**
@@ -60,7 +62,7 @@ export function diagnoseInputs(
 }
 
 /** Returns true for a YAML file that may have nothing to do with ZooKeeper. Docker Compose files return false. */
-function isManifest(file: string): boolean {
+function isNonComposeYaml(file: string): boolean {
   return /\.ya?ml$/i.test(file) && !/(?:compose|stack)[^/]*$/i.test(file);
 }
 

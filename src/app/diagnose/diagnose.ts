@@ -15,7 +15,7 @@ import type { ErrorCode } from "../../errors/error-codes.ts";
 import { InputError, type LocatedError } from "../../errors/input-error.ts";
 import { maskFault } from "../../errors/mask-secrets-in-errors.ts";
 import type { LogRecord, LogWarning } from "../../logs/model/log-record-types.ts";
-import { withClientPortCheck } from "../../logs/patterns/define-log-pattern.ts";
+import { withThreadDetails } from "../../logs/patterns/define-log-pattern.ts";
 import { electionPatterns } from "../../logs/patterns/election-messages.ts";
 import { failurePatterns } from "../../logs/patterns/index.ts";
 import type { LogSource } from "../../logs/read/read-log.ts";
@@ -32,7 +32,7 @@ export { formatDiagnosis } from "../../diagnose/report/format-findings.ts";
 export interface DiagnosisResult {
   readonly diagnosis: Diagnosis;
   /** Errors for the files that were readable but had nothing to diagnose. */
-  readonly others: readonly LocatedError[];
+  readonly unusableFileErrors: readonly LocatedError[];
   /** Errors for the files that could not be read. */
   readonly faults: readonly LocatedError[];
 }
@@ -51,19 +51,19 @@ export interface DiagnosisFilter {
    * Files that may have nothing to do with ZooKeeper, such as a notes.txt in a log folder. If other files are usable,
    * these files cause no error.
    */
-  readonly guessed?: ReadonlySet<string> | undefined;
+  readonly possiblyUnrelatedFiles?: ReadonlySet<string> | undefined;
   /** Whether input files may be missing, for example because an archive was truncated. */
-  readonly isCut?: boolean | undefined;
+  readonly mayLackFiles?: boolean | undefined;
   /** Errors for the arguments in which no file was found, such as a folder without logs. */
-  readonly absent?: readonly LocatedError[] | undefined;
+  readonly emptyArgumentErrors?: readonly LocatedError[] | undefined;
   /** Whether any input file is a stream that can be read only once, like standard input. */
   readonly hasStream?: boolean | undefined;
 }
 
 export interface DiagnosisListener {
   warn(warning: LogWarning): void;
-  /** Reports that two servers' clocks differ: server `sid` is `ms` milliseconds ahead of server `first`. */
-  skew(sid: number, ms: number, first: number): void;
+  /** Reports that two servers' clocks differ: server `sid` is `ms` milliseconds ahead of server `referenceSid`. */
+  skew(sid: number, ms: number, referenceSid: number): void;
 }
 
 /**
@@ -81,13 +81,17 @@ export async function diagnose(
   listener: DiagnosisListener,
   filter: DiagnosisFilter = {},
 ): Promise<DiagnosisResult> {
-  const { diagnosis, others, faults } = await diagnoseFiles(files, open, zone, listener, filter);
-  const refused = [...(filter.absent ?? []), ...faults];
+  const { diagnosis, unusableFileErrors, faults } = await diagnoseFiles(files, open, zone, listener, filter);
+  const readErrors = [...(filter.emptyArgumentErrors ?? []), ...faults];
   if (hasNoDiagnosableInput(diagnosis)) {
-    const reasons = [...refused, ...others];
+    const reasons = [...readErrors, ...unusableFileErrors];
     throw new InputError(reasons.length > 0 ? reasons : files.map((file) => ({ file, fault: ["notLog"] })));
   }
-  return { diagnosis: maskSecretsIn(diagnosis), others: others.map(maskFault), faults: refused.map(maskFault) };
+  return {
+    diagnosis: maskSecretsIn(diagnosis),
+    unusableFileErrors: unusableFileErrors.map(maskFault),
+    faults: readErrors.map(maskFault),
+  };
 }
 
 async function diagnoseFiles(
@@ -95,12 +99,19 @@ async function diagnoseFiles(
   open: (file: string, warn: (warning: LogWarning) => void) => LogSource,
   zone: Zone,
   notes: DiagnosisListener,
-  { ignored = new Set(), since, until, guessed = new Set(), isCut = false, hasStream = false }: DiagnosisFilter,
+  {
+    ignored = new Set(),
+    since,
+    until,
+    possiblyUnrelatedFiles = new Set(),
+    mayLackFiles = false,
+    hasStream = false,
+  }: DiagnosisFilter,
 ): Promise<DiagnosisResult> {
   const assumed = new Map<string, Assumed[]>();
   const silent = new Set<string>();
   const excerpts = new Set<string>();
-  const cut = new Set<string>();
+  const truncatedFiles = new Set<string>();
   const warn = (warning: LogWarning) => {
     if (warning.kind === "assumed-server") {
       const [sid, name = ""] = warning.args;
@@ -108,29 +119,29 @@ async function diagnoseFiles(
       assumed.set(file, [...(assumed.get(file) ?? []), { file, sid: Number(sid), name: String(name) }]);
     }
     if (warning.kind === "excerpt") excerpts.add(warning.file);
-    if (warning.kind === "broken-archive") cut.add(warning.file);
+    if (warning.kind === "broken-archive") truncatedFiles.add(warning.file);
     if (warning.kind === "nothing") silent.add(warning.file);
     else if (!duplicatesFinding(warning)) notes.warn(warning);
   };
   const opened = (file: string) => open(file, warn);
-  const { sources, inputFiles, pods, withInputs, faults, dataFileErrors, unusable } = await classifyFiles(
+  const { sources, inputFiles, pods, logsWithEmbeddedInputs, faults, dataFileErrors, unusable } = await classifyFiles(
     files,
     opened,
-    guessed,
+    possiblyUnrelatedFiles,
   );
-  const others: LocatedError[] = [...unusable];
+  const unusableFileErrors: LocatedError[] = [...unusable];
   const diagnosers: Collector[] = [];
   const configured: ConfiguredEnsemble[][] = [];
-  const patterns = [...electionPatterns, ...failurePatterns].map(withClientPortCheck);
+  const patterns = [...electionPatterns, ...failurePatterns].map(withThreadDetails);
   const ensembles = await openEnsembles(
     sources.map(({ source }) => source),
     zone,
-    (at, groups, among) => {
+    (at, groups, firstRecords) => {
       const diagnoser = new Collector();
       diagnosers[at] = diagnoser;
       for (const { file, inputs } of inputFiles)
         if ((findClosestGroup(file, groups) ?? at) === at) for (const input of inputs) addInput(diagnoser, file, input);
-      if (among) diagnoser.given.dropOtherEnsembles(among);
+      if (firstRecords) diagnoser.given.dropOtherEnsembles(firstRecords);
       configured[at] = separateEnsembles(diagnoser.given);
       return { members: diagnoser.given.configuredMembers, timing: {} };
     },
@@ -138,8 +149,8 @@ async function diagnoseFiles(
   );
   const isBeforeSince = ({ ms }: { readonly ms: number }) => since !== undefined && isBefore(ms, since, zone);
   const isAfterUntil = (ms: number) => until !== undefined && !isBefore(ms, until, zone);
-  const isReported = ({ kind, last }: Finding, lasts: () => boolean) =>
-    !ignored.has(kind) && (!(last?.ms && isBeforeSince({ ms: last.ms })) || lasts());
+  const isReported = ({ kind, last }: Finding, isOngoing: () => boolean) =>
+    !ignored.has(kind) && (!(last?.ms && isBeforeSince({ ms: last.ms })) || isOngoing());
   const periodCheck = new PeriodCheck((ms) => !isBeforeSince({ ms }) && !isAfterUntil(ms));
   const diagnoses: Diagnosis[] = [];
   for (const [at, logs] of ensembles.entries()) {
@@ -147,28 +158,28 @@ async function diagnoseFiles(
     const { skew } = logs.known;
     const own = new Set(logs.known.files);
     const tally = new ReplayCounters(({ start, end }) => !(end && isBeforeSince(end)) && !isAfterUntil(start.ms));
-    await readElections(logs, tally, ({ record, claimant }) => {
-      const shown = correctSkew(record, skew);
-      periodCheck.add(shown);
-      if (!isAfterUntil(shown.ms)) diagnoser.add(shown, claimant > 0);
+    await readElections(logs, tally, ({ record, processNumber }) => {
+      const corrected = correctSkew(record, skew);
+      periodCheck.add(corrected);
+      if (!isAfterUntil(corrected.ms)) diagnoser.add(corrected, processNumber > 0);
     });
     for (const [sid, ms] of logs.timeline.clocksApart) notes.skew(sid, ms, Math.min(...logs.logged));
     for (const { source, tail } of sources.filter(({ source }) => own.has(source.file))) {
       const { file } = source;
-      if (isCut || excerpts.has(file) || cut.has(file)) diagnoser.addExcerpt();
-      for (const one of assumed.get(file) ?? []) diagnoser.assume(one);
+      if (mayLackFiles || excerpts.has(file) || truncatedFiles.has(file)) diagnoser.addExcerpt();
+      for (const one of assumed.get(file) ?? []) diagnoser.addGuessedSid(one);
       if (!silent.has(file)) {
         if (until !== undefined) continue;
-        await diagnoser.addTail(file, tail, zone, cut.has(file));
+        await diagnoser.addTail(file, tail, zone, truncatedFiles.has(file));
         const clientLog = readClientLog(file, keepClientLines(tail.text), tail.isWhole);
         if (clientLog && clientLog.trouble !== "none") diagnoser.addClient(clientLog);
         continue;
       }
       const client = readClientLog(file, tail.text, tail.isWhole);
-      if (isServerLog(tail.text)) diagnoser.addQuiet(file, tail);
+      if (isServerLog(tail.text)) diagnoser.addLogWithoutElections(file, tail);
       else if (client) diagnoser.addClient(client);
-      else if (!withInputs.has(file))
-        others.push({ file, fault: await unrelatedFileErrorCode(file, tail, readScenario) });
+      else if (!logsWithEmbeddedInputs.has(file))
+        unusableFileErrors.push({ file, fault: await unrelatedFileErrorCode(file, tail, readScenario) });
     }
     const ownLogs = sources.flatMap(({ source: { file }, tail }) =>
       own.has(file) && !silent.has(file) ? [{ file, tail }] : [],
@@ -185,17 +196,17 @@ async function diagnoseFiles(
     // The files belong to several ensembles, so diagnose each ensemble separately.
     const silent = { warn: () => {}, skew: () => {} };
     const pendingResults = groups.map((group) =>
-      diagnoseFiles(group, open, zone, silent, { ignored, since, until, guessed, isCut }),
+      diagnoseFiles(group, open, zone, silent, { ignored, since, until, possiblyUnrelatedFiles, mayLackFiles }),
     );
     const each = (await Promise.all(pendingResults)).map(({ diagnosis }) => diagnosis);
-    return { diagnosis: combineEnsembles(each, groups), others, faults };
+    return { diagnosis: combineEnsembles(each, groups), unusableFileErrors, faults };
   }
   const logFiles = ensembles.map(({ known }) => known.files);
   const [first, ...more] = diagnoses;
-  const unlogged = more.length === 0 ? (configured[0] ?? []) : [];
+  const ensemblesWithoutLogs = more.length === 0 ? (configured[0] ?? []) : [];
   const diagnosis =
-    first && unlogged.length > 0
-      ? addConfiguredEnsembles(first, logFiles[0]?.length ? logFiles[0] : files, unlogged, isReported)
+    first && ensemblesWithoutLogs.length > 0
+      ? addConfiguredEnsembles(first, logFiles[0]?.length ? logFiles[0] : files, ensemblesWithoutLogs, isReported)
       : combineEnsembles(diagnoses, logFiles);
   if (
     dataFileErrors.length > 0 &&
@@ -204,21 +215,26 @@ async function diagnoseFiles(
   )
     return {
       diagnosis: { ...diagnosis, looked: { ...diagnosis.looked, dataFiles: 0 } },
-      others: [...others, ...dataFileErrors],
+      unusableFileErrors: [...unusableFileErrors, ...dataFileErrors],
       faults,
     };
   // Saved `kubectl` output and similar files cannot be diagnosed without a log. If the user passed only such files,
   // report an error for each.
-  const uselessAlone =
-    others.length === 0 && hasNoDiagnosableInput(diagnosis) ? new Set(inputFiles.map(({ file }) => file)) : [];
+  const filesThatNeedLogs =
+    unusableFileErrors.length === 0 && hasNoDiagnosableInput(diagnosis)
+      ? new Set(inputFiles.map(({ file }) => file))
+      : [];
   const faultOf = (file: string): ErrorCode => {
     const inputs = inputFiles.findLast((one) => one.file === file)?.inputs;
     const name = inputs?.find((input) => input.kind === "containers")?.serverListVariable;
     return name === undefined ? ["notLog"] : ["unfilledVariable", name];
   };
   return {
-    diagnosis: downgradeIfFilesUnread(diagnosis, others),
-    others: [...others, ...Array.from(uselessAlone, (file) => ({ file, fault: faultOf(file) }))],
+    diagnosis: downgradeIfFilesUnread(diagnosis, unusableFileErrors),
+    unusableFileErrors: [
+      ...unusableFileErrors,
+      ...Array.from(filesThatNeedLogs, (file) => ({ file, fault: faultOf(file) })),
+    ],
     faults,
   };
 }
@@ -290,9 +306,11 @@ function findMixedEnsembles([first, ...more]: readonly Diagnosis[], files: reado
   if (!first || more.length > 0 || files.includes("-")) return undefined;
   const { verdict } = first;
   const groups = verdict.kind === "undecided" && verdict.doubt.why === "mixed" ? verdict.doubt.groups : undefined;
-  const placeOf = (file: string) => groups?.findIndex((group) => group.includes(file)) ?? -1;
+  const groupIndexOf = (file: string) => groups?.findIndex((group) => group.includes(file)) ?? -1;
   return groups?.map((_, at) =>
-    files.filter((file) => (placeOf(file) < 0 ? (findClosestGroup(file, groups) ?? at) : placeOf(file)) === at),
+    files.filter(
+      (file) => (groupIndexOf(file) < 0 ? (findClosestGroup(file, groups) ?? at) : groupIndexOf(file)) === at,
+    ),
   );
 }
 

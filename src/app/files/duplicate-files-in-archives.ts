@@ -16,7 +16,7 @@ const logPrefixLength = 200;
 
 interface Log {
   readonly path: string;
-  readonly begin: string;
+  readonly prefix: string;
 }
 
 export class ArchiveDuplicateFinder {
@@ -36,7 +36,7 @@ export class ArchiveDuplicateFinder {
       const beginning = () => io.beginning(path);
       if (isLog(path, beginning)) {
         const begin = beginning();
-        this.#logs.push({ path, begin: begin.slice(0, logPrefixLength) });
+        this.#logs.push({ path, prefix: begin.slice(0, logPrefixLength) });
         this.#servers.add(findMyid(begin));
       } else if (isConfig(path, beginning)) {
         const sid = sidFromName(path, false);
@@ -76,7 +76,7 @@ export class ArchiveDuplicateFinder {
 
   #hasLog(begin: string, length: number): boolean {
     return this.#logs.some((log) => {
-      const isAlike = begin !== "" && (begin.startsWith(log.begin) || log.begin.startsWith(begin));
+      const isAlike = begin !== "" && (begin.startsWith(log.prefix) || log.prefix.startsWith(begin));
       if (!isAlike || !this.#io.beginning(log.path).startsWith(begin)) return false;
       return (this.#io.raw(log.path).length ?? 0) >= length;
     });

@@ -29,8 +29,8 @@ export type CompanionFileFilter = (name: string, beginning: () => string) => boo
 export function findLogs(args: readonly string[], io: Io, isCompanion: CompanionFileFilter = () => false): string[] {
   const files = new Map<string, string>();
   for (const arg of args) {
-    const address = urlErrorCode(arg);
-    if (address && !io.find(arg)) throw new InputError([{ file: arg, fault: address }]);
+    const urlError = urlErrorCode(arg);
+    if (urlError && !io.find(arg)) throw new InputError([{ file: arg, fault: urlError }]);
     const found = withFileError(arg, () => filesOf(arg, io, isCompanion));
     if (found.length === 0) throw new InputError([{ file: arg, fault: ["noLogFiles"] }]);
     for (const file of found) {
@@ -117,9 +117,9 @@ function isPackedLogs(name: string): boolean {
   );
 }
 
-function filesOf(named: string, io: Io, isCompanion: CompanionFileFilter): string[] {
-  if (named === "-" && io.archive?.(named) !== "open") return [named];
-  const arg = toForwardSlashes(named, io);
+function filesOf(argument: string, io: Io, isCompanion: CompanionFileFilter): string[] {
+  if (argument === "-" && io.archive?.(argument) !== "open") return [argument];
+  const arg = toForwardSlashes(argument, io);
   const found = io.find(arg);
   if (found === "directory") {
     let hasLog = false;

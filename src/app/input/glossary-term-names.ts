@@ -10,6 +10,6 @@ export const termNames: readonly string[] = ["epoch", ...Object.keys(terms)];
 
 /** Returns whether `zk-elect rules` has an entry for the word, in any language. */
 export function isTerm(name: string): boolean {
-  const isCalled = findTermsByName(name, languages.map(glossaryMessagesOf)).length > 0;
-  return isCalled || findTourStop(name) !== undefined || isOtherSystem(name);
+  const isInGlossary = findTermsByName(name, languages.map(glossaryMessagesOf)).length > 0;
+  return isInGlossary || findTourStop(name) !== undefined || isOtherSystem(name);
 }

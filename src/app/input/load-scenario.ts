@@ -68,9 +68,9 @@ export async function resolveInputName(
 ): Promise<string | undefined> {
   if (scenario !== undefined) return scenario;
   if (flags.servers !== undefined) return undefined;
-  const begins = io.stdinIsPiped ? await io.waitForStdin(pipeTimeoutMs) : "silent";
-  if (begins === "text" || (begins === "end" && needsPipe)) return "-";
-  if (begins === "silent" && io.stdinIsPiped) notify({ kind: "silent-pipe", seconds: pipeTimeoutMs / 1000 });
+  const stdinState = io.stdinIsPiped ? await io.waitForStdin(pipeTimeoutMs) : "silent";
+  if (stdinState === "text" || (stdinState === "end" && needsPipe)) return "-";
+  if (stdinState === "silent" && io.stdinIsPiped) notify({ kind: "silent-pipe", seconds: pipeTimeoutMs / 1000 });
   return describesCluster(flags) ? undefined : defaultScenario;
 }
 
@@ -147,8 +147,8 @@ export async function resolveBuiltin(name: string, io: Io): Promise<Description 
   if (found === "file") return undefined;
   const known = builtinDescription(name);
   if (!known && !found) {
-    const address = urlErrorCode(name);
-    if (address) throw new InputError([{ file: name, fault: address }]);
+    const urlError = urlErrorCode(name);
+    if (urlError) throw new InputError([{ file: name, fault: urlError }]);
     // The user may have mistyped a file name, as in `@demo.yaml` or `file://demo.yaml`. Clean it up to suggest the real
     // file.
     const plain = name
@@ -160,8 +160,8 @@ export async function resolveBuiltin(name: string, io: Io): Promise<Description 
       (other) => other !== name && find(other, io) === "file",
     );
     if (near !== undefined) throw new InputError([{ fault: ["noScenarioNear", quote(name), [near]] }]);
-    const described = await readInlineScenario(name);
-    if (described) return described;
+    const inlineScenario = await readInlineScenario(name);
+    if (inlineScenario) return inlineScenario;
     const { isTerm } = await import("./glossary-term-names.ts");
     const fault: ErrorCode =
       isTerm(name) && findScenarioName(name) === undefined

@@ -32,20 +32,20 @@ export type { ElectionFilter, ReplayCounters };
 
 /** Reads logs to the end and reports their elections to a listener. */
 export async function readElections(
-  { timeline, known, waits, logged }: OpenLogs,
+  { timeline, known, electionTimeouts, logged }: OpenLogs,
   listener: ElectionListener,
   onRecord: (timed: TimedRecord) => void = () => {},
   onIdle: () => void = () => {},
 ): Promise<void> {
   const loggedSids = new Set(logged);
-  const elections = new ElectionFinder(known, loggedSids, waits, listener);
+  const elections = new ElectionFinder(known, loggedSids, electionTimeouts, listener);
   const add = (records: readonly TimedRecord[]) => {
     for (const timed of records) onRecord(timed);
     // Skip the records from unidentified servers (negative sid), because they cannot be assigned to an election.
-    const named = records.filter(({ record }) => record.sid >= 0);
+    const identifiedRecords = records.filter(({ record }) => record.sid >= 0);
     // Note which servers have a log. With live input (`tail -f`), a new server can appear at any time.
-    for (const { record } of named) loggedSids.add(record.sid);
-    elections.add(named);
+    for (const { record } of identifiedRecords) loggedSids.add(record.sid);
+    elections.add(identifiedRecords);
   };
   for await (const records of timeline.read()) {
     if (records.length === 0) {

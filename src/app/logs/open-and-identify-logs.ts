@@ -39,7 +39,7 @@ export interface KnownEnsemble {
 export interface OpenLogs {
   readonly timeline: Timeline;
   readonly known: EnsembleInfo;
-  readonly waits: ElectionTimeouts;
+  readonly electionTimeouts: ElectionTimeouts;
   /** The sids of the servers whose logs were given. */
   readonly logged: ReadonlySet<number>;
   /**
@@ -48,7 +48,7 @@ export interface OpenLogs {
   readonly standaloneRecords: readonly LogRecord[];
 }
 
-type Reading = Pick<ReadOptions, "patterns" | "warn" | "pods"> & {
+type LogReadingOptions = Pick<ReadOptions, "patterns" | "warn" | "pods"> & {
   /** Whether to keep log records whose server is unknown. */
   readonly keepsUnnamed: boolean;
 };
@@ -96,7 +96,7 @@ export async function openEnsembles(
     groups: readonly (readonly string[])[],
     firstRecords: EnsembleRecords | undefined,
   ) => Omit<KnownEnsemble, "zone">,
-  reading: Reading,
+  reading: LogReadingOptions,
 ): Promise<OpenLogs[]> {
   let streams = 0;
   const nextStream = () => streams++;
@@ -144,7 +144,7 @@ function buildOpenLogs(
   { members: configured, latest, timing }: Omit<KnownEnsemble, "zone">,
 ): OpenLogs {
   const members = new Members(configured);
-  for (const record of records) if (record.sid >= 0) members.note(record);
+  for (const record of records) if (record.sid >= 0) members.addRecord(record);
   const known: EnsembleInfo = {
     ...inferEnsemble(records, members, timeline.skew, configured, latest),
     isKnown: (sid) => members.isKnown(sid),
@@ -154,7 +154,13 @@ function buildOpenLogs(
     timing,
   };
   const standaloneRecords = members.hasAny ? [] : records.filter(({ entry }) => isStandalone(entry));
-  return { timeline, known, waits: findElectionTimeouts(records), logged: members.logged, standaloneRecords };
+  return {
+    timeline,
+    known,
+    electionTimeouts: findElectionTimeouts(records),
+    logged: members.logged,
+    standaloneRecords,
+  };
 }
 
 /**

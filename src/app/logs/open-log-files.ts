@@ -59,34 +59,34 @@ export async function openLogFiles(
   if (found.length === 0) throw new InputError(faults);
   const logFiles = found.filter((file) => !ensemble.configs.includes(file));
   const files = logFiles.length > 0 ? logFiles : found;
-  const refused = new Set<string | undefined>();
-  const refuse = (error: LocatedError) => {
-    refused.add(error.file);
+  const unreadableFiles = new Set<string | undefined>();
+  const reportUnreadable = (error: LocatedError) => {
+    unreadableFiles.add(error.file);
     listener.reportError(error);
   };
   // Do not print warnings yet. If the servers turn out to run standalone, the warnings are not needed.
   let pendingWarnings: LogWarning[] | undefined = [];
   const warn = (warning: LogWarning) => {
-    if (refused.has(warning.file)) return;
+    if (unreadableFiles.has(warning.file)) return;
     if (pendingWarnings) pendingWarnings.push(warning);
     else listener.warn(warning);
   };
   const sources = files.map((file, at) => {
     const source = firstLogChunks && at === 0 ? { file, chunks: firstLogChunks } : openLog(file, io, warn);
-    return catchReadErrors(listener.watch(source), refuse);
+    return catchReadErrors(listener.watch(source), reportUnreadable);
   });
-  for (const fault of summarizeErrors(faults)) refuse(fault);
-  for (const { file } of faults) refused.add(file);
+  for (const fault of summarizeErrors(faults)) reportUnreadable(fault);
+  for (const { file } of faults) unreadableFiles.add(file);
   const logs = await openLogs(sources, ensemble, { warn }, command);
   const { known, logged, standaloneRecords } = logs;
-  const hasUnreadableFiles = refused.size > 0;
+  const hasUnreadableFiles = unreadableFiles.size > 0;
   if (standaloneRecords.length > 0) return { logs, hasUnreadableFiles };
   if (ensemble.notice) listener.notify(ensemble.notice);
-  const readableFiles = files.filter((file) => !refused.has(file));
+  const readableFiles = files.filter((file) => !unreadableFiles.has(file));
   const hasNoServerLog = readableFiles.length > 0 && logged.size === 0;
   // Skip the warnings about problems that are also reported as errors: an unreadable file, or no server log at all.
   const warningsToReport = pendingWarnings.filter(
-    ({ file, kind }) => !refused.has(file) && !(hasNoServerLog && kind === "nothing"),
+    ({ file, kind }) => !unreadableFiles.has(file) && !(hasNoServerLog && kind === "nothing"),
   );
   for (const warning of warningsToReport) listener.warn(warning);
   pendingWarnings = undefined;
@@ -103,14 +103,14 @@ export async function openLogFiles(
   return { logs, hasUnreadableFiles };
 }
 
-/** Wraps a log so that a read error goes to `refuse` instead of being thrown. The other logs can then still be read. */
-function catchReadErrors({ file, chunks }: LogSource, refuse: (fault: LocatedError) => void): LogSource {
+/** Wraps a log so that a read error goes to `onError` instead of being thrown. The other logs can then still be read. */
+function catchReadErrors({ file, chunks }: LogSource, onError: (fault: LocatedError) => void): LogSource {
   async function* tolerant(): AsyncGenerator<Uint8Array> {
     try {
       yield* chunks;
     } catch (error) {
       if (!(error instanceof InputError)) throw error;
-      for (const fault of error.faults) refuse(fault);
+      for (const fault of error.faults) onError(fault);
     }
   }
   return { file, chunks: tolerant() };

@@ -19,7 +19,7 @@ export function findRequestedFeatures(
     ["server", server],
     ["phases", phases],
   ];
-  return asked.flatMap(([question, value]) => (value === undefined ? [] : [question]));
+  return asked.flatMap(([option, value]) => (value === undefined ? [] : [option]));
 }
 
 /** Throws an InputError if the user gave options that the protocol does not support, such as `--why-not`. */
@@ -27,7 +27,7 @@ export function checkSupportedOptions(
   { name, questions }: ProtocolService,
   asked: readonly ProtocolQueryOption[],
 ): void {
-  const refused = asked.filter((question) => !questions.includes(question));
-  if (refused.length === 0) return;
-  throw new InputError(refused.map((question) => ({ path: `--${question}`, fault: ["notIn", name] })));
+  const unsupported = asked.filter((option) => !questions.includes(option));
+  if (unsupported.length === 0) return;
+  throw new InputError(unsupported.map((option) => ({ path: `--${option}`, fault: ["notIn", name] })));
 }

@@ -114,13 +114,13 @@ function rowOf(
 
 export function formatComparison(
   comparison: Comparison,
-  systems: readonly Pick<ComparedProtocol, "name" | "decides">[],
+  protocols: readonly Pick<ComparedProtocol, "name" | "decides">[],
   format: "table" | "markdown" | "csv" | "json",
   style: () => Style,
 ): string {
   const resolvedStyle = style();
   const { language } = resolvedStyle.messages;
-  const decides = new Map(systems.map((one) => [one.name, one.decides(language)]));
+  const decides = new Map(protocols.map((one) => [one.name, one.decides(language)]));
   if (format === "json") return comparisonToJson(comparison, decides, language);
   if (format === "csv") return comparisonToCsv(comparison.rows, decides);
   const words = {

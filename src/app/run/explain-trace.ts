@@ -23,12 +23,12 @@ export type { ExplainOptions, ExplainResult, ProtocolService, Source };
  * @throws InputError for options that the protocol does not support
  */
 export async function createTables(
-  system: ProtocolService,
+  protocol: ProtocolService,
   options: TableOptions,
   style: () => Style,
 ): Promise<TracePrinter> {
-  checkSupportedOptions(system, findRequestedFeatures(options));
-  return system.tables(options, style);
+  checkSupportedOptions(protocol, findRequestedFeatures(options));
+  return protocol.tables(options, style);
 }
 
 /**
@@ -41,7 +41,7 @@ export async function explain(
   options: ExplainOptions,
   tools: Omit<ExplainTools, "applyChanges" | "normalize">,
 ): Promise<ExplainResult> {
-  const system = await loadProtocol(source.kind === "trace" ? source.protocol : source.cluster.protocol);
-  checkSupportedOptions(system, findRequestedFeatures(options));
-  return system.explain(source, options, { ...tools, applyChanges, normalize });
+  const protocolService = await loadProtocol(source.kind === "trace" ? source.protocol : source.cluster.protocol);
+  checkSupportedOptions(protocolService, findRequestedFeatures(options));
+  return protocolService.explain(source, options, { ...tools, applyChanges, normalize });
 }

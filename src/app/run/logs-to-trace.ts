@@ -29,9 +29,9 @@ export function isDirectoryOrPattern(name: string, io: Io): boolean {
 export async function detectLogFile(name: string, io: Io): Promise<{ readonly isLog: boolean; readonly io: Io }> {
   if (name === "-" || !isLogName(name) || io.find(name) !== "file") return { isLog: false, io };
   try {
-    const { head: all, rest } = await readFileHead(io.readBytes(name));
+    const { head: all, allBytes } = await readFileHead(io.readBytes(name));
     const head = all.slice(0, headLength);
-    const readBytes: Io["readBytes"] = (file) => (file === name ? rest : io.readBytes(file));
+    const readBytes: Io["readBytes"] = (file) => (file === name ? allBytes : io.readBytes(file));
     return { isLog: !startsLikeTrace(head) && !describesServers.test(head), io: { ...io, readBytes } };
   } catch {
     // If the file cannot be read, treat it as a log. The log reader then reports the error.

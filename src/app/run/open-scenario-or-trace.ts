@@ -47,15 +47,15 @@ export async function resolveSource(
   const { mountLogArchives } = await import("../logs/open-log-files.ts");
   const { detectLogFile, isDirectoryOrPattern, openLogsAsSource } = await import("./logs-to-trace.ts");
   const { isLog, io } = await detectLogFile(name, await mountLogArchives([name, ...others], undefined, context));
-  const inLogs = async (begun?: AsyncIterable<Uint8Array>) => {
+  const openAsLogs = async (firstLogChunks?: AsyncIterable<Uint8Array>) => {
     checkFlags(flags, options);
     const all = [name, ...others];
-    const found = await openLogsAsSource(all, { ...context, io }, begun);
+    const found = await openLogsAsSource(all, { ...context, io }, firstLogChunks);
     return "standalone" in found
       ? found
       : { ...found, arguments: isPipe(name) ? undefined : all.flatMap(toInputArgument) };
   };
-  if (isLog || others.length > 0 || isDirectoryOrPattern(name, io)) return inLogs();
+  if (isLog || others.length > 0 || isDirectoryOrPattern(name, io)) return openAsLogs();
   const known = await resolveBuiltin(name, io);
   if (known) return cluster(known);
   const { isTrace, text: chunks } = await detectTrace(readInputChunks(name, io));
@@ -66,7 +66,7 @@ export async function resolveSource(
   }
   const rest = chunks[Symbol.asyncIterator]();
   let text = String((await rest.next()).value ?? "");
-  if (looksLikeLog(text)) return inLogs(bytesOf(text, rest));
+  if (looksLikeLog(text)) return openAsLogs(bytesOf(text, rest));
   for (let next = await rest.next(); !next.done && text.length <= maxLength; next = await rest.next())
     text += next.value;
   return cluster(await readDescription(text, name));

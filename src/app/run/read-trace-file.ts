@@ -63,17 +63,17 @@ export async function readTraceFile(
 
 /** If the user passed a log or a scenario instead of a trace, returns an error that suggests `trace` or `simulate`. */
 async function suggestOtherCommand(file: string, error: unknown, io: Io): Promise<InputError | undefined> {
-  const isOther = error instanceof InputError && error.faults.some(({ fault: [kind] }) => kind === "notTrace");
-  if (!isOther || file === "-") return undefined;
+  const isNotTrace = error instanceof InputError && error.faults.some(({ fault: [kind] }) => kind === "notTrace");
+  if (!isNotTrace || file === "-") return undefined;
   const text = await readInputText(file, io);
-  const refusal = (kind: "description" | "log") =>
+  const wrongInputError = (kind: "description" | "log") =>
     new InputError([
       { file, fault: ["otherThanTrace", kind, formatShellCommand([kind === "log" ? "trace" : "simulate", file])] },
     ]);
-  if (looksLikeLog(text)) return refusal("log");
+  if (looksLikeLog(text)) return wrongInputError("log");
   try {
     const { data } = await readDescription(text, file);
-    return isMapping(data) && data["servers"] !== undefined ? refusal("description") : undefined;
+    return isMapping(data) && data["servers"] !== undefined ? wrongInputError("description") : undefined;
   } catch (other) {
     if (other instanceof InputError) return undefined;
     throw other;

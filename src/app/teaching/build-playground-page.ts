@@ -19,12 +19,12 @@ export async function renderPlayground(language: Language, first?: number): Prom
   const scenarios = builtinScenarios().flatMap(({ name, title, protocol }) =>
     protocol === "zookeeper" ? [{ name, title, description: builtinDescription(name)?.data }] : [],
   );
-  const placeOf = ({ name }: { readonly name: string }) =>
+  const sortIndexOf = ({ name }: { readonly name: string }) =>
     starterScenarios.includes(name) ? starterScenarios.indexOf(name) : starterScenarios.length;
   const lessons: Record<string, readonly PageLesson[]> = {};
   for (const code of languages) lessons[code] = await lessonsIn(code);
   return page({}, language, {
-    scenarios: scenarios.sort((a, b) => placeOf(a) - placeOf(b)),
+    scenarios: scenarios.sort((a, b) => sortIndexOf(a) - sortIndexOf(b)),
     lessons,
     ...(first !== undefined && { lesson: first }),
   });

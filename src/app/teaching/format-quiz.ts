@@ -71,14 +71,14 @@ export class QuizFormatter {
    */
   feedback(question: QuizQuestion, key: string | undefined, isRandom: boolean): Block[] {
     const { election } = question;
-    const again =
+    const explainCommand =
       isRandom && election && key !== question.answer ? formatShellCommand(["explain", ...election]) : undefined;
     return [
       ...renderFeedback(question, key, this.#words),
-      ...(again
+      ...(explainCommand
         ? ([
             { kind: "line", text: this.words.explainElection, tone: "quiet" },
-            { kind: "command", text: again },
+            { kind: "command", text: explainCommand },
           ] as const)
         : []),
     ];
@@ -97,7 +97,7 @@ export class QuizFormatter {
       ...{ type: "quiz", version: 1, language: this.language },
       questions: toQuestionDocuments(questions, given),
       ...(open && {
-        open: { question: this.words.open(open.sid, open.other), server: open.sid, example: open.smallest },
+        open: { question: this.words.open(open.sid, open.exampleSid), server: open.sid, example: open.smallestChange },
       }),
     };
     return `${JSON.stringify(data, undefined, 2)}\n`;

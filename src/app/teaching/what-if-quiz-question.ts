@@ -10,9 +10,9 @@ export interface WhatIfQuestion {
    * The sid used in the question's sample answer. It differs from `sid`, so that the sample does not reveal the
    * solution.
    */
-  readonly other: number;
+  readonly exampleSid: number;
   /** The smallest change that makes `sid` the leader, in the syntax of `explain --what-if`. */
-  readonly smallest: string;
+  readonly smallestChange: string;
 }
 
 export interface WhatIfAttempt {
@@ -43,13 +43,13 @@ export async function createWhatIfQuestion(
   if (cluster.servers.length > maxServers) return undefined;
   const rivals = cluster.servers.filter(({ sid, role }) => role === "participant" && sid !== leader);
   for (const { sid } of rivals.reverse().slice(0, maxRivals)) {
-    const { whyNot } = (await ask(cluster, { whyNot: sid }, tools)) as {
+    const { whyNot } = (await explainAsJson(cluster, { whyNot: sid }, tools)) as {
       whyNot: { smallest: { kind: string; changes: readonly object[]; text: string } | null };
     };
     const { smallest } = whyNot;
     if (smallest?.kind === "found" && smallest.changes.length === 1) {
-      const other = cluster.servers.find((server) => server.sid !== sid)?.sid ?? sid;
-      return { sid, other, smallest: smallest.text };
+      const exampleSid = cluster.servers.find((server) => server.sid !== sid)?.sid ?? sid;
+      return { sid, exampleSid, smallestChange: smallest.text };
     }
   }
   return undefined;
@@ -67,12 +67,14 @@ export async function tryChange(
   tools: Tools,
 ): Promise<WhatIfAttempt> {
   const changes = parseChanges(text).length;
-  const { whatIf } = (await ask(cluster, { whatIf: text }, tools)) as { whatIf: { after: { leader: number | null } } };
+  const { whatIf } = (await explainAsJson(cluster, { whatIf: text }, tools)) as {
+    whatIf: { after: { leader: number | null } };
+  };
   const { leader } = whatIf.after;
   return { isRight: leader === sid && changes === 1, leader, changes };
 }
 
-async function ask(
+async function explainAsJson(
   cluster: Cluster,
   asked: { whyNot: number } | { whatIf: string },
   { style }: Tools,

@@ -59,12 +59,16 @@ async function run(paths: readonly string[], options: Options, context: CommandC
     since: parseTimeOption("since", options.since, options.tz),
     until: parseTimeOption("until", options.until, options.tz),
   };
-  const { diagnosis, others, faults: refused } = await diagnoseInputs(inputs, options.tz ?? 0, selection, notices);
-  for (const error of summarizeErrors([...refused, ...others])) notices.reportError(error);
+  const {
+    diagnosis,
+    unusableFileErrors,
+    faults: readErrors,
+  } = await diagnoseInputs(inputs, options.tz ?? 0, selection, notices);
+  for (const error of summarizeErrors([...readErrors, ...unusableFileErrors])) notices.reportError(error);
   await writeOutput(io, options.output, (output) =>
     output.write(formatDiagnosis(diagnosis, options.format, () => resolveStyle(options, context))),
   );
-  return refused.length > 0 ? exitCode.badInput : verdictCode[diagnosis.verdict.kind];
+  return readErrors.length > 0 ? exitCode.badInput : verdictCode[diagnosis.verdict.kind];
 }
 
 const verdictCode = { healthy: exitCode.done, problems: exitCode.negative, undecided: exitCode.undecided } as const;

@@ -29,7 +29,7 @@ export async function renderExplanationPage(
   const numberedLines = await collectTrace(source);
   const [first] = numberedLines;
   const header = first?.line as { readonly protocol?: string } | undefined;
-  const system = await loadProtocol(header?.protocol);
+  const protocolService = await loadProtocol(header?.protocol);
   const why: Record<string, string> = {};
   let met = true;
   for (const language of languages) {
@@ -44,7 +44,7 @@ export async function renderExplanationPage(
     met &&= own.met;
   }
   let text = "";
-  const printer = await createPagePrinter(system, {}, { write: (html) => (text += html) }, context, { why });
+  const printer = await createPagePrinter(protocolService, {}, { write: (html) => (text += html) }, context, { why });
   for (const { line } of numberedLines) printer.line(line);
   return { text, met };
 }

@@ -70,18 +70,20 @@ async function run(inputs: readonly string[], options: ExplainOptions, context: 
   const { io, language, notify } = context;
   const flags = toScenarioFlags(options);
   const name = await resolveInputName(inputs[0], flags, context, true);
-  const named = await resolveSource(name, inputs.slice(1), flags, options, withLogNotices(context));
-  if ("standalone" in named) {
-    if (named.standalone.length === 0) return exitCode.badInput;
-    await writeOutput(io, options.output, (to) => to.write(`${formatStandaloneNotice(named.standalone, language)}\n`));
+  const resolved = await resolveSource(name, inputs.slice(1), flags, options, withLogNotices(context));
+  if ("standalone" in resolved) {
+    if (resolved.standalone.length === 0) return exitCode.badInput;
+    await writeOutput(io, options.output, (to) =>
+      to.write(`${formatStandaloneNotice(resolved.standalone, language)}\n`),
+    );
     return exitCode.negative;
   }
-  const { source, arguments: words } = named;
+  const { source, arguments: scenarioArguments } = resolved;
   if (source.kind === "cluster") await io.prepareHeapFor?.(source.cluster.servers.length);
   const { format, brief, whyNot, whatIf, lang, output } = options;
   const tools = {
     style: () => resolveStyle(options, context),
-    argumentsFor: (cluster: Cluster) => words ?? clusterToArguments(cluster),
+    argumentsFor: (cluster: Cluster) => scenarioArguments ?? clusterToArguments(cluster),
     reportTruncatedTrace: (line: number) => notify({ kind: "truncated-trace-rerun", line }),
   };
   const { text, met, outcome } =
@@ -92,7 +94,7 @@ async function run(inputs: readonly string[], options: ExplainOptions, context: 
   if (format === "text" && !brief && whyNot === undefined && whatIf === undefined) {
     const picture = source.kind === "trace" ? "table" : "simulate";
     const ending = source.kind === "cluster" && outcome ? summarizeEnding(source.cluster.servers, outcome) : undefined;
-    printExplainHints({ words, lang, output }, ending, { picture, full: options.full }, context);
+    printExplainHints({ scenarioArguments, lang, output }, ending, { picture, full: options.full }, context);
   }
   return met ? exitCode.done : exitCode.negative;
 }

@@ -130,13 +130,13 @@ async function teach(first: number | undefined, options: Options, context: Comma
   if (first === undefined) await printBlocks(session, listBlocks(progress, language));
   let number = first ?? (await askForLesson(nextAfter(progress), session));
   while (number !== undefined) {
-    const taught = await buildLesson(number, "table", style);
+    const lesson = await buildLesson(number, "table", style);
     save({ ...progress, at: number });
-    await printLesson(renderBlocks(buildLessonBlocks(taught, language), "text", style), taught.electionTable, screen);
-    const { right, asked, stopped } = await askQuestions(taught.questions, taught.questions.length, session);
+    await printLesson(renderBlocks(buildLessonBlocks(lesson, language), "text", style), lesson.electionTable, screen);
+    const { right, asked, stopped } = await askQuestions(lesson.questions, lesson.questions.length, session);
     if (stopped) return;
     save({ at: number, done: { ...progress.done, [number]: { right, of: asked } } });
-    await screen.print(`\n${renderBlocks(endBlocks(taught, language), "text", style)}`);
+    await screen.print(`\n${renderBlocks(endBlocks(lesson, language), "text", style)}`);
     number = number < lessonIds.length ? await askForLesson(number + 1, session) : undefined;
   }
 }
@@ -149,10 +149,13 @@ function nextAfter({ at, done }: LessonProgress): number {
 
 function listBlocks(progress: LessonProgress, language: Language): Block[] {
   const texts = loadLessonMessages(language);
-  const here = progress.at > 0 ? nextAfter(progress) : undefined;
+  const nextLesson = progress.at > 0 ? nextAfter(progress) : undefined;
   const notes = lessonIds.map((_, at) => {
     const score = progress.done[at + 1];
-    const notes = [...(score ? [texts.done(score.right, score.of)] : []), ...(here === at + 1 ? [texts.here] : [])];
+    const notes = [
+      ...(score ? [texts.done(score.right, score.of)] : []),
+      ...(nextLesson === at + 1 ? [texts.here] : []),
+    ];
     return texts.notes(notes);
   });
   return [{ kind: "title", text: texts.title }, ...notes.map((note, at) => lessonEntry(at, language, note))];

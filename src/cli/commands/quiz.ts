@@ -100,9 +100,9 @@ async function quizOnOneElection(
 ): Promise<QuizPlan | NoElection> {
   const flags = toScenarioFlags(options);
   const name = await resolveInputName(scenario, flags, context);
-  const named = await resolveSource(name, [], flags, {}, withLogNotices(context));
-  if ("standalone" in named) return named;
-  const { source, arguments: words } = named;
+  const resolved = await resolveSource(name, [], flags, {}, withLogNotices(context));
+  if ("standalone" in resolved) return resolved;
+  const { source, arguments: words } = resolved;
   const cluster = source.kind === "cluster" ? source.cluster : undefined;
   // Build the command-line arguments that rerun the scenario. They are undefined if the input is a trace.
   const rerunArguments = cluster && (words ?? clusterToArguments(cluster));
@@ -129,8 +129,8 @@ async function quizOnRandomElections(
   const [first] = given;
   if (first !== undefined) throw new InputError([{ path: first, fault: ["goesNotWith", "--random"] }]);
   const style = resolveStyle(options, context);
-  const look = { language: style.messages.language, ascii: style.ascii };
-  const questions = generateRandomQuiz(seed === undefined ? context.io.seed() : parseSeed(seed), look);
+  const display = { language: style.messages.language, ascii: style.ascii };
+  const questions = generateRandomQuiz(seed === undefined ? context.io.seed() : parseSeed(seed), display);
   return { questions, total: options.questions, cluster: undefined, whatIf: undefined };
 }
 
@@ -195,21 +195,21 @@ async function runSession(
   await printBlocks(session, [{ kind: "line", text: texts.words.more, tone: "quiet" }]);
 }
 
-async function askWhatIf(cluster: Cluster, open: WhatIfQuestion, session: PromptSession, io: Io): Promise<void> {
+async function askWhatIf(cluster: Cluster, question: WhatIfQuestion, session: PromptSession, io: Io): Promise<void> {
   const { screen, style, texts } = session;
   const { words } = texts;
-  await printBlocks(session, [{ kind: "line", text: words.open(open.sid, open.other), tone: "strong" }]);
+  await printBlocks(session, [{ kind: "line", text: words.open(question.sid, question.exampleSid), tone: "strong" }]);
   for (;;) {
     const typed = await screen.ask(words.openPrompt);
     if (typed === undefined) return;
     if (typed === "") {
-      await printBlocks(session, [{ kind: "line", text: words.openSmallest(open.sid, open.smallest) }]);
+      await printBlocks(session, [{ kind: "line", text: words.openSmallest(question.sid, question.smallestChange) }]);
       return;
     }
     try {
-      const { isRight, leader, changes } = await tryChange(cluster, open, typed, { style: () => style });
+      const { isRight, leader, changes } = await tryChange(cluster, question, typed, { style: () => style });
       const wrong = changes > 1 ? words.openSeveral(changes) : words.openWrong(typed, leader);
-      await printBlocks(session, [{ kind: "line", text: isRight ? words.openRight(open.sid, typed) : wrong }]);
+      await printBlocks(session, [{ kind: "line", text: isRight ? words.openRight(question.sid, typed) : wrong }]);
       if (isRight) return;
     } catch (error) {
       if (!(error instanceof InputError)) throw error;

@@ -31,21 +31,29 @@ async function run(scenario: string | undefined, options: SimulateOptions, conte
   const flags = toScenarioFlags(options);
   const name = await resolveInputName(scenario, flags, context);
   const cluster = await loadCluster(name, flags, context, options);
-  const system = await loadProtocol(cluster.protocol);
+  const protocolService = await loadProtocol(cluster.protocol);
   const words = buildRerunArguments(name, flags, options);
-  const part = [
+  const stepArguments = [
     ...(options.step === undefined ? [] : ["--step", String(options.step)]),
     ...(options.full ? ["--full"] : []),
   ];
-  const shownOptions = { ...options, ...(words && { command: formatShellCommand(["simulate", ...words, ...part]) }) };
+  const shownOptions = {
+    ...options,
+    ...(words && { command: formatShellCommand(["simulate", ...words, ...stepArguments]) }),
+  };
   const result = await writeOutput(io, options.output, async (output) => {
     const electionTable: string[] = [];
-    const gathered = { write: (text: string) => electionTable.push(text) };
+    const bufferedOutput = { write: (text: string) => electionTable.push(text) };
     const isPlayed = options.play && options.format === "table" && io.stdout.isTTY && !io.stdinIsPiped;
-    const printer = await createTracePrinter(system, shownOptions, isPlayed ? gathered : output, context);
+    const printer = await createTracePrinter(
+      protocolService,
+      shownOptions,
+      isPlayed ? bufferedOutput : output,
+      context,
+    );
     // JSON output is printed event by event. All other formats keep the events in memory until the run ends.
     const keepsEvents = options.format !== "ndjson" && options.format !== "json";
-    const last = simulateTrace(system, cluster, (line) => printer.line(line), keepsEvents);
+    const last = simulateTrace(protocolService, cluster, (line) => printer.line(line), keepsEvents);
     if (isPlayed)
       await (await import("../terminal/print-table-row-by-row.ts")).stepThroughTable(
         electionTable.join(""),
@@ -54,18 +62,18 @@ async function run(scenario: string | undefined, options: SimulateOptions, conte
       );
     return last;
   });
-  const isBare = scenario === undefined && flagsToArgv(flags, options).length === 0;
+  const hasNoScenarioArguments = scenario === undefined && flagsToArgv(flags, options).length === 0;
   const { messages, rounds, server, phases, lang, output } = options;
   // Without a scenario, `--server` is probably a typo for `--servers`.
-  if (isBare && name === defaultScenario && server && !messages && !rounds && !phases) {
+  if (hasNoScenarioArguments && name === defaultScenario && server && !messages && !rounds && !phases) {
     notify({ kind: "server-of-example", sids: server });
   }
   if (options.format === "table") {
-    const typed = { words, lang, output };
+    const typed = { scenarioArguments: words, lang, output };
     const shown = {
       isZooKeeper: (cluster.protocol ?? "zookeeper") === "zookeeper",
       messages: [messages, rounds, server, phases].some((asked) => asked !== undefined),
-      fromFlags: isBare ? cluster : undefined,
+      fromFlags: hasNoScenarioArguments ? cluster : undefined,
     };
     printSimulateHints(typed, summarizeEnding(cluster.servers, result), shown, context);
   }

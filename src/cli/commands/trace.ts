@@ -108,9 +108,9 @@ async function traceLogs(args: readonly string[], options: TraceOptions, context
     (output) => print({ logs, selection, wanted, options, output, notices }, context),
     () => notices.progress.end(),
   );
-  const isBare =
+  const showsHint =
     io.stdout.isTTY && isStdout(options.output) && !options.isFormatExplicit && !options.list && !options.replay;
-  if (isBare) io.notes.write(noticeMessagesOf(context.language).afterTrace);
+  if (showsHint) io.notes.write(noticeMessagesOf(context.language).afterTrace);
   return hasUnreadableFiles ? exitCode.badInput : code;
 }
 
@@ -129,13 +129,13 @@ function checkConflicts({
       value === undefined || value === false ? [] : [{ path, fault: ["goesNotWith", option] }],
     );
   const isData = !isFormatExplicit || format === "ndjson" || format === "json" || format === "document";
-  const isListed = isData || format === "table" || format === "markdown" || format === "csv";
+  const isListFormat = isData || format === "table" || format === "markdown" || format === "csv";
   const lacksListOrReplay = format === "document" && !isList && !isReplay;
   const faults = [
     ...(lacksListOrReplay
       ? [{ path: "--format document", fault: ["goesOnlyWith", "--list"] } satisfies LocatedError]
       : []),
-    ...(isList ? findConflicts("--list", { "--replay": isReplay, "--format": !isListed }) : []),
+    ...(isList ? findConflicts("--list", { "--replay": isReplay, "--format": !isListFormat }) : []),
     ...(isReplay ? findConflicts("--replay", { "--format": !isData }) : []),
     ...(all ? findConflicts("--all", { "--election": election, "--since": since, "--until": until }) : []),
     ...(election === undefined ? [] : findConflicts("--election", { "--since": since, "--until": until })),

@@ -17,11 +17,11 @@ export function createNodeIo(): Platform {
     stdout: createStdout(),
     stderr: ignoreWriteErrors(createSink(2, () => process.stderr)),
     stdinIsPiped: !isClosedOrNull(0) && !isTerminal(0),
-    waitForStdin: stdinBegins,
+    waitForStdin: waitForStdinData,
     elapsedMs: () => performance.now(),
     prepareHeapFor,
-    loadState: recall,
-    saveState: remember,
+    loadState: loadLessonState,
+    saveState: saveLessonState,
     seed: () => crypto.getRandomValues(new Uint32Array(1))[0] ?? 0,
     program: programName(process.argv[1] ?? ""),
     env: process.env,
@@ -42,7 +42,7 @@ export function createNodeIo(): Platform {
   };
 }
 
-function stdinBegins(ms: number): ReturnType<Platform["waitForStdin"]> {
+function waitForStdinData(ms: number): ReturnType<Platform["waitForStdin"]> {
   const { stdin } = process;
   return new Promise((resolve) => {
     const onReadable = () => {
@@ -209,7 +209,7 @@ function stateFile(): string | undefined {
   return folder && path.join(folder, "zk-elect", "learn.json");
 }
 
-function recall(): string | undefined {
+function loadLessonState(): string | undefined {
   const file = stateFile();
   try {
     return file && fs.readFileSync(file, "utf8");
@@ -218,7 +218,7 @@ function recall(): string | undefined {
   }
 }
 
-function remember(text: string): boolean {
+function saveLessonState(text: string): boolean {
   const file = stateFile();
   if (file === undefined) return false;
   try {

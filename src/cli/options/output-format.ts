@@ -24,8 +24,8 @@ export function resolveFormatName<T extends string>(typed: string, known: readon
   const name = typed.toLowerCase();
   const others = Object.hasOwn(formatsByExtension, name) ? (formatsByExtension[name] ?? []) : [];
   // If the command has no "text" format, treat "text" and "txt" as "table".
-  const meant = [name, ...others, ...(/^te?xt$/.test(name) ? ["text", "table"] : [])];
-  return meant.flatMap((one) => known.find((each) => each === one) ?? [])[0];
+  const candidates = [name, ...others, ...(/^te?xt$/.test(name) ? ["text", "table"] : [])];
+  return candidates.flatMap((one) => known.find((each) => each === one) ?? [])[0];
 }
 
 /** Format names that kubectl users may pass to `-o`. In zk-elect, `-o` names a file, so these names are rejected. */
@@ -59,13 +59,13 @@ export function inferFormatFromFileName(command: Command): void {
   const fault = output === undefined ? undefined : checkOutputName(output, known ?? []);
   if (fault) throw new InputError([{ path: "--output", fault }]);
   const [, ending = ""] = /\.(\w+)$/.exec(output ?? "") ?? [];
-  const meant = formatsByExtension[ending.toLowerCase()];
-  if (!known || !meant || format === undefined) return;
-  const isAsked = command.getOptionValueSource("format") !== "default";
-  const implied = meant.includes(format) ? format : meant.find((one) => known.includes(one));
-  if (isAsked && implied === format) return;
+  const candidates = formatsByExtension[ending.toLowerCase()];
+  if (!known || !candidates || format === undefined) return;
+  const isFormatExplicit = command.getOptionValueSource("format") !== "default";
+  const implied = candidates.includes(format) ? format : candidates.find((one) => known.includes(one));
+  if (isFormatExplicit && implied === format) return;
   if (!implied) throw new InputError([{ path: "--output", fault: ["unknownOf", "format", quote(ending), known] }]);
-  if (isAsked) {
+  if (isFormatExplicit) {
     throw new InputError([{ path: "--output", fault: ["otherFormat", `.${ending}`, format] }]);
   }
   command.setOptionValueWithSource("format", implied, "implied");

@@ -7,19 +7,19 @@ export interface LessonProgress {
   readonly done: Readonly<Record<string, { readonly right: number; readonly of: number }>>;
 }
 
-const none: LessonProgress = { at: 0, done: {} };
+const noProgress: LessonProgress = { at: 0, done: {} };
 
 /** Loads the saved progress. A missing or invalid file counts as no progress. */
 export function loadProgress(io: Io): LessonProgress {
   const text = io.loadState();
-  if (text === undefined) return none;
+  if (text === undefined) return noProgress;
   try {
     const { at, done } = JSON.parse(text) as { at?: unknown; done?: unknown };
-    if (!isCount(at) || typeof done !== "object" || done === null) return none;
+    if (!isCount(at) || typeof done !== "object" || done === null) return noProgress;
     const lessons = Object.entries(done).filter(([, score]) => isCount(score?.right) && isCount(score?.of));
     return { at, done: Object.fromEntries(lessons) };
   } catch {
-    return none;
+    return noProgress;
   }
 }
 

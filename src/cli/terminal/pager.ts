@@ -13,21 +13,21 @@ const promptHeight = 2;
 export class Screen {
   readonly #io: Io;
   readonly #language: Language;
-  readonly #typed: AsyncIterator<string>;
+  readonly #inputLines: AsyncIterator<string>;
   /** The number of lines printed since the user last typed. */
-  #used = 0;
+  #linesSinceInput = 0;
   /** The number of lines that `erase` removes: the last prompt and the text printed before it. */
-  #previous = 0;
+  #erasableLines = 0;
   #hasQuit = false;
 
   constructor(io: Io, language: Language) {
     this.#io = io;
     this.#language = language;
-    this.#typed = splitIntoLines(io.stdin());
+    this.#inputLines = splitIntoLines(io.stdin());
   }
 
   get isEmpty(): boolean {
-    return this.#used + this.#previous === 0;
+    return this.#linesSinceInput + this.#erasableLines === 0;
   }
 
   /** The number of lines that fit above a prompt. */
@@ -56,12 +56,12 @@ export class Screen {
         return;
       }
     }
-    if (this.#used > 0 && this.#used + height > this.capacity) {
+    if (this.#linesSinceInput > 0 && this.#linesSinceInput + height > this.capacity) {
       await this.ask(`\n${noticeMessagesOf(this.#language).continue}`);
     }
     if (this.#hasQuit) return;
     this.#io.stdout.write(text);
-    this.#used += height;
+    this.#linesSinceInput += height;
   }
 
   /** Prints text paragraph by paragraph, so that a new screen can start between any two paragraphs. */
@@ -73,9 +73,9 @@ export class Screen {
   async ask(prompt: string): Promise<string | undefined> {
     if (this.#hasQuit) return undefined;
     this.#io.stdout.write(prompt);
-    this.#previous = this.#used + this.heightOf(prompt);
-    this.#used = 0;
-    const next = await this.#typed.next();
+    this.#erasableLines = this.#linesSinceInput + this.heightOf(prompt);
+    this.#linesSinceInput = 0;
+    const next = await this.#inputLines.next();
     const line = next.done ? "quit" : next.value.trim();
     this.#hasQuit = /^(q|quit|exit)$/i.test(line);
     return this.#hasQuit ? undefined : line;
@@ -84,7 +84,7 @@ export class Screen {
   /** Erases the text and the prompt that the user has just replied to, so that new output replaces them. */
   erase(): void {
     // Move the cursor up, and erase everything below it.
-    this.#io.stdout.write(`\u001b[${this.#previous}A\u001b[J`);
+    this.#io.stdout.write(`\u001b[${this.#erasableLines}A\u001b[J`);
   }
 }
 

@@ -11,7 +11,7 @@ export function protectInputs(io: Io): Io {
       return undefined;
     }
   };
-  const reading = <T>(read: (file: string) => T) => {
+  const trackReads = <T>(read: (file: string) => T) => {
     return (file: string) => {
       const path = pathOf(file);
       if (path !== undefined) inputs.add(path);
@@ -24,23 +24,23 @@ export function protectInputs(io: Io): Io {
   };
   return {
     ...io,
-    read: reading(io.read),
-    readBytes: reading(io.readBytes),
-    raw: reading(io.raw),
+    read: trackReads(io.read),
+    readBytes: trackReads(io.readBytes),
+    raw: trackReads(io.raw),
     create: (file) => {
       check(file);
-      const made = io.create(file);
+      const outputFile = io.create(file);
       const commit = () => {
         try {
           // Check again before saving. The program may have read this file as an input in the meantime.
           check(file);
         } catch (error) {
-          made.discard();
+          outputFile.discard();
           throw error;
         }
-        made.commit();
+        outputFile.commit();
       };
-      return { write: made.write, discard: made.discard, commit };
+      return { write: outputFile.write, discard: outputFile.discard, commit };
     },
   };
 }

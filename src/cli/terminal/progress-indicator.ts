@@ -1,12 +1,12 @@
 import type { Io } from "../../app/files/io-interface.ts";
 
-const firstMs = 1000;
-const everyMs = 200;
+const initialDelayMs = 1000;
+const redrawIntervalMs = 200;
 
 /** A progress line on standard error. It appears only on a terminal, once the program has run for a second. */
 export class ProgressLine {
   readonly #io: Io;
-  #next = firstMs;
+  #nextRedrawMs = initialDelayMs;
   #shown = false;
   #isOver = false;
 
@@ -18,8 +18,8 @@ export class ProgressLine {
   update(text: () => string): void {
     if (!this.#io.notes.isTTY || this.#isOver) return;
     const now = this.#io.elapsedMs();
-    if (now < this.#next) return;
-    this.#next = now + everyMs;
+    if (now < this.#nextRedrawMs) return;
+    this.#nextRedrawMs = now + redrawIntervalMs;
     this.#shown = true;
     this.#io.notes.write(`\rzk-elect: ${text()}\u001b[K`);
   }

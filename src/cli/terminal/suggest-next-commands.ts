@@ -20,9 +20,9 @@ import type { CommandContext } from "./command-io-and-language.ts";
 export interface ElectionEnding {
   readonly leader: number | null;
   /** The running voter with the highest sid, if it lost the election. Many users expect it to win. */
-  readonly rival: number | undefined;
+  readonly highestLoser: number | undefined;
   /** The highest sid among the voters that are down. */
-  readonly absent: number | undefined;
+  readonly highestDownVoter: number | undefined;
 }
 
 interface Member {
@@ -41,19 +41,19 @@ export function summarizeEnding(
     return sids.length === 0 ? undefined : Math.max(...sids);
   };
   const up = largest(false);
-  const rival = leader !== null && up !== undefined && up > leader ? up : undefined;
-  return { leader, rival, absent: largest(true) };
+  const highestLoser = leader !== null && up !== undefined && up > leader ? up : undefined;
+  return { leader, highestLoser, highestDownVoter: largest(true) };
 }
 
 /** The arguments that the suggested commands copy from the current command. */
 interface CopiedArguments {
   /** The command-line arguments that name the scenario. Undefined if it came through a pipe. */
-  readonly words: readonly string[] | undefined;
+  readonly scenarioArguments: readonly string[] | undefined;
   readonly lang: Language | undefined;
   readonly output: string | undefined;
 }
 
-interface Shown {
+interface SimulateOutputInfo {
   readonly isZooKeeper: boolean;
   /** Whether the output already shows every message. */
   readonly messages: boolean;
@@ -63,14 +63,14 @@ interface Shown {
 
 export function printSimulateHints(
   typed: CopiedArguments,
-  { leader, rival }: ElectionEnding,
-  { isZooKeeper, messages, fromFlags }: Shown,
+  { leader, highestLoser }: ElectionEnding,
+  { isZooKeeper, messages, fromFlags }: SimulateOutputInfo,
   context: CommandContext,
 ): void {
   printSuggestions(typed, context, (words, texts) => {
     const flags = fromFlags && flagsFromCluster(fromFlags);
     return [
-      [["explain", ...words], texts.why(leader, isZooKeeper ? rival : undefined)],
+      [["explain", ...words], texts.why(leader, isZooKeeper ? highestLoser : undefined)],
       !messages && [["simulate", ...words, "--messages"], texts.messages(isZooKeeper)],
       flags && [["simulate", ...flagsToArgv(flags, {})], texts.fromFlags],
     ];
@@ -89,10 +89,16 @@ export function printExplainHints(
   { picture, full = false }: { readonly picture: "simulate" | "table"; readonly full?: boolean | undefined },
   context: CommandContext,
 ): void {
-  const { rival, absent } = ending ?? {};
+  const { highestLoser, highestDownVoter } = ending ?? {};
   printSuggestions(typed, context, (words, texts) => [
-    rival !== undefined && [["explain", ...words, "--why-not", String(rival)], texts.whyNot(rival)],
-    absent !== undefined && [["explain", ...words, "--what-if", `${absent}.up`], texts.whatIf(absent)],
+    highestLoser !== undefined && [
+      ["explain", ...words, "--why-not", String(highestLoser)],
+      texts.whyNot(highestLoser),
+    ],
+    highestDownVoter !== undefined && [
+      ["explain", ...words, "--what-if", `${highestDownVoter}.up`],
+      texts.whatIf(highestDownVoter),
+    ],
     full ? [["rules", "recvset"], texts.term] : ending && [["explain", ...words, "--full"], texts.full],
     [[picture, ...words], texts.picture],
   ]);
@@ -103,13 +109,13 @@ type Suggestion = readonly [words: readonly string[], note: string] | false | un
 const maxSuggestions = 3;
 
 function printSuggestions(
-  { words, lang, output }: CopiedArguments,
+  { scenarioArguments, lang, output }: CopiedArguments,
   { io, language }: CommandContext,
   suggest: (words: readonly string[], texts: NoticeMessages["next"]) => readonly Suggestion[],
 ): void {
-  if (!words || !io.stdout.isTTY || !isStdout(output)) return;
+  if (!scenarioArguments || !io.stdout.isTTY || !isStdout(output)) return;
   const languageArguments = lang === undefined ? [] : ["--lang", lang];
-  const examples = suggest(words, noticeMessagesOf(language).next)
+  const examples = suggest(scenarioArguments, noticeMessagesOf(language).next)
     .flatMap((one) => (one ? [one] : []))
     .slice(0, maxSuggestions)
     .map(

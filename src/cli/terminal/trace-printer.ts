@@ -21,7 +21,7 @@ export interface TracePrinter {
 
 /** Creates the printer for a format. JSON is written line by line; tables are written after the last line. */
 export async function createTracePrinter(
-  system: ProtocolService,
+  protocolService: ProtocolService,
   options: TraceOutputOptions & { readonly command?: string },
   output: Target,
   context: CommandContext,
@@ -33,9 +33,9 @@ export async function createTracePrinter(
     }
     return format === "ndjson" ? { line: (line) => output.write(encodeLine(line)) } : jsonPrinter(output);
   }
-  if (format === "html") return createPagePrinter(system, options, output, context);
+  if (format === "html") return createPagePrinter(protocolService, options, output, context);
   if (isPicture(format)) rejectTableOptions(format, options);
-  const tables = await createTables(system, { ...options, format }, () => resolveStyle(options, context));
+  const tables = await createTables(protocolService, { ...options, format }, () => resolveStyle(options, context));
   return {
     line: (line) => {
       const text = tables.add(line);
@@ -49,7 +49,7 @@ export async function createTracePrinter(
  * scenario, so that the browser can simulate it again.
  */
 export async function createPagePrinter(
-  system: ProtocolService,
+  protocolService: ProtocolService,
   options: Omit<Partial<TraceOutputOptions>, "format">,
   output: Target,
   context: CommandContext,
@@ -57,7 +57,7 @@ export async function createPagePrinter(
 ): Promise<TracePrinter> {
   rejectTableOptions("html", options);
   const page = await loadPageRenderer();
-  const tables = await createTables(system, { format: "animation" }, () => plainStyle());
+  const tables = await createTables(protocolService, { format: "animation" }, () => plainStyle());
   let description: unknown;
   return {
     line: (line) => {

@@ -25,12 +25,14 @@ export function createHelpConfiguration(command: Command, language: () => Langua
       // Remove the space that Commander puts after a full-width colon in a Chinese heading.
       const text = Help.prototype.formatHelp.call(helper, command, helper).replace(/^(.*：) /, "$1");
       const { examples, program } = texts();
-      const ours = own();
-      if (!ours) {
+      const commandMessages = own();
+      if (!commandMessages) {
         const topics = program.topics(Object.keys(helpTopicsOf(language())));
         return `${text}\n${program.start}\n${formatExamples(program.examples)}\n${topics}\n`;
       }
-      return ours.examples.length > 0 ? `${text}\n${examples}\n${formatExamples(ours.examples)}` : text;
+      return commandMessages.examples.length > 0
+        ? `${text}\n${examples}\n${formatExamples(commandMessages.examples)}`
+        : text;
     },
   };
 }

@@ -16,7 +16,9 @@ export function isCutOffFromHealthyServers(
   // A wrong port or a connection timeout is a fault even during an election, because a server without a leader still
   // accepts TCP connections.
   const shouldConnect =
-    findUnusedPorts(client, loggedClientPorts(facts)).length > 0 || client.trouble === "unreached" || isServed(facts);
+    findCorrectClientPorts(client, loggedClientPorts(facts)).length > 0 ||
+    client.trouble === "unreached" ||
+    isServed(facts);
   return areAllNotes(reported) && neverConnected(client, facts) && shouldConnect;
 }
 
@@ -31,22 +33,22 @@ export function loggedClientPorts({ tallies }: Facts): number[] {
 function neverConnected({ trouble, hadSession, evidence }: ClientLogFinding, { tallies }: Facts): boolean {
   const [line] = evidence;
   if (hadSession || !line || !/^(?:refused|unreached|silent)$/.test(trouble)) return false;
-  const bound = tallies.of("client-port").map(({ last }) => last);
+  const listenLines = tallies.of("client-port").map(({ last }) => last);
   // Count the client's failure only if it came after the servers opened their ports. Before that, failures are normal.
-  return bound.length > 0 && bound.every((one) => isAfter(line, one));
+  return listenLines.length > 0 && listenLines.every((one) => isAfter(line, one));
 }
 
 /**
  * Detects a client that was refused because it used the wrong port. Returns the correct ports, or else an empty list.
  */
-export function findUnusedPorts(
+export function findCorrectClientPorts(
   { servers, trouble }: ClientLogFinding,
   serverPorts: readonly number[],
 ): readonly number[] {
   const triedPorts = servers.flatMap((one) => portOf(one) ?? []);
-  const isOther =
+  const usedWrongPort =
     trouble === "refused" && triedPorts.length > 0 && !triedPorts.some((port) => serverPorts.includes(Number(port)));
-  return isOther ? serverPorts : [];
+  return usedWrongPort ? serverPorts : [];
 }
 
 function isServed(facts: Facts): boolean {

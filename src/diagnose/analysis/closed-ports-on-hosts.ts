@@ -30,11 +30,11 @@ export function checkListeningPorts(facts: Facts): Finding[] {
     )
       return [];
     const elections = electionPorts(sids, facts);
-    const own = listeners.filter(({ port }) => elections.includes(port));
-    const local = own.filter(({ address }) => loopbackListener.test(address));
+    const electionListeners = listeners.filter(({ port }) => elections.includes(port));
+    const local = electionListeners.filter(({ address }) => loopbackListener.test(address));
     if (
       local.length > 0 &&
-      local.length === own.length &&
+      local.length === electionListeners.length &&
       !isOneHost(facts) &&
       !hostsSeveralServers(listing, elections)
     ) {
@@ -48,18 +48,19 @@ export function checkListeningPorts(facts: Facts): Finding[] {
         ),
       ];
     }
-    const reached = own.length > 0 ? findExternalAddresses(listing, own, sids, facts) : [];
-    if (reached.length > 0) {
-      const addresses = own.map(({ address, port }) => `${address}:${port}`);
-      const lines = own.map((one) => one.evidence);
-      return [findingFromFiles("error", sids, lines, { kind: "loopback", addresses, reached })];
+    const expectedAddresses =
+      electionListeners.length > 0 ? findExternalAddresses(listing, electionListeners, sids, facts) : [];
+    if (expectedAddresses.length > 0) {
+      const addresses = electionListeners.map(({ address, port }) => `${address}:${port}`);
+      const lines = electionListeners.map((one) => one.evidence);
+      return [findingFromFiles("error", sids, lines, { kind: "loopback", addresses, reached: expectedAddresses })];
     }
     const clients = clientPorts(sids, facts);
     const isUp = listeners.some(({ port }) => clients.includes(port));
     const closedPorts = (isUp ? elections : clients).filter(
       (port) => coversPort(port) && !listeners.some((one) => one.port === port),
     );
-    if (own.length > 0 || closedPorts.length === 0 || (isUp && !isSeveral)) return [];
+    if (electionListeners.length > 0 || closedPorts.length === 0 || (isUp && !isSeveral)) return [];
     const lines = isUp ? rowsAt(listing, clients) : [evidence];
     return [findingFromFiles("error", sids, lines, { kind: "not-listening", hosts, ports: closedPorts, isUp })];
   });
@@ -74,26 +75,26 @@ const anyAddress = /^(?:0\.0\.0\.0|\*|\[?::\]?)$/;
  */
 function findExternalAddresses(
   { host }: PortListing,
-  own: PortListing["listeners"],
+  electionListeners: PortListing["listeners"],
   sids: readonly number[],
   { machines, logs }: Facts,
 ): string[] {
-  const listenAddresses = own.map(({ address }) => address.replace(/^\[?::ffff:|\]$/g, ""));
+  const listenAddresses = electionListeners.map(({ address }) => address.replace(/^\[?::ffff:|\]$/g, ""));
   if (listenAddresses.some((place) => anyAddress.test(place))) return [];
   const interfaces = machines.addresses.filter((one) => one.host === host && one.name === host);
-  const outer = interfaces.filter(({ isOnLoopback }) => !isOnLoopback).map(({ address }) => address);
+  const nonLoopbackAddresses = interfaces.filter(({ isOnLoopback }) => !isOnLoopback).map(({ address }) => address);
   if (
-    outer.length > 0 &&
+    nonLoopbackAddresses.length > 0 &&
     listenAddresses.every((place) => interfaces.some((one) => one.isOnLoopback && one.address === place))
   )
-    return [...new Set(outer)];
+    return [...new Set(nonLoopbackAddresses)];
   const triedAddresses = logs.flatMap(({ unreachable }) =>
     [...unreachable].flatMap(([sid, { address, cause }]) =>
       mayBeRefused(cause) && sids.includes(sid) ? (ipv4Of(address) ?? []) : [],
     ),
   );
   // The peers may have connected to an outdated IP address. Check that the address really belongs to this host.
-  const hostHasAddresses = triedAddresses.every((address) => outer.includes(address));
+  const hostHasAddresses = triedAddresses.every((address) => nonLoopbackAddresses.includes(address));
   return hostHasAddresses && !triedAddresses.some((address) => listenAddresses.includes(address))
     ? [...new Set(triedAddresses)]
     : [];

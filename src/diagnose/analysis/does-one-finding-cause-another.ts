@@ -98,7 +98,7 @@ export function isSameServer(one: Finding, other: Finding): boolean {
 }
 
 /** Returns whether `other` is a `two-leaders` finding that differing server lists can explain. */
-export function hasSecondMemberList({ sids }: FindingOf<"members-differ">, other: Finding): boolean {
+export function explainsTwoLeaders({ sids }: FindingOf<"members-differ">, other: Finding): boolean {
   if (other.kind !== "two-leaders") return false;
   return sids.length === 0 || sids.some((sid) => other.leaders.includes(sid));
 }

@@ -10,7 +10,7 @@ import { currentResponses, determineLeadership, lastLogs } from "../ensemble-sta
 import { peerPorts, serversListedOnHost, serversOnHost } from "../ensemble-state/map-hosts-to-servers.ts";
 import type { FailureCount } from "../evidence/server-log/count-error-messages.ts";
 import { isFragment } from "../evidence/server-log/detect-partial-log.ts";
-import type { ServerLog, Unreachable } from "../evidence/server-log/server-log-summary.ts";
+import type { FailedConnections, ServerLog } from "../evidence/server-log/server-log-summary.ts";
 import type { Finding } from "../model/finding.ts";
 import { type FindingOf, includesAll } from "../model/finding-accessors.ts";
 import { mayBeRefused } from "../parse/java-errors.ts";
@@ -73,25 +73,25 @@ export function firewallHints(
  * Detects a connection to the right host but the wrong port. Returns the peer's real port, with the log line that shows
  * it.
  *
- * @param called the address that was tried
+ * @param triedAddress the address that was tried
  */
 function findMismatchedPort(
   peer: number,
-  called: string,
+  triedAddress: string,
   facts: Pick<Facts, "tallies">,
 ): { readonly port: number; readonly seen: FailureCount } | undefined {
   const seen = lastListenLine(peer, facts);
   const [, name, address, port] = resolvedAddress.exec(seen?.args["address"] ?? "") ?? [];
-  const [, calledName, calledAddress, calledPort] = resolvedAddress.exec(called) ?? [];
+  const [, calledName, calledAddress, calledPort] = resolvedAddress.exec(triedAddress) ?? [];
   // Compare ports only if the name and IP address match. Otherwise a proxy or NAT may be mapping the ports.
   const isSameHost = name !== undefined && name === calledName && address === calledAddress;
   return seen && isSameHost && port !== calledPort ? { port: Number(port), seen } : undefined;
 }
 
-/** Returns the log line in which `peer` says that it listens on the address `called`, if there is one. */
-function findListenLine(peer: number, called: string, facts: Pick<Facts, "tallies">): FailureCount | undefined {
+/** Returns the log line in which `peer` says that it listens on the address `triedAddress`, if there is one. */
+function findListenLine(peer: number, triedAddress: string, facts: Pick<Facts, "tallies">): FailureCount | undefined {
   const seen = lastListenLine(peer, facts);
-  return resolvedAddress.test(called) && seen?.args["address"] === called ? seen : undefined;
+  return resolvedAddress.test(triedAddress) && seen?.args["address"] === triedAddress ? seen : undefined;
 }
 
 /** A peer that stays unreachable for this many ms is reported, even if only one connection attempt failed. */
@@ -106,7 +106,7 @@ const maxRetryMs = defaultTiming.maxNotificationInterval;
 /** ZooKeeper's timeout for opening an election connection (QuorumCnxManager.cnxTO), in ms. */
 const connectTimeoutMs = 5000;
 
-interface FailedConnection extends Unreachable {
+interface FailedConnection extends FailedConnections {
   readonly log: ServerLog;
   readonly peer: number;
 }
@@ -124,9 +124,12 @@ function groupByCause(failed: readonly FailedConnection[], facts: Facts): [Faile
   const failureKey = ({ log, peer, cause, address, seen }: FailedConnection) =>
     `${isKeyStoreError(seen.first.text) ? "store" : cause} ${cause !== "tls" && isPeerRunning(log, peer, facts)} ${findChangedAddress(peer, address, facts)}`;
   const connectingSids = (peer: number) => sidsOf(failed.filter((one) => one.peer === peer).map(({ log }) => log));
-  const byTrying = groupBy(failed, (one) => `${failureKey(one)} ${connectingSids(one.peer)}`);
-  const byAll = groupBy(failed, (one) => `${failureKey(one)} ${sortUnique([one.peer, ...connectingSids(one.peer)])}`);
-  return byAll.length < byTrying.length ? byAll : byTrying;
+  const byConnectingServers = groupBy(failed, (one) => `${failureKey(one)} ${connectingSids(one.peer)}`);
+  const byInvolvedServers = groupBy(
+    failed,
+    (one) => `${failureKey(one)} ${sortUnique([one.peer, ...connectingSids(one.peer)])}`,
+  );
+  return byInvolvedServers.length < byConnectingServers.length ? byInvolvedServers : byConnectingServers;
 }
 
 /** Connection failures that are caused by the network or DNS, not by a stopped server. */
@@ -147,8 +150,8 @@ function isWorthReporting(
   if (mayBeRefused(cause) && currentResponses(facts).some(({ sid }) => sid === peer)) return false;
   const lasted = (seen.last.ms ?? 0) - firstAttemptMs({ seen, cause });
   // A vote from an unknown sender arrived after the last failure, so the peer may be reachable again.
-  const isUnsure = log.heardUnknownMs > (seen.last.ms ?? 0);
-  const absenceMs = isUnsure ? 0 : (log.last.ms ?? 0) - (seen.first.ms ?? 0);
+  const mayBeBack = log.lastUnknownSenderMs > (seen.last.ms ?? 0);
+  const absenceMs = mayBeBack ? 0 : (log.last.ms ?? 0) - (seen.first.ms ?? 0);
   if (cause === "tls") return true;
   const isBlocked = (one: ServerLog) => isFragment(one) && networkCauses.has(one.unreachable.get(log.sid)?.cause ?? "");
   // A user who pastes a short excerpt probably chose it to show this error. But "Connection refused" is normal at
@@ -185,15 +188,15 @@ function isBack(sid: number, ms: number, { logs }: Facts): boolean {
  * Returns when the first failed connection attempt began. For a timeout, that is `connectTimeoutMs` before the log
  * line.
  */
-function firstAttemptMs({ seen, cause }: Pick<Unreachable, "seen" | "cause">): number {
+function firstAttemptMs({ seen, cause }: Pick<FailedConnections, "seen" | "cause">): number {
   return (seen.first.ms ?? 0) - (cause === "timeout" ? connectTimeoutMs : 0);
 }
 
 /** Returns whether the logs show that `peer` was running while connections to it failed. */
 function isPeerRunning({ unreachable }: ServerLog, peer: number, facts: Facts): boolean {
   const { logs } = facts;
-  const calls = unreachable.get(peer);
-  const [from, to] = calls ? [firstAttemptMs(calls), calls.seen.last.ms ?? 0] : [0, 0];
+  const failedAttempts = unreachable.get(peer);
+  const [from, to] = failedAttempts ? [firstAttemptMs(failedAttempts), failedAttempts.seen.last.ms ?? 0] : [0, 0];
   if (isServing(peer, facts) && quorumSinceMs(facts) <= to) return true;
   return logs.some((log) => {
     const began = Math.max((log.start ?? log.first).ms ?? 0, from);
@@ -221,10 +224,10 @@ function toConnectionFinding(group: readonly [FailedConnection, ...FailedConnect
     return findingFromLogs("error", sids, seen, { kind: "unresolved", ...detail });
   }
   if (cause === "tls") {
-    const said = seen.map(({ first }) => first.text).join(" ");
-    const reason = describeKeyStoreError(said, log.stream, facts);
+    const errorText = seen.map(({ first }) => first.text).join(" ");
+    const reason = describeKeyStoreError(errorText, log.stream, facts);
     if (reason !== null) return findingFromLogs("error", sids, seen, { kind: "key-store", reason });
-    const problem = classifyTlsError(said);
+    const problem = classifyTlsError(errorText);
     return findingFromLogs("error", sids, seen, {
       kind: "tls",
       peer,
@@ -253,15 +256,16 @@ function toConnectionFinding(group: readonly [FailedConnection, ...FailedConnect
     movedTo: moved,
     standing,
   } as const;
-  const own = cause === "refused" && runs ? findListenLine(peer, address, facts) : undefined;
-  if (own) {
+  const listenLine = cause === "refused" && runs ? findListenLine(peer, address, facts) : undefined;
+  if (listenLine) {
     const finding = findingFromLogs(severity, sids, seen, { ...detail, fronted: true });
-    return { ...finding, evidence: [...finding.evidence.slice(0, 3), own.last] };
+    return { ...finding, evidence: [...finding.evidence.slice(0, 3), listenLine.last] };
   }
-  const other = mayBeRefused(cause) && peers.length === 1 ? findMismatchedPort(peer, address, facts) : undefined;
-  if (!other) return findingFromLogs(severity, sids, seen, detail);
-  const finding = findingFromLogs(severity, sids, seen, { ...detail, port: other.port });
-  return { ...finding, evidence: [...finding.evidence.slice(0, 3), other.seen.last] };
+  const mismatchedPort =
+    mayBeRefused(cause) && peers.length === 1 ? findMismatchedPort(peer, address, facts) : undefined;
+  if (!mismatchedPort) return findingFromLogs(severity, sids, seen, detail);
+  const finding = findingFromLogs(severity, sids, seen, { ...detail, port: mismatchedPort.port });
+  return { ...finding, evidence: [...finding.evidence.slice(0, 3), mismatchedPort.seen.last] };
 }
 
 /**

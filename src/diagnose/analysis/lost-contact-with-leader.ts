@@ -29,23 +29,33 @@ export function findLeaderLosses(facts: Facts): Finding[] {
     roles.leaderTimeouts ? [inferLeader({ sid, ...roles.leaderTimeouts }, lost)] : [],
   );
   const partitions = lost.flatMap((one) => {
-    const kept = parseSyncedSids(one.reason) ?? [];
-    const left = silent.filter(({ leader }) => leader === one.sid);
-    const isNear = left.every(({ first }) => Math.abs((first.ms ?? 0) - (one.first.ms ?? 0)) < partitionWindowMs);
+    const syncedSids = parseSyncedSids(one.reason) ?? [];
+    const lostFollowers = silent.filter(({ leader }) => leader === one.sid);
+    const isNear = lostFollowers.every(
+      ({ first }) => Math.abs((first.ms ?? 0) - (one.first.ms ?? 0)) < partitionWindowMs,
+    );
     // Report a partition only if the leader kept at least one follower. A leader that loses all followers may just have
     // been paused.
-    const isPartition = isKnownSid(one.sid) && kept.some((sid) => sid !== one.sid) && left.length > 0 && isNear;
-    return isPartition && left.every(({ sid }) => !kept.includes(sid)) ? [{ one, kept, left }] : [];
+    const isPartition =
+      isKnownSid(one.sid) && syncedSids.some((sid) => sid !== one.sid) && lostFollowers.length > 0 && isNear;
+    return isPartition && lostFollowers.every(({ sid }) => !syncedSids.includes(sid))
+      ? [{ one, kept: syncedSids, left: lostFollowers }]
+      : [];
   });
-  const inPartitions = new Set<unknown>(partitions.flatMap(({ one, left }) => [one, ...left]));
+  const inPartitions = new Set<unknown>(partitions.flatMap(({ one, left: lostFollowers }) => [one, ...lostFollowers]));
   return [
-    ...partitions.map(({ one, kept, left }) => {
-      const others = sidsOf(left);
-      const groups = [kept, others];
+    ...partitions.map(({ one, kept: syncedSids, left: lostFollowers }) => {
+      const others = sidsOf(lostFollowers);
+      const groups = [syncedSids, others];
       const halved = groups.map((group) => members.supportOf(group)).every(lacksQuorum);
       const isLasting = halved && determineLeadership(facts).leader === null;
       const detail = { kind: "partition", leader: one.sid, groups, halved } as const;
-      return findingFromLogs(isLasting ? "error" : "warning", [...kept, ...others], [one, ...left], detail);
+      return findingFromLogs(
+        isLasting ? "error" : "warning",
+        [...syncedSids, ...others],
+        [one, ...lostFollowers],
+        detail,
+      );
     }),
     ...toLeaderSilentFinding(
       silent.filter((one) => !inPartitions.has(one)),

@@ -89,7 +89,7 @@ function findSilentPairs(facts: Facts): Silence[] {
     if (mutual && reported.has(`${peer} ${log.sid}`)) return [];
     reported.add(`${log.sid} ${peer}`);
     const seen = looking.timeouts ?? singleOccurrence(looking.since);
-    const dropped = looking.dropped.get(peer);
+    const dropped = looking.droppedConnections.get(peer);
     if (isDroppedRepeatedly(dropped) && !isKnownBlocked(peer, log.sid, facts)) {
       const own = findWildcardLines(log.sid, facts);
       const detail = { kind: "wildcard-address", peer, peers: [peer], proven: own.length > 0 } as const;
@@ -107,7 +107,7 @@ function findSilentPairs(facts: Facts): Silence[] {
       peer,
       peers: [peer],
       mutual,
-      silentMs: looking.heard.has(peer) ? silence.to - silence.from : null,
+      silentMs: looking.firstVoteMs.has(peer) ? silence.to - silence.from : null,
       isHeard: isHeardBy(peer, log.sid, silence, facts),
       longestWaitMs: looking.longestWaitMs,
     } as const;
@@ -124,11 +124,11 @@ function findSilence(peer: number, log: ServerLog, looking: LookingPeriod, facts
   const silence = longestSilence(looking, peer);
   const { from, to } = silence;
   // The peer must be running if this server repeatedly connected to it and closed the connection again.
-  const isDropped = isDroppedRepeatedly(looking.dropped.get(peer)) && !log.unreachable.has(peer);
+  const isDropped = isDroppedRepeatedly(looking.droppedConnections.get(peer)) && !log.unreachable.has(peer);
   if (peer === log.sid || to - from < graceMs) return undefined;
   if (!isDropped && !wasRunningDuring(silence, peer, log, facts)) return undefined;
   // Waiting long for a peer's first vote is always a fault. A gap between two votes can be normal.
-  const isBeforeFirstVote = (looking.heard.get(peer) ?? to) >= to;
+  const isBeforeFirstVote = (looking.firstVoteMs.get(peer) ?? to) >= to;
   // The longest normal gap between the peer's votes. A peer that has a leader only replies to votes, so it is silent
   // for as long as this server waits.
   const waitMs = Math.max(

@@ -64,7 +64,7 @@ const missingConfig = /(?<![^\s'"‘])([^\s'"‘]+\.(?:cfg|properties))['"’]?:
 const missingConfigExits: ReadonlySet<string> = new Set(["script-failed", "invalid-config"]);
 
 /** The kinds of exit that this module skips, because other rules report them. */
-const startupExits: ReadonlySet<string> = new Set(["database", "not-in-list", "listener-left"]);
+const exitsReportedElsewhere: ReadonlySet<string> = new Set(["database", "not-in-list", "listener-left"]);
 
 /** The kinds of exit whose message gives no reason. They are skipped if the same log shows a known startup failure. */
 const genericExits: ReadonlySet<string> = new Set(["invalid-config", "aborted", ""]);
@@ -75,7 +75,7 @@ const exitsWithoutReason: ReadonlySet<string> = new Set(["cannot-go-on", "aborte
 export function classifyExits(facts: Facts): Finding[] {
   const diagnosed = streamsWithStartupFinding(facts);
   const isReported = ({ signature }: ProcessEnd, stream: number) =>
-    startupExits.has(signature) || (diagnosed.has(stream) && genericExits.has(signature));
+    exitsReportedElsewhere.has(signature) || (diagnosed.has(stream) && genericExits.has(signature));
   return facts.lives.flatMap((lives) =>
     [...lives.ends.values()].flatMap((end) =>
       isReported(end, lives.stream) ? [] : [toExitFinding(lives, end, facts)],
@@ -88,12 +88,19 @@ function toExitFinding(lives: ProcessTracker, end: ProcessEnd, facts: Facts): Fi
   if (end.isSurvived && finding.kind === "ended" && end.seen.count < minExits)
     return { ...finding, thread: true, severity: "note", past: true };
   // Downgrade to a warning if the exit happened only once or twice and the server has recovered.
-  return end.isHealed && end.seen.count < minExits ? { ...finding, severity: "warning" } : finding;
+  return end.isResolved && end.seen.count < minExits ? { ...finding, severity: "warning" } : finding;
 }
 
 /** Builds the finding for an exception that was pasted without its log, treating it as a failed start. */
 function exitFindingFromException(said: Evidence, reason: string, facts: Facts): Finding {
-  const end = { seen: singleOccurrence(said), signature: "aborted", said, reason, code: null, isHealed: false };
+  const end = {
+    seen: singleOccurrence(said),
+    signature: "aborted",
+    errorLine: said,
+    reason,
+    code: null,
+    isResolved: false,
+  };
   return classifyExit({ sid: unknownSid, stream: unknownSid }, end, facts);
 }
 
@@ -101,21 +108,21 @@ function exitFindingFromException(said: Evidence, reason: string, facts: Facts):
 const mainThread = /^Thread Thread\[(?:#\d+,)?main,/;
 
 function classifyExit(lives: Pick<ProcessTracker, "sid" | "stream">, end: ProcessEnd, facts: Facts): Finding {
-  const isStart = end.signature === "thread-died" && mainThread.test(end.said?.text ?? "");
+  const isStart = end.signature === "thread-died" && mainThread.test(end.errorLine?.text ?? "");
   return classifyExitCause(lives, isStart ? { ...end, signature: "aborted" } : end, facts);
 }
 
 function classifyExitCause(lives: Pick<ProcessTracker, "sid" | "stream">, end: ProcessEnd, facts: Facts): Finding {
   const { sid } = lives;
-  const lastError = end.said
+  const lastError = end.errorLine
     ? {
-        said: end.said,
+        errorLine: end.errorLine,
         reason: end.reason ?? (exitsWithoutReason.has(end.signature) ? findDetachedDiskError(end.seen, facts) : null),
       }
     : lastErrorOf(lives, facts);
-  const said = lastError.said?.text ?? "";
+  const said = lastError.errorLine?.text ?? "";
   const reason = lastError.reason ?? said;
-  const seen = end.said || !lastError.said ? [end.seen] : [singleOccurrence(lastError.said), end.seen];
+  const seen = end.errorLine || !lastError.errorLine ? [end.seen] : [singleOccurrence(lastError.errorLine), end.seen];
   const text = exceptionMessageOf(reason);
   // The JVM could not open the port of a Java agent, such as JMX, so ZooKeeper never started.
   if (end.signature === "no-jvm" && /BindException|Port already in use/.test(reason)) {
@@ -124,8 +131,8 @@ function classifyExitCause(lives: Pick<ProcessTracker, "sid" | "stream">, end: P
   if (isOutOfMemory(reason)) return findingFromLogs("error", [sid], seen, { kind: "out-of-memory", reason: text });
   const problem = end.signature === "invalid-config" ? undefined : classifyDiskError(reason);
   if (problem) {
-    const isRead = end.signature === "aborted" && isUnreadableDataError(reason);
-    return toDiskFinding([sid], seen, reason, isRead ? "unreadable" : problem, survivesThread(lives, end, facts));
+    const isUnreadable = end.signature === "aborted" && isUnreadableDataError(reason);
+    return toDiskFinding([sid], seen, reason, isUnreadable ? "unreadable" : problem, survivesThread(lives, end, facts));
   }
   if (/key ?store|trust ?store|KeyManager|TrustManager|SSLContext/i.test(`${said} ${reason}`)) {
     return findingFromLogs("error", [sid], seen, { kind: "key-store", reason: text });
@@ -178,7 +185,7 @@ function classifyExitCause(lives: Pick<ProcessTracker, "sid" | "stream">, end: P
     ...{
       kind: "ended",
       code: end.code,
-      said: lastError.said?.text ?? null,
+      said: lastError.errorLine?.text ?? null,
       reason: why,
       thread,
       flaw: classifyKnownCause(reason),
@@ -244,9 +251,9 @@ function isOutOfMemory(reason: string): boolean {
 function lastErrorOf(
   { stream }: Pick<ProcessTracker, "stream">,
   { logs }: Facts,
-): { said: Evidence | null; reason: string | null } {
+): { errorLine: Evidence | null; reason: string | null } {
   const own = logs.find((log) => log.stream === stream);
-  return own?.lastErrors[0] ?? { said: null, reason: null };
+  return own?.lastErrors[0] ?? { errorLine: null, reason: null };
 }
 
 /** Returns whether a process was restarted repeatedly, at intervals that suggest a watchdog. */

@@ -17,13 +17,13 @@ export function isCertificateProblem(problem: TlsProblem): boolean {
 export interface Refusal {
   readonly problem: TlsProblem;
   /** The id of the server whose certificate was rejected, or null if unknown. */
-  readonly of: number | null;
-  readonly by: number | null;
+  readonly certificateOwner: number | null;
+  readonly rejectedBy: number | null;
   /** The id of the server that logged the rejection. */
   readonly loggedBy: number;
   readonly to: number | null;
   readonly address: string;
-  readonly said: string;
+  readonly exceptionText: string;
   readonly seen: Occurrence;
   readonly reasons: readonly Occurrence[];
 }
@@ -34,10 +34,10 @@ export function findCertificateRefusals({ sid, tls }: ServerLog): Refusal[] {
     if (isKeyStoreError(exceptionText) || !isCertificateProblem(problem)) return [];
     // "fatal alert" means that the peer rejected this server's certificate. Any other error means that this server
     // rejected the peer's.
-    const [of, by] = /fatal alert/i.test(exceptionText) ? [sid, peer] : [peer, sid];
+    const [certificateOwner, rejectedBy] = /fatal alert/i.test(exceptionText) ? [sid, peer] : [peer, sid];
     const to = address === "" ? null : peer;
     const reasons = reason ? [singleOccurrence(reason)] : [];
-    return [{ problem, of, by, loggedBy: sid, to, address, said: exceptionText, seen, reasons }];
+    return [{ problem, certificateOwner, rejectedBy, loggedBy: sid, to, address, exceptionText, seen, reasons }];
   });
 }
 

@@ -7,11 +7,11 @@ import { ofKind } from "../model/finding-accessors.ts";
 /** Returns the servers that earlier findings say are gone or unreachable. */
 export function findServersReportedAbsent({ all, absent }: EarlierFindings): Set<number> {
   const [elections, others] = [ofKind("no-quorum", all), all.filter(({ kind }) => kind !== "no-quorum")];
-  return new Set([...elections, ...others.filter((finding) => !isFromSnapshot(finding))].flatMap(absent));
+  return new Set([...elections, ...others.filter((finding) => !isFromCommandOrManifest(finding))].flatMap(absent));
 }
 
 /** Returns whether a finding is based on command output or a manifest, which may be older or newer than the logs. */
-function isFromSnapshot(finding: Finding): boolean {
+function isFromCommandOrManifest(finding: Finding): boolean {
   if (finding.kind === "stand-alone") return finding.first === null;
   if (finding.kind === "not-in-list") return finding.pods !== undefined;
   return finding.kind === "firewalled" || finding.kind === "unpublished" || finding.kind === "other-address";

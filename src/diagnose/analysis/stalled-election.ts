@@ -50,11 +50,11 @@ export function findStalledElections(facts: Facts): Finding[] {
   const current = lastLogs(facts.logs);
   const [waiting, ...others] = findServersStalledByPeer(current, facts);
   if (waiting) return [toNoQuorumFinding([waiting, ...others], current, facts)];
-  const searching = current.filter((log) => log.looking && !log.exit && reachesEnd(log, endMs));
+  const lookingAtEnd = current.filter((log) => log.looking && !log.exit && reachesEnd(log, endMs));
   // Returns how long a server has been LOOKING at the end of its log, in ms.
   const lookingMs = ({ looking: own }: ServerLog) => (own ? lookingDurationMs(own) : 0);
-  const looking = searching.filter((log) => lookingMs(log) >= graceMs);
-  const voters = searching
+  const looking = lookingAtEnd.filter((log) => lookingMs(log) >= graceMs);
+  const voters = lookingAtEnd
     .filter(
       (log) =>
         lookingMs(log) >= (isNewlyStarted(log) ? startupElectionMs : electionMs) || reportsNotServing(log, facts),
@@ -65,16 +65,16 @@ export function findStalledElections(facts: Facts): Finding[] {
     ({ sid, state }) => state !== "LOOKING" && !isServerGone(sid, facts) && !facts.lists.isNonMember(sid),
   );
   const leading = serving.filter(({ state }) => state === "LEADING");
-  const shown =
-    (leading.find(({ roles }) => roles.isSynchronised) ?? leading[0])?.sid ?? findAnnouncedLeader(searching, facts);
+  const loggedLeader =
+    (leading.find(({ roles }) => roles.isSynchronised) ?? leading[0])?.sid ?? findAnnouncedLeader(lookingAtEnd, facts);
   const isAnswered = responsesOfServingPeers(facts).length > 0;
-  const leader = shown ?? (isAnswered ? (determineLeadership(facts).leader ?? undefined) : undefined);
+  const leader = loggedLeader ?? (isAnswered ? (determineLeadership(facts).leader ?? undefined) : undefined);
   const hasLeader = leader !== undefined || isAnswered || serving.some(({ state }) => state === "FOLLOWING");
   if (hasLeader) {
-    const idle = leader === undefined ? [] : leading.filter((log) => leadsWithoutQuorum(log, facts));
+    const leadersWithoutQuorum = leader === undefined ? [] : leading.filter((log) => leadsWithoutQuorum(log, facts));
     return [
       ...looking.map((log) => toLeftOutFinding(log, leader ?? null, facts)),
-      ...idle.map((log) => toIdleLeaderFinding(log, leader ?? null, endMs)),
+      ...leadersWithoutQuorum.map((log) => toIdleLeaderFinding(log, leader ?? null, endMs)),
     ];
   }
   const observers = looking.filter(({ sid }) => members.has(sid) && !members.participants.includes(sid));
@@ -82,7 +82,7 @@ export function findStalledElections(facts: Facts): Finding[] {
   const [first, ...rest] = [voters, observers, nonMembers].find(({ length }) => length > 0) ?? [];
   const found = first && toNoQuorumFinding([first, ...rest], current, facts);
   // Report nothing if a quorum has only just come together, because the election may still succeed.
-  const isNew = found && hasQuorum(found) && quorumPresentMs(searching, found.looking, facts) < startupElectionMs;
+  const isNew = found && hasQuorum(found) && quorumPresentMs(lookingAtEnd, found.looking, facts) < startupElectionMs;
   return found && !isNew && !isCompletedByNewcomers(found, current, facts) ? [found] : [];
 }
 
@@ -115,14 +115,14 @@ function isCompletedByNewcomers(
 function quorumPresentMs(searching: readonly ServerLog[], sids: readonly number[], { members }: Facts): number {
   const joinedAtMs = (sid: number) =>
     searching.find((log) => log.sid === sid)?.looking?.since.ms ??
-    Math.min(...searching.flatMap(({ looking }) => looking?.heard.get(sid) ?? []));
+    Math.min(...searching.flatMap(({ looking }) => looking?.firstVoteMs.get(sid) ?? []));
   const times = sortUnique(sids.map(joinedAtMs));
   const until = Math.max(...searching.map((log) => log.until));
-  const full = times.find((ms) => {
+  const quorumReachedMs = times.find((ms) => {
     const { have, need } = members.supportOf(sids.filter((sid) => joinedAtMs(sid) <= ms));
     return have >= need;
   });
-  return until - (full ?? until);
+  return until - (quorumReachedMs ?? until);
 }
 
 /** Returns whether a server both fails to reach a peer and reports the status "not serving" or "not ready". */
@@ -200,7 +200,8 @@ function reachesEnd({ until, looking }: ServerLog, endMs: number): boolean {
 function failedConnectionsTo(voters: readonly ServerLog[], missing: NoQuorum["missing"]): Occurrence[] {
   const all = voters.map(({ unreachable, looking }) =>
     missing.flatMap(
-      ({ sid, why }) => unreachable.get(sid)?.seen ?? (why === "mute" ? looking?.dropped.get(sid) : undefined) ?? [],
+      ({ sid, why }) =>
+        unreachable.get(sid)?.seen ?? (why === "mute" ? looking?.droppedConnections.get(sid) : undefined) ?? [],
     ),
   );
   return [...all.flatMap((seen) => seen.slice(0, 1)), ...all.flatMap((seen) => seen.slice(1))];
@@ -209,7 +210,7 @@ function failedConnectionsTo(voters: readonly ServerLog[], missing: NoQuorum["mi
 /** Returns the voters that take part in the election: the LOOKING servers, and the peers whose votes they receive. */
 function findPresentVoters(looking: readonly ServerLog[], { members }: Facts): number[] {
   const heard = looking.flatMap((log) =>
-    [...(log.looking ?? log).heard.keys()].filter((peer) => !log.unreachable.has(peer)),
+    [...(log.looking?.firstVoteMs ?? log.heard).keys()].filter((peer) => !log.unreachable.has(peer)),
   );
   const present = new Set([...looking.map(({ sid }) => sid), ...heard]);
   return members.participants.filter((sid) => present.has(sid));
@@ -228,13 +229,16 @@ function findAnnouncedLeader(looking: readonly ServerLog[], facts: Facts): numbe
 function isRefusedAtLoopback(sid: number, looking: readonly ServerLog[]): boolean {
   // A peer that has sent votes before is reachable at that address, so the address is not the problem.
   if (looking.some(({ heard }) => heard.has(sid))) return false;
-  const calls = looking.flatMap(({ unreachable }) => unreachable.get(sid) ?? []);
-  return calls.length > 0 && calls.every(({ cause, address }) => mayBeRefused(cause) && loopbackPattern.test(address));
+  const failedAttempts = looking.flatMap(({ unreachable }) => unreachable.get(sid) ?? []);
+  return (
+    failedAttempts.length > 0 &&
+    failedAttempts.every(({ cause, address }) => mayBeRefused(cause) && loopbackPattern.test(address))
+  );
 }
 
 function whyMissing(sid: number, looking: readonly ServerLog[], logs: readonly ServerLog[]): MissingCause {
   if (logs.some((log) => log.sid === sid && log.exit)) return "exited";
-  const isMute = looking.some(({ looking: own }) => own?.dropped.has(sid));
+  const isMute = looking.some(({ looking: own }) => own?.droppedConnections.has(sid));
   return (
     findUnreachableCause(sid, looking) ??
     (isMute ? "mute" : hearsLookingServers(sid, looking, logs) ? "unheard" : "silent")
@@ -274,8 +278,8 @@ function leadsWithoutQuorum({ sid, roles, leaderFoundMs, until, last }: ServerLo
   const { leader, isSeen } = determineLeadership(facts);
   if (roles.isSynchronised || !isSeen || leader === sid || !Number.isFinite(leaderFoundMs)) return false;
   const terms = facts.logs.flatMap((log) => (log.sid === leader ? (log.roles.terms.at(-1)?.from.ms ?? []) : []));
-  const isOfSame = (log: ServerLog) => log.until === facts.endMs && log.last.file === last.file;
-  return (facts.logs.some(isOfSame) ? facts.endMs : until) - Math.max(leaderFoundMs, ...terms) >= graceMs;
+  const endsLastInSameFile = (log: ServerLog) => log.until === facts.endMs && log.last.file === last.file;
+  return (facts.logs.some(endsLastInSameFile) ? facts.endMs : until) - Math.max(leaderFoundMs, ...terms) >= graceMs;
 }
 
 function toIdleLeaderFinding({ sid, last, leaderFoundMs }: ServerLog, leader: number | null, endMs: number): Finding {
@@ -298,14 +302,14 @@ function explainByVotes(
   { members }: Facts,
 ): LeftOutCause | undefined {
   if (!looking || leader === null) return undefined;
-  const led = [...looking.peersWithLeader].filter(([, one]) => one.leader === leader);
-  const rounds = led.map(([sid, { round }]) => ({ sid, round })).sort((a, b) => a.sid - b.sid);
+  const peersOfLeader = [...looking.peersWithLeader].filter(([, one]) => one.leader === leader);
+  const rounds = peersOfLeader.map(([sid, { round }]) => ({ sid, round })).sort((a, b) => a.sid - b.sid);
   const sids = sidsOf(rounds);
   const { have, need, guessed } = members.supportOf(sids);
   if (have >= need) return new Set(rounds.map(({ round }) => round)).size > 1 ? { is: "rounds", rounds } : undefined;
-  const isContested = [...looking.heard.keys()].some((sid) => !looking.peersWithLeader.has(sid));
+  const isContested = [...looking.firstVoteMs.keys()].some((sid) => !looking.peersWithLeader.has(sid));
   if (guessed || !isContested || !sids.includes(leader)) return undefined;
-  const unheard = members.participants.filter((sid) => sid !== own && !looking.heard.has(sid));
+  const unheard = members.participants.filter((sid) => sid !== own && !looking.firstVoteMs.has(sid));
   return { is: "few", followers: sids.filter((sid) => sid !== leader), unheard };
 }
 
@@ -318,15 +322,15 @@ function explainByWait(
   leader: number | null,
   { logs, endMs }: Facts,
 ): LeftOutCause | undefined {
-  const ledMs = Math.max(
+  const leaderElectedMs = Math.max(
     ...logs.flatMap((log) => (log.sid === leader ? log.leaderFoundMs : [])),
     Number.NEGATIVE_INFINITY,
   );
-  const askedMs = looking?.timeouts?.last.ms ?? ledMs;
+  const lastVoteSentMs = looking?.timeouts?.last.ms ?? leaderElectedMs;
   // ZooKeeper doubles the notification timeout after each wait, up to a maximum.
   const waitMs = Math.min(2 * (looking?.longestWaitMs ?? 0), defaultTiming.maxNotificationInterval);
-  const isWaiting = askedMs < ledMs && askedMs + waitMs > endMs;
-  return isWaiting ? { is: "waits", asksInMs: askedMs + waitMs - endMs } : undefined;
+  const isWaiting = lastVoteSentMs < leaderElectedMs && lastVoteSentMs + waitMs > endMs;
+  return isWaiting ? { is: "waits", asksInMs: lastVoteSentMs + waitMs - endMs } : undefined;
 }
 
 /** The number of connection timeouts after which a peer counts as not answering. */

@@ -17,14 +17,15 @@ import { findDetachedDiskError, toDatabaseFinding, toDiskFinding } from "./stora
  * Finds logs that two processes with the same server id wrote at the same time. Overlapping timestamps are not proof,
  * because the clock may have changed. The log must also show a port in use, or a long period without votes.
  */
-export function findTwinsInOneLog({ lives, tallies, logs }: Facts): ProcessTracker[] {
-  const taken = tallies.of("cannot-listen").filter(({ cause }) => classifyBindError(cause) === "in-use");
+export function findLogsWithTwoProcesses({ lives, tallies, logs }: Facts): ProcessTracker[] {
+  const portInUseErrors = tallies.of("cannot-listen").filter(({ cause }) => classifyBindError(cause) === "in-use");
   const receivesNoVotes = (stream: number) =>
     logs.some((log) => log.stream === stream && log.looking && log.heard.size === 0);
   return lives.filter(
     ({ overlappingStarts, shortestOverlapMs, stream }) =>
       overlappingStarts.length > 0 &&
-      (taken.some((tally) => tally.stream === stream) || (shortestOverlapMs >= graceMs && receivesNoVotes(stream))),
+      (portInUseErrors.some((tally) => tally.stream === stream) ||
+        (shortestOverlapMs >= graceMs && receivesNoVotes(stream))),
   );
 }
 
@@ -51,7 +52,7 @@ export function checkMyids(facts: Facts): Finding[] {
   const { tallies, myids, configs } = facts;
   const bad = myids.filter(({ id, text }) => id === undefined && !showsMissingMyid(text));
   const lacking = myids.filter(({ text }) => showsMissingMyid(text) && isOfDataDir(text, configs));
-  const ofPods = facts.objects.flatMap(({ file, lines, sets }) =>
+  const podFindings = facts.objects.flatMap(({ file, lines, sets }) =>
     sets.flatMap(({ wrongId, idVariable }) => {
       if (!wrongId) return [];
       const line = evidenceAt(file, wrongId.line - 1, lines[wrongId.line - 1]);
@@ -60,7 +61,7 @@ export function checkMyids(facts: Facts): Finding[] {
     }),
   );
   return [
-    ...ofPods,
+    ...podFindings,
     ...tallies.of("myid-missing", "myid-not-number").map((tally) => toMyidFinding(tally, facts)),
     ...lacking.map(({ evidence }) => findingFromFiles("error", [], [evidence], { kind: "myid-missing", cut: false })),
     ...bad.map(({ text, evidence }) =>

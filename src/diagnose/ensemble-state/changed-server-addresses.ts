@@ -15,12 +15,12 @@ export function lastListenLine(sid: number, { tallies }: Pick<Facts, "tallies">)
 /**
  * Returns the new address of `peer` if its host name now has a different IP address, or else null.
  *
- * @param called the address that another server tried
+ * @param triedAddress the address that another server tried
  */
-export function findChangedAddress(peer: number, called: string, facts: Pick<Facts, "tallies">): string | null {
+export function findChangedAddress(peer: number, triedAddress: string, facts: Pick<Facts, "tallies">): string | null {
   const latest = lastListenLine(peer, facts)?.args["address"] ?? "";
   const [, name, address = ""] = resolvedAddress.exec(latest) ?? [];
-  const [, calledName, calledAddress] = resolvedAddress.exec(called) ?? [];
+  const [, calledName, calledAddress] = resolvedAddress.exec(triedAddress) ?? [];
   const isElsewhere = name !== undefined && name === calledName && address !== calledAddress;
   return isElsewhere && !isWildcard(address) && !isIpv4Loopback(address) ? latest : null;
 }

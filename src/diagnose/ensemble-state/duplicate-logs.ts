@@ -33,7 +33,7 @@ export function findDuplicateLogs(logs: readonly ServerLog[]): { copy: ServerLog
   const kept: ServerLog[] = [];
   /** For each log line, the indexes in `kept` of the logs that contain it. This makes the search for copies fast. */
   const byLine = new Map<string, number[]>();
-  const bySize = [...logs].sort((a, b) => b.records - a.records);
+  const bySize = [...logs].sort((a, b) => b.recordCount - a.recordCount);
   return bySize.flatMap((copy) => {
     const lines = [`${copy.first.at} ${copy.first.text}`, ...copy.lines];
     const sharing = new Set<number>();

@@ -14,12 +14,12 @@ import { type Facts, graceMs } from "./ensemble-state.ts";
 import { findServerAbsence, wasLookingWhileUnreachable } from "./find-down-servers.ts";
 
 /** How far the clocks of servers may differ, in ms. */
-const slackMs = 60_000;
+const maxClockSkewMs = 60_000;
 
 /**
  * After this many failed attempts to join a leader, a FOLLOWING server counts as a follower only once it is in sync.
  */
-const manyFailures = 2;
+const minRepeatedFailures = 2;
 
 /**
  * Returns the most recent log of each server. Ignores the log of a duplicate process that exited because its port was
@@ -35,7 +35,7 @@ export function lastLogs(logs: readonly ServerLog[]): ServerLog[] {
 const inUse = /Address already in use/;
 
 function isSecondProcess({ exit, lastErrors }: ServerLog): boolean {
-  return exit !== undefined && lastErrors.some(({ said, reason }) => inUse.test(`${said.text} ${reason}`));
+  return exit !== undefined && lastErrors.some(({ errorLine, reason }) => inUse.test(`${errorLine.text} ${reason}`));
 }
 
 /**
@@ -53,18 +53,23 @@ export function isServerGone(sid: number, facts: Facts): boolean {
   );
   return logs.some((log) => {
     if (log.sid === sid) return log.exit !== undefined && !isSecondProcess(log);
-    const refused = log.unreachable.get(sid);
+    const failedConnection = log.unreachable.get(sid);
     // The server is not down if the leader still had a connection to it after the failed attempt.
-    if (connectedLeaders.some(({ until }) => until >= (refused?.seen.last.ms ?? 0))) return false;
+    if (connectedLeaders.some(({ until }) => until >= (failedConnection?.seen.last.ms ?? 0))) return false;
     // The connection may have failed because of a network partition or an outdated address. The server may then still
     // be running.
-    if (refused && (isCutOff(log, sid, logs) || findChangedAddress(sid, refused.address, facts) !== null)) return false;
+    if (
+      failedConnection &&
+      (isCutOff(log, sid, logs) || findChangedAddress(sid, failedConnection.address, facts) !== null)
+    )
+      return false;
     // The server is down only if its own log does not show it running after the failed connection.
     return (
-      refused !== undefined &&
+      failedConnection !== undefined &&
       !logs.some(
         (own) =>
-          own.sid === sid && (continuesAfter(own, refused.seen.last) || wasLookingWhileUnreachable(own, refused.seen)),
+          own.sid === sid &&
+          (continuesAfter(own, failedConnection.seen.last) || wasLookingWhileUnreachable(own, failedConnection.seen)),
       )
     );
   });
@@ -100,11 +105,11 @@ function isCutOff(log: ServerLog, peer: number, logs: readonly ServerLog[]): boo
   return logs.some((own) => own.sid === peer && (isMutual(log, own) || wasPartitionedFrom(log, own, logs)));
 }
 
-/** Returns whether a peer's connections to server `sid` timed out too. `own` is the peer's log. */
-function isMutual({ sid, first, until }: ServerLog, own: ServerLog): boolean {
-  const back = own.unreachable.get(sid);
-  const ms = back?.seen.last.ms ?? 0;
-  return back?.cause === "timeout" && ms >= (first.ms ?? 0) && ms <= until;
+/** Returns whether a peer's connections to server `sid` timed out too. `peerLog` is the peer's log. */
+function isMutual({ sid, first, until }: ServerLog, peerLog: ServerLog): boolean {
+  const reverseFailure = peerLog.unreachable.get(sid);
+  const ms = reverseFailure?.seen.last.ms ?? 0;
+  return reverseFailure?.cause === "timeout" && ms >= (first.ms ?? 0) && ms <= until;
 }
 
 /**
@@ -113,10 +118,10 @@ function isMutual({ sid, first, until }: ServerLog, own: ServerLog): boolean {
  */
 function wasPartitionedFrom({ sid, looking }: ServerLog, { roles }: ServerLog, logs: readonly ServerLog[]): boolean {
   const { leaderTimeouts: silent } = roles;
-  const before = logs.find((log) => log.sid === silent?.leader)?.roles.quorumLost;
-  if (!silent || !before || !looking) return false;
-  const isNear = Math.abs((looking.since.ms ?? 0) - (silent.last.ms ?? 0)) < slackMs;
-  return isNear && parseSyncedSids(before.reason)?.includes(sid) === true;
+  const quorumLoss = logs.find((log) => log.sid === silent?.leader)?.roles.quorumLost;
+  if (!silent || !quorumLoss || !looking) return false;
+  const isNear = Math.abs((looking.since.ms ?? 0) - (silent.last.ms ?? 0)) < maxClockSkewMs;
+  return isNear && parseSyncedSids(quorumLoss.reason)?.includes(sid) === true;
 }
 
 /**
@@ -129,8 +134,10 @@ export function closingResponses({ logs, answers }: Pick<Facts, "logs" | "answer
   const line = Math.max(...logs.map(({ last }) => last.line));
   const below = answers.filter(({ evidence }) => evidence.file === first.last.file && evidence.line > line);
   // If the status responses may be from other servers than the logs, require both a leader and a follower.
-  const isOwn = logs.every((log) => below.some(({ since }) => since !== undefined && log.first.line >= since));
-  return showOneLeader(below) && (isOwn || below.some(({ mode }) => mode === "follower")) ? below : [];
+  const areFromSameServer = logs.every((log) =>
+    below.some(({ since }) => since !== undefined && log.first.line >= since),
+  );
+  return showOneLeader(below) && (areFromSameServer || below.some(({ mode }) => mode === "follower")) ? below : [];
 }
 
 /** Returns whether exactly one status response says "leader", and all others show a healthy server. */
@@ -240,16 +247,16 @@ function findLeaderAndFollowers(facts: Facts): Leadership {
   const current = lastLogs(facts.logs).filter(({ sid }) => isKnownSid(sid));
   const leading = current
     .filter((log) => log.state === "LEADING" && hasFollowers(log, facts) && !isServerGone(log.sid, facts))
-    .filter((log) => !isDeposed(log, current) && !hasSuccessor(log, current, facts))
+    .filter((log) => !isReplacedAsLeader(log, current) && !hasSuccessor(log, current, facts))
     .sort((a, b) => b.until - a.until)[0];
   // Ignore followers whose logs end before the current leader took over. Allow for clock differences.
-  const sinceMs = (leading?.roles.terms.at(-1)?.from.ms ?? Number.NEGATIVE_INFINITY) - slackMs;
+  const sinceMs = (leading?.roles.terms.at(-1)?.from.ms ?? Number.NEGATIVE_INFINITY) - maxClockSkewMs;
   // A FOLLOWING server counts as a follower once it is in sync. It counts earlier if the leader has a quorum, unless it
   // keeps failing to join.
   const followers = current.filter(
     ({ sid, state, roles, until }) =>
       (state === "FOLLOWING" || state === "OBSERVING") &&
-      (roles.isSynchronised || (leading !== undefined && roles.failures < manyFailures)) &&
+      (roles.isSynchronised || (leading !== undefined && roles.failures < minRepeatedFailures)) &&
       until >= sinceMs &&
       !isServerGone(sid, facts) &&
       (leading !== undefined || wouldExitBeNoticed(sid, current)),
@@ -260,7 +267,7 @@ function findLeaderAndFollowers(facts: Facts): Leadership {
   );
   const largest = [...byLeader].sort((a, b) => b.length - a.length)[0] ?? [];
   const leaderSid = leading?.sid ?? largest[0]?.roles.leader ?? null;
-  const own = followers.filter(
+  const followersOfLeader = followers.filter(
     (log) =>
       log.sid !== leaderSid && (leading ? !endsUnderEarlierLeader(log, leading) : log.roles.leader === leaderSid),
   );
@@ -272,14 +279,16 @@ function findLeaderAndFollowers(facts: Facts): Leadership {
         sid !== leaderSid && !exit && until < beginsMs && leading?.roles.connectedFollowers.has(sid),
     )
     .filter((log) => !leading || !votedAfterTermBegan(log, leading));
-  const found = leading
+  const fellowFollowers = leading
     ? []
-    : own.flatMap(findFellowFollowers).filter((sid) => sid !== leaderSid && !isServerGone(sid, facts));
+    : followersOfLeader.flatMap(findFellowFollowers).filter((sid) => sid !== leaderSid && !isServerGone(sid, facts));
   const logged = new Set(current.map(({ sid }) => sid));
-  const shown = sortUnique(new Set([...sidsOf([...own, ...seenByLeader]), ...found.filter((sid) => !logged.has(sid))]));
-  const named = leading ? connectedFollowersOf(leading) : [];
-  const kept = named.filter((sid) => !logged.has(sid) && !isServerGone(sid, facts));
-  const following = sortUnique(new Set([...shown, ...kept]));
+  const shown = sortUnique(
+    new Set([...sidsOf([...followersOfLeader, ...seenByLeader]), ...fellowFollowers.filter((sid) => !logged.has(sid))]),
+  );
+  const namedByLeader = leading ? connectedFollowersOf(leading) : [];
+  const followersWithoutLogs = namedByLeader.filter((sid) => !logged.has(sid) && !isServerGone(sid, facts));
+  const following = sortUnique(new Set([...shown, ...followersWithoutLogs]));
   // Count only current members toward the quorum. A removed server may keep following a leader that has no quorum.
   const memberFollowers = following.filter((sid) => !facts.lists.isNonMember(sid));
   const isShown =
@@ -318,11 +327,11 @@ function findLeaderAndFollowers(facts: Facts): Leadership {
     leader: isShown ? leaderSid : null,
     elected: isShown ? null : findElectedServer(current, facts),
     // The leader is confirmed if it has a known follower. If its log names no followers, a logged quorum is enough.
-    isSeen: isShown && (following.length > 0 || named.length === 0) && !isLosingQuorum(leading, facts),
+    isSeen: isShown && (following.length > 0 || namedByLeader.length === 0) && !isLosingQuorum(leading, facts),
     following,
     missing: isShown ? missing : [],
     missingSince: isShown ? findMissingSince(missing, facts) : null,
-    unlogged: sortUnique(new Set([...members.sids, ...kept].filter((sid) => !known.has(sid)))),
+    unlogged: sortUnique(new Set([...members.sids, ...followersWithoutLogs].filter((sid) => !known.has(sid)))),
   };
 }
 
@@ -388,7 +397,7 @@ function contradictsFollower({ sid, state, start, isStarting, until }: ServerLog
  * Returns whether a leader has been replaced: a follower stopped hearing from it, and then became leader itself. After
  * a pause or a partition, the old leader's log may still end in LEADING.
  */
-export function isDeposed({ sid, leaderFoundMs }: ServerLog, logs: readonly ServerLog[]): boolean {
+export function isReplacedAsLeader({ sid, leaderFoundMs }: ServerLog, logs: readonly ServerLog[]): boolean {
   return logs.some(({ roles: { leaderTimeouts, terms }, start }) => {
     // If the follower's log does not name the leader that it lost, assume that it was server `sid`.
     const leftMs =
@@ -415,7 +424,7 @@ function hasUnknownState(
 /** Returns whether a server chose its leader just before the logs end, and is not synchronized yet. */
 function isJoining({ sid, state, roles, leaderFoundMs }: ServerLog, facts: Facts): boolean {
   const isFirstAttempt =
-    !roles.isSynchronised && roles.failures < manyFailures && facts.endMs - leaderFoundMs < graceMs;
+    !roles.isSynchronised && roles.failures < minRepeatedFailures && facts.endMs - leaderFoundMs < graceMs;
   return (state === "FOLLOWING" || state === "OBSERVING") && isFirstAttempt && !isServerGone(sid, facts);
 }
 

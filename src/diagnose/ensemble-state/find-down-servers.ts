@@ -20,14 +20,14 @@ export interface ServerAbsence {
 }
 
 /** A server that keeps logging for this many ms while it is unreachable is not down. The network is at fault. */
-const unreachedMs = 10_000;
+const minRunningUnreachableMs = 10_000;
 
 /**
  * Returns whether a server stayed LOOKING long after its peers first failed to reach it. If so, the server was running
  * all along.
  */
 export function wasLookingWhileUnreachable({ looking, exit, until }: ServerLog, { first }: Occurrence): boolean {
-  return looking !== undefined && !exit && until - (first.ms ?? until) >= unreachedMs;
+  return looking !== undefined && !exit && until - (first.ms ?? until) >= minRunningUnreachableMs;
 }
 
 /**
@@ -54,31 +54,32 @@ export function findServerAbsence(
   const broken = last?.hasInfoLines ? others.flatMap(({ broken: lost }) => lost.get(sid) ?? []) : [];
   // The last time at which the server was known to be running. Earlier failed connections are ignored.
   const upMs = Math.max(last?.leaderFoundMs ?? lastMs, lastMs - slackMs);
-  const isOver = (one: Occurrence) => (one.last.ms ?? 0) < upMs;
+  const isBeforeLastAlive = (one: Occurrence) => (one.last.ms ?? 0) < upMs;
   // Also use the leader's messages about disconnected followers. There may be no other evidence if the follower has no
   // log, or after a reconfiguration.
   const departed = others.flatMap(({ roles, hasInfoLines }) =>
     (last?.hasInfoLines ?? hasInfoLines) ? (roles.departed.get(sid) ?? []) : [],
   );
-  const lost = broken.length === 0 || broken.some(isOver) ? departed : broken;
+  const lost = broken.length === 0 || broken.some(isBeforeLastAlive) ? departed : broken;
   const seen = refused.length > 0 ? refused : lost;
-  if (seen.length === 0 || seen.some(isOver)) return undefined;
+  if (seen.length === 0 || seen.some(isBeforeLastAlive)) return undefined;
   if (last && refused.some((one) => wasLookingWhileUnreachable(last, one))) return undefined;
   const sinceMs = Math.max(lastMs, heard?.last ?? lastMs);
   const fromMs = Number.isFinite(sinceMs) ? sinceMs : (seen[0]?.first.ms ?? endMs);
   // Do not report a server that has only just disappeared, or that has voted again since.
   if (endMs - fromMs < minSurvivalMs || seen.every((one) => (one.last.ms ?? 0) < (heard?.last ?? 0))) return undefined;
   const inOrder = seen.sort((a, b) => (a.first.ms ?? 0) - (b.first.ms ?? 0));
-  const missed = latestOf(inOrder);
+  const lastFailureLine = latestOf(inOrder);
   // At log level WARN, a server's return is not logged. If the connection errors stop well before the logs end, the
   // server may be running again.
-  const mayBeBack = !others.some(({ hasInfoLines }) => hasInfoLines) && endMs - (missed?.ms ?? 0) >= minSurvivalMs;
+  const mayBeBack =
+    !others.some(({ hasInfoLines }) => hasInfoLines) && endMs - (lastFailureLine?.ms ?? 0) >= minSurvivalMs;
   const [first] = inOrder;
   // The outage starts at the first failed connection. If the server was still logging after that, use the last failed
   // connection.
-  const missedFrom = first && (first.first.ms ?? 0) < lastMs ? first.last : first?.first;
-  const since = last || heard || mayBeBack ? missedFrom : undefined;
-  return { since, until: mayBeBack ? missed : undefined, seen: inOrder };
+  const outageStart = first && (first.first.ms ?? 0) < lastMs ? first.last : first?.first;
+  const since = last || heard || mayBeBack ? outageStart : undefined;
+  return { since, until: mayBeBack ? lastFailureLine : undefined, seen: inOrder };
 }
 
 function latestOf(seen: readonly Occurrence[]): Evidence | undefined {

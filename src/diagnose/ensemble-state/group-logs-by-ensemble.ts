@@ -28,7 +28,7 @@ export function groupLogsByEnsemble(logs: readonly ServerLog[]): string[][] | un
     );
     if (clashes.some(([[one, other]]) => nameOf(one) === nameOf(other))) return [];
     const sets = groupBy(logs, nameOf);
-    return clashes.length > 0 || haveOtherMembers(sets) ? [sets] : [];
+    return clashes.length > 0 || includesDifferentEnsembles(sets) ? [sets] : [];
   });
   // If the files can be grouped in several ways, choose the one with the fewest ensembles.
   const [fewest] = splits.sort((a, b) => a.length - b.length);
@@ -122,7 +122,7 @@ function summarize(logs: readonly ServerLog[]): Summary {
 }
 
 /** Returns whether any two groups of logs have a server id in common, but different members or addresses. */
-function haveOtherMembers(sets: readonly (readonly ServerLog[])[]): boolean {
+function includesDifferentEnsembles(sets: readonly (readonly ServerLog[])[]): boolean {
   if (sets.length < 2) return false;
   // Merge groups that have the same servers, such as the logs of different days. This leaves fewer pairs to compare.
   const alike = groupBy(sets.map(summarize), ({ sids, hosts, members }) => JSON.stringify([sids, [...hosts], members]));

@@ -62,14 +62,14 @@ export function mergeHostAliases(
     .map((way) => groupByServer(withRole.filter((one) => namingStyleOf(one) === way)))
     .filter(({ length }) => length > 0);
   const lines = configs.flatMap(({ servers }) => [...servers.values()]);
-  const listed = ({ host }: StatusResponse) =>
+  const listedSidOf = ({ host }: StatusResponse) =>
     lines.find(({ endpoints }) => endpoints.some((one) => one.host === host))?.id;
   /**
    * Returns true if two status responses come from the same host, and false if they do not. Returns undefined if that
    * is unknown.
    */
   const isSame = (one: StatusResponse, other: StatusResponse): boolean | undefined => {
-    const [id, otherId] = [listed(one), listed(other)];
+    const [id, otherId] = [listedSidOf(one), listedSidOf(other)];
     if (id !== undefined && otherId !== undefined) return id === otherId;
     const known = addresses.filter(({ name }) => normalizeHost(name) === normalizeHost(one.host));
     return known.length === 0 || other.host === ""
@@ -78,27 +78,27 @@ export function mergeHostAliases(
   };
   /** Maps each duplicate status response to the response that is kept for its server. */
   const aliases = new Map<StatusResponse, StatusResponse>();
-  for (const [first, ...again] of own) if (first.host !== "") for (const one of again) aliases.set(one, first);
+  for (const [first, ...repeats] of own) if (first.host !== "") for (const one of repeats) aliases.set(one, first);
   for (const way of others) {
     const hasSameModes = modesOf(way) === modesOf(own);
-    const free = new Set(own.map(([first]) => first));
+    const unmatched = new Set(own.map(([first]) => first));
     for (const server of way) {
       const [answer] = server;
-      const twin = [...free].find((one) => {
+      const twin = [...unmatched].find((one) => {
         if (one.mode !== answer.mode || !isSameEpoch(one, answer)) return false;
         // Without proof, guess. There is only one leader, so two "leader" responses are from one server. Also match
         // them if queries by name and by address, for example, gave the same list of modes.
         return isSame(one, answer) ?? (hasSameModes || answer.mode === "leader");
       });
       if (!twin) continue;
-      free.delete(twin);
+      unmatched.delete(twin);
       for (const one of server) aliases.set(one, twin);
     }
   }
   return answers.flatMap((answer) => {
     if (aliases.has(answer)) return [];
     const same = [...aliases].flatMap(([one, whose]) => (whose === answer ? [one] : []));
-    return same.reduce((whole, other) => mergeResponses(whole, other, listed(other)), answer);
+    return same.reduce((whole, other) => mergeResponses(whole, other, listedSidOf(other)), answer);
   });
 }
 
@@ -152,5 +152,5 @@ export function identifyNonServingLeader(
   const isNameless = answers.every(({ sid, host }) => sid === undefined && host === "");
   const isRest = isNameless && answers.filter(({ mode }) => mode === "follower").length === voters.length - 1;
   if (!isLeft && !(isRest && voters.length > 1)) return answers;
-  return answers.map((one) => (one === notServing ? { ...one, mode: "leader", isMute: true } : one));
+  return answers.map((one) => (one === notServing ? { ...one, mode: "leader", isNonServingLeader: true } : one));
 }

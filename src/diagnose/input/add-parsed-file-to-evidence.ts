@@ -15,10 +15,10 @@ export function addInput(collector: Collector, file: string, input: Input): void
       given.addConfig(file, input.text);
       break;
     case "embedded-myid":
-      given.addShownMyid(file, input.embedded);
+      given.addEmbeddedMyid(file, input.embedded);
       break;
     case "embedded-config":
-      given.addShownConfig(file, input.embedded);
+      given.addEmbeddedConfig(file, input.embedded);
       break;
     case "data-file":
       given.addDataFile(input.dataFile);
@@ -27,10 +27,10 @@ export function addInput(collector: Collector, file: string, input: Input): void
       given.addContainers({ file: input.file ?? file, text: input.text }, input.servers, input.origin, input.override);
       break;
     case "kubernetes":
-      given.addObjects(file, input.text, input.workloads);
+      given.addKubernetesWorkloads(file, input.text, input.workloads);
       break;
     case "status":
-      collector.addAnswers(input.document);
+      collector.addStatusResponses(input.document);
       break;
     case "observations":
       collector.addObservations(input.observations);

@@ -21,7 +21,7 @@ interface ClassifiedFiles {
   readonly inputFiles: { readonly file: string; readonly inputs: readonly Input[] }[];
   readonly pods: Set<string>;
   /** The log files that also contain other content, such as a configuration. */
-  readonly withInputs: Set<string>;
+  readonly logsWithEmbeddedInputs: Set<string>;
   /** Errors for files that cannot be read. */
   readonly faults: LocatedError[];
   /** Errors for snapshots and transaction logs, which users may mistake for server logs. */
@@ -47,7 +47,7 @@ export async function classifyFiles(
     sources: [],
     inputFiles: [],
     pods: new Set(),
-    withInputs: new Set(),
+    logsWithEmbeddedInputs: new Set(),
     faults: [],
     dataFileErrors: [],
     unusable: [],
@@ -72,13 +72,13 @@ export async function classifyFiles(
     const embedded = await findEmbeddedInputs(file, head.head);
     if (embedded.length > 0) {
       result.inputFiles.push({ file, inputs: embedded });
-      result.withInputs.add(file);
+      result.logsWithEmbeddedInputs.add(file);
     } else if (guessed.has(file) && !areAllGuessed && !hasServerLines(head.head)) {
       await head.close();
       continue;
     }
     const tail = new TailBuffer();
-    result.sources.push({ source: { file, chunks: tail.watch(head.rest) }, tail });
+    result.sources.push({ source: { file, chunks: tail.watch(head.allBytes) }, tail });
   }
   return result;
 }
@@ -122,10 +122,10 @@ export async function unrelatedFileErrorCode(
 ): Promise<ErrorCode> {
   // `text` is also empty if the file ends with a very long line, so check `isWhole` too.
   if (text === "" && isWhole) return ["emptyFile"];
-  const printed = detectDataDump(text);
-  if (printed) return ["isData", printed];
-  const ofKeeper = detectKeeperConfig(text);
-  if (ofKeeper) return ofKeeper;
+  const dataDump = detectDataDump(text);
+  if (dataDump) return ["isData", dataDump];
+  const keeperError = detectKeeperConfig(text);
+  if (keeperError) return keeperError;
   if (!isWhole) return ["notLog"];
   return readScenario(text, file).then(
     () => ["isDescription"],

@@ -38,15 +38,15 @@ export class ConfigStore {
    * Adds a configuration that was found inside a longer text. It is named `FILE:LINE`, because the text may contain
    * several.
    */
-  addShownConfig(file: string, { text, line, shown }: EmbeddedFile): void {
+  addEmbeddedConfig(file: string, { text, line, shown }: EmbeddedFile): void {
     const { host = "" } = shown ?? {};
     const label = `${file}:${line}${host === "" ? "" : ` (${host})`}`;
     this.configs.push({ ...readConfigFile(file, text), file: label, shown });
   }
 
   /** Drops the configurations that belong to other ensembles. */
-  dropOtherEnsembles(among: EnsembleRecords): void {
-    this.configs.splice(0, this.configs.length, ...selectEnsembleConfigs(this.configs, among));
+  dropOtherEnsembles(records: EnsembleRecords): void {
+    this.configs.splice(0, this.configs.length, ...selectEnsembleConfigs(this.configs, records));
   }
 
   addMyid(file: string, text: string): void {
@@ -56,7 +56,7 @@ export class ConfigStore {
   /**
    * Adds a myid file that was printed in a terminal. It is named `FILE (HOST)`, or `FILE:LINE` if the host is unknown.
    */
-  addShownMyid(file: string, { text, line, host = "" }: EmbeddedFile): void {
+  addEmbeddedMyid(file: string, { text, line, host = "" }: EmbeddedFile): void {
     const label = host === "" ? `${file}:${line}` : `${file} (${host})`;
     this.myids.push({ ...readMyidFile(label, text), host, evidence: { file, line, at: null, ms: null, text } });
   }
@@ -85,7 +85,7 @@ export class ConfigStore {
   }
 
   /** Adds Kubernetes objects. The settings of a StatefulSet count as a configuration. */
-  addObjects(file: string, text: string, objects: KubernetesWorkloads): void {
+  addKubernetesWorkloads(file: string, text: string, objects: KubernetesWorkloads): void {
     this.objects.push({ ...objects, file, lines: splitLines(text) });
     if (this.configs.some(({ origin, file: other }) => (origin ?? other) === file)) return;
     for (const { name, settings } of objects.sets.filter((set) => set.settings.length > 0)) {

@@ -52,7 +52,7 @@ export class Collector {
    * Maps each file's id to its log's id. All files of a rotated log share one log id, which is the id of the first
    * file.
    */
-  readonly #streams = new Map<number, number>();
+  readonly #logIdByFileId = new Map<number, number>();
   /** The summary of each server log, by log id. */
   readonly #logs = new Map<number, ServerLog>();
   /** For each sid, the log that has the server's most recent record. */
@@ -63,9 +63,9 @@ export class Collector {
   readonly #clocks = new Map<number, MonotonicClock>();
   readonly #files = new Set<string>();
   readonly #tallies = new FailureCounts();
-  readonly #data = new Map<number, ZxidTracker>();
+  readonly #zxidTrackers = new Map<number, ZxidTracker>();
   readonly #loggedMembers = new Map<number, Member>();
-  readonly #lists = new MemberTracker();
+  readonly #memberTracker = new MemberTracker();
   /** The input other than logs: configurations, myid files and data files. */
   readonly given = new ConfigStore();
   readonly #answers: StatusResponse[] = [];
@@ -85,7 +85,7 @@ export class Collector {
   /** The last lines of the logs that have election messages. */
   readonly #tails: { readonly file: string; readonly tail: TailBuffer; readonly sid: undefined }[] = [];
   /** The server ids found in `[myid:N]` line prefixes. */
-  readonly #writers = new Set<number>();
+  readonly #sidsInPrefixes = new Set<number>();
   #endMs = Number.NEGATIVE_INFINITY;
   #isExcerpt = false;
 
@@ -96,7 +96,7 @@ export class Collector {
    */
   add(read: LogRecord, overlapsOtherLog = false): void {
     this.#byLastFile = undefined;
-    const stream = this.#streams.get(read.stream) ?? this.#streamOf(read, overlapsOtherLog);
+    const stream = this.#logIdByFileId.get(read.stream) ?? this.#assignLogId(read, overlapsOtherLog);
     // This restart was not logged, only inferred from votes. Use it only to track when the server was down.
     if (read.entry.kind === "start" && read.entry.isInferred) {
       this.#logs.get(stream)?.uptime.add(read);
@@ -113,9 +113,9 @@ export class Collector {
     this.#processTrackers.get(stream)?.add(record);
     log.add(record);
     this.#tallies.add(record, log.last);
-    this.#data.get(sid)?.add(record, log.last);
+    this.#zxidTrackers.get(sid)?.add(record, log.last);
     this.#endMs = Math.max(this.#endMs, record.ms);
-    this.#lists.add(record, log.state);
+    this.#memberTracker.add(record, log.state);
     const { entry } = record;
     if (entry.kind !== "member") return;
     const role = parseServerAddress(entry.value)?.role;
@@ -125,12 +125,12 @@ export class Collector {
   /**
    * Returns the id of the log that a new file belongs to. The file either continues a rotated log or starts a new log.
    */
-  #streamOf(first: LogRecord, overlapsOtherLog: boolean): number {
+  #assignLogId(first: LogRecord, overlapsOtherLog: boolean): number {
     const before =
       overlapsOtherLog || beginsProcess(first)
         ? undefined
         : [...this.#logs.values()].findLast((log) => continuesLog(log, first));
-    this.#streams.set(first.stream, before?.stream ?? first.stream);
+    this.#logIdByFileId.set(first.stream, before?.stream ?? first.stream);
     return before?.stream ?? first.stream;
   }
 
@@ -139,7 +139,7 @@ export class Collector {
     const log = new ServerLog(record, this.#latest.get(sid));
     this.#logs.set(stream, log);
     this.#processTrackers.set(stream, new ProcessTracker(record));
-    if (!this.#data.has(sid)) this.#data.set(sid, new ZxidTracker());
+    if (!this.#zxidTrackers.has(sid)) this.#zxidTrackers.set(sid, new ZxidTracker());
     return log;
   }
 
@@ -150,8 +150,8 @@ export class Collector {
   #correctedTimeMs(stream: number, { ms, entry }: LogRecord): number {
     const before = this.#clocks.get(stream);
     const isElectionOngoing = entry.kind === "unreachable" || entry.kind === "timeout";
-    const isBack = before !== undefined && ms + before.setBackMs < before.last - graceMs;
-    const clock = before && (isElectionOngoing || !isBack) ? before : new MonotonicClock(graceMs);
+    const hasJumpedBack = before !== undefined && ms + before.setBackMs < before.last - graceMs;
+    const clock = before && (isElectionOngoing || !hasJumpedBack) ? before : new MonotonicClock(graceMs);
     if (clock !== before) this.#clocks.set(stream, clock);
     clock.last = clock.next(ms);
     return ms + clock.setBackMs;
@@ -161,19 +161,19 @@ export class Collector {
     this.#clients.push(log);
   }
 
-  addAnswers(document: Document): void {
+  addStatusResponses(document: Document): void {
     this.#answers.push(...readStatusResponses(document));
   }
 
   /** Adds information that does not come from log lines, such as the output of `ps` or `kubectl`. */
-  addObservations(besides: Observations): void {
-    this.#observations.push(besides);
-    for (const { evidence } of [...besides.neighbours, ...besides.lostSettings])
+  addObservations(observations: Observations): void {
+    this.#observations.push(observations);
+    for (const { evidence } of [...observations.neighbours, ...observations.lostSettings])
       this.#foreignLines.add(`${evidence.file}:${evidence.line}`);
   }
 
   /** Records that a file's server id was only guessed from a name, such as `zk2.log`. */
-  assume(assumed: Assumed): void {
+  addGuessedSid(assumed: Assumed): void {
     this.#assumed.push(assumed);
   }
 
@@ -181,7 +181,7 @@ export class Collector {
     this.#isExcerpt = true;
   }
 
-  addQuiet(file: string, tail: TailBuffer): void {
+  addLogWithoutElections(file: string, tail: TailBuffer): void {
     const [sid, ...others] = sidsInLinePrefixes(tail);
     this.#isFromWindows ||= tail.text.includes("\r\n");
     this.#logsWithoutElections.push({ file, tail, sid: others.length === 0 ? sid : undefined });
@@ -191,21 +191,21 @@ export class Collector {
   /**
    * Adds the last lines of a log. Call this after all records of the log have been added.
    *
-   * @param isCut whether the end of the log is missing, because its archive is damaged
+   * @param isEndMissing whether the end of the log is missing, because its archive is damaged
    */
-  async addTail(file: string, tail: TailBuffer, zone: Zone, isCut: boolean): Promise<void> {
+  async addTail(file: string, tail: TailBuffer, zone: Zone, isEndMissing: boolean): Promise<void> {
     this.#byLastFile ??= new Map(
       groupBy([...this.#logs.values()], ({ last }) => last.file).map((logs) => [logs[0].last.file, logs]),
     );
     const logs = this.#byLastFile.get(file) ?? [];
     this.#tails.push({ file, tail, sid: undefined });
-    for (const sid of sidsInLinePrefixes(tail)) this.#writers.add(sid);
+    for (const sid of sidsInLinePrefixes(tail)) this.#sidsInPrefixes.add(sid);
     this.#expired.push(...readExpiredSessions(file, tail));
     this.#isFromWindows ||= tail.text.includes("\r\n");
     if (logs.length === 0) return;
     for (const { log, signs } of await summarizeTail(file, tail, zone, logs)) {
       log.addTailSummary(signs);
-      log.isEndMissing = isCut;
+      log.isEndMissing = isEndMissing;
       this.#endMs = Math.max(this.#endMs, signs.ms);
     }
   }
@@ -219,7 +219,7 @@ export class Collector {
    */
   diagnose(
     elections: readonly ElectionSummary[],
-    isWanted: (finding: Finding, lasts: () => boolean) => boolean = () => true,
+    isWanted: (finding: Finding, isOngoing: () => boolean) => boolean = () => true,
   ): Diagnosis {
     for (const lives of this.#processTrackers.values()) lives.finish();
     const copies = findDuplicateLogs([...this.#logs.values()]);
@@ -228,21 +228,21 @@ export class Collector {
     // If every log looks like grep output, assume that lines are missing from all of them.
     if (logs.every(({ isGrepOutput }) => isGrepOutput)) for (const log of logs) log.markAsFiltered();
     const ensembles = groupLogsByEnsemble(logs);
-    const repeated = new Set(copies.map(({ copy }) => copy.stream));
+    const duplicateStreams = new Set(copies.map(({ copy }) => copy.stream));
     const misnamed = this.#findWronglyGuessedSids(logs);
-    const besides = mergeObservations(this.#observations);
-    const { machines } = besides;
-    const answers = assignResponsesToServers([...this.#answers, ...besides.processes], this.given.configs, logs);
+    const observations = mergeObservations(this.#observations);
+    const { machines } = observations;
+    const answers = assignResponsesToServers([...this.#answers, ...observations.processes], this.given.configs, logs);
     const facts: Facts = {
       logs,
-      lives: [...this.#processTrackers.values()].filter(({ stream }) => !repeated.has(stream)),
-      tallies: this.#tallies.without(repeated),
-      data: this.#data,
+      lives: [...this.#processTrackers.values()].filter(({ stream }) => !duplicateStreams.has(stream)),
+      tallies: this.#tallies.without(duplicateStreams),
+      data: this.#zxidTrackers,
       copies,
       misnamed,
       assumed: this.#assumed,
       members: this.#members(),
-      lists: this.#lists,
+      lists: this.#memberTracker,
       configs: selectActiveConfigs(this.given.configs),
       formerMembers: this.given.formerMembers,
       myids: this.given.myids,
@@ -252,7 +252,7 @@ export class Collector {
       dataFiles: this.given.dataFiles,
       clients: this.#clients,
       expired: this.#expired,
-      ...besides,
+      ...observations,
       isFromWindows: this.#isFromWindows,
       machines,
       answers: identifyNonServingLeader(
@@ -279,19 +279,19 @@ export class Collector {
     const fileOf = ({ evidence }: { readonly evidence: Evidence }) => evidence.file;
     const filesWithEvidence = new Set([
       ...[
-        ...besides.kills,
-        ...besides.supervised,
-        ...besides.processes,
-        ...besides.failedStarts,
-        ...besides.refusedCommands,
+        ...observations.kills,
+        ...observations.supervised,
+        ...observations.processes,
+        ...observations.failedStarts,
+        ...observations.refusedCommands,
       ].map(fileOf),
       ...sourceFilesOf(facts.machines),
     ]);
     const variables = envVariablesBySetting(facts);
     // A file with only IP addresses or startup exceptions says little. Count it in the report's summary only if there
     // is no other input.
-    const starts = besides.thrown.filter(({ from }) => from === "start");
-    const addressOnlyFiles = new Set([...besides.ownNames, ...facts.machines.addresses, ...starts].map(fileOf));
+    const starts = observations.thrown.filter(({ from }) => from === "start");
+    const addressOnlyFiles = new Set([...observations.ownNames, ...facts.machines.addresses, ...starts].map(fileOf));
     return {
       verdict: ensembles
         ? { kind: "undecided", doubt: { why: "mixed", groups: ensembles } }
@@ -331,7 +331,7 @@ export class Collector {
   /** The ids of the servers that wrote log lines, but no election messages. */
   get #sidsWithoutElections(): number[] {
     const known = new Set(sidsOf([...this.#logs.values()]));
-    const all = [...this.#logsWithoutElections.flatMap(({ sid }) => sid ?? []), ...this.#writers];
+    const all = [...this.#logsWithoutElections.flatMap(({ sid }) => sid ?? []), ...this.#sidsInPrefixes];
     return [...new Set(all)].filter((sid) => !known.has(sid));
   }
 
@@ -364,7 +364,7 @@ export class Collector {
     const isWeighted = this.#tallies.of("hierarchical").length > 0;
     const known = {
       echoed: this.#loggedMembers,
-      lists: this.#lists,
+      lists: this.#memberTracker,
       logs,
       quiet: this.#sidsWithoutElections,
       isWeighted,

@@ -6,8 +6,8 @@ export interface FileHead {
   /** The beginning of the file, decoded. */
   readonly head: string;
   /** All bytes of the file, including the beginning that `head` already contains. */
-  readonly rest: AsyncIterable<Uint8Array>;
-  /** Closes the file if the caller does not read `rest` to its end. */
+  readonly allBytes: AsyncIterable<Uint8Array>;
+  /** Closes the file if the caller does not read `allBytes` to its end. */
   readonly close: () => Promise<unknown>;
 }
 
@@ -27,10 +27,14 @@ export async function readFileHead(chunks: AsyncIterable<Uint8Array>): Promise<F
   }
   const [begin] = first;
   const close = async () => iterator.return?.();
-  if (!begin) return { head: "", rest: concatChunks([], iterator), close };
+  if (!begin) return { head: "", allBytes: concatChunks([], iterator), close };
   const decoder = decoderOf(begin);
   const head = first.map((piece) => decoder.decode(piece, { stream: true })).join("");
-  return { head: shortenLongRuns(firstLines(head.slice(0, maxConfig))), rest: concatChunks(first, iterator), close };
+  return {
+    head: shortenLongRuns(firstLines(head.slice(0, maxConfigLength))),
+    allBytes: concatChunks(first, iterator),
+    close,
+  };
 }
 
 /**
@@ -54,7 +58,7 @@ async function* concatChunks(
 }
 
 /** Maximum length of a configuration, in characters. Reading stops after this. */
-export const maxConfig = 1 << 20;
+export const maxConfigLength = 1 << 20;
 
 /**
  * Returns a decoder for a file's encoding. The decoder keeps a byte order mark, because ZooKeeper does not skip it
@@ -70,7 +74,7 @@ export async function decodeAllText(chunks: AsyncIterable<Uint8Array>): Promise<
   for await (const chunk of chunks) {
     decoder ??= decoderOf(chunk);
     text += decoder.decode(chunk, { stream: true });
-    if (text.length > maxConfig) break;
+    if (text.length > maxConfigLength) break;
   }
   return shortenLongRuns(text);
 }

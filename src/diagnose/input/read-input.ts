@@ -68,11 +68,11 @@ const confluentChartValues = /^cp-zookeeper *:\s*(?:#.*)?\n(?: .*\n|\s*\n)*? +se
  */
 export async function readInputs(
   file: string,
-  { head, rest }: FileHead,
+  { head, allBytes }: FileHead,
   readSibling: SiblingFileReader,
 ): Promise<Input[] | undefined> {
-  if (isMyidFile(file)) return [{ kind: "myid", text: await decodeAllText(rest) }];
-  if (isEpochFile(file)) return [{ kind: "epoch", text: await decodeAllText(rest) }];
+  if (isMyidFile(file)) return [{ kind: "myid", text: await decodeAllText(allBytes) }];
+  if (isEpochFile(file)) return [{ kind: "epoch", text: await decodeAllText(allBytes) }];
   const dataFile = head === "" ? parseDataFileName(file, true) : undefined;
   if (dataFile) return [{ kind: "data-file", dataFile }];
   if (isPlainManifest(head) && !looksLikeConfig(head) && !looksPasted(head)) {
@@ -86,13 +86,13 @@ export async function readInputs(
   if (hasSurroundingText(head) || (!/\.(?:cfg|conf|properties)$/.test(file) && hasMultipleConfigs(head)))
     return undefined;
   // Read status output as a terminal session, which may also show configurations and other commands.
-  if (looksLikeStatusOutput(head)) return findEmbeddedInputs(file, await decodeAllText(rest));
+  if (looksLikeStatusOutput(head)) return findEmbeddedInputs(file, await decodeAllText(allBytes));
   const merged = await readComposeWithOverride(file, readSibling);
   if (merged) return [merged];
   if (looksLikeCompose(head) && (await readCompose(head)).length > 0)
-    return [await readComposeFile({ file, text: await decodeAllText(rest) }, undefined, readSibling)];
+    return [await readComposeFile({ file, text: await decodeAllText(allBytes) }, undefined, readSibling)];
   if (looksLikeConfig(head) || confluentChartValues.test(head) || (head.trim() === "" && isConfigName(file))) {
-    const text = await decodeAllText(rest);
+    const text = await decodeAllText(allBytes);
     const placeholder = findUnrenderedPlaceholder(text);
     if (placeholder) return [{ kind: "template", placeholder }];
     return [{ kind: "config", text }, ...(await readKubernetesInputs(text))];

@@ -16,7 +16,7 @@ const rotationWord = /^(?:log|out|part|old|bak|copy|day|run|restart)?$/i;
  * Returns whether the names of two logs of server `sid` suggest different ensembles. Example: "prod1-zk1" and
  * "prod2-zk1" do, but "zk1-part1" and "zk1-part2" do not.
  */
-export function differInEnsemble(one: string, other: string, sid: number): boolean {
+export function namesSuggestDifferentEnsembles(one: string, other: string, sid: number): boolean {
   const [here, there] = [one, other].map((file) => splitFileName(file.replace(date, ""))) as [string[], string[]];
   return here.some((part, at) => {
     const counterpart = there[at];
@@ -51,7 +51,7 @@ export function groupsToArguments(groups: readonly (readonly string[])[]): strin
     const [first = ""] = files;
     const common = first.slice(
       0,
-      longestLength(files, (file, length) => file.startsWith(first.slice(0, length))),
+      commonLength(files, (file, length) => file.startsWith(first.slice(0, length))),
     );
     const folder = common.slice(0, Math.max(0, common.lastIndexOf("/")));
     if (folder !== "" && others.every((file) => !file.startsWith(`${folder}/`))) return [folder];
@@ -71,9 +71,9 @@ function patternOf([first = [], ...others]: readonly (readonly string[])[]): str
   return first.map((part, at) => {
     const all = [part, ...others.map((other) => other[at] ?? "")];
     if (all.every((one) => one === part)) return part;
-    const begin = longestLength(all, (one, length) => one.startsWith(part.slice(0, length)));
+    const begin = commonLength(all, (one, length) => one.startsWith(part.slice(0, length)));
     const rest = all.map((one) => one.slice(begin));
-    const end = longestLength(rest, (one, length) => one.endsWith(part.slice(-length)));
+    const end = commonLength(rest, (one, length) => one.endsWith(part.slice(-length)));
     return `${part.slice(0, begin)}*${part.slice(part.length - end)}`;
   });
 }
@@ -91,12 +91,12 @@ function matchesPattern(file: string, pattern: readonly string[]): boolean {
 }
 
 /**
- * Returns the length of the common prefix or suffix of `texts`. The callback `holds` tests whether one text matches up
+ * Returns the length of the common prefix or suffix of `texts`. The callback `matchesUpTo` tests whether one text matches up
  * to a given length.
  */
-function longestLength(texts: readonly string[], holds: (text: string, length: number) => boolean): number {
+function commonLength(texts: readonly string[], matchesUpTo: (text: string, length: number) => boolean): number {
   const shortest = Math.min(...texts.map((text) => text.length));
   let length = 0;
-  while (length < shortest && texts.every((text) => holds(text, length + 1))) length++;
+  while (length < shortest && texts.every((text) => matchesUpTo(text, length + 1))) length++;
   return length;
 }

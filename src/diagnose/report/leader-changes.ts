@@ -30,10 +30,10 @@ export function findLeaderChanges(
     isVoterLogMissing ||=
       sidsWithLog.size > 0 && outcome.kind === "elected" && outcome.supporters.some((sid) => !sidsWithLog.has(sid));
     const { leader } = outcome;
-    const isKnown = sidsWithLog.size === 0 || sidsWithLog.has(leader);
-    if (!established && isKnown) continue;
+    const hasLeaderLog = sidsWithLog.size === 0 || sidsWithLog.has(leader);
+    if (!established && hasLeaderLog) continue;
     // If the new leader's log is missing, report a change only if another server is known to have led before.
-    if (isLoss && (isKnown || (before !== null && before !== leader))) {
+    if (isLoss && (hasLeaderLog || (before !== null && before !== leader))) {
       const outageMs = isVoterLogMissing ? undefined : withoutServiceMs;
       const recoveryMs = established ? (outageMs ?? established.ms - outageStart.ms) : null;
       changes.push({ election: number, at: outageStart.at, leader, before, recoveryMs });

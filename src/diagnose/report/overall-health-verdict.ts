@@ -15,13 +15,13 @@ import type { Finding } from "../model/finding.ts";
  * Decides whether the ensemble is healthy. That needs two things: no problem was found, and the input shows a leader
  * with a quorum. If the input has only configurations, no leader is needed.
  *
- * @param quiet the server logs that have no election messages
+ * @param logsWithoutElections the server logs that have no election messages
  */
 export function decideVerdict(
   facts: Facts,
   findings: readonly Finding[],
   service: Leadership,
-  quiet: readonly TailBuffer[],
+  logsWithoutElections: readonly TailBuffer[],
 ): Verdict {
   if (findings.some(({ severity }) => severity !== "note")) return { kind: "problems" };
   const { logs, answers, tallies } = facts;
@@ -29,24 +29,24 @@ export function decideVerdict(
   const hasClientProblem = facts.clients.some(({ trouble }) => trouble !== "none");
   if (logs.length === 0 && (hasClientProblem || (facts.clients.length > 0 && answers.length === 0)))
     return { kind: "undecided", doubt: { why: "client" } };
-  const hasNoServerOutput = logs.length + answers.length + quiet.length + facts.lives.length === 0;
+  const hasNoServerOutput = logs.length + answers.length + logsWithoutElections.length + facts.lives.length === 0;
   const [supervised] = facts.supervised;
   if (hasNoServerOutput && supervised) {
     const serves = facts.supervised.some(({ event }) => event === "serves");
     return { kind: "undecided", doubt: { why: "supervisor", by: supervised.by, serves } };
   }
   const hasOnlyUnitsAndConfigs = facts.configs.length > 0 && hasOnlyServiceUnits(facts.machines);
-  const shown = hasOnlyUnitsAndConfigs ? 0 : sourceFilesOf(facts.machines).size;
-  if (hasNoServerOutput && (shown + facts.kills.length > 0 || hasNoServerEvidence(facts)))
+  const hostOutputCount = hasOnlyUnitsAndConfigs ? 0 : sourceFilesOf(facts.machines).size;
+  if (hasNoServerOutput && (hostOutputCount + facts.kills.length > 0 || hasNoServerEvidence(facts)))
     return { kind: "undecided", doubt: { why: "machines", leader: findLeaderByOpenPort(facts) } };
   const hasData =
     facts.epochs.length + facts.dataFiles.length > 0 || (facts.configs.length === 0 && facts.myids.length > 0);
   if (hasNoServerOutput && hasData) return { kind: "undecided", doubt: { why: "data" } };
-  const isConfigured = hasNoServerOutput;
+  const hasOnlyConfigs = hasNoServerOutput;
   const isStandalone = tallies.of("stand-alone").length > 0 || answers.some(({ mode }) => mode === "standalone");
   if (findings.some(({ kind }) => kind === "other-times")) return { kind: "undecided", doubt: { why: "times" } };
-  const isAnswered = logs.length > 0 && currentResponses(facts).length > 0;
-  if (!isAnswered && facts.isExcerpt) return { kind: "undecided", doubt: { why: "excerpt" } };
+  const hasCurrentResponses = logs.length > 0 && currentResponses(facts).length > 0;
+  if (!hasCurrentResponses && facts.isExcerpt) return { kind: "undecided", doubt: { why: "excerpt" } };
   if (logs.length > 0 && logs.every(({ isStarting }) => isStarting))
     return { kind: "undecided", doubt: { why: "starting" } };
   // A server that is still LOOKING makes the verdict inconclusive, unless it is known to be down.
@@ -55,16 +55,16 @@ export function decideVerdict(
   const stillLooking = lastLogs(logs).filter(
     (log) => log.looking && service.missing.includes(log.sid) && !isKnownDown(log),
   );
-  if (service.isSeen && !isAnswered && stillLooking.length > 0)
+  if (service.isSeen && !hasCurrentResponses && stillLooking.length > 0)
     return { kind: "undecided", doubt: { why: "joining", sids: sidsOf(stillLooking) } };
   const awaited = findServersNotYetStarted(lastLogs(logs), service);
-  if (service.isSeen && !isAnswered && awaited.length > 0)
+  if (service.isSeen && !hasCurrentResponses && awaited.length > 0)
     return { kind: "undecided", doubt: { why: "awaited", sids: awaited } };
   // A server answers "leader" only while it has a quorum, so that response shows a healthy ensemble.
-  const hasLeaderResponse = (logs.length === 0 || isAnswered) && answers.some(({ mode }) => mode === "leader");
-  if (service.isSeen || hasLeaderResponse || isConfigured || isStandalone) return { kind: "healthy" };
-  if (quiet.length + facts.lives.length > 0 && logs.length === 0)
-    return { kind: "undecided", doubt: quietDoubt(quiet) };
+  const hasLeaderResponse = (logs.length === 0 || hasCurrentResponses) && answers.some(({ mode }) => mode === "leader");
+  if (service.isSeen || hasLeaderResponse || hasOnlyConfigs || isStandalone) return { kind: "healthy" };
+  if (logsWithoutElections.length + facts.lives.length > 0 && logs.length === 0)
+    return { kind: "undecided", doubt: doubtWithoutElections(logsWithoutElections) };
   return { kind: "undecided", doubt: doubtOf(facts, service) };
 }
 
@@ -88,7 +88,7 @@ const noLoggerWarning = /No appenders could be found for logger|SLF4J: (?:Failed
 /** Matches the message that a client logs when it gets a session. */
 const sessionEstablished = /Session establishment complete on server /;
 
-function quietDoubt(quiet: readonly TailBuffer[]): Doubt {
+function doubtWithoutElections(quiet: readonly TailBuffer[]): Doubt {
   if (quiet.some(({ text }) => noLoggerWarning.test(text))) return { why: "no-log" };
   if (quiet.some(({ text }) => sessionEstablished.test(text))) return { why: "served" };
   if (quiet.length > 0 && quiet.every(({ text }) => startupOutput.test(text))) return { why: "starting" };
@@ -112,12 +112,12 @@ function doubtOf({ logs }: Facts, { leader, following }: Leadership): Doubt {
   );
   const [first] = shortLogs;
   if (first && shortLogs.length === current.length) {
-    const isAlike = shortLogs.every(({ length }) => length === first.length);
-    return { why: "few-lines", lines: isAlike ? (first.length ?? null) : null };
+    const haveSameLength = shortLogs.every(({ length }) => length === first.length);
+    return { why: "few-lines", lines: haveSameLength ? (first.length ?? null) : null };
   }
-  const isNew = ({ state, roles, logsState }: ServerLog) =>
+  const isStillSynchronising = ({ state, roles, logsState }: ServerLog) =>
     logsState && (state === "LEADING" || state === "FOLLOWING") && !roles.isSynchronised;
-  if (current.some((log) => log.looking !== undefined || isNew(log))) return { why: "election" };
+  if (current.some((log) => log.looking !== undefined || isStillSynchronising(log))) return { why: "election" };
   if (current.every(({ start, state, exit }) => start && state === undefined && !exit)) return { why: "starting" };
   if (following.length > 0) {
     const [followed] = current.flatMap(({ sid, roles }) => (following.includes(sid) ? (roles.leader ?? []) : []));

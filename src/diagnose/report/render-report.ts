@@ -78,10 +78,10 @@ function summaryBlock(
 ): Block {
   if (verdict.kind === "undecided") return { kind: "line", text: words.looked(null, looked), tone: "quiet" };
   // Name the leader only if there are server logs. Do not name it if there are two leaders or a standalone server.
-  const isSeen =
+  const namesLeader =
     looked.servers.length > 0 &&
     findings.every(({ kind, past }) => kind !== "two-leaders" && (kind !== "stand-alone" || past));
-  const texts = [words.looked(problems, looked), ...(isSeen ? [words.service(service)] : [])];
+  const texts = [words.looked(problems, looked), ...(namesLeader ? [words.service(service)] : [])];
   return { kind: "line", text: texts.join(words.space), tone: problems === 0 ? "strong" : "quiet" };
 }
 
@@ -135,9 +135,9 @@ function shortenQuote(text: string): string {
   const plain = text.replace(packagePrefix, "");
   if (plain.length <= maxQuoteLength) return plain;
   const at = [...plain.matchAll(exception)].at(-1)?.index ?? 0;
-  const why = cutTo(maxExceptionLength, plain.slice(at));
-  const begin = plain.slice(0, Math.min(at, maxQuoteLength - why.length)).replace(/\s\S*$/, "");
-  return at + why.length <= maxQuoteLength ? cutTo(maxQuoteLength, plain) : `${begin} … ${why}`;
+  const exceptionText = cutTo(maxExceptionLength, plain.slice(at));
+  const begin = plain.slice(0, Math.min(at, maxQuoteLength - exceptionText.length)).replace(/\s\S*$/, "");
+  return at + exceptionText.length <= maxQuoteLength ? cutTo(maxQuoteLength, plain) : `${begin} … ${exceptionText}`;
 }
 
 function cutTo(length: number, text: string): string {
@@ -151,18 +151,21 @@ export function describeFinding(
   // The cast is needed because TypeScript cannot tell that the messages for `finding.kind` accept this finding.
   const kindMessages = findings[finding.kind] as Record<"what" | "effect" | "fix", (finding: Finding) => string>;
   const one = finding.sids.length === 0 && finding.first !== null ? withPlaceholderSid(finding) : finding;
-  const say = (text: string, isFirst = false) => (one === finding ? text : nameless(text, isFirst));
+  const replacePlaceholder = (text: string, isFirst = false) => (one === finding ? text : nameless(text, isFirst));
   if (finding.past) {
-    const what = past.what(say(kindMessages.what(one), true), "reason" in finding ? (finding.reason ?? "") : "");
+    const what = past.what(
+      replacePlaceholder(kindMessages.what(one), true),
+      "reason" in finding ? (finding.reason ?? "") : "",
+    );
     const isFixed = rules.recoversBy(finding, "restarted") || rules.recoversBy(finding, "later-status");
     return isFixed
       ? { ...past, what }
-      : { what, effect: over.effect(one.sids), fix: over.fix(say(kindMessages.fix(one))) };
+      : { what, effect: over.effect(one.sids), fix: over.fix(replacePlaceholder(kindMessages.fix(one))) };
   }
   return {
-    what: say(kindMessages.what(one), true),
-    effect: say(kindMessages.effect(one)),
-    fix: say(kindMessages.fix(one)),
+    what: replacePlaceholder(kindMessages.what(one), true),
+    effect: replacePlaceholder(kindMessages.effect(one)),
+    fix: replacePlaceholder(kindMessages.fix(one)),
   };
 }
 
@@ -171,8 +174,10 @@ export function describeFinding(
  * the placeholder.
  */
 function withPlaceholderSid(finding: Finding): Finding {
-  const nobody = { sids: [unknownSid] };
-  return finding.kind === "no-quorum" ? { ...finding, ...nobody, looking: nobody.sids } : { ...finding, ...nobody };
+  const placeholder = { sids: [unknownSid] };
+  return finding.kind === "no-quorum"
+    ? { ...finding, ...placeholder, looking: placeholder.sids }
+    : { ...finding, ...placeholder };
 }
 
 /** Formats the start and end of a period. Leaves out the date if both are on the same day. */

@@ -23,7 +23,7 @@ const writes = (count: number) => plural(count, "write");
 const them = (count: number) => pluralForm(count, "it", "them");
 
 /** A group of writes that a message mentions. `text` lists their zxids, such as "9 and 10". */
-interface Written {
+interface WriteList {
   readonly text: string;
   readonly count: number;
 }
@@ -34,7 +34,7 @@ interface Written {
  * - `nothing`: no data, so all zxids are 0.
  * - `epoch`: only the start of an epoch, with no write in it.
  */
-type Held = "writes" | "nothing" | "epoch";
+type ZxidMeaning = "writes" | "nothing" | "epoch";
 
 /** The field that decides which of two votes is better. */
 export type BetterBy = "peerEpoch" | "zxid" | "sid";
@@ -81,7 +81,7 @@ function passedOverText(sid: number, leader: number, why: PassedOverReason): str
 }
 
 /** Explains why some lost writes may already have been confirmed to clients. */
-interface Doubt {
+interface PossiblyConfirmedWrites {
   /**
    * The servers that had the lost writes: a quorum, an observer, or (`members`) a majority of the servers with any
    * data.
@@ -95,7 +95,7 @@ interface Doubt {
   readonly isOddStart: boolean;
 }
 
-function doubtText({ why, empty, isOddStart }: Doubt, count: number): string {
+function doubtText({ why, empty, isOddStart }: PossiblyConfirmedWrites, count: number): string {
   const theWrites = pluralForm(count, "the write", "the writes");
   switch (why) {
     case "observer":
@@ -107,7 +107,7 @@ function doubtText({ why, empty, isOddStart }: Doubt, count: number): string {
   }
 }
 
-const write = ({ text, count }: Written) => `write${pluralForm(count, "", "s")} ${text}`;
+const write = ({ text, count }: WriteList) => `write${pluralForm(count, "", "s")} ${text}`;
 
 const moments = {
   "epoch-accepted": ", new epoch accepted",
@@ -117,7 +117,7 @@ const moments = {
 };
 
 /** A group of servers that repeatedly choose the same leader and then give up on it. */
-interface VainChoice {
+interface FailedLeaderChoice {
   readonly sids: readonly number[];
   readonly leader: number | undefined;
   readonly reason: StateReason;
@@ -125,7 +125,7 @@ interface VainChoice {
   readonly isCutOff: boolean;
 }
 
-function vainText({ sids, leader, reason, isCutOff }: VainChoice): string {
+function failedChoiceText({ sids, leader, reason, isCutOff }: FailedLeaderChoice): string {
   const who = shortServers(sids);
   if (leader === undefined) return `${who} ${pluralForm(sids, "looks", "look")} for a leader again`;
   if (sids.includes(leader)) return `${who} ${pluralForm(sids, "is", "are")} elected, but too few servers follow`;
@@ -225,9 +225,10 @@ export const en = {
   /** A note in a sequence diagram that has too many messages to draw. */
   someMessages: (drawn: number, total: number) => `${drawn} of ${total} messages are drawn (use --full to draw all)`,
   /**
-   * Labels a round of votes, such as "round 2". If a new election starts in this round, `anewIn` is its election epoch.
+   * Labels a round of votes, such as "round 2". If a new election starts in this round, `newElectionEpoch` is its election epoch.
    */
-  round: (round: number, anewIn?: number) => `round ${round}${anewIn === undefined ? "" : `, election ${anewIn}`}`,
+  round: (round: number, newElectionEpoch?: number) =>
+    `round ${round}${newElectionEpoch === undefined ? "" : `, election ${newElectionEpoch}`}`,
   elected: (leader: number) => `S${leader} is elected`,
   withFirstRound: (label: string) => `${label}, round 1`,
   firstVotes: (sids: readonly number[]) => `${shortServers(sids)} ${pluralForm(sids, "votes", "vote")} too`,
@@ -363,7 +364,7 @@ export const en = {
     return `${changed}${to === undefined ? "" : ` to S${to}`}: ${why}${numbers === undefined ? "" : ` (${numbers})`}`;
   },
   /** One sentence that replaces the list of vote changes if they all had the same reason. */
-  always: (rule: BetterBy | "restart", held: Held) =>
+  always: (rule: BetterBy | "restart", held: ZxidMeaning) =>
     ({
       peerEpoch: "Votes always changed to a server with a higher epoch",
       zxid: "Votes always changed to a server with a higher zxid",
@@ -391,23 +392,23 @@ export const en = {
   },
   and: (texts: readonly string[]) => list(texts),
   range: (from: string, to: string) => `${from} to ${to}`,
-  sends: (leader: number, sids: readonly number[], { text, count }: Written, snapshot: boolean) =>
+  sends: (leader: number, sids: readonly number[], { text, count }: WriteList, snapshot: boolean) =>
     `S${leader} sent ${shortServers(sids)} ${snapshot ? "a snapshot with " : ""}the ${pluralForm(count, "write", "writes")} that ${pluralForm(sids, "it was", "they were")} missing (zxid ${text}).`,
   /**
-   * Summarizes what the leader sent to several followers. `most` is the largest number of writes that any of them was
+   * Summarizes what the leader sent to several followers. `maxMissingWrites` is the largest number of writes that any of them was
    * missing.
    */
-  sendsAll: (leader: number, sids: readonly number[], most: number) =>
-    `S${leader} sent ${shortServers(sids)} the writes that they were missing (at most ${most} per server).`,
+  sendsAll: (leader: number, sids: readonly number[], maxMissingWrites: number) =>
+    `S${leader} sent ${shortServers(sids)} the writes that they were missing (at most ${maxMissingWrites} per server).`,
   /**
    * Explains that servers joined a newer election. Adds that the election number, unlike the epoch, does not decide who
    * wins.
    */
-  newerElection: (sids: readonly number[], epoch: number, there: number | undefined) =>
-    `${there === undefined ? "Another server" : `S${there}`} was already in election ${epoch}, so ${shortServers(sids)} voted again in election ${epoch}. The election number (electionEpoch, or n.round in logs) does not decide who wins.`,
+  newerElection: (sids: readonly number[], epoch: number, sidInNewerElection: number | undefined) =>
+    `${sidInNewerElection === undefined ? "Another server" : `S${sidInNewerElection}`} was already in election ${epoch}, so ${shortServers(sids)} voted again in election ${epoch}. The election number (electionEpoch, or n.round in logs) does not decide who wins.`,
   /** Describes a step in which the same failed election repeats forever. */
-  repeats: (ms: number, choices: readonly VainChoice[]) =>
-    `This repeats forever, every ${duration(ms)}: ${choices.map(vainText).join("; ")}.`,
+  repeats: (ms: number, choices: readonly FailedLeaderChoice[]) =>
+    `This repeats forever, every ${duration(ms)}: ${choices.map(failedChoiceText).join("; ")}.`,
   fromSnapshot: (zxid: string, sids: readonly number[], leader: number) =>
     `No write has zxid ${zxid}. ${shortServers(sids)} got this zxid from a snapshot when ${pluralForm(sids, "it", "they")} joined S${leader}.`,
   /**
@@ -416,36 +417,36 @@ export const en = {
    */
   afterAnyWrite: (epoch: number, wins: number, isSame: boolean) =>
     `If a client had written anything in epoch ${epoch}, all zxids would be equal, and S${wins} would ${isSame ? "still " : ""}win because its sid is higher.`,
-  deleted: (written: Written, sids: readonly number[], doubt: Doubt | undefined) => {
+  deleted: (written: WriteList, sids: readonly number[], doubt: PossiblyConfirmedWrites | undefined) => {
     const deletes = `${shortServers(sids)} ${pluralForm(sids, "deletes", "delete")} ${write(written)}`;
     return doubt
       ? `${deletes}. ${doubtText(doubt, written.count)}`
       : `${deletes}: no other server ever had ${them(written.count)}, and no client was told that ${pluralForm(written.count, "it", "they")} succeeded.`;
   },
   /** Reports writes that a server removed from its log, but that clients can still read (ZOOKEEPER-1549). */
-  staysInTree: (written: Written, sids: readonly number[]) =>
+  staysInTree: (written: WriteList, sids: readonly number[]) =>
     `${shortServers(sids)} ${pluralForm(sids, "removes", "remove")} ${write(written)} from ${pluralForm(sids, "its log", "their logs")}. But the last snapshot still contains ${write(written)}, so clients that read from ${shortServers(sids)} keep seeing ${them(written.count)} (ZOOKEEPER-1549).`,
   /** Reports a server that fails the epoch check at startup, in QuorumPeer.loadDataBase. */
   cannotStart: (sid: number, zxid: string) =>
     `S${sid} does not start: the epoch in its currentEpoch file is lower than the epoch of its last write (zxid ${zxid}). It exits at once and does not vote.`,
   /** Reports deleted writes that reappear, because the leader still has them in memory and sends them in a snapshot. */
-  comesBack: (written: Written, leader: number, sids: readonly number[]) =>
+  comesBack: (written: WriteList, leader: number, sids: readonly number[]) =>
     `Uncommitted ${write(written)} ${pluralForm(written.count, "comes", "come")} back. S${leader} still had ${pluralForm(written.count, "the write", "the writes")} in its data tree, and sends a snapshot of that tree to ${shortServers(sids)}.`,
-  lost: (written: Written, sids: readonly number[], doubt: Doubt | undefined) => {
+  lost: (written: WriteList, sids: readonly number[], doubt: PossiblyConfirmedWrites | undefined) => {
     const lost = `${capitalize(write(written))} ${pluralForm(written.count, "is", "are")} lost: only ${shortServers(sids)} had ${them(written.count)}`;
     return doubt
       ? `${lost}. ${doubtText(doubt, written.count)}`
       : `${lost}, and no client was told that ${pluralForm(written.count, "it", "they")} succeeded.`;
   },
   /** Reports committed writes that are lost because a server with a newer epoch but older data won. */
-  undone: (written: Written, leader: number, left: readonly number[]) =>
+  undone: (written: WriteList, leader: number, left: readonly number[]) =>
     `${capitalize(write(written))} ${pluralForm(written.count, "is", "are")} lost, though clients were told that ${pluralForm(written.count, "it", "they")} succeeded.${left.length > 0 ? ` Only ${shortServers(left)} still ${pluralForm(left, "has", "have")} ${them(written.count)}.` : ""} S${leader} won without ${pluralForm(written.count, "the write", "the writes")}, because epochs are compared before zxids. This loss can happen if a server saves a new epoch and crashes before it saves the data. The bug is ZOOKEEPER-4643, in releases up to 3.8.4 and 3.9.1.`,
-  survived: (written: Written, leader: number, sids: readonly number[]) =>
+  survived: (written: WriteList, leader: number, sids: readonly number[]) =>
     `${capitalize(write(written))} ${pluralForm(written.count, "is", "are")} not lost: ${shortServers(sids)} had already logged ${them(written.count)}, and the new leader S${leader} is one of these servers.`,
-  open: (written: Written, sids: readonly number[]) =>
+  open: (written: WriteList, sids: readonly number[]) =>
     `${capitalize(write(written))} ${pluralForm(written.count, "is", "are")} not committed: only ${shortServers(sids)} ${pluralForm(sids, "has", "have")} ${them(written.count)}, and no client has been told that ${pluralForm(written.count, "it", "they")} succeeded.`,
   /** Reports committed writes that are lost because the disks of the servers in `wiped` were erased. */
-  committedLost: (written: Written, wiped: readonly number[]) =>
+  committedLost: (written: WriteList, wiped: readonly number[]) =>
     `${capitalize(write(written))} ${pluralForm(written.count, "is", "are")} lost, though clients were told that ${pluralForm(written.count, "it", "they")} succeeded. ${shortServers(wiped)} had ${them(written.count)}, but ${pluralForm(wiped, "its disk was", "their disks were")} erased.`,
   kept: "Every write that reached a majority is kept.",
   ends: (text: string) => `${capitalize(text)}.`,

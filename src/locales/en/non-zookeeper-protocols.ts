@@ -3,7 +3,7 @@ import { formatPartitionSide } from "../message-helpers/format-server-lists.ts";
 import { capitalize, list, plural, pluralForm, serverList, servers, shortServers, spellOutCount } from "./grammar.ts";
 import type { ServersByState } from "./vote-tables.ts";
 
-const takes = (sids: readonly number[], office: string) =>
+const considersItselfText = (sids: readonly number[], office: string) =>
   sids.length === 1
     ? `${servers(sids)} considers itself the ${office}`
     : `${servers(sids)} consider themselves the ${office}`;
@@ -18,14 +18,14 @@ export const en = {
   /** Describes the final state. `others` are the other servers that also consider themselves leader. */
   end: (office: string, leader: number | null, others: readonly number[], states: ServersByState) => {
     const one = leader === null ? `there is no ${office}` : `S${leader} is the ${office}`;
-    const too = others.length === 0 ? "" : `; ${takes(others, office)}${leader === null ? "" : ", too"}`;
+    const too = others.length === 0 ? "" : `; ${considersItselfText(others, office)}${leader === null ? "" : ", too"}`;
     return `In the end ${one}${too}: ${states.map(({ state, sids }) => `${state} ${serverList(sids)}`).join("; ")}.`;
   },
   /** States which servers are leaders at the point where a truncated trace ends. */
   atCut: (office: string, leading: readonly number[]) => {
     const [one, ...more] = leading;
     const who = one === undefined ? `there is no ${office}` : `S${one} is the ${office}`;
-    return `At the end of the incomplete trace, ${more.length > 0 ? takes(leading, office) : who}.`;
+    return `At the end of the incomplete trace, ${more.length > 0 ? considersItselfText(leading, office) : who}.`;
   },
   /** Added to the heading of the last scenario step if the trace is cut off. */
   upToCut: (at: string | undefined) => (at === undefined ? "until the trace ends" : `${at}, until the trace ends`),

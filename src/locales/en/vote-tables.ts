@@ -180,7 +180,7 @@ export const en = {
   /** Marks a vote that matches the receiver's own vote, but arrived after the receiver had a quorum. */
   agreesLate: "agrees late",
   /** Marks a vote as outdated, because its sender now has a leader. Example: "old, agrees". */
-  old: (said: string) => `old, ${said}`,
+  old: (comparisonText: string) => `old, ${comparisonText}`,
   oldVotes: '"old" marks a vote sent before its sender found a leader',
   weightless: "loses, weight 0",
   rule: { peerEpoch: "epoch", zxid: "zxid", sid: "sid" },

@@ -9,7 +9,7 @@ const fates = { kept: "保留", lost: "丢失", split: "部分保留", open: "�
 const units = { round: "轮", term: "个 term", attempt: "次", turn: "任" };
 
 /** Formats groups of protocols, for example 「raft、zookeeper 保留；curator 丢失」. */
-function under<T>(groups: readonly Group<T>[], text: (is: T) => string): string {
+function formatProtocolGroups<T>(groups: readonly Group<T>[], text: (is: T) => string): string {
   return groups.map(({ protocols, is }) => `${list(protocols)} ${text(is)}`).join("；");
 }
 
@@ -90,7 +90,7 @@ export const zhCN: CompareMessages = {
       const { uncommitted, committed } = splitWriteOutcomes(groups);
       return [
         ...(uncommitted.length > 0
-          ? [`Leader 失效时尚未提交的写入：${under(uncommitted, (fate) => fates[fate])}。`]
+          ? [`Leader 失效时尚未提交的写入：${formatProtocolGroups(uncommitted, (fate) => fates[fate])}。`]
           : []),
         ...(committed.length > 0 ? [`${list(committed)} 连已提交的写入也丢失了。`] : []),
       ].join("");

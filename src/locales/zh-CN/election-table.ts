@@ -35,7 +35,12 @@ function stepText(action: StepAction, leader: number | undefined): string {
   return Array.isArray(partition) ? "网络分区" : "一个步骤";
 }
 
-function vainText({ sids, leader, reason, isCutOff }: Parameters<ElectionTableMessages["repeats"]>[1][number]): string {
+function failedChoiceText({
+  sids,
+  leader,
+  reason,
+  isCutOff,
+}: Parameters<ElectionTableMessages["repeats"]>[1][number]): string {
   const who = servers(sids);
   if (leader === undefined) return `${who} 重新寻找 Leader`;
   if (sids.includes(leader)) return `${who} 当选，但跟随它的服务器不够`;
@@ -116,7 +121,8 @@ export const zhCN: ElectionTableMessages = {
   wins: (text, leader) => `${text}：S${leader} 当选`,
   moreSteps: (from, to) => `第 ${from === to ? from : `${from} 到 ${to}`} 步从略（--full 可全部显示）`,
   someMessages: (drawn, of) => `共 ${of} 条消息，只画出 ${drawn} 条（--full 可全部显示）`,
-  round: (round, anewIn) => `第 ${round} 轮交换${anewIn === undefined ? "" : `，选举 ${anewIn}`}`,
+  round: (round, newElectionEpoch) =>
+    `第 ${round} 轮交换${newElectionEpoch === undefined ? "" : `，选举 ${newElectionEpoch}`}`,
   elected: (leader) => `S${leader} 当选`,
   withFirstRound: (label) => `${label}，第 1 轮交换`,
   firstVotes: (sids) => `${servers(sids)} 也投票`,
@@ -231,11 +237,12 @@ export const zhCN: ElectionTableMessages = {
   range: (from, to) => `${from} 到 ${to}`,
   sends: (leader, sids, { text }, snapshot) =>
     `${servers(sids)} 缺少 zxid 为 ${text} 的事务，由 S${leader} ${snapshot ? "通过快照" : ""}同步补齐。`,
-  sendsAll: (leader, sids, most) => `${servers(sids)} 最多缺少 ${most} 个事务，由 S${leader} 同步补齐。`,
-  newerElection: (sids, epoch, there) =>
-    `${there === undefined ? "有服务器" : `S${there} `}已在选举 ${epoch} 中，${servers(sids)} 便加入它，重新投票。${epoch} 是选举轮次（日志中的 n.round），不决定谁胜出。`,
+  sendsAll: (leader, sids, maxMissingWrites) =>
+    `${servers(sids)} 最多缺少 ${maxMissingWrites} 个事务，由 S${leader} 同步补齐。`,
+  newerElection: (sids, epoch, sidInNewerElection) =>
+    `${sidInNewerElection === undefined ? "有服务器" : `S${sidInNewerElection} `}已在选举 ${epoch} 中，${servers(sids)} 便加入它，重新投票。${epoch} 是选举轮次（日志中的 n.round），不决定谁胜出。`,
   repeats: (ms, choices) =>
-    `如果不加干预，每隔 ${duration(ms)}就会重复一次，没有尽头：${choices.map(vainText).join("；")}。`,
+    `如果不加干预，每隔 ${duration(ms)}就会重复一次，没有尽头：${choices.map(failedChoiceText).join("；")}。`,
   fromSnapshot: (zxid, sids, leader) =>
     `没有哪次写入的 zxid 是 ${zxid}：${servers(sids)} 加入时收到 S${leader} 的快照，zxid 由此而来。`,
   afterAnyWrite: (epoch, wins, isSame) =>

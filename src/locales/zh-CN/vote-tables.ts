@@ -132,7 +132,7 @@ export const zhCN: TableCatalog = {
   loses: (sign) => `落败，${sign}`,
   agrees: "一致",
   agreesLate: "一致，已迟",
-  old: (said) => `旧，${said}`,
+  old: (comparisonText) => `旧，${comparisonText}`,
   oldVotes: "旧选票在发送方选定 Leader 之前发出",
   weightless: "落败，权重为 0",
   rule: { peerEpoch: "epoch", zxid: "zxid", sid: "sid" },

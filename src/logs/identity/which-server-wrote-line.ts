@@ -121,7 +121,7 @@ export class ServerAttribution {
    * Returns the server that wrote a log line. A line without a server id belongs to the same server as the previous
    * line with that prefix (such as "zk1 |").
    */
-  of(line: Line): LoggingServer {
+  serverOfLine(line: Line): LoggingServer {
     const group = this.groupOf(line);
     const sid = line.myid ?? idIn(line.message) ?? idOfThread(`${line.thread} ${line.message}`);
     if (sid === undefined && group.current.sid === undefined) recordFailedConnection(group.current, line.message);
@@ -141,9 +141,9 @@ export class ServerAttribution {
    * Checks whether another server's log may begin at this line, because a process starts or the time jumps back. If so,
    * returns a new server with an unknown id. Otherwise returns `server`.
    *
-   * @param server the server that `of` returned for this line
+   * @param server the server that `serverOfLine` returned for this line
    */
-  next(server: LoggingServer, line: Line, ms: number | undefined): LoggingServer {
+  detectNewLog(server: LoggingServer, line: Line, ms: number | undefined): LoggingServer {
     if (line.myid !== undefined) return server;
     const backMs = ms === undefined ? 0 : server.latestMs - ms;
     const isProcessStart = line.message.startsWith(firstMessage);
@@ -243,7 +243,7 @@ export class ServerAttribution {
    * @param serversWithMessages the servers that logged a known ZooKeeper message; only their ids are guessed
    * @returns each name that was tried, with the sid found in it, if any
    */
-  resolve(
+  guessMissingSids(
     file: string,
     isFromZero: boolean,
     pods: ReadonlySet<string>,

@@ -232,7 +232,9 @@ function blankOutTimestamps(text: string, stamps: readonly { readonly from: numb
 
 /** Returns the thread name in `text`, which is usually in square brackets. Falls back to a class name. */
 function threadIn(text: string): string | undefined {
-  const bracketed = [...groupsIn(text)].filter((group) => !/^\W*$|^\s*[\d:.,\s/-]+$/.test(group) && !isLabel(group));
+  const bracketed = [...bracketContentsIn(text)].filter(
+    (group) => !/^\W*$|^\s*[\d:.,\s/-]+$/.test(group) && !isLabel(group),
+  );
   const thread = bracketed.find((group) => /myid=/.test(group)) ?? bracketed.at(-1);
   const findBare = () => (text.includes("[myid=") ? /[^\s"'=]*\[myid=\d+\][^\s"']*/.exec(text)?.[0] : undefined);
   const found = thread ?? findBare() ?? classes.exec(text)?.[0];
@@ -245,7 +247,7 @@ function isLabel(group: string): boolean {
 }
 
 /** Yields the contents of each top-level pair of square brackets. */
-function* groupsIn(text: string): Generator<string> {
+function* bracketContentsIn(text: string): Generator<string> {
   let [depth, start] = [0, 0];
   for (let at = 0; at < text.length; at++) {
     if (text[at] === "[" && depth++ === 0) start = at + 1;

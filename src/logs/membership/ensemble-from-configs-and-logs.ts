@@ -45,7 +45,7 @@ export function inferEnsemble(
   const departures = findDepartures(all);
   if (!history || configured.length === 0) return { members, history, departures };
   const others = new Members([]);
-  for (const { record } of all) others.note(record);
+  for (const { record } of all) others.addRecord(record);
   const known = new Set(sidsOf(members));
   const former = others.list(new Set()).filter(({ sid }) => !known.has(sid));
   const both = [...members, ...former.map((one) => ({ ...one, inferred: false }))];

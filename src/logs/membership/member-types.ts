@@ -59,7 +59,7 @@ export class Members {
     this.#configured = new Map(configured.map((member) => [member.sid, { ...member, inferred: false }]));
   }
 
-  note({ sid, entry, ms, cause = "" }: LogRecord): void {
+  addRecord({ sid, entry, ms, cause = "" }: LogRecord): void {
     this.logged.add(sid);
     if (entry.kind === "start") this.#started.set(sid, ms);
     this.#mentionsAllMembers ||= ms - (this.#started.get(sid) ?? ms) > connectMs;

@@ -33,8 +33,8 @@ export class ContactedPeerTracker {
    * @param lookingMs how long the server has been LOOKING
    */
   findUncontacted(known: Iterable<number>, lookingMs: number): number[] {
-    const met = this.#contacted;
-    return met && lookingMs >= connectAllMs ? [...known].filter((sid) => !met.has(sid)) : [];
+    const contacted = this.#contacted;
+    return contacted && lookingMs >= connectAllMs ? [...known].filter((sid) => !contacted.has(sid)) : [];
   }
 
   /**

@@ -74,7 +74,7 @@ class MembershipHistoryBuilder {
   readonly #activities = new Map<number, ServerActivity>();
   readonly #periods: MembershipPeriod[] = [];
   /** The servers that have left the ensemble. Maps each sid to the time at which its removal was detected. */
-  readonly #former = new Map<number, number>();
+  readonly #removedAtMs = new Map<number, number>();
   #ms = Number.NEGATIVE_INFINITY;
   #periodStart: { readonly record: LogRecord | undefined; ms: number } = {
     record: undefined,
@@ -104,7 +104,7 @@ class MembershipHistoryBuilder {
     }
     this.#ms = ms;
     updateActivity(activity, timed);
-    this.#members.note(timed);
+    this.#members.addRecord(timed);
     this.#tracker.add(timed, activity.state);
   }
 
@@ -136,11 +136,13 @@ class MembershipHistoryBuilder {
     // A LOOKING server contacts every voting member, so a peer that it skipped must have been removed. Observers are an
     // exception: they are never contacted.
     const removed = uncontacted.filter((sid) => this.#tracker.roleOf(sid) !== "observer");
-    const former = [...this.#former].flatMap(([sid, ms]) => (this.#tracker.lastSeenAsMemberMs(sid) <= ms ? [sid] : []));
+    const former = [...this.#removedAtMs].flatMap(([sid, ms]) =>
+      this.#tracker.lastSeenAsMemberMs(sid) <= ms ? [sid] : [],
+    );
     const outsiders = new Set([...this.#tracker.outsiders.map(({ sid }) => sid), ...removed, ...former]);
     const before = this.#periods.at(-1);
     for (const sid of outsiders) {
-      if (before?.roles.has(sid) && !before.outsiders.has(sid)) this.#former.set(sid, this.#ms);
+      if (before?.roles.has(sid) && !before.outsiders.has(sid)) this.#removedAtMs.set(sid, this.#ms);
     }
     this.#periods.push({
       record: this.#periodStart.record,
@@ -172,9 +174,9 @@ function membershipIn({ roles, outsiders, isPartial }: MembershipPeriod, next: M
     for (const sid of next.voters) if (!all.has(sid)) all.set(sid, "participant");
     for (const sid of next.observers) if (!all.has(sid)) all.set(sid, "observer");
   }
-  const of = (wanted: TraceServer["role"]) =>
+  const sidsWithRole = (wanted: TraceServer["role"]) =>
     sortUnique([...all].flatMap(([sid, role]) => (role === wanted && !outsiders.has(sid) ? [sid] : [])));
-  return { voters: of("participant"), observers: of("observer") };
+  return { voters: sidsWithRole("participant"), observers: sidsWithRole("observer") };
 }
 
 function isSame(one: Membership, other: Membership): boolean {

@@ -10,8 +10,8 @@ export const maxRun = 4096;
  * The characters that form a word, a run of spaces, and a run of separators. Quotes, commas and semicolons are
  * separators, so JSON without spaces does not count as one long word.
  */
-const classes = ['[^\\s",;]', "[^\\S\\r\\n]", '[",;]'];
-const longRun = new RegExp(classes.map((one) => `(?<!${one})${one}{${maxRun + 1},}`).join("|"), "g");
+const characterClasses = ['[^\\s",;]', "[^\\S\\r\\n]", '[",;]'];
+const longRun = new RegExp(characterClasses.map((one) => `(?<!${one})${one}{${maxRun + 1},}`).join("|"), "g");
 
 /** Removes the middle of each word or run of spaces that is longer than `maxRun`. No line break is removed. */
 export function shortenLongRuns(text: string): string {

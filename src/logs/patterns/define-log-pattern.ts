@@ -46,7 +46,7 @@ const learnerHandlerThread = /^LearnerHandler-\/?(\S+:\d+)/;
  *
  * Since 3.5.5, the thread name shows the client ports. Other log lines miss a port that is set in a `server.N` line.
  */
-export function withClientPortCheck({ words, parse }: Pattern): Pattern {
+export function withThreadDetails({ words, parse }: Pattern): Pattern {
   const isClosed = (thread: string) => thread.includes("(plain=disabled)(secure=disabled)");
   return {
     words,

@@ -132,12 +132,12 @@ function parseSync(message: string): Entry | undefined {
  * Matches "Have quorum of supporters", which a new leader logs (Leader.startZkServer). Since 3.4.6, the message lists
  * the supporters' sids. During a reconfiguration, there is one list per configuration.
  */
-const supporters = new RegExp(
+const quorumMessage = new RegExp(
   `^Have quorum of supporters(?:, sids: \\[([\\d\\s,[\\]]*)\\])?; starting up and setting last processed zxid: ${long}$`,
 );
 
 function parseQuorum(message: string): Entry | undefined {
-  const match = supporters.exec(message);
+  const match = quorumMessage.exec(message);
   if (!match) return undefined;
   const sids = new Set((match[1]?.match(/\d{1,16}/g) ?? []).map(Number));
   return { kind: "quorum", sids: [...sids].sort((a, b) => a - b), zxid: parseJavaLong(match[2]) };

@@ -9,7 +9,7 @@ import { defineFailure } from "./define-log-pattern.ts";
 // The first words of each error message. ZooKeeper logs them in these classes: SecretUtils, X509Util, ZKConfig,
 // MetricsProviderBootstrap, NIOServerCnxnFactory, NettyServerCnxnFactory, ZooKeeperServer, FileTxnSnapLog,
 // CommitProcessor, SaslServerCallbackHandler, SecurityUtils and ServiceUtils.
-const texts = [
+const messagePrefixes = [
   ...[
     "Exception occurred when reading secret from file",
     "Error parsing config property",
@@ -30,6 +30,6 @@ const texts = [
 
 export const persistentErrorPattern: Pattern = defineFailure(
   "lasting-error",
-  texts,
-  new RegExp(`^(?:${texts.join("|")})`),
+  messagePrefixes,
+  new RegExp(`^(?:${messagePrefixes.join("|")})`),
 );

@@ -154,8 +154,8 @@ export const recoverableErrorPatterns: readonly Pattern[] = [
  * the message is harmless (a first or repeated proposal), and the result is undefined.
  */
 function parseGap(message: string): Entry | undefined {
-  const [, epoch, got, next, due] =
+  const [, epoch, got, expectedEpoch, expected] =
     /^Got zxid 0x([0-9a-f]+)([0-9a-f]{8}) expected 0x([0-9a-f]+)([0-9a-f]{8})$/.exec(message) ?? [];
-  const isGap = epoch !== undefined && epoch === next && Number(`0x${got}`) > Number(`0x${due}`);
+  const isGap = epoch !== undefined && epoch === expectedEpoch && Number(`0x${got}`) > Number(`0x${expected}`);
   return isGap ? { kind: "failure", signature: "proposal-missed", args: { text: message } } : undefined;
 }

@@ -44,13 +44,13 @@ export function parseNotification(message: string): Entry | undefined {
     return notification(from, voteOf(elected, zxid, epoch, round), senderState, myState, "3.6.0", version);
   }
   const old = formatUpTo35.exec(message);
-  if (!old) return parseBare(message);
+  if (!old) return parseOldestNotification(message);
   const [, version, elected, zxid, round, theirs, from, loggedEpoch, myState] = old as unknown as string[];
   const epoch = loggedEpoch ?? String(epochOfZxid(parseJavaLong(zxid)));
   return notification(from, voteOf(elected, zxid, epoch, round), theirs, myState, version ? "3.4.6" : "3.4.0", version);
 }
 
-function parseBare(message: string): Entry | undefined {
+function parseOldestNotification(message: string): Entry | undefined {
   const match = formatUpTo331.exec(message);
   if (!match) return undefined;
   const [, elected, zxid, round, , myState, senderState, from] = match as unknown as string[];
@@ -104,7 +104,7 @@ function sending(digits: string | undefined, vote: LoggedVote | undefined): Entr
   return to === undefined || !vote ? undefined : { kind: "sending", to, vote };
 }
 
-const updating = new RegExp(
+const updatingProposalMessage = new RegExp(
   `^Updating proposal: ${sid} \\(newleader\\), ${long} \\(newzxid\\), ${leader} \\(oldleader\\), ${long} \\(oldzxid\\)$`,
 );
 
@@ -113,7 +113,7 @@ const updating = new RegExp(
  * DEBUG level).
  */
 export function parseProposal(message: string): Entry | undefined {
-  const match = updating.exec(message);
+  const match = updatingProposalMessage.exec(message);
   const elected = match ? parseSid(match[1] as string) : undefined;
   return match && elected !== undefined
     ? { kind: "proposal", leader: elected, zxid: parseJavaLong(match[2]) }
@@ -121,14 +121,14 @@ export function parseProposal(message: string): Entry | undefined {
 }
 
 /** Matches "Adding vote: …", including the spelling of 3.4.0: "From = 2, Proposed leader = 3". */
-const adding = new RegExp(
+const addingVoteMessage = new RegExp(
   `^Adding vote: [fF]rom ?= ?${sid}, [pP]roposed leader ?= ?${sid}, [pP]roposed zxid ?= ?${long}, ` +
     `[pP]roposed election epoch ?= ?${long}$`,
 );
 
 /** Parses "Adding vote: …", which a server logs when it counts a vote (lookForLeader, at DEBUG level). */
 export function parseCountedVote(message: string): Entry | undefined {
-  const match = adding.exec(message);
+  const match = addingVoteMessage.exec(message);
   if (!match) return undefined;
   const from = parseSid(match[1] as string);
   const elected = parseSid(match[2] as string);

@@ -170,8 +170,8 @@ export class LineReader {
       // Parsing is slow, so first rule out lines from other servers and lines without an exception.
       const name = isGuessed ? undefined : composePrefixOf(text);
       if (name !== undefined && name !== prefix) continue;
-      const isThrown = first !== undefined || /Exception|Error/.test(text);
-      if (!isThrown && (prefix === "" || name !== undefined)) return undefined;
+      const mayBeException = first !== undefined || /Exception|Error/.test(text);
+      if (!mayBeException && (prefix === "" || name !== undefined)) return undefined;
       const message = this.#messageOf(sanitizeLine(text), prefix, isGuessed);
       if (message === undefined) continue;
       const match = exception.exec(message);

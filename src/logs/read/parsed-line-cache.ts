@@ -87,9 +87,9 @@ export class LineCache {
   }
 
   #isSame({ start, length, timeAt }: CachedLine, view: DataView, from: number): boolean {
-    const behind = timeAt + timestampLength;
+    const afterTimestamp = timeAt + timestampLength;
     return (
-      isEqual(this.#lineBytes, start + behind, view, from + behind, length - behind) &&
+      isEqual(this.#lineBytes, start + afterTimestamp, view, from + afterTimestamp, length - afterTimestamp) &&
       isEqual(this.#lineBytes, start, view, from, timeAt)
     );
   }

@@ -180,7 +180,7 @@ class LogReader {
     this.scanner.end();
     // Detect input that is not a log but a table of servers: `server.N=` lines or state names, without timestamps.
     const isTable = ({ entry, time }: PendingRecord) => (entry.kind === "member" || entry.kind === "state") && !time;
-    if (this.held.length === this.found && (this.held.every(isTable) || this.held.every(isOrphanCause))) {
+    if (this.held.length === this.found && (this.held.every(isTable) || this.held.every(isGenericCausedBy))) {
       [this.held, this.found] = [[], 0];
     }
     this.resolve();
@@ -238,8 +238,8 @@ class LogReader {
 
   private note({ line, entry, cause, isGuessed, below }: ParsedLine, number: number, found: RawLine): void {
     const { text, ended } = found;
-    const isOfScript = entry?.kind === "failure" && entry.signature === "script-failed";
-    if (isOfScript && isShellErrorReply(found.before(), text())) return;
+    const isScriptError = entry?.kind === "failure" && entry.signature === "script-failed";
+    if (isScriptError && isShellErrorReply(found.before(), text())) return;
     // Remember the first line with an unknown format, for a warning. Stack traces and script output do not count.
     if (isGuessed && !this.firstUnknownLayout && !isStackTraceLine(text()) && (entry || line.stamp))
       this.firstUnknownLayout = { number, at: line.stamp?.at ? [line.stamp.at] : [] };
@@ -269,20 +269,20 @@ class LogReader {
     }
     for (let count = 1; below && count <= maxLookaheadLines; count++) {
       // A stack trace stored inside this log line may contain known messages, such as "Caused by".
-      const { entry: more } = this.lines.read(sanitizeLine(below(count) ?? ""));
-      if (more) this.held.push({ server, line: number, time, entry: more, cause: undefined });
+      const { entry: nestedEntry } = this.lines.read(sanitizeLine(below(count) ?? ""));
+      if (nestedEntry) this.held.push({ server, line: number, time, entry: nestedEntry, cause: undefined });
     }
   }
 
   /** Determines which server wrote a log line and when, and detects duplicated logs and backward clock jumps. */
   private findServerAndTime(line: Line, number: number, text: () => string): Pick<PendingRecord, "server" | "time"> {
-    const known = this.attribution.of(line);
+    const known = this.attribution.serverOfLine(line);
     const isContinuation = known.hasHeaders && !line.headed;
     const time = line.stamp && !isContinuation ? timeIn(line.stamp, known) : undefined;
     const backMs = time ? known.latestMs - time.ms : 0;
-    const isBack = backMs > maxClockJitterMs && time !== undefined && time.ms > known.duplicateUntilMs;
-    const isRepeated = isBack && known.firstLines.has(text());
-    const server = isRepeated ? known : this.attribution.next(known, line, time?.ms);
+    const jumpsBackwards = backMs > maxClockJitterMs && time !== undefined && time.ms > known.duplicateUntilMs;
+    const isRepeated = jumpsBackwards && known.firstLines.has(text());
+    const server = isRepeated ? known : this.attribution.detectNewLog(known, line, time?.ms);
     if (!time) return { server, time: server.last };
     if (!server.last) for (const held of this.held) if (held.server === server) held.time ??= time;
     server.last = time;
@@ -292,7 +292,7 @@ class LogReader {
       this.warnings.count("repeated", number);
     } else if (server.firstLines.size < maxRememberedLines) server.firstLines.add(text());
     const last = this.backwardJumps.at(-1);
-    if (isBack && !isRepeated && !(last?.known === known && last.server === server)) {
+    if (jumpsBackwards && !isRepeated && !(last?.known === known && last.server === server)) {
       this.backwardJumps.push({ known, server, line: number, backMs });
     }
     server.latestMs = Math.max(server.latestMs, time.ms);
@@ -304,7 +304,7 @@ class LogReader {
    * its server is unknown and it gets a placeholder.
    */
   private placeholderServerAndTime(line: Line): Pick<PendingRecord, "server" | "time"> {
-    return { server: this.attribution.placeholderServer(), time: this.attribution.of(line).last };
+    return { server: this.attribution.placeholderServer(), time: this.attribution.serverOfLine(line).last };
   }
 
   /** Warns once for each server whose own timestamps jump backwards. */
@@ -335,7 +335,7 @@ class LogReader {
   private resolve(): void {
     this.attribution.assignUnidentifiedLines();
     const pendingServers = new Set(this.held.map(({ server }) => resolveMergedServer(server)));
-    for (const { name, sid } of this.attribution.resolve(
+    for (const { name, sid } of this.attribution.guessMissingSids(
       this.file,
       this.options.isFromZero ?? false,
       this.options.pods ?? new Set(),
@@ -394,7 +394,7 @@ function isInSortedExceptions(text: string, next: string | undefined): boolean {
 }
 
 /** Checks for a "Caused by" line that could come from a client's log too. Only servers log a ConfigException. */
-function isOrphanCause({ entry }: PendingRecord): boolean {
+function isGenericCausedBy({ entry }: PendingRecord): boolean {
   if (entry.kind !== "failure" || entry.signature !== "caused-by") return false;
   return !/ConfigException: /.test(entry.args["cause"] ?? "");
 }

@@ -109,8 +109,8 @@ async function repairExport(
   file: string,
   read: (text: string) => ExportedRecords | undefined,
 ): Promise<RepairedLog> {
-  const { held, isWhole: isAll, rest } = await readWholeText(chunks);
-  const found = isAll ? read(held.toString("utf8")) : undefined;
+  const { held, isWhole: isComplete, rest } = await readWholeText(chunks);
+  const found = isComplete ? read(held.toString("utf8")) : undefined;
   if (!found) return repairLines(prependChunk(held, rest), meaningOf, file);
   const lines = found.lines.map((line) => Buffer.from(`${line}\n`, "utf8"));
   const { chunks: arrangedLines, numberOf } = await repairLines(inBuffers(lines), meaningOf, file);
@@ -187,14 +187,14 @@ function detectTerminalWidth(lines: readonly string[], isWhole: (line: string) =
  */
 async function* unwrapAtWidth(chunks: AsyncIterable<Uint8Array>, width: number): AsyncGenerator<Uint8Array> {
   let rest = "";
-  let [line, breaks, isOpen] = ["", 0, false];
+  let [line, breaks, fillsWidth] = ["", 0, false];
   const take = (next: string): string => {
     const bare = next.replace(/\r$/, "");
-    const isContinuation = isOpen && !startsOwnLine(bare);
+    const isContinuation = fillsWidth && !startsOwnLine(bare);
     const done = isContinuation ? "" : `${line}${"\n".repeat(breaks)}`;
     line = isContinuation ? line + bare : bare;
     breaks = isContinuation ? breaks + 1 : 1;
-    isOpen = bare.length === width;
+    fillsWidth = bare.length === width;
     return done;
   };
   for await (const chunk of chunks) {
@@ -239,7 +239,7 @@ async function reverseLog(chunks: AsyncIterable<Uint8Array>, file: string): Prom
   const log = Buffer.concat(held).toString("latin1");
   // `linesOf` drops a last line that has no line break, so add one.
   const lines = linesOf(log.endsWith("\n") ? log : `${log}\n`);
-  const order = orderOf(lines);
+  const order = chronologicalLineOrder(lines);
   const text = order.map((at) => `${lines[at]}\n`);
   return { chunks: linesToChunks(text), numberOf: (line) => (order[line - 1] ?? line - 1) + 1 };
 }
@@ -255,7 +255,7 @@ const frame = /^\s*(?:at [\w$./@-]+\(|\.\.\. \d)/;
  * Takes a log that has its newest message first, and returns its line indexes in chronological order. Each stack trace
  * stays below its message.
  */
-function orderOf(lines: readonly string[]): number[] {
+function chronologicalLineOrder(lines: readonly string[]): number[] {
   const begins = lines.map(startsEntry);
   const all = [...lines.keys()].reverse();
   if (isReversedByLine(lines, begins)) return all;

@@ -30,7 +30,7 @@ const replacements: Readonly<Record<string, string>> = {
   "\xe2\x80\x93": "-",
   "\xe2\x80\x94": "--",
 };
-const others = Object.keys(replacements).join("|");
+const replaceableCharacters = Object.keys(replacements).join("|");
 
 /** For each kind of markup: a pattern that detects it, and a pattern for the text to remove or replace. */
 const markupKinds: readonly (readonly [sign: RegExp, marks: string])[] = [
@@ -40,7 +40,7 @@ const markupKinds: readonly (readonly [sign: RegExp, marks: string])[] = [
   // Remove the ">" markers from a log that is quoted in an email.
   [/^(?:> ?)+(?=[^>]).*\d:\d\d:\d\d/m, "^(?:> ?)+"],
   [/<br ?\/?>\r?$|<\/(?:p|div|span|li|td)>\r?$/m, tag],
-  [new RegExp(others), others],
+  [new RegExp(replaceableCharacters), replaceableCharacters],
   // Collapse the double spaces that an editor leaves when it joins lines. ZooKeeper itself writes two spaces before
   // "id" and "for", so those are no sign of an editor.
   [/[a-z,] {2}(?!id\b|for\b)[a-z(]|\] - {2}[A-Z]/, "(?<=\\S) +(?= \\S)"],

@@ -5,8 +5,8 @@
 import { mapLines } from "./transform-each-line.ts";
 
 /** Matches a line that starts with a complete date, year first or year last, followed by a time. */
-const dated = /^(\W{0,3})((?:\d{4}([-/.])\d\d\3\d\d|\d\d([-/.])\d\d\4\d{4})[ T])\d\d:\d\d:\d\d/;
-const cut = /^([\d/.-]{0,9}[ T]|)\d\d:\d\d:\d\d/;
+const completeDate = /^(\W{0,3})((?:\d{4}([-/.])\d\d\3\d\d|\d\d([-/.])\d\d\4\d{4})[ T])\d\d:\d\d:\d\d/;
+const truncatedDate = /^([\d/.-]{0,9}[ T]|)\d\d:\d\d:\d\d/;
 /** A truncated date is completed from a later line. This is how many lines are searched for a complete date. */
 const maxLinesToDate = 50;
 
@@ -14,11 +14,12 @@ const maxLinesToDate = 50;
 export function findTruncatedDates(lines: readonly string[]): ReadonlyMap<number, string> {
   const missing = new Map<number, string>();
   for (const [at, line] of lines.entries()) {
-    const left = cut.exec(line)?.[1];
-    if (left === undefined) continue;
-    const next = lines.slice(at + 1, at + maxLinesToDate).flatMap((other) => dated.exec(other) ?? []);
+    const remainingDate = truncatedDate.exec(line)?.[1];
+    if (remainingDate === undefined) continue;
+    const next = lines.slice(at + 1, at + maxLinesToDate).flatMap((other) => completeDate.exec(other) ?? []);
     const [, before = "", date = ""] = next;
-    if (date !== "" && date.endsWith(left)) missing.set(at, before + date.slice(0, date.length - left.length));
+    if (date !== "" && date.endsWith(remainingDate))
+      missing.set(at, before + date.slice(0, date.length - remainingDate.length));
   }
   return missing;
 }

@@ -13,7 +13,7 @@ function stripCarriageReturn(line: string): string {
 }
 
 /** Returns how long `line` would be if the first word of `next` were added to it. */
-function lengthWith(line: string, next: string): number {
+function lengthWithNextWord(line: string, next: string): number {
   return line.length + 1 + next.search(/\s|$/);
 }
 
@@ -38,7 +38,7 @@ export function detectWrapWidth(lines: readonly string[], startsOwnLine: StartsO
   const isText =
     multiWordLines.length * 3 >= broken.length && !broken.some((both) => /[^\P{Cc}\t\x80-\x9f]/u.test(both.join("")));
   if (!isText || width < minWidth || broken.length < Math.max(minWrappedLines, lines.length / 40)) return undefined;
-  const isFull = ([line, next]: readonly [string, string]) => lengthWith(line, next) > width;
+  const isFull = ([line, next]: readonly [string, string]) => lengthWithNextWord(line, next) > width;
   return broken.filter(isFull).length * 20 >= broken.length * 19 ? width : undefined;
 }
 
@@ -53,7 +53,7 @@ export function unwrapLines(
   const take = (written: string): string => {
     const next = stripCarriageReturn(written);
     const isContinuation =
-      line !== undefined && /^\S/.test(next) && !startsOwnLine(next) && lengthWith(last, next) > width;
+      line !== undefined && /^\S/.test(next) && !startsOwnLine(next) && lengthWithNextWord(last, next) > width;
     const done = isContinuation || line === undefined ? "" : `${line}${"\n".repeat(breaks)}`;
     line = isContinuation ? `${line} ${next}` : next;
     breaks = isContinuation ? breaks + 1 : 1;

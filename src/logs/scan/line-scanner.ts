@@ -4,7 +4,7 @@ import { createKeywordSearch, type KeywordSearch, sharedKeywordSearch } from "./
 
 const maxBufferBytes = 2 << 20;
 /** How many bytes of a log are buffered before the first keyword search. */
-const firstBytes = 1 << 20;
+const firstScanBytes = 1 << 20;
 /**
  * How many bytes are read between keyword searches. A small size is faster: the bytes fit in the CPU cache, and the
  * parsed lines are freed sooner.
@@ -81,12 +81,12 @@ export class LineScanner {
     text: () => this.text(this.start, this.ends[0] ?? 0),
     before: () => this.textBefore(),
     after: (count: number) => this.textAfter(count),
-    mayHaveException: (name: string) => this.throwsAfter(this.ends[0] ?? 0, name),
+    mayHaveException: (name: string) => this.hasExceptionBelow(this.ends[0] ?? 0, name),
   };
   /** True while skipping the rest of a line that does not fit in the buffer. */
   private skipping = false;
   /** The next scan starts when the buffer holds this many bytes. */
-  private nextScanBytes = firstBytes;
+  private nextScanBytes = firstScanBytes;
 
   /**
    * Creates a scanner that searches for `words`.
@@ -223,7 +223,7 @@ export class LineScanner {
     return to === undefined || before + 1 >= filled ? undefined : this.text(before + 1, to);
   }
 
-  private throwsAfter(end: number, name: string): boolean {
+  private hasExceptionBelow(end: number, name: string): boolean {
     const { bytes, filled, start } = this;
     const same = matchesAt(name, bytes, start) ? Math.min(name.length + sharedPrefixBytes, end - start) : undefined;
     for (let from = end + 1, lines = 0; from < filled && lines < maxLookaheadLines; lines++) {

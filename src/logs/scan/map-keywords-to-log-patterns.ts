@@ -6,7 +6,7 @@ const maxTrieNodes = 1000;
 
 /** Caches which `patterns` can match a log line that has one set of keywords. Each node in `next` adds a keyword. */
 interface TrieNode {
-  readonly numbers: ReadonlySet<number>;
+  readonly keywordIndexes: ReadonlySet<number>;
   readonly patterns: readonly Pattern[];
   readonly next: Map<number, TrieNode>;
 }
@@ -18,7 +18,7 @@ interface TrieNode {
 export class KeywordIndex {
   readonly words: readonly string[];
   readonly #patterns: readonly Pattern[];
-  readonly #root: TrieNode = { numbers: new Set(), patterns: [], next: new Map() };
+  readonly #root: TrieNode = { keywordIndexes: new Set(), patterns: [], next: new Map() };
   #nodeCount = 0;
 
   /** @param extraKeywords keywords to search for, although no message pattern uses them */
@@ -46,10 +46,10 @@ export class KeywordIndex {
   #addChild(node: TrieNode, word: number): TrieNode | undefined {
     if (this.#nodeCount === maxTrieNodes) return undefined;
     this.#nodeCount++;
-    const numbers = new Set([...node.numbers, word]);
-    const words = new Set([...numbers].map((number) => this.words[number]));
+    const keywordIndexes = new Set([...node.keywordIndexes, word]);
+    const words = new Set([...keywordIndexes].map((number) => this.words[number]));
     const patterns = this.#patterns.filter((pattern) => pattern.words.some((each) => words.has(each)));
-    const next = { numbers, patterns, next: new Map() };
+    const next = { keywordIndexes, patterns, next: new Map() };
     node.next.set(word, next);
     return next;
   }

@@ -37,7 +37,7 @@ const between = "(?:[ T_:]|, | @ | at )+";
  * - `a`, `b`: day and month, in unknown order
  * - `h`, `m`, `s`, `f`: hour, minute, second and fraction; `half`: AM or PM
  */
-const forms: readonly RegExp[] = [
+const timestampFormats: readonly RegExp[] = [
   `(?<![\\d.])(?<y>\\d{4})([-/.])(?<M>\\d{1,2})\\2(?<d>\\d{1,2})${between}${time}${zone}`,
   `(?<!\\d)(?<y>\\d{4})年(?<M>\\d{1,2})月(?<d>\\d{1,2})日 ?${time}${zone}`,
   `(?<!\\d)(?<d>\\d{1,2})[-/ .]${month}[-/ .](?<y>\\d{4})${between}${time}${zone}`,
@@ -74,15 +74,15 @@ export function findTimestamps(text: string): LocatedTimestamp[] {
     if (stamp && !found.some((other) => from < other.to && other.from < to)) found.push({ from, to, stamp });
   };
   // Count the times (h:mm:ss), so that the loop below can stop once it has parsed them all.
-  const clocks = text.match(/\d:\d\d:\d\d/g)?.length ?? 0;
-  for (const form of clocks > 0 || /\d{8}/.test(text) ? forms : []) {
+  const timeCount = text.match(/\d:\d\d:\d\d/g)?.length ?? 0;
+  for (const form of timeCount > 0 || /\d{8}/.test(text) ? timestampFormats : []) {
     // Use `exec` for speed. `matchAll` would copy the regular expression for every line, which takes longer than the
     // search.
     for (let match = form.exec(text); match; match = form.exec(text)) add(match, toTimestamp(match));
-    if (clocks > 0 && found.length >= clocks) break;
+    if (timeCount > 0 && found.length >= timeCount) break;
   }
   if (found.length === 0) {
-    for (const match of text.matchAll(epoch)) add(match, sinceEpoch(match));
+    for (const match of text.matchAll(epoch)) add(match, parseUnixTimestamp(match));
     for (const match of text.matchAll(tai)) {
       // Convert TAI (International Atomic Time) to UTC. Since 2017, TAI is 37 s ahead.
       const seconds = Number.parseInt(match[1] as string, 16) - 37;
@@ -112,7 +112,7 @@ function toTimestamp(match: RegExpExecArray): Timestamp | undefined {
   return { at, offset, tickMs, local, yearless: y === undefined ? monthOfYear : undefined };
 }
 
-function sinceEpoch([, seconds, fraction = "", more = ""]: RegExpExecArray): Timestamp {
+function parseUnixTimestamp([, seconds, fraction = "", more = ""]: RegExpExecArray): Timestamp {
   const digits = fraction + more;
   return timestampFromEpochMs(
     Number(seconds) * 1000 + Number(digits.slice(0, 3).padEnd(3, "0")),

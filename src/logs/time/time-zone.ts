@@ -22,8 +22,8 @@ export function offsetOf(zone: Zone, local: number): number {
   if (offset === undefined) {
     // `offsetAt` needs a UTC time, but only the local time is known. Estimate the offset first, then use the estimate
     // to look it up again. The results differ only near a daylight saving change.
-    const near = offsetAt(zone, quarter * quarterMs);
-    offset = offsetAt(zone, quarter * quarterMs - near);
+    const estimatedOffset = offsetAt(zone, quarter * quarterMs);
+    offset = offsetAt(zone, quarter * quarterMs - estimatedOffset);
     known.set(quarter, offset);
   }
   return offset;
@@ -85,7 +85,7 @@ export function dateOf(days: number): string {
   const month = (Math.floor((5 * dayOfYear + 2) / 153) + 2) % 12;
   const day = dayOfYear - Math.floor((153 * ((month + 10) % 12) + 2) / 5) + 1;
   const year = yearOfEra + era * 400 + (month <= 1 ? 1 : 0);
-  return [String(year).padStart(4, "0"), two(month + 1), two(day)].join("-");
+  return [String(year).padStart(4, "0"), twoDigits(month + 1), twoDigits(day)].join("-");
 }
 
 /** Formats a number of ms since midnight as "09:54:13.058". */
@@ -95,9 +95,9 @@ export function timeOfDay(ms: number): string {
     Math.floor(ms / 60_000) % 60,
     Math.floor(ms / 1000) % 60,
   ];
-  return `${two(hours)}:${two(minutes)}:${two(seconds)}.${String(ms % 1000).padStart(3, "0")}`;
+  return `${twoDigits(hours)}:${twoDigits(minutes)}:${twoDigits(seconds)}.${String(ms % 1000).padStart(3, "0")}`;
 }
 
-function two(value: number): string {
+function twoDigits(value: number): string {
   return String(value).padStart(2, "0");
 }

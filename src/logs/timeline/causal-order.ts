@@ -42,12 +42,12 @@ export class CausalOrder {
    */
   first<T extends PendingRecords>(all: readonly (readonly [T, number])[]): [T, number] | undefined {
     let best: readonly [T, number] | undefined;
-    let least = Number.POSITIVE_INFINITY;
+    let lowestRank = Number.POSITIVE_INFINITY;
     for (const each of all) {
       const rank = this.#rankOf(each[0], all);
-      if (best && (rank > least || (rank === least && !isBefore(each, best)))) continue;
+      if (best && (rank > lowestRank || (rank === lowestRank && !isBefore(each, best)))) continue;
       best = each;
-      least = rank;
+      lowestRank = rank;
     }
     return best && [...best];
   }
@@ -108,7 +108,7 @@ export class CausalOrder {
     let after = 0;
     for (const [other] of all) {
       if (other.sid === sid) continue;
-      const next = aheadOf(other);
+      const next = upcomingRecords(other);
       const heard = next.findIndex(({ entry }) => {
         return entry.kind === "notification" && entry.from === sid && entry.state === "LOOKING";
       });
@@ -127,14 +127,14 @@ export class CausalOrder {
    * - A broken connection must come after the last record of the peer that stopped.
    */
   #isCauseMerged({ sid, entry, ms }: LogRecord, all: readonly (readonly [PendingRecords, number])[]): boolean {
-    if (entry.kind === "broken") return !all.some(([other]) => other.sid === entry.to && endsWithin(other, ms));
+    if (entry.kind === "broken") return !all.some(([other]) => other.sid === entry.to && processEndsBy(other, ms));
     if (entry.kind !== "notification" || entry.from === sid) return true;
     const sender = all.find(([stream]) => stream.sid === entry.from)?.[0];
     if (!sender) return true;
     const ballot = keyOf(entry.vote);
     if (entry.state === "LOOKING" && this.#cast.get(entry.from)?.has(ballot)) return true;
     if (entry.state !== "LOOKING" && this.#progress.get(entry.from)?.isLooking === false) return true;
-    for (const next of aheadOf(sender)) {
+    for (const next of upcomingRecords(sender)) {
       if (entry.state !== "LOOKING" && isDecision(next.entry)) return false;
       const own =
         next.entry.kind === "notification" && next.entry.from === entry.from && next.entry.state === "LOOKING";
@@ -152,7 +152,7 @@ function isDecision(entry: LogRecord["entry"]): boolean {
 }
 
 /** Returns a server's upcoming records, continuing into its next log file. */
-function aheadOf({ records, at, next }: PendingRecords): readonly LogRecord[] {
+function upcomingRecords({ records, at, next }: PendingRecords): readonly LogRecord[] {
   const own = records.slice(at, at + maxAhead);
   return own.length < maxAhead && next ? [...own, ...next.records.slice(next.at, next.at + maxAhead)] : own;
 }
@@ -161,8 +161,8 @@ function aheadOf({ records, at, next }: PendingRecords): readonly LogRecord[] {
  * Checks whether a server's process still has log records to merge, but none later than `ms`. Records after a restart
  * do not count, because they belong to a new process.
  */
-function endsWithin(coming: PendingRecords, ms: number): boolean {
-  const ahead = aheadOf(coming);
+function processEndsBy(coming: PendingRecords, ms: number): boolean {
+  const ahead = upcomingRecords(coming);
   const start = ahead.findIndex(({ entry }) => entry.kind === "start");
   const own = start < 0 ? ahead : ahead.slice(0, start);
   return own.length > 0 && own.length < maxAhead && own.every((record) => record.ms <= ms);

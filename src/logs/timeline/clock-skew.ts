@@ -124,9 +124,9 @@ function largestCluster(numbers: readonly number[]): readonly number[] {
   let from = 0;
   for (let to = 1; to <= numbers.length; to++) {
     while ((numbers[to - 1] ?? 0) - (numbers[from] ?? 0) > 2 * maxDeliveryMs) from++;
-    const more = to - from - (best[1] - best[0]);
+    const sizeDifference = to - from - (best[1] - best[0]);
     const isNearer = Math.abs(numbers[from] ?? 0) < Math.abs(numbers[best[0]] ?? 0);
-    if (more > 0 || (more === 0 && isNearer)) best = [from, to];
+    if (sizeDifference > 0 || (sizeDifference === 0 && isNearer)) best = [from, to];
   }
   return numbers.slice(...best);
 }

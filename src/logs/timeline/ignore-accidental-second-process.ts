@@ -11,7 +11,7 @@ export async function* dropDuplicateStarts(batches: AsyncGenerator<LogRecord[]>)
   /** For each log, the records of a process that is starting. They are held until the start succeeds or fails. */
   const starting = new Map<number, LogRecord[]>();
   /** The logs in which a start has just failed. The "exit" record that follows is dropped too. */
-  const ending = new Set<number>();
+  const failedStreams = new Set<number>();
   for await (const records of batches) {
     const all: LogRecord[] = [];
     for (const record of records) {
@@ -19,7 +19,7 @@ export async function* dropDuplicateStarts(batches: AsyncGenerator<LogRecord[]>)
       const held = starting.get(stream);
       if (held && isAborted(entry)) {
         starting.delete(stream);
-        if (portTaken.test(record.cause ?? "")) ending.add(stream);
+        if (portTaken.test(record.cause ?? "")) failedStreams.add(stream);
         else all.push(...held, record);
       } else if (entry.kind === "start") {
         all.push(...(held ?? []));
@@ -28,7 +28,7 @@ export async function* dropDuplicateStarts(batches: AsyncGenerator<LogRecord[]>)
       else {
         all.push(...(held ?? []));
         starting.delete(stream);
-        if (!(ending.delete(stream) && entry.kind === "exit")) all.push(record);
+        if (!(failedStreams.delete(stream) && entry.kind === "exit")) all.push(record);
       }
     }
     const isPaused = records.length === 0;

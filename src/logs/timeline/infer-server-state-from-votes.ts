@@ -22,7 +22,7 @@ const voteKinds: ReadonlySet<Entry["kind"]> = new Set([
 export class StateInference {
   readonly #sid: number;
   #logsStart = false;
-  #logsLook = false;
+  #logsNewElection = false;
   #logsState = false;
   #logsOtherEntries = false;
   #logsVotes = false;
@@ -32,7 +32,7 @@ export class StateInference {
 
   #state: PeerState | undefined;
   /** True once the current election has a "New election" record, logged or inferred. */
-  #isBegun = false;
+  #hasElectionStartRecord = false;
   /** True if the server logged that it stopped following or leading. Its next election is then no sign of a restart. */
   #hasLeft = false;
   /** The server's own last vote in this election. */
@@ -40,7 +40,7 @@ export class StateInference {
   /** The electionEpoch of the server's last vote, or 0 after a restart. */
   #round = 0;
   /** The last notification from each server in this election, including its own. */
-  readonly #heard = new Map<number, Notification>();
+  readonly #lastVoteBySender = new Map<number, Notification>();
   /** The last notification that the server logged in the current election. */
   #last: LogRecord | undefined;
   /**
@@ -71,7 +71,7 @@ export class StateInference {
     if (entry.kind === "start") this.#logsStart = true;
     else if (entry.kind === "state" || entry.kind === "phase") this.#logsState = true;
     else if (entry.kind === "look") {
-      this.#logsLook = true;
+      this.#logsNewElection = true;
       this.#electionAwaitingVote = record;
     }
   }
@@ -99,7 +99,7 @@ export class StateInference {
    * restart, two elections can have the same electionEpoch.
    */
   #isUnclear({ entry, ms }: LogRecord): boolean {
-    if (this.#logsState || this.#logsLook || !this.#isBegun || !this.#last) return false;
+    if (this.#logsState || this.#logsNewElection || !this.#hasElectionStartRecord || !this.#last) return false;
     if (entry.kind !== "notification" || entry.myState !== "LOOKING" || this.#isOwn(entry)) return false;
     const isLater = this.#held.length > 0 || ms >= this.#last.ms + finalizeMs;
     return isLater && entry.vote.electionEpoch <= this.#round && this.#majority() !== undefined;
@@ -133,7 +133,7 @@ export class StateInference {
       case "state":
       case "phase":
         if (entry.state !== "LOOKING") this.#end(entry.state);
-        else if (this.#state !== "LOOKING") this.#isBegun = false;
+        else if (this.#state !== "LOOKING") this.#hasElectionStartRecord = false;
         return this.#inferLookFromState(record, entry.state);
       default:
         return [];
@@ -142,9 +142,10 @@ export class StateInference {
 
   /** Infers the start of an election from a LOOKING state, for logs that have only state lines and no votes. */
   #inferLookFromState(record: LogRecord, state: PeerState): LogRecord[] {
-    const looks = state === "LOOKING" && this.#state !== "LOOKING" && !this.#logsLook && !this.#logsVotes;
+    const startsLooking =
+      state === "LOOKING" && this.#state !== "LOOKING" && !this.#logsNewElection && !this.#logsVotes;
     this.#state = state;
-    return looks ? [{ ...record, entry: { kind: "look", zxid: null } }] : [];
+    return startsLooking ? [{ ...record, entry: { kind: "look", zxid: null } }] : [];
   }
 
   /** Call this at the end of the log. Returns the server's inferred final state, and any votes still held back. */
@@ -157,9 +158,9 @@ export class StateInference {
   /** Handles a notification received while the server is not LOOKING. */
   #receiveWhileNotLooking(record: LogRecord, { myState }: Notification): LogRecord[] {
     // At the start of an election, the logged "my state" can be out of date. Ignore it until the server has voted.
-    const isLate = this.#state === "LOOKING" && this.#vote === undefined && myState !== "OBSERVING";
-    const isNews = this.#state === undefined || this.#state === "LOOKING";
-    return this.#logsState || isLate || !isNews ? [] : [this.#inferState(myState, record)];
+    const isStaleState = this.#state === "LOOKING" && this.#vote === undefined && myState !== "OBSERVING";
+    const isStateChange = this.#state === undefined || this.#state === "LOOKING";
+    return this.#logsState || isStaleState || !isStateChange ? [] : [this.#inferState(myState, record)];
   }
 
   /** Handles a notification that the server received while LOOKING. The notification may be the server's own vote. */
@@ -177,10 +178,10 @@ export class StateInference {
       // election, but the old one continues.
       const adoptsEpoch = electionEpoch > this.#round && this.#hasHeard(electionEpoch);
       const isFirst = leader === this.#sid && !isSame && !adoptsEpoch;
-      if (isFirst && this.#vote && !this.#logsLook)
+      if (isFirst && this.#vote && !this.#logsNewElection)
         inferred.push(...this.#decide(record, !this.#impliesRestart(electionEpoch)));
-      if (isFirst && this.#vote && !this.#logsLook && !this.#logsState) this.#isBegun = false;
-      if (!this.#isBegun && this.#startsElection(vote, record)) {
+      if (isFirst && this.#vote && !this.#logsNewElection && !this.#logsState) this.#hasElectionStartRecord = false;
+      if (!this.#hasElectionStartRecord && this.#startsElection(vote, record)) {
         if (this.#impliesRestart(electionEpoch)) inferred.push(...this.#startAt(record));
         inferred.push({ ...record, entry: { kind: "look", zxid: vote.zxid, isInferred: true } });
         this.#begin();
@@ -189,7 +190,7 @@ export class StateInference {
       this.#round = electionEpoch;
     }
     // Remember the received votes only if the log lacks state lines or "New election" lines, which must be inferred.
-    if (!this.#logsState || !this.#logsLook) this.#heard.set(heard.from, heard);
+    if (!this.#logsState || !this.#logsNewElection) this.#lastVoteBySender.set(heard.from, heard);
     this.#last = record;
     return inferred;
   }
@@ -199,7 +200,7 @@ export class StateInference {
   }
 
   #hasHeard(electionEpoch: number): boolean {
-    return [...this.#heard.values()].some(
+    return [...this.#lastVoteBySender.values()].some(
       ({ from, vote }) => from !== this.#sid && vote.electionEpoch >= electionEpoch,
     );
   }
@@ -217,22 +218,24 @@ export class StateInference {
     if (this.#state === "LOOKING") return true;
     // A normal log may begin in the middle of an election. Only an excerpt (just votes, or no timestamps) is assumed to
     // begin at the start of one.
-    const isCut = this.#logsOtherEntries && tickMs !== Number.POSITIVE_INFINITY;
-    return this.#state === undefined ? !isCut && leader === this.#sid : !this.#logsLook && !this.#logsState;
+    const mayBeginMidElection = this.#logsOtherEntries && tickMs !== Number.POSITIVE_INFINITY;
+    return this.#state === undefined
+      ? !mayBeginMidElection && leader === this.#sid
+      : !this.#logsNewElection && !this.#logsState;
   }
 
   #begin(): void {
     this.#state = "LOOKING";
-    this.#isBegun = true;
+    this.#hasElectionStartRecord = true;
     this.#hasLeft = false;
     this.#vote = undefined;
   }
 
   #end(state: PeerState | undefined): void {
     this.#state = state;
-    this.#isBegun = false;
+    this.#hasElectionStartRecord = false;
     this.#vote = undefined;
-    if (this.#heard.size > 0) this.#heard.clear();
+    if (this.#lastVoteBySender.size > 0) this.#lastVoteBySender.clear();
     this.#last = undefined;
   }
 
@@ -272,7 +275,7 @@ export class StateInference {
 
   #topCandidate(): [leader: number | undefined, count: number] {
     const counts = new Map<number, number>();
-    for (const { vote, from } of this.#heard.values()) {
+    for (const { vote, from } of this.#lastVoteBySender.values()) {
       if (vote.leader !== null && this.#voters.has(from)) counts.set(vote.leader, (counts.get(vote.leader) ?? 0) + 1);
     }
     return [...counts].sort(([, one], [, other]) => other - one)[0] ?? [undefined, 0];

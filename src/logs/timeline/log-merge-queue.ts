@@ -24,7 +24,7 @@ interface Stream {
   readonly clock: MonotonicClock;
   /** The time of the next log record to merge, in ms, corrected for clock skew. Computed on first use. */
   ms: number | undefined;
-  claimant: number | undefined;
+  processNumber: number | undefined;
   /** The records of this server's next log file, if its log continues in another file. */
   next?: Stream;
 }
@@ -94,13 +94,13 @@ export class MergeQueue {
       at: 0,
       clock: new MonotonicClock(),
       ms: undefined,
-      claimant: undefined,
+      processNumber: undefined,
     };
     this.#streams.set(stream, newStream);
     this.#all.push(newStream);
-    const unclaimed = this.#unstarted.get(sid) ?? [];
-    unclaimed.push(newStream);
-    this.#unstarted.set(sid, unclaimed);
+    const unstartedStreams = this.#unstarted.get(sid) ?? [];
+    unstartedStreams.push(newStream);
+    this.#unstarted.set(sid, unstartedStreams);
     if (isTimed(newStream)) this.#queue.enqueue(newStream);
     else this.#queue.activate(newStream);
   }
@@ -119,17 +119,17 @@ export class MergeQueue {
     if (!first || !record) return undefined;
     const firstMs = this.#isCoarse ? this.#now : (first.ms as number);
     this.#advance(first);
-    first.claimant ??= this.#startStream(first, record, firstMs);
-    // Ignore the records of a second process that uses the same sid (`claimant` above 0).
-    if (this.#isCoarse && first.claimant === 0) this.#order.note(record);
+    first.processNumber ??= this.#startStream(first, record, firstMs);
+    // Ignore the records of a second process that uses the same sid (`processNumber` above 0).
+    if (this.#isCoarse && first.processNumber === 0) this.#order.note(record);
     if (record.entry.kind === "unreachable") this.#refused.get(record.entry.to)?.delete(record);
     this.#dead.delete(record.sid);
     if (record.entry.kind === "notification") this.#dead.delete(record.entry.from);
     this.#link(record);
     const died = this.#deathsSeenBy(record, firstMs, first);
     this.#log = first.log;
-    const { claimant } = first;
-    return died.length === 0 ? { record, ms: firstMs, claimant } : { record, ms: firstMs, claimant, died };
+    const { processNumber } = first;
+    return died.length === 0 ? { record, ms: firstMs, processNumber } : { record, ms: firstMs, processNumber, died };
   }
 
   /**
@@ -180,18 +180,18 @@ export class MergeQueue {
     }
     const ends = open.map(([stream, ms]) => (isTimed(stream) ? ms + tickOf(stream) : Number.POSITIVE_INFINITY));
     const until = Math.min(...ends);
-    const near = open.filter(([stream, ms]) => !isTimed(stream) || ms < until);
-    for (const [stream, ms] of near) {
+    const candidates = open.filter(([stream, ms]) => !isTimed(stream) || ms < until);
+    for (const [stream, ms] of candidates) {
       const next = stream.records[stream.at];
-      if (next) stream.claimant ??= this.#startStream(stream, next, ms);
+      if (next) stream.processNumber ??= this.#startStream(stream, next, ms);
     }
-    const [first, shownMs] = this.#order.first(near) ?? [undefined, 0];
+    const [first, shownMs] = this.#order.first(candidates) ?? [undefined, 0];
     if (!first) return undefined;
     // Choose the record's time in ms: within its logged second, and if possible not before the previous record. A
     // record without a timestamp takes its time from the other logs.
-    const timed = near.filter(([stream]) => isTimed(stream)).map(([, ms]) => ms);
-    const least = isTimed(first) || timed.length === 0 ? this.#now : Math.max(this.#now, Math.min(...timed));
-    this.#now = Math.max(shownMs, Math.min(least, shownMs + tickOf(first) - 1));
+    const timed = candidates.filter(([stream]) => isTimed(stream)).map(([, ms]) => ms);
+    const earliestMs = isTimed(first) || timed.length === 0 ? this.#now : Math.max(this.#now, Math.min(...timed));
+    this.#now = Math.max(shownMs, Math.min(earliestMs, shownMs + tickOf(first) - 1));
     return first;
   }
 
@@ -218,7 +218,7 @@ export class MergeQueue {
    * `next` of the older file to `stream`.
    */
   #waitsForOlderFile(stream: Stream, ms: number): boolean {
-    if (stream.claimant !== undefined) return false;
+    if (stream.processNumber !== undefined) return false;
     const current = this.#currentStreamOf(stream.sid);
     if (!current || current.at >= current.records.length) return false;
     if (!this.#endsBy(current, ms, stream.records[stream.at])) return false;
@@ -248,15 +248,15 @@ export class MergeQueue {
    */
   #startStream(stream: Stream, record: LogRecord, ms: number): number {
     const { sid, file, line } = record;
-    const unclaimed = this.#unstarted.get(stream.sid) as Stream[];
-    unclaimed.splice(unclaimed.indexOf(stream), 1);
+    const unstartedStreams = this.#unstarted.get(stream.sid) as Stream[];
+    unstartedStreams.splice(unstartedStreams.indexOf(stream), 1);
     const current = this.#currentStreamOf(sid);
     if (!current || this.#endsBy(current, ms, record)) {
       this.#currentStreams.set(sid, record.stream);
       return 0;
     }
     this.#warn({ file, line, kind: "same-server", args: [sid, lastOf(current)?.file ?? ""] });
-    const claims = this.#all.filter((other) => other.sid === sid && other.claimant !== undefined);
+    const claims = this.#all.filter((other) => other.sid === sid && other.processNumber !== undefined);
     return claims.filter((other) => other !== stream).length;
   }
 
@@ -275,11 +275,11 @@ export class MergeQueue {
     const { entry } = record;
     const isLost = entry.kind === "broken" || entry.kind === "unreachable";
     // A server connects to every peer when it starts up or begins an election, which reveals the peers that are down.
-    const begins = stream.claimant === 0 && (entry.kind === "start" || entry.kind === "look");
+    const begins = stream.processNumber === 0 && (entry.kind === "start" || entry.kind === "look");
     if (!isLost && !begins) return noServers;
-    const missed = isLost ? [entry.to] : this.#refusingServers(stream);
+    const suspects = isLost ? [entry.to] : this.#refusingServers(stream);
     const isSure = !isLost || isRefused(record) || (entry.kind === "broken" && this.#isRefusedSoon(entry.to, ms));
-    const died = isSure ? missed.filter((sid) => this.#mayBeGone(sid) && this.#isReallyDown(sid, record.sid)) : [];
+    const died = isSure ? suspects.filter((sid) => this.#mayBeGone(sid) && this.#isReallyDown(sid, record.sid)) : [];
     for (const sid of died) this.#dead.add(sid);
     if (this.#leader === undefined || !died.includes(this.#leader)) return died;
     const silent = this.#silentAfterLeaderDied(entry.kind === "start");
@@ -304,12 +304,12 @@ export class MergeQueue {
   #silentAfterLeaderDied(isLater: boolean): number[] {
     return [...this.#currentStreams.keys()].filter((sid) => {
       const next = this.#nextOf(sid);
-      return !this.#dead.has(sid) && (next ? next.entry.kind === "start" : isLater && !this.#isHeard(sid));
+      return !this.#dead.has(sid) && (next ? next.entry.kind === "start" : isLater && !this.#sendsLaterVote(sid));
     });
   }
 
   /** Checks whether any upcoming record is a notification from this server. */
-  #isHeard(sid: number): boolean {
+  #sendsLaterVote(sid: number): boolean {
     return this.#all.some(({ records, at }) =>
       records.slice(at, at + maxAhead).some(({ entry }) => entry.kind === "notification" && entry.from === sid),
     );

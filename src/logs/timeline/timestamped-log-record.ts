@@ -6,7 +6,7 @@ export interface TimedRecord {
   /** The time in ms since 1970 (UTC), corrected for clock skew. */
   readonly ms: number;
   /** Which process wrote the record, if several use the same sid at once: 0 for the first, then 1, 2 and so on. */
-  readonly claimant: number;
+  readonly processNumber: number;
   /** The sids of the servers that this log record shows to be dead, for example by a refused connection. */
   readonly died?: readonly number[];
 }

@@ -168,10 +168,10 @@ export function placeFlights(
   cuts: readonly CutLink[],
   layout: ClusterLayout,
 ): PlacedFlight[] {
-  const isCrowd = flights.length > maxUncrowdedFlights;
+  const isCrowded = flights.length > maxUncrowdedFlights;
   const paths = flights.map((flight) => {
     const hasOpposite = flights.some(({ from, to }) => from === flight.to && to === flight.from);
-    const offset = hasOpposite && flight.fate !== "lost" ? layout.radius / (isCrowd ? 7 : 4) : 0;
+    const offset = hasOpposite && flight.fate !== "lost" ? layout.radius / (isCrowded ? 7 : 4) : 0;
     const [start, rim] = lineBetween(layout, flight.from, flight.to, offset);
     return { flight, start, end: flight.fate === "lost" ? findLossPoint(start, rim, layout) : rim };
   });
@@ -188,7 +188,7 @@ export function placeFlights(
     for (const path of paths) {
       const { flight, start, end } = path;
       const places = labelPositions[flight.fate === "sent" ? "sent" : "arrived"].map((part) => along(start, end, part));
-      const texts = flight.fate === "lost" && isCrowd ? [] : forms.flatMap((form) => flight[form] ?? []);
+      const texts = flight.fate === "lost" && isCrowded ? [] : forms.flatMap((form) => flight[form] ?? []);
       const labels = texts.flatMap((text) => places.map((place) => ({ text, box: labelBox(text, place) })));
       const dot = { text: "", box: labelBox("", flight.fate === "lost" ? end : (places[0] ?? end)) };
       const taken = [...marks, ...placed.map(({ box }) => box)];
@@ -200,7 +200,7 @@ export function placeFlights(
     placed.every(({ text, flight }) => text !== "" || flight.fate === "lost");
   const full = placeAll(["text"]);
   if (isLabelled(full)) return full;
-  if (!isCrowd) return placeAll(["text", "short"]);
+  if (!isCrowded) return placeAll(["text", "short"]);
   const short = placeAll(["short"]);
   return isLabelled(short) ? short : placeAll([]);
 }

@@ -44,11 +44,11 @@ export const actionsFor: Readonly<Record<Presence, readonly ServerAction[]>> = {
  * because they may no longer make sense.
  */
 export function addChange(changes: readonly Change[], added: Change): Change[] {
-  const stays = (old: Change) =>
+  const isKept = (old: Change) =>
     added.kind === "zxid"
       ? old.kind !== "zxid" || old.sid !== added.sid
       : old.kind === "zxid" || old.at.steps < added.at.steps;
-  return [...changes.filter(stays), added];
+  return [...changes.filter(isKept), added];
 }
 
 /** Returns the index of the first scene that shows the effect of a change. */

@@ -19,15 +19,15 @@ import { sidsOf } from "../../trace/cluster/sort-server-ids.ts";
 import type { OwnEvent, ProtocolEvent, ProtocolTrace } from "../../trace/format/non-zookeeper-event-types.ts";
 import { viewOf } from "../../trace/query/trace-indexed-by-step-and-type.ts";
 import type { ElectionTableOptions } from "../api/protocol-output-interface.ts";
-import { collapseChapters, maxScreenRows } from "./collapse-rows.ts";
+import { collapseStepRows, maxScreenRows } from "./collapse-rows.ts";
 import {
   describeLeaderlessTime,
   describeLeaderOverlaps,
   describeOutcome,
-  describeSubject,
+  describeStepForHeadline,
 } from "./describe-outcome.ts";
 import type { ElectionTableExtension } from "./protocol-specific-rows-interface.ts";
-import { buildChapter, type Chapter, cellsAt, type ElectionTableContext } from "./scenario-step-rows.ts";
+import { buildStepRows, cellsAt, type ElectionTableContext, type StepRows } from "./scenario-step-rows.ts";
 
 /**
  * Renders a trace as an election table, with a headline above and notes below. The option `step` selects a single
@@ -36,41 +36,46 @@ import { buildChapter, type Chapter, cellsAt, type ElectionTableContext } from "
 export function renderProtocolElectionTable<E extends OwnEvent>(
   trace: ProtocolTrace<E>,
   { language, full, step, isSlide = false }: Omit<ElectionTableOptions, "signs">,
-  part: ElectionTableExtension<E>,
+  extension: ElectionTableExtension<E>,
 ): Block[] {
   const view = viewOf<ProtocolEvent<E>>(trace);
   const words = electionTableMessagesOf(language);
-  const context: ElectionTableContext<E> = { view, part, words, own: protocolElectionTableMessagesOf(language) };
-  const allSteps = view.segments.map((segment) => buildChapter(segment, context));
+  const context: ElectionTableContext<E> = {
+    view,
+    extension,
+    words,
+    protocolWords: protocolElectionTableMessagesOf(language),
+  };
+  const allSteps = view.segments.map((segment) => buildStepRows(segment, context));
   const requestedSteps = step === undefined ? allSteps : allSteps.filter(({ segment }) => segment.number === step);
   const shown =
     full || step !== undefined
       ? requestedSteps
-      : collapseChapters(requestedSteps, words, isSlide ? maxSlideRows : maxScreenRows);
+      : collapseStepRows(requestedSteps, words, isSlide ? maxSlideRows : maxScreenRows);
   const outcome = describeOutcome(requestedSteps, context);
   // The scenario's title describes the whole run, so omit it when only one of several steps is shown.
   const title = step === undefined || view.steps.length === 1 ? titleOf(trace.header, language) : undefined;
-  const subject = title ?? describeSubject(requestedSteps, context);
+  const subject = title ?? describeStepForHeadline(requestedSteps, context);
   const rows = [...firstRow(shown, context), ...shown.flatMap((chapter) => chapter.rows)];
-  const counts = rows.some(({ count }) => count !== undefined) ? part.counts : undefined;
+  const counts = rows.some(({ count }) => count !== undefined) ? extension.counts : undefined;
   const electionTable = {
     columns: [
       ...sidsOf(view.trace.header.cluster.servers).map(words.server),
-      ...(part.extraColumn ? [part.extraColumn.head] : []),
+      ...(extension.extraColumn ? [extension.extraColumn.head] : []),
     ],
     ...(counts !== undefined && { counts }),
     rows: dimUnchangedCells(rows),
   };
   return [
-    ...buildElectionTableHeading({ subject, outcome, legend: part.above }, trace.header, words),
+    ...buildElectionTableHeading({ subject, outcome, legend: extension.above }, trace.header, words),
     {
       kind: "election-table",
       electionTable: isSlide
-        ? addNetwork(electionTable, trackNetwork(view, part.extraColumn !== undefined))
+        ? addNetwork(electionTable, trackNetwork(view, extension.extraColumn !== undefined))
         : electionTable,
       join: (heads) => joinHeadings(heads, words.columns),
     },
-    ...part.below(requestedSteps.map(({ segment }) => segment)).map(sanitizeBlock),
+    ...extension.below(requestedSteps.map(({ segment }) => segment)).map(sanitizeBlock),
     ...[
       ...describeLeaderOverlaps(requestedSteps, context),
       // The headline above a long election table scrolls out of view, so repeat the result below the table.
@@ -89,7 +94,7 @@ const maxRowsWithoutRepeat = 12;
  * started yet.
  */
 function firstRow<E extends OwnEvent>(
-  [first]: readonly Chapter<E>[],
+  [first]: readonly StepRows<E>[],
   context: ElectionTableContext<E>,
 ): ElectionTableRow[] {
   const { view, words } = context;

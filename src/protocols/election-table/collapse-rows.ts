@@ -1,9 +1,9 @@
 import type { ElectionTableMessages } from "../../locales/en/election-table.ts";
-import { foldChapters } from "../../render/election-table/collapse-rows.ts";
+import { collapseSteps } from "../../render/election-table/collapse-rows.ts";
 import type { ElectionTableRow } from "../../render/election-table/table-types.ts";
 import type { OwnEvent } from "../../trace/format/non-zookeeper-event-types.ts";
 import { lineOf } from "../../trace/query/trace-indexed-by-step-and-type.ts";
-import type { Chapter } from "./scenario-step-rows.ts";
+import type { StepRows } from "./scenario-step-rows.ts";
 
 /** Maximum number of election table rows that fit on one screen, leaving room for the text around the table. */
 export const maxScreenRows = 20;
@@ -14,24 +14,24 @@ const leadingStepCount = 3;
  * Shortens the election table to `maxRows` rows. The last election is shown in full. Each of the other scenario steps
  * shrinks to one row.
  */
-export function collapseChapters<E extends OwnEvent>(
-  chapters: readonly Chapter<E>[],
+export function collapseStepRows<E extends OwnEvent>(
+  chapters: readonly StepRows<E>[],
   words: ElectionTableMessages,
   maxRows: number,
-): readonly Chapter<E>[] {
-  return foldChapters(chapters, maxRows, {
+): readonly StepRows<E>[] {
+  return collapseSteps(chapters, maxRows, {
     countRows: ({ rows }) => rows.length,
     electsLeader: ({ elected }) => elected.length > 0,
     toOneRow: (chapter) => collapseToOneRow(chapter, words),
-    leaveOut: (folded) => omitMiddleSteps(folded, words, maxRows),
+    omitSteps: (folded) => omitMiddleSteps(folded, words, maxRows),
   });
 }
 
-function countRows<E extends OwnEvent>(chapters: readonly Chapter<E>[]): number {
+function countRows<E extends OwnEvent>(chapters: readonly StepRows<E>[]): number {
   return chapters.reduce((sum, { rows }) => sum + rows.length, 0);
 }
 
-function collapseToOneRow<E extends OwnEvent>(chapter: Chapter<E>, words: ElectionTableMessages): Chapter<E> {
+function collapseToOneRow<E extends OwnEvent>(chapter: StepRows<E>, words: ElectionTableMessages): StepRows<E> {
   const { rows, elected, label, segment } = chapter;
   const end = rows.at(-1);
   if (!end || !segment.step || rows.length < 2) return chapter;
@@ -41,10 +41,10 @@ function collapseToOneRow<E extends OwnEvent>(chapter: Chapter<E>, words: Electi
 }
 
 function omitMiddleSteps<E extends OwnEvent>(
-  chapters: readonly Chapter<E>[],
+  chapters: readonly StepRows<E>[],
   words: ElectionTableMessages,
   maxRows: number,
-): Chapter<E>[] {
+): StepRows<E>[] {
   const head = chapters.slice(0, leadingStepCount);
   let from = chapters.length - 1;
   while (from > leadingStepCount + 1 && countRows([...head, ...chapters.slice(from - 1)]) < maxRows) from--;

@@ -3,30 +3,32 @@
 import type { OwnEvent } from "../../trace/format/non-zookeeper-event-types.ts";
 import type { Span } from "../../trace/query/leadership-periods.ts";
 import { parseSidList } from "../../trace/trackers/leadership-tracker.ts";
-import type { Chapter, ElectionTableContext } from "./scenario-step-rows.ts";
+import type { ElectionTableContext, StepRows } from "./scenario-step-rows.ts";
 
 /** Describes who leads at the end, as a clause without a capital letter or full stop. */
 export function describeOutcome<E extends OwnEvent>(
-  chapters: readonly Chapter<E>[],
-  { view, part, own }: ElectionTableContext<E>,
+  chapters: readonly StepRows<E>[],
+  { view, extension, protocolWords }: ElectionTableContext<E>,
 ): string {
   const end = chapters.at(-1)?.segment.to ?? view.trace.events.length;
   const leaders = view.leadersAt(end).map(({ sid }) => sid);
   const [leader] = leaders;
-  if (leader === undefined) return own.nobody(part.leaderTitle);
-  if (leaders.length > 1) return own.several(part.leaderTitle, leaders);
+  if (leader === undefined) return protocolWords.nobody(extension.leaderTitle);
+  if (leaders.length > 1) return protocolWords.several(extension.leaderTitle, leaders);
   const elected = chapters.flatMap((chapter) => [...chapter.elected].reverse());
-  if (elected.length === 0) return own.stays(part.leaderTitle, leader);
-  return elected.length === 1 ? own.becomes(part.leaderTitle, leader) : own.isInTheEnd(part.leaderTitle, leader);
+  if (elected.length === 0) return protocolWords.stays(extension.leaderTitle, leader);
+  return elected.length === 1
+    ? protocolWords.becomes(extension.leaderTitle, leader)
+    : protocolWords.isInTheEnd(extension.leaderTitle, leader);
 }
 
 /**
  * Describes the scenario step, such as the leader's crash, for use as a headline. Returns undefined unless the table
  * shows exactly one step.
  */
-export function describeSubject<E extends OwnEvent>(
-  chapters: readonly Chapter<E>[],
-  { view, part, words, own }: ElectionTableContext<E>,
+export function describeStepForHeadline<E extends OwnEvent>(
+  chapters: readonly StepRows<E>[],
+  { view, extension, words, protocolWords }: ElectionTableContext<E>,
 ): string | undefined {
   const steps = chapters.filter(({ segment }) => segment.step);
   const [only] = steps;
@@ -35,8 +37,8 @@ export function describeSubject<E extends OwnEvent>(
   const leaders = view.leadersAt(only.segment.from).map(({ sid }) => sid);
   const leader = failed.find((sid) => leaders.includes(sid));
   if (leader === undefined) return words.subject(only.label);
-  return own.failsInOffice(
-    part.leaderTitle,
+  return protocolWords.failsInOffice(
+    extension.leaderTitle,
     leader,
     failed.filter((sid) => sid !== leader),
   );
@@ -44,10 +46,10 @@ export function describeSubject<E extends OwnEvent>(
 
 /** Describes how long several servers were leader at the same time. Returns at most two sentences. */
 export function describeLeaderOverlaps<E extends OwnEvent>(
-  chapters: readonly Chapter<E>[],
+  chapters: readonly StepRows<E>[],
   context: ElectionTableContext<E>,
 ): string[] {
-  const { view, part, own } = context;
+  const { view, extension, protocolWords } = context;
   const overlapsByLeaders = new Map<string, { readonly sids: readonly number[]; ms: number | undefined }>();
   for (const overlap of view.overlaps.filter(endsIn(chapters, context))) {
     const sids = overlap.leaderships.map(({ sid }) => sid);
@@ -56,18 +58,20 @@ export function describeLeaderOverlaps<E extends OwnEvent>(
     if (!known) overlapsByLeaders.set(sids.join(), { sids, ms });
     else known.ms = known.ms === undefined || ms === undefined ? undefined : known.ms + ms;
   }
-  return [...overlapsByLeaders.values()].slice(0, 2).map(({ sids, ms }) => own.overlap(part.leaderTitle, sids, ms));
+  return [...overlapsByLeaders.values()]
+    .slice(0, 2)
+    .map(({ sids, ms }) => protocolWords.overlap(extension.leaderTitle, sids, ms));
 }
 
 /** Describes how long there was no leader. Returns undefined if there always was one. */
 export function describeLeaderlessTime<E extends OwnEvent>(
-  chapters: readonly Chapter<E>[],
+  chapters: readonly StepRows<E>[],
   context: ElectionTableContext<E>,
 ): string | undefined {
-  const { view, part, own } = context;
+  const { view, extension, protocolWords } = context;
   const times = view.vacancies.filter(endsIn(chapters, context)).map(lengthOf);
-  if (times.includes(undefined)) return own.vacantFromThen(part.leaderTitle);
-  return times.length === 0 ? undefined : own.vacancy(part.leaderTitle, times as number[]);
+  if (times.includes(undefined)) return protocolWords.vacantFromThen(extension.leaderTitle);
+  return times.length === 0 ? undefined : protocolWords.vacancy(extension.leaderTitle, times as number[]);
 }
 
 /**
@@ -75,7 +79,7 @@ export function describeLeaderlessTime<E extends OwnEvent>(
  * belongs to the trace's last step.
  */
 function endsIn<E extends OwnEvent>(
-  chapters: readonly Chapter<E>[],
+  chapters: readonly StepRows<E>[],
   { view }: ElectionTableContext<E>,
 ): (span: Span) => boolean {
   const [from, to] = [chapters[0]?.segment.from ?? 0, chapters.at(-1)?.segment.to ?? 0];

@@ -12,7 +12,7 @@ export interface LeaderChange {
   readonly electedAt: number;
   readonly elected: readonly number[];
   /** The sids of the servers that stopped leading. */
-  readonly left: readonly number[];
+  readonly formerLeaders: readonly number[];
 }
 
 /** If one leader steps down and the next is elected within this many ms, both share one row of the election table. */
@@ -29,14 +29,14 @@ export function findLeaderChanges<E extends AnyEvent>(view: TraceView<E>, segmen
     const before = leadersAt(view, first);
     const after = leadersAt(view, last + 1);
     const elected = after.filter((sid) => !before.includes(sid));
-    const left = before.filter((sid) => !after.includes(sid));
-    const isStopped = left.every((sid) => view.servers.of(sid, last + 1)?.presence !== "up");
+    const formerLeaders = before.filter((sid) => !after.includes(sid));
+    const isStopped = formerLeaders.every((sid) => view.servers.of(sid, last + 1)?.presence !== "up");
     const isCausedByStep = segment.step !== undefined && t === segment.start && isStopped;
-    if (elected.length === 0 && (isCausedByStep || left.length === 0)) continue;
+    if (elected.length === 0 && (isCausedByStep || formerLeaders.length === 0)) continue;
     const previous = changes.at(-1);
     const takesOver = previous?.elected.length === 0 && elected.length > 0 && t - previous.t <= takeoverWindowMs;
     if (takesOver) changes.pop();
-    changes.push({ t, index: takesOver ? previous.index : first, electedAt: first, elected, left });
+    changes.push({ t, index: takesOver ? previous.index : first, electedAt: first, elected, formerLeaders });
   }
   return changes;
 }

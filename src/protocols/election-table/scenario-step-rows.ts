@@ -10,7 +10,7 @@ import { findLeaderChanges } from "./leader-changes.ts";
 import type { ElectionTableExtension, ProtocolRow } from "./protocol-specific-rows-interface.ts";
 
 /** A scenario step and its rows in the election table. The first row says what the step does, such as a crash. */
-export interface Chapter<E extends OwnEvent> {
+export interface StepRows<E extends OwnEvent> {
   readonly segment: Segment<ProtocolEvent<E>>;
   readonly label: string;
   readonly rows: readonly ElectionTableRow[];
@@ -20,29 +20,35 @@ export interface Chapter<E extends OwnEvent> {
 
 export interface ElectionTableContext<E extends OwnEvent> {
   readonly view: TraceView<ProtocolEvent<E>>;
-  readonly part: ElectionTableExtension<E>;
+  readonly extension: ElectionTableExtension<E>;
   readonly words: ElectionTableMessages;
-  readonly own: ProtocolElectionTableMessages;
+  readonly protocolWords: ProtocolElectionTableMessages;
 }
 
 /** An election table row that is not finished yet. Its missing cells are filled in later from the servers' states. */
 type PlannedRow = { readonly index: number; readonly label: string } | ProtocolRow;
 
-export function buildChapter<E extends OwnEvent>(
+export function buildStepRows<E extends OwnEvent>(
   segment: Segment<ProtocolEvent<E>>,
   context: ElectionTableContext<E>,
-): Chapter<E> {
-  const { view, part, own } = context;
+): StepRows<E> {
+  const { view, extension, protocolWords } = context;
   const changes = findLeaderChanges(view, segment);
   const label = stepLabel(segment, context);
-  const protocolRows = part.rows?.(segment) ?? [];
+  const protocolRows = extension.rows?.(segment) ?? [];
   const drafts: PlannedRow[] = [
     ...protocolRows,
-    ...changes.map(({ index: began, electedAt, elected, left }) => {
+    ...changes.map(({ index: began, electedAt, elected, formerLeaders }) => {
       // The row of a new leader must come after the rows of its election, such as Raft's terms.
       const isBetween = protocolRows.some((row) => row.index >= began && row.index < electedAt);
       const index = isBetween ? electedAt : began;
-      return { index, label: elected.length > 0 ? (part.elected ?? own.elected)(elected) : own.stepsDown(left) };
+      return {
+        index,
+        label:
+          elected.length > 0
+            ? (extension.elected ?? protocolWords.elected)(elected)
+            : protocolWords.stepsDown(formerLeaders),
+      };
     }),
   ].sort((a, b) => a.index - b.index);
   const last = drafts.at(-1);
@@ -78,21 +84,21 @@ function rowOf<E extends OwnEvent>(
   };
 }
 
-function endLabel<E extends OwnEvent>(index: number, { view, words, own }: ElectionTableContext<E>): string {
+function endLabel<E extends OwnEvent>(index: number, { view, words, protocolWords }: ElectionTableContext<E>): string {
   const leaders = view.leadersAt(index).map(({ sid }) => sid);
-  return leaders.length === 0 ? words.nobody : own.stillLeads(leaders);
+  return leaders.length === 0 ? words.nobody : protocolWords.stillLeads(leaders);
 }
 
 function stepLabel<E extends OwnEvent>(
   { step, from }: Segment<ProtocolEvent<E>>,
-  { view, part, words, own }: ElectionTableContext<E>,
+  { view, extension, words, protocolWords }: ElectionTableContext<E>,
 ): string {
   if (!step) return words.first;
-  const text = part.step?.(step.action);
+  const text = extension.step?.(step.action);
   if (text !== undefined) return text;
   const { partition } = step.action;
   return Array.isArray(partition)
-    ? own.split(partition.map(parseSidList))
+    ? protocolWords.split(partition.map(parseSidList))
     : words.step(step.action, view.leadersAt(from)[0]?.sid);
 }
 
@@ -106,10 +112,10 @@ export function cellsAt<E extends OwnEvent>(
   context: ElectionTableContext<E>,
   overrides?: ReadonlyMap<number, ElectionTableCell>,
 ): ElectionTableCell[] {
-  const { view, part } = context;
+  const { view, extension } = context;
   const sids = sidsOf(view.trace.header.cluster.servers);
   const cells = sids.map((sid) => overrides?.get(sid) ?? cellOf(sid, index, context));
-  return part.extraColumn ? [...cells, part.extraColumn.cell(index)] : cells;
+  return extension.extraColumn ? [...cells, extension.extraColumn.cell(index)] : cells;
 }
 
 function cellOf<E extends OwnEvent>(sid: number, index: number, context: ElectionTableContext<E>): ElectionTableCell {
@@ -129,15 +135,15 @@ function describeCell<E extends OwnEvent>(
   sid: number,
   index: number,
   status: ServerStatus,
-  { part, words, own }: ElectionTableContext<E>,
+  { extension, words, protocolWords }: ElectionTableContext<E>,
 ): ElectionTableCell {
   const { presence, state, isCutOff } = status;
   if (presence === "stopped" || presence === "paused") return { text: words.holding[presence], tone: "gone" };
   if (presence === "failed") return { text: words.holding.down, tone: "gone" };
-  const protocolCell = part.cell?.(sid, status, index);
+  const protocolCell = extension.cell?.(sid, status, index);
   if (protocolCell) return protocolCell;
   if (state === "LEADING") return { text: words.holding.leads, tone: "leads" };
-  if (isCutOff) return { text: own.cutOff, tone: "gone" };
+  if (isCutOff) return { text: protocolWords.cutOff, tone: "gone" };
   if (state === "FOLLOWING") return { text: words.holding.follows };
-  return { text: state === "OBSERVING" ? words.holding.observes : own.waits };
+  return { text: state === "OBSERVING" ? words.holding.observes : protocolWords.waits };
 }

@@ -74,8 +74,8 @@ export async function explainActorProtocol(
   const cut = (fact: Fact) => words.atCut(presenter.leaderTitle(language), (fact as TruncatedTraceFact).leading);
   const all = { ...presenter.words(language), cut };
   const { cutAfter } = located;
-  const frame = explanationMessagesOf(language);
-  const cutText = cutAfter === undefined ? undefined : frame.cut(cutAfter);
+  const explanationMessages = explanationMessagesOf(language);
+  const cutText = cutAfter === undefined ? undefined : explanationMessages.cut(cutAfter);
   const print = (blocks: Block[]) => renderBlocks(blocks, options.format, outputStyle);
   // `--source` needs the full explanation, because the short one cannot cite trace lines.
   if (presenter.short && !options.full && !options.source) {
@@ -88,14 +88,14 @@ export async function explainActorProtocol(
       cut: cutText,
     };
     if (options.brief) return { text: formatBrief(shortText.answer, cutText, language), met };
-    return { text: print(buildShortExplanationBlocks(shortText, frame, messages)), met };
+    return { text: print(buildShortExplanationBlocks(shortText, explanationMessages, messages)), met };
   }
   const fullText = formatFullExplanation(selectStep(explanation, step), all, located);
   if (options.brief) return { text: formatBrief(fullText.answer.text, cutText, language), met };
   const blocks = buildFullExplanationBlocks(fullText, {
     messages,
     words,
-    frame,
+    explanationMessages,
     source: options.source === true,
   });
   return { text: print(blocks), met };
@@ -187,9 +187,9 @@ function formatShortExplanation(
   const told = new Set<string>();
   const isNew = (rule: string) => !told.has(rule) && told.add(rule).has(rule);
   const formatFact = (fact: Fact): string[] => {
-    const word = short[fact.kind] ?? all[fact.kind];
-    if (!word) throw new Error(`no words for a fact of kind ${fact.kind}`);
-    const text = word(fact, isNew);
+    const formatter = short[fact.kind] ?? all[fact.kind];
+    if (!formatter) throw new Error(`no words for a fact of kind ${fact.kind}`);
+    const text = formatter(fact, isNew);
     return text === undefined ? [] : [sanitize(text)];
   };
   const steps = parts

@@ -30,10 +30,10 @@ export function createMeasuredRuns(
         keepsEvents: true,
         messages: !again,
         untilRest: again === true,
-        drawn: () => {
+        onRandomNumber: () => {
           drawn = true;
         },
-        vacant: (eligible) => meter.vacant(eligible),
+        onNoLeader: (eligible) => meter.vacant(eligible),
       };
       const result = runProtocol(protocol, withSeed(cluster, seed), options, emit, observer, initialState);
       const summary = presenter.summary({ header, events, result });

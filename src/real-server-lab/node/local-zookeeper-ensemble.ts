@@ -220,7 +220,7 @@ export class Ensemble {
     // Ask the leader for its last zxid with `srvr`. Just after an election, its transaction log is still in the old
     // epoch.
     const zxidMatch = await this.waitFor("the leader's zxid", async () =>
-      /^Zxid: (\w+)/m.exec(await leader.ask("srvr")),
+      /^Zxid: (\w+)/m.exec(await leader.sendCommand("srvr")),
     );
     const [committed, logged] = [BigInt(zxidMatch[1] ?? 0), leader.readLastLoggedZxid()];
     const last = (logged > committed ? logged : committed) + BigInt(count);
@@ -312,7 +312,7 @@ export class Ensemble {
   async #areServing(sids: readonly number[]): Promise<boolean> {
     if (sids.some((sid) => isBeforeBroadcast(this.server(sid).readLog("latest")))) return false;
     for (const sid of sids) {
-      if (!/^Mode: (?:leader|follower|observer)$/m.test(await this.server(sid).ask("srvr"))) return false;
+      if (!/^Mode: (?:leader|follower|observer)$/m.test(await this.server(sid).sendCommand("srvr"))) return false;
     }
     return true;
   }

@@ -32,7 +32,7 @@ interface Connection {
   readonly forward: Pending;
   readonly backward: Pending;
   /** True once the server at either end has crashed. The proxy then drops all data, but still closes the connection. */
-  isLost: boolean;
+  hasCrashedPeer: boolean;
 }
 
 /**
@@ -81,7 +81,7 @@ export class Proxies {
     this.#listeners.delete(sid);
     for (const connection of this.#connections) {
       if (connection.from !== sid && connection.to !== sid) continue;
-      connection.isLost = true;
+      connection.hasCrashedPeer = true;
       if (!connection.callee) connection.backward.isClosed = true;
     }
   }
@@ -95,7 +95,7 @@ export class Proxies {
     const pending = (): Pending => ({ bytes: new Uint8Array(), isClosed: false });
     const connection: Connection = {
       ...{ channel, from: undefined, to, port, caller, callee: undefined },
-      ...{ forward: pending(), backward: pending(), isLost: false },
+      ...{ forward: pending(), backward: pending(), hasCrashedPeer: false },
     };
     this.#connections.add(connection);
     this.#read(connection, caller, connection.forward);
@@ -115,7 +115,7 @@ export class Proxies {
   }
 
   #deliver(connection: Connection): void {
-    const { channel, to, caller, forward, backward, isLost } = connection;
+    const { channel, to, caller, forward, backward, hasCrashedPeer } = connection;
     const from = connection.from ?? this.#identifyCaller(connection);
     if (from === undefined) {
       if (forward.isClosed || backward.isClosed) this.#remove(connection);
@@ -123,12 +123,12 @@ export class Proxies {
     }
     const isHeld = (a: number, b: number) => [...this.#holds].some((hold) => hold(channel, a, b));
     const send = (pending: Pending, socket: Socket) => {
-      if (socket.writable && !isLost && pending.bytes.length > 0) socket.write(pending.bytes);
+      if (socket.writable && !hasCrashedPeer && pending.bytes.length > 0) socket.write(pending.bytes);
       pending.bytes = new Uint8Array();
       if (pending.isClosed) socket.end();
     };
     if (!isHeld(from, to)) {
-      if (!connection.callee && !isLost) this.#connect(connection, performance.now());
+      if (!connection.callee && !hasCrashedPeer) this.#connect(connection, performance.now());
       else if (connection.callee?.pending === false) send(forward, connection.callee);
     }
     if (!isHeld(to, from)) send(backward, caller);
@@ -153,7 +153,7 @@ export class Proxies {
     connection.callee = callee;
     const retry = () => {
       if (!this.#connections.has(connection)) return;
-      if (channel === "quorum" && !connection.isLost && performance.now() - since < quorumRetryMs) {
+      if (channel === "quorum" && !connection.hasCrashedPeer && performance.now() - since < quorumRetryMs) {
         this.#connect(connection, since);
         return;
       }

@@ -75,7 +75,7 @@ export class LabServer {
   }
 
   /** Sends a command such as `srvr` and returns the answer, or "" if the server is down or silent. */
-  ask(word: string): Promise<string> {
+  sendCommand(word: string): Promise<string> {
     return sendFourLetterWord(this.ports.client, word);
   }
 

@@ -1,7 +1,7 @@
 /** Draws the election table of the HTML page as SVG, at any width. */
 
 import { type ElectionTableCell, type ElectionTableRow, labelWithCount } from "../election-table/table-types.ts";
-import { drawCuts, drawSplit, findNewCuts, heightOfCuts } from "../picture/draw-network-faults.ts";
+import { drawCuts, drawPartition, findNewCuts, heightOfCuts } from "../picture/draw-network-faults.ts";
 import { drawCell, drawLifelines, drawRowLabel } from "../picture/draw-table-cells.ts";
 import { drawCentredText, drawText, fitText } from "../picture/draw-text.ts";
 import { drawElectionArrows, drawVoteArrows } from "../picture/draw-vote-arrows.ts";
@@ -24,11 +24,11 @@ const rowHeight = 33;
 const gaps = { plain: 10, taken: 46, elected: 54 };
 const labels = { width: 150, size: 13, lineHeight: 16 };
 /** If the server columns are narrower than this, a row's label goes above the row instead of to its left. */
-const minLaneBesideLabels = 88;
+const minColumnWidthForSideLabels = 88;
 /** If the server columns are narrower than this, each row shows only one vote comparison, such as `zxid 8 > 7`. */
-const minLaneWithComparisons = 62;
+const minColumnWidthForComparisons = 62;
 /** The minimum width of a server's column. A table that is too wide scrolls sideways. */
-const minLane = 36;
+const minColumnWidth = 36;
 const minFontSize = 10;
 
 /** Returns a cell's text, abbreviated just enough to fit in `width` px. If nothing fits, returns the shortest form. */
@@ -55,13 +55,13 @@ export function drawElectionTable(
   available: number,
 ): ElectionTableDrawing {
   const count = animation.columns.length;
-  const minWidth = minLaneWidthOf(animation);
-  const left = (available - labels.width) / count >= Math.max(minLaneBesideLabels, minWidth) ? labels.width : 0;
+  const minWidth = requiredColumnWidth(animation);
+  const left = (available - labels.width) / count >= Math.max(minColumnWidthForSideLabels, minWidth) ? labels.width : 0;
   const columnWidth = Math.max(minWidth, (available - left) / count);
   const width = left + columnWidth * count;
   const lanes = {
     lane: (column: number) => left + columnWidth * (column + 0.5),
-    cellWidth: Math.min(134, columnWidth - (columnWidth < minLaneWithComparisons ? 4 : 12)),
+    cellWidth: Math.min(134, columnWidth - (columnWidth < minColumnWidthForComparisons ? 4 : 12)),
   };
   let y = 0;
   const markup = rows.map((row, at) => {
@@ -78,12 +78,12 @@ export function drawElectionTable(
     const layout: Layout = { ...lanes, rows: [], height: 0 };
     y = place.bottom;
     const parts = [
-      ...drawSplit(row, { top: isBeside && above?.network ? top - gap + 3 : top - 3, bottom: y + 3 }, lanes),
+      ...drawPartition(row, { top: isBeside && above?.network ? top - gap + 3 : top - 3, bottom: y + 3 }, lanes),
       ...(above ? [...drawLifelines(above, row, start, layout), ...drawArrows(row, start, layout)] : []),
       ...drawCuts(cuts, { top: start.top - gap, bottom: start.top }, lanes),
       ...row.cells.flatMap((cell, column) => {
         const text = chooseCellText(cell, lanes.cellWidth - 8);
-        return drawCell({ ...cell, text }, column, { place, layout, isEnd: false });
+        return drawCell({ ...cell, text }, column, { place, layout, isLastRow: false });
       }),
       ...(isBeside
         ? drawRowLabel(row, top + rowHeight / 2, { left: 0, maxWidth: left - 10, height: rowHeight + 8, size: 16 })
@@ -108,28 +108,28 @@ function drawLabelLine({ within }: ElectionTableRow, line: string, y: number): s
 
 function drawArrows({ taken = [], elected }: ElectionTableRow, place: RowPosition, layout: Layout): string[] {
   const width = layout.lane(1) - layout.lane(0);
-  const isNarrow = width < minLaneWithComparisons;
+  const isNarrow = width < minColumnWidthForComparisons;
   const closest = taken.findLast((vote) => vote.closest);
   const shown = isNarrow ? taken.map((vote) => (vote === closest ? vote : { ...vote, why: "" })) : taken;
   // A narrow table shows only one arrow label (`zxid 8 > 7`) per row, so that label may be wider than its column.
-  const roomy = { ...layout, cellWidth: Math.max(layout.cellWidth, isNarrow ? 56 : 0) };
+  const widenedLayout = { ...layout, cellWidth: Math.max(layout.cellWidth, isNarrow ? 56 : 0) };
   // With narrow columns, omit the vote count from the arrow. The label of the row above already shows the count.
-  const count = width < minLaneBesideLabels ? "" : (elected?.count ?? "");
+  const count = width < minColumnWidthForSideLabels ? "" : (elected?.count ?? "");
   return [
-    ...drawVoteArrows(shown, place, roomy),
+    ...drawVoteArrows(shown, place, widenedLayout),
     ...(elected ? drawElectionArrows({ ...elected, count, wait: [] }, place, layout, 0) : []),
   ];
 }
 
-const minLaneWidths = new WeakMap<Animation, number>();
+const requiredColumnWidthCache = new WeakMap<Animation, number>();
 
 /** Returns the column width, in px, that the cells need when they are abbreviated as far as possible. */
-function minLaneWidthOf(animation: Animation): number {
-  const known = minLaneWidths.get(animation);
+function requiredColumnWidth(animation: Animation): number {
+  const known = requiredColumnWidthCache.get(animation);
   if (known !== undefined) return known;
   const texts = new Set(animation.rows.flatMap(({ cells }) => cells.map((cell) => chooseCellText(cell, 0))));
   const widths = [...texts].map((text) => fitText(text, { width: 1, height: 9, maxFontSize: 9, isBold: false }));
-  const needed = widths.reduce((most, { size }) => Math.max(most, 9 / size + 10), minLane);
-  minLaneWidths.set(animation, Math.min(needed, 112));
+  const needed = widths.reduce((most, { size }) => Math.max(most, 9 / size + 10), minColumnWidth);
+  requiredColumnWidthCache.set(animation, Math.min(needed, 112));
   return Math.min(needed, 112);
 }

@@ -16,19 +16,21 @@ import { type ComparisonContext, formatTimeWithoutService, formatTwoLeadersTime,
 export function buildComparisonBlocks(comparison: Comparison, words: ComparisonContext): Block[] {
   const { header, rows, differences } = comparison;
   const { compare } = words;
-  const several = rows.some(({ runs }) => runs !== undefined);
+  const hasSeveralRuns = rows.some(({ runs }) => runs !== undefined);
   return [
     buildTitleBlock(header, words.tables, words.signs),
     ...stepTexts(header, words.tables).map((text): Block => ({ kind: "line", text })),
     outcomeTable(rows, compare),
     ...outcomeLegend(rows, compare),
     // Print the differences between the protocols early, so that they appear on the first screen.
-    ...differenceBlocks(differences, compare, several ? compare.withSeed(comparison.seeds[0]) : undefined),
+    ...differenceBlocks(differences, compare, hasSeveralRuns ? compare.withSeed(comparison.seeds[0]) : undefined),
     ...ruleBlocks(rows, words),
-    ...paperTimeoutBlocks(comparison, compare),
+    ...buildRaftTimeoutHint(comparison, compare),
     costTable(rows, words),
     ...costLegend(rows, words),
-    ...(several ? [{ kind: "line" as const, text: compare.ofSeed(comparison.seeds[0]), tone: "quiet" as const }] : []),
+    ...(hasSeveralRuns
+      ? [{ kind: "line" as const, text: compare.ofSeed(comparison.seeds[0]), tone: "quiet" as const }]
+      : []),
     ...buildStatisticsBlocks(comparison, words),
   ];
 }
@@ -158,7 +160,7 @@ export function formatDifference(difference: Difference, { difference: texts }: 
 }
 
 /** Builds a hint on how to change Raft's election timeout. It is shown only if Raft runs with its default timeout. */
-function paperTimeoutBlocks({ header, rows }: Comparison, { paperTimeout }: CompareMessages): Block[] {
+function buildRaftTimeoutHint({ header, rows }: Comparison, { paperTimeout }: CompareMessages): Block[] {
   const options = header.cluster["raft"] as { readonly electionTimeout?: unknown } | undefined;
   if (!rows.some(({ protocol }) => protocol === "raft") || options?.electionTimeout !== undefined) return [];
   return [

@@ -30,9 +30,9 @@ const outageColumns = ["withoutServiceMs", "withoutServiceUntil"] as const;
  * the worst case are added.
  */
 export function comparisonToCsv(rows: readonly Row[], decides: ReadonlyMap<string, string>): string {
-  const several = rows.some(({ runs }) => runs !== undefined);
+  const hasSeveralRuns = rows.some(({ runs }) => runs !== undefined);
   const lines = [
-    formatCsvLine([...columns, ...(several ? runColumns : []), ...serviceColumns(several)]),
+    formatCsvLine([...columns, ...(hasSeveralRuns ? runColumns : []), ...serviceColumns(hasSeveralRuns)]),
     ...rows.map((row) =>
       formatCsvLine([...fieldsOf(row, decides), ...(row.runs ? runFields(row.runs) : []), ...serviceFields(row)]),
     ),
@@ -73,8 +73,8 @@ function runFields({ count, leaders, writes, median, worst }: Runs) {
   ];
 }
 
-function serviceColumns(several: boolean): string[] {
-  return outageColumns.flatMap((name) => [name, ...(several ? [medianName(name), worstName(name)] : [])]);
+function serviceColumns(hasSeveralRuns: boolean): string[] {
+  return outageColumns.flatMap((name) => [name, ...(hasSeveralRuns ? [medianName(name), worstName(name)] : [])]);
 }
 
 function serviceFields(row: Row) {

@@ -17,21 +17,23 @@ export function buildStatisticsBlocks(
 ): Block[] {
   const all = rows.filter((row): row is WithRuns => row.runs !== undefined);
   const randomized = all.filter(({ runs }) => runs.chance && runs.count > 1);
-  const differing = randomized.filter(({ runs }) => !isAlike(runs));
-  const alike = randomized.filter(({ runs }) => isAlike(runs)).map(({ protocol }) => protocol);
-  const fixed = all.filter(({ runs }) => !runs.chance).map(({ protocol }) => protocol);
+  const differing = randomized.filter(({ runs }) => !haveSameResult(runs));
+  const alike = randomized.filter(({ runs }) => haveSameResult(runs)).map(({ protocol }) => protocol);
+  const deterministicProtocols = all.filter(({ runs }) => !runs.chance).map(({ protocol }) => protocol);
   if (all.length === 0) return [];
   return [
     { kind: "heading", text: compare.runs(count, ...seeds), note: compare.medianAndWorst },
     statisticsTable(all, compare),
-    ...(fixed.length > 0 ? [{ kind: "line" as const, text: compare.single(fixed) }] : []),
+    ...(deterministicProtocols.length > 0
+      ? [{ kind: "line" as const, text: compare.single(deterministicProtocols) }]
+      : []),
     ...(alike.length > 0 ? [{ kind: "line" as const, text: compare.alike(alike) }] : []),
     ...differing.flatMap((row) => histogramBlocks(row, compare, signs)),
   ];
 }
 
 /** Returns true if all runs had the same leader, the same time without a leader, and the same outcome for writes. */
-function isAlike({ leaders, writes, histogram: { buckets, none } }: Runs): boolean {
+function haveSameResult({ leaders, writes, histogram: { buckets, none } }: Runs): boolean {
   const [first, ...others] = buckets;
   if (leaders.length > 1 || writes.length > 1 || others.length > 0) return false;
   return first === undefined || (none === 0 && first.toMs - first.fromMs === 1);
@@ -41,16 +43,18 @@ function statisticsTable(rows: readonly WithRuns[], { columns, ...words }: Compa
   const head = [columns.protocol, columns.without, columns.service, columns.two, columns.messages, columns.attempts];
   const cells = rows.map(({ protocol, runs }) => [
     textCell(protocol),
-    pair(runs, ({ withoutLeaderMs }) => (withoutLeaderMs === null ? words.toTheEnd : String(withoutLeaderMs))),
-    pair(runs, (numbers) => formatTimeWithoutService(numbers, { ...words, never: "0" }, String)),
-    pair(runs, (numbers) => formatTwoLeadersTime(numbers, { ...words, never: "0" }, String)),
-    pair(runs, ({ messages }) => String(messages)),
-    pair(runs, ({ attempts }) => (attempts === null ? words.nothing : String(attempts))),
+    medianAndWorstCell(runs, ({ withoutLeaderMs }) =>
+      withoutLeaderMs === null ? words.toTheEnd : String(withoutLeaderMs),
+    ),
+    medianAndWorstCell(runs, (numbers) => formatTimeWithoutService(numbers, { ...words, never: "0" }, String)),
+    medianAndWorstCell(runs, (numbers) => formatTwoLeadersTime(numbers, { ...words, never: "0" }, String)),
+    medianAndWorstCell(runs, ({ messages }) => String(messages)),
+    medianAndWorstCell(runs, ({ attempts }) => (attempts === null ? words.nothing : String(attempts))),
   ]);
   return { kind: "table", table: { head, rows: cells, flexible: undefined } };
 }
 
-function pair({ median, worst }: Runs, of: (numbers: Numbers) => string): Cell {
+function medianAndWorstCell({ median, worst }: Runs, of: (numbers: Numbers) => string): Cell {
   const [middle, most] = [of(median), of(worst)];
   return textCell(middle === most ? middle : `${middle} / ${most}`);
 }
@@ -65,11 +69,11 @@ function histogramBlocks({ protocol, runs }: WithRuns, words: CompareMessages, {
     count,
   }));
   if (none > 0) lines.push({ label: words.toTheEnd, count: none });
-  const most = Math.max(...lines.map(({ count }) => count));
+  const maxCount = Math.max(...lines.map(({ count }) => count));
   const rows = lines.map(({ label, count }) => [
     textCell(label),
     textCell(String(count)),
-    textCell(bar.repeat(count === 0 ? 0 : Math.max(1, Math.round((longestBar * count) / most)))),
+    textCell(bar.repeat(count === 0 ? 0 : Math.max(1, Math.round((longestBar * count) / maxCount)))),
   ]);
   return [
     { kind: "subheading", text: protocol },

@@ -13,20 +13,20 @@ export interface RowCollapser<C> {
    * Omits whole scenario steps, if the table is too long even with one row per step. `last` is the index of the last
    * step that elects a leader, or -1.
    */
-  readonly leaveOut: (chapters: readonly C[], last: number) => readonly C[];
+  readonly omitSteps: (chapters: readonly C[], last: number) => readonly C[];
 }
 
 /**
  * Shortens an election table to `maxRows`. It collapses scenario steps (`chapters`) to one row each, starting with
  * those before the last election. The last election itself is never collapsed.
  */
-export function foldChapters<C>(chapters: readonly C[], maxRows: number, folding: RowCollapser<C>): readonly C[] {
-  const { countRows, electsLeader, toOneRow, leaveOut } = folding;
+export function collapseSteps<C>(chapters: readonly C[], maxRows: number, folding: RowCollapser<C>): readonly C[] {
+  const { countRows, electsLeader, toOneRow, omitSteps } = folding;
   const fits = (some: readonly C[]) => some.reduce((sum, chapter) => sum + countRows(chapter), 0) <= maxRows;
   if (fits(chapters)) return chapters;
   const last = chapters.findLastIndex(electsLeader);
   const earlierFolded = chapters.map((chapter, at) => (at < last ? toOneRow(chapter) : chapter));
   if (fits(earlierFolded)) return earlierFolded;
   const allFolded = earlierFolded.map((chapter, at) => (at === last ? chapter : toOneRow(chapter)));
-  return fits(allFolded) ? allFolded : leaveOut(allFolded, last);
+  return fits(allFolded) ? allFolded : omitSteps(allFolded, last);
 }

@@ -31,7 +31,7 @@ export interface FullExplanationText {
 interface RenderContext {
   readonly messages: TableMessages;
   readonly words: ProtocolMessages;
-  readonly frame: ExplanationMessages;
+  readonly explanationMessages: ExplanationMessages;
   /** Whether to cite the trace lines after each sentence. */
   readonly source: boolean;
 }
@@ -42,7 +42,7 @@ interface RenderContext {
  */
 export function buildFullExplanationBlocks(
   { answer, parts, today, cutAfter, unexpected }: FullExplanationText,
-  { messages, words, frame, source }: RenderContext,
+  { messages, words, explanationMessages, source }: RenderContext,
 ): Block[] {
   const note = ({ lines }: TextWithEvidence) =>
     source && lines.length > 0 ? { note: formatLineRanges(lines, words) } : {};
@@ -66,8 +66,8 @@ export function buildFullExplanationBlocks(
     }
   }
   if (cutAfter !== undefined) {
-    blocks.push({ kind: "subheading", text: frame.unknown });
-    blocks.push({ kind: "entry", text: frame.cut(cutAfter) });
+    blocks.push({ kind: "subheading", text: explanationMessages.unknown });
+    blocks.push({ kind: "entry", text: explanationMessages.cut(cutAfter) });
   }
   if (today.length > 0) {
     blocks.push({ kind: "heading", text: words.today });

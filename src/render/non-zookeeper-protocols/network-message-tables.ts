@@ -32,8 +32,8 @@ export function buildProtocolTableBlocks(
   const { cluster, protocol } = header;
   const { segments, steps } = viewOf(trace);
   const servers = [sanitize(protocol), words.servers(cluster.servers.length)];
-  const inOffice = cluster.leader == null ? [] : [words.inOffice(leaderTitle, cluster.leader)];
-  const blocks: Block[] = [buildClusterTitleBlock(cluster, [...servers, ...inOffice], messages, signs)];
+  const initialLeaderNote = cluster.leader == null ? [] : [words.inOffice(leaderTitle, cluster.leader)];
+  const blocks: Block[] = [buildClusterTitleBlock(cluster, [...servers, ...initialLeaderNote], messages, signs)];
   for (const segment of segments) {
     blocks.push(
       buildHeadingBlock(segment, segment.number, steps.length, messages),

@@ -10,7 +10,7 @@ import { dropShortOnlyRows, mergeEqualColumns } from "../election-table/merge-eq
 import type { CutLink, ElectionTable, ElectionTableRow } from "../election-table/table-types.ts";
 import { labelWithCount } from "../election-table/table-types.ts";
 import { darkStyle, paintAttributes } from "./colours.ts";
-import { drawCuts, drawSplit, findNewCuts, heightOfCuts } from "./draw-network-faults.ts";
+import { drawCuts, drawPartition, findNewCuts, heightOfCuts } from "./draw-network-faults.ts";
 import { drawCell, drawLifelines, drawRowLabel, shapeOf } from "./draw-table-cells.ts";
 import { drawCentredText, drawText, fitText } from "./draw-text.ts";
 import { drawElectionArrows, drawVoteArrows } from "./draw-vote-arrows.ts";
@@ -20,7 +20,7 @@ import { emWidth, escapeXml, svgElement, wrapToEmWidth } from "./svg.ts";
 /**
  * The maximum number of server columns on a slide. With more servers, the servers with identical cells share a column.
  */
-const maxLanes = 9;
+const maxColumns = 9;
 
 export interface Slide {
   readonly title: string;
@@ -42,14 +42,16 @@ export function buildSlide(blocks: readonly Block[]): Slide | undefined {
   const [title = "", rule = "", ...why] = blocks.slice(0, at).flatMap((block) => ("text" in block ? [block.text] : []));
   const electionTable = dropShortOnlyRows(found.electionTable);
   const shown =
-    electionTable.columns.length > maxLanes ? mergeEqualColumns(electionTable, found.join, false) : electionTable;
+    electionTable.columns.length > maxColumns ? mergeEqualColumns(electionTable, found.join, false) : electionTable;
   return { title: title.replace(/[.。]$/, ""), rule, electionTable: shown, why: why.join(" ") };
 }
 
 /** Renders a slide as SVG. `command` is the command that produced it, and is shown at the bottom if it fits. */
 export function slideToSvg(slide: Slide, command: string | undefined, language: Language): string {
   const electionTable =
-    slide.electionTable.columns.length > maxLanesWithCounts ? withoutCounts(slide.electionTable) : slide.electionTable;
+    slide.electionTable.columns.length > maxColumnsWithCounts
+      ? withoutCounts(slide.electionTable)
+      : slide.electionTable;
   const rule = wrapToEmWidth(slide.rule, (width - 2 * margin) / 18, 2);
   const title = titleLines(slide.title);
   const size = Math.min(34, ...title.map((line) => (width - 2 * margin) / emWidth(line, true)));
@@ -62,19 +64,19 @@ export function slideToSvg(slide: Slide, command: string | undefined, language: 
   const end = (layout.rows.at(-1)?.bottom ?? top) + 6;
   const content = [
     svgElement("title", {}, escapeXml(slide.title)),
-    svgElement("desc", {}, escapeXml(describe(slide))),
+    svgElement("desc", {}, escapeXml(describeForScreenReader(slide))),
     svgElement("style", {}, darkStyle()),
     svgElement("rect", { width, height, ...paintAttributes("background") }),
     ...title.map((line, at) => drawText(line, { x: margin, y: 56 + at * 32, size, weight: 800 })),
     ...rule.map((line, at) => drawText(line, { x: margin, y: 86 + below + at * 22, size: 18, colour: "quiet" })),
-    ...heads(electionTable, layout, top),
+    ...drawColumnHeadings(electionTable, layout, top),
     ...(electionTable.counts === undefined ? [] : [drawCount(electionTable.counts, top - 24, false)]),
-    ...electionTable.rows.flatMap((row, at) => rowParts(electionTable, row, at, layout)),
+    ...electionTable.rows.flatMap((row, at) => drawRow(electionTable, row, at, layout)),
     ...drawCuts(cuts, { top: end, bottom: end + heightOfCuts(cuts) }, layout),
     ...why.map((line, at) =>
       drawText(line, { x: margin, y: height - 40 - (why.length - 1 - at) * 26, size: 20, weight: 600 }),
     ),
-    ...drawSmallPrint(describeFills(electionTable, language), command ?? "", height - 14),
+    ...drawFooter(describeFills(electionTable, language), command ?? "", height - 14),
   ];
   const attributes = {
     xmlns: "http://www.w3.org/2000/svg",
@@ -112,7 +114,7 @@ function describeFills({ rows }: ElectionTable, language: Language): string {
  * Draws the slide's footer: the legend on the left and the command on the right. The legend is omitted if there is no
  * room for both.
  */
-function drawSmallPrint(legend: string, command: string, y: number): string[] {
+function drawFooter(legend: string, command: string, y: number): string[] {
   const look = { y, size: 14, colour: "quiet" } as const;
   const room = (width - 2 * margin) / look.size;
   const shown = emWidth(command) <= room ? command : "";
@@ -136,7 +138,7 @@ function titleLines(title: string): string[] {
   return [...wrapToEmWidth(subject, em, 1, true), ...wrapToEmWidth(outcome, em, 1, true)];
 }
 
-function heads({ columns }: ElectionTable, { lane, cellWidth }: Layout, top: number): string[] {
+function drawColumnHeadings({ columns }: ElectionTable, { lane, cellWidth }: Layout, top: number): string[] {
   return columns.map((name, column) => {
     const fit = fitText(name, { width: cellWidth + 10, height: 34, maxFontSize: 22, isBold: true });
     return drawCentredText(fit, { x: lane(column), y: top - 13 - Math.max(fit.height, 22) / 2, weight: 700 });
@@ -144,7 +146,7 @@ function heads({ columns }: ElectionTable, { lane, cellWidth }: Layout, top: num
 }
 
 /** A slide with more server columns than this has no room for the column of vote counts. */
-const maxLanesWithCounts = 7;
+const maxColumnsWithCounts = 7;
 
 function withoutCounts({ counts: _, rows, ...electionTable }: ElectionTable): ElectionTable {
   return { ...electionTable, rows: rows.map(({ count: _, ...row }) => row) };
@@ -157,7 +159,7 @@ function drawCount(text: string, y: number, decides: boolean): string {
   return drawCentredText(fit, { x: width - margin - countWidth / 2, y, ...look });
 }
 
-function rowParts(electionTable: ElectionTable, row: ElectionTableRow, at: number, layout: Layout): string[] {
+function drawRow(electionTable: ElectionTable, row: ElectionTableRow, at: number, layout: Layout): string[] {
   const place = layout.rows[at];
   if (!place) return [];
   const last = electionTable.rows.length - 1;
@@ -165,7 +167,7 @@ function rowParts(electionTable: ElectionTable, row: ElectionTableRow, at: numbe
   const middle = (place.top + place.bottom) / 2;
   const gap = { top: place.top - place.gap, bottom: place.top };
   return [
-    ...drawSplit(row, { top: above?.network ? gap.top + 4 : place.top - 4, bottom: place.bottom + 4 }, layout),
+    ...drawPartition(row, { top: above?.network ? gap.top + 4 : place.top - 4, bottom: place.bottom + 4 }, layout),
     ...(above ? [...drawLifelines(above, row, place, layout), ...drawCuts(findNewCuts(row, above), gap, layout)] : []),
     ...drawRowLabel(row, middle, {
       left: margin,
@@ -175,13 +177,13 @@ function rowParts(electionTable: ElectionTable, row: ElectionTableRow, at: numbe
     }),
     ...(row.taken ? drawVoteArrows(row.taken, place, layout) : []),
     ...(row.elected ? drawElectionArrows(row.elected, place, layout, margin) : []),
-    ...row.cells.flatMap((cell, column) => drawCell(cell, column, { place, layout, isEnd: at === last })),
+    ...row.cells.flatMap((cell, column) => drawCell(cell, column, { place, layout, isLastRow: at === last })),
     ...(row.count === undefined ? [] : [drawCount(row.count, middle, row.decides === true)]),
   ];
 }
 
 /** Describes the picture as text, row by row, for screen readers. */
-function describe({ rule, why, electionTable }: Slide): string {
+function describeForScreenReader({ rule, why, electionTable }: Slide): string {
   const rows = electionTable.rows.map((row) => {
     const { cells } = row;
     return [

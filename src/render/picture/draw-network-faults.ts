@@ -32,7 +32,7 @@ export function crossPath(x: number, y: number, size: number): string {
  * Draws a network partition as zigzag lines between the columns. Every second group of servers is shaded, so that a
  * group is recognizable even if its columns are not adjacent.
  */
-export function drawSplit({ network }: ElectionTableRow, span: Span, { lane }: Lanes): string[] {
+export function drawPartition({ network }: ElectionTableRow, span: Span, { lane }: Lanes): string[] {
   const sideOf = new Map(network?.sides.flatMap((side, at) => side.map((column) => [column, at] as const)));
   const width = lane(1) - lane(0);
   const shades = [...sideOf].flatMap(([column, side]) => {

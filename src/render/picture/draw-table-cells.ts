@@ -60,17 +60,17 @@ export interface CellContext {
   readonly place: RowPosition;
   readonly layout: Layout;
   /** Whether the cell is in the last row. */
-  readonly isEnd: boolean;
+  readonly isLastRow: boolean;
 }
 
-export function drawCell(cell: ElectionTableCell, column: number, { place, layout, isEnd }: CellContext): string[] {
+export function drawCell(cell: ElectionTableCell, column: number, { place, layout, isLastRow }: CellContext): string[] {
   const { lane, cellWidth } = layout;
   const shape = shapeOf(cell);
   const isLeader = shape === "leads";
-  const taller = isLeader && isEnd ? 4 : 0;
+  const taller = isLeader && isLastRow ? 4 : 0;
   const cellHeight = place.bottom - place.top + 2 * taller;
   const [x, y] = [lane(column) - cellWidth / 2, place.top - taller];
-  const box = { x, y, width: cellWidth, height: cellHeight, ...shapeAttributes(cell, shape, isEnd, cellHeight) };
+  const box = { x, y, width: cellWidth, height: cellHeight, ...shapeAttributes(cell, shape, isLastRow, cellHeight) };
   const isStrong = isLeader || cell.changed === true;
   const room = { width: cellWidth - Math.min(10, cellWidth / 6), height: place.bottom - place.top - 10 };
   const fit = fitText(cell.text, {
@@ -79,7 +79,7 @@ export function drawCell(cell: ElectionTableCell, column: number, { place, layou
     isBold: isStrong,
   });
   const colour: Colour = isLeader
-    ? isEnd
+    ? isLastRow
       ? "onLeader"
       : "leader"
     : shape === "down" || shape === "off"
@@ -90,14 +90,14 @@ export function drawCell(cell: ElectionTableCell, column: number, { place, layou
   return shape === "off" ? [words] : [svgElement("rect", box), words];
 }
 
-function shapeAttributes({ changed }: ElectionTableCell, shape: CellShape, isEnd: boolean, high: number): object {
+function shapeAttributes({ changed }: ElectionTableCell, shape: CellShape, isEnd: boolean, height: number): object {
   switch (shape) {
     case "leads":
       return { rx: 3, ...paintAttributes(isEnd ? "leader" : "background", "leader"), "stroke-width": 3 };
     case "elected":
       return { rx: 3, ...paintAttributes("background", "leader"), "stroke-width": 3, "stroke-dasharray": "8 5" };
     case "follows":
-      return { rx: high / 2, ...paintAttributes("follows", "followsLine"), "stroke-width": 1.5 };
+      return { rx: height / 2, ...paintAttributes("follows", "followsLine"), "stroke-width": 1.5 };
     case "down":
       return { rx: 6, ...paintAttributes("background", "line"), "stroke-width": 1.5, "stroke-dasharray": "6 5" };
     default:

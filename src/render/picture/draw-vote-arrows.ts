@@ -57,7 +57,7 @@ export function drawElectionArrows(
     ...voters.map((voter) => svgElement("circle", { cx: lane(voter), cy: above, r: 4, ...paintAttributes("leader") })),
     path(voters.map((voter) => `M${lane(voter)} ${above}V${rail}`).join(""), "leader"),
     path(`M${Math.min(...ends)} ${rail}H${Math.max(...ends)}M${down} ${rail}V${top - 10}`, "leader"),
-    ...(wait.length > 0 ? voters.map((voter) => slashes(lane(voter), breakAt)) : []),
+    ...(wait.length > 0 ? voters.map((voter) => drawWaitMark(lane(voter), breakAt)) : []),
     arrowhead(down, top, "leader"),
     badge(count, {
       ...{ x: down, y: above + gap * 0.38, colour: "leader", isFilled: true },
@@ -76,7 +76,7 @@ function arrowhead(x: number, tip: number, colour: Colour): string {
 }
 
 /** Draws two short slashes across a server's vertical line, to show that time passes. */
-function slashes(x: number, y: number): string {
+function drawWaitMark(x: number, y: number): string {
   const d = `M${x - 9} ${y + 2}L${x + 9} ${y - 6}M${x - 9} ${y + 8}L${x + 9} ${y}`;
   const cover = svgElement("rect", { x: x - 4, y: y - 3, width: 8, height: 7, ...paintAttributes("background") });
   return cover + svgElement("path", { d, ...paintAttributes("none", "quiet"), "stroke-width": 2 });

@@ -53,10 +53,10 @@ export function wrapToEmWidth(text: string, em: number, maxLines: number, bold =
   const shown = found.slice(0, maxLines);
   return shown
     .map((one, at) => (at === maxLines - 1 && found.length > maxLines ? `${one}…` : one))
-    .map((one) => cut(one, em, bold));
+    .map((one) => truncateToEmWidth(one, em, bold));
 }
 
-function cut(text: string, em: number, bold: boolean): string {
+function truncateToEmWidth(text: string, em: number, bold: boolean): string {
   if (emWidth(text, bold) <= em * 1.1) return text;
   let short = text;
   while (short.length > 1 && emWidth(`${short}…`, bold) > em) short = short.slice(0, -1);

@@ -87,7 +87,9 @@ export function applyFlags(base: Description | undefined, flags: ScenarioFlags):
 function inferServerCount({ zxid = [], epoch = [], steps = [] }: FlagValues): number[] | undefined {
   const count = Math.max(zxid.length, epoch.length);
   if (count > 1) return [count];
-  const named = steps.filter(({ flag }) => flag === "start" || flag === "partition").flatMap(({ given }) => given);
+  const named = steps
+    .filter(({ flag }) => flag === "start" || flag === "partition")
+    .flatMap(({ stepArguments }) => stepArguments);
   const sids = new Set((named as (number | number[])[][]).flat(2));
   // Require every sid from 1 to n. `--start 2,3` does not say whether S1 exists.
   return sids.size > 1 && sids.size === Math.max(...sids) ? [sids.size] : undefined;
@@ -214,8 +216,8 @@ function setLeaderAndSteps(
   const adaptedSetupSteps = adaptSetupSteps(data, setupSteps, hadLeader);
   // If there is no leader and the first step is `--partition`, start the servers after that step. They then hold their
   // first election in a split network.
-  const startsSplit = steps[0]?.flag === "partition" && typeof data.leader !== "number";
-  if (startsSplit && !steps.some(({ flag }) => flag === "start")) {
+  const beginsWithPartition = steps[0]?.flag === "partition" && typeof data.leader !== "number";
+  if (beginsWithPartition && !steps.some(({ flag }) => flag === "start")) {
     const starts =
       adaptedSetupSteps.length > 0
         ? adaptedSetupSteps
@@ -263,7 +265,9 @@ function stepsOf(values: readonly StepValue[]): StepWithFlag[] {
   const late = values.filter(({ flag }, at) => flag === "start" && firstFailure !== -1 && at > firstFailure);
   const others = values.filter((value) => !late.includes(value));
   const ordered = late.length === 0 ? values : others.toSpliced(firstFailure, 0, ...late);
-  return ordered.flatMap(({ flag, given }) => given.map((argument) => ({ flag, step: { [flag]: argument } })));
+  return ordered.flatMap(({ flag, stepArguments }) =>
+    stepArguments.map((argument) => ({ flag, step: { [flag]: argument } })),
+  );
 }
 
 function setNetwork(data: Data, { latency, loss, seed }: FlagValues): void {

@@ -50,11 +50,11 @@ export interface ScenarioFlags {
 }
 
 /**
- * A parsed flag that adds scenario steps. `given` holds one argument per step: `--start 1+2,3` gives `[[1, 2], [3]]`.
+ * A parsed flag that adds scenario steps. `stepArguments` holds one argument per step: `--start 1+2,3` gives `[[1, 2], [3]]`.
  */
 export interface StepValue {
   readonly flag: StepFlag["flag"];
-  readonly given: readonly unknown[];
+  readonly stepArguments: readonly unknown[];
 }
 
 /** The parsed values of the flags that describe a scenario. Only their syntax has been checked so far. */
@@ -129,7 +129,7 @@ export function parseFlags(flags: ScenarioFlags): FlagValues {
   };
   const steps = (flags.steps ?? []).flatMap(({ flag, text }) => {
     const plain = checkSyntax(flag, text);
-    return plain === undefined ? [] : [{ flag, given: parseStepArguments(flag, plain) }];
+    return plain === undefined ? [] : [{ flag, stepArguments: parseStepArguments(flag, plain) }];
   });
   if (faults.length > 0) throw new InputError(faults);
   return { ...values, ...(steps.length > 0 && { steps }) };

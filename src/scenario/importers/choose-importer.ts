@@ -75,7 +75,8 @@ function rejectKraftConfig(text: string, file: string): undefined {
 
 /** Reads a list of votes, a table or a list of servers, together with the sentences around it. */
 function readListWithProse(text: string, file: string, original: string): Description | undefined {
-  const readList = (list: string) => readVoteList(list, file) ?? tableIn(list, file) ?? readServerList(list, file);
+  const readList = (list: string) =>
+    readVoteList(list, file) ?? readTableOnly(list, file) ?? readServerList(list, file);
   const read = (input: string) => readProseWithList(withWholeRows(input, file), file, readList);
   const description = read(text);
   if (!description) return undefined;
@@ -94,7 +95,7 @@ function withWholeRows(text: string, file: string): string {
 }
 
 /** Reads a table of servers. Throws an InputError if other text in the input could change the scenario. */
-function tableIn(text: string, file: string): Description | undefined {
+function readTableOnly(text: string, file: string): Description | undefined {
   const table = readTable(text, file);
   if (table) rejectUnparsedProse(text, file, table.tableLines);
   return table;

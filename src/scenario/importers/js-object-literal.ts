@@ -8,7 +8,7 @@ const statement =
  * Matches JavaScript comments and Python's `None`. String literals are matched too, so that `//` or `None` inside a
  * string is left alone.
  */
-const parts = /"(?:[^"\\\n]|\\.)*"|'(?:[^'\\\n]|\\.)*'|\/\/[^\n]*|\/\*[\s\S]*?\*\/|\bNone\b/g;
+const stringsCommentsAndNone = /"(?:[^"\\\n]|\\.)*"|'(?:[^'\\\n]|\\.)*'|\/\/[^\n]*|\/\*[\s\S]*?\*\/|\bNone\b/g;
 
 /**
  * Extracts the object literal from JavaScript, JSON5 or Python code, so that it can be parsed as YAML. Comments and
@@ -17,7 +17,7 @@ const parts = /"(?:[^"\\\n]|\\.)*"|'(?:[^'\\\n]|\\.)*'|\/\/[^\n]*|\/\*[\s\S]*?\*
  */
 export function extractObjectLiteral(text: string): string {
   if (!/^\s*(?:[{[]|\/[/*])/.test(text) && !statement.test(text)) return text;
-  const plain = text.replace(parts, (part) => {
+  const plain = text.replace(stringsCommentsAndNone, (part) => {
     if (part === "None") return "null";
     return part.startsWith("/") ? blank(part) : part;
   });

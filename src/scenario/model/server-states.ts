@@ -12,7 +12,7 @@ export interface ReportedStatus {
 export const statusColumns = ["isLeader", "isObserver", "isVoter", "isUp", "type"] as const;
 export type StatusColumn = (typeof statusColumns)[number];
 
-const words: readonly (readonly [RegExp, ReportedStatus])[] = [
+const statusPatterns: readonly (readonly [RegExp, ReportedStatus])[] = [
   [/^(?:lead(?:er|ing|s)?|领导者|領導者|领导|主|主节点)$/, { role: "leader" }],
   [/^(?:observ(?:er|ing|es)|观察者|觀察者)$/, { role: "observer" }],
   [/^looking$/, { role: "participant", isLooking: true }],
@@ -25,15 +25,17 @@ const words: readonly (readonly [RegExp, ReportedStatus])[] = [
 ];
 
 /** Patterns for yes and no in a table's "leader" or "observer" column. They reject 1 and 0, which could be sids. */
-const markAnswers = { yes: /^(?:yes|y|true|x|✓|✔|√|是)$/, no: /^(?:|no|n|false|-|✗|✘|×|否|不是)$/ };
-const booleanAnswers = { yes: /^(?:yes|y|true|1|✓|✔|√|是|有)$/, no: /^(?:|no|n|false|0|✗|✘|×|否|无|無|没有)$/ };
-const answers = {
-  isLeader: markAnswers,
-  isObserver: markAnswers,
-  isVoter: booleanAnswers,
-  isUp: booleanAnswers,
+const checkmarkPatterns = { yes: /^(?:yes|y|true|x|✓|✔|√|是)$/, no: /^(?:|no|n|false|-|✗|✘|×|否|不是)$/ };
+const booleanPatterns = { yes: /^(?:yes|y|true|1|✓|✔|√|是|有)$/, no: /^(?:|no|n|false|0|✗|✘|×|否|无|無|没有)$/ };
+const yesNoPatternsByColumn = {
+  isLeader: checkmarkPatterns,
+  isObserver: checkmarkPatterns,
+  isVoter: booleanPatterns,
+  isUp: booleanPatterns,
 } as const;
-const statusByAnswer: Readonly<Record<keyof typeof answers, Readonly<Record<"yes" | "no", ReportedStatus>>>> = {
+const statusByAnswer: Readonly<
+  Record<keyof typeof yesNoPatternsByColumn, Readonly<Record<"yes" | "no", ReportedStatus>>>
+> = {
   isLeader: { yes: { role: "leader" }, no: {} },
   isObserver: { yes: { role: "observer" }, no: {} },
   isVoter: { yes: {}, no: { role: "observer" } },
@@ -82,7 +84,7 @@ function parseStatusPhrase(part: string): ReportedStatus | undefined {
     .replace(/^\s*[是为為](?=\p{Script=Han})/u, "")
     .split(wordBoundary)
     .filter((word) => word !== "" && !filler.test(word));
-  const found = significant.map((word) => words.find(([pattern]) => pattern.test(word))?.[1]);
+  const found = significant.map((word) => statusPatterns.find(([pattern]) => pattern.test(word))?.[1]);
   const roles = new Set(found.flatMap((one) => one?.role ?? []));
   const downValues = new Set(found.flatMap((one) => one?.isDown ?? []));
   const isClear = found.length > 0 && !found.includes(undefined) && roles.size < 2 && downValues.size < 2;
@@ -95,7 +97,7 @@ function parseStatusPhrase(part: string): ReportedStatus | undefined {
 export function parseStatusCell(column: StatusColumn, cell: string): ReportedStatus | undefined {
   if (column === "type") return parseStatusWords(cell);
   const text = cell.normalize("NFKC").trim().toLowerCase();
-  const { yes, no } = answers[column];
+  const { yes, no } = yesNoPatternsByColumn[column];
   if (yes.test(text)) return statusByAnswer[column].yes;
   return no.test(text) ? statusByAnswer[column].no : undefined;
 }

@@ -77,8 +77,8 @@ export interface ClusterJson {
  */
 export function serializeCluster(cluster: Cluster): ClusterJson {
   const { title, source, protocol, committed, commitLogCount, release, expect, parts } = cluster;
-  const network = describeNetwork(cluster.network);
-  const timing = differing(cluster.timing, defaultTiming);
+  const network = serializeNetwork(cluster.network);
+  const timing = omitDefaults(cluster.timing, defaultTiming);
   return {
     ...(title !== undefined && { title: typeof title === "string" ? title : { ...title } }),
     ...(source !== undefined && { source }),
@@ -122,10 +122,10 @@ function serverJson(server: Server): ServerJson {
 /** Converts a step to its JSON form, such as `{ fail: [3, 5] }`. */
 export function serializeStep(step: Step): StepJson {
   const { action, forMs } = step;
-  return { ...bareAction(action), ...(forMs !== undefined && { for: forMs }) };
+  return { ...serializeAction(action), ...(forMs !== undefined && { for: forMs }) };
 }
 
-function bareAction(action: Step["action"]): StepJson {
+function serializeAction(action: Step["action"]): StepJson {
   switch (action.kind) {
     case "start":
       return { start: [...action.sids] };
@@ -154,12 +154,12 @@ function bareAction(action: Step["action"]): StepJson {
   }
 }
 
-function describeNetwork({ latency, slow, cut, ...others }: Network): NonNullable<ClusterJson["network"]> {
-  const { latency: usual, loss, seed } = defaultNetwork;
-  const isUsual = latency.min === usual.min && latency.max === usual.max;
+function serializeNetwork({ latency, slow, cut, ...others }: Network): NonNullable<ClusterJson["network"]> {
+  const { latency: defaultLatency, loss, seed } = defaultNetwork;
+  const isDefaultLatency = latency.min === defaultLatency.min && latency.max === defaultLatency.max;
   return {
-    ...(!isUsual && { latency: latencyJson(latency) }),
-    ...differing(others, { loss, seed }),
+    ...(!isDefaultLatency && { latency: latencyJson(latency) }),
+    ...omitDefaults(others, { loss, seed }),
     ...(slow && { slow: slow.map(slowJson) }),
     ...(cut && { cut: structuredClone(cut) }),
   };
@@ -173,7 +173,7 @@ function slowJson({ latency, ...others }: SlowLink) {
   return { ...others, ...(latency && { latency: latencyJson(latency) }) };
 }
 
-function differing<Values extends object>(values: Values, defaults: Values): Partial<Values> {
+function omitDefaults<Values extends object>(values: Values, defaults: Values): Partial<Values> {
   const keys = Object.keys(values) as (keyof Values)[];
   const changed = keys.filter((key) => values[key] !== defaults[key]);
   return Object.fromEntries(changed.map((key) => [key, values[key]])) as Partial<Values>;

@@ -52,10 +52,10 @@ export function implicitFirstSteps(setup: InitialSetup): Step[] {
 export function initialConditions(setup: InitialSetup): Map<number, ServerCondition> {
   const { leader, down, servers, steps } = setup;
   const started = firstStartSteps(steps);
-  const others: ServerCondition = leader !== null || startsImplicitly(setup) ? "up" : "absent";
+  const defaultCondition: ServerCondition = leader !== null || startsImplicitly(setup) ? "up" : "absent";
   const conditionOf = (sid: number): ServerCondition => {
     if (down.includes(sid)) return leader === null ? "absent" : "down";
-    return started.has(sid) ? "absent" : others;
+    return started.has(sid) ? "absent" : defaultCondition;
   };
   return new Map(servers.map(({ sid }) => [sid, conditionOf(sid)]));
 }

@@ -57,8 +57,8 @@ export function checkProtocolSupport(cluster: Cluster, description: Description,
  *
  * @throws {InputError} if the scenario is invalid
  */
-export function normalizeForAnyProtocol(description: Description, parts: ProtocolExtensions): Cluster {
-  const { data, broken, findings } = checkShape(description.data, parts);
+export function normalizeForAnyProtocol(description: Description, extensions: ProtocolExtensions): Cluster {
+  const { data, broken, findings } = checkShape(description.data, extensions);
   const report = (finding: ValidationIssue) => findings.push(finding);
 
   // A check runs only if its fields passed the schema. Otherwise it would add duplicate or misleading errors.
@@ -76,7 +76,7 @@ export function normalizeForAnyProtocol(description: Description, parts: Protoco
   if (areValid("servers", "leader", "down", "steps")) {
     checkDownServers(setup, report);
     if (leader !== null) checkInitialLeader(leader, servers, steps, describePath, report);
-    const conditions = checkStepPreconditions(initialConditions(setup), steps, parts, report);
+    const conditions = checkStepPreconditions(initialConditions(setup), steps, extensions, report);
     const expected = areValid("expect") ? data.expect?.leader : null;
     if (typeof expected === "number") checkExpectedLeader(expected, servers, conditions, report);
   }
@@ -85,7 +85,7 @@ export function normalizeForAnyProtocol(description: Description, parts: Protoco
   const timing = normalizeTiming(data.timing, report);
 
   throwIfInvalid(description, findings);
-  const protocolFields = extractProtocolFields(data, parts);
+  const protocolFields = extractProtocolFields(data, extensions);
   return {
     ...(data.title !== undefined && data.title !== "" && { title: normalizeTitle(data.title) }),
     ...(data.source !== undefined && { source: oneLine(data.source) }),
@@ -111,7 +111,7 @@ function throwIfInvalid(description: Description, findings: readonly ValidationI
   // Prefer errors in fields that the user wrote. Errors in generated fields are usually caused by them.
   const written = findings.filter(({ path }) => !description.implied?.some((field) => field === path[0]));
   const relevant = written.length > 0 ? written : findings;
-  const reported = relevant.slice(0, maxReportedErrors).map((finding) => located(finding, description));
+  const reported = relevant.slice(0, maxReportedErrors).map((finding) => locateIssue(finding, description));
   const faults = [...description.faults, ...rewriteFlagErrors(reported)];
   if (faults.length === 0) return;
   const omittedCount = relevant.length - reported.length;
@@ -138,7 +138,7 @@ function oneLine(text: string): string {
     .trim();
 }
 
-function located({ path, key, fault }: ValidationIssue, description: Description): LocatedError {
+function locateIssue({ path, key, fault }: ValidationIssue, description: Description): LocatedError {
   return { ...description.place(path, key), fault };
 }
 

@@ -35,9 +35,9 @@ export function checkProtocolOptions(
   }
 }
 
-function toWrittenPath(path: Path, implied: number): Path {
+function toWrittenPath(path: Path, generatedStepCount: number): Path {
   const [field, index, ...rest] = path;
-  return field === "steps" && typeof index === "number" ? [field, index - implied, ...rest] : path;
+  return field === "steps" && typeof index === "number" ? [field, index - generatedStepCount, ...rest] : path;
 }
 
 /**
@@ -45,9 +45,9 @@ function toWrittenPath(path: Path, implied: number): Path {
  *
  * @throws {InputError} if the protocol does not support this cluster
  */
-export function resolveProtocolOptions(cluster: Cluster, parts: ProtocolExtensions): unknown {
+export function resolveProtocolOptions(cluster: Cluster, extensions: ProtocolExtensions): unknown {
   const { protocol } = cluster;
-  return protocol === undefined ? undefined : parts[protocol]?.options(cluster.parts?.[protocol], cluster);
+  return protocol === undefined ? undefined : extensions[protocol]?.options(cluster.parts?.[protocol], cluster);
 }
 
 /** Switches the cluster to the protocol `name`. Drops `expect` and `source`, which apply only to the old protocol. */

@@ -32,10 +32,10 @@ export function rewriteFlagErrors(faults: readonly LocatedError[]): readonly Loc
     if (kind === "sidTaken") return [{ ...one, fault: ["listedTwice", sid] }];
     if (isKey(kind, fixedByOtherFlag)) return [{ ...one, fault: [kind, sid, fixedByOtherFlag[kind]] }];
     if (!isKey(kind, fixedByEarlierStep)) return [one];
-    const alike = faults.filter((other) => other.path === path && other.fault[0] === kind);
-    if (alike[0] !== one) return [];
-    const sids = alike.map((other) => Number(other.fault[1]));
-    const [first, flag] = fixedByEarlierStep[kind];
-    return [{ ...one, fault: [first, sids, [flag, sids, path, sids].join(" ")] }];
+    const similarErrors = faults.filter((other) => other.path === path && other.fault[0] === kind);
+    if (similarErrors[0] !== one) return [];
+    const sids = similarErrors.map((other) => Number(other.fault[1]));
+    const [newErrorCode, flag] = fixedByEarlierStep[kind];
+    return [{ ...one, fault: [newErrorCode, sids, [flag, sids, path, sids].join(" ")] }];
   });
 }

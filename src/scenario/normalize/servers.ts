@@ -36,13 +36,13 @@ export function normalizeServers(
     report({ path: ["servers"], fault: ["onlyObservers"] });
   }
   const initialLeader = list.find(({ sid }) => sid === description.leader);
-  const late = new Set((description.steps ?? []).flatMap((step) => ("start" in step ? step.start : [])));
+  const startedLater = new Set((description.steps ?? []).flatMap((step) => ("start" in step ? step.start : [])));
   const leaderEpoch = initialLeader
     ? (initialLeader.epoch ?? description.epoch ?? epochOf(diskOf(initialLeader).zxid))
     : 0;
   const defaults = { epoch: description.epoch, ...(hierarchical && { weight: 1 }) };
   const servers = list.map((written, index) => {
-    const isUp = initialLeader !== undefined && !late.has(written.sid);
+    const isUp = initialLeader !== undefined && !startedLater.has(written.sid);
     const server = normalizeServer(written, {
       ...defaults,
       electionEpoch: isUp ? 1 : 0,

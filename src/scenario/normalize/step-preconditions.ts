@@ -10,16 +10,16 @@ import type { ValidationIssue } from "../model/unvalidated-scenario.ts";
 /** A server's process state between steps. `absent` means not started yet, and `down` means crashed. */
 export type ServerCondition = "absent" | "up" | "paused" | "down";
 
-type Change = Extract<Action, { sids: number[] }>["kind"];
+type ServerStepKind = Extract<Action, { sids: number[] }>["kind"];
 
 /** The state (up, down or paused) of a server after each kind of step. `wipe` does not change the state. */
-const conditionAfterStep: Record<Change, ServerCondition | undefined> = {
+const conditionAfterStep: Record<ServerStepKind, ServerCondition | undefined> = {
   ...{ start: "up", fail: "down", restart: "up", pause: "paused", resume: "up" },
   wipe: undefined,
 };
 
 /** The error codes for an impossible scenario step, such as "alreadyDown". Each error names one server. */
-type Reason = Extract<
+type ImpossibleStepCode = Extract<
   ErrorCode[0],
   | `already${"Up" | "Down" | "Paused"}`
   | ("notStarted" | "isDown" | "isUp" | "isNotPaused")
@@ -27,7 +27,7 @@ type Reason = Extract<
 >;
 
 /** Error codes by kind of step and server state. Example: `fail` on a server that is down gives "alreadyDown". */
-const impossibleSteps: Record<Change, Partial<Record<ServerCondition, Reason>>> = {
+const impossibleSteps: Record<ServerStepKind, Partial<Record<ServerCondition, ImpossibleStepCode>>> = {
   start: { up: "alreadyUp", paused: "alreadyUp", down: "restartCrashed" },
   fail: { absent: "notStarted", down: "alreadyDown" },
   restart: { absent: "startInstead", up: "isUp", paused: "resumeInstead" },

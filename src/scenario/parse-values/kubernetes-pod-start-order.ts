@@ -48,7 +48,7 @@ export function applyPodOrder(order: PodOrder | undefined, description: Descript
   const data = fieldsOf(description.data);
   const { servers } = data;
   const { off = [], implied = [] } = description;
-  const sids = Array.isArray(servers) ? servers.map((server) => fieldsOf(server)["sid"]) : sidsTo(servers);
+  const sids = Array.isArray(servers) ? servers.map((server) => fieldsOf(server)["sid"]) : sidsFromCount(servers);
   const up = sids.filter((sid) => !off.some((one) => one === sid));
   if (up.length === 0 || sids.length < 2 || (!order && off.length === 0)) return description;
   const start = order ? startStepsFor(order, up) : {};
@@ -61,6 +61,6 @@ export function applyPodOrder(order: PodOrder | undefined, description: Descript
   };
 }
 
-function sidsTo(count: unknown): readonly number[] {
+function sidsFromCount(count: unknown): readonly number[] {
   return typeof count === "number" && count <= maxServers ? Array.from({ length: count }, (_, at) => at + 1) : [];
 }

@@ -117,16 +117,16 @@ export function expandVoteColumns<Table extends Columns>(table: Table, sidAt: nu
     const added = order.flatMap((column, index) =>
       known.includes(column) && column !== known[at] ? [] : [{ column, index }],
     );
-    const spread = (row: Row, textOf: (one: (typeof added)[number]) => string): Row => {
+    const splitVoteCell = (row: Row, textOf: (one: (typeof added)[number]) => string): Row => {
       const { line, column } = row.cells[at] ?? { line: row.line, column: 1 };
       const cells = added.map((one): Cell => ({ text: textOf(one), line, column }));
       return { ...row, cells: row.cells.toSpliced(at, 1, ...cells) };
     };
     return {
       ...table,
-      header: spread(header, ({ column }) => column),
+      header: splitVoteCell(header, ({ column }) => column),
       rows: rows.map((row) =>
-        row.cells.length > at ? spread(row, ({ index }) => parseVoteTuple(textAt(row, at))?.[index] ?? "") : row,
+        row.cells.length > at ? splitVoteCell(row, ({ index }) => parseVoteTuple(textAt(row, at))?.[index] ?? "") : row,
       ),
     };
   }

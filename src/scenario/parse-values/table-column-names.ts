@@ -47,7 +47,9 @@ const newest = "last|latest|newest|max|highest|logged|committed|最大|最新|�
 const write = "zxid|txn|tx|transaction|write|事务|事務|交易|写入|寫入";
 const idSuffix = "id|number|no|value|值|编号|編號|序号|序號|号|號";
 /** Matches the many names for the last zxid: `last txn`, `最大事务编号`, `transaction id`. */
-const lastWrite = new RegExp(`^(?:(?:${newest})+(?:${write})(?:${idSuffix})?|(?:${write})(?:${idSuffix}))s?$`);
+const lastZxidNamePattern = new RegExp(
+  `^(?:(?:${newest})+(?:${write})(?:${idSuffix})?|(?:${write})(?:${idSuffix}))s?$`,
+);
 
 function normalizeColumnName(name: string): string {
   return name.toLowerCase().replace(/[^\p{L}\p{N}]/gu, "");
@@ -66,7 +68,7 @@ export function matchColumnName(name: string): { readonly column: Column; readon
     if (column) return { column, rank: 0 };
     const other = columns.find((one) => columnAliases[one]?.includes(part));
     if (other) return { column: other, rank: 1 + (columnAliases[other] ?? []).indexOf(part) };
-    if (lastWrite.test(part)) return { column: "zxid", rank: 2 };
+    if (lastZxidNamePattern.test(part)) return { column: "zxid", rank: 2 };
   }
   return undefined;
 }

@@ -25,7 +25,7 @@ import { invalidZxidErrorCode } from "./invalid-zxid-errors.ts";
 import { cutLinksSchema, linkSchema } from "./network-link-schema.ts";
 import { stepSchema } from "./step-schema.ts";
 import {
-  either,
+  dualSchema,
   expectedMessage,
   integer,
   issueMessage,
@@ -48,13 +48,13 @@ const translated = objectSchema(
   { en: required(text, "English"), "zh-CN": optional(text, "简体中文"), "zh-TW": optional(text, "繁體中文") },
   { en: ["englishTitle"] },
 );
-const title = either(v.union([text, translated]), (input) => (typeof input === "string" ? text : translated));
+const title = dualSchema(v.union([text, translated]), (input) => (typeof input === "string" ? text : translated));
 
 const writtenZxid = v.custom<number | string>(
   (input) => typeof parseZxid(input) === "bigint",
   issueMessage((issue) => invalidZxidErrorCode(issue.input)),
 );
-const zxid = either(
+const zxid = dualSchema(
   v.union([
     required(integer(0, Number.MAX_SAFE_INTEGER), "The whole 64-bit zxid as a number"),
     required(
@@ -70,7 +70,7 @@ const zxid = either(
  * The schema of a server's last zxid. `-` is accepted for an unknown zxid, because examples in articles often give none
  * for a crashed server.
  */
-const lastZxid = either(
+const lastZxid = dualSchema(
   v.union([zxid, required(v.literal(unknownZxid), "Unknown: the highest zxid of the other servers is assumed")]),
   (input) => (input === unknownZxid ? v.literal(unknownZxid) : writtenZxid),
 );
@@ -113,7 +113,7 @@ const server = objectSchema(
   { sid: ["anySid"] },
 );
 const count = integer(1, maxServers, "serverCount");
-const servers = either(
+const servers = dualSchema(
   v.union([
     required(count, "The number of servers. They get the sids 1 to n"),
     listSchema(server, ["servers"], maxServers),
@@ -126,7 +126,7 @@ const servers = either(
 const invalidServers = reject((input) => ["expected", ["serversOrCount"], describeValue(input)]);
 
 const range = v.strictTuple([ms, ms], expectedMessage(["latencyRange"]));
-const latency = either(v.union([ms, range]), (input) => {
+const latency = dualSchema(v.union([ms, range]), (input) => {
   if (typeof input === "number") return ms;
   return Array.isArray(input) && input.length === 2 ? range : invalidLatency;
 });
@@ -162,7 +162,7 @@ const timing = objectSchema(["objectSuchAs", "{ tickTime: 2000 }"], {
 });
 
 const leaderSid = integer(0, maxSid, "sidOrNull");
-const leader = either(v.nullable(sid), (input) => (input === null ? v.null() : leaderSid));
+const leader = dualSchema(v.nullable(sid), (input) => (input === null ? v.null() : leaderSid));
 
 const expect = objectSchema(
   ["objectSuchAs", "{ leader: 2 }"],

@@ -3,11 +3,11 @@ import * as v from "valibot";
 import { describeValue } from "../../errors/quote-value-in-error.ts";
 import { isMapping } from "../../parsers/object-type-guards.ts";
 import { maxLinks } from "../model/limits.ts";
-import { either, listSchema, objectSchema, optional, reject, required, sid } from "./valibot-helpers.ts";
+import { dualSchema, listSchema, objectSchema, optional, reject, required, sid } from "./valibot-helpers.ts";
 
 const pair = v.strictTuple([sid, sid]);
 const invalidPair = reject((input) => ["expected", ["sidPair", "[1, 2]"], describeValue(input)]);
-const twoSids = either(pair, (input) => (Array.isArray(input) && input.length === 2 ? pair : invalidPair));
+const twoSids = dualSchema(pair, (input) => (Array.isArray(input) && input.length === 2 ? pair : invalidPair));
 
 /**
  * Returns the schema of a link: one direction with `from` and `to`, or both directions with `between`.
@@ -25,7 +25,7 @@ export function linkSchema<More extends v.ObjectEntries>(example: string, extraF
     between: required(twoSids, "The sids at the two ends of the link. Applies to both directions"),
     ...extraFields,
   });
-  return either(v.union([oneWay, bothWays]), (input) =>
+  return dualSchema(v.union([oneWay, bothWays]), (input) =>
     isMapping(input) && Object.hasOwn(input, "between") ? bothWays : oneWay,
   );
 }

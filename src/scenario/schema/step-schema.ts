@@ -9,7 +9,7 @@ import { maxCount, maxServers } from "../model/limits.ts";
 import { collectStepCommands, type ProtocolExtensions, type StepCommand } from "../model/protocol-specific-fields.ts";
 import { cutLinkSchema, cutLinksSchema } from "./network-link-schema.ts";
 import {
-  either,
+  dualSchema,
   expectedMessage,
   integer,
   issueMessage,
@@ -28,7 +28,7 @@ const sids = listSchema(sid, ["sidList", "[3]"], maxServers);
  * another.
  */
 const ambiguousStart = reject((input) => ["startUnclear", describeValue(input)]);
-const started = either(sids, (input) => (typeof input === "string" && /[,+]/.test(input) ? ambiguousStart : sids));
+const started = dualSchema(sids, (input) => (typeof input === "string" && /[,+]/.test(input) ? ambiguousStart : sids));
 const groups = listSchema(sids, ["sidLists", "[[1, 2], [3]]"], maxServers);
 const literalTrue = v.literal(true, expectedMessage(["written", "true"]));
 const transactions = integer(1, maxCount, "transactions");
@@ -51,7 +51,7 @@ const limitedWrite = objectSchema(
   },
   { n: ["transactions", 1, maxCount] },
 );
-const written = either(v.union([transactions, limitedWrite]), (input) =>
+const written = dualSchema(v.union([transactions, limitedWrite]), (input) =>
   isMapping(input) ? limitedWrite : transactions,
 );
 const forMs = optional(
@@ -120,7 +120,7 @@ function commandSchema(commands: Readonly<Record<string, StepCommand>>) {
       objectSchema(oneCommand, { [name]: required(argument, "The command's argument") }),
     ]),
   );
-  return either(v.union([...shapes.values()]), (input) => {
+  return dualSchema(v.union([...shapes.values()]), (input) => {
     const [name, ...more] = isMapping(input) ? Object.keys(input) : [];
     if (name === undefined) return reject(() => ["expected", oneCommand, describeValue(input)]);
     if (more.length > 0) return reject(() => ["severalActions", [name, ...more].map(escapeControlCharacters)]);
@@ -129,7 +129,7 @@ function commandSchema(commands: Readonly<Record<string, StepCommand>>) {
 }
 
 /** Returns the schemas of all kinds of step, including `command` if any protocol defines commands. */
-function shapesWith(extensions: ProtocolExtensions) {
+function buildStepSchemas(extensions: ProtocolExtensions) {
   const commands = collectStepCommands(extensions);
   if (Object.keys(commands).length === 0) return commonShapes;
   const command = required(commandSchema(commands), "A protocol-specific command, written as { name: argument }");
@@ -138,10 +138,10 @@ function shapesWith(extensions: ProtocolExtensions) {
 
 /** Returns the schema of one step, and the sub-schemas that JSON Schema lists under `$defs`. */
 export function stepSchema(extensions: ProtocolExtensions) {
-  const shapes = shapesWith(extensions);
+  const shapes = buildStepSchemas(extensions);
   const byKind = new Map(Object.entries(shapes));
   const kinds = [...byKind.keys()];
-  const step = either(v.union([...byKind.values()]), (input) => {
+  const step = dualSchema(v.union([...byKind.values()]), (input) => {
     const named = isMapping(input) ? kinds.filter((kind) => Object.hasOwn(input, kind)) : [];
     // A step must have exactly one action, such as `fail`. Validate it against that action's schema.
     return (named.length === 1 && byKind.get(named[0] ?? "")) || notOneAction(kinds);

@@ -17,7 +17,7 @@ type Schema = v.GenericSchema;
  * @param documented the schema to export
  * @param choose picks the schema to validate an input against
  */
-export function either<Documented extends Schema>(documented: Documented, choose: (input: unknown) => Schema) {
+export function dualSchema<Documented extends Schema>(documented: Documented, choose: (input: unknown) => Schema) {
   // `input` is undefined only while the JSON Schema is generated. JSON and YAML have no undefined.
   return v.lazy<Documented>((input) => (input === undefined ? documented : (choose(input) as Documented)));
 }
@@ -68,7 +68,7 @@ export function objectSchema<Entries extends v.ObjectEntries>(
   });
   const shape = v.objectWithRest(entries, unknownField, missing);
   const notAnObject = reject((input) => ["expected", what, describeValue(input)]);
-  return either(v.strictObject(entries), (input) => (isMapping(input) ? shape : notAnObject));
+  return dualSchema(v.strictObject(entries), (input) => (isMapping(input) ? shape : notAnObject));
 }
 
 type RangePhrase = "integer" | "sid" | "sidOrNull" | "serverCount" | "transactions" | "milliseconds" | "ticks";

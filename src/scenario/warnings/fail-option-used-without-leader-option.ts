@@ -9,9 +9,9 @@ import type { Description } from "../model/unvalidated-scenario.ts";
  * @returns the sids of the servers that fail
  */
 export function findFailWithoutLeader({ data, place }: Description, cluster: Cluster): readonly number[] | undefined {
-  const written = isMapping(data) && Array.isArray(data["steps"]) ? data["steps"].length : 0;
+  const writtenStepCount = isMapping(data) && Array.isArray(data["steps"]) ? data["steps"].length : 0;
   const [start, fail] = cluster.steps.map(({ action }) => action);
-  if (cluster.steps.length === written || start?.kind !== "start" || fail?.kind !== "fail") return undefined;
+  if (cluster.steps.length === writtenStepCount || start?.kind !== "start" || fail?.kind !== "fail") return undefined;
   // Warn only about the `--fail` flag. Do not warn with `until: elected`, because the servers then never synchronize.
   if (place(["steps", 0]).path !== "--fail" || cluster.until === "elected") return undefined;
   // Skip the warning if the scenario also lists servers as `down`. Its author knows that `--fail` is different.

@@ -43,12 +43,12 @@ export function parseChanges(text: string): Change[] {
     if ("fault" in change) faults.push(change);
     else changes.push(change);
   }
-  faults.push(...contradictions(changes));
+  faults.push(...findConflictingChanges(changes));
   if (faults.length > 0) throw new InputError(faults);
   return changes;
 }
 
-function contradictions(changes: readonly Change[]): LocatedError[] {
+function findConflictingChanges(changes: readonly Change[]): LocatedError[] {
   const targets = changes.map(targetOf);
   const twice = new Set(targets.filter((target, index) => targets.indexOf(target) !== index));
   return [...twice].map((target) => ({

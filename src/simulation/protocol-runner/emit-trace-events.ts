@@ -14,7 +14,7 @@ export class Reporter<M extends Message, E extends UntimedEvent> {
   #messages = 0;
   #lines = 0;
   /** Caches the last message sent and its JSON content, so that a broadcast to many servers is converted only once. */
-  #last: { readonly message: M; readonly said: Pick<MessageEvent, "content"> } | undefined;
+  #last: { readonly message: M; readonly json: Pick<MessageEvent, "content"> } | undefined;
 
   constructor(emit: Emit | undefined, emitsMessages: boolean) {
     this.#emit = emit;
@@ -53,11 +53,11 @@ export class Reporter<M extends Message, E extends UntimedEvent> {
       const { kind: _, ...content } = message;
       this.#last = {
         message,
-        said: Object.keys(content).length > 0 ? { content: zxidsToHex(content) as typeof content } : {},
+        json: Object.keys(content).length > 0 ? { content: zxidsToHex(content) as typeof content } : {},
       };
     }
     const { kind } = message;
-    const { content } = this.#last.said;
+    const { content } = this.#last.json;
     this.#emit(content ? { type: "message", t, from, to, kind, content } : { type: "message", t, from, to, kind });
   }
 

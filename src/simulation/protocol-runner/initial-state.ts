@@ -25,8 +25,8 @@ export function createInitialState<S, M extends Message, E extends UntimedEvent,
   const ensemble: Ensemble<O> = { servers, leader, timing, options };
   const states = new Map(protocol.begin(ensemble));
   if (leader === null) return { ensemble, states, up: [], timers: [] };
-  const late = new Set(steps.flatMap(({ action }) => (action.kind === "start" ? action.sids : [])));
-  const up = servers.map(({ sid }) => sid).filter((sid) => !late.has(sid));
+  const startedLater = new Set(steps.flatMap(({ action }) => (action.kind === "start" ? action.sids : [])));
+  const up = servers.map(({ sid }) => sid).filter((sid) => !startedLater.has(sid));
   const timers: { address: Address; timer: TimerEffect<M, E> }[] = [];
   for (const [address, state] of states) {
     if (address !== "zookeeper" && !up.includes(address)) continue;

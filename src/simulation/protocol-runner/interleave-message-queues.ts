@@ -7,10 +7,10 @@
 export function interleave<T>(queues: readonly (readonly T[])[], random: () => number): T[] {
   const count = queues.length;
   // A Fenwick tree (binary indexed tree) that counts the non-empty queues. It finds the nth one in O(log n) time.
-  const unfinished = [0];
+  const nonEmptyQueueTree = [0];
   const taken: number[] = [];
   for (let i = 1; i <= count; i++) {
-    unfinished.push(i & -i);
+    nonEmptyQueueTree.push(i & -i);
     taken.push(0);
   }
   const firstStride = 1 << (31 - Math.clz32(count));
@@ -20,7 +20,7 @@ export function interleave<T>(queues: readonly (readonly T[])[], random: () => n
     let at = 0;
     for (let stride = firstStride; stride > 0; stride >>= 1) {
       if (at + stride > count) continue;
-      const within = unfinished[at + stride] as number;
+      const within = nonEmptyQueueTree[at + stride] as number;
       if (within > skip) continue;
       skip -= within;
       at += stride;
@@ -31,7 +31,7 @@ export function interleave<T>(queues: readonly (readonly T[])[], random: () => n
     taken[at] = next + 1;
     if (next + 1 < queue.length) continue;
     left--;
-    for (let i = at + 1; i <= count; i += i & -i) unfinished[i] = (unfinished[i] as number) - 1;
+    for (let i = at + 1; i <= count; i += i & -i) nonEmptyQueueTree[i] = (nonEmptyQueueTree[i] as number) - 1;
   }
   return merged;
 }

@@ -49,7 +49,7 @@ export class Network<M> {
   }
 
   send(now: number, envelope: Envelope<M>): void {
-    const due = this.#channels.between(envelope.from, envelope.to).arrivalOverTcp(now, !envelope.heartbeat);
+    const due = this.#channels.between(envelope.from, envelope.to).arrivalTimeOverTcp(now, !envelope.heartbeat);
     if (due !== undefined) this.#add(due, envelope);
   }
 

@@ -10,7 +10,7 @@ export interface RunListener {
   /** If true, the last scenario step ends as soon as the protocol reports that nothing more will change. */
   readonly untilRest?: boolean;
   /** Called whenever the simulation uses a random number. If it is never called, every seed gives the same result. */
-  readonly drawn?: () => void;
+  readonly onRandomNumber?: () => void;
   /** Called if there is no leader right after a step's action, such as a crash. `eligible` lists who could lead. */
-  readonly vacant?: (eligible: readonly number[]) => void;
+  readonly onNoLeader?: (eligible: readonly number[]) => void;
 }

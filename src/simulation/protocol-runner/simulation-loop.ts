@@ -81,7 +81,7 @@ export class ActorSimulation<S, M extends Message, E extends UntimedEvent, O> {
     this.#ensemble = initialState.ensemble;
     this.#report = new Reporter(emit, listener?.messages !== false);
     this.#listener = listener;
-    const onDraw = listener?.drawn;
+    const onDraw = listener?.onRandomNumber;
     const links = Links.of(cluster);
     this.#hasLinks = links !== null;
     this.#network = new Network(cluster.network, links, onDraw);
@@ -103,7 +103,7 @@ export class ActorSimulation<S, M extends Message, E extends UntimedEvent, O> {
     this.#report.step(this.#now, step, index);
     const begin = this.#now;
     this.#lastChangeMs = begin;
-    this.#begin(action);
+    this.#beginStep(action);
     this.#reportMissingLeader();
     this.#runDueEvents();
     if (action.kind === "wait") this.#advance(index, begin, action.ms);
@@ -117,27 +117,27 @@ export class ActorSimulation<S, M extends Message, E extends UntimedEvent, O> {
    * It also tells the leader to send any writes that the previous step held back (`reach`). A crash or partition
    * happens first, so it can stop those writes.
    */
-  #begin(action: Action): void {
+  #beginStep(action: Action): void {
     // A paused leader cannot send. So before the pause, let it send any writes that the previous step held back.
     if (action.kind === "pause") {
       for (const sid of action.sids) if (this.#availability.runs(sid)) this.#dispatch(sid, { kind: "release" });
     }
     if (action.kind !== "write") {
-      this.#act(action);
+      this.#applyAction(action);
       this.#dispatchToAll({ kind: "release" });
       return;
     }
     this.#dispatchToAll({ kind: "release" });
-    this.#act(action);
+    this.#applyAction(action);
   }
 
   #reportMissingLeader(): void {
-    if (!this.#listener?.vacant) return;
+    if (!this.#listener?.onNoLeader) return;
     const { leader, eligible } = this.#outcome();
-    if (leader === null) this.#listener.vacant(eligible);
+    if (leader === null) this.#listener.onNoLeader(eligible);
   }
 
-  #act(action: Action): void {
+  #applyAction(action: Action): void {
     switch (action.kind) {
       case "start":
       case "restart":
@@ -152,7 +152,7 @@ export class ActorSimulation<S, M extends Message, E extends UntimedEvent, O> {
         break;
       case "pause":
         for (const sid of action.sids) this.#availability.pause(sid);
-        this.#timers.recheck();
+        this.#timers.invalidateCache();
         break;
       case "resume":
         for (const sid of action.sids) {
@@ -192,7 +192,7 @@ export class ActorSimulation<S, M extends Message, E extends UntimedEvent, O> {
       this.#disconnect(sid);
     }
     this.#availability.start(sid);
-    this.#timers.recheck();
+    this.#timers.invalidateCache();
     this.#dispatch(sid, { kind: "start", reason });
   }
 
@@ -209,7 +209,7 @@ export class ActorSimulation<S, M extends Message, E extends UntimedEvent, O> {
   #crash(sid: number): void {
     const state = this.#state(sid);
     const { state: from } = this.#protocol.status(state);
-    this.#availability.end(sid);
+    this.#availability.markDown(sid);
     this.#timers.clear(sid);
     this.#network.drop(sid);
     this.#backlog.drop(sid);
@@ -221,17 +221,18 @@ export class ActorSimulation<S, M extends Message, E extends UntimedEvent, O> {
   #disconnect(crashed: number): void {
     for (const address of this.#states.keys()) {
       if (!this.#availability.isUp(address) || !this.#availability.reachable(address, crashed)) continue;
-      if (this.#availability.handles(address)) this.#dispatch(address, { kind: "disconnected", from: crashed });
-      else this.#backlog.addBroken(address, crashed);
+      if (this.#availability.canHandleInput(address)) this.#dispatch(address, { kind: "disconnected", from: crashed });
+      else this.#backlog.addMissedCrash(address, crashed);
     }
   }
 
   /** Gives a resumed server the events it missed: first its timers, then broken connections and messages. */
   #catchUp(sid: number): void {
     if (!this.#availability.catchUp(sid)) return;
-    this.#timers.recheck();
+    this.#timers.invalidateCache();
     this.#fireDueTimers();
-    for (const crashed of this.#backlog.takeBroken(sid)) this.#dispatch(sid, { kind: "disconnected", from: crashed });
+    for (const crashed of this.#backlog.takeMissedCrashes(sid))
+      this.#dispatch(sid, { kind: "disconnected", from: crashed });
     this.#deliverBacklog();
   }
 
@@ -251,7 +252,7 @@ export class ActorSimulation<S, M extends Message, E extends UntimedEvent, O> {
   #deliverBacklog(): void {
     this.#network.redeliver(
       this.#now,
-      this.#backlog.take((envelope) => this.#availability.canRead(envelope)),
+      this.#backlog.take((envelope) => this.#availability.canDeliver(envelope)),
     );
   }
 
@@ -265,7 +266,7 @@ export class ActorSimulation<S, M extends Message, E extends UntimedEvent, O> {
 
   #deliver(envelope: Envelope<M>): void {
     if (!this.#availability.isUp(envelope.to)) return;
-    if (!this.#availability.canRead(envelope)) {
+    if (!this.#availability.canDeliver(envelope)) {
       this.#backlog.add(envelope);
       return;
     }
@@ -369,7 +370,7 @@ export class ActorSimulation<S, M extends Message, E extends UntimedEvent, O> {
       const next = this.#nextTime();
       const quiet = this.#network.idle ? this.#lastChangeMs + quietMs : Number.POSITIVE_INFINITY;
       if (next === Number.POSITIVE_INFINITY) break;
-      if (next >= quiet && !this.#timers.awaited(quiet)) break;
+      if (next >= quiet && !this.#timers.hasAwaitedTimer(quiet)) break;
       this.#now = next;
       this.#runDueEvents();
     }

@@ -18,7 +18,7 @@ export class Timers {
   /** The cached time of the next timer, or null if it must be recomputed. */
   #next: number | null = null;
 
-  /** @param stalled the paused processes, whose timers do not fire; call `recheck` after this set changes */
+  /** @param stalled the paused processes, whose timers do not fire; call `invalidateCache` after this set changes */
   constructor(stalled: ReadonlySet<Address>) {
     this.#stalled = stalled;
   }
@@ -34,14 +34,14 @@ export class Timers {
     if (before) this.#timers[at] = timer;
     else this.#timers.push(timer);
     if (before?.due === this.#next) this.#next = null;
-    else if (this.#next !== null && due < this.#next) this.recheck();
+    else if (this.#next !== null && due < this.#next) this.invalidateCache();
   }
 
   cancel(address: Address, name: string): void {
     const at = this.#find(address, name);
     if (at === -1) return;
     this.#timers.splice(at, 1);
-    this.recheck();
+    this.invalidateCache();
   }
 
   #find(address: Address, name: string): number {
@@ -55,11 +55,11 @@ export class Timers {
   /** Cancels all timers of a crashed process. */
   clear(address: Address): void {
     this.#timers = this.#timers.filter((timer) => timer.address !== address);
-    this.recheck();
+    this.invalidateCache();
   }
 
   /** Clears the cached time of the next timer, for example after a process was paused or resumed. */
-  recheck(): void {
+  invalidateCache(): void {
     this.#next = null;
   }
 
@@ -75,7 +75,7 @@ export class Timers {
   /**
    * Returns true if the scenario step must still wait for a timer that was set before `time`. Ignores paused processes.
    */
-  awaited(time: number): boolean {
+  hasAwaitedTimer(time: number): boolean {
     for (const { address, awaitedSince } of this.#timers) {
       if (awaitedSince !== undefined && awaitedSince < time && !this.#isStalled(address)) return true;
     }
@@ -89,7 +89,7 @@ export class Timers {
     const left: Timer[] = [];
     for (const timer of this.#timers) (timer.due <= now && !this.#isStalled(timer.address) ? due : left).push(timer);
     this.#timers = left;
-    this.recheck();
+    this.invalidateCache();
     return due.sort((a, b) => a.due - b.due || a.sequence - b.sequence);
   }
 }

@@ -7,7 +7,7 @@ export class Backlog<M> {
   /**
    * For each paused process, the servers that have crashed during its pause. The process is notified when it resumes.
    */
-  readonly #broken = new Map<Address, number[]>();
+  readonly #missedCrashes = new Map<Address, number[]>();
 
   /** Keeps a message until it can be delivered. Heartbeats are dropped instead. */
   add(envelope: Envelope<M>): void {
@@ -23,19 +23,19 @@ export class Backlog<M> {
   }
 
   /** Remembers a server's crash, so that the paused process at `address` can be told when it resumes. */
-  addBroken(address: Address, crashed: number): void {
-    this.#broken.set(address, [...(this.#broken.get(address) ?? []), crashed]);
+  addMissedCrash(address: Address, crashed: number): void {
+    this.#missedCrashes.set(address, [...(this.#missedCrashes.get(address) ?? []), crashed]);
   }
 
-  takeBroken(address: Address): readonly number[] {
-    const crashed = this.#broken.get(address) ?? [];
-    this.#broken.delete(address);
+  takeMissedCrashes(address: Address): readonly number[] {
+    const crashed = this.#missedCrashes.get(address) ?? [];
+    this.#missedCrashes.delete(address);
     return crashed;
   }
 
   /** Drops all messages to and from a crashed server. */
   drop(crashed: number): void {
-    this.#broken.delete(crashed);
+    this.#missedCrashes.delete(crashed);
     this.#envelopes = this.#envelopes.filter(({ from, to }) => from !== crashed && to !== crashed);
   }
 }

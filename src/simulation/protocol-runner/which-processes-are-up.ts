@@ -38,7 +38,7 @@ export class ProcessAvailability {
   readonly runs = (address: Address): boolean => this.#up.has(address) && !this.#paused.has(address);
 
   /** Returns true if a process handles messages and timers now. After a pause, this is true only after `catchUp`. */
-  handles(address: Address): boolean {
+  canHandleInput(address: Address): boolean {
     return this.#up.has(address) && !this.#stalled.has(address);
   }
 
@@ -51,15 +51,17 @@ export class ProcessAvailability {
   }
 
   /** Checks whether a message that arrives now can be delivered immediately. */
-  canRead({ from, to }: { readonly from: Address; readonly to: Address }): boolean {
-    return this.handles(to) && this.#onSameSide(from, to) && (this.#links === null || this.#links.carries(from, to));
+  canDeliver({ from, to }: { readonly from: Address; readonly to: Address }): boolean {
+    return (
+      this.canHandleInput(to) && this.#onSameSide(from, to) && (this.#links === null || this.#links.carries(from, to))
+    );
   }
 
   start(sid: number): void {
     this.#up.add(sid);
   }
 
-  end(sid: number): void {
+  markDown(sid: number): void {
     this.#up.delete(sid);
     this.#paused.delete(sid);
     this.#stalled.delete(sid);

@@ -156,26 +156,26 @@ function missingHeaderError({ text, line }: JsonFragment): TraceError {
 }
 
 async function* splitIntoFragments(chunks: AsyncIterable<string> | Iterable<string>): AsyncGenerator<JsonFragment[]> {
-  let begin = "";
+  let head = "";
   let splitter: Splitter | undefined;
   for await (const chunk of chunks) {
     if (splitter) {
       yield* splitter.take(chunk);
       continue;
     }
-    begin += chunk;
-    if (begin.trim() === "") continue;
-    const isObject = /^\s*\{/.test(begin);
-    if (!/^\s*[{[]/.test(begin) && begin.length < maxPreambleLength) continue;
+    head += chunk;
+    if (head.trim() === "") continue;
+    const isObject = /^\s*\{/.test(head);
+    if (!/^\s*[{[]/.test(head) && head.length < maxPreambleLength) continue;
     // Wait for the whole first line. It shows whether the input has one JSON object per line or is pretty-printed.
-    if (isObject && !begin.trimStart().includes("\n") && begin.length < maxFirstLineLength) continue;
-    splitter = splitterOf(stripByteOrderMark(begin));
-    yield* splitter.take(stripByteOrderMark(begin));
-    begin = "";
+    if (isObject && !head.trimStart().includes("\n") && head.length < maxFirstLineLength) continue;
+    splitter = splitterOf(stripByteOrderMark(head));
+    yield* splitter.take(stripByteOrderMark(head));
+    head = "";
   }
-  if (!splitter && begin.trim() !== "") {
-    splitter = splitterOf(stripByteOrderMark(begin));
-    yield* splitter.take(stripByteOrderMark(begin));
+  if (!splitter && head.trim() !== "") {
+    splitter = splitterOf(stripByteOrderMark(head));
+    yield* splitter.take(stripByteOrderMark(head));
   }
   if (splitter) yield* splitter.end();
 }
@@ -189,17 +189,17 @@ function stripByteOrderMark(begin: string): string {
   return begin.replace(/^\uFEFF/, "");
 }
 
-function splitterOf(begin: string): Splitter {
-  return mayHavePasteArtifacts(begin.slice(0, maxPreambleLength))
+function splitterOf(head: string): Splitter {
+  return mayHavePasteArtifacts(head.slice(0, maxPreambleLength))
     ? pastedTextSplitter(plainSplitterOf)
-    : plainSplitterOf(begin);
+    : plainSplitterOf(head);
 }
 
-function plainSplitterOf(begin: string): Splitter {
+function plainSplitterOf(head: string): Splitter {
   // Fail at once if the input does not start like JSON. It may be endless or have no line breaks, so do not read more.
-  if (!/^\s*[{[]/.test(begin)) throw notATrace(1);
-  if (begin.trimStart().startsWith("[")) return arraySplitter();
-  return isCompleteJson(begin.trimStart().split("\n", 1)[0] ?? "") ? new LineSplitter() : objectSplitter();
+  if (!/^\s*[{[]/.test(head)) throw notATrace(1);
+  if (head.trimStart().startsWith("[")) return arraySplitter();
+  return isCompleteJson(head.trimStart().split("\n", 1)[0] ?? "") ? new LineSplitter() : objectSplitter();
 }
 
 /** Checks whether a line is one complete JSON value. A line longer than `maxFirstLineLength` is assumed to be one. */

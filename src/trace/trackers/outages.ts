@@ -41,7 +41,7 @@ export interface Outage {
    * A scenario does not say when such a step happens, so only this part of the outage can be measured. The field is
    * absent if the cluster recovered by itself, or if a `wait` step ran during the outage.
    */
-  readonly revival?: Revival;
+  readonly revival?: RecoveryStep;
   /** The first phase of the outage: the ms until some server noticed the failure and started an election. */
   readonly noticedMs: number;
   /** The reason for the first change to LOOKING in this outage, such as "leader-lost". */
@@ -59,7 +59,7 @@ export interface Outage {
   readonly servingMs: number;
 }
 
-export interface Revival {
+export interface RecoveryStep {
   readonly action: StepAction;
   readonly ms: number;
 }
@@ -85,7 +85,7 @@ export class OutageTracker {
   readonly #reachability: Reachability;
   readonly #following = new Map<number, number>();
   readonly #serving = new Set<number>();
-  readonly #candidacies = new Map<number, ElectionProgress>();
+  readonly #electionProgress = new Map<number, ElectionProgress>();
   /** The leader that each server chose during the outage, by sid. "3 5" means S3, chosen in electionEpoch 5. */
   readonly #choices = new Map<number, string>();
   readonly #failedChoices = new Set<string>();
@@ -189,7 +189,7 @@ export class OutageTracker {
     this.#changed = true;
     this.#following.delete(sid);
     this.#serving.delete(sid);
-    this.#candidacies.delete(sid);
+    this.#electionProgress.delete(sid);
     // A leader can seem to be serving when a log begins. If it then gives up with "quorum-never", it never served.
     if (reason === "quorum-never" && sid === this.#servingLeader) this.#servingLeader = undefined;
     const { now } = this.#clock;
@@ -205,7 +205,7 @@ export class OutageTracker {
   }
 
   #handleTally({ sid, quorum }: TallyEvent): void {
-    if (quorum) this.#candidacies.set(sid, { quorum: this.#clock.now });
+    if (quorum) this.#electionProgress.set(sid, { quorum: this.#clock.now });
   }
 
   #handleDecision({ sid, leader, via, t, electionEpoch }: DecideEvent): void {
@@ -215,7 +215,7 @@ export class OutageTracker {
     if (via !== "quorum") return;
     this.#choices.set(sid, `${leader} ${electionEpoch}`);
     if (sid !== leader) return;
-    this.#candidacies.set(sid, { ...this.#candidacies.get(sid), decided: this.#clock.now, decidedAt: t });
+    this.#electionProgress.set(sid, { ...this.#electionProgress.get(sid), decided: this.#clock.now, decidedAt: t });
   }
 
   #handlePhase({ sid, phase, detail }: PhaseEvent): void {
@@ -258,19 +258,19 @@ export class OutageTracker {
     this.#isQuorumPossible = isEnough;
   }
 
-  #endOutage(lost: { readonly at: number; readonly t: number }, leader: number, now: number): void {
-    const { quorum, decided, decidedAt } = this.#candidacies.get(leader) ?? {};
+  #endOutage(outageStart: { readonly at: number; readonly t: number }, leader: number, now: number): void {
+    const { quorum, decided, decidedAt } = this.#electionProgress.get(leader) ?? {};
     const until = decided ?? now;
-    const moments = [
+    const phaseEndTimes = [
       ...[this.#noticed?.at, this.#quorumPossibleAt, this.#failureTimes.findLast((at) => at <= until)],
       ...(decided === undefined ? [] : [quorum, decided]),
     ];
     const step = this.#needsScenarioStep ? this.#step : undefined;
     const recoveryStep = this.#hadWaitStep ? undefined : step;
-    // Convert the timestamps in `moments` into the durations of the outage's phases. A phase that did not occur has
+    // Convert the timestamps in `phaseEndTimes` into the durations of the outage's phases. A phase that did not occur has
     // length 0.
-    let { at } = recoveryStep ?? lost;
-    const [noticedMs = 0, tooFewMs = 0, vainMs = 0, votesMs = 0, waitMs = 0] = moments.map((moment = at) => {
+    let { at } = recoveryStep ?? outageStart;
+    const [noticedMs = 0, tooFewMs = 0, vainMs = 0, votesMs = 0, waitMs = 0] = phaseEndTimes.map((moment = at) => {
       const begun = at;
       at = Math.min(Math.max(at, moment), now);
       return at - begun;
@@ -278,9 +278,9 @@ export class OutageTracker {
     this.#outages.push({
       leader,
       decided: decidedAt,
-      began: lost.t,
+      began: outageStart.t,
       ended: this.#t,
-      ms: now - lost.at,
+      ms: now - outageStart.at,
       endedBy: step?.number ?? null,
       ...(recoveryStep && { revival: { action: recoveryStep.action, ms: now - recoveryStep.at } }),
       reason: this.#noticed?.reason,
@@ -300,8 +300,8 @@ export class OutageTracker {
   #clearElectionData(): void {
     this.#noticed = undefined;
     this.#quorumPossibleAt = undefined;
-    if (this.#candidacies.size + this.#choices.size + this.#failedChoices.size === 0) return;
-    this.#candidacies.clear();
+    if (this.#electionProgress.size + this.#choices.size + this.#failedChoices.size === 0) return;
+    this.#electionProgress.clear();
     this.#choices.clear();
     this.#failedChoices.clear();
     this.#failureTimes = [];

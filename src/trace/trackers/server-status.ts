@@ -134,11 +134,11 @@ function createReachLookup(
 ): (sid: number) => Pick<ServerStatus, "reaches" | "isCutOff"> {
   if (split.isWhole) return () => ({ isCutOff: false });
   // Compute `isCutOff` once per side of the partition. The key is the side's array of sids, which its servers share.
-  const known = new Map<readonly number[], boolean>();
+  const isCutOffBySide = new Map<readonly number[], boolean>();
   return (sid) => {
     const [reaches, reached] = [split.sideOf(sid), split.reachedBy(sid)];
-    const isCutOff = (reached && known.get(reached)) ?? isTooFew(reached, cluster);
-    if (reached) known.set(reached, isCutOff);
+    const isCutOff = (reached && isCutOffBySide.get(reached)) ?? isTooFew(reached, cluster);
+    if (reached) isCutOffBySide.set(reached, isCutOff);
     return { ...(reaches && { reaches }), isCutOff };
   };
 }

@@ -89,7 +89,7 @@ class FollowedLeaders {
     this.#states = new Map(states);
     const { leader } = cluster;
     if (leader != null) for (const sid of states.keys()) this.#leaders.set(sid, leader);
-    this.#noteFollowed();
+    this.#recordLeadersWithQuorum();
   }
 
   /** Applies an event. Returns true if it may have changed any server's leader. */
@@ -100,7 +100,7 @@ class FollowedLeaders {
     else if (any.type === "members") this.#cluster = applyMembershipToCluster(this.#cluster, any as never);
     else if (event.type === "state") this.#handleState(event);
     else return false;
-    this.#noteFollowed();
+    this.#recordLeadersWithQuorum();
     return true;
   }
 
@@ -111,13 +111,13 @@ class FollowedLeaders {
    * - a leader that has lost its quorum, and its remaining followers.
    */
   findUnawareServers(): number[] {
-    const deserted = [...this.#leadersThatHadQuorum].flatMap((leader) => {
+    const serversWithoutQuorum = [...this.#leadersThatHadQuorum].flatMap((leader) => {
       const side = this.#sideOf(leader);
       return this.#leadersThatLostFollower.has(leader) && !this.#starting.has(leader) && !this.#isQuorum(side)
         ? side
         : [];
     });
-    return [...this.#staleFollowers, ...deserted];
+    return [...this.#staleFollowers, ...serversWithoutQuorum];
   }
 
   #handleDecision({ sid, leader }: DecideEvent): void {
@@ -149,7 +149,7 @@ class FollowedLeaders {
     if (reason === "reconfigured") for (const other of this.#leaders.keys()) this.#leaders.set(other, sid);
   }
 
-  #noteFollowed(): void {
+  #recordLeadersWithQuorum(): void {
     for (const leader of new Set(this.#leaders.values())) {
       if (this.#states.get(leader) === "LEADING" && this.#isQuorum(this.#sideOf(leader)))
         this.#leadersThatHadQuorum.add(leader);

@@ -70,11 +70,11 @@ function runnerOf({ applyChanges }: ExplainTools): Runner {
 
 /** Throws if `--why-not` and `--what-if` are used together, or with `--server`, `--round`, `--brief` or `--source`. */
 function checkOptions({ whyNot, whatIf, server, round, brief, source }: ExplainOptions): void {
-  const asked = whyNot === undefined ? "--what-if" : "--why-not";
+  const flag = whyNot === undefined ? "--what-if" : "--why-not";
   const others = { "--what-if": whyNot === undefined ? undefined : whatIf, "--server": server, "--round": round };
   const given = Object.entries({ ...others, "--brief": brief, "--source": source })
     .filter(([, value]) => value !== undefined)
-    .map(([path]): LocatedError => ({ path, fault: ["goesNotWith", asked] }));
+    .map(([path]): LocatedError => ({ path, fault: ["goesNotWith", flag] }));
   if (given.length > 0) throw new InputError(given);
 }
 

@@ -6,7 +6,7 @@ import type { Explanation, Fact, Part } from "../explanation-types/explanation.t
 import type { WhatIfData, WhyNotData } from "../what-if/json-output.ts";
 
 /** The options for a JSON explanation. With `source`, each entry names the related ZooKeeper Java methods. */
-interface Asked extends FactFilter {
+interface JsonOptions extends FactFilter {
   readonly source?: boolean;
 }
 
@@ -53,19 +53,19 @@ export type ExplanationDocument = WholeDocument | BriefDocument;
  */
 export function renderExplanationJson(
   explanation: Explanation | Brief,
-  asked: Asked = {},
-  answered: Answered = {},
+  options: JsonOptions = {},
+  whatIfResults: Answered = {},
 ): string {
   const envelope: Envelope = { type: "explanation", version: 1, protocol: "zookeeper" };
   const document: ExplanationDocument =
     "parts" in explanation
-      ? { ...envelope, ...withSource(filterExplanation(explanation, asked), asked), ...answered }
+      ? { ...envelope, ...withSource(filterExplanation(explanation, options), options), ...whatIfResults }
       : { ...envelope, ...explanation };
   const plain = (_: string, value: unknown) => (typeof value === "bigint" ? hexZxid(value) : value);
   return `${escapeJsonForTerminal(JSON.stringify(document, plain, 2))}\n`;
 }
 
-function withSource(explanation: Explanation, { source }: Asked): Omit<WholeDocument, keyof Envelope> {
+function withSource(explanation: Explanation, { source }: JsonOptions): Omit<WholeDocument, keyof Envelope> {
   if (!source) return explanation;
   const { unit } = explanation.quorum;
   const parts = explanation.parts.map((part) => ({

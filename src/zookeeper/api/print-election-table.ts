@@ -17,9 +17,9 @@ export function createElectionTablePrinter(
   return collectView(
     (type) => type !== "send" && type !== "receive" && type !== "timeout",
     (view) => {
-      const look = style();
-      const blocks = renderElectionTable(view, toElectionTableOptions(view, options, look));
-      return printElectionTable(blocks, { format, command: options.command }, look);
+      const outputStyle = style();
+      const blocks = renderElectionTable(view, toElectionTableOptions(view, options, outputStyle));
+      return printElectionTable(blocks, { format, command: options.command }, outputStyle);
     },
   );
 }

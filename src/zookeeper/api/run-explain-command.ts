@@ -40,15 +40,15 @@ function isShort({ format, full, server, round, source }: ExplainOptions): boole
 async function explainShort(source: Source, options: ExplainOptions, { style }: ExplainTools): Promise<ExplainResult> {
   const { conclusion, view } = await buildConclusionWithView(source);
   checkStep(options.step, view);
-  const look = style();
-  const { language } = look.messages;
+  const outputStyle = style();
+  const { language } = outputStyle.messages;
   const blocks = renderShortExplanation(view, conclusion, {
     words: shortExplanationMessagesOf(language),
     electionTable: electionTableMessagesOf(language),
     step: options.step,
     unknown: conclusion.unknown.map((what) => describeUnknown(what, explainMessagesOf(language))),
   });
-  const text = renderBlocks(blocks, options.format, look);
+  const text = renderBlocks(blocks, options.format, outputStyle);
   const { result } = view.trace;
   return {
     text,
@@ -74,11 +74,17 @@ async function explainBrief(source: Source, options: ExplainOptions, { style }: 
 async function print(explanation: Explanation, options: ExplainOptions, { style }: ExplainTools): Promise<string> {
   const { format, server, round, step, source = false } = options;
   if (format === "json") return renderExplanationJson(explanation, { server, round, step, source });
-  const look = style();
-  const { messages } = look;
+  const outputStyle = style();
+  const { messages } = outputStyle;
   const words = explainMessagesOf(messages.language);
   const blocks = [
-    ...renderFullExplanation(explanation, { server, round, step, source }, messages, words, symbolsFor(look.ascii)),
+    ...renderFullExplanation(
+      explanation,
+      { server, round, step, source },
+      messages,
+      words,
+      symbolsFor(outputStyle.ascii),
+    ),
     ...(source && round === undefined
       ? (await import("../teaching/reference-pages/render-source-code-tour.ts")).renderExecutedBranches(
           explanation,
@@ -86,5 +92,5 @@ async function print(explanation: Explanation, options: ExplainOptions, { style 
         )
       : []),
   ];
-  return renderBlocks(blocks, format, look);
+  return renderBlocks(blocks, format, outputStyle);
 }

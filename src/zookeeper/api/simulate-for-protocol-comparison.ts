@@ -12,14 +12,14 @@ export function createMeasuredRuns(cluster: Cluster): MeasuredRuns {
   const header = traceHeader(cluster);
   return {
     run: (seed) => {
-      const measuring = new RunMeter(cluster.leader);
+      const meter = new RunMeter(cluster.leader);
       const summary = new ZooKeeperSummary(header);
       const result = simulate(withSeed(cluster, seed), (event) => {
-        measuring.add(event);
+        meter.add(event);
         summary.add(event);
       });
       // FastLeaderElection uses no randomness, so only the network can make runs differ.
-      return { run: measuring.finish(result, summary.finish(result)), drawn: isRandomNetwork(cluster.network) };
+      return { run: meter.finish(result, summary.finish(result)), drawn: isRandomNetwork(cluster.network) };
     },
   };
 }

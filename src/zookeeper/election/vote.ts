@@ -45,14 +45,14 @@ const weightless = outcome(false, "weight");
  *
  * @param candidateWeight the weight of the server that `candidate` proposes
  */
-export function compareVotes(candidate: Vote, held: Vote, candidateWeight: number): Comparison {
-  if (sameVote(candidate, held)) return equal;
+export function compareVotes(candidate: Vote, current: Vote, candidateWeight: number): Comparison {
+  if (sameVote(candidate, current)) return equal;
   if (candidateWeight === 0) return weightless;
   if (candidate.leader === null) return byEpoch[0];
-  if (held.leader === null) return byEpoch[1];
-  if (candidate.peerEpoch !== held.peerEpoch) return byEpoch[candidate.peerEpoch > held.peerEpoch ? 1 : 0];
-  if (candidate.zxid !== held.zxid) return byZxid[candidate.zxid > held.zxid ? 1 : 0];
-  return bySid[candidate.leader > held.leader ? 1 : 0];
+  if (current.leader === null) return byEpoch[1];
+  if (candidate.peerEpoch !== current.peerEpoch) return byEpoch[candidate.peerEpoch > current.peerEpoch ? 1 : 0];
+  if (candidate.zxid !== current.zxid) return byZxid[candidate.zxid > current.zxid ? 1 : 0];
+  return bySid[candidate.leader > current.leader ? 1 : 0];
 }
 
 export function sameVote(a: Vote, b: Vote): boolean {

@@ -115,13 +115,15 @@ function isCurrentEpochOf({ leader, file }: EpochEvent, of: number): boolean {
 export function buildLoggedFacts({ batches, written }: Section, header: Header, eventIndex: EventIndex): LoggedFact[] {
   return batches.flatMap(({ range, proposed, servers, committed }): LoggedFact[] => {
     if (!proposed || committed || !written.includes(proposed)) return [];
-    const proofs = written.filter((event) => {
+    const relatedEvents = written.filter((event) => {
       const [first, last] = rangeOf(event.zxid, event.count);
       return first <= range[1] && range[0] <= last;
     });
     const { sid, t } = proposed;
     const support = supportOf(header.cluster, servers);
-    return [{ kind: "logged", ...{ sid, t, range, sids: servers, support }, events: linesOf(proofs, eventIndex) }];
+    return [
+      { kind: "logged", ...{ sid, t, range, sids: servers, support }, events: linesOf(relatedEvents, eventIndex) },
+    ];
   });
 }
 

@@ -145,30 +145,32 @@ function joinedFact(event: DecideEvent, { header, eventIndex }: PartContext): Jo
   const initial = eventIndex.ownAt(event);
   const own = initial && initial.vote.leader !== null ? initial.vote : null;
   const elected = eventIndex.electedVote(event);
-  const able = header.cluster.servers.some((server) => server.sid === sid && canWin(server));
+  const isEligible = header.cluster.servers.some((server) => server.sid === sid && canWin(server));
   return {
     kind: "joined",
     ...{ sid, t, electionEpoch, leader, told: supporters, own, elected: elected ?? null },
-    wouldHaveWon: own && elected ? able && isBetterVote(own, elected) : undefined,
+    wouldHaveWon: own && elected ? isEligible && isBetterVote(own, elected) : undefined,
     events: [...(initial ? [eventIndex.lineOf(initial)] : []), line],
   };
 }
 
 /** Lists the new epochs and the committed writes of one scenario step or election. */
 function buildEpochAndCommitFacts(section: Section, { eventIndex, seen }: PartContext): Fact[] {
-  const begun = section.phases.filter(({ phase }) => phase === "broadcast");
-  const established = groupBy(begun, ({ detail }) => `${detail.leader} ${detail.epoch}`).flatMap((phases): Fact[] => {
-    const [{ t, detail }] = phases;
-    const { leader, epoch } = detail;
-    if (epoch === undefined) return [];
-    const sids = sidsOf(phases);
-    // If the leader is not in `sids`, the servers only joined an existing epoch, so skip it. But keep it if the trace
-    // has no events of that leader.
-    if (!sids.includes(leader) && seen.has(leader)) return [];
-    return [
-      { kind: "established", sid: leader, t, epoch, sids, events: phases.map((phase) => eventIndex.lineOf(phase)) },
-    ];
-  });
+  const broadcastEvents = section.phases.filter(({ phase }) => phase === "broadcast");
+  const established = groupBy(broadcastEvents, ({ detail }) => `${detail.leader} ${detail.epoch}`).flatMap(
+    (phases): Fact[] => {
+      const [{ t, detail }] = phases;
+      const { leader, epoch } = detail;
+      if (epoch === undefined) return [];
+      const sids = sidsOf(phases);
+      // If the leader is not in `sids`, the servers only joined an existing epoch, so skip it. But keep it if the trace
+      // has no events of that leader.
+      if (!sids.includes(leader) && seen.has(leader)) return [];
+      return [
+        { kind: "established", sid: leader, t, epoch, sids, events: phases.map((phase) => eventIndex.lineOf(phase)) },
+      ];
+    },
+  );
   const committed = section.commits.map((event): Fact => {
     const { sid, t, count, zxid, servers } = event;
     return { kind: "committed", sid, t, count, zxid, sids: servers, events: [eventIndex.lineOf(event)] };
@@ -190,9 +192,11 @@ function buildNoQuorumFacts(
     proposals.filter(({ sid, vote }) => vote?.leader != null && !observers.has(sid)),
     ({ vote }) => `${vote?.leader} ${vote?.zxid} ${vote?.peerEpoch}`,
   );
-  const short = groups.flatMap((group) => buildVoteSupportFact(group, end, endLine, header, eventIndex));
+  const supportFacts = groups.flatMap((group) => buildVoteSupportFact(group, end, endLine, header, eventIndex));
   const hasUnknown = header.cluster.servers.some(({ sid }) => elections.isUnknownAt(sid, endLine - 1));
-  return short.some(({ pending }) => !pending) && !hasUnknown ? [...short, ...buildTooFewFacts(states, header)] : short;
+  return supportFacts.some(({ pending }) => !pending) && !hasUnknown
+    ? [...supportFacts, ...buildTooFewFacts(states, header)]
+    : supportFacts;
 }
 
 function buildVoteSupportFact(

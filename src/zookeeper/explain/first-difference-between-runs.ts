@@ -118,10 +118,10 @@ function findExtraPart(
 function isSameStep(one: Part, other: Part): boolean {
   if (!one.step || !other.step) return one.step === other.step;
   const [kind = "", value] = Object.entries(one.step.action)[0] ?? [];
-  const against = other.step.action[kind];
-  if (against === undefined) return false;
-  if (!Array.isArray(value) || !Array.isArray(against)) return true;
-  return kind === "partition" || value.some((sid) => against.includes(sid));
+  const otherValue = other.step.action[kind];
+  if (otherValue === undefined) return false;
+  if (!Array.isArray(value) || !Array.isArray(otherValue)) return true;
+  return kind === "partition" || value.some((sid) => otherValue.includes(sid));
 }
 
 /** A vote or decision by a server, with the leader that it chose. */

@@ -44,20 +44,20 @@ function findDisqualification(
   { role, weight, member }: TraceServer,
   standing: VoteTracker | undefined,
   isDown: boolean,
-  against: LossWithoutReason,
+  partialLoss: LossWithoutReason,
 ) {
-  if (member === false) return { ...against, criterion: "member", events: [] } as const;
+  if (member === false) return { ...partialLoss, criterion: "member", events: [] } as const;
   if (isDown)
-    return { ...against, criterion: "down", events: standing?.changed ? [standing.changed.line] : [] } as const;
-  if (role === "observer") return { ...against, criterion: "observer", events: [] } as const;
-  return weight === 0 ? ({ ...against, criterion: "weight", events: [] } as const) : undefined;
+    return { ...partialLoss, criterion: "down", events: standing?.changed ? [standing.changed.line] : [] } as const;
+  if (role === "observer") return { ...partialLoss, criterion: "observer", events: [] } as const;
+  return weight === 0 ? ({ ...partialLoss, criterion: "weight", events: [] } as const) : undefined;
 }
 
 /** Explains why a server lost to the elected leader: its vote was worse, or did not arrive in time. */
 function explainLossToLeader(
   server: TraceServer,
   { decide, standings, later, reach }: WonElection,
-  isBack: boolean,
+  isLookingAtLogEnd: boolean,
   { cluster }: Header,
 ): Loss {
   const { sid } = server;
@@ -65,7 +65,7 @@ function explainLossToLeader(
   const standing = standings.get(sid);
   const { decision, state } = standing ?? {};
   // Tell a crash apart from a late start. A crashed server gets the reason "down", and a late one gets "late".
-  const crashed = state === "DOWN" && standing?.changed !== undefined && !(isBack && later.has(sid));
+  const crashed = state === "DOWN" && standing?.changed !== undefined && !(isLookingAtLogEnd && later.has(sid));
   // Ignore a vote from a different election, because it never competed with the winner's vote.
   const { electionEpoch } = decide.event;
   const last = (decision ?? standing?.vote)?.event;
@@ -115,10 +115,10 @@ interface Cut {
 function didVoteArrive(
   sid: number,
   { how, line }: Cut,
-  cast: number,
+  voteLine: number,
   { leader, standings, reach }: Pick<WonElection, "standings" | "reach"> & { readonly leader: number },
 ): boolean {
-  if (how === "loss" || cast < line) return true;
+  if (how === "loss" || voteLine < line) return true;
   // A server that was paused or not LOOKING did not vote until the election was over.
   if (how === "pause" || how === "away") return false;
   return [...standings.values()].some((other) => {
@@ -201,8 +201,8 @@ function explainLateJoin(standing: VoteTracker | undefined, leader: number): Los
   if (decision.event.leader !== leader) return undefined;
   const { vote } = decision.event;
   const events = sortLines(initial.line, decision.line);
-  const against = { sid, own, winner: vote, comparison: comparisonOf(own, vote), events };
-  return { ...against, criterion: "late", began: initial.event.t };
+  const partialLoss = { sid, own, winner: vote, comparison: comparisonOf(own, vote), events };
+  return { ...partialLoss, criterion: "late", began: initial.event.t };
 }
 
 /** Sorts and deduplicates line numbers. It drops 0, which means "no line". */

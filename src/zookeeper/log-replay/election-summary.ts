@@ -33,12 +33,12 @@ export class ElectionSummarizer {
     if (type === "vote") this.#electionEpoch = Math.max(this.#electionEpoch, event.electionEpoch);
     if (type !== "state" && type !== "decide" && type !== "phase") return;
     const point = { ms: event.t, at, file, line };
-    if (type === "state") this.#become(event, point);
+    if (type === "state") this.#handleStateChange(event, point);
     else if (type === "decide") this.#decide(event, point);
     else if (event.phase === "broadcast" && event.detail.leader === event.sid) this.#established ??= point;
   }
 
-  #become(event: StateEvent, point: LogPoint): void {
+  #handleStateChange(event: StateEvent, point: LogPoint): void {
     const { sid, to, reason } = event;
     if (to === "LOOKING") {
       this.#start ??= point;

@@ -51,20 +51,20 @@ export function dropIdleNonMembers(
 }
 
 /** Builds the first line of a trace made from logs. It describes the ensemble before the first event. */
-export function buildLogTraceHeader(known: EnsembleInfo, before: Snapshot, events: readonly TraceEvent[]): Header {
+export function buildLogTraceHeader(ensemble: EnsembleInfo, before: Snapshot, events: readonly TraceEvent[]): Header {
   const leader = before.servers.find(({ state }) => state === "LEADING")?.sid;
   const cluster: TraceCluster = {
     ...(leader !== undefined && { leader }),
     until: "established",
-    ...(Object.keys(known.timing).length > 0 && { timing: known.timing }),
-    servers: before.members.map((member) => server(member, before, events, known)),
+    ...(Object.keys(ensemble.timing).length > 0 && { timing: ensemble.timing }),
+    servers: before.members.map((member) => buildTraceServer(member, before, events, ensemble)),
   };
-  const skew = Object.fromEntries(known.skew);
-  const logs = { files: known.files, ...(known.skew.size > 0 && { skew }) };
+  const skew = Object.fromEntries(ensemble.skew);
+  const logs = { files: ensemble.files, ...(ensemble.skew.size > 0 && { skew }) };
   return { type: "trace", version: 1, source: "log", protocol: "zookeeper", cluster, logs };
 }
 
-function server(
+function buildTraceServer(
   { inferred, ...member }: Member,
   before: Snapshot,
   events: readonly TraceEvent[],
@@ -105,10 +105,15 @@ function server(
 }
 
 /** Builds the last line of a trace made from logs: the final leader and each server's state. */
-export function buildLogTraceResult(known: EnsembleInfo, after: Snapshot, events: EventCounts, t: number): ResultEvent {
+export function buildLogTraceResult(
+  ensemble: EnsembleInfo,
+  after: Snapshot,
+  events: EventCounts,
+  t: number,
+): ResultEvent {
   const { servers, members } = after;
   const leading = servers.filter(({ state }) => state === "LEADING");
-  const cluster = { servers: members.map((member) => server(member, after, [], known)) };
+  const cluster = { servers: members.map((member) => buildTraceServer(member, after, [], ensemble)) };
   const leader = leading.find(({ sid }) => {
     const following = servers.filter(({ state, leader }) => state === "FOLLOWING" && leader === sid);
     const support = supportOf(cluster, [sid, ...following.map((each) => each.sid)]);

@@ -61,15 +61,15 @@ export class ElectionFinder implements SegmentSink {
     this.#segmenter.finish();
     this.#begin();
     this.#replay.finish();
-    this.cut();
+    this.endSegment();
   }
 
-  piece(records: readonly AnnotatedRecord[]): void {
+  addRecords(records: readonly AnnotatedRecord[]): void {
     this.#begin();
     this.#replay.run(records);
   }
 
-  cut(): void {
+  endSegment(): void {
     if (!this.#begun) return;
     this.#outages?.finish();
     const outage = this.#outages?.take()[0];

@@ -9,7 +9,7 @@ import type { Ballot, ReplayContext } from "./server/state-shared-by-all-servers
 /** Infers the state of servers whose logs are missing, from the notifications that other servers received from them. */
 export class InferredServers {
   readonly #context: ReplayContext;
-  readonly #last = new Map<number, Ballot>();
+  readonly #lastBallots = new Map<number, Ballot>();
   readonly #joins: InferredJoins;
 
   readonly #members: readonly Member[];
@@ -25,12 +25,12 @@ export class InferredServers {
 
   /** Returns the last vote received from this server. */
   lastVoteOf(sid: number): Ballot | undefined {
-    return this.#last.get(sid);
+    return this.#lastBallots.get(sid);
   }
 
   /** Updates the state and vote of a server whose log is missing, from a notification that it sent. */
   handleNotification(sid: number, ballot: Ballot, state: PeerState, t: number, record: LogRecord): void {
-    const last = this.#last.get(sid);
+    const last = this.#lastBallots.get(sid);
     if (last && last.electionEpoch > ballot.electionEpoch && state === "LOOKING") return;
     if (state !== "LOOKING") this.#joins.emitJoin(sid);
     const { electionEpoch, vote } = ballot;
@@ -38,9 +38,9 @@ export class InferredServers {
     const isNewElection = state === "LOOKING" && last !== undefined && electionEpoch > last.electionEpoch;
     // Ignore an outdated vote: the server sent it while LOOKING, but is known to have chosen a leader since.
     if (state === "LOOKING" && from !== "LOOKING" && from !== "DOWN" && !isNewElection) return;
-    this.#last.set(sid, ballot);
+    this.#lastBallots.set(sid, ballot);
     this.#joins.forget(sid);
-    if (from !== state || isNewElection) this.#enter(sid, state, electionEpoch, t, record);
+    if (from !== state || isNewElection) this.#emitState(sid, state, electionEpoch, t, record);
     if (state !== "LOOKING" || vote.leader === null) return;
     const was = from === "LOOKING" && !isNewElection ? (last?.vote ?? null) : null;
     if (was && sameVote(was, vote)) return;
@@ -55,16 +55,16 @@ export class InferredServers {
   look(sid: number, ballot: Ballot, look: InferredLooking, leaderBallot: Ballot, t: number, record: LogRecord): void {
     const { electionEpoch, vote } = ballot;
     const from = this.#context.states.get(sid) ?? "DOWN";
-    const was = look === "first" || from !== "LOOKING" ? null : (this.#last.get(sid)?.vote ?? null);
-    this.#last.set(sid, ballot);
+    const was = look === "first" || from !== "LOOKING" ? null : (this.#lastBallots.get(sid)?.vote ?? null);
+    this.#lastBallots.set(sid, ballot);
     this.#joins.look(sid, ballot, leaderBallot, t, record);
-    if (was === null) this.#enter(sid, "LOOKING", electionEpoch, t, record);
+    if (was === null) this.#emitState(sid, "LOOKING", electionEpoch, t, record);
     else if (sameVote(was, vote)) return;
     if (vote.leader !== null) this.#cast(sid, ballot, was, t, record);
   }
 
   /** Assumes that servers with missing logs have joined the leader if their votes have stopped by `now`. */
-  settle(now: number): void {
+  emitCompletedJoins(now: number): void {
     this.#joins.emitCompletedJoins(now);
   }
 
@@ -76,11 +76,11 @@ export class InferredServers {
     if (leader === null) return;
     for (const { sid } of this.#members) {
       if (this.#logged.has(sid) || this.#context.states.get(sid) === "DOWN") continue;
-      const last = this.#last.get(sid);
+      const last = this.#lastBallots.get(sid);
       const agrees = last?.vote.leader === leader && last.electionEpoch === electionEpoch;
-      if (sid === leader) this.#become(sid, "LEADING", electionEpoch, t, record);
+      if (sid === leader) this.#emitStateIfChanged(sid, "LEADING", electionEpoch, t, record);
       else if (agrees && this.#context.states.get(sid) === "LOOKING") {
-        this.#become(sid, "FOLLOWING", electionEpoch, t, record);
+        this.#emitStateIfChanged(sid, "FOLLOWING", electionEpoch, t, record);
       }
     }
   }
@@ -88,17 +88,17 @@ export class InferredServers {
   /** Marks a server as DOWN because other servers can no longer connect to it. */
   markDown(sid: number, t: number, record: LogRecord): void {
     this.#joins.forget(sid);
-    this.#become(sid, "DOWN", this.#last.get(sid)?.electionEpoch ?? 0, t, record);
+    this.#emitStateIfChanged(sid, "DOWN", this.#lastBallots.get(sid)?.electionEpoch ?? 0, t, record);
   }
 
-  #become(sid: number, to: ServerState, electionEpoch: number, t: number, record: LogRecord): void {
-    if ((this.#context.states.get(sid) ?? "DOWN") !== to) this.#enter(sid, to, electionEpoch, t, record);
+  #emitStateIfChanged(sid: number, to: ServerState, electionEpoch: number, t: number, record: LogRecord): void {
+    if ((this.#context.states.get(sid) ?? "DOWN") !== to) this.#emitState(sid, to, electionEpoch, t, record);
   }
 
   /**
    * Emits a `state` event for a server whose log is missing. LOOKING to LOOKING is allowed: it means a new election.
    */
-  #enter(sid: number, to: ServerState, electionEpoch: number, t: number, record: LogRecord): void {
+  #emitState(sid: number, to: ServerState, electionEpoch: number, t: number, record: LogRecord): void {
     const from = this.#context.states.get(sid) ?? "DOWN";
     this.#context.states.set(sid, to);
     const reason = to === "DOWN" ? "crash" : "heard";

@@ -99,7 +99,9 @@ export class Replay {
 
   /** Replays a batch of records, which must be in chronological order. */
   run(records: readonly AnnotatedRecord[]): void {
-    this.#leadingRecords = records.filter(({ record: { entry }, claimant }) => claimant === 0 && isLead(entry));
+    this.#leadingRecords = records.filter(
+      ({ record: { entry }, processNumber }) => processNumber === 0 && isLead(entry),
+    );
     const queues = new Map<Replica, AnnotatedRecord[]>();
     for (const timed of records) {
       const replica = this.#replicaOf(timed);
@@ -116,16 +118,16 @@ export class Replay {
       this.#lastRecordMs.set(next.replica, timed.ms);
       this.#inferFromNotification(timed);
       this.#applyMembershipChange(timed);
-      if (timed.died) for (const sid of timed.died) this.#die(sid, timed);
+      if (timed.died) for (const sid of timed.died) this.#markDown(sid, timed);
       const departed = this.#departures.get(timed.record);
-      if (departed !== undefined) this.#die(departed, timed);
+      if (departed !== undefined) this.#markDown(departed, timed);
       next.replica.handle(timed, next.ahead);
       if (timed.record.entry.kind === "quorum") {
         for (const replica of this.#replicas.values()) replica.established(timed.record.sid, timed.ms, timed.record);
       }
       next.ahead.next();
     }
-    this.#inferred.settle(records.at(-1)?.ms ?? 0);
+    this.#inferred.emitCompletedJoins(records.at(-1)?.ms ?? 0);
     this.#flushEvents();
   }
 
@@ -189,12 +191,12 @@ export class Replay {
     const { voters, observers } = change;
     this.#members = applyMembership(this.#members, change);
     this.#context.verifier = verifierOf(this.#members);
-    for (const replica of this.#replicas.values()) replica.learnMembers();
+    for (const replica of this.#replicas.values()) replica.applyMembership();
     const event = { type: "members", t: ms, voters, ...(observers.length > 0 && { observers }) } as const;
     this.#context.emit(event, record);
   }
 
-  #die(sid: number, { ms, record }: TimedRecord): void {
+  #markDown(sid: number, { ms, record }: TimedRecord): void {
     if (this.#logged.has(sid)) this.#replicas.get(sid)?.markDown(ms, record, "crash");
     else this.#inferred.markDown(sid, ms, record);
   }
@@ -224,11 +226,11 @@ export class Replay {
     };
   }
 
-  #replicaOf({ record: { sid }, claimant }: TimedRecord): Replica {
-    const key = claimant === 0 ? sid : `${sid} ${claimant}`;
+  #replicaOf({ record: { sid }, processNumber }: TimedRecord): Replica {
+    const key = processNumber === 0 ? sid : `${sid} ${processNumber}`;
     const known = this.#replicas.get(key);
     if (known) return known;
-    const replica = new Replica(sid, this.#context, claimant > 0);
+    const replica = new Replica(sid, this.#context, processNumber > 0);
     this.#replicas.set(key, replica);
     return replica;
   }
@@ -264,12 +266,12 @@ export class Replay {
     return this.states.get(entry.from) !== "LOOKING" || casts.hasDecided(entry.from, ballot);
   }
 
-  #inferFromNotification({ record, ms, heard, claimant }: AnnotatedRecord): void {
+  #inferFromNotification({ record, ms, inferredLooking, processNumber }: AnnotatedRecord): void {
     const { entry, sid } = record;
-    if (entry.kind !== "notification" || claimant > 0 || this.#logged.has(entry.from)) return;
-    const leaderBallot = heard && this.#replicas.get(sid)?.decided;
+    if (entry.kind !== "notification" || processNumber > 0 || this.#logged.has(entry.from)) return;
+    const leaderBallot = inferredLooking && this.#replicas.get(sid)?.decided;
     if (leaderBallot) {
-      this.#inferred.look(entry.from, ballotOf(entry), heard, leaderBallot, ms, record);
+      this.#inferred.look(entry.from, ballotOf(entry), inferredLooking, leaderBallot, ms, record);
       return;
     }
     this.#inferred.handleNotification(entry.from, ballotOf(entry), entry.state, ms, record);

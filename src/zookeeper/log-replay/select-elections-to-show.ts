@@ -38,8 +38,8 @@ interface Segment {
 export class SelectedElections implements ElectionListener {
   /** The number of elections found in the logs so far. */
   elections = 0;
-  readonly #wanted: ElectionFilter;
-  readonly #diverged: (divergence: Divergence) => void;
+  readonly #filter: ElectionFilter;
+  readonly #onDivergence: (divergence: Divergence) => void;
   #kept: Segment[] = [];
   /** The most recent election, or the most recent events without one. Shown if the user's filter matches nothing. */
   #last: Segment | undefined;
@@ -47,8 +47,8 @@ export class SelectedElections implements ElectionListener {
   #events: SourcedEvent[] = [];
 
   constructor(wanted: ElectionFilter, diverged: (divergence: Divergence) => void) {
-    this.#wanted = wanted;
-    this.#diverged = diverged;
+    this.#filter = wanted;
+    this.#onDivergence = diverged;
   }
 
   get shown(): number {
@@ -70,13 +70,13 @@ export class SelectedElections implements ElectionListener {
     this.#last = segment;
     if (!summary) {
       // These events contain no election, but may show the leader going down. Append them to the last election shown.
-      const last = this.#wanted ? undefined : this.#kept.pop();
+      const last = this.#filter ? undefined : this.#kept.pop();
       if (last) this.#kept.push({ before: last.before, events: [...last.events, ...segment.events], after });
       return;
     }
     this.elections++;
-    if (this.#wanted) {
-      if (this.#wanted(summary)) this.#kept.push(segment);
+    if (this.#filter) {
+      if (this.#filter(summary)) this.#kept.push(segment);
       return;
     }
     if (summary.outcome.kind === "elected") this.#kept = [segment];
@@ -85,7 +85,7 @@ export class SelectedElections implements ElectionListener {
   }
 
   divergence(divergence: Divergence): void {
-    this.#diverged(divergence);
+    this.#onDivergence(divergence);
   }
 
   /**
@@ -134,7 +134,7 @@ export class AllElections implements ElectionListener {
   elections = 0;
   readonly #ensemble: EnsembleInfo;
   readonly #write: (line: TraceLine) => void;
-  readonly #diverged: (divergence: Divergence) => void;
+  readonly #onDivergence: (divergence: Divergence) => void;
   readonly #counts: EventCounts = { notifications: 0, rounds: new Map() };
   #before: Snapshot = emptySnapshot;
   /** Events held back until the first election ends, because the trace header is built from them. Null afterwards. */
@@ -146,7 +146,7 @@ export class AllElections implements ElectionListener {
   constructor(known: EnsembleInfo, write: (line: TraceLine) => void, diverged: (divergence: Divergence) => void) {
     this.#ensemble = known;
     this.#write = write;
-    this.#diverged = diverged;
+    this.#onDivergence = diverged;
   }
 
   begin(before: Snapshot): void {
@@ -165,7 +165,7 @@ export class AllElections implements ElectionListener {
   }
 
   divergence(divergence: Divergence): void {
-    this.#diverged(divergence);
+    this.#onDivergence(divergence);
   }
 
   pause(summary: ElectionSummary | undefined): void {

@@ -12,14 +12,14 @@ import type { Divergence } from "./server/mismatch-between-log-and-algorithm.ts"
 export class LiveElections implements ElectionListener {
   readonly #ensemble: EnsembleInfo;
   readonly #write: (line: TraceLine) => void;
-  readonly #diverged: (divergence: Divergence) => void;
+  readonly #onDivergence: (divergence: Divergence) => void;
   readonly #latestElections: SelectedElections;
   #stream: AllElections | undefined;
 
   constructor(known: EnsembleInfo, write: (line: TraceLine) => void, diverged: (divergence: Divergence) => void) {
     this.#ensemble = known;
     this.#write = write;
-    this.#diverged = diverged;
+    this.#onDivergence = diverged;
     this.#latestElections = new SelectedElections(null, diverged);
   }
 
@@ -46,12 +46,12 @@ export class LiveElections implements ElectionListener {
   }
 
   divergence(divergence: Divergence): void {
-    this.#diverged(divergence);
+    this.#onDivergence(divergence);
   }
 
   pause(summary: ElectionSummary | undefined): void {
     if (!this.#stream && (summary || this.#latestElections.shown > 0)) {
-      this.#stream = new AllElections(this.#ensemble, this.#write, this.#diverged);
+      this.#stream = new AllElections(this.#ensemble, this.#write, this.#onDivergence);
       const { before, events } = this.#latestElections.eventsSoFar(summary);
       this.#stream.begin(before);
       for (const { event, record } of events) this.#stream.event(event, record);

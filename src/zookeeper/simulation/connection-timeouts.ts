@@ -39,12 +39,12 @@ export class ConnectionTimeouts {
    * `syncUntil` applies instead.
    */
   maxLeaderSilenceMs(learner: Node): number {
-    return servesAlready(learner) ? this.#syncMs : never;
+    return isUpToDate(learner) ? this.#syncMs : never;
   }
 
   /** Returns when a synchronizing learner gives up waiting for the leader's next packet (Learner's socket timeouts). */
   syncUntil(node: Node, { heardAt }: ConnectionToLeader): number {
-    if (servesAlready(node)) return never;
+    if (isUpToDate(node)) return never;
     return heardAt + (node.learner?.stage === "newleader" ? this.#syncMs : this.#initMs);
   }
 
@@ -96,6 +96,6 @@ export class ConnectionTimeouts {
 }
 
 /** Checks whether a learner is up to date. Always true if Zab is not simulated. */
-function servesAlready({ learner }: Node): boolean {
+function isUpToDate({ learner }: Node): boolean {
   return !learner || learner.stage === "broadcast";
 }

@@ -13,11 +13,11 @@ import type { Node } from "./simulated-server.ts";
 export function isSettled(
   nodes: readonly Node[],
   network: Network,
-  heard: (node: Node, sender: Node) => Notification | undefined,
-  sentAgain: (node: Node) => boolean,
+  lastReceived: (node: Node, sender: Node) => Notification | undefined,
+  hasResentVote: (node: Node) => boolean,
 ): boolean {
   const looking = nodes.filter((node) => node.fle?.peerState === "LOOKING" && !node.paused);
-  if (!looking.every((node) => !node.fle?.finalizing && sentAgain(node))) return false;
+  if (!looking.every((node) => !node.fle?.finalizing && hasResentVote(node))) return false;
   return !network.lossy || looking.every((node) => allHeard(node));
 
   function allHeard(node: Node): boolean {
@@ -32,7 +32,7 @@ export function isSettled(
     if (!newest || !network.isLinkIntact(sender.index, node.index)) return true;
     // A server that has decided sends only replies. If `node` cannot reach that server, no reply will come.
     if (sender.fle?.peerState !== "LOOKING" && !network.isLinkIntact(node.index, sender.index)) return true;
-    const last = heard(node, sender);
+    const last = lastReceived(node, sender);
     return (
       last?.state === newest.state && last.electionEpoch === newest.electionEpoch && sameVote(last.vote, newest.vote)
     );

@@ -36,10 +36,10 @@ export class LeaderConnections {
   readonly #limits: ConnectionTimeouts;
   readonly #simulatesZab: boolean;
   readonly #clock: Clock;
-  readonly #carries: (from: number, to: number) => boolean;
+  readonly #isLinkUp: (from: number, to: number) => boolean;
   readonly #events: LeaderConnectionEvents;
   readonly #bySid: ReadonlyMap<number, Node>;
-  readonly #leaderships = new Map<Node, RoleConnections>();
+  readonly #connectionsByNode = new Map<Node, RoleConnections>();
   readonly #links: QuorumNetwork;
   readonly #zab: ZabRunner;
   /** True if a leader has just disconnected a learner, and the learner has not reacted yet. */
@@ -65,17 +65,17 @@ export class LeaderConnections {
     this.#limits = new ConnectionTimeouts(cluster, (node) => this.#isRefused(node));
     this.#simulatesZab = cluster.until === "established";
     this.#clock = clock;
-    this.#carries = carries;
+    this.#isLinkUp = carries;
     this.#events = events;
     const links = Links.of(cluster);
     const conditionsOf = links ? (from: Node, to: Node) => links.conditions(from.sid, to.sid) : undefined;
-    this.#links = new QuorumNetwork(cluster.network, (from, to) => this.#cut(from, to), conditionsOf);
+    this.#links = new QuorumNetwork(cluster.network, (from, to) => this.#isBlocked(from, to), conditionsOf);
     this.#zab = new ZabRunner(verifier, cluster, clock, this.#links, report, {
       linkTo: (leader, learner) => this.#sideOf(leader, learner)?.link,
-      linkFrom: (learner) => this.#leaderships.get(learner)?.leader?.link,
+      linkFrom: (learner) => this.#connectionsByNode.get(learner)?.leader?.link,
       refuse: (leader, learner) => this.#refuse(leader, learner),
       leave: (node, reason) => {
-        this.#leadershipOf(node).leaveReason = reason;
+        this.#connectionsOf(node).leaveReason = reason;
       },
       stops: (node) => events.stops(node),
       serves: (node, epoch) => events.serves(node, epoch),
@@ -83,25 +83,25 @@ export class LeaderConnections {
   }
 
   decided(node: Node): void {
-    this.#leaderships.set(node, newRoleConnections(this.#clock.now));
+    this.#connectionsByNode.set(node, newRoleConnections(this.#clock.now));
     if (this.#simulatesZab) this.#zab.begin(node, node.fle?.current.vote.leader ?? -1);
   }
 
   /** Closes all of a server's connections when it starts a new election or crashes. */
   closeConnections(node: Node): void {
-    const leadership = this.#leaderships.get(node);
+    const leadership = this.#connectionsByNode.get(node);
     if (!leadership) return;
     if (leadership.leader) this.#links.close(leadership.leader.link);
     for (const { link } of leadership.learners.values()) this.#links.close(link);
-    this.#leaderships.delete(node);
+    this.#connectionsByNode.delete(node);
     this.#zab.end(node);
   }
 
   /** Sets up the initial leader and its learners before the simulation begins. */
   install(leader: Node, learners: readonly Node[], committed: bigint | undefined): void {
-    for (const node of [leader, ...learners]) this.#leaderships.set(node, newRoleConnections(0));
+    for (const node of [leader, ...learners]) this.#connectionsByNode.set(node, newRoleConnections(0));
     for (const node of learners) this.#attach(node, leader);
-    this.#leadershipOf(leader).established = true;
+    this.#connectionsOf(leader).established = true;
     this.#zab.install(leader, learners, committed);
   }
 
@@ -139,7 +139,7 @@ export class LeaderConnections {
     for (const { link, to, packet } of this.#links.arrivals()) {
       // Skip the packet if an earlier one in this batch closed the connection or stopped the receiver.
       if (!link.open || to.paused) continue;
-      const leadership = this.#leadershipOf(to);
+      const leadership = this.#connectionsOf(to);
       if (leadership.leader) leadership.leader.heardAt = this.#clock.now;
       const stage = to.leader?.stage;
       this.#zab.receive(link, to, packet);
@@ -157,7 +157,7 @@ export class LeaderConnections {
   /** Returns the virtual time of the next timeout in ms, or Infinity if none is pending. */
   nextDeadline(): number {
     let next = Number.POSITIVE_INFINITY;
-    for (const [node, leadership] of this.#leaderships) {
+    for (const [node, leadership] of this.#connectionsByNode) {
       if (!node.paused) next = Math.min(next, this.#limits.next(node, leadership));
     }
     return next;
@@ -165,7 +165,7 @@ export class LeaderConnections {
 
   /** Returns the time until this server's next timeout in ms, or Infinity if none is pending. */
   timeUntilTimeout(node: Node): number {
-    const leadership = this.#leaderships.get(node);
+    const leadership = this.#connectionsByNode.get(node);
     return leadership ? this.#limits.next(node, leadership) - this.#clock.now : Number.POSITIVE_INFINITY;
   }
 
@@ -176,7 +176,7 @@ export class LeaderConnections {
   nextAckTimeout(): number {
     let next = Number.POSITIVE_INFINITY;
     if (this.#heldFrom === null) return next;
-    for (const [node, { learners }] of this.#leaderships) {
+    for (const [node, { learners }] of this.#connectionsByNode) {
       if (node.paused) continue;
       for (const { ackUntil = next } of learners.values()) next = Math.min(next, ackUntil);
     }
@@ -185,7 +185,7 @@ export class LeaderConnections {
 
   /** Returns the leader that has a quorum of followers, or null if there is none. */
   leader(): Node | null {
-    for (const [node, leadership] of this.#leaderships) {
+    for (const [node, leadership] of this.#connectionsByNode) {
       if (
         isEstablished(node, leadership) &&
         !node.paused &&
@@ -215,7 +215,7 @@ export class LeaderConnections {
    * back.
    */
   #expectAcks(leader: Node): void {
-    const leadership = this.#leadershipOf(leader);
+    const leadership = this.#connectionsOf(leader);
     for (const [learner, side] of leadership.learners) {
       const view = leader.leader?.learners.get(learner.sid);
       if (view?.votes && view.stage === "ready") side.ackUntil ??= this.#limits.ackUntil(leadership, this.#clock.now);
@@ -228,7 +228,7 @@ export class LeaderConnections {
    */
   #hold(leader: Node, from: bigint, reach: readonly number[]): void {
     this.#heldFrom = from;
-    for (const [learner, { link }] of this.#leadershipOf(leader).learners) {
+    for (const [learner, { link }] of this.#connectionsOf(leader).learners) {
       this.#links.hold(link, leader, from);
       const serves = leader.leader?.learners.get(learner.sid)?.stage === "ready";
       if (serves && !reach.includes(learner.sid)) this.#links.hold(link, learner, from);
@@ -239,7 +239,7 @@ export class LeaderConnections {
   release(): void {
     if (this.#heldFrom === null) return;
     this.#heldFrom = null;
-    for (const { learners } of this.#leaderships.values()) {
+    for (const { learners } of this.#connectionsByNode.values()) {
       for (const side of learners.values()) {
         const { link } = side;
         side.ackUntil = undefined;
@@ -249,24 +249,24 @@ export class LeaderConnections {
     }
   }
 
-  #leadershipOf(node: Node): RoleConnections {
-    const leadership = this.#leaderships.get(node);
+  #connectionsOf(node: Node): RoleConnections {
+    const leadership = this.#connectionsByNode.get(node);
     if (!leadership) throw new Error(`server ${node.sid} has not decided on a leader`);
     return leadership;
   }
 
   #sideOf(leader: Node, learner: number): ConnectionSide | undefined {
     const node = this.#bySid.get(learner);
-    return node && this.#leaderships.get(leader)?.learners.get(node);
+    return node && this.#connectionsByNode.get(leader)?.learners.get(node);
   }
 
-  #cut(from: Node, to: Node): boolean {
-    return to.paused || !this.#carries(from.index, to.index);
+  #isBlocked(from: Node, to: Node): boolean {
+    return to.paused || !this.#isLinkUp(from.index, to.index);
   }
 
   /** Checks whether `other` cannot reply: it is paused, or the link is cut in at least one direction. */
   #cannotReply(node: Node, other: Node): boolean {
-    return this.#cut(node, other) || !this.#carries(other.index, node.index);
+    return this.#isBlocked(node, other) || !this.#isLinkUp(other.index, node.index);
   }
 
   #reachableLearners(leader: Node, leadership: RoleConnections): Node[] {
@@ -282,7 +282,7 @@ export class LeaderConnections {
   }
 
   #reasonForElection(node: Node): StateReason | undefined {
-    const leadership = this.#leaderships.get(node);
+    const leadership = this.#connectionsByNode.get(node);
     if (!leadership) return undefined;
     if (node.fle?.peerState === "LEADING") return this.#whyLeaderGivesUp(node, leadership) ?? leadership.leaveReason;
     if (leadership.leader) return leadership.leaveReason ?? this.#learnerLosesLeader(node, leadership.leader);
@@ -313,16 +313,16 @@ export class LeaderConnections {
   }
 
   #drop(leader: Node, learner: Node, { link }: ConnectionSide): void {
-    this.#leadershipOf(leader).learners.delete(learner);
+    this.#connectionsOf(leader).learners.delete(learner);
     this.#links.close(link);
-    this.#zab.gone(leader, learner.sid);
+    this.#zab.handleLearnerDisconnect(leader, learner.sid);
   }
 
   #refuse(leader: Node, sid: number): void {
     const side = this.#sideOf(leader, sid);
     if (!side) return;
     this.#drop(leader, side.link.learner, side);
-    const leadership = this.#leaderships.get(side.link.learner);
+    const leadership = this.#connectionsByNode.get(side.link.learner);
     if (leadership) leadership.leaveReason = "leader-behind";
   }
 
@@ -351,7 +351,7 @@ export class LeaderConnections {
    */
   #isSilent(node: Node, other: Node): boolean {
     if (node.fle?.peerState === "LEADING") return this.#cannotReply(node, other);
-    return other.paused || !this.#carries(other.index, node.index);
+    return other.paused || !this.#isLinkUp(other.index, node.index);
   }
 
   /**
@@ -368,29 +368,29 @@ export class LeaderConnections {
   }
 
   #tryAttach(node: Node): boolean {
-    const leadership = this.#leaderships.get(node);
+    const leadership = this.#connectionsByNode.get(node);
     if (!leadership || leadership.leader || node.paused || node.fle?.peerState === "LEADING") return false;
     const leader = this.#chosenLeader(node);
     if (leader?.fle?.peerState !== "LEADING" || this.#cannotReply(node, leader)) return false;
-    if (!this.#leaderships.has(leader)) return false;
-    this.#zab.introduce(this.#attach(node, leader));
+    if (!this.#connectionsByNode.has(leader)) return false;
+    this.#zab.sendFollowerInfo(this.#attach(node, leader));
     return true;
   }
 
   #attach(node: Node, leader: Node): Link {
-    const { learners } = this.#leadershipOf(leader);
+    const { learners } = this.#connectionsOf(leader);
     const old = learners.get(node);
     if (old) this.#drop(leader, node, old);
     const link = this.#links.open(leader, node);
     this.#links.hold(link, leader, this.#heldFrom);
-    this.#leadershipOf(node).leader = { link, silentSince: undefined, heardAt: this.#clock.now };
+    this.#connectionsOf(node).leader = { link, silentSince: undefined, heardAt: this.#clock.now };
     learners.set(node, { link, silentSince: undefined });
     return link;
   }
 
   /** If the simulation skips Zab's phases, treats a leader as serving as soon as a quorum has connected to it. */
   #tryToServe(node: Node): boolean {
-    const leadership = this.#leaderships.get(node);
+    const leadership = this.#connectionsByNode.get(node);
     if (this.#simulatesZab || !leadership || leadership.established || node.paused || node.fle?.peerState !== "LEADING")
       return false;
     if (!this.#isQuorum(node, this.#reachableLearners(node, leadership))) return false;

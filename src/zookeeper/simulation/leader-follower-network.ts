@@ -8,7 +8,7 @@ import { lastZxidOf } from "../zab/transaction-log.ts";
 import type { Node } from "./simulated-server.ts";
 
 /** One direction of the connection between a leader and a learner. Packets arrive in order. */
-interface Stream {
+interface LinkDirection {
   readonly to: Node;
   readonly channel: Channel;
   /** Packets that the receiver has not read yet because it is paused or unreachable. */
@@ -21,15 +21,15 @@ interface Stream {
 export interface Link {
   readonly leader: Node;
   readonly learner: Node;
-  readonly toLeader: Stream;
-  readonly toLearner: Stream;
+  readonly toLeader: LinkDirection;
+  readonly toLearner: LinkDirection;
   /** False once the leader or the learner has closed the connection. */
   open: boolean;
 }
 
 interface Transit {
   readonly link: Link;
-  readonly stream: Stream;
+  readonly stream: LinkDirection;
   readonly packet: Packet;
 }
 
@@ -41,7 +41,7 @@ export class QuorumNetwork {
   readonly #channels: Channels<Node>;
   readonly #cut: (from: Node, to: Node) => boolean;
   readonly #inFlight = new Timeline<Transit>();
-  readonly #waiting = new Map<Stream, Link>();
+  readonly #waiting = new Map<LinkDirection, Link>();
 
   /**
    * @param cut checks whether packets are currently blocked by a pause or a partition
@@ -58,7 +58,7 @@ export class QuorumNetwork {
   }
 
   open(leader: Node, learner: Node): Link {
-    const stream = (from: Node, to: Node): Stream => {
+    const stream = (from: Node, to: Node): LinkDirection => {
       return { to, channel: this.#channels.open(from, to), waiting: [], heldFrom: null };
     };
     return { leader, learner, toLeader: stream(learner, leader), toLearner: stream(leader, learner), open: true };
@@ -73,7 +73,7 @@ export class QuorumNetwork {
   send(now: number, link: Link, to: Node, packet: Packet): void {
     if (!link.open) return;
     const stream = to === link.leader ? link.toLeader : link.toLearner;
-    const due = stream.channel.arrivalOverTcp(now, true);
+    const due = stream.channel.arrivalTimeOverTcp(now, true);
     if (due !== undefined) this.#inFlight.add(due, { link, stream, packet });
   }
 
@@ -105,9 +105,9 @@ export class QuorumNetwork {
     }
   }
 
-  #blocked(link: Link, { to, heldFrom }: Stream, packet: Packet): boolean {
+  #blocked(link: Link, { to, heldFrom }: LinkDirection, packet: Packet): boolean {
     const from = to === link.leader ? link.learner : link.leader;
-    return this.#cut(from, to) || (heldFrom !== null && isFrom(heldFrom, lastZxid(packet)));
+    return this.#cut(from, to) || (heldFrom !== null && isSameEpochAndNotBefore(heldFrom, lastZxid(packet)));
   }
 
   /**
@@ -119,7 +119,7 @@ export class QuorumNetwork {
 }
 
 /** Checks whether `zxid` is at least `first` and has the same epoch. */
-function isFrom(first: bigint, zxid: bigint): boolean {
+function isSameEpochAndNotBefore(first: bigint, zxid: bigint): boolean {
   return zxid >= first && epochOf(zxid) === epochOf(first);
 }
 

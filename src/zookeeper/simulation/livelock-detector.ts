@@ -43,7 +43,7 @@ export class LivelockDetector {
   readonly #timeUntilTimeout: (node: Node) => number;
   readonly #componentOf: ReadonlyMap<Node, number>;
   /** How long a cycle must last to count as a livelock, in ms. Set only if latency or loss is random. */
-  readonly #minRandomMs: number | undefined;
+  readonly #minLivelockMs: number | undefined;
   readonly #seen = new Map<string, Sighting>();
 
   /** @param connected checks whether two servers can communicate in at least one direction */
@@ -56,7 +56,7 @@ export class LivelockDetector {
     this.#nodes = nodes;
     this.#timeUntilTimeout = timeUntilTimeout;
     this.#componentOf = findComponents(nodes, connected);
-    this.#minRandomMs = minRandomMs;
+    this.#minLivelockMs = minRandomMs;
   }
 
   /** Checks for a livelock after a server abandons its leader. Returns the length of one cycle in ms, or undefined. */
@@ -67,14 +67,14 @@ export class LivelockDetector {
     const isAgain =
       before !== undefined &&
       haveGrownEvenly(before.clocks, clocks) &&
-      (this.#minRandomMs !== undefined || before.times === 0 || interval === before.interval);
+      (this.#minLivelockMs !== undefined || before.times === 0 || interval === before.interval);
     const sighting = isAgain
       ? { clocks, t: now, first: before.first, times: before.times + 1, interval }
       : { clocks, t: now, first: now, times: 0, interval };
     this.#seen.set(text, sighting);
     const { first, times } = sighting;
-    if (this.#minRandomMs === undefined) return times >= minRepeats ? interval : undefined;
-    return times >= minRandomRepeats && now - first >= this.#minRandomMs
+    if (this.#minLivelockMs === undefined) return times >= minRepeats ? interval : undefined;
+    return times >= minRandomRepeats && now - first >= this.#minLivelockMs
       ? Math.round((now - first) / times)
       : undefined;
   }
@@ -92,7 +92,7 @@ export class LivelockDetector {
       const wait = finalizing ? node.pollUntil - now : this.#timeUntilTimeout(node);
       return [
         ...[peerState, proposal.leader, counterOf(proposal.zxid), counterOf(history.zxid)],
-        ...[leader?.stage, learner?.stage, finalizing, this.#minRandomMs === undefined && wait],
+        ...[leader?.stage, learner?.stage, finalizing, this.#minLivelockMs === undefined && wait],
       ].join();
     });
     return { text: texts.join(" "), clocks };
@@ -121,15 +121,15 @@ function haveGrownEvenly(before: readonly EpochCounter[], after: readonly EpochC
 
 /** Maps each running server to the number of its network partition. Connected servers get the same number. */
 function findComponents(nodes: readonly Node[], connected: (a: Node, b: Node) => boolean): Map<Node, number> {
-  const parts = new Map<Node, number>();
+  const componentByNode = new Map<Node, number>();
   const running = nodes.filter(({ fle, paused }) => fle && !paused);
   for (const [number, first] of running.entries()) {
-    if (parts.has(first)) continue;
+    if (componentByNode.has(first)) continue;
     const open = [first];
     for (let node = open.pop(); node; node = open.pop()) {
-      parts.set(node, number);
-      for (const other of running) if (!parts.has(other) && connected(node, other)) open.push(other);
+      componentByNode.set(node, number);
+      for (const other of running) if (!componentByNode.has(other) && connected(node, other)) open.push(other);
     }
   }
-  return parts;
+  return componentByNode;
 }

@@ -78,10 +78,15 @@ export class Network {
   /** Checks whether the link from `from` to `to` is intact, regardless of whether the servers are up. */
   isLinkIntact(from: number, to: number): boolean {
     if (this.#groups === null && this.#links === null) return true;
-    return this.#carriesAmong(this.#groups, this.#links, from, to);
+    return this.#isReachableWith(this.#groups, this.#links, from, to);
   }
 
-  #carriesAmong(groups: readonly ReadonlySet<number>[] | null, links: Links | null, from: number, to: number): boolean {
+  #isReachableWith(
+    groups: readonly ReadonlySet<number>[] | null,
+    links: Links | null,
+    from: number,
+    to: number,
+  ): boolean {
     if (groups !== null && !groups.some((group) => group.has(from) && group.has(to))) return false;
     return links === null || links.carries(this.#sid(from), this.#sid(to));
   }
@@ -145,7 +150,7 @@ export class Network {
     this.#links = links;
     for (let from = 0; from < this.#size; from++) {
       for (let to = 0; to < this.#size; to++) {
-        if (!this.#carriesAmong(oldGroups, oldLinks, from, to)) this.#connect(from, to);
+        if (!this.#isReachableWith(oldGroups, oldLinks, from, to)) this.#connect(from, to);
       }
     }
   }
@@ -265,7 +270,7 @@ export class Network {
     }
     unsent[to] = undefined;
     lastSent[to] = notification;
-    const lost = this.#channels.between(from, to).loses();
+    const lost = this.#channels.between(from, to).losesPacket();
     onSend?.(to, notification, lost);
     return !lost;
   }

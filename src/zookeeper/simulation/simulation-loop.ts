@@ -19,7 +19,7 @@ import { Network } from "./network-for-election-messages.ts";
 import { type Node, newNode, reportedVote, startProcess } from "./simulated-server.ts";
 
 /** How often each server may give up on a leader, on average, before the simulation starts checking for a livelock. */
-const electionsBeforeSampling = 1;
+const abandonedLeadersBeforeCheck = 1;
 
 /** The simulation's internals, exposed so that the `check` command can choose the order of messages and timeouts. */
 export interface SimulationParts {
@@ -376,7 +376,7 @@ export class Simulation {
       if (this.#abandonedLeaders === givenUp) continue;
       givenUp = this.#abandonedLeaders;
       // Do not look for a livelock yet: it is normal for each server to abandon a leader once in a scenario step.
-      if (givenUp <= electionsBeforeSampling * this.#nodes.length) continue;
+      if (givenUp <= abandonedLeadersBeforeCheck * this.#nodes.length) continue;
       livelockDetector ??= this.#createLivelockDetector();
       repeats = livelockDetector.check(this.#clock.now);
     }

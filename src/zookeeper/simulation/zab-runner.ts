@@ -23,10 +23,10 @@ import { toZabEvent } from "./replication-trace-events.ts";
 import type { Node } from "./simulated-server.ts";
 
 /** How a learner handles NEWLEADER in each release. */
-const orders: Readonly<Record<Release, SyncOrder>> = {
-  "3.8.0": { epochFirst: true, logsOpen: true },
-  "3.8.5": { epochFirst: false, logsOpen: true },
-  "3.9.3": { epochFirst: false, logsOpen: false },
+const syncOrderByRelease: Readonly<Record<Release, SyncOrder>> = {
+  "3.8.0": { epochFirst: true, logsUncommittedEarly: true },
+  "3.8.5": { epochFirst: false, logsUncommittedEarly: true },
+  "3.9.3": { epochFirst: false, logsUncommittedEarly: false },
 };
 
 /** Callbacks through which leaders and learners use the ensemble's connections and report changes. */
@@ -67,7 +67,7 @@ export class ZabRunner {
   ) {
     this.#verifier = verifier;
     this.#commitLogCount = commitLogCount;
-    this.#order = orders[release];
+    this.#order = syncOrderByRelease[release];
     this.#clock = clock;
     this.#links = links;
     this.#report = report;
@@ -109,13 +109,13 @@ export class ZabRunner {
   }
 
   /** Sends FOLLOWERINFO from a learner that has just connected. */
-  introduce(link: Link): void {
+  sendFollowerInfo(link: Link): void {
     const { learner } = link.learner;
     if (learner) this.#links.send(this.#clock.now, link, link.leader, registrationPacket(learner));
   }
 
   /** Notifies the leader that a learner's connection has closed. */
-  gone(leader: Node, learner: number): void {
+  handleLearnerDisconnect(leader: Node, learner: number): void {
     if (leader.leader) this.#stepLeader(leader, leader.leader, { kind: "gone", from: learner });
   }
 

@@ -56,8 +56,8 @@ export function mayHaveQuorum(tracker: ElectionTracker, leader: number | null): 
     if (isUnknown(sid) || mayLead(sid)) return true;
     // A follower that seems to have crashed may still be running. Count it if the leader is serving, because a leader
     // stops serving when it loses its quorum.
-    const isGone = changed?.event.reason === "crash" && changed.event.from === "FOLLOWING";
-    if (isGone) return leader !== null && standings.get(leader)?.hasServed === true;
+    const seemsCrashed = changed?.event.reason === "crash" && changed.event.from === "FOLLOWING";
+    if (seemsCrashed) return leader !== null && standings.get(leader)?.hasServed === true;
     const chosen = changed ? decision?.event.leader : header.cluster.leader;
     // After a reconfiguration, count every follower, because it may have switched leaders without logging that.
     return state === "FOLLOWING" && (chosen == null || mayLead(chosen) || tracker.hasChangedMembers);

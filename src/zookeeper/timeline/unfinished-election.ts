@@ -10,7 +10,7 @@ import type { ZooKeeperView } from "../../trace/query/zookeeper-trace-type.ts";
  */
 const stuckMs = 2000;
 
-interface End {
+interface TraceEndState {
   /** When the trace ends, in ms. */
   readonly t: number;
   /** The time of the last vote, in ms. */
@@ -19,7 +19,7 @@ interface End {
   readonly states: ReadonlyMap<number, ServerState>;
 }
 
-export function endsMidElection({ source, cluster }: Header, { t, lastVote, states }: End): boolean {
+export function endsMidElection({ source, cluster }: Header, { t, lastVote, states }: TraceEndState): boolean {
   if (source !== "log" || lastVote === undefined || t - lastVote > stuckMs) return false;
   if (![...states.values()].includes("LOOKING")) return false;
   // A server that appears in no log may be running, so do not count it as down.

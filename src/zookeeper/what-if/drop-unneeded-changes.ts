@@ -28,7 +28,7 @@ interface Minimal {
  * cannot run, for example because `maxRuns` is reached.
  */
 export function minimizeChanges(trials: Trials, changes: readonly Change[]): Minimal | undefined {
-  let kept = withoutNeedless(trials, changes);
+  let kept = dropUnneededChanges(trials, changes);
   for (;;) {
     const smaller = kept.flatMap((change) => nextSmaller(trials, kept, change) ?? []);
     const enough = smaller.find((tried) => trials.wins(tried.changes));
@@ -37,9 +37,9 @@ export function minimizeChanges(trials: Trials, changes: readonly Change[]): Min
   }
 }
 
-function withoutNeedless(trials: Trials, changes: readonly Change[]): readonly Change[] {
+function dropUnneededChanges(trials: Trials, changes: readonly Change[]): readonly Change[] {
   const needless = [...changes].reverse().find((change) => trials.wins(without(changes, change)));
-  return needless ? withoutNeedless(trials, without(changes, needless)) : changes;
+  return needless ? dropUnneededChanges(trials, without(changes, needless)) : changes;
 }
 
 function proveMinimal(

@@ -59,7 +59,7 @@ export interface SyncOrder {
    * True if the learner logs uncommitted proposals as soon as NEWLEADER arrives, as in releases up to 3.8.6 and 3.9.2.
    * Later releases wait until the learner starts serving (ZOOKEEPER-4394).
    */
-  readonly logsOpen: boolean;
+  readonly logsUncommittedEarly: boolean;
 }
 
 type Result = StepResult<LearnerState>;
@@ -213,30 +213,30 @@ function queue(state: LearnerState, more: TransactionLog): LearnerState {
 function handleNewLeader(state: LearnerState, epoch: number): Result {
   const { history: before, queued, queuedCommit, synced, order, votes } = state;
   const ready = logUpTo(queued, queuedCommit);
-  const open = order.logsOpen && votes ? logAfter(queued, lastZxidOf(ready)) : emptyLog;
+  const uncommitted = order.logsUncommittedEarly && votes ? logAfter(queued, lastZxidOf(ready)) : emptyLog;
   // Older releases write the epoch first. `base` is the data on disk at that moment. It lacks a DIFF's transactions,
   // but includes those of a TRUNC or SNAP.
   const base = historyAfterSync(state, state.mode === "DIFF" && order.epochFirst ? emptyLog : ready);
-  const complete = logTransactions(historyAfterSync(state, ready), open);
+  const complete = logTransactions(historyAfterSync(state, ready), uncommitted);
   const history = { ...complete, currentEpoch: epoch };
 
   const reached = (moment: SyncMilestone, has: History): ZabEffect => ({ kind: "reached", moment, history: has });
   const wroteEpoch: ZabEffect = { kind: "epoch", file: "currentEpoch", epoch, was: before.currentEpoch };
   const ack = toLeader(state, { kind: "ACK", zxid: makeZxid(epoch) });
-  const log = loggedEffects(appendToLog(logAfter(ready, synced), open));
+  const log = loggedEffects(appendToLog(logAfter(ready, synced), uncommitted));
   const early = { ...base, currentEpoch: epoch };
   const effects = order.epochFirst
     ? [
         ...[wroteEpoch, reached("epoch-written", early), ack, reached("acknowledged", early)],
         ...[...log, reached("transactions-written", history)],
-        ...(open.length > 0 ? [toLeader(state, { kind: "ACK", zxid: lastZxidOf(open) })] : []),
+        ...(uncommitted.length > 0 ? [toLeader(state, { kind: "ACK", zxid: lastZxidOf(uncommitted) })] : []),
       ]
     : [
         ...[...log, reached("transactions-written", complete)],
         ...[wroteEpoch, reached("epoch-written", history), ack, reached("acknowledged", history)],
       ];
-  const left = logAfter(queued, lastZxidOf(open.length > 0 ? open : ready));
-  const pendingAck = order.epochFirst ? 0n : lastZxidOf(open);
+  const left = logAfter(queued, lastZxidOf(uncommitted.length > 0 ? uncommitted : ready));
+  const pendingAck = order.epochFirst ? 0n : lastZxidOf(uncommitted);
   return { state: { ...state, stage: "newleader", history, snapshot: null, queued: left, pendingAck }, effects };
 }
 

@@ -201,8 +201,9 @@ function synchronize(state: LeaderState, to: number): Result {
     mode === "SNAP" ? { kind: mode, zxid, ...snapshot, why } : { kind: mode, zxid, log: proposals, why };
   const effects: ZabEffect[] = [send(sync)];
   // A follower also gets the uncommitted proposals (Leader.startForwarding). An observer gets only committed ones.
-  const open = view.votes && state.stage === "broadcast" ? logAfter(history.log, max(last, committed)) : emptyLog;
-  if (open.length > 0) effects.push(send({ kind: "PROPOSAL", log: open }));
+  const uncommitted =
+    view.votes && state.stage === "broadcast" ? logAfter(history.log, max(last, committed)) : emptyLog;
+  if (uncommitted.length > 0) effects.push(send({ kind: "PROPOSAL", log: uncommitted }));
   effects.push(send({ kind: "NEWLEADER", epoch }));
   const sent = view.votes ? state.proposed : committed;
   return { state: withLearnerView(state, to, { ...view, stage: "syncing", sent: max(sent, last) }), effects };

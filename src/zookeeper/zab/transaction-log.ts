@@ -71,8 +71,8 @@ export function subtractLog(log: TransactionLog, other: TransactionLog): Transac
     left = left.flatMap((run) => {
       if (run.last < first || last < run.first) return [run];
       const before = run.first < first ? [{ first: run.first, last: first - 1n }] : [];
-      const behind = run.last > last ? [{ first: last + 1n, last: run.last }] : [];
-      return [...before, ...behind];
+      const after = run.last > last ? [{ first: last + 1n, last: run.last }] : [];
+      return [...before, ...after];
     });
   }
   return left;

@@ -12,7 +12,7 @@ import type { LogWarning } from "../../../src/logs/model/log-record-types.ts";
 
 const io = createNodeIo();
 let folder = "";
-const found = (...args: string[]) =>
+const findRelativeLogs = (...args: string[]) =>
   findLogs(
     args.map((arg) => join(folder, arg)),
     io,
@@ -41,20 +41,28 @@ afterAll(() => rmSync(folder, { recursive: true }));
 
 describe("finding logs", () => {
   test("returns each named file once", () => {
-    expect(found("logs/zk-2.log", "logs/notes.txt", "logs/zk-2.log")).toEqual(["logs/zk-2.log", "logs/notes.txt"]);
-    expect(found("logs/zk-1.log", "logs/current.log")).toEqual(["logs/zk-1.log"]);
+    expect(findRelativeLogs("logs/zk-2.log", "logs/notes.txt", "logs/zk-2.log")).toEqual([
+      "logs/zk-2.log",
+      "logs/notes.txt",
+    ]);
+    expect(findRelativeLogs("logs/zk-1.log", "logs/current.log")).toEqual(["logs/zk-1.log"]);
     expect(findLogs(["-", join(folder, "logs/../logs/zk-1.log"), "-"], io)).toHaveLength(2);
   });
 
   test("returns the logs below a directory, in order", () => {
-    expect(found("logs")).toEqual(["logs/current.log", "logs/old/zk-1.log.2.gz", "logs/zk-1.log.1", "logs/zk-2.log"]);
-    expect(() => found("empty")).toThrow(InputError);
+    expect(findRelativeLogs("logs")).toEqual([
+      "logs/current.log",
+      "logs/old/zk-1.log.2.gz",
+      "logs/zk-1.log.1",
+      "logs/zk-2.log",
+    ]);
+    expect(() => findRelativeLogs("empty")).toThrow(InputError);
   });
 
   test("falls back to text files if no file is named like a log", () => {
     mkdirSync(join(folder, "ticket"));
     for (const name of ["before.txt", "README.txt", "picture.png"]) writeFileSync(join(folder, "ticket", name), name);
-    expect(found("ticket")).toEqual(["ticket/before.txt"]);
+    expect(findRelativeLogs("ticket")).toEqual(["ticket/before.txt"]);
   });
 
   test("includes exports and system logs next to a configuration", () => {
@@ -86,17 +94,17 @@ describe("finding logs", () => {
   });
 
   test("expands glob patterns that the shell did not", () => {
-    expect(found("logs/zk-?.log")).toEqual(["logs/zk-1.log", "logs/zk-2.log"]);
-    expect(found("*/zk*1")).toEqual(["logs/zk-1.log.1"]);
-    expect(found("**/*.gz")).toEqual(["logs/old/zk-1.log.2.gz"]);
+    expect(findRelativeLogs("logs/zk-?.log")).toEqual(["logs/zk-1.log", "logs/zk-2.log"]);
+    expect(findRelativeLogs("*/zk*1")).toEqual(["logs/zk-1.log.1"]);
+    expect(findRelativeLogs("**/*.gz")).toEqual(["logs/old/zk-1.log.2.gz"]);
     expect(findLogs([`${folder}/l*s/../logs/zk-2.*`], io)).toEqual([`${folder}/logs/../logs/zk-2.log`]);
-    expect(found("logs/old/**")).toEqual(["logs/old/zk-1.log.2.gz"]);
+    expect(findRelativeLogs("logs/old/**")).toEqual(["logs/old/zk-1.log.2.gz"]);
   });
 
   test("reports a missing file", () => {
-    expect(() => found("logs/zk-3.log")).toThrow(InputError);
-    expect(() => found("logs/nothing*")).toThrow(InputError);
-    expect(() => found("nowhere/*.log")).toThrow(InputError);
+    expect(() => findRelativeLogs("logs/zk-3.log")).toThrow(InputError);
+    expect(() => findRelativeLogs("logs/nothing*")).toThrow(InputError);
+    expect(() => findRelativeLogs("nowhere/*.log")).toThrow(InputError);
   });
 
   test.each([
@@ -176,7 +184,7 @@ describe("opening a log", () => {
     })();
     writeFileSync(file, "through a pipe");
     expect(await reading).toBe("through a pipe");
-    expect(found("pipe")).toEqual(["pipe"]);
+    expect(findRelativeLogs("pipe")).toEqual(["pipe"]);
   });
 
   test("reports an unreadable file", async () => {

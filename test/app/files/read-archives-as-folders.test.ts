@@ -10,7 +10,7 @@ import { tarOf, zipOf } from "../../archives/build-archive.ts";
 import { runIn } from "../../cli/fake-io.ts";
 
 const recording = join(import.meta.dirname, "../../../fixtures/logs/leader-crash");
-const recorded = (file: string) => readFileSync(join(recording, file));
+const readRecordedFile = (file: string) => readFileSync(join(recording, file));
 
 let folder = "";
 beforeAll(() => {
@@ -18,10 +18,10 @@ beforeAll(() => {
 });
 afterAll(() => rmSync(folder, { recursive: true }));
 
-let folders = 0;
+let folderCount = 0;
 /** Writes files into a new folder, and returns the folder. */
-function placed(files: Record<string, string | Uint8Array>): string {
-  const name = `case-${++folders}`;
+function writeTestFolder(files: Record<string, string | Uint8Array>): string {
+  const name = `case-${++folderCount}`;
   for (const [file, content] of Object.entries(files)) {
     mkdirSync(dirname(join(folder, name, file)), { recursive: true });
     writeFileSync(join(folder, name, file), content);
@@ -30,30 +30,30 @@ function placed(files: Record<string, string | Uint8Array>): string {
 }
 
 /** The log and zoo.cfg of five servers, with one directory per server. */
-const five = Object.fromEntries(
+const fiveServerFiles = Object.fromEntries(
   [1, 2, 3, 4, 5].flatMap((sid) => [
-    [`zk${sid}/zookeeper.log`, recorded(`zookeeper-${sid}.log`)],
-    [`zk${sid}/zoo.cfg`, recorded(`zoo-${sid}.cfg`)],
+    [`zk${sid}/zookeeper.log`, readRecordedFile(`zookeeper-${sid}.log`)],
+    [`zk${sid}/zoo.cfg`, readRecordedFile(`zoo-${sid}.cfg`)],
   ]),
 );
 
-const looking = (sid: number) =>
+const lookingLine = (sid: number) =>
   `2026-11-22 08:00:0${sid},000 [myid:${sid}] - INFO  [main:QuorumPeer@1159] - LOOKING\n`;
 const unreachable = "Cannot open channel to 3 at election address zk3/<unresolved>:3888";
-const failing = `${looking(1)}2026-11-22 08:00:02,000 [myid:1] - WARN  [main:QuorumCnxManager@401] - ${unreachable}
+const failingLog = `${lookingLine(1)}2026-11-22 08:00:02,000 [myid:1] - WARN  [main:QuorumCnxManager@401] - ${unreachable}
 java.net.UnknownHostException: zk3
 `;
 
 describe("an archive is read like a directory", () => {
   test.each([
-    ["zk-logs.tar.gz", gzipSync(tarOf(five))],
-    ["logs.tar", tarOf(five)],
-    ["logs.zip", zipOf(five)],
-    ["long.zip", zipOf(five, true)],
+    ["zk-logs.tar.gz", gzipSync(tarOf(fiveServerFiles))],
+    ["logs.tar", tarOf(fiveServerFiles)],
+    ["logs.zip", zipOf(fiveServerFiles)],
+    ["long.zip", zipOf(fiveServerFiles, true)],
   ])("%s gives the same output as its unpacked files", async (name, bytes) => {
-    const cwd = placed({
+    const cwd = writeTestFolder({
       [name]: bytes,
-      ...Object.fromEntries(Object.entries(five).map(([at, text]) => [`b/${at}`, text])),
+      ...Object.fromEntries(Object.entries(fiveServerFiles).map(([at, text]) => [`b/${at}`, text])),
     });
     const wanted = await runIn(cwd, ["diagnose", "b"]);
     expect(wanted).toMatchObject({ code: 0, err: "" });
@@ -72,7 +72,7 @@ describe("an archive is read like a directory", () => {
   });
 
   test("reported locations are paths inside the archive, which work as arguments", async () => {
-    const cwd = placed({ "zk-logs.tar.gz": gzipSync(tarOf({ "./zk1/zookeeper.log": failing })) });
+    const cwd = writeTestFolder({ "zk-logs.tar.gz": gzipSync(tarOf({ "./zk1/zookeeper.log": failingLog })) });
     const { code, out } = await runIn(cwd, ["diagnose", "zk-logs.tar.gz"]);
     expect(code).toBe(1);
     expect(out).toContain(`  zk-logs.tar.gz/zk1/zookeeper.log:2  ${unreachable}`);
@@ -83,8 +83,8 @@ describe("an archive is read like a directory", () => {
   });
 
   test("with one archive per server, the archive's name identifies the server", async () => {
-    const log = (sid: number) => recorded(`zookeeper-${sid}.log`);
-    const cwd = placed(
+    const log = (sid: number) => readRecordedFile(`zookeeper-${sid}.log`);
+    const cwd = writeTestFolder(
       Object.fromEntries(
         [1, 2, 3, 4, 5].map((sid) => [`zk${sid}.tgz`, gzipSync(tarOf({ "zookeeper.log": log(sid) }))]),
       ),
@@ -93,10 +93,10 @@ describe("an archive is read like a directory", () => {
   });
 
   test("per-server archives can be nested in another archive", async () => {
-    const inner = (sid: number) => ({ "log/zookeeper.log": recorded(`zookeeper-${sid}.log`) });
+    const inner = (sid: number) => ({ "log/zookeeper.log": readRecordedFile(`zookeeper-${sid}.log`) });
     const collected = Object.fromEntries([1, 2, 3].map((sid) => [`all/zk${sid}.tgz`, gzipSync(tarOf(inner(sid)))]));
     const all = { ...collected, "all/zk4.zip": zipOf(inner(4)), "all/zk5.tar": tarOf(inner(5)) };
-    const cwd = placed({ "a.tar": tarOf(all), "a.tgz": gzipSync(tarOf(all)), "a.zip": zipOf(all) });
+    const cwd = writeTestFolder({ "a.tar": tarOf(all), "a.tgz": gzipSync(tarOf(all)), "a.zip": zipOf(all) });
     for (const name of ["a.tar", "a.tgz", "a.zip"]) {
       const { code, out, err } = await runIn(cwd, ["diagnose", name]);
       expect({ code, err }).toEqual({ code: 0, err: "" });
@@ -106,12 +106,12 @@ describe("an archive is read like a directory", () => {
   });
 
   test("compressed, rolled and oddly named logs are found in it", async () => {
-    const cwd = placed({
+    const cwd = writeTestFolder({
       "logs.tgz": gzipSync(
         tarOf({
-          "a/zk1.log.1": looking(1),
-          "a/zk2.log.gz": gzipSync(looking(2)),
-          "a/zk-3": looking(3),
+          "a/zk1.log.1": lookingLine(1),
+          "a/zk2.log.gz": gzipSync(lookingLine(2)),
+          "a/zk-3": lookingLine(3),
           "a/.zk4.log": "",
         }),
       ),
@@ -121,9 +121,9 @@ describe("an archive is read like a directory", () => {
 
   test("long logs are read concurrently to their ends", async () => {
     const filler = "2026-11-22 08:00:05,000 [myid:1] - INFO  [main:Learner@1] - nothing of interest\n".repeat(20_000);
-    const cwd = placed({
+    const cwd = writeTestFolder({
       "logs.tar.gz": gzipSync(
-        tarOf({ "zk1.log": `${looking(1)}${filler}${failing}`, "zk2.log": `${looking(2)}${filler}` }),
+        tarOf({ "zk1.log": `${lookingLine(1)}${filler}${failingLog}`, "zk2.log": `${lookingLine(2)}${filler}` }),
       ),
     });
     expect((await runIn(cwd, ["diagnose", "logs.tar.gz"])).out).toContain(
@@ -153,18 +153,22 @@ describe("an archive is read like a directory", () => {
     `dataDir=/data\n${[1, 2, 3].map((sid) => `server.${sid}=${host}${sid}:2888:3888\n`).join("")}`;
 
   test("a log that is both inside and next to an archive counts once", async () => {
-    const logs = { "zk1/zookeeper.log": looking(1).repeat(20), "zk2/zookeeper.log": looking(2).repeat(20) };
-    const alone = placed({ ...logs, "zoo.cfg": config("zk") });
+    const logs = { "zk1/zookeeper.log": lookingLine(1).repeat(20), "zk2/zookeeper.log": lookingLine(2).repeat(20) };
+    const alone = writeTestFolder({ ...logs, "zoo.cfg": config("zk") });
     const wanted = await runIn(alone, ["diagnose", "."]);
     expect(wanted.out).toContain("2 logs of 2 servers and 1 configuration");
     // The archive has older copies of the logs. The files outside it have grown since, so the copies are skipped.
-    const earlier = { "a/1.log": looking(1).repeat(15), "a/2.log": looking(2).repeat(20), "a/zoo.cfg": config("zk") };
-    const cwd = placed({ ...logs, "zoo.cfg": config("zk"), "logs.tgz": gzipSync(tarOf(earlier)) });
+    const earlier = {
+      "a/1.log": lookingLine(1).repeat(15),
+      "a/2.log": lookingLine(2).repeat(20),
+      "a/zoo.cfg": config("zk"),
+    };
+    const cwd = writeTestFolder({ ...logs, "zoo.cfg": config("zk"), "logs.tgz": gzipSync(tarOf(earlier)) });
     expect(await runIn(cwd, ["diagnose", "."])).toEqual(wanted);
     expect((await runIn(cwd, ["trace", ".", "--list"])).err).not.toContain("both claim to be from");
     // An archived log that is longer than the file outside the archive is read.
-    const longer = { "a/1.log": looking(1).repeat(25) };
-    const other = placed({ ...logs, "logs.tgz": gzipSync(tarOf(longer)) });
+    const longer = { "a/1.log": lookingLine(1).repeat(25) };
+    const other = writeTestFolder({ ...logs, "logs.tgz": gzipSync(tarOf(longer)) });
     expect((await runIn(other, ["diagnose", "."])).out).toContain("3 logs of 2 servers");
   });
 
@@ -172,7 +176,7 @@ describe("an archive is read like a directory", () => {
     const backup = gzipSync(
       tarOf({ "etc/zoo.cfg": config("old-host-"), "apt/history.log": "Start-Date: 2025-11-01\n" }),
     );
-    const cwd = placed({ "zk1.log": looking(1), "conf/zoo.cfg": config("zk"), "backup-2025.tgz": backup });
+    const cwd = writeTestFolder({ "zk1.log": lookingLine(1), "conf/zoo.cfg": config("zk"), "backup-2025.tgz": backup });
     const note =
       "skipped the configuration in this archive, because the configuration outside the archive is probably newer";
     const { out, err } = await runIn(cwd, ["diagnose", "."]);
@@ -183,17 +187,17 @@ describe("an archive is read like a directory", () => {
     expect((await runIn(cwd, ["diagnose", ".", "backup-2025.tgz"])).out).toContain("server.1=old-host-1");
     for (const others of [
       { "zk2-conf.tgz": backup },
-      { "b.tgz": gzipSync(tarOf({ "etc/zoo.cfg": config("old-host-"), "zoo.log": `${looking(2)}` })) },
+      { "b.tgz": gzipSync(tarOf({ "etc/zoo.cfg": config("old-host-"), "zoo.log": `${lookingLine(2)}` })) },
     ]) {
-      const all = placed({ "zk1.log": looking(1), "conf/zoo.cfg": config("zk"), ...others });
+      const all = writeTestFolder({ "zk1.log": lookingLine(1), "conf/zoo.cfg": config("zk"), ...others });
       expect((await runIn(all, ["diagnose", "."])).out).toContain("server.1=old-host-1");
     }
   });
 
   test("a release's sample configuration is used only if there is nothing else", async () => {
     const release = "apache-zookeeper-3.8.4-bin/conf/zoo_sample.cfg";
-    const cwd = placed({
-      "zk1.log": looking(1),
+    const cwd = writeTestFolder({
+      "zk1.log": lookingLine(1),
       [release]: "tickTime=2000\ndataDir=/tmp/zookeeper\nclientPort=2181\n",
     });
     expect((await runIn(cwd, ["diagnose", "."])).out).not.toContain("configuration");
@@ -204,12 +208,16 @@ describe("an archive is read like a directory", () => {
 
   test("a software distribution next to the logs is skipped", async () => {
     const release = gzipSync(tarOf({ "zookeeper/conf/zoo_sample.cfg": "dataDir=/tmp/zookeeper\nserver.1=nowhere\n" }));
-    const cwd = placed({ "apache-zookeeper-3.8.4-bin.tar.gz": release, "zk1.log": failing, "dist.tgz": release });
+    const cwd = writeTestFolder({
+      "apache-zookeeper-3.8.4-bin.tar.gz": release,
+      "zk1.log": failingLog,
+      "dist.tgz": release,
+    });
     expect((await runIn(cwd, ["diagnose", "."])).out).toContain("in 1 log of 1 server ");
     // An archive of a server's folder also contains ZooKeeper's own files. Its logs must still be read.
-    const folder = { "lib/zookeeper.jar": "PK", "conf/zoo_sample.cfg": "", "logs/zookeeper.out": failing };
+    const folder = { "lib/zookeeper.jar": "PK", "conf/zoo_sample.cfg": "", "logs/zookeeper.out": failingLog };
     for (const name of ["zk1.tgz", "zookeeper-3.8.4-logs.tar.gz"]) {
-      const { out } = await runIn(placed({ [name]: gzipSync(tarOf(folder)) }), ["diagnose", "."]);
+      const { out } = await runIn(writeTestFolder({ [name]: gzipSync(tarOf(folder)) }), ["diagnose", "."]);
       expect(out).toContain(`  ./${name}/logs/zookeeper.out:2  `);
     }
   });
@@ -217,7 +225,7 @@ describe("an archive is read like a directory", () => {
 
 describe("names in archives", () => {
   const shown = async (...members: Parameters<typeof tarOf>[0] & unknown[]) => {
-    const { out } = await runIn(placed({ "a.tar": tarOf(members) }), ["diagnose", "a.tar"]);
+    const { out } = await runIn(writeTestFolder({ "a.tar": tarOf(members) }), ["diagnose", "a.tar"]);
     return [...out.matchAll(/^ {2}(\S+):2 {2}Cannot open/gm)].map(([, place]) => place);
   };
 
@@ -227,15 +235,18 @@ describe("names in archives", () => {
     ["logs\\zk1\\zk.log", "a.tar/logs/zk1/zk.log"],
     ["\x1b[31mred\x07.log", "a.tar/\\u001b[31mred\\u0007.log"],
   ])("%j is shown as %s", async (name, place) => {
-    expect(await shown({ name, text: failing })).toEqual([place]);
+    expect(await shown({ name, text: failingLog })).toEqual([place]);
   });
 
   test("Chinese names are decoded in any encoding", async () => {
     const gbk = Buffer.from("c8d5d6be2fbddab5e331", "hex"); // 日志/节点1
     const name = Buffer.concat([gbk, Buffer.from(".log")]);
-    expect(await shown({ name, text: failing })).toEqual(["a.tar/日志/节点1.log"]);
-    expect(await shown({ name: "日志/节点1.log", text: failing })).toEqual(["a.tar/日志/节点1.log"]);
-    const { out } = await runIn(placed({ "a.zip": zipOf([{ name, text: failing }]) }), ["diagnose", "a.zip"]);
+    expect(await shown({ name, text: failingLog })).toEqual(["a.tar/日志/节点1.log"]);
+    expect(await shown({ name: "日志/节点1.log", text: failingLog })).toEqual(["a.tar/日志/节点1.log"]);
+    const { out } = await runIn(writeTestFolder({ "a.zip": zipOf([{ name, text: failingLog }]) }), [
+      "diagnose",
+      "a.zip",
+    ]);
     expect(out).toContain("  a.zip/日志/节点1.log:2  ");
   });
 
@@ -249,13 +260,13 @@ describe("names in archives", () => {
       { name: "././@LongLink", type: "L", text: `${long}\0` },
       { name: "PaxHeaders/zk.log", type: "x", text: pax(long) },
     ]) {
-      expect(await shown(before, { name: long.slice(0, 100), text: failing })).toEqual([`a.tar/${long}`]);
+      expect(await shown(before, { name: long.slice(0, 100), text: failingLog })).toEqual([`a.tar/${long}`]);
     }
   });
 
   test("macOS metadata files are skipped", async () => {
-    const others = { "._zk1.log": "\0\x05\x16\x07\0\x02", "__MACOSX/zk1.log": failing };
-    const cwd = placed({ "a.tar": tarOf({ ...others, "zk1.log": failing }) });
+    const others = { "._zk1.log": "\0\x05\x16\x07\0\x02", "__MACOSX/zk1.log": failingLog };
+    const cwd = writeTestFolder({ "a.tar": tarOf({ ...others, "zk1.log": failingLog }) });
     expect(await runIn(cwd, ["diagnose", "a.tar"])).toMatchObject({
       err: "",
       out: expect.stringContaining("in 1 log of"),
@@ -266,9 +277,9 @@ describe("names in archives", () => {
 describe("damaged or unsupported archives", () => {
   test("a truncated archive yields its intact part and a warning", async () => {
     const warning = "warning: the compressed file is damaged or truncated; only the intact part was read";
-    const whole = tarOf({ "zk1.log": failing, "zk2.log": looking(2).repeat(100) });
+    const whole = tarOf({ "zk1.log": failingLog, "zk2.log": lookingLine(2).repeat(100) });
     const packed = gzipSync(whole);
-    const cwd = placed({ "a.tar": whole.subarray(0, 3000), "a.tgz": packed.subarray(0, packed.length - 30) });
+    const cwd = writeTestFolder({ "a.tar": whole.subarray(0, 3000), "a.tgz": packed.subarray(0, packed.length - 30) });
     for (const name of ["a.tar", "a.tgz"]) {
       const { out, err } = await runIn(cwd, ["diagnose", name]);
       expect(out).toContain(`  ${name}/zk1.log:2  ${unreachable}`);
@@ -282,7 +293,7 @@ describe("damaged or unsupported archives", () => {
     const starts = said(1, "Starting quorum peer, myid=1", 10) + said(1, "tickTime set to 2000", 11).repeat(20);
     const serves = said(2, "LOOKING", 10) + said(2, "FOLLOWING", 11) + said(2, "Peer state changed: following", 40);
     const whole = tarOf({ "zk2.log": serves, "zk1.log": starts });
-    const cwd = placed({ "whole.tar": whole, "cut.tar": whole.subarray(0, whole.length - 1500) });
+    const cwd = writeTestFolder({ "whole.tar": whole, "cut.tar": whole.subarray(0, whole.length - 1500) });
     const unfinished = "S1 probably did not finish starting";
     expect((await runIn(cwd, ["diagnose", "whole.tar"])).out.replace(/\s+/g, " ")).toContain(unfinished);
     const { code, out, err } = await runIn(cwd, ["diagnose", "cut.tar"]);
@@ -294,8 +305,8 @@ describe("damaged or unsupported archives", () => {
   });
 
   test("a truncated configuration is not diagnosed", async () => {
-    const whole = tarOf({ "zk1.log": failing, "zoo.cfg": "tickTime=2000\nserver.1=zk1:2888:3888\n".repeat(20) });
-    const cwd = placed({ "a.tar": whole.subarray(0, 512 + 512 + 512 + 300) });
+    const whole = tarOf({ "zk1.log": failingLog, "zoo.cfg": "tickTime=2000\nserver.1=zk1:2888:3888\n".repeat(20) });
+    const cwd = writeTestFolder({ "a.tar": whole.subarray(0, 512 + 512 + 512 + 300) });
     const { out, err } = await runIn(cwd, ["diagnose", "a.tar"]);
     expect(out).toContain("1 problem found in 1 log of 1 server ");
     expect(err).toContain("damaged or truncated;");
@@ -303,12 +314,15 @@ describe("damaged or unsupported archives", () => {
 
   test("a zip whose end is cut off yields its intact members", async () => {
     const numbers = Array.from({ length: 500 }, (_, at) => `${at ** 3}\n`).join("");
-    const members = ["zk1.log", "zk2.log"].map((name, at) => ({ name, text: at ? looking(2) + numbers : failing }));
+    const members = ["zk1.log", "zk2.log"].map((name, at) => ({
+      name,
+      text: at ? lookingLine(2) + numbers : failingLog,
+    }));
     for (const sizes of [undefined, "short", "short, bare", "long", "long, bare", "twice"] as const) {
       const whole = zipOf(members.map((member) => ({ ...member, ...(sizes && { sizes }) })));
       // Truncate the archive inside its central directory, then inside the second log.
       for (const lost of [130, 300]) {
-        const cwd = placed({ "a.zip": whole.subarray(0, whole.length - lost) });
+        const cwd = writeTestFolder({ "a.zip": whole.subarray(0, whole.length - lost) });
         const { out, err } = await runIn(cwd, ["diagnose", "a.zip"]);
         expect(out).toContain(`  a.zip/zk1.log:2  ${unreachable}`);
         expect(out).toContain("2 logs of 2 servers");
@@ -317,16 +331,16 @@ describe("damaged or unsupported archives", () => {
         );
       }
     }
-    expect(await runIn(placed({ "a.zip": "PK\x03\x04" }), ["diagnose", "a.zip"])).toMatchObject({
+    expect(await runIn(writeTestFolder({ "a.zip": "PK\x03\x04" }), ["diagnose", "a.zip"])).toMatchObject({
       code: 2,
       err: "zk-elect: a.zip: is a damaged or truncated compressed file; copy it again\n",
     });
   });
 
   test("encrypted members and unknown compression methods are reported", async () => {
-    const other = { name: "zk1.log", text: failing };
+    const other = { name: "zk1.log", text: failingLog };
     const secret = { name: "zk2.log", text: "?", isEncrypted: true };
-    const cwd = placed({
+    const cwd = writeTestFolder({
       "all.zip": zipOf([secret]),
       "some.zip": zipOf([other, secret]),
       "long.zip": zipOf([other, { name: "zk2.log", text: "?", method: 9 }]),
@@ -344,17 +358,17 @@ describe("damaged or unsupported archives", () => {
   });
 
   test("a member that is longer than its declared size is still read", async () => {
-    const cwd = placed({ "a.zip": zipOf([{ name: "zk1.log", text: failing, length: 10 }]) });
+    const cwd = writeTestFolder({ "a.zip": zipOf([{ name: "zk1.log", text: failingLog, length: 10 }]) });
     expect((await runIn(cwd, ["diagnose", "a.zip"])).out).toContain(`  a.zip/zk1.log:2  ${unreachable}`);
   });
 
   test.each([
     ["symbolic links", { name: "zk2.log", type: "2" }],
     ["hard links that declare their target's size", { name: "zk2.log", type: "1", length: 70_000 }],
-    ["hard links that include their target's content", { name: "zk2.log", type: "1", text: looking(2).repeat(20) }],
+    ["hard links that include their target's content", { name: "zk2.log", type: "1", text: lookingLine(2).repeat(20) }],
     ["directories that declare a size", { name: "logs/", type: "5", length: 4096 }],
   ])("%s do not stop the reading of an archive", async (_, link) => {
-    const cwd = placed({ "a.tar": tarOf([link, { name: "zk1.log", text: failing }]) });
+    const cwd = writeTestFolder({ "a.tar": tarOf([link, { name: "zk1.log", text: failingLog }]) });
     expect(await runIn(cwd, ["diagnose", "a.tar"])).toMatchObject({
       out: expect.stringContaining("in 1 log of 1 server"),
       err: "",
@@ -363,20 +377,20 @@ describe("damaged or unsupported archives", () => {
 
   test("the holes of a sparse log are left out", async () => {
     const map = Buffer.alloc(512);
-    map.write(`1\n4096\n${failing.length}\n`);
+    map.write(`1\n4096\n${failingLog.length}\n`);
     const said = ["GNU.sparse.major=1\n", "GNU.sparse.minor=0\n", "GNU.sparse.name=zk1.log\n"].map(
       (rest) => `${rest.length + 3} ${rest}`,
     );
     const members = [
       { name: "PaxHeaders/zk1.log", type: "x", text: said.join("") },
-      { name: "GNUSparseFile.1/zk1.log", text: Buffer.concat([map, Buffer.from(failing)]) },
+      { name: "GNUSparseFile.1/zk1.log", text: Buffer.concat([map, Buffer.from(failingLog)]) },
     ];
-    const { out } = await runIn(placed({ "a.tar": tarOf(members) }), ["diagnose", "a.tar"]);
+    const { out } = await runIn(writeTestFolder({ "a.tar": tarOf(members) }), ["diagnose", "a.tar"]);
     expect(out).toContain(`  a.tar/zk1.log:2  ${unreachable}`);
   });
 
   test("a part of a split archive is reported with the command that joins it, unless it was joined", async () => {
-    const whole = gzipSync(tarOf({ "zk1.log": failing }));
+    const whole = gzipSync(tarOf({ "zk1.log": failingLog }));
     const half = whole.length / 2;
     for (const [first, second, joined, command] of [
       ["logs.tgz.001", "logs.tgz.002", "logs.tgz", "cat ./logs.tgz.* > ./logs.tgz"],
@@ -385,11 +399,11 @@ describe("damaged or unsupported archives", () => {
     ] as const) {
       const parts = { [first]: whole.subarray(0, half), [second]: whole.subarray(half) };
       const problem = `./${second}: is one part of a split archive; join the parts first: ${command}\n`;
-      expect(await runIn(placed(parts), ["diagnose", "."])).toMatchObject({
+      expect(await runIn(writeTestFolder(parts), ["diagnose", "."])).toMatchObject({
         code: 2,
         err: expect.stringContaining(problem),
       });
-      const { out, err } = await runIn(placed({ ...parts, [joined]: whole }), ["diagnose", "."]);
+      const { out, err } = await runIn(writeTestFolder({ ...parts, [joined]: whole }), ["diagnose", "."]);
       expect(out).toContain("in 1 log of 1 server ");
       expect(err).toBe("");
     }
@@ -397,12 +411,12 @@ describe("damaged or unsupported archives", () => {
 
   test("an archive that a terminal altered is repaired", async () => {
     // The log is long enough that the archive contains many line feed bytes, even when compressed.
-    const log = failing + Array.from({ length: 3000 }, (_, at) => `${at ** 3}\r\n`).join("");
+    const log = failingLog + Array.from({ length: 3000 }, (_, at) => `${at ** 3}\r\n`).join("");
     const said = "tar: removing leading '/' from member names\n";
     const typed = (bytes: Buffer) => Buffer.from(bytes.toString("latin1").replace(/\n/g, "\r\n"), "latin1");
-    const tar = tarOf({ "zk1.log": log, "zk2.log": looking(2) });
-    const zip = zipOf({ "zk1.log": log, "zk2.log": looking(2) });
-    const plain = await runIn(placed({ a: tar }), ["diagnose", "a"]);
+    const tar = tarOf({ "zk1.log": log, "zk2.log": lookingLine(2) });
+    const zip = zipOf({ "zk1.log": log, "zk2.log": lookingLine(2) });
+    const plain = await runIn(writeTestFolder({ a: tar }), ["diagnose", "a"]);
     expect(plain.out).toContain("in 2 logs of 2 servers");
     const changed = [typed(tar), typed(gzipSync(tar)), typed(zip)];
     for (const bytes of [
@@ -410,19 +424,19 @@ describe("damaged or unsupported archives", () => {
       Buffer.concat([Buffer.from(said), tar]),
       typed(Buffer.from(said + tar.toString("latin1"), "latin1")),
     ]) {
-      expect(await runIn(placed({ a: bytes }), ["diagnose", "a"])).toEqual(plain);
+      expect(await runIn(writeTestFolder({ a: bytes }), ["diagnose", "a"])).toEqual(plain);
     }
   });
 
   test("an unsupported or deeply nested member is reported with the command that unpacks the outer archive", async () => {
-    const deep = gzipSync(tarOf({ "zk2.tgz": gzipSync(tarOf({ "zk2.log": failing })) }));
+    const deep = gzipSync(tarOf({ "zk2.tgz": gzipSync(tarOf({ "zk2.log": failingLog })) }));
     const secret = zipOf([{ name: "zk2.log", text: "?", isEncrypted: true }]);
     for (const [name, bytes, place = name] of [
       ["b.tgz", deep, "b.tgz/zk2.tgz"],
       ["b.zip", secret],
       ["zk2.log.xz", Buffer.from("fd377a585a0000", "hex")],
     ] as const) {
-      const cwd = placed({ "a.tar": tarOf({ "zk1.log": failing, [name]: bytes }) });
+      const cwd = writeTestFolder({ "a.tar": tarOf({ "zk1.log": failingLog, [name]: bytes }) });
       expect(await runIn(cwd, ["diagnose", "a.tar"])).toMatchObject({
         code: 2,
         out: expect.stringContaining(unreachable),
@@ -438,7 +452,7 @@ describe("damaged or unsupported archives", () => {
     ["logs.7z", "377abcaf271c", "7z", "7z x"],
     ["logs.rar", "526172211a0701", "rar", "unrar x"],
   ])("%s is reported with the command that unpacks it, even if it is the only file", async (name, magic, kind, command) => {
-    const cwd = placed({ [name]: Buffer.from(magic, "hex") });
+    const cwd = writeTestFolder({ [name]: Buffer.from(magic, "hex") });
     for (const path of [name, "."]) {
       const shown = path === "." ? `./${name}` : name;
       const problem = `is compressed with ${kind}, which is not supported; unpack it first: ${command} ${shown}`;
@@ -451,16 +465,16 @@ describe("damaged or unsupported archives", () => {
   });
 
   test("a zip that declares an implausibly large size is rejected before unpacking", async () => {
-    const cwd = placed({ "a.zip": zipOf([{ name: "zk1.log", text: failing, length: 2 ** 31 }]) });
+    const cwd = writeTestFolder({ "a.zip": zipOf([{ name: "zk1.log", text: failingLog, length: 2 ** 31 }]) });
     expect((await runIn(cwd, ["diagnose", "a.zip"])).err).toContain("a.zip: unpacks to more than 250 times its size");
   });
 
   test("unpacking stops early if the data grows far more than logs do", async () => {
     const zeros = gzipSync(Buffer.alloc(64 << 20));
     const header = gzipSync(tarOf([{ name: "zk1.log", length: 2 ** 32 }]).subarray(0, 512));
-    const cwd = placed({
+    const cwd = writeTestFolder({
       "a.tgz": Buffer.concat([header, ...Array.from({ length: 6 }, () => zeros)]),
-      "zk2.log": failing,
+      "zk2.log": failingLog,
     });
     const problem =
       "unpacks to more than 250 times its size, which is unusual for logs; if you trust it, unpack it yourself: tar xzf";
@@ -473,8 +487,8 @@ describe("damaged or unsupported archives", () => {
 });
 
 describe("less common archives", () => {
-  const config = recorded("zoo-1.cfg");
-  const diagnose = (name: string, bytes: Uint8Array) => runIn(placed({ [name]: bytes }), ["diagnose", name]);
+  const config = readRecordedFile("zoo-1.cfg");
+  const diagnose = (name: string, bytes: Uint8Array) => runIn(writeTestFolder({ [name]: bytes }), ["diagnose", name]);
 
   test("a hard link is read like a copy, however the archive names its target", async () => {
     const long = `${"a".repeat(120)}/zoo.cfg`;
@@ -521,7 +535,7 @@ describe("less common archives", () => {
   });
 
   test("a highly compressed .gz below the limit is read to its end, even if it is cut off", async () => {
-    const packed = gzipSync(`${`${"x".repeat(63)}\n`.repeat(1 << 17)}${failing}`);
+    const packed = gzipSync(`${`${"x".repeat(63)}\n`.repeat(1 << 17)}${failingLog}`);
     for (const bytes of [packed, packed.subarray(0, -4)]) {
       expect((await diagnose("a.log.gz", bytes)).out).toContain("zk3");
     }

@@ -3,15 +3,15 @@ import { expect, test } from "vitest";
 import { NotTextError } from "../../../src/app/files/io-interface.ts";
 import { guardAgainstBinary } from "../../../src/app/files/reject-binary-streams.ts";
 
-async function* forEver(piece: Uint8Array) {
+async function* repeatForever(piece: Uint8Array) {
   for (;;) yield piece;
 }
 
-async function readUp(pieces: AsyncIterable<Uint8Array>, most: number): Promise<number> {
+async function countBytesRead(pieces: AsyncIterable<Uint8Array>, maxBytes: number): Promise<number> {
   let read = 0;
   for await (const piece of pieces) {
     read += piece.length;
-    if (read > most) break;
+    if (read > maxBytes) break;
   }
   return read;
 }
@@ -24,14 +24,14 @@ test.each([
   ["one line", new Uint8Array(size).fill(121)],
   ["noise", noise],
 ])("an endless stream of %s is rejected early", async (_, piece) => {
-  await expect(readUp(guardAgainstBinary(forEver(piece)), 1e9)).rejects.toThrow(NotTextError);
+  await expect(countBytesRead(guardAgainstBinary(repeatForever(piece)), 1e9)).rejects.toThrow(NotTextError);
 });
 
 test("text passes through, even after the zeros of a truncated file", async () => {
   const line = Buffer.from("2026-11-22 10:00:00,000 [myid:1] - INFO  [main:QuorumPeer@1] - LOOKING\n");
   async function* cut() {
     for (let at = 0; at < 32; at++) yield new Uint8Array(size);
-    yield* forEver(line);
+    yield* repeatForever(line);
   }
-  expect(await readUp(guardAgainstBinary(cut()), 100 * size)).toBeGreaterThan(100 * size);
+  expect(await countBytesRead(guardAgainstBinary(cut()), 100 * size)).toBeGreaterThan(100 * size);
 });

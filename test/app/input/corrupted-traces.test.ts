@@ -37,20 +37,20 @@ const commands = [
 ];
 
 /** Runs a command on trace lines, checks that its output or error is well-formed, and returns the exit code. */
-async function told(command: readonly string[], lines: readonly string[]): Promise<number> {
+async function runAndCheckOutput(command: readonly string[], lines: readonly string[]): Promise<number> {
   const { code, out, err } = await run([...command, "-"], { stdin: `${lines.join("\n")}\n` });
-  const what = { command, code, err };
-  expect(code, JSON.stringify(what)).toBeLessThanOrEqual(2);
+  const context = { command, code, err };
+  expect(code, JSON.stringify(context)).toBeLessThanOrEqual(2);
   expect(err).not.toMatch(/(?!\n)[\p{Cc}\p{Cf}]/u);
   if (code === 2) {
-    expect(out, JSON.stringify(what)).toBe("");
+    expect(out, JSON.stringify(context)).toBe("");
     // Input without a trace header is read as a scenario, so its error need not have a line number.
-    expect(err, JSON.stringify(what)).toMatch(
+    expect(err, JSON.stringify(context)).toMatch(
       lines[0]?.startsWith('{"type":"trace"') ? /^zk-elect: -:\d+: / : /^zk-elect: -[: ]/,
     );
   } else if (!command.includes("json")) {
-    expect(out.replaceAll("\r\n", "\n"), JSON.stringify(what)).not.toMatch(/(?!\n)[\p{Cc}\p{Cf}]/u);
-    expect(out, JSON.stringify(what)).not.toMatch(/NaN|undefined|\[object/);
+    expect(out.replaceAll("\r\n", "\n"), JSON.stringify(context)).not.toMatch(/(?!\n)[\p{Cc}\p{Cf}]/u);
+    expect(out, JSON.stringify(context)).not.toMatch(/NaN|undefined|\[object/);
   }
   return code;
 }
@@ -60,7 +60,7 @@ describe("a truncated trace", () => {
     const stride = Math.ceil(lines.length / 30);
     for (let end = 1; end < lines.length; end += stride) {
       const cut = lines.slice(0, end);
-      expect(await told(["explain"], cut)).toBe(0);
+      expect(await runAndCheckOutput(["explain"], cut)).toBe(0);
       const { err } = await run(["table", "-"], { stdin: `${cut.join("\n")}\n` });
       expect(err).toBe(
         `zk-elect: -:${end}: the trace is cut short after this line; expected a result as the last line\n`,
@@ -79,7 +79,7 @@ test("a corrupted trace is either printed or rejected, in every format", propert
       const draw = (below: number) => (numbers[at++ % numbers.length] ?? 0) % Math.max(1, below);
       let { lines } = one;
       for (let times = draw(3); times >= 0; times--) lines = mutate(lines, other.lines, draw);
-      codes.add(await told(command, lines));
+      codes.add(await runAndCheckOutput(command, lines));
     }),
     runs(300),
   );

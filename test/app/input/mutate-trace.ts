@@ -1,7 +1,7 @@
 /** Corrupts traces for tests by removing, duplicating, swapping or replacing lines and fields. */
 
 /** Returns a random integer from 0 to `below` - 1. */
-export type Draw = (below: number) => number;
+export type RandomInteger = (below: number) => number;
 
 const values = [
   ...[null, true, -1, 0, 1, 7, 99, 1.5, 1e21, 2 ** 53, 1e308],
@@ -16,7 +16,7 @@ interface Fields {
 }
 
 /** Applies one random change to the content or order of the trace lines. By chance, it may have no effect. */
-export function mutate(lines: readonly string[], foreign: readonly string[], draw: Draw): string[] {
+export function mutate(lines: readonly string[], otherTraceLines: readonly string[], draw: RandomInteger): string[] {
   if (lines.length === 0) return [];
   const at = draw(lines.length);
   const line = lines[at] ?? "";
@@ -31,28 +31,28 @@ export function mutate(lines: readonly string[], foreign: readonly string[], dra
     case 3:
       return lines.slice(0, at);
     case 4:
-      return lines.toSpliced(at + 1, 0, foreign[draw(foreign.length)] ?? "");
+      return lines.toSpliced(at + 1, 0, otherTraceLines[draw(otherTraceLines.length)] ?? "");
     case 5:
-      return lines.with(0, foreign[0] ?? "");
+      return lines.with(0, otherTraceLines[0] ?? "");
     case 6: {
       const { type } = JSON.parse(line) as Fields;
       return lines.filter((one) => !one.startsWith(`{"type":"${type}"`));
     }
     default: {
       const place = draw(4) === 0 ? 0 : at;
-      return lines.with(place, changed(lines[place] ?? "", lines[other] ?? "", draw));
+      return lines.with(place, mutateField(lines[place] ?? "", lines[other] ?? "", draw));
     }
   }
 }
 
 /** Returns a JSON line with one random field, at any depth, removed or changed. */
-function changed(line: string, other: string, draw: Draw): string {
+function mutateField(line: string, other: string, draw: RandomInteger): string {
   const whole = JSON.parse(line) as Json;
-  const places = placesIn(whole);
+  const places = listFields(whole);
   const { holder, key } = places[draw(places.length)] ?? {};
   if (!holder || key === undefined) return line;
   const before = holder[key];
-  const there = (JSON.parse(other) as Fields)[key];
+  const otherValue = (JSON.parse(other) as Fields)[key];
   switch (draw(5)) {
     case 0:
       delete holder[key];
@@ -62,7 +62,7 @@ function changed(line: string, other: string, draw: Draw): string {
       else if (Array.isArray(before)) holder[key] = [...before, ...before];
       break;
     case 2:
-      if (there !== undefined) holder[key] = there;
+      if (otherValue !== undefined) holder[key] = otherValue;
       break;
     default:
       holder[key] = structuredClone(values[draw(values.length)]) as Json;
@@ -70,7 +70,7 @@ function changed(line: string, other: string, draw: Draw): string {
   return JSON.stringify(whole);
 }
 
-function placesIn(value: Json): { holder: Fields; key: string }[] {
+function listFields(value: Json): { holder: Fields; key: string }[] {
   if (typeof value !== "object" || value === null) return [];
-  return Object.entries(value).flatMap(([key, inner]) => [{ holder: value as Fields, key }, ...placesIn(inner)]);
+  return Object.entries(value).flatMap(([key, inner]) => [{ holder: value as Fields, key }, ...listFields(inner)]);
 }

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { PassThrough } from "node:stream";
 import { expect, test } from "vitest";
 import { run } from "../../cli/fake-io.ts";
-import { ended, start } from "../../cli/run-program.ts";
+import { start, waitForExit } from "../../cli/run-program.ts";
 
 const program = join(import.meta.dirname, "../../../bin/zk-elect.cjs");
 
@@ -26,14 +26,14 @@ test("simulate ignores an empty pipe, but explain reports it as an error", async
 });
 
 /** Runs `writer | zk-elect command` in a shell, so that the writing process is a sibling of the program. */
-const besideProgram = (writer: string, command: string) =>
-  ended(spawn("sh", ["-c", `(${writer}) | "${process.execPath}" "${program}" ${command}`], { env: {} }));
+const runInShellPipeline = (writer: string, command: string) =>
+  waitForExit(spawn("sh", ["-c", `(${writer}) | "${process.execPath}" "${program}" ${command}`], { env: {} }));
 
 test.runIf(existsSync("/proc/self/fd"))(
   "the program waits for a slow writer, but ignores a pipe that only its parent holds",
   async () => {
-    const slow = besideProgram("/bin/sleep 4; echo 'servers: 3'", "simulate --lang en");
-    const open = ended(start(["simulate", "--lang", "en"], { input: new PassThrough() }));
+    const slow = runInShellPipeline("/bin/sleep 4; echo 'servers: 3'", "simulate --lang en");
+    const open = waitForExit(start(["simulate", "--lang", "en"], { input: new PassThrough() }));
     expect((await slow).out).toContain("S1, S2 and S3 start: S3 becomes the leader.");
     expect(await open).toMatchObject({
       out: (await run(["simulate"])).out,

@@ -12,8 +12,8 @@ interface Line {
 /**
  * Returns the servers that are LEADING after these trace lines. Pauses are ignored, since these scenarios have none.
  */
-function leadingAt(lines: readonly string[], inOffice: number): number[] {
-  const leading = new Set([inOffice]);
+function findLeadingServers(lines: readonly string[], initialLeader: number): number[] {
+  const leading = new Set([initialLeader]);
   for (const line of lines.slice(1)) {
     const { type, sid, to } = JSON.parse(line) as Line;
     if (type !== "state" || sid === undefined) continue;
@@ -32,7 +32,7 @@ describe.each(Object.keys(protocols))("a trace of %s that is cut short", (name) 
       const files = { "cut.ndjson": `${cut.join("\n")}\n` };
       const { code, out: told, err } = await run(["explain", "cut.ndjson"], { files });
       expect({ code, err }).toEqual({ code: 0, err: "" });
-      const leading = leadingAt(cut, 3);
+      const leading = findLeadingServers(cut, 3);
       expect(leading.length).toBeLessThan(2);
       const [who = "there is no"] = leading.map((sid) => `S${sid} is the`);
       expect(told.split("\n")[0]).toMatch(

@@ -6,13 +6,13 @@ import { grepPatterns } from "../inputs/grep-patterns.mjs";
 import { writeMixedLog } from "../inputs/mixed-log.mjs";
 import { inTemporaryFolder, median, peakMemoryFlags, print, program, timeProcess } from "../measure.mjs";
 
-const turns = 5;
+const runCount = 5;
 /** The test logs. `clientLines` is the number of client lines added after each recorded line. */
 const logs = [
   { label: "a gigabyte of mixed logs", bytes: 1e9, clientLines: 20 },
   { label: "a gigabyte of nothing but elections", bytes: 1e9, clientLines: 0 },
 ];
-const typed = "Notification|New election|LOOKING|LEADING|FOLLOWING";
+const handTypedPattern = "Notification|New election|LOOKING|LEADING|FOLLOWING";
 
 // With its output on /dev/null, grep would stop at the first match.
 const run = (command, args) => timeProcess(command, args, [0, 1], "pipe");
@@ -22,14 +22,14 @@ export async function bench() {
   for (const log of logs) await inTemporaryFolder((folder) => benchLog(log, sought, folder));
 }
 
-function benchLog({ label, bytes, clientLines }, sought, folder) {
+function benchLog({ label, bytes, clientLines }, patterns, folder) {
   const file = join(folder, "mixed.log");
   writeMixedLog(file, bytes, clientLines);
   const args = [...peakMemoryFlags(folder), program];
   const [few, all, trace, diagnose] = [[], { trace: [], diagnose: [] }, [], []];
-  for (let turn = 0; turn < turns; turn++) {
-    few.push(run("grep", ["-cE", typed, file]));
-    for (const command of ["trace", "diagnose"]) all[command].push(run("grep", ["-cE", sought[command], file]));
+  for (let turn = 0; turn < runCount; turn++) {
+    few.push(run("grep", ["-cE", handTypedPattern, file]));
+    for (const command of ["trace", "diagnose"]) all[command].push(run("grep", ["-cE", patterns[command], file]));
     trace.push(run(process.execPath, [...args, "trace", file, "--list", "-o", join(folder, "list")]));
     diagnose.push(run(process.execPath, [...args, "diagnose", file, "-o", join(folder, "findings")]));
   }
@@ -37,10 +37,11 @@ function benchLog({ label, bytes, clientLines }, sought, folder) {
   const middle = (runs) => median(runs.map(({ ms }) => ms));
   for (const [command, runs] of Object.entries({ trace, diagnose })) {
     const peak = Math.max(...runs.map(({ mebibytes }) => mebibytes));
-    const beside = (greps) => `${middle(greps).toFixed(0)} ms: ratio ${(middle(runs) / middle(greps)).toFixed(2)}`;
+    const formatComparison = (greps) =>
+      `${middle(greps).toFixed(0)} ms: ratio ${(middle(runs) / middle(greps)).toFixed(2)}`;
     print(
       `${label} (${elections} elections): ${command}`,
-      `${middle(runs).toFixed(0)} ms, grep for the same texts ${beside(all[command])}, for five ${beside(few)}, peak ${peak.toFixed(0)} MiB`,
+      `${middle(runs).toFixed(0)} ms, grep for the same texts ${formatComparison(all[command])}, for five ${formatComparison(few)}, peak ${peak.toFixed(0)} MiB`,
     );
   }
 }

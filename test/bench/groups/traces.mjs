@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { build } from "esbuild";
 import * as zk from "../../../dist/index.js";
-import { large, restless, writeLongTrace } from "../inputs/long-trace.mjs";
+import { frequentFailures, large, writeLongTrace } from "../inputs/long-trace.mjs";
 import { evaluate, inTemporaryFolder, median, peakMemoryFlags, print, program, timeProcess } from "../measure.mjs";
 
 const turns = 5;
@@ -39,7 +39,7 @@ export function bench() {
     const reader = join(folder, "read.mjs");
     const entryPoints = ["src/trace/read/read-trace.ts"];
     await build({ entryPoints, bundle: true, platform: "node", target: "node20", format: "esm", outfile: reader });
-    for (const [label, description] of Object.entries({ restless, large })) {
+    for (const [label, description] of Object.entries({ restless: frequentFailures, large })) {
       const file = join(folder, "trace.ndjson");
       await writeLongTrace(zk, description, file);
       const [counted, parsed, read, explained] = [[], [], [], []];

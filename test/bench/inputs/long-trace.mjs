@@ -4,7 +4,7 @@ import { closeSync, openSync, writeSync } from "node:fs";
 const lines = 1_000_000;
 
 /** A scenario in which five servers repeatedly fail and restart. */
-export const restless = {
+export const frequentFailures = {
   servers: 5,
   leader: 5,
   steps: Array.from({ length: 1000 }, (_, at) => [

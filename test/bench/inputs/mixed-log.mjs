@@ -5,32 +5,32 @@ const recording = new URL("../../../fixtures/logs/rejoin-established/", import.m
 
 /** Writes at least `bytes` bytes to `file`, with `clientLines` lines about clients after each recorded entry. */
 export function writeMixedLog(file, bytes, clientLines) {
-  const day = mixedDay(clientLines);
+  const day = buildMixedDay(clientLines);
   const out = openSync(file, "w");
   let written = 0;
   for (let count = 0; written < bytes; count++) {
     const date = new Date(Date.UTC(2000, 0, 1 + count)).toISOString().slice(0, 10);
-    written += writeSync(out, inEpochs(day.replaceAll("2026-11-22", date), count));
+    written += writeSync(out, raiseEpochs(day.replaceAll("2026-11-22", date), count));
   }
   closeSync(out);
 }
 
-/** Raises all epochs in a log by `more`, so that different days have no identical lines. */
-function inEpochs(text, more) {
+/** Raises all epochs in a log by `increment`, so that different days have no identical lines. */
+function raiseEpochs(text, increment) {
   const higherBy = (step) => (_, before, digits) => `${before}0x${(BigInt(`0x${digits}`) + step).toString(16)}`;
   const zxids = /(n\.zxid:|proposed zxid=|highest zxid is |from (?:the )?leader |processed zxid: )0x([\da-f]+)/g;
   return text
-    .replace(/(n\.peerEpoch:)0x([\da-f]+)/g, higherBy(BigInt(more)))
-    .replace(zxids, higherBy(BigInt(more) << 32n));
+    .replace(/(n\.peerEpoch:)0x([\da-f]+)/g, higherBy(BigInt(increment)))
+    .replace(zxids, higherBy(BigInt(increment) << 32n));
 }
 
 /** Merges the servers' logs by time, and adds `clientLines` client lines after each entry. */
-function mixedDay(clientLines) {
+function buildMixedDay(clientLines) {
   const lines = readdirSync(recording)
     .filter((name) => name.endsWith(".log"))
     .flatMap((name) => linesOf(readFileSync(new URL(name, recording), "utf8"), /\d/.exec(name)?.[0]));
   lines.sort((a, b) => (a.at < b.at ? -1 : a.at > b.at ? 1 : 0));
-  return lines.map(({ text, at, sid }) => text + clients(at, sid, clientLines)).join("");
+  return lines.map(({ text, at, sid }) => text + buildClientLines(at, sid, clientLines)).join("");
 }
 
 /** Splits a log into entries, each with its stack trace, and adds the Compose prefix. */
@@ -41,7 +41,7 @@ function linesOf(text, sid) {
   });
 }
 
-function clients(at, sid, clientLines) {
+function buildClientLines(at, sid, clientLines) {
   const line = (count) =>
     `zoo${sid}-1  | ${at} [myid:${sid}] - INFO  [ProcessThread(sid:${sid} cport:-1)::PrepRequestProcessor@${600 + count}] - Got user-level KeeperException when processing sessionid:0x${sid}0000a1b2c${count} type:create cxid:0x${count} zxid:0x10000${count} txntype:-1 reqpath:n/a Error Path:/app/lock Error:KeeperErrorCode = NodeExists for /app/lock\n`;
   return Array.from({ length: clientLines }, (_, count) => line(count)).join("");

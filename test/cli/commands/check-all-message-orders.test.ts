@@ -2,10 +2,10 @@ import { describe, expect, test } from "vitest";
 import { main } from "../../../src/cli/parse-and-run-command.ts";
 import { check } from "../../../src/public-api/check-election-safety.ts";
 import { widthOf } from "../../../src/render/text-width.ts";
-import { fakeIo, problems, run } from "../fake-io.ts";
+import { fakeIo, run, runAndGetErrors } from "../fake-io.ts";
 
 const runCheck = (flags: string) => run(["check", ...flags.split(" ").filter(Boolean)]);
-const unwrapped = (text: string) => text.replace(/\s+/g, " ");
+const joinLines = (text: string) => text.replace(/\s+/g, " ");
 
 test.each(["en", "zh-CN", "zh-TW"])("the default output in %s fits 80 by 24 with the prompt", async (language) => {
   const { code, out } = await runCheck(`--lang ${language}`);
@@ -35,7 +35,7 @@ test.each([
 ])("check %s exits with %i and says %j", async (flags, expectedCode, text) => {
   const { code, out } = await runCheck(flags);
   expect(code).toBe(expectedCode);
-  expect(unwrapped(out)).toContain(text);
+  expect(joinLines(out)).toContain(text);
   if (out.includes("Incomplete")) expect(out).not.toMatch(/holds|only S/);
 });
 
@@ -76,7 +76,7 @@ describe("--counterexample", async () => {
   ])("prints a trace that %s reads", async (command, text) => {
     const { out, err } = await run(command.split(" "), { stdin });
     expect({ code, err }).toEqual({ code: 1, err: "" });
-    expect(unwrapped(out)).toContain(text);
+    expect(joinLines(out)).toContain(text);
   });
 
   test.each(["svg", "html"])("writes the same %s file as table", async (format) => {
@@ -85,7 +85,7 @@ describe("--counterexample", async () => {
   });
 
   test("is not simulated again, because that would give another run", async () => {
-    expect(await problems(["explain", "--why-not", "2"], { stdin })).toEqual([
+    expect(await runAndGetErrors(["explain", "--why-not", "2"], { stdin })).toEqual([
       expect.stringContaining("a counterexample cannot be simulated again"),
     ]);
     const hasScenario = async (trace: string) =>
@@ -124,7 +124,7 @@ test.each([
   ["--servers 3 --leader 3 --fail 1", expect.stringContaining("the scenario has no election to check")],
   ["raft-no-quorum", expect.stringContaining("is not supported for protocol raft")],
 ])("check %s is refused", async (flags, problem) => {
-  expect(await problems(["check", ...flags.split(" ")])).toEqual([problem]);
+  expect(await runAndGetErrors(["check", ...flags.split(" ")])).toEqual([problem]);
 });
 
 test("the library validates the options of check", () => {

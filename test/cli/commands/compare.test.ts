@@ -1,10 +1,10 @@
 import { describe, expect, test } from "vitest";
 import { protocols } from "../../../src/app/protocols/registry.ts";
 import { main } from "../../../src/cli/parse-and-run-command.ts";
-import { fakeIo, problems, run } from "../fake-io.ts";
+import { fakeIo, run, runAndGetErrors } from "../fake-io.ts";
 import { runProgram } from "../run-program.ts";
 
-const known = ["zookeeper", ...Object.keys(protocols)].join(", ");
+const knownProtocols = ["zookeeper", ...Object.keys(protocols)].join(", ");
 
 /** The notes about the fields of the classic example that some protocols ignore. */
 const notes = `zk-elect: note: elasticsearch and kafka-controller ignore epoch
@@ -102,7 +102,7 @@ test.each([
 });
 
 test("compare accepts only one scenario", async () => {
-  expect(await problems(["compare", "late-joiner", "raft"])).toEqual([
+  expect(await runAndGetErrors(["compare", "late-joiner", "raft"])).toEqual([
     'too many arguments for "compare"; expected 1 argument but got 2',
   ]);
 });
@@ -116,29 +116,29 @@ describe("a note about ignored fields", () => {
 
   test("matches the note of simulate, and is shared by protocols that ignore the same fields", async () => {
     for (const scenario of ["observer", "latch-closes", "kafka-reassignment", "deposed-leader"]) {
-      const compared = linesOf(await run(["compare", scenario]));
+      const compared = errorLinesOf(await run(["compare", scenario]));
       const ignored = new Map<string, string[]>();
       for (const protocol of ["zookeeper", ...Object.keys(protocols)]) {
-        const lines = linesOf(await run(["simulate", scenario, "--protocol", protocol]));
+        const lines = errorLinesOf(await run(["simulate", scenario, "--protocol", protocol]));
         const [, what = ""] = /^zk-elect: note: \S+ ignores (.*)$/.exec(lines[0] ?? "") ?? [];
         if (lines.length === 0) continue;
         const key = what.split(", ").sort().join();
         ignored.set(key, [...(ignored.get(key) ?? []), protocol]);
       }
-      const told = compared.map((line) => {
+      const reported = compared.map((line) => {
         const [, who = "", what = ""] = /^zk-elect: note: (.*) ignores? (.*)$/.exec(line) ?? [];
         return [what.split(", ").sort().join(), who.split(/, | and /)];
       });
-      expect(told, scenario).toEqual([...ignored]);
+      expect(reported, scenario).toEqual([...ignored]);
     }
   });
 
   test("names the --set options that the compared protocols do not use", async () => {
     const set = ["--set", "curator.turnMs=5", "--set", "timing.tickTime=500"];
-    expect(linesOf(await run(["compare", "no-quorum", "--protocols", "zookeeper,curator", ...set]))).toEqual([
+    expect(errorLinesOf(await run(["compare", "no-quorum", "--protocols", "zookeeper,curator", ...set]))).toEqual([
       "zk-elect: note: curator ignores tickTime",
     ]);
-    expect(linesOf(await run(["compare", "no-quorum", "--protocols", "zookeeper,raft", ...set]))).toEqual([
+    expect(errorLinesOf(await run(["compare", "no-quorum", "--protocols", "zookeeper,raft", ...set]))).toEqual([
       "zk-elect: note: raft ignores tickTime",
       "zk-elect: note: zookeeper and raft ignore curator.turnMs",
     ]);
@@ -167,7 +167,7 @@ describe("--set", () => {
   });
 
   test("with an invalid value is an error, and does not just skip the protocol", async () => {
-    expect(await problems(["compare", "--set", "raft.heartbeat=400"])).toEqual([
+    expect(await runAndGetErrors(["compare", "--set", "raft.heartbeat=400"])).toEqual([
       "--set raft.heartbeat: the heartbeat interval is 400 ms; expected less than the shortest electionTimeout, 150 ms",
     ]);
   });
@@ -199,9 +199,13 @@ describe("a protocol that cannot run the scenario", () => {
   });
 
   test("is refused when it is asked for by name, as simulate refuses it", async () => {
-    const told = await problems(["compare", "noisr.yaml", "--protocols", "raft,kafka-controller"], { files });
-    expect(told).toEqual([why("noisr.yaml:3:65")]);
-    expect(await problems(["simulate", "noisr.yaml", "--protocol", "kafka-controller"], { files })).toEqual(told);
+    const reported = await runAndGetErrors(["compare", "noisr.yaml", "--protocols", "raft,kafka-controller"], {
+      files,
+    });
+    expect(reported).toEqual([why("noisr.yaml:3:65")]);
+    expect(await runAndGetErrors(["simulate", "noisr.yaml", "--protocol", "kafka-controller"], { files })).toEqual(
+      reported,
+    );
   });
 });
 
@@ -212,7 +216,7 @@ describe("a mistake in one protocol's settings", () => {
     ["kafka-controller: { replicationFactor: 4 }", "kafka-controller.replicationFactor: "],
   ])("is an error, even if the other protocols could run: %s", async (line, told) => {
     const files = { "mine.yaml": `servers: 3\nleader: 1\n# a mistake\n${line}\n` };
-    expect((await problems(["compare", "mine.yaml"], { files })).join()).toContain(told);
+    expect((await runAndGetErrors(["compare", "mine.yaml"], { files })).join()).toContain(told);
   });
 });
 
@@ -240,7 +244,7 @@ describe("the scenario flags that compare shares with simulate", () => {
 
   test("are validated as in simulate", async () => {
     const args = ["--servers", "3", "--fail", "9"];
-    expect(await problems(["compare", ...args])).toEqual(await problems(["simulate", ...args]));
+    expect(await runAndGetErrors(["compare", ...args])).toEqual(await runAndGetErrors(["simulate", ...args]));
   });
 });
 
@@ -272,7 +276,7 @@ describe("the progress of --runs", () => {
   });
 });
 
-function linesOf({ err }: { err: string }): string[] {
+function errorLinesOf({ err }: { err: string }): string[] {
   return err.split("\n").slice(0, -1);
 }
 
@@ -286,12 +290,12 @@ describe("bad input to compare", () => {
     ["--protocols zookeper", '--protocols: unknown protocol "zookeper"; did you mean zookeeper?'],
     ["--protocols kafk", '--protocols: unknown protocol "kafk"; did you mean kafka-controller?'],
     ["--protocols RACE", '--protocols: unknown protocol "RACE"; did you mean znode-race?'],
-    ["--protocols zookeeper,paxosish", `--protocols: unknown protocol "paxosish"; known: ${known}`],
-    ["--protocols zookeeper,,", `--protocols: unknown protocol ""; known: ${known}`],
+    ["--protocols zookeeper,paxosish", `--protocols: unknown protocol "paxosish"; known: ${knownProtocols}`],
+    ["--protocols zookeeper,,", `--protocols: unknown protocol ""; known: ${knownProtocols}`],
     ["-f ndjson", '--format: unknown format "ndjson"; did you mean json?'],
     ["five-server-restar", 'no scenario or file "five-server-restar"; did you mean five-server-restart?'],
   ])("%s is rejected", async (args, message) => {
-    expect(await problems(["compare", ...args.split(" ")])).toEqual([message]);
+    expect(await runAndGetErrors(["compare", ...args.split(" ")])).toEqual([message]);
   });
 });
 

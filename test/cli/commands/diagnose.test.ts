@@ -3,7 +3,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { describe, expect, onTestFinished, test } from "vitest";
 import { cfg, logOf } from "../../diagnose/support/log-builder.ts";
-import { problems, run, runIn } from "../fake-io.ts";
+import { run, runAndGetErrors, runIn } from "../fake-io.ts";
 
 const folder = join(import.meta.dirname, "../../../fixtures/logs");
 
@@ -169,15 +169,15 @@ S3.
 
   test("that are unusable are bad input, unless another file is usable", async () => {
     const files = { "a.txt": "hello\n", "b.log": log };
-    expect(await problems(["diagnose", "a.txt"], { files })).toEqual([
+    expect(await runAndGetErrors(["diagnose", "a.txt"], { files })).toEqual([
       "a.txt: is neither a server log nor a configuration",
     ]);
     expect(await run(["diagnose", "a.txt", "b.log"], { files })).toMatchObject({
       code: 0,
       err: "zk-elect: a.txt: is neither a server log nor a configuration\n",
     });
-    expect(await problems(["diagnose", "c.log"], { files })).toEqual(["c.log: no such file or directory"]);
-    expect(await problems(["diagnose"])).toEqual([
+    expect(await runAndGetErrors(["diagnose", "c.log"], { files })).toEqual(["c.log: no such file or directory"]);
+    expect(await runAndGetErrors(["diagnose"])).toEqual([
       "no logs given; expected files, directories or patterns, or logs on standard input",
     ]);
     const piped = await run(["diagnose"], { stdin: "2026-11-22 10:00:00,000 [myid:1] - INFO  [main:A@1] - LOOKING\n" });
@@ -234,7 +234,7 @@ S3.
     const files = { "zoo.cfg": cfg([1, 2, 3, 4]) };
     expect((await run(["diagnose", "zoo.cfg"], { files })).code).toBe(1);
     expect((await run(["diagnose", "zoo.cfg", "--ignore", "even-ensemble,slow-disk"], { files })).code).toBe(0);
-    expect(await problems(["diagnose", "zoo.cfg", "--ignore", "even"], { files })).toEqual([
+    expect(await runAndGetErrors(["diagnose", "zoo.cfg", "--ignore", "even"], { files })).toEqual([
       '--ignore: unknown finding "even"; did you mean even-ensemble?',
     ]);
   });
@@ -262,7 +262,7 @@ test("--since and --until limit the findings to that period", async () => {
   expect(await sidsIn()).toEqual([[1], [2]]);
   expect(await sidsIn("--since", "10:30")).toEqual([[2]]);
   expect(await sidsIn("--until", "2026-11-22T10:30")).toEqual([[1]]);
-  expect(await problems(["diagnose", "zk1.log", "--since", "noon"], { files })).toHaveLength(1);
+  expect(await runAndGetErrors(["diagnose", "zk1.log", "--since", "noon"], { files })).toHaveLength(1);
 });
 
 test("a period without log lines is not reported as healthy, and a server that is still down is reported", async () => {
@@ -289,7 +289,7 @@ test("a time zone is a name or an offset", async () => {
   for (const zone of ["Asia/Shanghai", "+08:00", "-0330"]) {
     expect((await run(["diagnose", "--tz", zone, "zk1.log"], { files })).code).toBe(4);
   }
-  expect(await problems(["diagnose", "--tz", "here", "zk1.log"], { files })).toEqual([
+  expect(await runAndGetErrors(["diagnose", "--tz", "here", "zk1.log"], { files })).toEqual([
     '--tz: expected a time zone such as Asia/Shanghai or +08:00, found "here"',
   ]);
 });

@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { languages } from "../../../src/locales/languages.ts";
 import { widthOf } from "../../../src/render/text-width.ts";
-import { problems, run } from "../fake-io.ts";
+import { run, runAndGetErrors } from "../fake-io.ts";
 
 interface Page {
   language: string;
@@ -11,7 +11,7 @@ interface Page {
   misunderstandings: { id: string; claim: string; truth: string; scenario: string; command: string }[];
 }
 
-async function data(language: string): Promise<Page> {
+async function readRulesJson(language: string): Promise<Page> {
   const { code, out, err } = await run(["rules", "--json", "--lang", language]);
   expect({ code, err }).toEqual({ code: 0, err: "" });
   return JSON.parse(out) as Page;
@@ -28,7 +28,7 @@ describe.each(languages)("rules in %s", (language) => {
   });
 
   test("have the same content in JSON as in text", async () => {
-    const page = await data(language);
+    const page = await readRulesJson(language);
     expect(page.language).toBe(language);
     const packed = (text: string) => text.replace(/\s/g, "");
     const printed = async (...term: string[]) => packed((await run(["rules", ...term, "--lang", language])).out);
@@ -53,8 +53,8 @@ describe.each(languages)("rules in %s", (language) => {
       ...rules.map(({ id, section }) => `${section} ${id}`),
       ...misunderstandings.map(({ id, command }) => `${id} ${command}`),
     ];
-    const page = await data(language);
-    expect(idsOf(page)).toEqual(idsOf(await data("en")));
+    const page = await readRulesJson(language);
+    expect(idsOf(page)).toEqual(idsOf(await readRulesJson("en")));
     for (const list of [page.rules, page.misunderstandings]) {
       expect(new Set(list.map(({ id }) => id)).size).toBe(list.length);
     }
@@ -62,7 +62,7 @@ describe.each(languages)("rules in %s", (language) => {
 });
 
 test("the commands next to questions and misunderstandings run as expected", async () => {
-  const { questions, misunderstandings } = await data("en");
+  const { questions, misunderstandings } = await readRulesJson("en");
   expect([questions.length, misunderstandings.length]).toEqual([29, 7]);
   for (const { id, command, scenario } of [...questions, ...misunderstandings]) {
     if (command === undefined) {
@@ -129,7 +129,7 @@ test.each([
   ["rules qorum", 'unknown term "qorum"; did you mean quorum?'],
   ["rules epoch zxid", 'too many arguments for "rules"; expected 1 argument but got 2'],
 ])("%s is rejected", async (line, problem) => {
-  expect(await problems(line.split(" "))).toEqual([problem]);
+  expect(await runAndGetErrors(line.split(" "))).toEqual([problem]);
 });
 
 test("a term prints only its own entries, under any of its names", async () => {

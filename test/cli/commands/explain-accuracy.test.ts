@@ -3,7 +3,7 @@ import { describe, expect, test } from "vitest";
 import { run, runIn } from "../fake-io.ts";
 
 /** Runs a command with `scenario` as my.yaml, and returns its output joined into one line. */
-async function told(command: readonly string[], scenario = ""): Promise<string> {
+async function runAndJoinLines(command: readonly string[], scenario = ""): Promise<string> {
   const { out } = await run(command, { files: { "my.yaml": scenario } });
   return out.replace(/\s+/g, " ");
 }
@@ -13,12 +13,12 @@ const messages = ["simulate", "my.yaml", "--messages"];
 
 describe("votes", () => {
   test("are counted in full, and servers that stopped counting early are named", async () => {
-    const text = await told(["explain", "late-joiner", "--full"]);
+    const text = await runAndJoinLines(["explain", "late-joiner", "--full"]);
     expect(text).toMatch(/^S4 leads: S1 to S4 vote for it \(4 of 5\), and a quorum is 3\./);
     expect(text).toContain(
       "A server stops counting once it has a quorum. S1, S2 and S4 count the votes of S1, S2 and S4. S3 counts the votes of S1, S3 and S4.",
     );
-    const table = await told(["simulate", "late-joiner", "--messages"]);
+    const table = await runAndJoinLines(["simulate", "late-joiner", "--messages"]);
     expect(table).toContain("S4 leads: 4 of 5 vote for it, 3 were enough");
     expect(table).toContain(
       "│ S1 │ (4, 8) │ S2 (4, 8) agrees │ (4, 8) │ 3 of 5 ✔: S1,S2,S4 │ │ │ │ S3 (4, 8) agrees late",
@@ -33,7 +33,7 @@ describe("votes", () => {
   });
 
   test("in an even split are a tie, and votes that never arrived are not compared", async () => {
-    const text = await told(full, "servers: 4\nleader: 4\nsteps: [{ partition: [[1, 2], [3, 4]] }]\n");
+    const text = await runAndJoinLines(full, "servers: 4\nleader: 4\nsteps: [{ partition: [[1, 2], [3, 4]] }]\n");
     expect(text).toMatch(
       /^There is no leader: candidates \(2, 0\) and \(4, 0\) each have 2 of 4 votes, but a quorum is 3\./,
     );
@@ -43,7 +43,7 @@ describe("votes", () => {
 
   test("are reported for each side of a partition in which no side has a quorum", async () => {
     const why = async (servers: number, sides: string) =>
-      (await told(["explain", "--servers", `${servers}`, "--leader", "1", "--partition", sides]))
+      (await runAndJoinLines(["explain", "--servers", `${servers}`, "--leader", "1", "--partition", sides]))
         .split("elected ")
         .at(-1);
     const side = (have: string) => `side of the network has only ${have} votes`;
@@ -55,12 +55,17 @@ describe("votes", () => {
 
   test("sent before their senders had a leader are called old, and get no round number", async () => {
     for (const name of ["deposed-leader", "late-joiner", "repeated-failures"]) {
-      for (const text of [await told(["explain", name, "--full"]), await told(["simulate", name, "--messages"])]) {
+      for (const text of [
+        await runAndJoinLines(["explain", name, "--full"]),
+        await runAndJoinLines(["simulate", name, "--messages"]),
+      ]) {
         expect(text).toContain('Answers and older votes "old" marks a vote sent before its sender found a leader');
         expect(text).not.toContain("Round 3");
       }
     }
-    expect(await told(["simulate", "late-joiner", "--messages"])).toContain("S1 (4, 8) old, loses, zxid 8 < 9");
+    expect(await runAndJoinLines(["simulate", "late-joiner", "--messages"])).toContain(
+      "S1 (4, 8) old, loses, zxid 8 < 9",
+    );
   });
 });
 
@@ -71,37 +76,37 @@ steps: [{ partition: [[1, 3], [2, 3]] }, { start: [1, 2, 3], for: 1 }, { partiti
 
   test("that follow a different leader are listed separately", async () => {
     for (const command of [full, messages])
-      expect(await told(command, late)).toMatch(/S2 (is FOLLOWING|decides on) S3/);
+      expect(await runAndJoinLines(command, late)).toMatch(/S2 (is FOLLOWING|decides on) S3/);
   });
 
   test("that failed and restarted are not called down", async () => {
-    const text = await told(full, "servers: 3\nleader: 3\nsteps: [{ fail: [3] }, { restart: [3] }]\n");
+    const text = await runAndJoinLines(full, "servers: 3\nleader: 3\nsteps: [{ fail: [3] }, { restart: [3] }]\n");
     expect(text).toContain("S3 down during the election; it restarted later");
   });
 
   test("that have not started are not called crashed", async () => {
     const scenario = "servers: 3\nsteps: [{ start: [1, 2] }]\n";
-    expect(await told(messages, scenario)).toContain("not started: S3");
-    expect(await told(full, scenario)).toContain("S3 not started");
-    expect(await told([...messages, "--lang", "zh-CN"], scenario)).toContain("未启动：S3");
-    expect(await told([...full, "--lang", "zh-CN"], scenario)).not.toContain("宕机");
+    expect(await runAndJoinLines(messages, scenario)).toContain("not started: S3");
+    expect(await runAndJoinLines(full, scenario)).toContain("S3 not started");
+    expect(await runAndJoinLines([...messages, "--lang", "zh-CN"], scenario)).toContain("未启动：S3");
+    expect(await runAndJoinLines([...full, "--lang", "zh-CN"], scenario)).not.toContain("宕机");
   });
 
   test("that are paused are counted separately from those that are up", async () => {
-    const text = await told(full, "servers: 3\nleader: 3\nsteps: [{ pause: [3] }]\n");
+    const text = await runAndJoinLines(full, "servers: 3\nleader: 3\nsteps: [{ pause: [3] }]\n");
     expect(text).toContain("2 are up and 1 is paused");
   });
 });
 
 test("the election epoch is linked to n.round once, and the Chinese text never calls it the Nth election", async () => {
-  const text = await told(["explain", "repeated-failures", "--full"]);
+  const text = await runAndJoinLines(["explain", "repeated-failures", "--full"]);
   expect(text.match(/n\.round/g)).toHaveLength(1);
   expect(text).toContain("election epoch 1 (n.round in logs; 选举轮次)");
   for (const command of [
     ["simulate", "repeated-failures", "--messages"],
     ["explain", "repeated-failures", "--full"],
   ]) {
-    const chinese = await told([...command, "--lang", "zh-CN"]);
+    const chinese = await runAndJoinLines([...command, "--lang", "zh-CN"]);
     expect(chinese).toContain("选举轮次 1（electionEpoch，日志中的 n.round）");
     expect(chinese).not.toMatch(/第 \d+ 次选举|第 \d+ 轮(?!交换)/);
   }
@@ -110,9 +115,9 @@ test("the election epoch is linked to n.round once, and the Chinese text never c
 describe("explanations agree with ZooKeeper's source", () => {
   test("a server that receives nothing retries, which does not always send a vote", async () => {
     for (const name of ["three-server-first-pair", "observer", "no-quorum"]) {
-      expect(await told(["explain", name, "--full"])).not.toContain("sends its vote again");
+      expect(await runAndJoinLines(["explain", name, "--full"])).not.toContain("sends its vote again");
     }
-    expect(await told(["explain", "no-quorum", "--full"])).toContain("try to reach the others again");
+    expect(await runAndJoinLines(["explain", "no-quorum", "--full"])).toContain("try to reach the others again");
   });
 
   test("a TRUNC may go back across epochs, and is not sent once the leader has written in a later one", async () => {
@@ -121,31 +126,36 @@ epoch: 1
 leader: 3
 steps: [{ write: 2 }, { fail: [3] }, { restart: [3] }, { write: { n: 1, reach: [] } }, { fail: [2] }, { restart: [2] }]
 `;
-    expect(await told(full, back)).toMatch(
+    expect(await runAndJoinLines(full, back)).toMatch(
       /2:1, which leader S3 never had\. So S2 truncates its log back to zxid 1:10 \(TRUNC\)/,
     );
-    const late = await told(["explain", "deposed-leader-late", "--full"]);
+    const late = await runAndJoinLines(["explain", "deposed-leader-late", "--full"]);
     expect(late).toContain("has already written in a later epoch and cannot use TRUNC");
     expect(late).not.toContain("across epochs");
   });
 
   test("a server that joins a newer election sends its vote to all", async () => {
-    const text = await told(["explain", "higher-clock-loses", "--full", "--source"]);
+    const text = await runAndJoinLines(["explain", "higher-clock-loses", "--full", "--source"]);
     expect(text).toContain("and resends its vote to all servers");
     expect(text).toMatch(/updateProposal, sendNotifications/);
   });
 
   test("each step names the Java method that performs it", async () => {
-    const lost = await told([...full, "--source"], "servers: 3\nleader: 3\nepoch: 1\nsteps: [{ fail: [1, 2] }]\n");
+    const lost = await runAndJoinLines(
+      [...full, "--source"],
+      "servers: 3\nleader: 3\nepoch: 1\nsteps: [{ fail: [1, 2] }]\n",
+    );
     expect(lost).toContain("LearnerHandler: run; Leader: lead; QuorumPeer: run");
     expect(lost).not.toContain("readPacket");
-    const failed = await told(["explain", "five-server-restart", "--source"]);
+    const failed = await runAndJoinLines(["explain", "five-server-restart", "--source"]);
     expect(failed).toContain("Learner: readPacket; Follower: followLeader; QuorumPeer: run");
     expect(failed).toContain("QuorumMaj: containsQuorum");
     expect(failed).toContain("A message that a server sends to itself goes directly into recvQueue");
     expect(failed).toContain("lastMessageSent");
-    expect(await told(["explain", "hierarchical-groups", "--source"])).toContain("QuorumHierarchical: containsQuorum");
-    const joined = await told(["explain", "late-joiner", "--source"]);
+    expect(await runAndJoinLines(["explain", "hierarchical-groups", "--source"])).toContain(
+      "QuorumHierarchical: containsQuorum",
+    );
+    const joined = await runAndJoinLines(["explain", "late-joiner", "--source"]);
     expect(joined).toContain("receivedLeadingNotification");
     expect(joined).toContain("receivedFollowingNotification");
   });
@@ -163,29 +173,31 @@ steps: [{ write: 2 }, { fail: [3] }, { restart: [3] }, { write: { n: 1, reach: [
 });
 
 test("Chinese text never pairs 只写入了 (only logged) with a majority, or mentions memory for a snapshot", async () => {
-  const logged = await told(["explain", "leader-fails-while-committing", "--full", "--lang", "zh-CN"]);
+  const logged = await runAndJoinLines(["explain", "leader-fails-while-committing", "--full", "--lang", "zh-CN"]);
   expect(logged).not.toMatch(/只写入了[^。]*已过半/);
-  expect(await told(["explain", "far-behind", "--full", "--lang", "zh-CN"])).not.toContain("内存");
+  expect(await runAndJoinLines(["explain", "far-behind", "--full", "--lang", "zh-CN"])).not.toContain("内存");
 });
 
 describe("FAQ answers agree with simulations", () => {
-  const card = (term: string) => told(["rules", term]);
+  const card = (term: string) => runAndJoinLines(["rules", term]);
 
   test("the best vote in the first majority wins, whichever server completes that majority", async () => {
-    expect(await told(["simulate", "--servers", "3", "--start", "3,1,2"])).toMatch(/^S3 becomes and stays the leader/);
+    expect(await runAndJoinLines(["simulate", "--servers", "3", "--start", "3,1,2"])).toMatch(
+      /^S3 becomes and stays the leader/,
+    );
     expect(await card("leader")).toContain("Once a majority is up, the running server with the newest write leads");
   });
 
   test("a server that is still LOOKING gets answers after the election", async () => {
-    expect(await told(["simulate", "late-joiner", "--messages"])).toContain("Answers and older votes");
+    expect(await runAndJoinLines(["simulate", "late-joiner", "--messages"])).toContain("Answers and older votes");
     expect(await card("notification")).toContain("a server only replies to servers that are still LOOKING");
-    expect(await told(["rules", "--source"])).not.toContain("nothing more is sent");
+    expect(await runAndJoinLines(["rules", "--source"])).not.toContain("nothing more is sent");
   });
 
   test("four of nine servers can elect a leader if there are three groups", async () => {
     const servers = [1, 2, 3, 4, 5, 6, 7, 8, 9].map((sid) => `{ sid: ${sid}, group: ${Math.ceil(sid / 3)} }`);
     const scenario = `servers: [${servers}]\nsteps: [{ start: [1, 2, 4, 5] }]\n`;
-    expect(await told(["simulate", "my.yaml"], scenario)).toContain("S5 becomes the leader");
+    expect(await runAndJoinLines(["simulate", "my.yaml"], scenario)).toContain("S5 becomes the leader");
     expect(await card("groups")).toContain(
       "With three groups of three servers, two servers in each of two groups are a quorum",
     );
@@ -196,7 +208,9 @@ describe("FAQ answers agree with simulations", () => {
 epoch: 1
 steps: [{ start: [1, 2] }, { fail: [1] }, { wipe: [1] }, { fail: [2] }, { start: [3] }, { restart: [1] }]
 `;
-    expect(await told(["simulate", "my.yaml"], scenario)).toContain("Write 0:8 is lost, though clients were told");
+    expect(await runAndJoinLines(["simulate", "my.yaml"], scenario)).toContain(
+      "Write 0:8 is lost, though clients were told",
+    );
     expect(await card("can I lose data")).toContain(
       "a server with an empty disk may vote for a server that lacks the write",
     );
@@ -205,18 +219,20 @@ steps: [{ start: [1, 2] }, { fail: [1] }, { wipe: [1] }, { fail: [2] }, { start:
 
 describe("--what-if", () => {
   test("reports what changed if the leader stays the same", async () => {
-    const more = await told(["explain", "five-server-restart", "--what-if", "5.up"]);
+    const more = await runAndJoinLines(["explain", "five-server-restart", "--what-if", "5.up"]);
     expect(more).toContain(
       "S2 still leads. What changes: the leader's votes were 3 of 5: S1,S2,S4, and are now 4 of 5: S1,S2,S4,S5.",
     );
     expect(more).toContain("S5 ends as FOLLOWING instead of DOWN.");
-    const write = await told(["explain", "five-server-restart", "--what-if", "3.zxid=9"]);
+    const write = await runAndJoinLines(["explain", "five-server-restart", "--what-if", "3.zxid=9"]);
     expect(write).toContain("Transaction 9 was logged only on S3, and is never committed");
-    const by = await told(["explain", "five-server-restart", "--what-if", "1.zxid=7"]);
+    const by = await runAndJoinLines(["explain", "five-server-restart", "--what-if", "1.zxid=7"]);
     expect(by).toContain("What changes: the election is decided by zxid instead of sid.");
   });
 
   test('omits the "What changes" remark if the leader changes', async () => {
-    expect(await told(["explain", "five-server-restart", "--what-if", "4.zxid=9"])).not.toContain("What changes");
+    expect(await runAndJoinLines(["explain", "five-server-restart", "--what-if", "4.zxid=9"])).not.toContain(
+      "What changes",
+    );
   });
 });

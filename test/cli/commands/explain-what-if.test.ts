@@ -4,7 +4,7 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { argumentsOf, problems, run } from "../fake-io.ts";
+import { argumentsOf, run, runAndGetErrors } from "../fake-io.ts";
 import { runProgram } from "../run-program.ts";
 
 let folder = "";
@@ -86,7 +86,7 @@ test("a simulated trace can be run again, but a trace of real logs cannot", asyn
   expect(out.replace(/\s+/g, " ")).toContain(
     "The answer is unknown: an election from real logs cannot be rerun with changes.",
   );
-  expect(await problems(["explain", "-", "--what-if", "5.up"], { stdin: real })).toEqual([
+  expect(await runAndGetErrors(["explain", "-", "--what-if", "5.up"], { stdin: real })).toEqual([
     "--what-if: an election from real logs cannot be simulated again; expected a scenario, or the trace of a simulation",
   ]);
 });
@@ -114,7 +114,7 @@ test.each([
   [["--what-if", "5.up", "--round", "2"], "--round: cannot be used with --what-if"],
   [["--what-if", "5.up", "--source"], "--source: cannot be used with --what-if"],
 ])("%j is refused", async (options, problem) => {
-  expect(await problems(["explain", "five-server-restart", ...options])).toEqual([problem]);
+  expect(await runAndGetErrors(["explain", "five-server-restart", ...options])).toEqual([problem]);
 });
 
 test("Markdown has a table, and the command as code", async () => {

@@ -2,18 +2,18 @@ import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { zookeeperScenarios } from "../../scenario/zookeeper-scenarios.ts";
-import { problems, run, runIn } from "../fake-io.ts";
+import { run, runAndGetErrors, runIn } from "../fake-io.ts";
 
 const names = zookeeperScenarios.map(({ name }) => name);
 
-interface Json {
+interface ExplanationJson {
   answer: { kind: string; leader?: number; events: number[] };
   parts: { facts: { kind: string; sid?: number; round?: number; events: number[]; source?: string[] }[] }[];
   others: { sid: number; criterion: string; events: number[] }[];
   unknown: { kind: string; line?: number }[];
 }
 
-async function json(argv: readonly string[], world?: Parameters<typeof run>[1]): Promise<Json> {
+async function explainAsJson(argv: readonly string[], world?: Parameters<typeof run>[1]): Promise<ExplanationJson> {
   const { code, out, err } = await run(["explain", ...argv, "--json"], world);
   expect({ code, err }).toEqual({ code: 0, err: "" });
   return JSON.parse(out);
@@ -50,7 +50,7 @@ describe.each(names.map((name, turn) => [name, turn] as const))("the scenario %s
   });
 
   test("every fact names the lines that prove it", async () => {
-    const { answer, parts, others } = await json([name]);
+    const { answer, parts, others } = await explainAsJson([name]);
     for (const { events } of [answer, ...others, ...parts.flatMap(({ facts }) => facts)]) {
       for (const line of events) expect(lines[line - 1]).toMatch(/^\{"type":"(?!trace)/);
     }
@@ -142,7 +142,7 @@ describe("a truncated trace", async () => {
     expect(out).toMatch(
       /^S2 is elected: S1, S2 and S4 vote for it \(3 of 5\)\. .*\. The trace is cut off after line 52, .*\n$/,
     );
-    expect((await json([], { stdin })).unknown).toContainEqual({ kind: "cut", line: 52 });
+    expect((await explainAsJson([], { stdin })).unknown).toContainEqual({ kind: "cut", line: 52 });
   });
 
   test("reports the same last line with --full and --brief, wherever it is cut", async () => {
@@ -170,11 +170,11 @@ describe("a truncated trace", async () => {
 
   test("is still rejected if it is invalid in the middle or has no header", async () => {
     const wrong = [...lines.slice(0, 9), "{", ...lines.slice(9)].join("\n");
-    expect(await problems(["explain"], { stdin: wrong })).toEqual([
+    expect(await runAndGetErrors(["explain"], { stdin: wrong })).toEqual([
       "-:10: this line is not JSON, or is cut short; expected one JSON object per line",
     ]);
-    expect(await problems(["explain"], { stdin: `${lines.slice(1).join("\n")}\n` })).toHaveLength(1);
-    expect(await problems(["explain"], { stdin: "" })).toEqual([
+    expect(await runAndGetErrors(["explain"], { stdin: `${lines.slice(1).join("\n")}\n` })).toHaveLength(1);
+    expect(await runAndGetErrors(["explain"], { stdin: "" })).toEqual([
       "-: is empty; expected a scenario (JSON, YAML or zoo.cfg)",
     ]);
   });
@@ -211,7 +211,7 @@ describe("a trace of incomplete logs", async () => {
 
   test("says nothing of a server whose log is missing", async () => {
     const stdin = without(4).join("\n");
-    const { others, unknown } = await json([], { stdin });
+    const { others, unknown } = await explainAsJson([], { stdin });
     expect(others.find(({ sid }) => sid === 4)).toMatchObject({ criterion: "unknown", own: null });
     expect(unknown).toContainEqual({ kind: "silent", sids: [4] });
     const { out } = await run(["explain", "--full"], { stdin });
@@ -221,7 +221,7 @@ describe("a trace of incomplete logs", async () => {
   test("identifies a leader whose own log is missing from the logs of its followers", async () => {
     const lines = without(2);
     for (const stdin of [lines.join("\n"), `${lines.slice(0, -2).join("\n")}\n`]) {
-      expect((await json([], { stdin })).answer).toMatchObject({ kind: "elected", leader: 2 });
+      expect((await explainAsJson([], { stdin })).answer).toMatchObject({ kind: "elected", leader: 2 });
       expect((await run(["explain"], { stdin })).out).not.toContain("2 is");
     }
   });
@@ -229,7 +229,7 @@ describe("a trace of incomplete logs", async () => {
 
 describe("filtering an explanation", () => {
   test("--server shows that server's facts and why it did not win", async () => {
-    const { parts, others } = await json(["five-server-restart", "--server", "4"]);
+    const { parts, others } = await explainAsJson(["five-server-restart", "--server", "4"]);
     expect(new Set(parts.flatMap(({ facts }) => facts.map(({ sid }) => sid)))).toEqual(new Set([4]));
     expect(others).toMatchObject([{ sid: 4, criterion: "zxid" }]);
   });
@@ -241,7 +241,7 @@ describe("filtering an explanation", () => {
   });
 
   test("--round shows only that round's facts", async () => {
-    const { parts } = await json(["five-server-restart", "--round", "2"]);
+    const { parts } = await explainAsJson(["five-server-restart", "--round", "2"]);
     expect(new Set(parts.flatMap(({ facts }) => facts.map(({ round }) => round)))).toEqual(new Set([2]));
     const { out } = await run(["explain", "five-server-restart", "--round", "2"]);
     expect(out).toMatch(/^Round 2 {2}the votes arrive\n {2}S1 changes its vote to/);
@@ -249,7 +249,7 @@ describe("filtering an explanation", () => {
   });
 
   test("--source names the Java method for each fact", async () => {
-    const { parts } = await json(["five-server-restart", "--source"]);
+    const { parts } = await explainAsJson(["five-server-restart", "--source"]);
     for (const { source } of parts.flatMap(({ facts }) => facts)) expect(source?.length).toBeGreaterThan(0);
   });
 
@@ -260,7 +260,7 @@ describe("filtering an explanation", () => {
     [["--round", "9"], "--round: no round 9; the last one is 3"],
     [["--format", "table"], '--format: unknown format "table"; known: text, markdown, json, document, html'],
   ])("rejects %s", async (options, problem) => {
-    expect(await problems(["explain", "five-server-restart", ...options])).toEqual([problem]);
+    expect(await runAndGetErrors(["explain", "five-server-restart", ...options])).toEqual([problem]);
   });
 });
 

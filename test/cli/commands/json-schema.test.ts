@@ -4,25 +4,27 @@ import { describe, expect, test } from "vitest";
 import type { Documents } from "../../../src/app/json-output-types.ts";
 import { builtinScenarios } from "../../../src/scenario/importers/builtin-scenarios.ts";
 import { runIn } from "../fake-io.ts";
-import { problemWith } from "../strict-schema.ts";
+import { findSchemaViolation } from "../strict-schema.ts";
 
 const folder = join(import.meta.dirname, "../../../fixtures");
 
-async function printed(line: string): Promise<unknown> {
+async function runAndParseJson(line: string): Promise<unknown> {
   const { out, err } = await runIn(folder, line.split(" "));
   if (out === "") throw new Error(err);
   return JSON.parse(out);
 }
 
-const all = builtinScenarios().map(({ name }) => name);
-const ofZooKeeper = builtinScenarios().flatMap(({ name, protocol }) => (protocol === "zookeeper" ? [name] : []));
-const others = all.filter((name) => !ofZooKeeper.includes(name));
+const scenarioNames = builtinScenarios().map(({ name }) => name);
+const zooKeeperScenarioNames = builtinScenarios().flatMap(({ name, protocol }) =>
+  protocol === "zookeeper" ? [name] : [],
+);
+const otherScenarioNames = scenarioNames.filter((name) => !zooKeeperScenarioNames.includes(name));
 
 /** For each schema name, the command lines whose output must match that schema. */
-const lines: Readonly<Record<keyof Documents, readonly string[]>> = {
+const commandLinesBySchema: Readonly<Record<keyof Documents, readonly string[]>> = {
   explanation: [
-    ...all.map((name) => `explain ${name} --json`),
-    ...others.map((name) => `explain ${name} --format document`),
+    ...scenarioNames.map((name) => `explain ${name} --json`),
+    ...otherScenarioNames.map((name) => `explain ${name} --format document`),
     ...["json", "document"].map((format) => `explain raft-no-quorum --brief --format ${format}`),
     ...["deposed-leader", "observer", "no-quorum", "hierarchical-groups"].flatMap((name) => [
       `explain ${name} --json --brief`,
@@ -49,7 +51,10 @@ const lines: Readonly<Record<keyof Documents, readonly string[]>> = {
     `trace logs/${name} --list --format document`,
   ]),
   replay: ["json", "document"].map((format) => `trace logs/partition --replay --format ${format}`),
-  quiz: [...ofZooKeeper.slice(0, 8).map((name) => `quiz ${name} --json`), "quiz late-joiner --answers a,b --json"],
+  quiz: [
+    ...zooKeeperScenarioNames.slice(0, 8).map((name) => `quiz ${name} --json`),
+    "quiz late-joiner --answers a,b --json",
+  ],
   lessons: ["learn --json"],
   lesson: ["learn 1 --json", "learn 4 --json"],
   rules: ["rules", "rules epoch", "rules quorum", "rules --myths", "rules --source"].flatMap((line) => [
@@ -65,7 +70,7 @@ describe.each(Object.entries(schemas))("schema %s", (name, schema) => {
     expect(schema).toMatchObject({ $id: id, $schema: "https://json-schema.org/draft/2020-12/schema" });
   });
 
-  test.each(lines[name as keyof Documents])("covers every field of %s", async (line) => {
-    expect(problemWith(await printed(line), schema)).toBeUndefined();
+  test.each(commandLinesBySchema[name as keyof Documents])("covers every field of %s", async (line) => {
+    expect(findSchemaViolation(await runAndParseJson(line), schema)).toBeUndefined();
   });
 });

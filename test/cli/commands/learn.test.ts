@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { languages } from "../../../src/locales/languages.ts";
 import { widthOf } from "../../../src/render/text-width.ts";
-import { argumentsOf, problems, run, stateFile } from "../fake-io.ts";
+import { argumentsOf, run, runAndGetErrors, stateFile } from "../fake-io.ts";
 import { expectToFit, screensOf } from "../terminal/screens.ts";
 
 interface Lesson {
@@ -15,13 +15,17 @@ interface Lesson {
 
 const numbers = Array.from({ length: 15 }, (_, at) => at + 1);
 
-async function lesson(number: number, lang = "en"): Promise<Lesson> {
+async function readLesson(number: number, lang = "en"): Promise<Lesson> {
   const { code, out, err } = await run(["learn", String(number), "--json", "--lang", lang]);
   expect({ code, err }).toEqual({ code: 0, err: "" });
   return JSON.parse(out) as Lesson;
 }
 
-async function typed(argv: string[], lines: readonly string[], world: { state?: string; createError?: Error } = {}) {
+async function runWithTypedInput(
+  argv: string[],
+  lines: readonly string[],
+  world: { state?: string; createError?: Error } = {},
+) {
   async function* keys() {
     for (const line of lines) yield `${line}\n`;
   }
@@ -35,7 +39,7 @@ async function typed(argv: string[], lines: readonly string[], world: { state?: 
 
 describe.each(languages)("lessons in %s", (lang) => {
   test.each(numbers)("lesson %i has five short lines, an election table and questions", async (number) => {
-    const { lines, questions, more } = await lesson(number, lang);
+    const { lines, questions, more } = await readLesson(number, lang);
     expect(lines).toHaveLength(5);
     for (const line of lines) expect(widthOf(line), line).toBeLessThanOrEqual(80);
     expect(questions.length).toBeGreaterThanOrEqual(2);
@@ -62,13 +66,13 @@ test.each(languages)("in %s, every screen of every lesson fits 80x24, also after
 
 test.each(numbers)("the text of lesson %i is on one screen with its election table", async (number) => {
   const [first] = await screensOf(["learn", String(number)], () => "q");
-  expect(first).toContain((await lesson(number)).lines[0]);
+  expect(first).toContain((await readLesson(number)).lines[0]);
   expect(first).toMatch(/^ +S1 /m);
 });
 
 test("the right answers are spread over the choices, and are the same in every language", async () => {
   const answersIn = async (lang: string) => {
-    const lessons = await Promise.all(numbers.map((number) => lesson(number, lang)));
+    const lessons = await Promise.all(numbers.map((number) => readLesson(number, lang)));
     return lessons.flatMap(({ questions }) => questions.map(({ answer }) => answer)).join("");
   };
   const answers = await answersIn("en");
@@ -81,14 +85,14 @@ test("the right answers are spread over the choices, and are the same in every l
 test.each(
   numbers,
 )("after the choices of lesson %i are reordered, the answer is the one without a mistake", async (number) => {
-  for (const { answer, choices } of (await lesson(number)).questions) {
+  for (const { answer, choices } of (await readLesson(number)).questions) {
     expect(choices.filter(({ mistake }) => mistake === undefined).map(({ key }) => key)).toEqual([answer]);
     expect(choices.map(({ key }) => key).join("")).toBe("abcd".slice(0, choices.length));
   }
 });
 
 test("lesson 1 says that commits are exclusive, because an old leader can still answer reads", async () => {
-  expect((await lesson(1)).lines.join(" ")).toContain("only one can commit writes");
+  expect((await readLesson(1)).lines.join(" ")).toContain("only one can commit writes");
 });
 
 test("--ascii prints only ASCII", async () => {
@@ -107,14 +111,14 @@ test("a lesson as Markdown has its election table as a Markdown table, and the a
 });
 
 test("a returning user continues at the saved lesson", async () => {
-  const { questions } = await lesson(1);
+  const { questions } = await readLesson(1);
   const keys = questions.map(({ answer }) => answer);
-  const first = await typed([], ["", ...keys, "", "q"]);
+  const first = await runWithTypedInput([], ["", ...keys, "", "q"]);
   expect(first.out).toContain("Lesson 1 of 15");
   expect(first.out).toContain("Lesson 2 of 15");
   const state = String(first.files[stateFile]);
   expect(JSON.parse(state)).toEqual({ version: 1, at: 2, done: { 1: { right: 2, of: 2 } } });
-  const second = await typed([], ["q"], { state });
+  const second = await runWithTypedInput([], ["q"], { state });
   expect(second.out).toContain("why more than half (done, 2 of 2 right)");
   expect(second.out).toContain("what is in a vote (you are here)");
   expect(second.out).toContain("(Enter: lesson 2,");
@@ -122,7 +126,7 @@ test("a returning user continues at the saved lesson", async () => {
 
 test("a user who finished the 13 lessons of version 0.2 continues with lesson 14", async () => {
   const state = JSON.stringify({ version: 1, at: 13, done: { 13: { right: 1, of: 2 } } });
-  const { out } = await typed([], ["q"], { state });
+  const { out } = await runWithTypedInput([], ["q"], { state });
   expect(out).toContain("votes in real logs (done, 1 of 2 right)");
   expect(out).toContain("your own servers (you are here)");
 });
@@ -134,16 +138,16 @@ test("the last lesson shows two servers that are LEADING at once, and check find
 });
 
 test("every command that a lesson names exists", async () => {
-  const text = (await Promise.all(numbers.map((number) => lesson(number)))).flatMap(({ lines }) => lines).join(" ");
+  const text = (await Promise.all(numbers.map((number) => readLesson(number)))).flatMap(({ lines }) => lines).join(" ");
   const commands = new Set([...text.matchAll(/zk-elect (\w+)/g)].map(([, name = ""]) => name));
   expect([...commands]).toEqual(expect.arrayContaining(["status", "lab", "diagnose", "check"]));
   for (const name of commands) expect(await run(["help", name]), name).toMatchObject({ code: 0 });
 });
 
 test("--no-save saves nothing, and a failure to save is reported", async () => {
-  const kept = await typed(["3", "--no-save"], ["q"]);
+  const kept = await runWithTypedInput(["3", "--no-save"], ["q"]);
   expect(kept.files).toEqual({});
-  const refused = await typed(["3"], ["q"], { createError: new Error("no disk") });
+  const refused = await runWithTypedInput(["3"], ["q"], { createError: new Error("no disk") });
   expect(refused).toMatchObject({ code: 0, err: "zk-elect: could not save your progress\n" });
 });
 
@@ -155,7 +159,7 @@ test.each([
   '{"at":-1,"done":{}}',
   '{"at":99,"done":{"1":7}}',
 ])("the corrupt progress file %j is ignored", async (state) => {
-  const { code, out } = await typed([], ["q"], { state });
+  const { code, out } = await runWithTypedInput([], ["q"], { state });
   expect(code).toBe(0);
   expect(out).toMatch(/\(Enter: lesson \d+,/);
 });
@@ -168,5 +172,7 @@ test("in a pipe, learn asks no questions and saves no progress", async () => {
 });
 
 test.each(["0", "16", "x", "1.5"])("the lesson number %s is rejected", async (number) => {
-  expect(await problems(["learn", number])).toEqual([`learn: expected an integer from 1 to 15, found "${number}"`]);
+  expect(await runAndGetErrors(["learn", number])).toEqual([
+    `learn: expected an integer from 1 to 15, found "${number}"`,
+  ]);
 });

@@ -1,9 +1,9 @@
 import { describe, expect, test } from "vitest";
 import { languages } from "../../../src/locales/languages.ts";
 import { widthOf } from "../../../src/render/text-width.ts";
-import { problems, run, runIn } from "../fake-io.ts";
+import { run, runAndGetErrors, runIn } from "../fake-io.ts";
 
-interface Sheet {
+interface Worksheet {
   questions: {
     question: string;
     choices: { key: string; text: string; mistake?: string; command?: string }[];
@@ -14,15 +14,15 @@ interface Sheet {
   open?: { server: number; example: string };
 }
 
-async function sheet(...argv: string[]): Promise<Sheet> {
+async function readWorksheet(...argv: string[]): Promise<Worksheet> {
   const { code, out, err } = await run(["quiz", ...argv, "--json"]);
   expect(err).toBe("");
   expect([0, 1]).toContain(code);
-  return JSON.parse(out) as Sheet;
+  return JSON.parse(out) as Worksheet;
 }
 
 /** Runs the quiz on a fake terminal, with `lines` as the user's input. */
-async function typed(argv: string[], lines: readonly string[]) {
+async function runWithTypedInput(argv: string[], lines: readonly string[]) {
   async function* keys() {
     for (const line of lines) yield `${line}\n`;
   }
@@ -30,7 +30,7 @@ async function typed(argv: string[], lines: readonly string[]) {
 }
 
 test("the first question fits one screen and does not reveal its answer", async () => {
-  const { code, out } = await typed([], []);
+  const { code, out } = await runWithTypedInput([], []);
   expect(code).toBe(0);
   const lines = out.split("\n");
   expect(lines.length).toBeLessThan(24);
@@ -40,10 +40,10 @@ test("the first question fits one screen and does not reveal its answer", async 
 });
 
 test("a right answer scores, and a wrong answer gets an explanation and a command to run", async () => {
-  const { questions } = await sheet();
+  const { questions } = await readWorksheet();
   const [first, second] = questions;
   const wrong = second?.choices.find(({ mistake }) => mistake);
-  const { out } = await typed([], [`${first?.answer.toUpperCase()})`, "nonsense", wrong?.key ?? "", "q"]);
+  const { out } = await runWithTypedInput([], [`${first?.answer.toUpperCase()})`, "nonsense", wrong?.key ?? "", "q"]);
   expect(out).toContain("Right: ");
   expect(out).toContain("Question 2 of 6, 1 right so far");
   expect(out).toMatch(/Type a, b.* or .\. Wrong\. The answer: /);
@@ -54,9 +54,9 @@ test("a right answer scores, and a wrong answer gets an explanation and a comman
 });
 
 test("the final question simulates any change that the user types", async () => {
-  const { questions, open } = await sheet();
+  const { questions, open } = await readWorksheet();
   const keys = questions.map(({ answer }) => answer);
-  const { out, err } = await typed([], [...keys, "4.zxid=5", "what?", "1.down 4.zxid=9", "4.epoch=3"]);
+  const { out, err } = await runWithTypedInput([], [...keys, "4.zxid=5", "what?", "1.down 4.zxid=9", "4.epoch=3"]);
   expect(out).toContain("6 of 6 right.");
   expect(out).toContain("Wrong: with 4.zxid=5, S2 leads.");
   expect(err).toContain('found "what?"');
@@ -67,45 +67,47 @@ test("the final question simulates any change that the user types", async () => 
 
 describe("--answers", () => {
   test("exits with 0 if all answers are right, otherwise 1", async () => {
-    const keys = (await sheet("late-joiner")).questions.map(({ answer }) => answer);
+    const keys = (await readWorksheet("late-joiner")).questions.map(({ answer }) => answer);
     expect(await run(["quiz", "late-joiner", "--answers", keys.join()])).toMatchObject({ code: 0, err: "" });
     const wrong = ["a", "b"].find((key) => key !== keys[0]) ?? "";
     for (const answers of [[wrong, ...keys.slice(1)], keys.slice(1), ["-", ...keys.slice(1)], []]) {
       expect((await run(["quiz", "late-joiner", "--answers", answers.join()])).code).toBe(1);
     }
-    const marked = await sheet("late-joiner", "--answers", [wrong, ...keys.slice(1)].join());
+    const marked = await readWorksheet("late-joiner", "--answers", [wrong, ...keys.slice(1)].join());
     expect(marked.questions.map(({ right }) => right)).toEqual(keys.map((_, at) => at > 0));
   });
 
   test("rejects answers that are not among the choices", async () => {
-    expect(await problems(["quiz", "--questions", "1", "--answers", "z"])).toEqual([
+    expect(await runAndGetErrors(["quiz", "--questions", "1", "--answers", "z"])).toEqual([
       '--answers: 1: expected a, b, c or d, found "z"',
     ]);
-    expect(await problems(["quiz", "--questions", "1", "--answers", "a,b"])).toHaveLength(1);
+    expect(await runAndGetErrors(["quiz", "--questions", "1", "--answers", "a,b"])).toHaveLength(1);
   });
 });
 
 describe("random questions", () => {
   test("are the same for the same seed, and differ between seeds", async () => {
     const argv = ["--random", "--questions", "8", "--seed"];
-    const first = await sheet(...argv, "7");
+    const first = await readWorksheet(...argv, "7");
     expect(first.questions).toHaveLength(8);
-    expect(await sheet(...argv, "7")).toEqual(first);
-    expect(await sheet(...argv, "8")).not.toEqual(first);
+    expect(await readWorksheet(...argv, "7")).toEqual(first);
+    expect(await readWorksheet(...argv, "8")).not.toEqual(first);
   });
 
   test("continue while the user answers, and are limited in a pipe", async () => {
-    const { out } = await typed(
+    const { out } = await runWithTypedInput(
       ["--random", "--seed", "3"],
       Array.from({ length: 40 }, () => "a"),
     );
     expect(out).toContain("Question 41");
-    expect((await sheet("--random")).questions).toHaveLength(10);
+    expect((await readWorksheet("--random")).questions).toHaveLength(10);
   });
 
   test("cannot be combined with a scenario", async () => {
-    expect(await problems(["quiz", "late-joiner", "--random"])).toEqual(["late-joiner: cannot be used with --random"]);
-    expect(await problems(["quiz", "--random", "--seed", "x"])).toHaveLength(1);
+    expect(await runAndGetErrors(["quiz", "late-joiner", "--random"])).toEqual([
+      "late-joiner: cannot be used with --random",
+    ]);
+    expect(await runAndGetErrors(["quiz", "--random", "--seed", "x"])).toHaveLength(1);
   });
 });
 
@@ -130,15 +132,15 @@ test("the output file's extension selects the format", async () => {
 });
 
 test("other protocols have no questions", async () => {
-  expect(await problems(["quiz", "raft-leader-fails"])).toHaveLength(1);
+  expect(await runAndGetErrors(["quiz", "raft-leader-fails"])).toHaveLength(1);
 });
 
 test("a trace gets the same questions as its scenario, and logs get questions too", async () => {
   const { out: trace } = await run(["simulate", "late-joiner", "--json"]);
   const { out } = await run(["quiz", "--json"], { stdin: trace });
-  const asked = (questions: Sheet["questions"]) =>
+  const asked = (questions: Worksheet["questions"]) =>
     questions.map(({ question, answer, events }) => [question, answer, events]);
-  expect(asked(JSON.parse(out).questions)).toEqual(asked((await sheet("late-joiner")).questions));
+  expect(asked(JSON.parse(out).questions)).toEqual(asked((await readWorksheet("late-joiner")).questions));
   const logs = await runIn(".", ["quiz", "fixtures/logs/leader-crash"]);
   expect(logs.out).toMatch(/^Question 1\n.*\n 09:53:45 .*\nAnswers\n/s);
 });

@@ -3,23 +3,23 @@ import { languages } from "../../../src/locales/languages.ts";
 import { widthOf } from "../../../src/render/text-width.ts";
 import { terms } from "../../../src/zookeeper/teaching/content/glossary-terms.ts";
 import { allMyths } from "../../../src/zookeeper/teaching/content/misconceptions.ts";
-import { argumentsOf, problems, run } from "../fake-io.ts";
+import { argumentsOf, run, runAndGetErrors } from "../fake-io.ts";
 
-interface Found {
+interface LookupResult {
   terms: { id: string; text: string; not?: string; command: string }[];
   myths: { id: string; command: string }[];
   questions: { id: string }[];
   related?: { heading: string; command: string }[];
 }
 
-async function lookedUp(term: string, lang = "en"): Promise<Found> {
+async function lookUpTerm(term: string, lang = "en"): Promise<LookupResult> {
   const { code, out, err } = await run(["rules", term, "--json", "--lang", lang]);
   expect({ code, err }, term).toEqual({ code: 0, err: "" });
-  return JSON.parse(out) as Found;
+  return JSON.parse(out) as LookupResult;
 }
 
 /** Other names for each glossary term, in English, Java identifiers and Chinese. */
-const called: Record<string, readonly string[]> = {
+const synonymsByTerm: Record<string, readonly string[]> = {
   election: ["leader election", "选举", "選舉", "选主", "竞选"],
   recovery: ["崩溃恢复", "崩潰恢復", "crash recovery"],
   broadcast: ["消息广播", "提案"],
@@ -47,9 +47,9 @@ const called: Record<string, readonly string[]> = {
   PartitionLeaderSelector: ["NoOpLeaderSelector", "ControlledShutdownLeaderSelector"],
 };
 
-test.each(Object.entries(called))("%s is found by every name", async (id, names) => {
+test.each(Object.entries(synonymsByTerm))("%s is found by every name", async (id, names) => {
   for (const name of [id, ...names]) {
-    const { terms: found } = await lookedUp(name);
+    const { terms: found } = await lookUpTerm(name);
     expect(
       found.map((entry) => entry.id),
       name,
@@ -76,11 +76,11 @@ const phrases: Record<string, string> = {
 };
 
 test.each(Object.entries(phrases))("the phrase %s finds its term", async (phrase, id) => {
-  expect((await lookedUp(phrase)).terms[0]?.id).toBe(id);
+  expect((await lookUpTerm(phrase)).terms[0]?.id).toBe(id);
 });
 
 /** Free-form questions, grouped by the id of the question on the rules page that answers them. */
-const asked: Record<string, readonly string[]> = {
+const questionsByEntry: Record<string, readonly string[]> = {
   service: [
     ...["宕机两台还能不能用", "最多宕机几台", "五台掛了三台會怎樣", "4 台里坏了 1 台还能写吗"],
     ...["how many servers can fail", "what happens when the leader fails?", "does it work with 2 of 5 servers down"],
@@ -138,7 +138,7 @@ const asked: Record<string, readonly string[]> = {
   kept: ["What happens to uncommitted proposals after the leader crashes?", "未提交的提案怎么处理"],
 };
 
-test.each(Object.entries(asked))("the entry %s is found by reworded questions", async (id, phrases) => {
+test.each(Object.entries(questionsByEntry))("the entry %s is found by reworded questions", async (id, phrases) => {
   for (const phrase of phrases) {
     const { code, out } = await run(["rules", phrase, "--json"]);
     expect(code, phrase).toBe(0);
@@ -152,7 +152,7 @@ test.each(Object.entries(asked))("the entry %s is found by reworded questions", 
 });
 
 /** Questions from interviews and courses. Each row starts with the ids of the terms that answer them. */
-const explained: readonly (readonly [ids: string, ...phrases: readonly string[]])[] = [
+const questionsAboutTerms: readonly (readonly [ids: string, ...phrases: readonly string[]])[] = [
   ["election", "选举规则", "选举流程", "zookeeper 选举机制", "投票机制", "5台服务器如何选出leader"],
   ["election", "How does ZooKeeper elect a leader?", "leader 挂了以后如何重新选举"],
   ["observer", "Observer 参与选举吗？", "Can an observer become leader?"],
@@ -171,15 +171,15 @@ const explained: readonly (readonly [ids: string, ...phrases: readonly string[]]
   ["pk", "When does a server change its vote?", "How are ties broken?"],
 ];
 
-test.each(explained)("%s is recognized as the subject of a question", async (ids, ...phrases) => {
+test.each(questionsAboutTerms)("%s is recognized as the subject of a question", async (ids, ...phrases) => {
   for (const phrase of phrases) {
-    const { terms: found } = await lookedUp(phrase);
+    const { terms: found } = await lookUpTerm(phrase);
     expect(found.map(({ id }) => id).join(" "), phrase).toBe(ids);
   }
 });
 
 /** Questions, grouped by the id of the common misunderstanding that answers them. */
-const refuted: Record<string, readonly string[]> = {
+const questionsByMisunderstanding: Record<string, readonly string[]> = {
   "second-to-start": [
     "second server",
     "第二台启动的服务器",
@@ -199,7 +199,9 @@ const refuted: Record<string, readonly string[]> = {
   "largest-sid": ["myid 大的优先吗", "Does the highest myid always win?"],
 };
 
-test.each(Object.entries(refuted))("the answer %s is found by reworded questions", async (id, phrases) => {
+test.each(
+  Object.entries(questionsByMisunderstanding),
+)("the answer %s is found by reworded questions", async (id, phrases) => {
   for (const phrase of phrases) {
     const { code, out } = await run(["rules", phrase, "--json"]);
     expect(code, phrase).toBe(0);
@@ -212,7 +214,7 @@ test.each(Object.entries(refuted))("the answer %s is found by reworded questions
 });
 
 /** Questions about systems other than ZooKeeper. Each row starts with the ids of the terms that answer them. */
-const ofOthers: readonly (readonly [ids: string, ...phrases: readonly string[]])[] = [
+const questionsAboutOtherSystems: readonly (readonly [ids: string, ...phrases: readonly string[]])[] = [
   ["controller ISR", "Kafka", "Kafka leader election", "How does Kafka elect a leader?", "kafka 选主"],
   ["ISR", "Kafka partition leader election", "kafka 分区 leader 选举", "What is the ISR in Kafka?"],
   ["controller", "kafka controller election", "Kafka split brain", "Kafka 控制器怎么选出来"],
@@ -224,9 +226,9 @@ const ofOthers: readonly (readonly [ids: string, ...phrases: readonly string[]])
   ["Zab candidate", "Zab vs Raft", "zookeeper 和 etcd 的区别"],
 ];
 
-test.each(ofOthers)("%s is found by a question about another system", async (ids, ...phrases) => {
+test.each(questionsAboutOtherSystems)("%s is found by a question about another system", async (ids, ...phrases) => {
   for (const phrase of phrases) {
-    const { terms: found } = await lookedUp(phrase);
+    const { terms: found } = await lookUpTerm(phrase);
     expect(found.map(({ id }) => id).join(" "), phrase).toBe(ids);
   }
 });
@@ -243,7 +245,7 @@ test("gives no answer about unknown systems, or unknown aspects of known systems
 
 test("a common misunderstanding can answer a question", async () => {
   for (const phrase of ["reads", "read only", "Can clients read during an election?"]) {
-    expect((await lookedUp(phrase)).myths.map(({ id }) => id)).toEqual(["read-only"]);
+    expect((await lookUpTerm(phrase)).myths.map(({ id }) => id)).toEqual(["read-only"]);
   }
   expect((await run(["rules", "lowest sequence number"])).out).toContain(
     "The server with the lowest znode number leads.",
@@ -251,21 +253,23 @@ test("a common misunderstanding can answer a question", async () => {
 });
 
 /** Questions without an exact answer. Each row starts with the ids of the terms that are shown as the nearest match. */
-const near: readonly (readonly [ids: string, ...phrases: readonly string[]])[] = [
+const questionsWithoutExactAnswer: readonly (readonly [ids: string, ...phrases: readonly string[]])[] = [
   ["leader", "how do I restart the leader", "怎么重启 leader"],
   ["session", "How long does a session last?"],
   ["election", "Does leader election use TCP or UDP?"],
   ["controller ISR", "How long does Kafka elect?"],
 ];
 
-test.each(near)("%s is shown as the closest match, not as an answer", async (ids, ...phrases) => {
+test.each(
+  questionsWithoutExactAnswer,
+)("%s is shown as the closest match, not as an answer", async (ids, ...phrases) => {
   for (const phrase of phrases) {
     const { out } = await run(["rules", phrase]);
     expect(out.split("\n")[0], phrase).toBe("There is no exact answer to this question. The nearest match is:");
-    const { terms: found, nearest } = (await lookedUp(phrase)) as Found & { nearest?: true };
+    const { terms: found, nearest } = (await lookUpTerm(phrase)) as LookupResult & { nearest?: true };
     expect([found.map(({ id }) => id).join(" "), nearest], phrase).toEqual([ids, true]);
   }
-  expect((await lookedUp("What is a session?")) as object).not.toHaveProperty("nearest");
+  expect((await lookUpTerm("What is a session?")) as object).not.toHaveProperty("nearest");
 });
 
 test("the answer to a question starts with the heading of its entry, and ends with two other matches", async () => {
@@ -276,8 +280,10 @@ test("the answer to a question starts with the heading of its entry, and ends wi
 
 test.each(languages)("in %s, each other match names a command that shows its heading", async (lang) => {
   const matches = new Map<string, string>();
-  for (const phrase of [asked, refuted].flatMap((table) => Object.values(table).flat())) {
-    for (const { command, heading } of (await lookedUp(phrase, lang)).related ?? []) matches.set(command, heading);
+  for (const phrase of [questionsByEntry, questionsByMisunderstanding].flatMap((table) =>
+    Object.values(table).flat(),
+  )) {
+    for (const { command, heading } of (await lookUpTerm(phrase, lang)).related ?? []) matches.set(command, heading);
   }
   expect(matches.size).toBeGreaterThan(20);
   for (const [command, heading] of matches) {
@@ -287,7 +293,7 @@ test.each(languages)("in %s, each other match names a command that shows its hea
 });
 
 test("a question about reads without a leader is not answered with the normal case", async () => {
-  const { myths } = await lookedUp("Can a follower serve reads when there is no leader?");
+  const { myths } = await lookUpTerm("Can a follower serve reads when there is no leader?");
   expect(myths.map(({ id }) => id)).toEqual(["read-only"]);
 });
 
@@ -296,18 +302,18 @@ test.each([
   "Can I lose data in a 3 node cluster?",
   "5台服务器的集群启动时为什么3号是leader",
 ])("a server count does not select the entries about the quorum: %s", async (phrase) => {
-  const found = await lookedUp(phrase);
+  const found = await lookUpTerm(phrase);
   expect(found).not.toHaveProperty("counted");
   expect(found.questions.filter(({ id }) => id === "odd" || id === "service")).toEqual([]);
 });
 
 test("a computed answer to a question with unknown words is only the nearest match", async () => {
-  const found = await lookedUp("What happens to writes in flight when the leader of 5 servers crashes?");
+  const found = await lookUpTerm("What happens to writes in flight when the leader of 5 servers crashes?");
   expect(found).toHaveProperty("nearest", true);
 });
 
 test.each(["ISR", "KRaft"])("%s says that Kafka picks a leader in the order of the assigned replicas", async (term) => {
-  const [entry] = (await lookedUp(term)).terms;
+  const [entry] = (await lookUpTerm(term)).terms;
   expect(`${entry?.text} ${entry?.not}`).toMatch(/first (of the partition's )?assigned replicas? that is live/);
 });
 
@@ -318,7 +324,7 @@ test("a question without any known term is rejected", async () => {
 });
 
 /** Questions that contain server counts. Each row starts with the answer that must be calculated from them. */
-const counted: readonly (readonly [answer: string, ...phrases: readonly string[]])[] = [
+const questionsWithCounts: readonly (readonly [answer: string, ...phrases: readonly string[]])[] = [
   [
     "With 7 servers, 4 must be up and 3 may fail",
     ...["how many of 7 servers may fail?", "7 台最多挂几台", "What is the quorum of a seven-node ensemble?"],
@@ -341,7 +347,9 @@ const counted: readonly (readonly [answer: string, ...phrases: readonly string[]
   ],
 ];
 
-test.each(counted)("%s: the answer is computed from the numbers in the question", async (answer, ...phrases) => {
+test.each(
+  questionsWithCounts,
+)("%s: the answer is computed from the numbers in the question", async (answer, ...phrases) => {
   for (const phrase of phrases)
     expect((await run(["rules", phrase])).out.split(/ {2}zk-elect|\n/)[0], phrase).toBe(answer);
 });
@@ -352,7 +360,7 @@ test("no quorum is computed from numbers that are not counts of equally weighted
     "为什么要等200ms",
     "3 servers and 2 observers: how many may fail?",
   ]) {
-    expect((await lookedUp(phrase)) as object, phrase).not.toHaveProperty("counted");
+    expect((await lookUpTerm(phrase)) as object, phrase).not.toHaveProperty("counted");
   }
 });
 
@@ -366,7 +374,7 @@ test("search keywords of a term are not listed as its synonyms", async () => {
 });
 
 /** Names from ZooKeeper's source that articles mention. They are not in the glossary, but in `rules --source`. */
-const walked = [
+const sourceTourNames = [
   ...["QuorumPeerMain", "initializeAndRun", "isDistributed", "runFromConfig", "loadDataBase", "cnxnFactory"],
   ...["startLeaderElection", "createElectionAlgorithm", "makeLEStrategy", "setCurrentVote", "lookForLeader"],
   ...["ReadOnlyZooKeeperServer", "LeaderZooKeeperServer", "makeLeader", "followLeader", "observeLeader", "setLeader"],
@@ -375,7 +383,7 @@ const walked = [
   ...["getVoteTracker", "haveDelivered", "totalOrderPredicate()", "updateProposal", "checkLeader", "validVoter"],
 ];
 
-test.each(walked)("%s is found in the source tour", async (name) => {
+test.each(sourceTourNames)("%s is found in the source tour", async (name) => {
   const { code, out } = await run(["rules", name]);
   expect(code).toBe(0);
   const whole = (await run(["rules", "--source"])).out;
@@ -386,7 +394,7 @@ test.each(walked)("%s is found in the source tour", async (name) => {
 describe.each(languages)("in %s", (lang) => {
   test("every term has a definition that fits 80 columns", async () => {
     for (const id of Object.keys(terms)) {
-      const { terms: found } = await lookedUp(id, lang);
+      const { terms: found } = await lookUpTerm(id, lang);
       expect(found[0]?.text.length, id).toBeGreaterThan(3);
       const { out } = await run(["rules", id, "--lang", lang]);
       for (const line of out.split("\n")) expect(widthOf(line), line).toBeLessThanOrEqual(80);
@@ -411,13 +419,13 @@ test("every suggested command runs", async () => {
 
 test("a term given as a scenario name gets a pointer to rules", async () => {
   for (const command of ["explain", "simulate"]) {
-    expect(await problems([command, "recvset"])).toEqual([
+    expect(await runAndGetErrors([command, "recvset"])).toEqual([
       'no scenario or file "recvset"; to look up this term, run: zk-elect rules recvset',
     ]);
   }
 });
 
 test("a term, --myths and --source cannot be combined", async () => {
-  expect(await problems(["rules", "epoch", "--myths"])).toEqual(["--myths: cannot be used with epoch"]);
-  expect(await problems(["rules", "--source", "--myths"])).toEqual(["--source: cannot be used with --myths"]);
+  expect(await runAndGetErrors(["rules", "epoch", "--myths"])).toEqual(["--myths: cannot be used with epoch"]);
+  expect(await runAndGetErrors(["rules", "--source", "--myths"])).toEqual(["--source: cannot be used with --myths"]);
 });

@@ -2,7 +2,7 @@ import { execFileSync } from "node:child_process";
 import { expect, test } from "vitest";
 import { run } from "../fake-io.ts";
 
-async function after(...words: string[]): Promise<string[]> {
+async function completeWords(...words: string[]): Promise<string[]> {
   const { code, out } = await run(["completion", "words", "--", ...words]);
   expect(code).toBe(0);
   return out.split("\n").slice(0, -1);
@@ -52,7 +52,7 @@ test.each([
   [["diagnose", "log"], []],
   [["simulate", "-o", ""], []],
 ])("the completions for %j are %j", async (words, expected) => {
-  expect(await after(...words)).toEqual(expected);
+  expect(await completeWords(...words)).toEqual(expected);
 });
 
 test.each(["bash", "zsh", "fish"])("the script for %s calls the program for its completions", async (shell) => {
@@ -71,6 +71,6 @@ test.each([
     COMP_LINE="zk-elect ${line}"; COMP_POINT=\${#COMP_LINE}
     _zk_elect zk-elect "${current}"
     echo "\${COMPREPLY[@]}"`;
-  const env = { ...process.env, WORDS: `<${words.join("><")}>`, ANSWER: (await after(...words)).join("\n") };
+  const env = { ...process.env, WORDS: `<${words.join("><")}>`, ANSWER: (await completeWords(...words)).join("\n") };
   expect(execFileSync("bash", ["-c", script], { env, encoding: "utf8" })).toBe(`${expected.join(" ")}\n`);
 });

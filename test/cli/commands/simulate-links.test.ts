@@ -14,7 +14,7 @@ async function eventsOf(description: object, ...options: string[]): Promise<Even
     .map((line) => JSON.parse(line));
 }
 
-const told = (events: readonly Event[]) => events.slice(1).filter(({ type }) => type !== "step");
+const dropHeaderAndSteps = (events: readonly Event[]) => events.slice(1).filter(({ type }) => type !== "step");
 
 test.each([
   "zookeeper",
@@ -23,8 +23,8 @@ test.each([
   const cluster = (step: object) => ({ servers: 5, leader: 5, steps: [step, { heal: true }] });
   const cut = await eventsOf(cluster({ cut: [{ from: 5 }, { to: 5 }] }), "--protocol", protocol);
   const parted = await eventsOf(cluster({ partition: [[1, 2, 3, 4], [5]] }), "--protocol", protocol);
-  expect(told(cut)).toEqual(told(parted));
-  expect(told(cut).some(({ type, to }) => type === "state" && to === "LEADING")).toBe(true);
+  expect(dropHeaderAndSteps(cut)).toEqual(dropHeaderAndSteps(parted));
+  expect(dropHeaderAndSteps(cut).some(({ type, to }) => type === "state" && to === "LEADING")).toBe(true);
 });
 
 test("a vote that is delayed by slow links loses, and the explanation says so", async () => {

@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { zookeeperScenarios } from "../../scenario/zookeeper-scenarios.ts";
-import { problems, run } from "../fake-io.ts";
+import { run, runAndGetErrors } from "../fake-io.ts";
 
 const names = zookeeperScenarios.map(({ name }) => name);
 
@@ -88,7 +88,7 @@ describe("a scenario from flags", () => {
 
   test("still reports errors in the file at their locations", async () => {
     const files = { "cluster.yaml": "servers: 3\nleader: 9\n" };
-    expect(await problems(["simulate", "cluster.yaml", "--zxid", "9,8"], { files })).toEqual([
+    expect(await runAndGetErrors(["simulate", "cluster.yaml", "--zxid", "9,8"], { files })).toEqual([
       "--zxid: 2 values for 3 servers (1 to 3); expected one value for all, or one per server",
       "cluster.yaml:2:9: leader: no server 9; servers are 1 to 3",
     ]);

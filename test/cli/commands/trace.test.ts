@@ -12,7 +12,7 @@ const trace = (...argv: string[]) => runIn(folder, ["trace", ...argv]);
 afterAll(() => rmSync(output, { recursive: true }));
 
 /** Returns the note that says which zoo.cfg supplied the members. It is printed if the user names no configuration. */
-const members = (name: string) => `zk-elect: note: members read from ${name}/zoo-1.cfg\n`;
+const membersNote = (name: string) => `zk-elect: note: members read from ${name}/zoo-1.cfg\n`;
 
 describe("a configuration among the logs", () => {
   const names = ["zookeeper-1.log", "zoo-1.cfg", "zookeeper-2.log"];
@@ -58,7 +58,7 @@ describe("trace --list", () => {
 3  2026-11-22 09:53:41,090  S5 (started)                     S5 joins leader S3                 0.042 s
 4  2026-11-22 09:53:45,078  S1, S2, S4 and S5 (leader lost)  S5 elected, counted S1, S2 and S5  0.317 s
 `,
-      err: members("leader-crash"),
+      err: membersNote("leader-crash"),
     });
   });
 
@@ -101,7 +101,7 @@ describe("a trace", () => {
     const { out, err } = await trace("rejoin-established", "--format", "table", "--messages");
     expect(headings(out)).toEqual(["2026-11-22 09:53:45,068", "2026-11-22 09:53:51,331  at 6263 ms"]);
     expect(err).toBe(
-      `${members("rejoin-established")}zk-elect: note: showing 2 of 5 elections; use --list to list them, or --all to show them all\n`,
+      `${membersNote("rejoin-established")}zk-elect: note: showing 2 of 5 elections; use --list to list them, or --all to show them all\n`,
     );
     expect(
       headings((await trace("rejoin-established", "--election", "2", "-f", "table", "--messages")).out),
@@ -147,7 +147,7 @@ describe("a trace", () => {
     const errors: string[] = [];
     child.stderr.setEncoding("utf8").on("data", (text: string) => errors.push(text));
     expect(await new Promise((resolve) => child.on("close", resolve))).toBe(0);
-    expect(errors.join("")).toBe(members("rejoin-established"));
+    expect(errors.join("")).toBe(membersNote("rejoin-established"));
   });
 });
 
@@ -316,9 +316,9 @@ describe("a log that is still being written", () => {
 
   test("has its elections listed one by one", async () => {
     // Compare only the numbers, times and winners, because a LOOKING server may only be seen after the pause.
-    const told = (out: string) =>
+    const reportOf = (out: string) =>
       out.match(/^\d+|\d{4}-\d\d-\d\d \S+|S\d elected/gm)?.map((part) => part.replace(/ +/g, " "));
-    expect(told(await of(["--list"], before, "", after))).toEqual(told(await of(["--list"], text)));
+    expect(reportOf(await of(["--list"], before, "", after))).toEqual(reportOf(await of(["--list"], text)));
     expect(await of(["--list", "--json"], before, "", after)).toBe(await of(["--list", "--json"], text));
   });
 });
@@ -467,7 +467,7 @@ test("a long run of identical elections is summarized", async () => {
 
 describe("logs that end in the middle of an election", () => {
   const log = readFileSync(join(folder, "leader-crash/zookeeper-1.log"), "utf8").split("\n");
-  const told = async (lines: readonly string[], lang: string) => {
+  const reportOf = async (lines: readonly string[], lang: string) => {
     const files = { "s.log": lines.join("\n") };
     const table = await run(["trace", "s.log", "-f", "table", "--lang", lang], { files });
     const { out } = await run(["trace", "s.log"], { files });
@@ -481,9 +481,9 @@ describe("logs that end in the middle of an election", () => {
       [0, 346],
       [453, 480],
     ] as const) {
-      expect(await told(log.slice(from, to), "en")).toEqual([expect.stringMatching(/^The logs end before /), end]);
+      expect(await reportOf(log.slice(from, to), "en")).toEqual([expect.stringMatching(/^The logs end before /), end]);
     }
-    expect(await told(log.slice(0, 500), "zh-CN")).toEqual([
+    expect(await reportOf(log.slice(0, 500), "zh-CN")).toEqual([
       expect.stringContaining("日志结束时选举还在进行"),
       "日志结束时选举还在进行。",
     ]);

@@ -1,6 +1,6 @@
 import { stripVTControlCharacters } from "node:util";
 import { describe, expect, test } from "vitest";
-import { problems, run, systemError } from "../fake-io.ts";
+import { run, runAndGetErrors, systemError } from "../fake-io.ts";
 
 const escapeSequence = "\u001b[";
 const restart = ["simulate", "five-server-restart"];
@@ -160,9 +160,11 @@ describe("-o", () => {
 
   test("reports a file that cannot be created or written", async () => {
     const createError = systemError("EACCES", "open");
-    expect(await problems([...restart, "-o", "file"], { createError })).toEqual(["file: permission denied"]);
+    expect(await runAndGetErrors([...restart, "-o", "file"], { createError })).toEqual(["file: permission denied"]);
     const writeError = systemError("ENOSPC", "write");
-    expect(await problems([...restart, "-o", "file"], { writeError })).toEqual(["file: no space left on device"]);
+    expect(await runAndGetErrors([...restart, "-o", "file"], { writeError })).toEqual([
+      "file: no space left on device",
+    ]);
   });
 
   test("still writes the file if an expectation fails", async () => {
@@ -173,5 +175,5 @@ describe("-o", () => {
 
 test.each([[["--help"]], [["--version"]]])("%s reports a full disk", async (argv) => {
   const stdoutError = systemError("ENOSPC", "write");
-  expect(await problems(argv, { stdoutError })).toEqual(["cannot write: no space left on device"]);
+  expect(await runAndGetErrors(argv, { stdoutError })).toEqual(["cannot write: no space left on device"]);
 });

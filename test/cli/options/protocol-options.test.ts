@@ -1,13 +1,13 @@
 /** Tests the command-line options for protocols other than ZooKeeper's, using a fake protocol. */
 import { describe, expect, test, vi } from "vitest";
-import { problems, run } from "../fake-io.ts";
+import { run, runAndGetErrors } from "../fake-io.ts";
 
 vi.mock("../../../src/app/protocols/registry.ts", async (original) => {
   const { withFakeProtocol } = await import("../../protocols/fake-protocol/register.ts");
   return withFakeProtocol(await original<typeof import("../../../src/app/protocols/registry.ts")>());
 });
 
-const talk = `title: { en: Two talk, zh-CN: 两台说话, zh-TW: 兩台說話 }
+const talkScenario = `title: { en: Two talk, zh-CN: 两台说话, zh-TW: 兩台說話 }
 protocol: fakeProtocol
 servers:
   - { sid: 1, zxid: 8 }
@@ -19,7 +19,7 @@ steps:
   - command: { lead: 2 }
 expect: { leader: 2 }
 `;
-const files = { "talk.yaml": talk };
+const files = { "talk.yaml": talkScenario };
 
 async function traceOf(text: string, ...more: string[]): Promise<string> {
   const { code, out, err } = await run(["simulate", "t.yaml", "--json", ...more], { files: { "t.yaml": text } });
@@ -56,7 +56,7 @@ describe("a scenario of another protocol", () => {
   });
 
   test("is printed as a trace", async () => {
-    expect(await traceOf(talk)).toMatchInlineSnapshot(`
+    expect(await traceOf(talkScenario)).toMatchInlineSnapshot(`
       "{"type":"trace","version":1,"source":"simulation","protocol":"fakeProtocol","cluster":{"title":{"en":"Two talk","zh-CN":"两台说话","zh-TW":"兩台說話"},"protocol":"fakeProtocol","leader":null,"until":"established","steps":[{"start":[1,2]},{"command":{"say":{"from":1,"to":2,"text":"hello, you"}}},{"command":{"lead":2}}],"expect":{"leader":2},"fakeProtocol":{"quiet":50},"servers":[{"sid":1,"zxid":"0x8","epoch":0,"electionEpoch":0,"role":"participant"},{"sid":2,"zxid":"0x100000007","epoch":1,"electionEpoch":0,"role":"participant"}]}}
       {"type":"step","t":0,"index":0,"action":{"start":[1,2]}}
       {"type":"state","t":0,"sid":1,"from":"DOWN","to":"LOOKING","reason":"start"}
@@ -134,14 +134,14 @@ describe("a scenario of another protocol", () => {
     [["--lang", "zh-TW"]],
   ])("gives the same output when simulated and when read from its trace: %s", async (options) => {
     const { out } = await run(["simulate", "talk.yaml", ...options], { files });
-    expect(await run(["table", ...options], { stdin: await traceOf(talk) })).toMatchObject({ code: 0, out });
-    const told = await run(["explain", "talk.yaml", "--source", "--lang", "zh-TW"], { files });
-    const again = await run(["explain", "--source", "--lang", "zh-TW"], { stdin: await traceOf(talk) });
-    expect(again.out).toBe(told.out);
+    expect(await run(["table", ...options], { stdin: await traceOf(talkScenario) })).toMatchObject({ code: 0, out });
+    const reported = await run(["explain", "talk.yaml", "--source", "--lang", "zh-TW"], { files });
+    const again = await run(["explain", "--source", "--lang", "zh-TW"], { stdin: await traceOf(talkScenario) });
+    expect(again.out).toBe(reported.out);
   });
 
   test("is reproduced unchanged from its trace", async () => {
-    const trace = await traceOf(talk);
+    const trace = await traceOf(talkScenario);
     expect((await run(["table", "--format", "ndjson"], { stdin: trace })).out).toBe(trace);
     const { out: array } = await run(["table", "--json"], { stdin: trace });
     expect((await run(["table", "--format", "ndjson"], { stdin: array })).out).toBe(trace);
@@ -151,7 +151,7 @@ describe("a scenario of another protocol", () => {
   });
 
   test("fails if the result differs from the expectation", async () => {
-    const other = { "t.yaml": talk.replace("expect: { leader: 2 }", "expect: { leader: 1 }") };
+    const other = { "t.yaml": talkScenario.replace("expect: { leader: 2 }", "expect: { leader: 1 }") };
     const { code, out } = await run(["simulate", "t.yaml"], { files: other });
     expect({ code, last: out.trimEnd().split("\n").at(-1) }).toEqual({
       code: 1,
@@ -190,12 +190,12 @@ describe("--protocol and --set", () => {
     });
     expect(out).toBe((await run(["simulate", "talk.yaml"], { files })).out);
     // A scenario file may have settings for protocols that are not run. They cause no warning.
-    const two = { "t.yaml": `${talk}raft: { preVote: true }\n` };
+    const two = { "t.yaml": `${talkScenario}raft: { preVote: true }\n` };
     expect(await run(["simulate", "t.yaml"], { files: two })).toMatchObject({ code: 0, err: "" });
   });
 
   test("change a protocol's options", async () => {
-    const trace = await traceOf(talk, "--set", "fakeProtocol.quiet=70", "--set", "timing.tickTime=500");
+    const trace = await traceOf(talkScenario, "--set", "fakeProtocol.quiet=70", "--set", "timing.tickTime=500");
     expect(JSON.parse(trace.split("\n")[0] ?? "").cluster).toMatchObject({
       fakeProtocol: { quiet: 70 },
       timing: { tickTime: 500 },
@@ -244,21 +244,23 @@ describe("--protocol and --set", () => {
       "--server: is not supported for protocol fakeProtocol; it works only for ZooKeeper's own election",
     ],
   ])("%s is refused", async (options, expected) => {
-    const told = await problems(["simulate", "talk.yaml", ...options], { files });
-    expect(told).toEqual([typeof expected === "string" ? expected : expect.stringMatching(expected)]);
+    const reported = await runAndGetErrors(["simulate", "talk.yaml", ...options], { files });
+    expect(reported).toEqual([typeof expected === "string" ? expected : expect.stringMatching(expected)]);
   });
 
   test.each(["--why-not=1", "--what-if=1.up", "--round=1", "--server=1"])("explain refuses %s", async (option) => {
-    const told = await problems(["explain", "talk.yaml", option], { files });
+    const reported = await runAndGetErrors(["explain", "talk.yaml", option], { files });
     const [name] = option.split("=");
-    expect(told).toEqual([
+    expect(reported).toEqual([
       `${name}: is not supported for protocol fakeProtocol; it works only for ZooKeeper's own election`,
     ]);
   });
 
   test("are rejected for a trace", async () => {
-    const stdin = await traceOf(talk);
-    expect(await problems(["explain", "--protocol", "zookeeper", "--set", "fakeProtocol.quiet=1"], { stdin })).toEqual([
+    const stdin = await traceOf(talkScenario);
+    expect(
+      await runAndGetErrors(["explain", "--protocol", "zookeeper", "--set", "fakeProtocol.quiet=1"], { stdin }),
+    ).toEqual([
       "--protocol: applies only to a scenario, but the input is a trace or a log",
       "--set: applies only to a scenario, but the input is a trace or a log",
     ]);
@@ -280,9 +282,9 @@ describe("an invalid scenario is rejected", () => {
     ["{ lead: 2 }", "{}", "10:14: steps[2].command: expected an object such as { close: … }, found an object"],
     ["sid: 2, zxid", "sid: 2, role: observer, zxid", "5:21: servers[1].role: server 2 is an observer and cannot lead"],
   ])("if %s is replaced by %s", async (from, to, expected) => {
-    const text = talk.replace(from, to).replace("expect: { leader: 2 }\n", "");
-    const told = await problems(["simulate", "t.yaml"], { files: { "t.yaml": text } });
-    expect(told).toEqual([
+    const text = talkScenario.replace(from, to).replace("expect: { leader: 2 }\n", "");
+    const reported = await runAndGetErrors(["simulate", "t.yaml"], { files: { "t.yaml": text } });
+    expect(reported).toEqual([
       typeof expected === "string"
         ? `t.yaml:${expected}`
         : expect.stringMatching(new RegExp(`^t\\.yaml:${expected.source.slice(1)}`)),

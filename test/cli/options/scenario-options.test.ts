@@ -3,12 +3,12 @@ import { execFileSync } from "node:child_process";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { languages } from "../../../src/locales/languages.ts";
-import { problems, run } from "../fake-io.ts";
+import { run, runAndGetErrors } from "../fake-io.ts";
 
-const five = ["--servers", "5", "--zxid", "8,8,8,7,7", "--epoch", "1", "--leader", "3"];
+const fiveServerFlags = ["--servers", "5", "--zxid", "8,8,8,7,7", "--epoch", "1", "--leader", "3"];
 
 /** Runs `simulate --json`, and returns the steps and the result from its trace. */
-async function traced(...argv: string[]) {
+async function simulateAndParse(...argv: string[]) {
   const { out, err } = await run(["simulate", ...argv, "--json"]);
   const lines = out
     .trim()
@@ -18,38 +18,38 @@ async function traced(...argv: string[]) {
 }
 
 test("explain takes the flags of simulate, alone and on top of a scenario or a pipe", async () => {
-  const { out } = await run(["explain", ...five, "--fail", "3,5"]);
+  const { out } = await run(["explain", ...fiveServerFlags, "--fail", "3,5"]);
   expect(out).toMatch(/^S2 leads: /);
   const same = { code: 0, out, err: "" };
   const file = "servers: 5\nepoch: 1\nleader: 3\n";
   expect(await run(["explain", "five-server-restart", "--fail", "3,5"])).toMatchObject(same);
   expect(await run(["explain", "--zxid", "8,8,8,7,7", "--fail", "3,5"], { stdin: file })).toMatchObject(same);
   // If the flags define the whole scenario, the program does not wait for standard input.
-  expect(await run(["explain", ...five, "--fail", "3,5"], { stdin: "" })).toMatchObject(same);
+  expect(await run(["explain", ...fiveServerFlags, "--fail", "3,5"], { stdin: "" })).toMatchObject(same);
 });
 
 test("scenario flags are rejected for a trace", async () => {
   const stdin = (await run(["simulate", "no-quorum", "--json"])).out;
   const onlyScenario = "applies only to a scenario, but the input is a trace or a log";
-  expect(await problems(["explain", "--zxid", "8", "--fail", "1", "--fail", "2"], { stdin })).toEqual([
+  expect(await runAndGetErrors(["explain", "--zxid", "8", "--fail", "1", "--fail", "2"], { stdin })).toEqual([
     `--zxid: ${onlyScenario}`,
     `--fail: ${onlyScenario}`,
   ]);
 });
 
 test("a repeated --fail adds one scenario step each time", async () => {
-  const { steps, leader } = await traced(...five, "--fail", "3", "--fail", "5");
+  const { steps, leader } = await simulateAndParse(...fiveServerFlags, "--fail", "3", "--fail", "5");
   expect({ steps, leader }).toEqual({ steps: [{ fail: [3] }, { fail: [5] }], leader: 2 });
 });
 
 test.each(["simulate", "explain", "compare"])("%s rejects a repeated single-use flag", async (command) => {
   const twice = ["--leader", "3", "--leader", "4", "--start", "1", "--start", "2", "--loss", "0", "--loss", "0"];
-  expect(await problems([command, "--servers", "5", ...twice])).toEqual([
+  expect(await runAndGetErrors([command, "--servers", "5", ...twice])).toEqual([
     '--leader: is given twice, as "3" and as "4"; give it only once',
     '--start: is given twice, as "1" and as "2"; give it only once',
     '--loss: is given twice, as "0" and as "0"; give it only once',
   ]);
-  expect(await problems([command, "--servers", "5", "--servers", "3", "--lang", "zh"])).toEqual([
+  expect(await runAndGetErrors([command, "--servers", "5", "--servers", "3", "--lang", "zh"])).toEqual([
     '--servers: 给了两次（"5" 和 "3"），只应给一次',
   ]);
 });
@@ -61,16 +61,16 @@ test("--partition splits the network", async () => {
       [4, 5],
     ],
   };
-  expect(await traced("--servers", "5", "--leader", "5", "--partition", "1,2,3/4,5")).toMatchObject({
+  expect(await simulateAndParse("--servers", "5", "--leader", "5", "--partition", "1,2,3/4,5")).toMatchObject({
     steps: [split],
     leader: 3,
   });
-  expect(await traced("--servers", "4", "--partition", "1,2")).toMatchObject({ leader: null });
+  expect(await simulateAndParse("--servers", "4", "--partition", "1,2")).toMatchObject({ leader: null });
 });
 
 test("an unknown zxid is assumed to be the highest, with a note", async () => {
   const crashed = ["--servers", "5", "--zxid", "333,666,-,999,888", "--leader", "3", "--fail", "3"];
-  const { err, leader, servers } = await traced(...crashed);
+  const { err, leader, servers } = await simulateAndParse(...crashed);
   expect([leader, servers[2].zxid]).toEqual([4, "0x3e7"]);
   expect(err).toBe(
     "zk-elect: note: the last write (zxid) of S3 is not given; assuming 999, the highest zxid among the other servers\n",
@@ -81,22 +81,22 @@ test("an unknown zxid is assumed to be the highest, with a note", async () => {
 });
 
 test("zxids written as sid:zxid are read as epoch:counter, and a note shows the right syntax", async () => {
-  const { err, leader } = await traced("--servers", "3,4,5", "--zxid", "3:9,4:8,5:8");
+  const { err, leader } = await simulateAndParse("--servers", "3,4,5", "--zxid", "3:9,4:8,5:8");
   expect(leader).toBe(5);
   expect(err).toBe(
     "zk-elect: note: 3:9 is read as write 9 of epoch 3. If you meant that S3 has zxid 9, use --zxid 9,8,8\n",
   );
-  expect(await traced("--servers", "3,4,5", "--zxid", "9,8,8")).toMatchObject({ err: "", leader: 3 });
-  expect((await traced("--servers", "2", "--zxid", "1:9,1:9")).err).toBe("");
+  expect(await simulateAndParse("--servers", "3,4,5", "--zxid", "9,8,8")).toMatchObject({ err: "", leader: 3 });
+  expect((await simulateAndParse("--servers", "2", "--zxid", "1:9,1:9")).err).toBe("");
 });
 
 test("a hexadecimal zxid without its prefix is read as decimal, and a note says so", async () => {
-  const { err } = await traced("--servers", "3", "--zxid", "0x100000008,0x100000008,200000001");
+  const { err } = await simulateAndParse("--servers", "3", "--zxid", "0x100000008,0x100000008,200000001");
   expect(err).toBe(
     "zk-elect: note: the zxid 200000001 is read as decimal; if it is hexadecimal, as in the names of transaction log files, write 0x200000001\n",
   );
   // No note for 4294967304, which is 1:8 in decimal, or for 123456789, which does not resemble a log file's suffix.
-  expect((await traced("--servers", "2", "--zxid", "4294967304,123456789")).err).toBe("");
+  expect((await simulateAndParse("--servers", "2", "--zxid", "4294967304,123456789")).err).toBe("");
 });
 
 test("zxids can be separated by spaces", async () => {
@@ -110,7 +110,7 @@ test("--lang zh is simplified Chinese, and ZK_ELECT_LANG overrides the locale", 
   const env = { LC_ALL: "en_US.UTF-8", ZK_ELECT_LANG: "zh" };
   expect((await run(["rules"], { env })).out).toBe(out);
   expect((await run(["rules", "--lang", "en"], { env })).out).toBe((await run(["rules"])).out);
-  expect(await problems(["rules", "--lang", "xy"])).toEqual([
+  expect(await runAndGetErrors(["rules", "--lang", "xy"])).toEqual([
     `--lang: unknown language "xy"; known: ${languages.join(", ")}`,
   ]);
 });
@@ -121,7 +121,7 @@ test.each([
   ["a built-in scenario", ["five-server-restart"], "zk-elect explain five-server-restart --what-if"],
   [
     "flags",
-    [...five, "--fail", "3", "--fail", "5"],
+    [...fiveServerFlags, "--fail", "3", "--fail", "5"],
     "zk-elect explain --servers 5 --zxid 8,8,8,7,7 --epoch 1 --leader 3 --fail 3 --fail 5 --what-if",
   ],
   ["a scenario that flags cannot express", ["deposed-leader", "--latency", "2"], `printf %s '{"servers":[`],

@@ -3,7 +3,7 @@ import { main } from "../../../src/cli/parse-and-run-command.ts";
 import { fakeIo } from "../fake-io.ts";
 
 /** Runs a command on a fake 24-line terminal, and returns the text written directly and the text sent to the pager. */
-async function shown(words: string[], hasPager = true): Promise<{ direct: string; paged: string }> {
+async function runOnTerminal(words: string[], hasPager = true): Promise<{ direct: string; paged: string }> {
   const seen = { direct: "", paged: "" };
   const stdout = {
     ...{ isTTY: true, columns: 80, rows: 24 },
@@ -20,13 +20,16 @@ async function shown(words: string[], hasPager = true): Promise<{ direct: string
 }
 
 test("output taller than the screen goes to the pager in full", async () => {
-  expect(await shown(["simulate"])).toMatchObject({ paged: "", direct: expect.stringContaining("S2 is elected") });
-  const { direct, paged } = await shown(["scenarios"]);
+  expect(await runOnTerminal(["simulate"])).toMatchObject({
+    paged: "",
+    direct: expect.stringContaining("S2 is elected"),
+  });
+  const { direct, paged } = await runOnTerminal(["scenarios"]);
   expect([direct, paged.split("\n").length > 24]).toEqual(["", true]);
-  expect(await shown(["scenarios"], false)).toEqual({ direct: paged, paged: "" });
+  expect(await runOnTerminal(["scenarios"], false)).toEqual({ direct: paged, paged: "" });
 });
 
 test("file output and very long output bypass the pager", async () => {
-  expect((await shown(["simulate", "--servers", "60", "--json"])).paged).toBe("");
-  expect((await shown(["scenarios", "-o", "names"])).paged).toBe("");
+  expect((await runOnTerminal(["simulate", "--servers", "60", "--json"])).paged).toBe("");
+  expect((await runOnTerminal(["scenarios", "-o", "names"])).paged).toBe("");
 });

@@ -1,11 +1,11 @@
 import { describe, expect, test } from "vitest";
 import { knownFields } from "../../scenario/known-fields.ts";
-import { problems, run, systemError } from "../fake-io.ts";
+import { run, runAndGetErrors, systemError } from "../fake-io.ts";
 
 /** Returns the errors for a file, without the file name. Also checks that standard input gives the same errors. */
 async function problemsOf(command: "simulate" | "table", file: string, text: string): Promise<string[]> {
-  const found = await problems([command, file], { files: { [file]: text } });
-  expect(await problems([command, "-"], { stdin: text })).toEqual(found.map((line) => line.replace(file, "-")));
+  const found = await runAndGetErrors([command, file], { files: { [file]: text } });
+  expect(await runAndGetErrors([command, "-"], { stdin: text })).toEqual(found.map((line) => line.replace(file, "-")));
   return found.map((line) => line.replace(`${file}:`, ""));
 }
 
@@ -151,10 +151,10 @@ describe("an invalid trace", async () => {
     "servers: 3\n",
     '{\n  "servers": 3\n}\n',
   ])("that is really a scenario gets a suggestion to run simulate: %j", async (text) => {
-    expect(await problems(["table", "a.txt"], { files: { "a.txt": text } })).toEqual([
+    expect(await runAndGetErrors(["table", "a.txt"], { files: { "a.txt": text } })).toEqual([
       "a.txt: is a scenario, not a trace; to run it: zk-elect simulate a.txt",
     ]);
-    expect(await problems(["table", "-"], { stdin: text })).toEqual([`-:${notATrace}`]);
+    expect(await runAndGetErrors(["table", "-"], { stdin: text })).toEqual([`-:${notATrace}`]);
   });
 
   test("given to simulate gets a pointer to the commands that read traces", async () => {
@@ -166,7 +166,7 @@ describe("an invalid trace", async () => {
   test("gives no output in any format if it is truncated", async () => {
     const stdin = lines.slice(0, -1).join("\n");
     for (const format of ["table", "markdown", "csv", "ndjson", "json"]) {
-      expect(await problems(["table", "-f", format], { stdin })).toHaveLength(1);
+      expect(await runAndGetErrors(["table", "-f", format], { stdin })).toHaveLength(1);
     }
   });
 });
@@ -176,29 +176,29 @@ describe("an input file", () => {
     ["simulate", 'no scenario or file "nowhere"; zk-elect scenarios lists the built-in ones'],
     ["table", "nowhere: no such file or directory"],
   ])("that does not exist is reported by %s", async (command, problem) => {
-    expect(await problems([command, "nowhere"])).toEqual([problem]);
+    expect(await runAndGetErrors([command, "nowhere"])).toEqual([problem]);
   });
 
   test("named almost like a built-in scenario gets a suggestion", async () => {
-    expect(await problems(["simulate", "five-server-restar"])).toEqual([
+    expect(await runAndGetErrors(["simulate", "five-server-restar"])).toEqual([
       'no scenario or file "five-server-restar"; did you mean five-server-restart?',
     ]);
   });
 
   test.each(["simulate", "table"])("that is a directory is rejected by %s", async (command) => {
-    expect(await problems([command, "here"], { directories: ["here"] })).toEqual([
+    expect(await runAndGetErrors([command, "here"], { directories: ["here"] })).toEqual([
       "here: is a directory; expected a file",
     ]);
   });
 
   test.each(["simulate", "table"])("without read permission is reported by %s", async (command) => {
     const files = { secret: systemError("EACCES", "open") };
-    expect(await problems([command, "secret"], { files })).toEqual(["secret: permission denied"]);
+    expect(await runAndGetErrors([command, "secret"], { files })).toEqual(["secret: permission denied"]);
   });
 
   test("that fails with an untranslated system error shows the system's message", async () => {
     const files = { odd: systemError("EODD", "read") };
-    expect(await problems(["table", "odd"], { files })).toEqual(["odd: as the system puts it"]);
+    expect(await runAndGetErrors(["table", "odd"], { files })).toEqual(["odd: as the system puts it"]);
   });
 
   test("overrides a built-in scenario of the same name, but a directory does not", async () => {
@@ -217,12 +217,12 @@ describe("an input file", () => {
       for (let piece = 0; piece < 10; piece++) yield "x".repeat(1_000_000);
       throw new Error("read too far");
     }
-    expect(await problems([command, "-"], { stdin: endless() })).toEqual([problem]);
+    expect(await runAndGetErrors([command, "-"], { stdin: endless() })).toEqual([problem]);
   });
 });
 
 test("table on a terminal asks for a trace", async () => {
-  expect(await problems(["table"])).toEqual([
+  expect(await runAndGetErrors(["table"])).toEqual([
     "no trace was given; pass a trace file, or use a pipe: zk-elect simulate --json | zk-elect table",
   ]);
 });

@@ -5,7 +5,7 @@ import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { languages } from "../../../src/locales/languages.ts";
 import { widthOf } from "../../../src/render/text-width.ts";
 import { knownFields } from "../../scenario/known-fields.ts";
-import { problems, run, runIn, systemError } from "../fake-io.ts";
+import { run, runAndGetErrors, runIn, systemError } from "../fake-io.ts";
 
 const files: Record<string, string> = {
   "fields.yaml": "servers:\n  - { sid: 1, zxid: -1 }\n  - { sid: 2, zxidd: 8 }\nfoo: 1\nepoch:\n",
@@ -140,15 +140,15 @@ describe("the language of an error", () => {
     ["comes from the environment if --lang has no value", ["--lang"], { LANG: "zh_TW.UTF-8" }, zhTW],
     ["does not come from a --lang after --", ["--", "--lang", "zh-CN"], {}, en],
   ])("%s", async (_, argv, env, problem) => {
-    expect(await problems(["x", ...argv], { env })).toEqual([problem]);
+    expect(await runAndGetErrors(["x", ...argv], { env })).toEqual([problem]);
   });
 
   test("falls back to the environment if --lang is invalid", async () => {
     const env = { LC_ALL: "zh_CN.UTF-8" };
-    expect(await problems(["simulate", "--lang", "xx"], { env })).toEqual([
+    expect(await runAndGetErrors(["simulate", "--lang", "xx"], { env })).toEqual([
       `--lang: 未知语言 "xx"；可用：${languages.join("、")}`,
     ]);
-    expect(await problems(["simulate", "--lang"], { env })).toEqual(['选项 "--lang <language>" 缺少值']);
+    expect(await runAndGetErrors(["simulate", "--lang"], { env })).toEqual(['选项 "--lang <language>" 缺少值']);
   });
 
   test.each([
@@ -164,10 +164,12 @@ describe("the language of an error", () => {
   test("also applies to system errors", async () => {
     const env = { LANG: "zh_TW.UTF-8" };
     const full = { env, stdoutError: systemError("ENOSPC", "write") };
-    expect(await problems(["simulate", "observer"], full)).toEqual(["標準輸出：磁碟空間已用完"]);
-    expect(await problems(["--help"], full)).toEqual(["無法寫入：磁碟空間已用完"]);
+    expect(await runAndGetErrors(["simulate", "observer"], full)).toEqual(["標準輸出：磁碟空間已用完"]);
+    expect(await runAndGetErrors(["--help"], full)).toEqual(["無法寫入：磁碟空間已用完"]);
     const odd = { odd: systemError("EODD", "read") };
-    expect(await problems(["table", "odd"], { env, files: odd })).toEqual(["odd: 系統報告：as the system puts it"]);
+    expect(await runAndGetErrors(["table", "odd"], { env, files: odd })).toEqual([
+      "odd: 系統報告：as the system puts it",
+    ]);
   });
 
   test("also applies to internal errors", async () => {
@@ -219,8 +221,8 @@ describe.each(["en", "zh-CN", "zh-TW"])("in %s, errors cannot inject control cha
     ["a field of a trace", ["table", "-"], `{"type":"trace","version":${quoted}}`],
     ["a zoo.cfg property", ["simulate", "-"], `server.1=a:1:2\nserver.${evil.replaceAll("\n", "")}=b:1:2\n`],
   ])("through %s", async (_, argv, stdin) => {
-    // `problems` already checks that no line has control characters, and that each starts with `zk-elect: `.
-    const found = await problems([...argv, "--lang", lang], stdin === undefined ? {} : { stdin });
+    // `runAndGetErrors` already checks that no line has control characters, and that each starts with `zk-elect: `.
+    const found = await runAndGetErrors([...argv, "--lang", lang], stdin === undefined ? {} : { stdin });
     for (const problem of found) expect(problem).not.toMatch(/[\u202e]|undefined|\[object/);
     expect(found.join("\n")).toContain(shown);
     expect(found.length).toBe(found.filter((problem) => lang === "en" || /\p{Script=Han}/u.test(problem)).length);

@@ -4,7 +4,7 @@ import { optionNamesByCommand } from "../../../src/cli/usage/suggest-option.ts";
 import { helpMessagesOf } from "../../../src/locales/index.ts";
 import { languages } from "../../../src/locales/languages.ts";
 import { widthOf } from "../../../src/render/text-width.ts";
-import { problems, run } from "../fake-io.ts";
+import { run, runAndGetErrors } from "../fake-io.ts";
 
 const commands = Object.keys(helpMessagesOf("en").commands);
 
@@ -225,11 +225,11 @@ describe("wrong usage", () => {
     ["simulate --servers 3 --zxid -1", '--zxid: expected a zxid (an integer, "0x…" or "epoch:counter"), found -1'],
     ["simulate --latency x", '--latency: expected milliseconds such as 1, or a range such as 1-20, found "x"'],
   ])("%s is rejected", async (line, problem) => {
-    expect(await problems(line.split(" "))).toEqual([problem]);
+    expect(await runAndGetErrors(line.split(" "))).toEqual([problem]);
   });
 
   test("reports every invalid flag on its own line", async () => {
-    expect(await problems(["simulate", "--servers", "5", "--leader", "9", "--fail", "7"])).toEqual([
+    expect(await runAndGetErrors(["simulate", "--servers", "5", "--leader", "9", "--fail", "7"])).toEqual([
       "--leader: no server 9; servers are 1 to 5",
       "--fail: no server 7; servers are 1 to 5",
     ]);
@@ -239,14 +239,14 @@ describe("wrong usage", () => {
 test("a file given after an option or as a command gets a suggestion for the right command", async () => {
   const files = { "my.yaml": "servers: 3\n", "zk.log": "" };
   for (const option of ["-f", "--format", "--file", "-i", "--config"]) {
-    expect(await problems(["simulate", option, "my.yaml"], { files })).toEqual([
+    expect(await runAndGetErrors(["simulate", option, "my.yaml"], { files })).toEqual([
       "pass the file as an argument, without an option: zk-elect simulate my.yaml",
     ]);
   }
-  expect(await problems(["my.yaml"], { files })).toEqual([
+  expect(await runAndGetErrors(["my.yaml"], { files })).toEqual([
     'unknown command "my.yaml"; to use it as input, run: zk-elect simulate my.yaml',
   ]);
-  expect(await problems(["zk.log"], { files })).toEqual([
+  expect(await runAndGetErrors(["zk.log"], { files })).toEqual([
     'unknown command "zk.log"; to use it as input, run: zk-elect diagnose zk.log',
   ]);
   for (const name of ["@my.yaml", "my", "my.yml", "my.yaml ", "'my.yaml'", ".\\my.yaml"]) {
@@ -281,7 +281,7 @@ describe("an internal error", () => {
   });
 
   test("is distinct from bad input, which never shows a stack", async () => {
-    expect(await problems(["simulate", "nowhere.yaml"], { env: { ZK_ELECT_DEBUG: "1" } })).toEqual([
+    expect(await runAndGetErrors(["simulate", "nowhere.yaml"], { env: { ZK_ELECT_DEBUG: "1" } })).toEqual([
       'no scenario or file "nowhere.yaml"; zk-elect scenarios lists the built-in ones',
     ]);
   });

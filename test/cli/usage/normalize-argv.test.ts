@@ -2,7 +2,7 @@ import fc from "fast-check";
 import { expect, test } from "vitest";
 import { run } from "../fake-io.ts";
 
-const same = async (one: string, other: string) => {
+const expectSameOutput = async (one: string, other: string) => {
   const ran = await run(one.split(" "));
   expect(ran.code, ran.err).toBe(0);
   expect(ran.out).toBe((await run(other.split(" "))).out);
@@ -14,7 +14,7 @@ test.each([
   ["explain --rounds 2", "explain --round 2"],
   ["simulate no-quorum --protocols raft", "simulate no-quorum --protocol raft"],
   ["compare --protocol raft,zookeeper", "compare --protocols zookeeper,raft"],
-])("%s is equivalent to %s", same);
+])("%s is equivalent to %s", expectSameOutput);
 
 test.each([
   ["simulate --color=never", "simulate --no-color"],
@@ -40,7 +40,7 @@ test.each([
   ["simulate --messages --server zk1,S2", "simulate --messages --server 1,2"],
   ["--help simulate", "simulate --help"],
   ["simulate --servers 3 --leader zk3 --fail zk-3", "simulate --servers 3 --leader 3 --fail 3"],
-])("%s, in the style of other tools, is equivalent to %s", same);
+])("%s, in the style of other tools, is equivalent to %s", expectSameOutput);
 
 test("--color enables colours even in a pipe", async () => {
   const coloured = await run(["simulate", "--color"]);
@@ -53,7 +53,7 @@ test.each([
   ["--ascii --lang zh-CN --no-color simulate", "simulate --ascii --lang zh-CN"],
   ["--no-color simulate", "simulate"],
   ["--ascii schema", "schema"],
-])("%s is equivalent to %s: global options can precede the command", same);
+])("%s is equivalent to %s: global options can precede the command", expectSameOutput);
 
 test("--quiet hides notes but not errors", async () => {
   const argv = ["simulate", "--servers", "2", "--zxid", "-,5"];

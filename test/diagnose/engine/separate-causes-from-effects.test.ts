@@ -1,7 +1,7 @@
 /** Tests that a problem with several symptoms is reported once. */
 import { expect, test } from "vitest";
 import { run } from "../../cli/fake-io.ts";
-import { cfg, heard, logOf, refused, type Said, timedOut } from "../support/log-builder.ts";
+import { cfg, type LogEntry, logOf, notificationEntry, refusedEntry, timedOutEntry } from "../support/log-builder.ts";
 
 /**
  * Returns the kinds of the findings that are reported as problems. Omits notes, and findings that another one explains.
@@ -19,7 +19,15 @@ async function diagnosisOf(files: Record<string, string>): Promise<string> {
 }
 
 test("servers that a log shows as missing are not also reported for not responding", async () => {
-  const log = logOf(1, [0, "LOOKING"], heard(0.1, 2), timedOut(5, 3), timedOut(5, 4), timedOut(30, 3), timedOut(30, 4));
+  const log = logOf(
+    1,
+    [0, "LOOKING"],
+    notificationEntry(0.1, 2),
+    timedOutEntry(5, 3),
+    timedOutEntry(5, 4),
+    timedOutEntry(30, 3),
+    timedOutEntry(30, 4),
+  );
   const asked = [1, 2, 3, 4].map((id) => {
     const said = id < 3 ? "This ZooKeeper instance is not currently serving requests" : "Ncat: Connection timed out.";
     return `$ echo srvr | nc zk${id} 2181\n${said}\n`;
@@ -38,7 +46,14 @@ zookeeper-1   0/1     CrashLoopBackOff   5 (41s ago)   6m
 org.apache.zookeeper.KeeperException$NewConfigNoQuorum: KeeperErrorCode = NewConfigNoQuorum
 \tat org.apache.zookeeper.KeeperException.create(KeeperException.java:110)
 `;
-  const log = logOf(1, [0, "LOOKING"], refused(0.1, 2), refused(0.1, 3), refused(20, 2), refused(20, 3));
+  const log = logOf(
+    1,
+    [0, "LOOKING"],
+    refusedEntry(0.1, 2),
+    refusedEntry(0.1, 3),
+    refusedEntry(20, 2),
+    refusedEntry(20, 3),
+  );
   const files = { "pods.txt": pods, "zookeeper-0.log": log, "zookeeper-1.log": script };
   expect(await kindsOf(files)).toEqual(["reconfig-refused"]);
 });
@@ -144,7 +159,7 @@ spec:
 /**
  * Builds the zoo.cfg and myid files of three hosts. Each argument has the ids in a host's server lines, and its myid.
  */
-function hosts(...lists: readonly (readonly [ids: readonly number[], own: number])[]): Record<string, string> {
+function buildHostFiles(...lists: readonly (readonly [ids: readonly number[], own: number])[]): Record<string, string> {
   const all = lists.flatMap(([ids, own], at) => {
     const lines = ids.map((id, host) => `server.${id}=host${"abc"[host]}:2888:3888`);
     return [
@@ -156,23 +171,23 @@ function hosts(...lists: readonly (readonly [ids: readonly number[], own: number
 }
 
 test("duplicate ids in the server lines explain the duplicate myid files", async () => {
-  expect(await kindsOf(hosts([[1, 1, 1], 1], [[1, 1, 1], 1], [[1, 1, 1], 1]))).toEqual(["id-twice"]);
-  expect(await kindsOf(hosts([[1, 2, 2], 1], [[1, 2, 2], 2], [[1, 2, 2], 2]))).toEqual(["id-twice"]);
+  expect(await kindsOf(buildHostFiles([[1, 1, 1], 1], [[1, 1, 1], 1], [[1, 1, 1], 1]))).toEqual(["id-twice"]);
+  expect(await kindsOf(buildHostFiles([[1, 2, 2], 1], [[1, 2, 2], 2], [[1, 2, 2], 2]))).toEqual(["id-twice"]);
   // Here the server lines are right, and only the myid files are wrong.
-  expect(await kindsOf(hosts([[1, 2, 3], 1], [[1, 2, 3], 2], [[1, 2, 3], 2]))).toEqual(["duplicate-sid"]);
+  expect(await kindsOf(buildHostFiles([[1, 2, 3], 1], [[1, 2, 3], 2], [[1, 2, 3], 2]))).toEqual(["duplicate-sid"]);
 });
 
 test("a server with a different id in one file is one finding", async () => {
-  const moved = hosts([[1, 2, 3], 1], [[1, 2, 3], 2], [[1, 2, 4], 4]);
+  const moved = buildHostFiles([[1, 2, 3], 1], [[1, 2, 3], 2], [[1, 2, 4], 4]);
   expect(await kindsOf(moved)).toEqual(["members-differ"]);
   expect(await diagnosisOf(moved)).toMatch(
     /^Host hostc is listed as server\.4 in c\/zoo\.cfg, but as server\.3 in the other files\./,
   );
   // The third zoo.cfg numbers the servers from 0.
-  expect(await kindsOf(hosts([[1, 2, 3], 1], [[1, 2, 3], 2], [[0, 1, 2], 2]))).toEqual(["members-differ"]);
+  expect(await kindsOf(buildHostFiles([[1, 2, 3], 1], [[1, 2, 3], 2], [[0, 1, 2], 2]))).toEqual(["members-differ"]);
   // The third zoo.cfg has no server line for that host's own id.
   const log = logOf(3, [0, "Invalid configuration", "java.lang.RuntimeException: My id 3 not in the peer list"]);
-  const lost = { ...hosts([[1, 2, 3], 1], [[1, 2, 3], 2], [[1, 2, 4], 3]), "c/zk.log": log };
+  const lost = { ...buildHostFiles([[1, 2, 3], 1], [[1, 2, 3], 2], [[1, 2, 4], 3]), "c/zk.log": log };
   expect(await kindsOf(lost)).toEqual(["members-differ"]);
 });
 
@@ -188,9 +203,9 @@ test("different ports in one configuration explain two leaders", async () => {
     "h3/zk.log": leads(3, "1, 3"),
   };
   expect(await kindsOf(files)).toEqual(["two-leaders"]);
-  const told = await diagnosisOf(files);
-  expect(told).toContain("The reason is that the ports in the server lines of h3/zoo.cfg differ");
-  expect(told).toContain("Stop S3 now, so that clients write no more data to S3.");
+  const output = await diagnosisOf(files);
+  expect(output).toContain("The reason is that the ports in the server lines of h3/zoo.cfg differ");
+  expect(output).toContain("Stop S3 now, so that clients write no more data to S3.");
   // With only two configurations that disagree, the program cannot know which one is right.
   const even = { "h2/zoo.cfg": files["h2/zoo.cfg"] ?? "", "h3/zoo.cfg": files["h3/zoo.cfg"] };
   const logs = { "h2/zk.log": files["h2/zk.log"], "h3/zk.log": files["h3/zk.log"] };
@@ -216,7 +231,7 @@ Name:    ${pod}
 Events:
   Warning  FailedScheduling  4m  default-scheduler  0/1 nodes are available: 1 node(s) didn't match pod anti-affinity rules
 `;
-  const unknown = (seconds: number, id: number): Said => [
+  const unknown = (seconds: number, id: number): LogEntry => [
     seconds,
     `Cannot open channel to ${id} at election address zk-${id - 1}.zk-hs:3888`,
     `java.net.UnknownHostException: zk-${id - 1}.zk-hs`,
@@ -228,8 +243,8 @@ Events:
 });
 
 test("a refusal at the address that the server listens on points to a proxy in front of it", async () => {
-  const bound = (id: number): Said => [0, `My election bind port: zoo${id}/10.0.3.${id}:3888`];
-  const call = (at: number, id: number): Said => [
+  const bound = (id: number): LogEntry => [0, `My election bind port: zoo${id}/10.0.3.${id}:3888`];
+  const call = (at: number, id: number): LogEntry => [
     at,
     `Cannot open channel to ${id} at election address zoo${id}/10.0.3.${id}:3888`,
     "java.net.ConnectException: Connection refused",
@@ -237,9 +252,9 @@ test("a refusal at the address that the server listens on points to a proxy in f
   const log = (id: number, ...others: number[]) =>
     logOf(id, bound(id), [0.1, "LOOKING"], ...[1, 9, 20].flatMap((at) => others.map((other) => call(at, other))));
   const files = { "zk1.log": log(1, 2, 3), "zk2.log": log(2, 1, 3), "zk3.log": log(3, 1, 2) };
-  const told = await diagnosisOf(files);
-  expect(told).toContain("My election bind port: zoo2/10.0.3.2:3888");
-  expect(told).toContain("In Docker Swarm, the cause is the virtual IP address of the service");
+  const output = await diagnosisOf(files);
+  expect(output).toContain("My election bind port: zoo2/10.0.3.2:3888");
+  expect(output).toContain("In Docker Swarm, the cause is the virtual IP address of the service");
   const open = Object.entries(files).map(([file, text]) => [file, text.replace(/zoo\d\/10\S*$/m, "0.0.0.0:3888")]);
   expect(await diagnosisOf(Object.fromEntries(open))).not.toContain("Swarm");
 });
@@ -255,17 +270,17 @@ pinot-zookeeper-2   0/1     ImagePullBackOff   0          34m
 Events:
   Warning  Failed  2m  kubelet  Failed to pull image "zookeeper:3.8.4x": not found
 `;
-  const told = await diagnosisOf({ "pods.txt": list, "describe.txt": described });
-  expect(told).toMatch(
+  const output = await diagnosisOf({ "pods.txt": list, "describe.txt": described });
+  expect(output).toMatch(
     /^Servers pinot-zookeeper-0 and pinot-zookeeper-2 were never started: their image cannot be pulled\./,
   );
-  expect(told).toContain("1 problem found");
+  expect(output).toContain("1 problem found");
 });
 
 test("an IPv6 greeting error explains the broken connections", async () => {
   const broken = "org.apache.zookeeper.server.quorum.QuorumCnxManager$InitialMessage$InitialMessageException: ";
-  const turned = [1, 2, 3].map((at): Said => [at, `${broken}Badly formed address: fd15:0:0:0:0:0:0:2:3888`]);
-  const lost = [1, 2, 3].map((at): Said => [at, "Connection broken for id 1, my id = 2", "java.io.EOFException"]);
+  const turned = [1, 2, 3].map((at): LogEntry => [at, `${broken}Badly formed address: fd15:0:0:0:0:0:0:2:3888`]);
+  const lost = [1, 2, 3].map((at): LogEntry => [at, "Connection broken for id 1, my id = 2", "java.io.EOFException"]);
   const files = {
     "zk1.log": logOf(1, [0, "LOOKING"], ...turned, [20, "Notification time out: 12800"]),
     "zk2.log": logOf(2, [0, "LOOKING"], ...lost, [20, "Notification time out: 12800"]),
@@ -318,13 +333,13 @@ test.each([
   ["ListenerHandler-zk3/10.0.0.3:3888", true],
   ["LearnerHandler-/10.0.0.2:45250", false],
 ])("the death of thread %s explains missing callbacks: %s", async (thread, isCause) => {
-  const died: Said = [0, `Thread Thread[${thread},5,main] died`, "java.lang.NegativeArraySizeException"];
+  const died: LogEntry = [0, `Thread Thread[${thread},5,main] died`, "java.lang.NegativeArraySizeException"];
   const dropped = [100, 110, 130, 170].map(
-    (at): Said => [at, "Have smaller server identifier, so dropping the connection: (3, 1)"],
+    (at): LogEntry => [at, "Have smaller server identifier, so dropping the connection: (3, 1)"],
   );
   const files = {
     "zoo.cfg": cfg([1, 2, 3]),
-    "zk1.log": logOf(1, [99, "LOOKING"], heard(99.5, 2, "FOLLOWING", 3), ...dropped),
+    "zk1.log": logOf(1, [99, "LOOKING"], notificationEntry(99.5, 2, "FOLLOWING", 3), ...dropped),
     "zk3.log": logOf(3, [0, "LEADING"], died, [180, "Follower sid: 2 : info : zk2:2888:3888:participant"]),
   };
   expect(await kindsOf(files)).toEqual(isCause ? ["ended"] : ["ended", "wildcard-address"]);
@@ -332,21 +347,23 @@ test.each([
 
 test("a connection that the leader closes after initLimit is not blamed on a proxy", async () => {
   const tries = [0, 45, 90];
-  const follower = tries.flatMap((at): Said[] => [
+  const follower = tries.flatMap((at): LogEntry[] => [
     [at, "LOOKING"],
-    heard(at + 0.1, 3, "LEADING"),
+    notificationEntry(at + 0.1, 3, "LEADING"),
     [at + 0.2, "FOLLOWING"],
     [at + 0.3, "Peer state changed: following - synchronization - snap"],
     [at + 40, "Exception when following the leader", "java.io.EOFException"],
   ]);
-  const leader = tries.flatMap((at): Said[] => [
+  const leader = tries.flatMap((at): LogEntry[] => [
     [at + 0.3, "Follower sid: 1 : info : zk1:2888:3888:participant"],
     [at + 20, "Unexpected exception in LearnerHandler: ", "java.net.SocketTimeoutException: Read timed out"],
   ]);
   const named = logOf(3, [0, "LEADING"], ...leader).replaceAll("[main:", "[LearnerHandler-/10.0.0.1:39638:");
-  const told = await diagnosisOf({ "zk1.log": logOf(1, ...follower), "zk3.log": named });
-  expect(told).toMatch(/^Leader S3 dropped S1: synchronization did not finish within the initLimit timeout.* Error, /);
-  expect(told).not.toContain("proxy");
+  const output = await diagnosisOf({ "zk1.log": logOf(1, ...follower), "zk3.log": named });
+  expect(output).toMatch(
+    /^Leader S3 dropped S1: synchronization did not finish within the initLimit timeout.* Error, /,
+  );
+  expect(output).not.toContain("proxy");
 });
 
 test("a line is quoted only once if a file and several logs show the same problem", async () => {
@@ -357,13 +374,13 @@ test("a line is quoted only once if a file and several logs show the same proble
       "java.io.IOException: The current epoch, b, is older than the last zxid, 51539608305",
     ]);
   const data = { "data/version-2/currentEpoch": "11", "data/version-2/snapshot.c000002f1": "" };
-  const told = await diagnosisOf({ "6.log": fails(0), "7.log": fails(100), "8.log": fails(300), ...data });
-  expect(told.match(/currentEpoch:1/g)).toHaveLength(1);
-  expect(told).toMatch(/\d\.log:1 +Unable to load database/);
+  const output = await diagnosisOf({ "6.log": fails(0), "7.log": fails(100), "8.log": fails(300), ...data });
+  expect(output.match(/currentEpoch:1/g)).toHaveLength(1);
+  expect(output).toMatch(/\d\.log:1 +Unable to load database/);
 });
 
 test("each out-of-memory episode of the same process is counted", async () => {
-  const died = (at: number): Said => [
+  const died = (at: number): LogEntry => [
     at,
     "Thread Thread[CommitProcWorkThread-1,5,main] died",
     "java.lang.OutOfMemoryError: Java heap space",
@@ -390,14 +407,21 @@ test("a read-only disk is not reported as a permission problem at the next start
     ],
     [11.1, "Exiting JVM with code 3"],
   );
-  const told = await diagnosisOf({ "zk3.log": log });
-  expect(told).toContain("its disk is read-only");
-  expect(told).not.toContain("chown");
+  const output = await diagnosisOf({ "zk3.log": log });
+  expect(output).toContain("its disk is read-only");
+  expect(output).not.toContain("chown");
 });
 
 test("an invalid configuration explains why its server refuses connections", async () => {
   const wrong = cfg([1, 2, 3]).replace("zk3:2888:3888", "zk3:2888:3888 # this one");
-  const calls = logOf(1, [0, "LOOKING"], heard(0.1, 2), refused(0.2, 3), [0.4, "FOLLOWING"], refused(30, 3));
+  const calls = logOf(
+    1,
+    [0, "LOOKING"],
+    notificationEntry(0.1, 2),
+    refusedEntry(0.2, 3),
+    [0.4, "FOLLOWING"],
+    refusedEntry(30, 3),
+  );
   expect(await kindsOf({ "zk1.log": calls, "zk3/zoo.cfg": wrong, "zk3/myid": "3" })).toEqual(["misread-value"]);
 });
 
@@ -412,7 +436,14 @@ test("a single container with id 1 is not assumed to be part of an ensemble", as
 test("a log named *.txt is read even if its folder has a configuration", async () => {
   const files = {
     "given/zoo.cfg": cfg([1, 2, 3]),
-    "given/first.txt": logOf(1, [0, "LOOKING"], timedOut(5, 2), timedOut(5, 3), timedOut(60, 2), timedOut(60, 3)),
+    "given/first.txt": logOf(
+      1,
+      [0, "LOOKING"],
+      timedOutEntry(5, 2),
+      timedOutEntry(5, 3),
+      timedOutEntry(60, 2),
+      timedOutEntry(60, 3),
+    ),
   };
   const { code, out } = await run(["diagnose", "given"], { files, directories: ["given"] });
   expect([code, out]).toEqual([1, expect.stringContaining("first.txt:")]);
@@ -421,13 +452,13 @@ test("a log named *.txt is read even if its folder has a configuration", async (
 test("the configurations of two ensembles on the same hosts are distinguished by their ports", async () => {
   const logs = (name: string, port: number) =>
     [1, 2].map((sid) => {
-      const start: Said[] = [
+      const start: LogEntry[] = [
         [sid + port / 1e4, `Starting quorum peer, myid=${sid}`],
         [4, `My election bind port: zk${sid}/10.0.0.${sid}:${port}`],
       ];
       return [
         `${name}-${sid}.log`,
-        logOf(sid, ...start, [5 + port / 1e4, "LOOKING"], heard(7 + port / 1e4, 3 - sid), [
+        logOf(sid, ...start, [5 + port / 1e4, "LOOKING"], notificationEntry(7 + port / 1e4, 3 - sid), [
           9,
           sid === 1 ? "FOLLOWING" : "LEADING",
         ]),
@@ -440,8 +471,8 @@ test("the configurations of two ensembles on the same hosts are distinguished by
     ["zoo.cfg", cfg([1, 2, 3])],
     ["zookeeper.properties", other],
   ]);
-  const told = await diagnosisOf(files);
-  expect(told).toContain("2 ensembles");
-  expect(told).not.toContain("different ports");
-  expect(told).not.toContain("ports in the server lines");
+  const output = await diagnosisOf(files);
+  expect(output).toContain("2 ensembles");
+  expect(output).not.toContain("different ports");
+  expect(output).not.toContain("ports in the server lines");
 });

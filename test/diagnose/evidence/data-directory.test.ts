@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { main } from "../../../src/cli/parse-and-run-command.ts";
 import { fakeIo, run } from "../../cli/fake-io.ts";
 
-async function problemIn(files: Readonly<Record<string, string>>) {
+async function findProblems(files: Readonly<Record<string, string>>) {
   const placed = Object.fromEntries(Object.entries(files).map(([name, text]) => [`data/version-2/${name}`, text]));
   const { code, out } = await run(["diagnose", "data/myid", ...Object.keys(placed), "--json"], {
     files: { "data/myid": "2\n", ...placed },
@@ -16,7 +16,7 @@ async function problemIn(files: Readonly<Record<string, string>>) {
 }
 
 /** Runs the program on binary files, given as Latin-1 strings. The result lists the files that it left open. */
-async function runWith(
+async function runWithBinaryFiles(
   files: ReadonlyMap<string, string>,
   argv: readonly string[],
   world: Parameters<typeof fakeIo>[0],
@@ -41,7 +41,7 @@ const epochs = { currentEpoch: "5", acceptedEpoch: "5" };
 
 test("a consistent data directory gives no finding", async () => {
   const files = { ...epochs, "snapshot.500000003": snapshot, "log.500000004": log };
-  expect(await problemIn(files)).toMatchObject({
+  expect(await findProblems(files)).toMatchObject({
     code: 4,
     problems: [],
     looked: { logs: 0, configs: 0, dataFiles: 4 },
@@ -57,27 +57,27 @@ test.each<[string, Record<string, string>]>([
   ["epoch-file", { ...epochs, acceptedEpoch: "5 ", "snapshot.500000003": snapshot }],
   ["epoch-large", { ...epochs, acceptedEpoch: "4294967295", "snapshot.500000003": snapshot }],
 ])("a data directory shows the problem %s", async (problem, files) => {
-  expect(await problemIn(files)).toMatchObject({ code: 1, problems: [`database ${problem} 2`] });
+  expect(await findProblems(files)).toMatchObject({ code: 1, problems: [`database ${problem} 2`] });
 });
 
 test("the zxid -1 of an empty database is not a problem", async () => {
   const files = { currentEpoch: "-1", acceptedEpoch: "2", "snapshot.ffffffffffffffff": snapshot };
-  expect(await problemIn(files)).toMatchObject({ code: 4, problems: [] });
+  expect(await findProblems(files)).toMatchObject({ code: 4, problems: [] });
   const filled = { ...epochs, "snapshot.ffffffffffffffff": snapshot, "snapshot.500000003": snapshot };
-  expect(await problemIn(filled)).toMatchObject({ code: 4, problems: [] });
+  expect(await findProblems(filled)).toMatchObject({ code: 4, problems: [] });
 });
 
-const printed = "ZooKeeper Transactional Log File with dbid 0 txnlog format version 2\n";
+const txnLogDump = "ZooKeeper Transactional Log File with dbid 0 txnlog format version 2\n";
 
 test.each([
   ["log.500000004", log, "transaction log"],
   ["snapshot.500000003", snapshot, "snapshot"],
   ["zookeeper.log", log, "transaction log"],
   ["snapshot.500000003.snappy", "\x82SNAPPY\0", "snapshot"],
-  ["shown.txt", printed, "transaction log"],
+  ["shown.txt", txnLogDump, "transaction log"],
 ])("%s by itself is rejected, because it holds only data", async (name, text, kind) => {
   const bytes = new Map([[name, text]]);
-  const { code, out, err } = await runWith(bytes, ["diagnose", name], { files: { [name]: text } });
+  const { code, out, err } = await runWithBinaryFiles(bytes, ["diagnose", name], { files: { [name]: text } });
   expect({ code, out }).toEqual({ code: 2, out: "" });
   expect(err).toContain(`${name}: is a ZooKeeper ${kind}, which holds only data`);
 });
@@ -89,7 +89,7 @@ test("a file is closed if only its beginning is read", async () => {
     ["log.500000004", long],
     ["zoo.cfg", text],
   ]);
-  const { open } = await runWith(files, ["diagnose", ...files.keys()], { files: Object.fromEntries(files) });
+  const { open } = await runWithBinaryFiles(files, ["diagnose", ...files.keys()], { files: Object.fromEntries(files) });
   expect(open).toEqual(new Set());
 });
 
@@ -104,10 +104,10 @@ test("a directory listing shows which transaction log is empty", async () => {
   const list = `$ ls -l /data/version-2\n${row(67108880, "log.1")}${row(0, "log.50000001")}${row(99, "snapshot.5000000")}`;
   const line = "2026-11-22 09:42:08,070 [myid:1] - ERROR [main:QuorumPeer@1] - Unable to load database on disk\n";
   const log = `${line}java.io.EOFException\n\tat org.apache.zookeeper.server.persistence.FileHeader.deserialize(FileHeader.java:64)\n`;
-  const told = await run(["diagnose", "a.log", "ls.txt"], { files: { "a.log": log, "ls.txt": list } });
-  expect(told.err).not.toContain("ls.txt");
-  expect(told.out).toContain("remove only log.50000001 from version-2");
-  expect(told.out).toContain("1 problem found");
+  const reported = await run(["diagnose", "a.log", "ls.txt"], { files: { "a.log": log, "ls.txt": list } });
+  expect(reported.err).not.toContain("ls.txt");
+  expect(reported.out).toContain("remove only log.50000001 from version-2");
+  expect(reported.out).toContain("1 problem found");
   const full = await run(["diagnose", "a.log", "ls.txt"], {
     files: { "a.log": log, "ls.txt": list.replace(" 0 Sep", " 7 Sep") },
   });

@@ -5,10 +5,10 @@ import { commandTarget } from "../../../src/diagnose/evidence/pasted-text/host-n
 import { Document } from "../../../src/diagnose/evidence/pasted-text/split-into-lines.ts";
 import { readStatusResponses } from "../../../src/diagnose/evidence/status/parse-srvr-stat-mntr-output.ts";
 import { run } from "../../cli/fake-io.ts";
-import { cfg, logOf, refused, type Said } from "../support/log-builder.ts";
-import { diagnosed } from "../support/rule-tester.ts";
+import { cfg, type LogEntry, logOf, refusedEntry } from "../support/log-builder.ts";
+import { diagnoseTexts } from "../support/rule-tester.ts";
 
-const told = (text: string) =>
+const parseResponses = (text: string) =>
   readStatusResponses(new Document("paste.txt", text)).map(({ sid, mode, zxid, leader }) => ({
     sid,
     mode,
@@ -17,7 +17,7 @@ const told = (text: string) =>
   }));
 
 /** Returns the exit code and the findings for pasted text. */
-async function diagnosis(text: string) {
+async function diagnosePaste(text: string) {
   const { code, out } = await run(["diagnose", "paste.txt", "--json"], { files: { "paste.txt": text } });
   const { findings } = JSON.parse(out) as { findings: { kind: string; sids: number[] }[] };
   return { code, findings: findings.map(({ kind, sids }) => `${kind} ${sids}`) };
@@ -61,49 +61,48 @@ describe("only a server's last status counts", () => {
 
   test("a failover does not show two leaders", async () => {
     const after = status("zk3", "Mode: leader") + status("zk2", "Mode: follower");
-    expect(await diagnosis(before + after)).toEqual({ code: 0, findings: ["answer 1,2,3"] });
+    expect(await diagnosePaste(before + after)).toEqual({ code: 0, findings: ["answer 1,2,3"] });
     // The old leader was stopped, so the user does not query it again.
-    expect(await diagnosis(before + status("zk3", "Mode: leader"))).toEqual({ code: 0, findings: ["answer 1,3"] });
-    expect((await diagnosis(before + status("zk4", "Mode: leader"))).findings[0]).toBe("two-leaders 2,4");
+    expect(await diagnosePaste(before + status("zk3", "Mode: leader"))).toEqual({ code: 0, findings: ["answer 1,3"] });
+    expect((await diagnosePaste(before + status("zk4", "Mode: leader"))).findings[0]).toBe("two-leaders 2,4");
   });
 
   test("a later status replaces an earlier one, whether better or worse", async () => {
-    expect((await diagnosis(status("zk1", down) + before)).code).toBe(0);
-    expect((await diagnosis(before + status("zk1", down))).findings[0]).toBe("not-serving 1");
+    expect((await diagnosePaste(status("zk1", down) + before)).code).toBe(0);
+    expect((await diagnosePaste(before + status("zk1", down))).findings[0]).toBe("not-serving 1");
   });
 
   test("responses from unnamed hosts are not assumed to be from one server", async () => {
     const two = status("localhost", "Mode: leader") + status("localhost", down);
-    expect((await diagnosis(two)).findings).toEqual(["not-serving ", "answer "]);
+    expect((await diagnosePaste(two)).findings).toEqual(["not-serving ", "answer "]);
     const same = ["leader", "follower", "follower"].map((mode, at) =>
       status("localhost", `Mode: ${mode}`, `/opt/zk${at + 1}`),
     );
     const after = status("localhost", "Mode: leader", "/opt/zk2");
-    expect((await diagnosis(same.join("") + after)).findings).toEqual(["answer 2,3"]);
+    expect((await diagnosePaste(same.join("") + after)).findings).toEqual(["answer 2,3"]);
   });
 
   test("servers on one host are distinguished by their folders", async () => {
     const modes = ["leader", "follower", "leader"].map((mode, at) => status("vm", `Mode: ${mode}`, `/opt/zk${at + 1}`));
-    expect((await diagnosis(modes.join(""))).findings[0]).toBe("two-leaders 1,3");
+    expect((await diagnosePaste(modes.join(""))).findings[0]).toBe("two-leaders 1,3");
   });
 });
 
 test("a standalone server next to other servers is an error", async () => {
   const status = (mode: string) => `[root@localhost bin]# ./zkServer.sh status\nMode: ${mode}\n`;
-  const { code, findings } = await diagnosis(["standalone", "follower", "leader"].map(status).join(""));
+  const { code, findings } = await diagnosePaste(["standalone", "follower", "leader"].map(status).join(""));
   expect([code, findings[0]]).toEqual([1, "stand-alone "]);
-  expect((await diagnosis(status("standalone"))).code).toBe(0);
+  expect((await diagnosePaste(status("standalone"))).code).toBe(0);
   const silent = "[root@zk2 ~]# zkServer.sh status\nError contacting service. It is probably not running.\n";
-  const both = await diagnosis(`[root@zk1 ~]# zkServer.sh status\nMode: standalone\n${silent}`);
+  const both = await diagnosePaste(`[root@zk1 ~]# zkServer.sh status\nMode: standalone\n${silent}`);
   expect(both.findings.map((one) => one.split(" ")[0])).toEqual(["stand-alone", "not-serving"]);
 });
 
 test("retyped responses with Chinese punctuation are read", () => {
   const text = "[root@zk1 ~]# zkServer.sh status\nMode：leader\n[root@zk2 ~]# zkServer.sh status\n";
-  const modes = told(`${text}Error contacting service.It is probably not running。\n`).map(({ sid, mode }) => [
-    sid,
-    mode,
-  ]);
+  const modes = parseResponses(`${text}Error contacting service.It is probably not running。\n`).map(
+    ({ sid, mode }) => [sid, mode],
+  );
   expect(modes).toEqual([
     [1, "leader"],
     [2, "not-serving"],
@@ -122,14 +121,14 @@ describe("AdminServer responses", () => {
     const text = [stats, leader].map(
       (one, at) => `$ curl http://zk${at + 1}:8080/x\n${JSON.stringify(one, null, indent)}\n`,
     );
-    expect(told(text.join(""))).toEqual([
+    expect(parseResponses(text.join(""))).toEqual([
       { sid: 1, mode: "leader", zxid: "0x200000009", leader: null },
       { sid: 2, mode: "follower", zxid: null, leader: 3 },
     ]);
   });
 
   test("belong to the server that their file is named after", async () => {
-    const { findings } = await diagnosed({ "zk2-monitor.json": JSON.stringify({ server_state: "follower" }) });
+    const { findings } = await diagnoseTexts({ "zk2-monitor.json": JSON.stringify({ server_state: "follower" }) });
     expect(findings).toMatchObject([{ kind: "answer", sids: [2] }]);
   });
 });
@@ -137,8 +136,8 @@ describe("AdminServer responses", () => {
 describe("responses that show no role", () => {
   test("are inconclusive for a refused command and for imok", async () => {
     const blocked = "$ echo stat | nc zk1 2181\nstat is not executed because it is not in the whitelist.\n";
-    expect(await diagnosis(blocked)).toEqual({ code: 4, findings: ["command-blocked 1"] });
-    expect(await diagnosis("$ echo ruok | nc zk1 2181\nimok\n")).toEqual({ code: 4, findings: ["answer 1"] });
+    expect(await diagnosePaste(blocked)).toEqual({ code: 4, findings: ["command-blocked 1"] });
+    expect(await diagnosePaste("$ echo ruok | nc zk1 2181\nimok\n")).toEqual({ code: 4, findings: ["answer 1"] });
   });
 
   test("are a problem if the server is down or not serving", async () => {
@@ -146,12 +145,12 @@ describe("responses that show no role", () => {
     const away =
       asked("zk1", "Ncat: Connection refused.") +
       asked("zk2", "This ZooKeeper instance is not currently serving requests");
-    expect(await diagnosis(away)).toEqual({ code: 1, findings: ["not-serving 2", "no-answer 1"] });
+    expect(await diagnosePaste(away)).toEqual({ code: 1, findings: ["not-serving 2", "no-answer 1"] });
   });
 });
 
 test("one file can have both status output and a log", async () => {
-  const text = `$ echo srvr | nc zk1 2181\nThis ZooKeeper instance is not currently serving requests\n$ tail zk1.log\n${logOf(1, refused(0, 2), refused(20, 2))}`;
+  const text = `$ echo srvr | nc zk1 2181\nThis ZooKeeper instance is not currently serving requests\n$ tail zk1.log\n${logOf(1, refusedEntry(0, 2), refusedEntry(20, 2))}`;
   const { out } = await run(["diagnose", "paste.txt", "--json"], { files: { "paste.txt": text } });
   expect(JSON.parse(out)).toMatchObject({
     looked: { logs: 1, answers: 1 },
@@ -160,14 +159,14 @@ test("one file can have both status output and a log", async () => {
 });
 
 test("a log that ends early in an election explains why the server is not serving", async () => {
-  const away = (id: number): Said => [
+  const away = (id: number): LogEntry => [
     0.1 * id,
     `Cannot open channel to ${id} at election address zk${id}/10.0.0.${id}:3888`,
     "java.net.NoRouteToHostException: 没有到主机的路由 (Host unreachable)",
   ];
   const log = logOf(1, [0, "LOOKING"], away(2), away(3));
   const status = "[root@zk1 ~]# zkServer.sh status\nError contacting service. It is probably not running.\n";
-  expect(await diagnosis(`${status}${log}`)).toEqual({ code: 1, findings: ["no-quorum 1", "not-serving 1"] });
+  expect(await diagnosePaste(`${status}${log}`)).toEqual({ code: 1, findings: ["no-quorum 1", "not-serving 1"] });
 });
 
 test("two leaders without known ids are named by their addresses", async () => {
@@ -180,7 +179,7 @@ test.each([
   ["clush", "------\nalpha\n------\nMode: standalone\n------\nbeta\n------\nMode: standalone\n"],
   ["salt", "alpha-1:\n    Mode: standalone\nbeta-1:\n    Mode: standalone\n"],
 ])("a host name on its own line identifies the response below it: %s", async (_, text) => {
-  const { findings } = await diagnosed({ "paste.txt": text });
+  const { findings } = await diagnoseTexts({ "paste.txt": text });
   expect(findings[0]).toMatchObject({
     kind: "stand-alone",
     hosts: [expect.stringMatching(/^alpha/), expect.stringMatching(/^beta/)],
@@ -189,14 +188,14 @@ test.each([
 
 test("a leader's response shows a quorum, even if the leader's id is unknown", async () => {
   const text = "== alpha\nMode: follower\n== beta\nMode: leader\n";
-  expect(await diagnosis(text)).toEqual({ code: 0, findings: ["answer "] });
+  expect(await diagnosePaste(text)).toEqual({ code: 0, findings: ["answer "] });
 });
 
 test("a container that is not running counts as no response", async () => {
   const text =
     '$ docker compose exec zoo2 zkServer.sh status\nservice "zoo2" is not running\n' +
     "$ docker compose exec zoo3 zkServer.sh status\nMode: leader\n";
-  expect(await diagnosis(text)).toEqual({ code: 1, findings: ["no-answer 2", "answer 3"] });
+  expect(await diagnosePaste(text)).toEqual({ code: 1, findings: ["no-answer 2", "answer 3"] });
   // The exit message explains why the container is down, so the missing response is not reported separately.
   const { out } = await run(["diagnose", "paste.txt"], {
     files: { "paste.txt": `${text}zoo2 exited with code 137\n` },
@@ -206,15 +205,19 @@ test("a container that is not running counts as no response", async () => {
 
 test("a host prefix on each line identifies the server", () => {
   const text = "zk1: Mode: follower\nzk3: Mode: follower\nzk2: Zookeeper version: 3.8.4\nzk2: Mode: leader\n";
-  expect(told(text).map(({ sid, mode }) => `${sid} ${mode}`)).toEqual(["1 follower", "3 follower", "2 leader"]);
+  expect(parseResponses(text).map(({ sid, mode }) => `${sid} ${mode}`)).toEqual([
+    "1 follower",
+    "3 follower",
+    "2 leader",
+  ]);
 });
 
 test("with leaderServes=no, the non-serving server leads if all others follow", async () => {
   const asked = (sid: number, answer: string) => `$ echo srvr | nc zk${sid} 2181\n${answer}\n`;
   const silent = "This ZooKeeper instance is not currently serving requests";
   const two = `$ cat zoo.cfg\n${cfg([1, 2, 3], "leaderServes=no")}${asked(1, "Mode: follower")}${asked(3, silent)}`;
-  expect(await diagnosis(two)).toEqual({ code: 1, findings: ["not-serving 3", "answer 1"] });
-  expect(await diagnosis(two + asked(2, "Mode: follower"))).toEqual({ code: 0, findings: ["answer 1,2,3"] });
+  expect(await diagnosePaste(two)).toEqual({ code: 1, findings: ["not-serving 3", "answer 1"] });
+  expect(await diagnosePaste(two + asked(2, "Mode: follower"))).toEqual({ code: 0, findings: ["answer 1,2,3"] });
 });
 
 test("a non-serving leader is identified from file names with addresses, or from the number of responses", async () => {
@@ -225,13 +228,13 @@ test("a non-serving leader is identified from file names with addresses, or from
     "zoo.cfg": config,
     ...Object.fromEntries(names.map((name, at) => [name, at === 1 ? silent : "Mode: follower\n"])),
   });
-  const { findings } = await diagnosed(answers(["srvr-10.1.0.4.txt", "srvr-10.1.0.14.txt", "srvr-10.1.0.5.txt"]));
+  const { findings } = await diagnoseTexts(answers(["srvr-10.1.0.4.txt", "srvr-10.1.0.14.txt", "srvr-10.1.0.5.txt"]));
   expect(findings).toMatchObject([{ kind: "answer", severity: "note" }]);
   expect(findings[0]).toHaveProperty("answers.1", expect.objectContaining({ sid: 14, mode: "leader", mute: true }));
-  const nameless = await diagnosed(answers(["a.txt", "b.txt", "c.txt"]));
+  const nameless = await diagnoseTexts(answers(["a.txt", "b.txt", "c.txt"]));
   expect(nameless.findings.map(({ kind }) => kind)).toEqual(["answer"]);
   // One of the three responses is missing, and that server may be the leader.
-  const two = await diagnosed(answers(["a.txt", "b.txt"]));
+  const two = await diagnoseTexts(answers(["a.txt", "b.txt"]));
   expect(two.findings.map(({ kind }) => kind)).toContain("not-serving");
 });
 
@@ -239,17 +242,17 @@ test("the port that does not respond is taken from the command", async () => {
   const text =
     "[root@zk1 ~]# nc -zv zk2 3888\nnc: connect to zk2 port 3888 (tcp) failed: Connection refused\n" +
     "[root@zk1 ~]# telnet zk2 2888\ntelnet: connect to address 10.0.0.2: Connection refused\n";
-  const { findings } = await diagnosed({ "paste.txt": text });
+  const { findings } = await diagnoseTexts({ "paste.txt": text });
   expect(findings).toMatchObject([{ kind: "no-answer", sids: [2], ports: [2888, 3888], blocked: false }]);
   const lost = text.replaceAll("Connection refused", "No route to host");
   const status = "$ zkServer.sh status\nError contacting service. It is probably not running.\n";
-  expect((await diagnosed({ "paste.txt": lost + status })).findings).toMatchObject([
+  expect((await diagnoseTexts({ "paste.txt": lost + status })).findings).toMatchObject([
     { kind: "no-answer", severity: "error", blocked: true },
   ]);
 });
 
 describe("status lists of all servers", () => {
-  const modes = (text: string) => told(text).map(({ sid, mode }) => `${sid} ${mode}`);
+  const modes = (text: string) => parseResponses(text).map(({ sid, mode }) => `${sid} ${mode}`);
 
   test("are read from Solr, with or without indentation", () => {
     const details = [
@@ -284,7 +287,7 @@ describe("status output next to a log that does not show the leader", () => {
   const synced = logOf(2, [0, "Getting a snapshot from leader 0x1"]);
   const status = (host: string, mode: string) =>
     `[root@${host} ~]# zkServer.sh status\nUsing config: /opt/zk/bin/../conf/zoo.cfg\nMode: ${mode}\n`;
-  const told = async (text: string) => {
+  const reportOf = async (text: string) => {
     const { code, out } = await run(["diagnose", "a.txt", "--json"], { files: { "a.txt": text } });
     const { service, findings } = JSON.parse(out) as { service: object; findings: { kind: string }[] };
     return { code, service, kinds: findings.map(({ kind }) => kind) };
@@ -298,64 +301,66 @@ describe("status output next to a log that does not show the leader", () => {
     const all = ["follower", "follower", "leader"].map((mode, at) => status(`${name}${"abc"[at]}`, mode)).join("");
     const named = name === "zk" ? all.replace("zka", "zk1").replace("zkb", "zk2").replace("zkc", "zk3") : all;
     for (const text of [synced + named, named + synced])
-      expect(await told(text)).toMatchObject({ code: 0, service: { isSeen: true, ...service }, kinds: ["answer"] });
+      expect(await reportOf(text)).toMatchObject({ code: 0, service: { isSeen: true, ...service }, kinds: ["answer"] });
   });
 
   test("resolves what a single log leaves open", async () => {
-    const leads: Said[] = [
+    const leads: LogEntry[] = [
       [1, "LEADING"],
       [2, "Have quorum of supporters, sids: [ 2,3 ]; starting up and setting last processed zxid: 0x100000000"],
     ];
     const all = status("zk1", "follower") + status("zk2", "follower") + status("zk3", "leader");
-    const early = refused(0, 1);
+    const early = refusedEntry(0, 1);
     const logs = [logOf(3, early, ...leads), logOf(2, early, [1, "FOLLOWING"]), logOf(2, [0, "LOOKING"], early)];
-    for (const log of logs) expect((await told(all + log)).code).toBe(0);
+    for (const log of logs) expect((await reportOf(all + log)).code).toBe(0);
     // A server that reports "Mode: leader" has a quorum.
-    expect((await told(status("zk3", "leader") + logOf(3, ...leads))).code).toBe(0);
+    expect((await reportOf(status("zk3", "leader") + logOf(3, ...leads))).code).toBe(0);
     // S1 refused a connection and has no status output, so it may be down.
-    expect((await told(status("zk2", "follower") + status("zk3", "leader") + logOf(2, early))).code).not.toBe(0);
+    expect((await reportOf(status("zk2", "follower") + status("zk3", "leader") + logOf(2, early))).code).not.toBe(0);
   });
 
   test("does not make the ensemble healthy if the log shows a server without a leader", async () => {
-    const waits = [0, 60, 120].map((at): Said => [at, "Notification time out: 60000"]);
-    const { code, kinds } = await told(status("zk2", "leader") + status("zk3", "follower") + logOf(1, ...waits));
+    const waits = [0, 60, 120].map((at): LogEntry => [at, "Notification time out: 60000"]);
+    const { code, kinds } = await reportOf(status("zk2", "leader") + status("zk3", "follower") + logOf(1, ...waits));
     expect(code).toBe(1);
     expect(kinds).not.toContain("answer");
   });
 });
 
 test("another server's status shows that a LOOKING server is left out", async () => {
-  const waits = [0.4, 0.8, 1.6, 3.2, 6.4, 12.8].map((wait): Said => [wait, `Notification time out: ${wait * 1000} ms`]);
+  const waits = [0.4, 0.8, 1.6, 3.2, 6.4, 12.8].map(
+    (wait): LogEntry => [wait, `Notification time out: ${wait * 1000} ms`],
+  );
   const log = logOf(3, [0, "LOOKING"], ...waits);
-  const told = async (answer: string, text = log) => {
+  const outputOf = async (answer: string, text = log) => {
     const { out } = await run(["diagnose", "zoo.cfg", "zk3.log", "a.txt", "--json"], {
       files: { "zoo.cfg": cfg([1, 2, 3]), "zk3.log": text, "a.txt": answer },
     });
     const { findings } = JSON.parse(out) as { findings: { kind: string; leader?: number | null }[] };
     return findings.map(({ kind, leader }) => `${kind} ${leader}`)[0];
   };
-  expect(await told("[root@zk1 ~]# zkServer.sh status\nMode: leader\n")).toBe("left-out 1");
-  expect(await told("$ echo mntr | nc zk1 2181\nzk_version\t3.8.0\nzk_server_state\tleader\n")).toBe("left-out 1");
-  expect(await told("[root@zk2 ~]# zkServer.sh status\nMode: follower\n")).toBe("left-out null");
+  expect(await outputOf("[root@zk1 ~]# zkServer.sh status\nMode: leader\n")).toBe("left-out 1");
+  expect(await outputOf("$ echo mntr | nc zk1 2181\nzk_version\t3.8.0\nzk_server_state\tleader\n")).toBe("left-out 1");
+  expect(await outputOf("[root@zk2 ~]# zkServer.sh status\nMode: follower\n")).toBe("left-out null");
   // Outdated status is ignored: S1 refused connections afterwards, or S3 was queried before it started LOOKING.
-  const refusedAfter = logOf(3, [0, "LOOKING"], refused(0.1, 1), ...waits, refused(13, 1));
-  expect(await told("[root@zk1 ~]# zkServer.sh status\nMode: leader\n", refusedAfter)).not.toMatch(/^left-out/);
-  expect(await told("[root@zk3 ~]# zkServer.sh status\nMode: follower\n")).not.toMatch(/^left-out/);
+  const refusedAfter = logOf(3, [0, "LOOKING"], refusedEntry(0.1, 1), ...waits, refusedEntry(13, 1));
+  expect(await outputOf("[root@zk1 ~]# zkServer.sh status\nMode: leader\n", refusedAfter)).not.toMatch(/^left-out/);
+  expect(await outputOf("[root@zk3 ~]# zkServer.sh status\nMode: follower\n")).not.toMatch(/^left-out/);
 });
 
 test("members that do not respond and the missing quorum are one finding", async () => {
   const ask = (host: string, said: string) => `[a@zk1 ~]$ echo stat | nc ${host} 2181\n${said}\n`;
   const shut = "This ZooKeeper instance is not currently serving requests";
   const answers = (...said: string[]) => said.map((one, at) => ask(`zk${at + 1}`, one)).join("");
-  const told = async (text: string) => {
+  const outputOf = async (text: string) => {
     const { out } = await run(["diagnose", "a", "zoo.cfg"], { files: { a: text, "zoo.cfg": cfg([1, 2, 3]) } });
     return out;
   };
   const refuses = "Ncat: Connection refused.";
-  const out = await told(answers(shut, refuses, refuses));
+  const out = await outputOf(answers(shut, refuses, refuses));
   expect(out).toMatch(/^No quorum: only 1 of 3 servers is running/);
   expect(out).toContain("1 problem found");
-  expect(await told(answers(shut, shut, refuses))).not.toContain("No quorum");
+  expect(await outputOf(answers(shut, shut, refuses))).not.toContain("No quorum");
 });
 
 describe("a server that is queried under two names", () => {
@@ -377,7 +382,7 @@ describe("a server that is queried under two names", () => {
     ],
     ["by a cloud host name and by the address in it", status("ip-10-0-0-12", "leader") + called("10.0.0.12", "leader")],
   ])("is not a second leader: %s", async (_, text) => {
-    expect((await diagnosis(text)).code).toBe(0);
+    expect((await diagnosePaste(text)).code).toBe(0);
   });
 
   test.each([
@@ -389,11 +394,11 @@ describe("a server that is queried under two names", () => {
       `$ cat zoo.cfg\n${cfg([1, 2, 3]).replace("zk3", "10.0.0.3")}${called("zk1", "leader")}${called("10.0.0.3", "leader")}`,
     ],
   ])("is not assumed if two leaders are shown by %s", async (_, text) => {
-    expect((await diagnosis(text)).findings[0]).toMatch(/^two-leaders/);
+    expect((await diagnosePaste(text)).findings[0]).toMatch(/^two-leaders/);
   });
 
   test("is not a second standalone server", async () => {
-    const { code } = await diagnosis(status("alpha", "standalone") + called("10.0.0.1", "standalone"));
+    const { code } = await diagnosePaste(status("alpha", "standalone") + called("10.0.0.1", "standalone"));
     expect(code).toBe(0);
   });
 });
@@ -433,18 +438,18 @@ describe("responses from several servers", () => {
     ],
     ["refused in Chinese", `== zk1\n${srvr("leader")}== zk2\nNcat: 拒绝连接.\n== zk3\n${srvr("follower")}`],
   ])("a server with no response is reported: %s", async (_, text) => {
-    expect(await diagnosis(text)).toEqual({ code: 1, findings: ["no-answer 2", "answer 1,3"] });
+    expect(await diagnosePaste(text)).toEqual({ code: 1, findings: ["no-answer 2", "answer 1,3"] });
   });
 
   test("nothing is concluded if no server responds", () => {
-    expect(told("$ echo srvr | nc zk1 2181\n$ echo srvr | nc zk2 2181\n$ ls\n")).toEqual([]);
+    expect(parseResponses("$ echo srvr | nc zk1 2181\n$ echo srvr | nc zk2 2181\n$ ls\n")).toEqual([]);
   });
 
   test("different znode counts at the same zxid are reported", async () => {
     const all = (nodes: number) =>
       `== zk1\n${srvr("follower", nodes)}== zk2\n${srvr("leader")}== zk3\n${srvr("follower")}`;
-    expect((await diagnosis(all(5))).findings).toEqual(["znodes-differ 1", "answer 1,2,3"]);
-    expect((await diagnosis(all(7))).findings).toEqual(["answer 1,2,3"]);
+    expect((await diagnosePaste(all(5))).findings).toEqual(["znodes-differ 1", "answer 1,2,3"]);
+    expect((await diagnosePaste(all(7))).findings).toEqual(["answer 1,2,3"]);
   });
 });
 

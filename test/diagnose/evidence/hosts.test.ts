@@ -2,10 +2,10 @@
 import { describe, expect, test } from "vitest";
 import type { Finding } from "../../../src/diagnose/model/finding.ts";
 import { run } from "../../cli/fake-io.ts";
-import { cfg, logOf, type Said } from "../support/log-builder.ts";
+import { cfg, type LogEntry, logOf } from "../support/log-builder.ts";
 
 /** Returns one line per finding (severity, kind, servers, hosts, ports and first evidence line), then the exit code. */
-async function told(text: string): Promise<string[]> {
+async function summariseFindings(text: string): Promise<string[]> {
   const { out, code } = await run(["diagnose", "post.txt", "--json"], { files: { "post.txt": text } });
   if (out === "") return [`exit ${code}`];
   const { findings } = JSON.parse(out) as { findings: (Finding & { explained?: true })[] };
@@ -21,15 +21,15 @@ async function told(text: string): Promise<string[]> {
   ];
 }
 
-const at = (host: string, command: string) => `[root@${host} ~]# ${command}\n`;
-const zone = (ports: string, more = "") =>
+const promptLine = (host: string, command: string) => `[root@${host} ~]# ${command}\n`;
+const firewalldZone = (ports: string, more = "") =>
   `public (active)\n  target: default\n  interfaces: ens33\n  sources: \n  services: ssh\n  ports: ${ports}\n  rich rules: ${more}\n`;
 
 /** Returns a log in which S1 is LOOKING and cannot connect to the other two servers. */
-const cut = (cause: string) =>
+const buildUnreachableLog = (cause: string) =>
   logOf(
     1,
-    ...[0, 30, 60].flatMap((seconds): Said[] =>
+    ...[0, 30, 60].flatMap((seconds): LogEntry[] =>
       [2, 3].map((to) => [
         seconds,
         `Cannot open channel to ${to} at election address zk${to}/10.0.0.${to}:3888`,
@@ -38,95 +38,99 @@ const cut = (cause: string) =>
     ),
     [70, "Notification time out: 51200"],
   );
-const noRoute = cut("NoRouteToHostException: No route to host");
+const noRoute = buildUnreachableLog("NoRouteToHostException: No route to host");
 
 describe("firewalls", () => {
   test.each([
-    ["firewalld, by its ports", `${at("zk2", "firewall-cmd --list-ports")}2181/tcp\n`, "zk2", ":1"],
-    ["firewalld, by its zone", at("zk2", "firewall-cmd --list-all") + zone("2181/tcp"), "zk2", ":7"],
+    ["firewalld, by its ports", `${promptLine("zk2", "firewall-cmd --list-ports")}2181/tcp\n`, "zk2", ":1"],
+    ["firewalld, by its zone", promptLine("zk2", "firewall-cmd --list-all") + firewalldZone("2181/tcp"), "zk2", ":7"],
     [
       "ufw",
-      `${at("zk2", "ufw status")}Status: active\n\nTo       Action   From\n--       ------   ----\n2181/tcp ALLOW    Anywhere\n`,
+      `${promptLine("zk2", "ufw status")}Status: active\n\nTo       Action   From\n--       ------   ----\n2181/tcp ALLOW    Anywhere\n`,
       "zk2",
       ":2",
     ],
     [
       "iptables -L -n on CentOS 6",
-      `${at("zk2", "iptables -L -n")}Chain INPUT (policy ACCEPT)\ntarget     prot opt source               destination\nACCEPT     all  --  0.0.0.0/0            0.0.0.0/0           state RELATED,ESTABLISHED\nACCEPT     all  --  0.0.0.0/0            0.0.0.0/0\nACCEPT     tcp  --  0.0.0.0/0            0.0.0.0/0           state NEW tcp dpt:2181\nREJECT     all  --  0.0.0.0/0            0.0.0.0/0           reject-with icmp-host-prohibited\n`,
+      `${promptLine("zk2", "iptables -L -n")}Chain INPUT (policy ACCEPT)\ntarget     prot opt source               destination\nACCEPT     all  --  0.0.0.0/0            0.0.0.0/0           state RELATED,ESTABLISHED\nACCEPT     all  --  0.0.0.0/0            0.0.0.0/0\nACCEPT     tcp  --  0.0.0.0/0            0.0.0.0/0           state NEW tcp dpt:2181\nREJECT     all  --  0.0.0.0/0            0.0.0.0/0           reject-with icmp-host-prohibited\n`,
       "zk2",
       ":2",
     ],
     [
       "iptables -S",
-      `${at("zk2", "iptables -S")}-P INPUT DROP\n-A INPUT -i lo -j ACCEPT\n-A INPUT -p tcp -m tcp --dport 22 -j ACCEPT\n`,
+      `${promptLine("zk2", "iptables -S")}-P INPUT DROP\n-A INPUT -i lo -j ACCEPT\n-A INPUT -p tcp -m tcp --dport 22 -j ACCEPT\n`,
       "zk2",
       ":2",
     ],
   ])("%s: a closed port by itself is a warning", async (_, text, __, line) => {
-    expect(await told(text)).toEqual([`warning firewalled [2]  2888,3888 ${line}`, "exit 1"]);
+    expect(await summariseFindings(text)).toEqual([`warning firewalled [2]  2888,3888 ${line}`, "exit 1"]);
   });
 
   test("a firewall is the cause if other servers find no route", async () => {
-    const text = `${noRoute}${at("zk2", "firewall-cmd --list-ports")}2181/tcp\n`;
-    expect(await told(text)).toEqual(["error firewalled [2]  2888,3888 :14", "exit 1"]);
+    const text = `${noRoute}${promptLine("zk2", "firewall-cmd --list-ports")}2181/tcp\n`;
+    expect(await summariseFindings(text)).toEqual(["error firewalled [2]  2888,3888 :14", "exit 1"]);
   });
 
   test("a firewall is not blamed if the connection was refused", async () => {
-    const text = `${cut("ConnectException: Connection refused")}${at("zk2", "firewall-cmd --list-ports")}2181/tcp\n`;
-    expect((await told(text)).join()).not.toContain("firewalled");
+    const text = `${buildUnreachableLog("ConnectException: Connection refused")}${promptLine("zk2", "firewall-cmd --list-ports")}2181/tcp\n`;
+    expect((await summariseFindings(text)).join()).not.toContain("firewalled");
   });
 
   test.each([
     [
       "a port range includes the quorum and election ports",
-      `${at("zk2", "firewall-cmd --list-ports")}2181/tcp 2888-3888/tcp\n`,
+      `${promptLine("zk2", "firewall-cmd --list-ports")}2181/tcp 2888-3888/tcp\n`,
     ],
     [
       "a rule opens all ports to some hosts",
-      at("zk2", "firewall-cmd --list-all") + zone("", '\n\trule family="ipv4" source address="10.0.0.0/24" accept'),
+      promptLine("zk2", "firewall-cmd --list-all") +
+        firewalldZone("", '\n\trule family="ipv4" source address="10.0.0.0/24" accept'),
     ],
     [
       "Kubernetes rules drop only some connections",
-      `${at("zk2", "iptables -L -n")}Chain INPUT (policy ACCEPT)\ntarget     prot opt source               destination\nKUBE-FIREWALL  all  --  0.0.0.0/0            0.0.0.0/0\n\nChain KUBE-FIREWALL (2 references)\ntarget     prot opt source               destination\nDROP       all  -- !127.0.0.0/8          127.0.0.0/8          /* block */ ! ctstate RELATED,ESTABLISHED,DNAT\nDROP       all  --  0.0.0.0/0            0.0.0.0/0            mark match 0x8000/0x8000\n`,
+      `${promptLine("zk2", "iptables -L -n")}Chain INPUT (policy ACCEPT)\ntarget     prot opt source               destination\nKUBE-FIREWALL  all  --  0.0.0.0/0            0.0.0.0/0\n\nChain KUBE-FIREWALL (2 references)\ntarget     prot opt source               destination\nDROP       all  -- !127.0.0.0/8          127.0.0.0/8          /* block */ ! ctstate RELATED,ESTABLISHED,DNAT\nDROP       all  --  0.0.0.0/0            0.0.0.0/0            mark match 0x8000/0x8000\n`,
     ],
-    ["firewalld is not running", `${at("zk2", "firewall-cmd --state")}not running\n`],
+    ["firewalld is not running", `${promptLine("zk2", "firewall-cmd --state")}not running\n`],
     [
       "the firewalld unit is inactive",
-      `${at("zk2", "systemctl status firewalld")}● firewalld.service - firewalld\n   Loaded: loaded\n   Active: inactive (dead)\n`,
+      `${promptLine("zk2", "systemctl status firewalld")}● firewalld.service - firewalld\n   Loaded: loaded\n   Active: inactive (dead)\n`,
     ],
     [
       "iptables has no rules",
-      `${at("zk2", "iptables -L -n")}Chain INPUT (policy ACCEPT)\ntarget     prot opt source               destination\n`,
+      `${promptLine("zk2", "iptables -L -n")}Chain INPUT (policy ACCEPT)\ntarget     prot opt source               destination\n`,
     ],
   ])("a firewall that is not shown to block ZooKeeper gives no finding: %s", async (_, text) => {
-    expect(await told(text)).toEqual(["exit 4"]);
+    expect(await summariseFindings(text)).toEqual(["exit 4"]);
   });
 
   describe("an iptables RETURN rule", () => {
     const rules = (policy: string, condition: string) =>
-      `${at("zk2", "iptables -S")}-P INPUT ${policy}\n-N ZK\n-A INPUT -j ZK\n-A ZK ${condition} -j RETURN\n-A ZK -j DROP\n`;
+      `${promptLine("zk2", "iptables -S")}-P INPUT ${policy}\n-N ZK\n-A INPUT -j ZK\n-A ZK ${condition} -j RETURN\n-A ZK -j DROP\n`;
     const bothPorts = "-p tcp -m multiport --dports 2888,3888";
 
     test("skips the rest of its chain", async () => {
-      expect(await told(rules("ACCEPT", bothPorts))).toEqual(["exit 4"]);
+      expect(await summariseFindings(rules("ACCEPT", bothPorts))).toEqual(["exit 4"]);
     });
 
     test("does not accept the connection, so the policy of INPUT decides", async () => {
-      expect(await told(rules("DROP", bothPorts))).toEqual(["warning firewalled [2]  2888,3888 :2", "exit 1"]);
+      expect(await summariseFindings(rules("DROP", bothPorts))).toEqual([
+        "warning firewalled [2]  2888,3888 :2",
+        "exit 1",
+      ]);
     });
 
     test("does not apply to other ports", async () => {
       const text = rules("ACCEPT", "-p tcp -m tcp --dport 2888");
-      expect(await told(text)).toEqual(["warning firewalled [2]  3888 :2", "exit 1"]);
+      expect(await summariseFindings(text)).toEqual(["warning firewalled [2]  3888 :2", "exit 1"]);
     });
 
     test("that applies only to some hosts leaves the result unknown", async () => {
-      expect(await told(rules("ACCEPT", "-s 10.0.0.0/24"))).toEqual(["exit 4"]);
+      expect(await summariseFindings(rules("ACCEPT", "-s 10.0.0.0/24"))).toEqual(["exit 4"]);
     });
   });
 
   test("a firewall that is off is not blamed", async () => {
-    const off = ["zk2", "zk3"].map((host) => `${at(host, "firewall-cmd --state")}not running\n`).join("");
+    const off = ["zk2", "zk3"].map((host) => `${promptLine(host, "firewall-cmd --state")}not running\n`).join("");
     const { out } = await run(["diagnose", "post.txt"], { files: { "post.txt": noRoute + off } });
     expect(out).toContain("The firewall of S2 and S3 is off");
     const stopped = off.replaceAll("firewall-cmd --state", "systemctl stop firewalld; firewall-cmd --state");
@@ -137,19 +141,21 @@ describe("firewalls", () => {
 
 describe("ports", () => {
   const listing = (...addresses: string[]) =>
-    at("zk1", "netstat -tlnp") +
+    promptLine("zk1", "netstat -tlnp") +
     addresses.map((one) => `tcp6       0      0 ${one}     :::*       LISTEN      3122/java\n`).join("");
 
   test("an election port on loopback is reported", async () => {
-    expect(await told(listing(":::2181", "127.0.0.1:3888"))).toEqual(["error loopback [1] :3", "exit 1"]);
+    expect(await summariseFindings(listing(":::2181", "127.0.0.1:3888"))).toEqual(["error loopback [1] :3", "exit 1"]);
   });
 
   test("an ensemble on one host may listen on loopback", async () => {
-    expect(await told(listing(":::2181", "127.0.0.1:3888", "127.0.0.1:3889", "127.0.0.1:3890"))).toEqual(["exit 4"]);
+    expect(await summariseFindings(listing(":::2181", "127.0.0.1:3888", "127.0.0.1:3889", "127.0.0.1:3890"))).toEqual([
+      "exit 4",
+    ]);
   });
 
   test("a missing quorum port is not reported, because only a leader has one", async () => {
-    expect(await told(cfg([1, 2, 3]) + listing(":::2181", ":::3888"))).toEqual(["exit 4"]);
+    expect(await summariseFindings(cfg([1, 2, 3]) + listing(":::2181", ":::3888"))).toEqual(["exit 4"]);
   });
 
   test("the only host with a quorum port is the leader", async () => {
@@ -159,12 +165,15 @@ describe("ports", () => {
   });
 
   test("a missing election port is reported if there are other members", async () => {
-    expect(await told(cfg([1, 2, 3]) + listing(":::2181"))).toEqual(["error not-listening [1]  3888 :10", "exit 1"]);
+    expect(await summariseFindings(cfg([1, 2, 3]) + listing(":::2181"))).toEqual([
+      "error not-listening [1]  3888 :10",
+      "exit 1",
+    ]);
   });
 
   test("an empty list of listeners is reported", async () => {
-    const text = `${at("zk1", "ss -ltnp | grep 2181")}${at("zk1", "")}`;
-    expect(await told(text)).toEqual(["error not-listening [1]  2181 :1", "exit 1"]);
+    const text = `${promptLine("zk1", "ss -ltnp | grep 2181")}${promptLine("zk1", "")}`;
+    expect(await summariseFindings(text)).toEqual(["error not-listening [1]  2181 :1", "exit 1"]);
   });
 
   test.each([
@@ -175,7 +184,9 @@ describe("ports", () => {
     ["lsof -i:2181 -sTCP:ESTABLISHED", ""],
   ])("a list or count of connections does not show which ports listen: %s", async (command, shown) => {
     const limit = logOf(1, [0, "Too many connections from /10.0.0.7 - max is 60"]);
-    const found = (await told(`${limit}${at("zk1", command)}${shown}${at("zk1", "")}`)).join();
+    const found = (
+      await summariseFindings(`${limit}${promptLine("zk1", command)}${shown}${promptLine("zk1", "")}`)
+    ).join();
     expect(found).toContain("too-many-connections");
     expect(found).not.toContain("not-listening");
   });
@@ -187,7 +198,7 @@ test("a port that is in use is reported with the process that holds it", async (
     "Unexpected exception, exiting abnormally",
     "java.net.BindException: Address already in use",
   ]);
-  const text = `${taken}${at("zk1", "netstat -nltp | grep 2181")}tcp6  0  0 :::2181  :::*  LISTEN  1874/java\n`;
+  const text = `${taken}${promptLine("zk1", "netstat -nltp | grep 2181")}tcp6  0  0 :::2181  :::*  LISTEN  1874/java\n`;
   const { out } = await run(["diagnose", "post.txt"], { files: { "post.txt": text } });
   expect(out).toContain("java (PID 1874) holds the port");
 });
@@ -195,22 +206,23 @@ test("a port that is in use is reported with the process that holds it", async (
 describe("containers", () => {
   const ps = (ports: string, name = "my-zk") =>
     `3b1f8a6c92d0   zookeeper:3.7.1   "/docker-entrypoint.…"   12 minutes ago   Up 12 minutes   ${ports}   ${name}\n`;
-  const refused = cut("ConnectException: Connection refused");
+  const refused = buildUnreachableLog("ConnectException: Connection refused");
 
   test("unpublished ports are reported if other hosts cannot connect", async () => {
     const text = ps("2888/tcp, 3888/tcp, 0.0.0.0:2181->2181/tcp") + refused;
-    expect(await told(text)).toEqual(["error unpublished [] my-zk 2888,3888 :1", "exit 1"]);
+    expect(await summariseFindings(text)).toEqual(["error unpublished [] my-zk 2888,3888 :1", "exit 1"]);
     const open = ps("0.0.0.0:2181->2181/tcp, 0.0.0.0:2888->2888/tcp, 0.0.0.0:3888->3888/tcp") + refused;
-    expect((await told(open)).join()).not.toContain("unpublished");
+    expect((await summariseFindings(open)).join()).not.toContain("unpublished");
     // Containers on the same Docker network do not need published ports.
     const near = ps("2888/tcp, 3888/tcp") + refused.replaceAll("/10.0.0.", "/172.18.0.");
-    expect((await told(near)).join()).not.toContain("unpublished");
+    expect((await summariseFindings(near)).join()).not.toContain("unpublished");
   });
 
   test("an exited container explains why its name does not resolve", async () => {
     const gone = ps("", "zk2").replace("Up 12 minutes", "Exited (2) 4 minutes ago");
-    const text = gone + cut("UnknownHostException: zk2").replaceAll("zk3", "zk2").replaceAll("to 3 at", "to 2 at");
-    expect(await told(text)).toEqual(["error killed [2] :1", "exit 1"]);
+    const text =
+      gone + buildUnreachableLog("UnknownHostException: zk2").replaceAll("zk3", "zk2").replaceAll("to 3 at", "to 2 at");
+    expect(await summariseFindings(text)).toEqual(["error killed [2] :1", "exit 1"]);
   });
 });
 
@@ -220,7 +232,7 @@ describe("processes", () => {
 
   test("a host without a server is reported if the other hosts have one", async () => {
     const text = jps("hadoop102", "QuorumPeerMain") + jps("hadoop103", "QuorumPeerMain") + jps("hadoop104", "NameNode");
-    expect(await told(text)).toEqual(["error not-running [] hadoop104 :9", "exit 1"]);
+    expect(await summariseFindings(text)).toEqual(["error not-running [] hadoop104 :9", "exit 1"]);
   });
 
   test("jps output is not counted as a log", async () => {
@@ -229,32 +241,32 @@ describe("processes", () => {
   });
 
   test("the grep process in ps output is not a server", async () => {
-    const ps = (...rows: string[]) => `${at("zk1", "ps -ef | grep zookeeper")}${rows.join("\n")}\n`;
+    const ps = (...rows: string[]) => `${promptLine("zk1", "ps -ef | grep zookeeper")}${rows.join("\n")}\n`;
     const itself = "root      3311  3120  0 15:02 pts/0    00:00:00 grep --color=auto zookeeper";
     const own =
       "root      2290     1  0 14:50 ?        00:00:09 /usr/bin/java -cp x org.apache.zookeeper.server.quorum.QuorumPeerMain zoo.cfg";
-    expect(await told(ps(itself))).toEqual(["error not-running [1]  :2", "exit 1"]);
-    expect(await told(ps(own, itself))).toEqual(["exit 4"]);
+    expect(await summariseFindings(ps(itself))).toEqual(["error not-running [1]  :2", "exit 1"]);
+    expect(await summariseFindings(ps(own, itself))).toEqual(["exit 4"]);
   });
 
   test("no server is reported missing on a spare host, or if jps cannot see a process", async () => {
     const all = ["a1", "a2", "a3"].map((host) => jps(host, "QuorumPeerMain")).join("");
-    expect(await told(all + jps("a4", "DataNode"))).toEqual(["exit 4"]);
-    expect(await told(jps("a1", "-- process information unavailable"))).toEqual(["exit 2"]);
+    expect(await summariseFindings(all + jps("a4", "DataNode"))).toEqual(["exit 4"]);
+    expect(await summariseFindings(jps("a1", "-- process information unavailable"))).toEqual(["exit 2"]);
   });
 });
 
 test("a host is reported if other hosts use an address that it does not have", async () => {
-  const hosts = (address: string) => `${at("zk1", "cat /etc/hosts")}10.0.0.1 zk1\n${address} zk2\n`;
-  const own = `${at("zk2", "ip addr")}    inet 127.0.0.1/8 scope host lo\n    inet 10.0.0.12/24 brd 10.0.0.255 scope global ens33\n`;
-  expect(await told(noRoute + hosts("10.0.0.2") + own)).toEqual([
+  const hosts = (address: string) => `${promptLine("zk1", "cat /etc/hosts")}10.0.0.1 zk1\n${address} zk2\n`;
+  const own = `${promptLine("zk2", "ip addr")}    inet 127.0.0.1/8 scope host lo\n    inet 10.0.0.12/24 brd 10.0.0.255 scope global ens33\n`;
+  expect(await summariseFindings(noRoute + hosts("10.0.0.2") + own)).toEqual([
     "error other-address [2] :16",
     "error no-quorum [1] :1",
     "exit 1",
   ]);
-  expect((await told(hosts("10.0.0.12") + own)).join()).not.toContain("other-address");
+  expect((await summariseFindings(hosts("10.0.0.12") + own)).join()).not.toContain("other-address");
   // A cloud host does not list its public address on any interface.
-  expect((await told(hosts("47.96.0.2") + own)).join()).not.toContain("other-address");
+  expect((await summariseFindings(hosts("47.96.0.2") + own)).join()).not.toContain("other-address");
 });
 
 test.each([
@@ -263,15 +275,16 @@ test.each([
   ["systemd with start-foreground", "[Service]\nExecStart=/opt/zk/bin/zkServer.sh start-foreground\n", false],
   ["Supervisor", "[program:zk]\ncommand=/opt/zk/bin/zkServer.sh start\nautorestart=true\n", true],
 ])("a start command that returns immediately is reported unless the supervisor expects it: %s", async (_, text, isTold) => {
-  expect((await told(text)).join().includes("unit-returns")).toBe(isTold);
+  expect((await summariseFindings(text)).join().includes("unit-returns")).toBe(isTold);
 });
 
 describe("other host output", () => {
   test("a full disk is reported, but not a full CD, loop device or tmpfs", async () => {
     const df = (device: string) =>
-      `${at("zk2", "df -h")}文件系统  容量  已用  可用 已用% 挂载点\n${device}  40G  40G  20K  100% /\n`;
-    expect(await told(df("/dev/vda1"))).toEqual(["error disk-full [2]  :3", "exit 1"]);
-    for (const full of ["/dev/sr0", "/dev/loop3", "tmpfs"]) expect(await told(df(full))).toEqual(["exit 2"]);
+      `${promptLine("zk2", "df -h")}文件系统  容量  已用  可用 已用% 挂载点\n${device}  40G  40G  20K  100% /\n`;
+    expect(await summariseFindings(df("/dev/vda1"))).toEqual(["error disk-full [2]  :3", "exit 1"]);
+    for (const full of ["/dev/sr0", "/dev/loop3", "tmpfs"])
+      expect(await summariseFindings(df(full))).toEqual(["exit 2"]);
   });
 
   test.each([
@@ -296,7 +309,7 @@ describe("other host output", () => {
   });
 
   test("a firewall that blocks only the quorum port explains why followers cannot connect", async () => {
-    const lost: Said = [
+    const lost: LogEntry = [
       9,
       "Exception when following the leader",
       "java.io.IOException: Failed connect to zk3/10.0.0.3:2888",
@@ -310,8 +323,8 @@ describe("other host output", () => {
       [11, "FOLLOWING"],
       [20, lost[1], lost[2] as string],
     );
-    const wall = `${at("zk3", "firewall-cmd --list-ports")}2181/tcp 3888/tcp\n`;
-    expect((await told(log + wall))[0]).toMatch(/^error firewalled \[3\] {2}2888/);
+    const wall = `${promptLine("zk3", "firewall-cmd --list-ports")}2181/tcp 3888/tcp\n`;
+    expect((await summariseFindings(log + wall))[0]).toMatch(/^error firewalled \[3\] {2}2888/);
   });
 });
 
@@ -335,19 +348,19 @@ describe("a server that listens on an address that the others do not use", () =>
     `${at1}bash# netstat -ln\ntcp  0  0 0.0.0.0:2181  0.0.0.0:*  LISTEN\ntcp  0  0 ${address}:3888  0.0.0.0:*  LISTEN\n\nbash# ifconfig\n${card("eth0", "10.0.7.7")}${card("lo", "127.0.0.1")}          inet addr:10.0.7.6  Mask:255.255.255.255\n`;
 
   test("is reported for the address of a swarm service", async () => {
-    expect(await told(shown("10.0.7.6"))).toEqual(["error loopback [] :4", "exit 1"]);
-    expect(await told(shown("10.0.7.7"))).toEqual(["exit 4"]);
+    expect(await summariseFindings(shown("10.0.7.6"))).toEqual(["error loopback [] :4", "exit 1"]);
+    expect(await summariseFindings(shown("10.0.7.7"))).toEqual(["exit 4"]);
   });
 
   test("is reported if ping or getent shows its own name as 127.0.0.1", async () => {
-    const refused = cut("ConnectException: Connection refused");
-    const ping = (address: string) => `${at("zk7", "ping zk7")}PING zk7 (${address}) 56(84) bytes of data.\n`;
-    expect(await told(refused + ping("127.0.0.1"))).toEqual(["error loopback [] :15", "exit 1"]);
-    expect(await told(`${refused}${at("zk7", "getent hosts zk7")}127.0.1.1       zk7\n`)).toEqual([
+    const refused = buildUnreachableLog("ConnectException: Connection refused");
+    const ping = (address: string) => `${promptLine("zk7", "ping zk7")}PING zk7 (${address}) 56(84) bytes of data.\n`;
+    expect(await summariseFindings(refused + ping("127.0.0.1"))).toEqual(["error loopback [] :15", "exit 1"]);
+    expect(await summariseFindings(`${refused}${promptLine("zk7", "getent hosts zk7")}127.0.1.1       zk7\n`)).toEqual([
       "error loopback [] :15",
       "exit 1",
     ]);
-    expect((await told(refused + ping("10.0.0.7"))).join()).not.toContain("loopback");
+    expect((await summariseFindings(refused + ping("10.0.0.7"))).join()).not.toContain("loopback");
   });
 });
 

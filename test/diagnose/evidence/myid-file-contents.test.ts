@@ -5,7 +5,7 @@ import { readPrintedMyids } from "../../../src/diagnose/evidence/pasted-text/myi
 import { Document } from "../../../src/diagnose/evidence/pasted-text/split-into-lines.ts";
 import { run } from "../../cli/fake-io.ts";
 
-const shown = (text: string) =>
+const parseMyids = (text: string) =>
   readPrintedMyids(new Document("paste.txt", text)).map(({ line, text: id, host }) => `${line} ${host} ${id}`);
 
 test.each([
@@ -47,7 +47,7 @@ test.each([
   ["prose below a quoted command is ignored", "$ cat /data/myid\nis what I tried.\nThanks\n", []],
   ["a single file without a final line break", "[root@zk1 ~]# cat /data/myid\n1[root@zk1 ~]# exit\n", ["2 zk1 1"]],
 ])("only the contents of myid files are read from command output: %s", (_, text, expected) => {
-  expect(shown(text)).toEqual(expected);
+  expect(parseMyids(text)).toEqual(expected);
 });
 
 test("a duplicate id explains why the unused id is unreachable", async () => {

@@ -1,11 +1,11 @@
 import { expect, test } from "vitest";
 import { blankOutLogLines, Document } from "../../../src/diagnose/evidence/pasted-text/split-into-lines.ts";
 
-const logged = "2026-11-22 10:00:00,000 [myid:1] - INFO  [main:QuorumPeer@1] - LOOKING";
+const logLine = "2026-11-22 10:00:00,000 [myid:1] - INFO  [main:QuorumPeer@1] - LOOKING";
 
 test("log lines become empty, and the other lines keep their numbers", () => {
   const frame = "\tat org.apache.zookeeper.server.quorum.QuorumPeer.run(QuorumPeer.java:1)";
-  const text = ["$ jps", logged, "java.io.EOFException", frame, "", "2214 QuorumPeerMain", logged].join("\r\n");
+  const text = ["$ jps", logLine, "java.io.EOFException", frame, "", "2214 QuorumPeerMain", logLine].join("\r\n");
   expect(blankOutLogLines(text).split("\n")).toEqual([
     "$ jps\r",
     "",
@@ -18,7 +18,7 @@ test("log lines become empty, and the other lines keep their numbers", () => {
 });
 
 test("a message that starts a member list is kept, so that the list is not read as a configuration", () => {
-  const list = `${logged}: server.1=zk1:2888:3888:participant\nserver.2=zk2:2888:3888:participant\n`;
+  const list = `${logLine}: server.1=zk1:2888:3888:participant\nserver.2=zk2:2888:3888:participant\n`;
   expect(blankOutLogLines(list)).toBe(list);
 });
 
@@ -39,11 +39,11 @@ test("a line belongs to the file that the last command printed", () => {
 });
 
 test("evidence keeps its line number after the log lines are removed", () => {
-  const { withoutLogLines } = new Document("paste.txt", `${logged}\n  2311 Jps\n`);
+  const { withoutLogLines } = new Document("paste.txt", `${logLine}\n  2311 Jps\n`);
   expect(withoutLogLines.lines).toEqual(["", "  2311 Jps", ""]);
   expect(withoutLogLines.evidenceAt(1)).toEqual({ file: "paste.txt", line: 2, at: null, ms: null, text: "2311 Jps" });
 });
 
 test("a plain log leaves no lines for the readers to examine", () => {
-  expect(new Document("zk.log", `${logged}\n${logged}\n`).withoutLogLines.text).toBe("");
+  expect(new Document("zk.log", `${logLine}\n${logLine}\n`).withoutLogLines.text).toBe("");
 });

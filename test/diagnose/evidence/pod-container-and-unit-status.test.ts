@@ -1,10 +1,10 @@
 import { expect, test } from "vitest";
 import { run } from "../../cli/fake-io.ts";
-import { diagnosed } from "../support/rule-tester.ts";
+import { diagnoseTexts } from "../support/rule-tester.ts";
 
 // A workload list shows which servers are running, but not which one is the leader.
 
-const told = async (text: string) => {
+const summariseFindings = async (text: string) => {
   const { code, out } = await run(["diagnose", "all.txt", "--json"], { files: { "all.txt": text } });
   const { findings } = JSON.parse(out) as { findings: { kind: string; sids: number[] }[] };
   return [code, ...findings.map(({ kind, sids }) => `${kind} [${sids}]`)];
@@ -33,14 +33,14 @@ test.each<[string, string, ...(number | string)[]]>([
     4,
   ],
 ])("a workload list is a problem only if a server is not ready: %s", async (_, text, ...expected) => {
-  expect(await told(text)).toEqual(expected);
+  expect(await summariseFindings(text)).toEqual(expected);
 });
 
 test("a leader with fewer followers than other voters is reported", async () => {
   const answer = (synced: number) =>
     `$ echo mntr | nc zk2 2181\nzk_version\t3.6.3\nzk_server_state\tleader\nzk_synced_followers\t${synced}\nzk_quorum_size\t5\n`;
-  expect((await diagnosed({ "mntr.txt": answer(2) })).findings[0]).toMatchObject({
+  expect((await diagnoseTexts({ "mntr.txt": answer(2) })).findings[0]).toMatchObject({
     ...{ kind: "followers-missing", severity: "warning", sids: [2], synced: 2, voters: 5 },
   });
-  expect((await diagnosed({ "mntr.txt": answer(4) })).findings).toMatchObject([{ kind: "answer" }]);
+  expect((await diagnoseTexts({ "mntr.txt": answer(4) })).findings).toMatchObject([{ kind: "answer" }]);
 });

@@ -2,7 +2,7 @@
 import { describe, expect, test } from "vitest";
 import { run } from "../../cli/fake-io.ts";
 
-async function told(text: string) {
+async function findProblems(text: string) {
   const { code, out } = await run(["diagnose", "paste.txt", "--json"], { files: { "paste.txt": text } });
   if (out === "") return { code, problems: [] };
   const { findings } = JSON.parse(out) as { findings: { severity: string; explained?: true }[] };
@@ -32,16 +32,16 @@ describe("a start command that started nothing", () => {
       "D:\\zk>zkServer.cmd\n'zkServer.cmd' is not recognized as an internal or external command,\n",
     ],
   ])("is reported as %s for %s", async (why, script, text) => {
-    expect(await told(text)).toMatchObject({ code: 1, problems: [{ kind: "not-started", why, script }] });
+    expect(await findProblems(text)).toMatchObject({ code: 1, problems: [{ kind: "not-started", why, script }] });
   });
 
   test("is not reported if a later call succeeds", async () => {
-    const { problems } = await told(`${usage}ops@zk1:~$ ./zkServer.sh start\nStarting zookeeper ... STARTED\n`);
+    const { problems } = await findProblems(`${usage}ops@zk1:~$ ./zkServer.sh start\nStarting zookeeper ... STARTED\n`);
     expect(problems).toEqual([]);
   });
 
   test("is not assumed for a path error of an unrelated command", async () => {
-    expect((await told("D:\\>cd nowhere\nThe system cannot find the path specified.\n")).code).toBe(2);
+    expect((await findProblems("D:\\>cd nowhere\nThe system cannot find the path specified.\n")).code).toBe(2);
   });
 });
 
@@ -51,11 +51,14 @@ describe("a settings file that the shell cannot read", () => {
   test("is reported as lost settings if the startup continues", async () => {
     const log = `${error}ZooKeeper JMX enabled by default\nUsing config: /conf/zoo.cfg\n`;
     const lost = { kind: "mishap", what: "settings-lost", about: "/conf/java.env" };
-    expect(await told(log)).toMatchObject({ code: 1, problems: [lost] });
+    expect(await findProblems(log)).toMatchObject({ code: 1, problems: [lost] });
   });
 
   test("is reported as a failed start if the startup stops", async () => {
-    expect(await told(`$ zkServer.sh start\n${error}`)).toMatchObject({ code: 1, problems: [{ kind: "aborted" }] });
+    expect(await findProblems(`$ zkServer.sh start\n${error}`)).toMatchObject({
+      code: 1,
+      problems: [{ kind: "aborted" }],
+    });
   });
 });
 
@@ -66,17 +69,20 @@ describe("in the output of several containers", () => {
 
   test("an error from another container is not attributed to ZooKeeper", async () => {
     const neighbour = { kind: "neighbour", name: "kafka_1" };
-    expect(await told(`${zoo}kafka_1 | # ${memory}`)).toMatchObject({ code: 1, problems: [neighbour] });
+    expect(await findProblems(`${zoo}kafka_1 | # ${memory}`)).toMatchObject({ code: 1, problems: [neighbour] });
     // A failure that is caused by an unreachable ZooKeeper is still reported as a ZooKeeper problem.
     const listens = zoo.replace(/Either.*/, "binding to port 0.0.0.0/0.0.0.0:2181");
     const waits = `${zoo}${listens}kafka_1 | Command [/usr/local/bin/cub zk-ready zoo:2181 40] FAILED !\nkafka_1 exited with code 1\n`;
-    expect((await told(waits)).problems).toMatchObject([{ kind: "client-cut-off" }]);
+    expect((await findProblems(waits)).problems).toMatchObject([{ kind: "client-cut-off" }]);
     // A script error is not reported if nothing shows that the other container stopped.
-    expect(await told(`${zoo}kafka_1 | /start.sh: line 9: jq: command not found\n`)).toEqual({ code: 0, problems: [] });
+    expect(await findProblems(`${zoo}kafka_1 | /start.sh: line 9: jq: command not found\n`)).toEqual({
+      code: 0,
+      problems: [],
+    });
   });
 
   test("an error from the ZooKeeper container is attributed to ZooKeeper", async () => {
     const problems = [{ kind: "out-of-memory" }];
-    expect(await told(`kafka_1 | waiting\nzoo_1   | # ${memory}`)).toMatchObject({ code: 1, problems });
+    expect(await findProblems(`kafka_1 | waiting\nzoo_1   | # ${memory}`)).toMatchObject({ code: 1, problems });
   });
 });

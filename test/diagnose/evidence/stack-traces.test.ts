@@ -4,7 +4,7 @@ import { run } from "../../cli/fake-io.ts";
 
 const frames = "\tat org.apache.zookeeper.server.quorum.QuorumPeerMain.main(QuorumPeerMain.java:81)\n";
 
-async function told(text: string): Promise<string[]> {
+async function summariseFindings(text: string): Promise<string[]> {
   const { out, code } = await run(["diagnose", "post.txt", "--json"], { files: { "post.txt": text } });
   const { findings } = JSON.parse(out) as {
     findings: { kind: string; evidence: { line: number }[]; explained?: true }[];
@@ -15,14 +15,17 @@ async function told(text: string): Promise<string[]> {
 
 test("the innermost exception shows why a server does not start", async () => {
   const data = `java.lang.RuntimeException: Unable to run quorum server \n${frames}Caused by: java.io.IOException: The current epoch, 3, is older than the last zxid, 17179869185\n\t... 4 more\n`;
-  expect(await told(`求助：\n${data}`)).toEqual(["database :4", "exit 1"]);
-  expect(await told(`java.net.BindException: 地址已在使用\n${frames}`)).toEqual(["cannot-bind :1", "exit 1"]);
+  expect(await summariseFindings(`求助：\n${data}`)).toEqual(["database :4", "exit 1"]);
+  expect(await summariseFindings(`java.net.BindException: 地址已在使用\n${frames}`)).toEqual([
+    "cannot-bind :1",
+    "exit 1",
+  ]);
 });
 
 test("an exception in a thread that continues is not a fatal error", async () => {
   const read =
     "java.net.SocketTimeoutException: Read timed out\n\tat org.apache.zookeeper.server.quorum.Learner.readPacket(Learner.java:232)\n";
-  expect(await told(read)).toEqual(["exit 4"]);
+  expect(await summariseFindings(read)).toEqual(["exit 4"]);
 });
 
 describe("after a systemd failure status", () => {
@@ -46,7 +49,7 @@ describe("after a systemd failure status", () => {
       "killed :1",
     ],
   ])("an exception is the cause only if it is the server's: %s", async (_, thrown, finding) => {
-    expect(await told(status + thrown)).toEqual([finding, "exit 1"]);
+    expect(await summariseFindings(status + thrown)).toEqual([finding, "exit 1"]);
   });
 
   test("the fix is for systemd, not Kubernetes", async () => {
@@ -60,5 +63,5 @@ test("messages without a timestamp or level are read after status output", async
   const refused = (id: number) =>
     `Cannot open channel to ${id} at election address localhost/127.0.0.1:388${id}\njava.net.ConnectException: 拒绝连接\n`;
   const answer = "Error contacting service. It is probably not running.\n\n";
-  expect(await told(answer + refused(2) + refused(3))).toEqual(["unreachable :3", "exit 1"]);
+  expect(await summariseFindings(answer + refused(2) + refused(3))).toEqual(["unreachable :3", "exit 1"]);
 });

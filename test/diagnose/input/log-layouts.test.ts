@@ -4,8 +4,8 @@ import { join } from "node:path";
 import { expect, test } from "vitest";
 import type { Finding } from "../../../src/diagnose/model/finding.ts";
 import { run } from "../../cli/fake-io.ts";
-import { coarse, exact, type Layout, timeless } from "../../logs/support/collectors.ts";
-import { inTurn, logged } from "../../logs/support/layouts.ts";
+import { coarseLayouts, exactLayouts, type Layout, timelessLayouts } from "../../logs/support/collectors.ts";
+import { parseRecordedLog, pickCyclically } from "../../logs/support/layouts.ts";
 import { logOf } from "../support/log-builder.ts";
 
 const folder = join(import.meta.dirname, "../../../fixtures/logs");
@@ -15,17 +15,17 @@ function filesOf(name: string): Record<string, string> {
   return Object.fromEntries(files.map((file) => [file, readFileSync(join(folder, name, file), "utf8")]));
 }
 
-async function told(files: Record<string, string>): Promise<string[]> {
+async function summariseFindings(files: Record<string, string>): Promise<string[]> {
   const { out } = await run(["diagnose", ...Object.keys(files), "--json"], { files });
   const { findings } = JSON.parse(out) as { findings: (Finding & { explained?: true })[] };
   return findings.filter(({ explained }) => !explained).map(({ kind, sids }) => `${kind} ${sids}`);
 }
 
-function written(files: Record<string, string>, layout: Layout): Record<string, string> {
+function rewriteInLayout(files: Record<string, string>, layout: Layout): Record<string, string> {
   const rewritten = Object.entries(files).map(([file, text]): [string, string] => {
     const sid = /zookeeper-(\d+)\.log$/.exec(file)?.[1];
     if (sid === undefined) return [file, text];
-    const lines = logged(text).flatMap((line) => layout(line, sid));
+    const lines = parseRecordedLog(text).flatMap((line) => layout(line, sid));
     return [file, `${lines.join("\n")}\n`];
   });
   return Object.fromEntries(rewritten);
@@ -38,20 +38,20 @@ const recordings = ["debug-staggered", "leader-port-blocked", "deposed-leader", 
 const originalFindings = new Map<string, string[]>();
 
 test.each(
-  Object.entries(exact).map(([name, layout], turn) => ({ name, layout, turn })),
+  Object.entries(exactLayouts).map(([name, layout], turn) => ({ name, layout, turn })),
 )("the findings are the same in another layout: $name", async ({ layout, turn }) => {
-  const recording = inTurn(recordings, turn);
+  const recording = pickCyclically(recordings, turn);
   const files = filesOf(recording);
-  const expected = originalFindings.get(recording) ?? (await told(files));
+  const expected = originalFindings.get(recording) ?? (await summariseFindings(files));
   originalFindings.set(recording, expected);
-  expect(await told(written(files, layout))).toEqual(expected);
+  expect(await summariseFindings(rewriteInLayout(files, layout))).toEqual(expected);
 });
 
 test.each(
-  Object.entries({ ...coarse, ...timeless }),
+  Object.entries({ ...coarseLayouts, ...timelessLayouts }),
 )("a later leader is not reported as a second leader if the timestamps are ambiguous: %s", async (_, layout) => {
   for (const name of ["leader-crash", "3.8.0-reconfig-add-server"]) {
-    expect(await told(written(filesOf(name), layout))).toEqual([]);
+    expect(await summariseFindings(rewriteInLayout(filesOf(name), layout))).toEqual([]);
   }
 });
 
@@ -65,6 +65,6 @@ test("exceptions without frames after a container prefix are not treated as wrap
   );
   const text = attempts.join("").trimEnd().replace(/^/gm, "zoo1  | ");
   for (const log of [text, text.replaceAll("zoo1  |", "[pod/zk-0/zookeeper]")]) {
-    expect(await told({ "all.log": log })).toEqual(["cannot-follow 1"]);
+    expect(await summariseFindings({ "all.log": log })).toEqual(["cannot-follow 1"]);
   }
 });

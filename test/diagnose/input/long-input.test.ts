@@ -46,7 +46,7 @@ test("a comment is found after a long run of spaces or digits", () => {
 
 test.each(["\n", "\r\n", "\r"])("only 30,000 lines that end with %j classify a file, and none is lost", async (end) => {
   const text = end.repeat(400_000);
-  const { head, rest } = await readFileHead(chunksOf(text));
+  const { head, allBytes: rest } = await readFileHead(chunksOf(text));
   expect(head.length).toBe(30_000 * end.length);
   expect((await decodeAllText(rest)).length).toBe(text.length);
 });

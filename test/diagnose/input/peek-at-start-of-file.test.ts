@@ -7,6 +7,6 @@ test("no line is lost if a slow pipe reuses one buffer", async () => {
     const buffer = Buffer.alloc(100);
     for (const line of lines) yield buffer.subarray(0, buffer.write(line));
   }
-  const { head, rest } = await readFileHead(pieces());
+  const { head, allBytes: rest } = await readFileHead(pieces());
   expect([head, await decodeAllText(rest)]).toEqual([lines.join(""), lines.join("")]);
 });

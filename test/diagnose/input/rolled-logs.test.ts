@@ -5,14 +5,14 @@ import { type Logs, logsOf, recorded } from "../../zookeeper/log-replay/support/
 
 const time = /\d{4}-\d\d-\d\d \d\d:\d\d:\d\d,\d{3}/g;
 
-interface Told {
+interface DiagnosisJson {
   readonly service: { readonly leader: number | null; readonly following: readonly number[] };
   readonly findings: readonly { kind: string; severity: string; sids: number[]; explained?: true }[];
 }
 
-async function diagnosis(files: Logs) {
+async function summariseDiagnosis(files: Logs) {
   const { out, code } = await run(["diagnose", ...Object.keys(files), "--json"], { files });
-  const { service, findings } = JSON.parse(out) as Told;
+  const { service, findings } = JSON.parse(out) as DiagnosisJson;
   const problems = findings.filter(({ explained, severity }) => !explained && severity !== "note");
   return [
     code,
@@ -26,7 +26,7 @@ async function diagnosis(files: Logs) {
  * Splits each log in two at the given time.
  * @param older returns the file name for the part before that time
  */
-function rolled(logs: Logs, at: string, older: (file: string) => string): Logs {
+function rollLogs(logs: Logs, at: string, older: (file: string) => string): Logs {
   const pieces = Object.entries(logs).flatMap(([file, text]) => {
     const entries = text.split(/(?<=\n)(?=\[?\d{4}-\d\d-\d\d )/);
     const first = entries.findIndex((entry) => (entry.match(time)?.[0] ?? "") >= at);
@@ -39,7 +39,7 @@ function rolled(logs: Logs, at: string, older: (file: string) => string): Logs {
   return Object.fromEntries(pieces);
 }
 
-const ways = [
+const rollCases = [
   [0.3, (file: string) => `${file}.1`],
   [0.6, (file: string) => file.replace(/\.log$/, "-2026-11-22.log")],
   [0.85, (file: string) => `${file}.2026-11-22`],
@@ -51,8 +51,10 @@ test.each(
 )("rolling the logs does not change the diagnosis: %s", async (name) => {
   const logs = logsOf(name);
   const times = [...new Set(Object.values(logs).flatMap((text) => text.match(time) ?? []))].sort();
-  const whole = await diagnosis(logs);
-  for (const [part, older] of ways) {
-    expect(await diagnosis(rolled(logs, times[Math.floor(times.length * part)] ?? "", older))).toEqual(whole);
+  const whole = await summariseDiagnosis(logs);
+  for (const [part, older] of rollCases) {
+    expect(await summariseDiagnosis(rollLogs(logs, times[Math.floor(times.length * part)] ?? "", older))).toEqual(
+      whole,
+    );
   }
 });

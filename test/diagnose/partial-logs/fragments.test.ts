@@ -4,19 +4,19 @@ import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
 import type { Diagnosis } from "../../../src/diagnose/model/diagnosis.ts";
 import { run } from "../../cli/fake-io.ts";
-import { cfg, logOf, refused, type Said } from "../support/log-builder.ts";
+import { cfg, type LogEntry, logOf, refusedEntry } from "../support/log-builder.ts";
 
 const refusal = "java.net.ConnectException: Connection refused";
 
-async function diagnosis(...said: readonly Said[]) {
-  const { code, out } = await run(["diagnose", "zk.log", "--json"], { files: { "zk.log": logOf(1, ...said) } });
+async function diagnoseLines(...logEntries: readonly LogEntry[]) {
+  const { code, out } = await run(["diagnose", "zk.log", "--json"], { files: { "zk.log": logOf(1, ...logEntries) } });
   const { findings } = JSON.parse(out) as { findings: { kind: string }[] };
   return { code, kinds: findings.map(({ kind }) => kind), out };
 }
 
 describe("a problem that must last ten seconds in a complete log", () => {
-  test.each<[string, Said]>([
-    ["unreachable", refused(0, 3)],
+  test.each<[string, LogEntry]>([
+    ["unreachable", refusedEntry(0, 3)],
     [
       "unresolved",
       [0, "Cannot open channel to 3 at election address zk3.prod:3888", "java.net.UnknownHostException: zk3.prod"],
@@ -29,21 +29,21 @@ describe("a problem that must last ten seconds in a complete log", () => {
       ],
     ],
   ])("is reported immediately in an excerpt: %s", async (kind, said) => {
-    expect(await diagnosis(said)).toMatchObject({ code: 1, kinds: [kind] });
+    expect(await diagnoseLines(said)).toMatchObject({ code: 1, kinds: [kind] });
   });
 
   test("is not reported immediately if the excerpt starts with an election, or a client is only a few writes ahead", async () => {
-    const begun = await diagnosis([0, "New election. My id = 1, proposed zxid=0x0"], refused(0.1, 3));
+    const begun = await diagnoseLines([0, "New election. My id = 1, proposed zxid=0x0"], refusedEntry(0.1, 3));
     expect(begun).toMatchObject({ code: 4, kinds: ["harmless"] });
     const lag =
       "Refusing session request for client /10.0.0.9:4 as it has seen zxid 0x200000010 our last zxid is 0x200000009 client must try another server";
-    expect(await diagnosis([0, lag])).toMatchObject({ code: 4, kinds: [] });
+    expect(await diagnoseLines([0, lag])).toMatchObject({ code: 4, kinds: [] });
   });
 });
 
 test("notification timeouts show that a server is LOOKING, even if the log starts later", async () => {
-  const waits: Said[] = [12_800, 25_600, 51_200].map((ms, at) => [at * 20, `Notification time out: ${ms} ms`]);
-  const { code, kinds } = await diagnosis(...waits);
+  const waits: LogEntry[] = [12_800, 25_600, 51_200].map((ms, at) => [at * 20, `Notification time out: ${ms} ms`]);
+  const { code, kinds } = await diagnoseLines(...waits);
   expect({ code, kinds }).toEqual({ code: 1, kinds: ["no-quorum"] });
   const { out } = await run(["diagnose", "zk.log"], { files: { "zk.log": logOf(1, ...waits) } });
   expect(out).toContain("S1 has been looking for a leader for 46 s");
@@ -51,7 +51,7 @@ test("notification timeouts show that a server is LOOKING, even if the log start
 });
 
 test("no quorum size is stated if an excerpt may not name all members", async () => {
-  const lost: Said = [
+  const lost: LogEntry = [
     0,
     "Shutdown called. For the reason Not sufficient followers synced, only synced with sids: [ [1],[1] ]",
   ];
@@ -61,7 +61,7 @@ test("no quorum size is stated if an excerpt may not name all members", async ()
 });
 
 test("excerpts from two servers that cannot reach each other give one finding", async () => {
-  const away = (to: number): Said => [
+  const away = (to: number): LogEntry => [
     to,
     `Cannot open channel to ${to} at election address /10.0.0.${to}:3888`,
     "java.net.NoRouteToHostException: No route to host",
@@ -74,7 +74,7 @@ test("excerpts from two servers that cannot reach each other give one finding", 
 describe("log lines without a server id, such as Kafka's", () => {
   const kafka = (...lines: readonly string[]) =>
     lines.map((line) => (line.startsWith("java.") ? line : `[2026-11-22 10:00:01,703] WARN ${line}`)).join("\n");
-  const told = async (text: string, ...options: string[]) => {
+  const reportOf = async (text: string, ...options: string[]) => {
     const { code, out } = await run(["diagnose", "server.log", ...options], { files: { "server.log": `${text}\n` } });
     return { code, out: out.replace(/\s+/g, " ") };
   };
@@ -84,26 +84,26 @@ describe("log lines without a server id, such as Kafka's", () => {
   );
 
   test("are reported for an unnamed server", async () => {
-    const { code, out } = await told(unresolved);
+    const { code, out } = await reportOf(unresolved);
     expect(code).toBe(1);
     expect(out).toContain("A server cannot reach S2: the host name kafka-2.local does not resolve.");
     expect(out).toContain(
       "Correct server.2 in zoo.cfg on the server, or correct the host's entry in /etc/hosts or DNS.",
     );
-    const chinese = await told(unresolved, "--lang", "zh");
+    const chinese = await reportOf(unresolved, "--lang", "zh");
     expect(chinese.out).toContain("某台服务器连不上 S2");
     expect(out + chinese.out).not.toMatch(/S-\d/);
   });
 
   test("have no server id in JSON", async () => {
-    const { out } = await told(unresolved, "--json");
+    const { out } = await reportOf(unresolved, "--json");
     expect(JSON.parse(out)).toMatchObject({ looked: { servers: [] }, findings: [{ kind: "unresolved", sids: [] }] });
   });
 
   test("take the id from a thread name", async () => {
     const slow =
       "fsync-ing the write ahead log in SyncThread:3 took 5122ms which will adversely effect operation latency.";
-    expect((await told(kafka(`${slow} (org.apache.zookeeper.server.persistence.FileTxnLog)`))).out).toContain(
+    expect((await reportOf(kafka(`${slow} (org.apache.zookeeper.server.persistence.FileTxnLog)`))).out).toContain(
       "The disk of S3 is slow",
     );
   });
@@ -147,25 +147,31 @@ test("file names that count from 0 are pod names, whose server ids count from 1"
 });
 
 test("losing the leader without a logged reason is reported only if it happens often", async () => {
-  const lost = (at: number): Said[] => [
+  const lost = (at: number): LogEntry[] => [
     [at, "Exception when following the leader"],
     [at, "PeerState set to LOOKING"],
   ];
-  expect(await diagnosis(...lost(0), ...lost(7200))).toMatchObject({ code: 4, kinds: [] });
+  expect(await diagnoseLines(...lost(0), ...lost(7200))).toMatchObject({ code: 4, kinds: [] });
   const often = [0, 1, 2, 3].flatMap((time) => lost(7200 * time));
-  expect(await diagnosis(...often)).toMatchObject({ code: 1, kinds: ["leader-lost"] });
+  expect(await diagnoseLines(...often)).toMatchObject({ code: 1, kinds: ["leader-lost"] });
 });
 
 test("refusals at startup are harmless in a log with only warnings, unless they continue", async () => {
-  const begins: Said = [0, "maxCnxns is not configured, using default value 0."];
-  expect(await diagnosis(begins, refused(0.2, 2), refused(2, 2))).toMatchObject({ code: 4, kinds: ["harmless"] });
-  expect(await diagnosis(begins, refused(0.2, 2), refused(60, 2))).toMatchObject({ code: 1, kinds: ["unreachable"] });
+  const begins: LogEntry = [0, "maxCnxns is not configured, using default value 0."];
+  expect(await diagnoseLines(begins, refusedEntry(0.2, 2), refusedEntry(2, 2))).toMatchObject({
+    code: 4,
+    kinds: ["harmless"],
+  });
+  expect(await diagnoseLines(begins, refusedEntry(0.2, 2), refusedEntry(60, 2))).toMatchObject({
+    code: 1,
+    kinds: ["unreachable"],
+  });
 });
 
 test("a server whose log has no election messages still counts as a member", async () => {
-  const waits: Said[] = [400, 25_600].map((ms, at) => [at * 30, `Notification time out: ${ms} ms`]);
+  const waits: LogEntry[] = [400, 25_600].map((ms, at) => [at * 30, `Notification time out: ${ms} ms`]);
   const files = {
-    "a.log": logOf(1, [0, "LOOKING"], refused(0.1, 2), ...waits),
+    "a.log": logOf(1, [0, "LOOKING"], refusedEntry(0.1, 2), ...waits),
     "b.log": logOf(3, [1, "caught end of stream exception"], [31, "caught end of stream exception"]),
   };
   const { out } = await run(["diagnose", "a.log", "b.log", "--json"], { files });
@@ -175,15 +181,15 @@ test("a server whose log has no election messages still counts as a member", asy
 });
 
 test("a LearnerHandler exception does not show a recent election", async () => {
-  const broken: Said = [0, "Unexpected exception in LearnerHandler: ", "java.io.EOFException"];
+  const broken: LogEntry = [0, "Unexpected exception in LearnerHandler: ", "java.io.EOFException"];
   const { out } = await run(["diagnose", "a.log", "--json"], { files: { "a.log": logOf(2, broken, [10, broken[1]]) } });
   expect((JSON.parse(out) as Diagnosis).verdict).toEqual({ kind: "undecided", doubt: { why: "no-states" } });
 });
 
 test("peer state messages are enough to identify the leader", async () => {
-  const phases = (...names: string[]): Said[] => names.map((name, at) => [at / 10, `Peer state changed: ${name}`]);
+  const phases = (...names: string[]): LogEntry[] => names.map((name, at) => [at / 10, `Peer state changed: ${name}`]);
   const follows = phases("looking", "following", "following - synchronization - diff", "following - broadcast");
-  const quorum: Said = [
+  const quorum: LogEntry = [
     0.2,
     "Have quorum of supporters, sids: [[1, 3],[1, 3]]; starting up and setting last processed zxid: 0x500000000",
   ];
@@ -194,11 +200,11 @@ test("peer state messages are enough to identify the leader", async () => {
 });
 
 test("an unreachable peer explains the lost quorum of a two-server ensemble", async () => {
-  const lost: Said = [
+  const lost: LogEntry = [
     0,
     "Shutdown called. For the reason Not sufficient followers synced, only synced with sids: [ [1] ]",
   ];
-  const files = { "zk1.log": logOf(1, lost, [0.1, "LOOKING"], refused(0.2, 2)), "zoo.cfg": cfg([1, 2]) };
+  const files = { "zk1.log": logOf(1, lost, [0.1, "LOOKING"], refusedEntry(0.2, 2)), "zoo.cfg": cfg([1, 2]) };
   const { out } = await run(["diagnose", "zk1.log", "zoo.cfg", "--json"], { files });
   const { findings } = JSON.parse(out) as { findings: { kind: string; explained?: true }[] };
   expect(findings.flatMap(({ kind, explained }) => (explained ? [] : [kind]))).toEqual([

@@ -6,39 +6,57 @@ import { expect, test } from "vitest";
 import { run } from "../../cli/fake-io.ts";
 import { property, runs } from "../../property-runs.ts";
 import "../../seed.ts";
-import { logOf, refused, type Said } from "../support/log-builder.ts";
+import { type LogEntry, logOf, refusedEntry } from "../support/log-builder.ts";
 
 const folder = join(import.meta.dirname, "../../../fixtures/logs");
 
 // The recordings in the first two lists end with a leader and followers. Those in the third end with no client served.
-const well = ["all-at-once-debug", "cold-start-sequential", "debug-staggered", "ensemble-restarts", "lagging-follower"];
-const more = ["five-strimzi", "rejoin-established", "restarted-ensemble", "three-confluent", "time-zones"];
-const ill = ["cut-in-halves", "hierarchical", "no-quorum", "rolling-upgrade-without-snapshot", "swapped-ids"];
+const healthyRecordings = [
+  "all-at-once-debug",
+  "cold-start-sequential",
+  "debug-staggered",
+  "ensemble-restarts",
+  "lagging-follower",
+];
+const moreHealthyRecordings = [
+  "five-strimzi",
+  "rejoin-established",
+  "restarted-ensemble",
+  "three-confluent",
+  "time-zones",
+];
+const leaderlessRecordings = [
+  "cut-in-halves",
+  "hierarchical",
+  "no-quorum",
+  "rolling-upgrade-without-snapshot",
+  "swapped-ids",
+];
 
 /** Logs of killed leaders, as "recording index". Such a log ends as if the ensemble were healthy. */
 const killedLeaders: ReadonlySet<string> = new Set(["hierarchical 5", "hierarchical 8"]);
 
-type Cut = (lines: readonly string[]) => readonly string[];
+type LineSelector = (lines: readonly string[]) => readonly string[];
 
-const having =
-  (pattern: RegExp): Cut =>
+const keepLinesMatching =
+  (pattern: RegExp): LineSelector =>
   (lines) =>
     lines.filter((line) => pattern.test(line));
 
-const cut = fc.oneof(
-  fc.constant<Cut>((lines) => lines),
+const arbitrarySelector = fc.oneof(
+  fc.constant<LineSelector>((lines) => lines),
   fc.integer({ min: 5, max: 1000 }).map(
-    (count): Cut =>
+    (count): LineSelector =>
       (lines) =>
         lines.slice(-count),
   ),
   fc
     .constantFrom(/\b(?:WARN|ERROR)\b/, /LEADING/, /LOOKING|FOLLOWING|LEADING/, /QuorumPeer/, /Notification/, /LOOKING/)
-    .map(having),
+    .map(keepLinesMatching),
 );
 
 /** Returns the exit code for an excerpt of a recording. If `only` is given, only the log at that index is used. */
-async function codeOf(name: string, change: Cut, only: number | undefined): Promise<number> {
+async function exitCodeOf(name: string, change: LineSelector, only: number | undefined): Promise<number> {
   const names = readdirSync(join(folder, name)).filter((file) => file.endsWith(".log"));
   const chosen = only === undefined ? names : [names[only % names.length] ?? ""];
   const files: Record<string, string> = {};
@@ -52,26 +70,36 @@ async function codeOf(name: string, change: Cut, only: number | undefined): Prom
   return Object.keys(files).length === 0 ? 4 : (await run(["diagnose", ...Object.keys(files)], { files })).code;
 }
 
-const one = fc.option(fc.nat(8), { nil: undefined });
+const arbitraryLogIndex = fc.option(fc.nat(8), { nil: undefined });
 
 test("no excerpt from a healthy ensemble causes a false alarm", property, async () => {
-  const cuts = fc.asyncProperty(fc.constantFrom(...well, ...more), cut, one, async (name, change, only) => {
-    expect([0, 4]).toContain(await codeOf(name, change, only));
-  });
+  const cuts = fc.asyncProperty(
+    fc.constantFrom(...healthyRecordings, ...moreHealthyRecordings),
+    arbitrarySelector,
+    arbitraryLogIndex,
+    async (name, change, only) => {
+      expect([0, 4]).toContain(await exitCodeOf(name, change, only));
+    },
+  );
   await fc.assert(cuts, runs(40));
 });
 
 test("no excerpt from an ensemble without a leader is called healthy", property, async () => {
-  const cuts = fc.asyncProperty(fc.constantFrom(...ill), cut, one, async (name, change, only) => {
-    fc.pre(only === undefined || !killedLeaders.has(`${name} ${only}`));
-    expect(await codeOf(name, change, only)).not.toBe(0);
-  });
+  const cuts = fc.asyncProperty(
+    fc.constantFrom(...leaderlessRecordings),
+    arbitrarySelector,
+    arbitraryLogIndex,
+    async (name, change, only) => {
+      fc.pre(only === undefined || !killedLeaders.has(`${name} ${only}`));
+      expect(await exitCodeOf(name, change, only)).not.toBe(0);
+    },
+  );
   await fc.assert(cuts, runs(40));
 });
 
 test("lines that were selected by one word are inconclusive", async () => {
-  for (const name of [...well, ...more])
-    expect([name, await codeOf(name, having(/election/), undefined)]).toEqual([name, 4]);
+  for (const name of [...healthyRecordings, ...moreHealthyRecordings])
+    expect([name, await exitCodeOf(name, keepLinesMatching(/election/), undefined)]).toEqual([name, 4]);
 });
 
 test.each([
@@ -81,11 +109,11 @@ test.each([
   ["lagging-follower", /LOOKING/, 0],
   ["cold-start-sequential", /time ?out/i, undefined],
 ])("selected lines that omit the election result are inconclusive: %s %s", async (name, sought, only) => {
-  expect(await codeOf(name, having(sought), only)).toBe(4);
+  expect(await exitCodeOf(name, keepLinesMatching(sought), only)).toBe(4);
 });
 
-const until =
-  (time: string): Cut =>
+const keepLinesUntil =
+  (time: string): LineSelector =>
   (lines) => {
     const end = lines.findIndex((line) => /^\d{4}-/.test(line) && line.slice(11, 23) > time);
     return end < 0 ? lines : lines.slice(0, end);
@@ -97,12 +125,12 @@ test.each([
   ["the third of five servers has just started", "cold-start-sequential", "09:53:35,970", undefined],
   ["the first of five servers has just started", "cold-start-sequential", "09:53:33,000", 0],
 ])("logs that were copied during startup cause no false alarm: %s", async (_, name, time, only) => {
-  expect([0, 4]).toContain(await codeOf(name, until(time), only));
+  expect([0, 4]).toContain(await exitCodeOf(name, keepLinesUntil(time), only));
 });
 
 test("the first lines of each log are inconclusive while a peer is still unreachable", async () => {
-  const startOf = (sid: number, ...said: readonly Said[]) =>
-    logOf(sid, [0, `Starting quorum peer, myid=${sid}`], [0.1, "LOOKING"], refused(0.2, 1), ...said).replace(
+  const startOf = (sid: number, ...said: readonly LogEntry[]) =>
+    logOf(sid, [0, `Starting quorum peer, myid=${sid}`], [0.1, "LOOKING"], refusedEntry(0.2, 1), ...said).replace(
       /WARN /g,
       "INFO ",
     );

@@ -4,8 +4,8 @@ import { join } from "node:path";
 import { expect, test } from "vitest";
 import type { Finding } from "../../../src/diagnose/model/finding.ts";
 import { run } from "../../cli/fake-io.ts";
-import { logged } from "../../logs/support/layouts.ts";
-import { logOf, refused, type Said } from "../support/log-builder.ts";
+import { parseRecordedLog } from "../../logs/support/layouts.ts";
+import { type LogEntry, logOf, refusedEntry } from "../support/log-builder.ts";
 
 const folder = join(import.meta.dirname, "../../../fixtures/logs");
 
@@ -13,7 +13,7 @@ function warningsOf(name: string): Record<string, string> {
   const files = readdirSync(join(folder, name)).filter((file) => file.endsWith(".log"));
   return Object.fromEntries(
     files.map((file) => {
-      const lines = logged(readFileSync(join(folder, name, file), "utf8")).filter(({ level }) =>
+      const lines = parseRecordedLog(readFileSync(join(folder, name, file), "utf8")).filter(({ level }) =>
         /WARN|ERROR/.test(level),
       );
       const written = lines.flatMap(({ at, myid, level, thread, place, message, below }) => [
@@ -25,7 +25,7 @@ function warningsOf(name: string): Record<string, string> {
   );
 }
 
-async function told(files: Record<string, string>) {
+async function diagnoseLogs(files: Record<string, string>) {
   const { code, out } = await run(["diagnose", ...Object.keys(files), "--json"], { files });
   const { findings } = JSON.parse(out) as { findings: Finding[] };
   return { code, findings };
@@ -37,19 +37,19 @@ test.each([
   "3.5.8-seq3-leader-killed",
   "observer-leader-crash",
 ])("%s: a server that was briefly away is not reported as down", async (name) => {
-  expect(await told(warningsOf(name))).toEqual({ code: 4, findings: [] });
+  expect(await diagnoseLogs(warningsOf(name))).toEqual({ code: 4, findings: [] });
 });
 
 test("errors from closing connections are at most a note", async () => {
-  const { code, findings } = await told(warningsOf("3.8.0-reconfig-add-server"));
+  const { code, findings } = await diagnoseLogs(warningsOf("3.8.0-reconfig-add-server"));
   expect([code, ...findings.map(({ severity }) => severity)]).toEqual([4, "note"]);
 });
 
 test("a server that was last missed long ago is a note, because it may be back", async () => {
-  const slow: Said = [
+  const slow: LogEntry = [
     900,
     "fsync-ing the write ahead log in SyncThread:1 took 1200ms which will adversely effect operation latency.",
   ];
-  const { findings } = await told({ "zk1.log": logOf(1, refused(0, 3), refused(20, 3), slow) });
+  const { findings } = await diagnoseLogs({ "zk1.log": logOf(1, refusedEntry(0, 3), refusedEntry(20, 3), slow) });
   expect(findings.map(({ kind, severity }) => `${kind} ${severity}`)).toContain("server-down note");
 });

@@ -6,12 +6,12 @@ import { buildDiagnosisBlocks } from "../../../src/diagnose/report/render-report
 import { diagnoseMessagesOf } from "../../../src/diagnose/report/translations.ts";
 import { languages } from "../../../src/locales/languages.ts";
 import { checkMessages } from "../support/check-finding.ts";
-import { diagnosedFolder } from "../support/rule-tester.ts";
+import { diagnoseFolder } from "../support/rule-tester.ts";
 import { samples } from "../support/samples.ts";
 
 const folder = join(import.meta.dirname, "../../../fixtures/logs");
 const diagnosed = await Promise.all(
-  readdirSync(folder).map(async (name) => ({ name, diagnosis: await diagnosedFolder(join(folder, name)) })),
+  readdirSync(folder).map(async (name) => ({ name, diagnosis: await diagnoseFolder(join(folder, name)) })),
 );
 
 test("the list of kinds names every finding that has messages, once", () => {

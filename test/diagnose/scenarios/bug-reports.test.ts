@@ -2,13 +2,14 @@
 import { describe, expect, test } from "vitest";
 import type { Finding } from "../../../src/diagnose/model/finding.ts";
 import { run } from "../../cli/fake-io.ts";
-import { cfg, findingsOf, heard, logOf, refused, type Said } from "../support/log-builder.ts";
-import { diagnosed } from "../support/rule-tester.ts";
+import { cfg, findingsOf, type LogEntry, logOf, notificationEntry, refusedEntry } from "../support/log-builder.ts";
+import { diagnoseTexts } from "../support/rule-tester.ts";
 
-const kindsIn = async (text: string) => (await diagnosed({ "zookeeper-1.log": text })).findings.map(({ kind }) => kind);
+const findKinds = async (text: string) =>
+  (await diagnoseTexts({ "zookeeper-1.log": text })).findings.map(({ kind }) => kind);
 
 /** Returns the findings of the `diagnose` command, which also checks how each log ends. */
-async function toldOf(files: Record<string, string>): Promise<Finding[]> {
+async function runDiagnose(files: Record<string, string>): Promise<Finding[]> {
   const { out } = await run(["diagnose", ...Object.keys(files), "--json"], { files });
   return (JSON.parse(out) as { findings: Finding[] }).findings;
 }
@@ -28,23 +29,25 @@ describe("an error from a start script", () => {
     ["keytool error: java.io.IOException: keystore password was incorrect", "key-store"],
     ["/conf/java.env: line 2: syntax error: unexpected end of file", "aborted"],
   ])("is reported unless the server starts anyway: %s", async (line, kind) => {
-    expect(await kindsIn(`Preparing\n${line}\n`)).toEqual([kind]);
+    expect(await findKinds(`Preparing\n${line}\n`)).toEqual([kind]);
     // If the script continues and the server starts, the error is not a fault.
-    expect(await kindsIn(`Preparing\n${line}\n${start}`)).toEqual([]);
+    expect(await findKinds(`Preparing\n${line}\n${start}`)).toEqual([]);
   });
 
   test("hides the missing file that results from it", async () => {
-    expect(await kindsIn(`configure.sh: line 30: /data/myid: Permission denied\n${missing}`)).toEqual(["disk-failed"]);
-    expect(await kindsIn(missing)).toEqual(["myid-missing"]);
+    expect(await findKinds(`configure.sh: line 30: /data/myid: Permission denied\n${missing}`)).toEqual([
+      "disk-failed",
+    ]);
+    expect(await findKinds(missing)).toEqual(["myid-missing"]);
   });
 });
 
 describe("a follower that cannot connect to its leader", () => {
-  const tries = (cause: string, ...more: Said[]) =>
+  const tries = (cause: string, ...more: LogEntry[]) =>
     logOf(
       1,
       ...[0, 1, 2].map(
-        (at): Said => [
+        (at): LogEntry => [
           at,
           `Unexpected exception, tries=${at}, remaining init limit=9${at}00, connecting to zk3/10.0.0.3:2888`,
           cause,
@@ -54,9 +57,9 @@ describe("a follower that cannot connect to its leader", () => {
     );
 
   test("is reported even before it gives up", async () => {
-    const refusal = await toldOf({ "zk1.log": tries("java.net.ConnectException: Connection refused") });
+    const refusal = await runDiagnose({ "zk1.log": tries("java.net.ConnectException: Connection refused") });
     expect(refusal).toMatchObject([{ kind: "cannot-follow", cause: "unreachable", sids: [1], count: 3 }]);
-    const shut = await toldOf({
+    const shut = await runDiagnose({
       "zk1.log": tries("javax.net.ssl.SSLHandshakeException: Remote host terminated the handshake"),
     });
     expect(shut).toMatchObject([{ kind: "cannot-follow", cause: "tls" }]);
@@ -67,24 +70,24 @@ describe("a follower that cannot connect to its leader", () => {
       3,
       "Getting a diff from the leader 0x100000001",
     ]);
-    expect(await kindsIn(log)).toEqual([]);
+    expect(await findKinds(log)).toEqual([]);
   });
 });
 
 test("the reason for a rejected certificate comes from the log of the rejecting server", async () => {
   const alert = "javax.net.ssl.SSLHandshakeException: Received fatal alert: certificate_unknown";
-  const opened: Said = [0, "Cannot open secure channel to 2 at election address zk2/10.0.0.2:3888", alert];
-  const refusal: Said = [
+  const opened: LogEntry = [0, "Cannot open secure channel to 2 at election address zk2/10.0.0.2:3888", alert];
+  const refusal: LogEntry = [
     0,
     "Failed to verify hostname: 10-0-0-1.pod.local",
     "javax.net.ssl.SSLPeerUnverifiedException: Certificate for <10-0-0-1.pod.local> doesn't match any of the subject alternative names: [zk1]",
   ];
-  const both = await diagnosed({ "zk1.log": logOf(1, opened), "zk2.log": logOf(2, refusal) });
+  const both = await diagnoseTexts({ "zk1.log": logOf(1, opened), "zk2.log": logOf(2, refusal) });
   expect(both.findings).toMatchObject([{ kind: "tls", problem: "name", sids: [1], peers: [2] }]);
   expect(both.findings[0]?.evidence.map(({ file }) => file)).toEqual(["zk1.log", "zk2.log"]);
-  const one = await diagnosed({ "zk2.log": logOf(2, refusal) });
+  const one = await diagnoseTexts({ "zk2.log": logOf(2, refusal) });
   expect(one.findings).toMatchObject([{ kind: "tls", problem: "name", sids: [2], peers: [] }]);
-  const other = await diagnosed({ "zk1.log": logOf(1, opened) });
+  const other = await diagnoseTexts({ "zk1.log": logOf(1, opened) });
   expect(other.findings).toMatchObject([{ kind: "tls", problem: "refused" }]);
 });
 
@@ -94,7 +97,9 @@ test("a data error at the exit of a standalone server is a database finding", as
     "Unexpected exception, exiting abnormally",
     "java.io.IOException: No snapshot found, but there are log entries. Something is broken!",
   ]);
-  expect((await diagnosed({ "zk1.log": log })).findings).toMatchObject([{ kind: "database", problem: "no-snapshot" }]);
+  expect((await diagnoseTexts({ "zk1.log": log })).findings).toMatchObject([
+    { kind: "database", problem: "no-snapshot" },
+  ]);
 });
 
 test("an exception is read below a log line that has no timestamp", async () => {
@@ -103,20 +108,20 @@ test("an exception is read below a log line that has no timestamp", async () => 
 });
 
 test("exceptions are read although a log viewer inserted its own lines", async () => {
-  const log = logOf(1, [0, "LOOKING"], refused(0, 2), refused(20, 2)).replaceAll("\n", "\n I \n");
-  const { findings } = await diagnosed({ "zk1.log": log, "zoo.cfg": cfg([1, 2, 3]) });
+  const log = logOf(1, [0, "LOOKING"], refusedEntry(0, 2), refusedEntry(20, 2)).replaceAll("\n", "\n I \n");
+  const { findings } = await diagnoseTexts({ "zk1.log": log, "zoo.cfg": cfg([1, 2, 3]) });
   expect(findings[0]).toMatchObject({ kind: "no-quorum", missing: [{ sid: 2, why: "refused" }, { sid: 3 }] });
 });
 
 test("a one-way link is reported only for the server that receives nothing", async () => {
-  const wait: Said[] = [0, 60, 120].map((at) => [at, "Notification time out: 60000 ms"]);
-  const two = logOf(2, heard(0, 3), heard(60, 3), heard(120, 3));
-  const { findings } = await diagnosed({ "zk2.log": two, "zk3.log": logOf(3, ...wait) });
+  const wait: LogEntry[] = [0, 60, 120].map((at) => [at, "Notification time out: 60000 ms"]);
+  const two = logOf(2, notificationEntry(0, 3), notificationEntry(60, 3), notificationEntry(120, 3));
+  const { findings } = await diagnoseTexts({ "zk2.log": two, "zk3.log": logOf(3, ...wait) });
   expect(findings).toMatchObject([{ kind: "one-way", sids: [3], peers: [2], mutual: false }]);
 });
 
 test("the startup errors of container images are classified", async () => {
-  const said = async (line: string) => (await diagnosed({ "zk1.log": `Preparing\n${line}\n` })).findings;
+  const said = async (line: string) => (await diagnoseTexts({ "zk1.log": `Preparing\n${line}\n` })).findings;
   expect(await said("Command [/usr/local/bin/dub path /var/lib/zookeeper/data writable] FAILED !")).toMatchObject([
     { kind: "disk-failed", problem: "denied" },
   ]);
@@ -146,7 +151,7 @@ test("a zoo.cfg mistake and the startup error that it causes are one finding", a
 
 test("the same mistake in several lines or servers is one finding", async () => {
   const lines = [1, 2, 3].map((id) => `server.${id}=2001:db8::${id}:2888:3888`);
-  expect((await diagnosed({ "zoo.cfg": cfg([], ...lines) })).findings).toMatchObject([
+  expect((await diagnoseTexts({ "zoo.cfg": cfg([], ...lines) })).findings).toMatchObject([
     { kind: "bad-server-line", keys: ["server.1", "server.2", "server.3"] },
   ]);
   const broken = (sid: number) => logOf(sid, [0, "Unable to load database on disk", "java.io.EOFException"]);
@@ -168,7 +173,7 @@ test("a connection to the server's own id and a digest mismatch are each reporte
 test("a log line is read if a mail program wrapped it before the message", async () => {
   const line = "> 2026-11-22 10:00:00,101 [myid:2] - WARN  [QuorumPeer[myid=2]/0.0.0.0:2181:QuorumCnxManager@584]\n";
   const text = `Hi,\n${line}> - Cannot open channel to 3 at election address zk3/10.0.0.3:3888\n> java.net.NoRouteToHostException: No route to host\n`;
-  const [one] = await toldOf({ "mail.txt": text });
+  const [one] = await runDiagnose({ "mail.txt": text });
   expect(one).toMatchObject({ kind: "unreachable", sids: [2], cause: "no-route", evidence: [{ line: 3 }] });
 });
 
@@ -181,7 +186,7 @@ test("a log line is read wherever a mail program wrapped it", async () => {
   const lines = logOf(3, [
     ...message,
     "        at o.a.z.server.quorum.Learner.registerWithLeader(Learner.java:458)",
-  ] as Said).split("\n");
+  ] as LogEntry).split("\n");
   const quoted = (text: string) => text.replace(/^(?=.)/gm, "> ");
   expect(await findingsOf({ "mail.txt": lines.join("\n") })).toEqual(["error cannot-follow [3] mail.txt:1"]);
   // The evidence points to the line on which the message begins.
@@ -205,7 +210,7 @@ test("a grep command is not treated as a log line", async () => {
 test("a port that Docker cannot publish is reported as in use", async () => {
   const line =
     "ERROR: for zookeeper  Cannot start service zookeeper: Bind for 0.0.0.0:2181 failed: port is already allocated";
-  expect(await toldOf({ "up.log": `Creating zookeeper ... error\n${line}\n` })).toMatchObject([
+  expect(await runDiagnose({ "up.log": `Creating zookeeper ... error\n${line}\n` })).toMatchObject([
     { kind: "cannot-bind", port: "client", address: "0.0.0.0:2181", why: "in-use" },
   ]);
 });
@@ -214,7 +219,7 @@ test("transaction logs in the snapshot folder are reported as mixed up", async (
   const thrown =
     "org.apache.zookeeper.server.persistence.FileTxnSnapLog$SnapDirContentCheckException: Snapshot directory has log files. Check if dataLogDir and dataDir configuration is correct.";
   const log = logOf(1, [0, "Unexpected exception, exiting abnormally", thrown]);
-  expect(await toldOf({ "zk1.log": log })).toMatchObject([{ kind: "database", problem: "mixed-up" }]);
+  expect(await runDiagnose({ "zk1.log": log })).toMatchObject([{ kind: "database", problem: "mixed-up" }]);
 });
 
 test("a listener that exits because its name does not resolve is one finding", async () => {
@@ -226,7 +231,7 @@ test("a listener that exits because its name does not resolve is one finding", a
       "As I'm leaving the listener thread, I won't be able to participate in leader election any longer: zk1.prod:3888",
     ],
   );
-  expect(await toldOf({ "zk1.log": log })).toMatchObject([
+  expect(await runDiagnose({ "zk1.log": log })).toMatchObject([
     { kind: "cannot-bind", port: "election", why: "unresolved" },
   ]);
 });

@@ -1,32 +1,44 @@
 import { describe, expect, test } from "vitest";
-import { cfg, findingsOf, heard, logOf, refused, type Said } from "../support/log-builder.ts";
-import { diagnosed } from "../support/rule-tester.ts";
+import { cfg, findingsOf, type LogEntry, logOf, notificationEntry, refusedEntry } from "../support/log-builder.ts";
+import { diagnoseTexts } from "../support/rule-tester.ts";
 
 // Tests each cause that appears in reports of real failures, using the log messages in ZooKeeper's source.
 
-const three = { "zoo.cfg": cfg([1, 2, 3]) };
-const looking: Said = [0, "LOOKING"];
-const following: Said = [1, "FOLLOWING"];
-const broadcast: Said = [2, "Peer state changed: following - broadcast"];
+const threeServerConfig = { "zoo.cfg": cfg([1, 2, 3]) };
+const looking: LogEntry = [0, "LOOKING"];
+const following: LogEntry = [1, "FOLLOWING"];
+const broadcast: LogEntry = [2, "Peer state changed: following - broadcast"];
 
 /** Returns one log entry per second, from second `from` to second `to` inclusive. */
-const tries = (from: number, to: number, each: (seconds: number) => Said): Said[] =>
+const repeatEverySecond = (from: number, to: number, each: (seconds: number) => LogEntry): LogEntry[] =>
   Array.from({ length: to - from + 1 }, (_, at) => each(from + at));
 
 describe("a peer that is down or blocked", () => {
   test("refused connections are not reported if the peer starts later", async () => {
-    const log = logOf(1, looking, ...tries(0, 300, (at) => refused(at, 2)), heard(301, 2), [302, "FOLLOWING"]);
-    expect(await findingsOf({ ...three, "zk1.log": log })).toEqual([]);
+    const log = logOf(
+      1,
+      looking,
+      ...repeatEverySecond(0, 300, (at) => refusedEntry(at, 2)),
+      notificationEntry(301, 2),
+      [302, "FOLLOWING"],
+    );
+    expect(await findingsOf({ ...threeServerConfig, "zk1.log": log })).toEqual([]);
   });
 
   test("connections that are refused for only a few seconds are not reported", async () => {
-    const log = logOf(1, looking, ...tries(0, 5, (at) => refused(at, 3)), heard(5, 2), [6, "FOLLOWING"]);
-    expect(await findingsOf({ ...three, "zk1.log": log })).toEqual([]);
+    const log = logOf(1, looking, ...repeatEverySecond(0, 5, (at) => refusedEntry(at, 3)), notificationEntry(5, 2), [
+      6,
+      "FOLLOWING",
+    ]);
+    expect(await findingsOf({ ...threeServerConfig, "zk1.log": log })).toEqual([]);
   });
 
   test("a peer that stays down is reported with the remaining quorum", async () => {
-    const log = logOf(1, looking, ...tries(0, 12, (at) => refused(at, 3)), heard(5, 2), [13, "FOLLOWING"]);
-    const { findings } = await diagnosed({ ...three, "zk1.log": log });
+    const log = logOf(1, looking, ...repeatEverySecond(0, 12, (at) => refusedEntry(at, 3)), notificationEntry(5, 2), [
+      13,
+      "FOLLOWING",
+    ]);
+    const { findings } = await diagnoseTexts({ ...threeServerConfig, "zk1.log": log });
     expect(findings).toMatchObject([
       {
         kind: "unreachable",
@@ -44,32 +56,42 @@ describe("a peer that is down or blocked", () => {
   });
 
   test("a single refusal is reported if the peer is still silent a minute later", async () => {
-    const log = (end: number) => logOf(1, looking, refused(0, 3), heard(1, 2), [2, "FOLLOWING"], [end, "LOOKING"]);
-    expect(await findingsOf({ ...three, "zk1.log": log(59) })).toEqual([]);
-    expect(await findingsOf({ ...three, "zk1.log": log(60) })).toEqual(["warning unreachable [1] zk1.log:2"]);
+    const log = (end: number) =>
+      logOf(1, looking, refusedEntry(0, 3), notificationEntry(1, 2), [2, "FOLLOWING"], [end, "LOOKING"]);
+    expect(await findingsOf({ ...threeServerConfig, "zk1.log": log(59) })).toEqual([]);
+    expect(await findingsOf({ ...threeServerConfig, "zk1.log": log(60) })).toEqual([
+      "warning unreachable [1] zk1.log:2",
+    ]);
   });
 
   test("the peer's own log distinguishes a blocked port from a stopped server", async () => {
-    const one = logOf(1, looking, ...tries(0, 20, (at) => refused(at, 3)), heard(5, 2), [21, "FOLLOWING"]);
+    const one = logOf(1, looking, ...repeatEverySecond(0, 20, (at) => refusedEntry(at, 3)), notificationEntry(5, 2), [
+      21,
+      "FOLLOWING",
+    ]);
     const other = logOf(3, [0, "Starting quorum peer, myid=3"], looking, [22, "Notification time out: 12800 ms"]);
-    const { findings } = await diagnosed({ ...three, "zk1.log": one, "zk3.log": other });
+    const { findings } = await diagnoseTexts({ ...threeServerConfig, "zk1.log": one, "zk3.log": other });
     expect(findings[0]).toMatchObject({ kind: "unreachable", severity: "error", sids: [1], peer: 3, peerRuns: true });
   });
 });
 
 test("a missing quorum is reported with the reason for each missing server", async () => {
   const five = { "zoo.cfg": cfg([1, 2, 3, 4, 5]) };
-  const unresolved = (at: number): Said => [
+  const unresolved = (at: number): LogEntry => [
     at,
     "Cannot open channel to 4 at election address zk4/<unresolved>:3888",
     "java.net.UnknownHostException: zk4",
   ];
-  const tried = tries(0, 20, (at) => refused(at, 3)).flatMap((one, at) => [one, unresolved(at), heard(at, 2)]);
+  const tried = repeatEverySecond(0, 20, (at) => refusedEntry(at, 3)).flatMap((one, at) => [
+    one,
+    unresolved(at),
+    notificationEntry(at, 2),
+  ]);
   const log = logOf(1, looking, ...tried, [21, "Notification time out: 12800 ms"]);
-  const { findings } = await diagnosed({
+  const { findings } = await diagnoseTexts({
     ...five,
     "zk1.log": log,
-    "zk2.log": logOf(2, looking, heard(0, 1), heard(10, 1), heard(20, 1)),
+    "zk2.log": logOf(2, looking, notificationEntry(0, 1), notificationEntry(10, 1), notificationEntry(20, 1)),
   });
   expect(findings).toMatchObject([
     { kind: "unresolved", sids: [1], peer: 4, host: "zk4", count: 21 },
@@ -90,13 +112,13 @@ test("a missing quorum is reported with the reason for each missing server", asy
 test("an unresolved name is recognized in the wording of 3.4 and 3.5", async () => {
   const log = logOf(
     1,
-    ...tries(0, 3, (at) => [
+    ...repeatEverySecond(0, 3, (at) => [
       at,
       "Failed to resolve address: zk3.example",
       "java.net.UnknownHostException: zk3.example",
     ]),
   );
-  const { findings } = await diagnosed({ ...three, "zk1.log": log });
+  const { findings } = await diagnoseTexts({ ...threeServerConfig, "zk1.log": log });
   expect(findings).toMatchObject([{ kind: "unresolved", peer: null, host: "zk3.example", count: 4 }]);
 });
 
@@ -106,16 +128,16 @@ test("an id that is not in the server list is reported", async () => {
     [0, "Starting quorum peer, myid=4"],
     [1, "Unexpected exception, exiting abnormally", "java.lang.RuntimeException: My id 4 not in the peer list"],
   );
-  const { findings } = await diagnosed({ ...three, "zk4.log": log });
+  const { findings } = await diagnoseTexts({ ...threeServerConfig, "zk4.log": log });
   expect(findings).toMatchObject([{ kind: "not-in-list", id: 4, listed: [1, 2, 3], evidence: [{ line: 2 }] }]);
 });
 
 describe("myid", () => {
   test("two overlapping logs with the same id show a duplicate id", async () => {
-    const start = (at: number): Said => [at, "Starting quorum peer, myid=2"];
+    const start = (at: number): LogEntry => [at, "Starting quorum peer, myid=2"];
     const one = logOf(2, start(0), [0, "LOOKING"], [9, "FOLLOWING"]);
     const other = logOf(2, start(1), [1, "LOOKING"], [8, "LOOKING"]);
-    expect(await findingsOf({ ...three, "a.log": one, "b.log": other })).toEqual([
+    expect(await findingsOf({ ...threeServerConfig, "a.log": one, "b.log": other })).toEqual([
       "error duplicate-sid [2] a.log:1 b.log:1",
     ]);
   });
@@ -123,7 +145,7 @@ describe("myid", () => {
   test("consecutive logs with the same id, such as rolled logs, are not a duplicate id", async () => {
     const one = logOf(2, [0, "Starting quorum peer, myid=2"], [0, "LOOKING"], [9, "FOLLOWING"]);
     const other = logOf(2, [9.5, "LOOKING"], [18, "FOLLOWING"]);
-    expect(await findingsOf({ ...three, "zk.log.1": one, "zk.log": other })).toEqual([]);
+    expect(await findingsOf({ ...threeServerConfig, "zk.log.1": one, "zk.log": other })).toEqual([]);
   });
 
   test("a connection from a server with the same id shows a duplicate id", async () => {
@@ -143,7 +165,9 @@ describe("myid", () => {
       "\tat org.apache.zookeeper.server.quorum.QuorumPeerConfig.parse(QuorumPeerConfig.java:198)",
       `Caused by: java.lang.IllegalArgumentException: ${reason}`,
     ];
-    const { findings } = await diagnosed({ "zk3.log": logOf(3, [0, "Invalid config, exiting abnormally", ...below]) });
+    const { findings } = await diagnoseTexts({
+      "zk3.log": logOf(3, [0, "Invalid config, exiting abnormally", ...below]),
+    });
     expect(findings).toMatchObject([{ kind, sids: [3] }]);
     if (kind === "invalid-config") expect(findings).toMatchObject([{ reason }]);
   });
@@ -152,39 +176,48 @@ describe("myid", () => {
 test("a missing myid file is reported although the log has no server id", async () => {
   const log = logOf(1, [0, "Invalid config, exiting abnormally", "a.b.ConfigException: Error processing zoo.cfg"]);
   const cause = "Caused by: java.lang.IllegalArgumentException: myid file is missing\n";
-  const { findings, looked } = await diagnosed({ "zk.log": log.replace("[myid:1]", "[myid:]") + cause });
+  const { findings, looked } = await diagnoseTexts({ "zk.log": log.replace("[myid:1]", "[myid:]") + cause });
   expect(findings).toMatchObject([{ kind: "myid-missing", sids: [], evidence: [{ file: "zk.log", line: 3 }] }]);
   expect(looked).toMatchObject({ logs: 1, servers: [] });
 });
 
 test("dropped connections point to 0.0.0.0 only if the peer never connects back", async () => {
-  const dropped = (at: number): Said => [
+  const dropped = (at: number): LogEntry => [
     at,
     "Have smaller server identifier, so dropping the connection: (myId:1 --> sid:3)",
   ];
   const own = { "zoo-1.cfg": cfg([2, 3], "server.1=0.0.0.0:2888:3888") };
-  const waiting = tries(0, 12, dropped).flatMap((one, at) => [one, heard(at, 2)]);
+  const waiting = repeatEverySecond(0, 12, dropped).flatMap((one, at) => [one, notificationEntry(at, 2)]);
   const other = logOf(3, looking, [15, "Notification time out: 12800 ms"]);
-  const { findings } = await diagnosed({ ...own, "zk1.log": logOf(1, looking, ...waiting), "zk3.log": other });
+  const { findings } = await diagnoseTexts({ ...own, "zk1.log": logOf(1, looking, ...waiting), "zk3.log": other });
   expect(findings[0]).toMatchObject({ kind: "wildcard-address", sids: [1], peer: 3, proven: true, count: 13 });
-  const well = logOf(1, looking, dropped(0), dropped(1), dropped(2), heard(3, 3), [4, "FOLLOWING"]);
-  expect(await findingsOf({ ...three, "zk1.log": well })).toEqual([]);
+  const well = logOf(1, looking, dropped(0), dropped(1), dropped(2), notificationEntry(3, 3), [4, "FOLLOWING"]);
+  expect(await findingsOf({ ...threeServerConfig, "zk1.log": well })).toEqual([]);
 });
 
 test("two dropped connections far apart in an excerpt point to a wildcard address", async () => {
-  const dropped = (at: number): Said => [
+  const dropped = (at: number): LogEntry => [
     at,
     "Have smaller server identifier, so dropping the connection: (myId:1 --> sid:3)",
   ];
-  const wait = (at: number, ms: number): Said => [at, `Notification time out: ${ms} ms`];
+  const wait = (at: number, ms: number): LogEntry => [at, `Notification time out: ${ms} ms`];
   const piece = logOf(1, dropped(0), wait(12, 12_800), dropped(25), wait(38, 25_600));
-  expect((await diagnosed({ "zk1.log": piece })).findings[0]).toMatchObject({ kind: "wildcard-address", peer: 3 });
+  expect((await diagnoseTexts({ "zk1.log": piece })).findings[0]).toMatchObject({ kind: "wildcard-address", peer: 3 });
 });
 
 test("a server that receives nothing from a peer that receives its votes has a one-way link", async () => {
-  const one = logOf(1, looking, ...tries(0, 20, (at) => heard(at, 2)), [21, "Notification time out: 25600 ms"]);
-  const other = logOf(3, looking, heard(0, 2), ...tries(0, 20, (at) => heard(at, 1)), [22, "FOLLOWING"]);
-  const { findings } = await diagnosed({ ...three, "zk1.log": one, "zk3.log": other });
+  const one = logOf(1, looking, ...repeatEverySecond(0, 20, (at) => notificationEntry(at, 2)), [
+    21,
+    "Notification time out: 25600 ms",
+  ]);
+  const other = logOf(
+    3,
+    looking,
+    notificationEntry(0, 2),
+    ...repeatEverySecond(0, 20, (at) => notificationEntry(at, 1)),
+    [22, "FOLLOWING"],
+  );
+  const { findings } = await diagnoseTexts({ ...threeServerConfig, "zk1.log": one, "zk3.log": other });
   expect(findings).toMatchObject([{ kind: "one-way", sids: [1], peer: 3, mutual: false, longestWaitMs: 12_800 }]);
 });
 
@@ -196,7 +229,7 @@ describe("a port that cannot be bound", () => {
     ["Couldn't bind to port 2888", "quorum", "2888"],
   ])("is identified from the message: %s", async (message, port, address) => {
     const log = logOf(2, [0, message, "java.net.BindException: Address already in use"]);
-    const { findings } = await diagnosed({ ...three, "zk2.log": log });
+    const { findings } = await diagnoseTexts({ ...threeServerConfig, "zk2.log": log });
     expect(findings).toMatchObject([{ kind: "cannot-bind", sids: [2], port, address, inUse: true }]);
   });
 
@@ -204,7 +237,7 @@ describe("a port that cannot be bound", () => {
     "As I'm leaving the listener thread, I won't be able to participate in leader election any longer: 10.0.0.2:3888",
     "As I'm leaving the listener thread after 3 errors. I won't be able to participate in leader election any longer: 10.0.0.2:3888. Use zookeeper.electionPortBindRetry property to increase retry count.",
   ])("is reported when the listener thread exits: %s", async (message) => {
-    const { findings } = await diagnosed({ "zk2.log": logOf(2, [0, message]) });
+    const { findings } = await diagnoseTexts({ "zk2.log": logOf(2, [0, message]) });
     expect(findings).toMatchObject([{ kind: "cannot-bind", port: "election", address: "10.0.0.2:3888" }]);
   });
 });
@@ -217,45 +250,51 @@ describe("synchronization after an election", () => {
       [2, 3],
     ],
   ])("a leader without a synchronized quorum is reported: %s", async (message, synced) => {
-    const { findings } = await diagnosed({ ...three, "zk3.log": logOf(3, [0, "LEADING"], [20, message]) });
+    const { findings } = await diagnoseTexts({
+      ...threeServerConfig,
+      "zk3.log": logOf(3, [0, "LEADING"], [20, message]),
+    });
     expect(findings).toMatchObject([{ kind: "never-synchronised", sids: [3], synced, need: 2, count: 1 }]);
   });
 
   test("repeated failures to synchronize are one finding", async () => {
-    const once = (at: number): Said[] => [
+    const once = (at: number): LogEntry[] => [
       [at, "LEADING"],
       [at + 20, "Unexpected exception", "java.lang.InterruptedException: Timeout while waiting for epoch from quorum"],
       [at + 20, "Shutdown called. For the reason Forcing shutdown"],
       [at + 20, "LOOKING"],
     ];
     const log = logOf(3, ...once(0), ...once(21), [42, "LEADING"], [43, "Peer state changed: leading - broadcast"]);
-    const { findings } = await diagnosed({ ...three, "zk3.log": log });
+    const { findings } = await diagnoseTexts({ ...threeServerConfig, "zk3.log": log });
     expect(findings).toMatchObject([{ kind: "never-synchronised", sids: [3], synced: null, count: 2 }]);
   });
 
   test("a follower that connected but synchronized too slowly is named", async () => {
     const came = "Follower sid: 1 : info : zk1:2888:3888:participant";
     const ends = "Shutdown called. For the reason Waiting for a quorum of followers, only synced with sids: [ [3] ]";
-    const { findings } = await diagnosed({ "zk3.log": logOf(3, [0, "LEADING"], [10, came], [20, ends]) });
+    const { findings } = await diagnoseTexts({ "zk3.log": logOf(3, [0, "LEADING"], [10, came], [20, ends]) });
     expect(findings).toMatchObject([{ kind: "never-synchronised", synced: [3], late: [1] }]);
   });
 
   test("a leader that later loses its quorum is a warning", async () => {
     const message = "Shutdown called. For the reason Not sufficient followers synced, only synced with sids: [ [3] ]";
-    const { findings } = await diagnosed({ ...three, "zk3.log": logOf(3, [0, "LEADING"], [20, message]) });
+    const { findings } = await diagnoseTexts({
+      ...threeServerConfig,
+      "zk3.log": logOf(3, [0, "LEADING"], [20, message]),
+    });
     expect(findings).toMatchObject([{ kind: "quorum-lost", severity: "warning", synced: [3], need: 2 }]);
   });
 
   const readTimeout = "java.net.SocketTimeoutException: Read timed out";
-  const gaveUp = (at: number, cause: string): Said => [at, "Exception when following the leader", cause];
+  const gaveUp = (at: number, cause: string): LogEntry => [at, "Exception when following the leader", cause];
 
   test("a read timeout is a different finding before and after synchronization", async () => {
-    const before = logOf(1, heard(0, 1, "LOOKING", 3), following, gaveUp(20, readTimeout));
-    const after = logOf(1, heard(0, 1, "LOOKING", 3), following, broadcast, gaveUp(20, readTimeout));
-    expect((await diagnosed({ ...three, "zk1.log": before })).findings).toMatchObject([
+    const before = logOf(1, notificationEntry(0, 1, "LOOKING", 3), following, gaveUp(20, readTimeout));
+    const after = logOf(1, notificationEntry(0, 1, "LOOKING", 3), following, broadcast, gaveUp(20, readTimeout));
+    expect((await diagnoseTexts({ ...threeServerConfig, "zk1.log": before })).findings).toMatchObject([
       { kind: "cannot-follow", sids: [1], leader: 3, cause: "read-timeout" },
     ]);
-    expect((await diagnosed({ ...three, "zk1.log": after })).findings).toMatchObject([
+    expect((await diagnoseTexts({ ...threeServerConfig, "zk1.log": after })).findings).toMatchObject([
       { kind: "leader-silent", sids: [1], leader: 3 },
     ]);
   });
@@ -263,9 +302,9 @@ describe("synchronization after an election", () => {
   test("a follower that cannot connect is reported only at the second failure", async () => {
     const failed = gaveUp(5, "java.net.ConnectException: Connection refused");
     const once = logOf(1, following, failed);
-    expect(await findingsOf({ ...three, "zk1.log": once })).toEqual([]);
+    expect(await findingsOf({ ...threeServerConfig, "zk1.log": once })).toEqual([]);
     const twice = logOf(1, following, failed, [6, "LOOKING"], [7, "FOLLOWING"], gaveUp(11, failed[2] ?? ""));
-    expect(await findingsOf({ ...three, "zk1.log": twice })).toEqual(["error cannot-follow [1] zk1.log:2"]);
+    expect(await findingsOf({ ...threeServerConfig, "zk1.log": twice })).toEqual(["error cannot-follow [1] zk1.log:2"]);
   });
 
   test("a connection that breaks because the leader exits is not reported", async () => {
@@ -276,15 +315,15 @@ describe("synchronization after an election", () => {
       gaveUp(20, "java.io.EOFException"),
       gaveUp(30, "java.net.SocketException: Connection reset"),
     );
-    expect(await findingsOf({ ...three, "zk1.log": log })).toEqual([]);
+    expect(await findingsOf({ ...threeServerConfig, "zk1.log": log })).toEqual([]);
   });
 
   test("a slow disk is reported, but not a single slightly slow write", async () => {
-    const fsync = (at: number, ms: number): Said => [
+    const fsync = (at: number, ms: number): LogEntry => [
       at,
       `fsync-ing the write ahead log in SyncThread:2 took ${ms}ms which will adversely effect operation latency.File size is 67108880 bytes. See the ZooKeeper troubleshooting guide`,
     ];
-    const slow = await diagnosed({ "zk2.log": logOf(2, fsync(0, 1100), fsync(5, 3932)) });
+    const slow = await diagnoseTexts({ "zk2.log": logOf(2, fsync(0, 1100), fsync(5, 3932)) });
     expect(slow.findings).toMatchObject([{ kind: "slow-disk", sids: [2], longestMs: 3932, count: 2 }]);
     expect(await findingsOf({ "zk2.log": logOf(2, fsync(0, 1100)) })).toEqual([]);
   });
@@ -302,7 +341,7 @@ describe("epochs and data that disagree", () => {
       [0, "Unable to load database on disk", `java.io.IOException: ${reason}`],
       [0, "Unexpected exception, exiting abnormally", "java.lang.RuntimeException: Unable to run quorum server "],
     );
-    const { findings } = await diagnosed({ ...three, "zk1.log": log });
+    const { findings } = await diagnoseTexts({ ...threeServerConfig, "zk1.log": log });
     expect(findings).toMatchObject([{ kind: "database", sids: [1], problem, reason: reason.replace("!", "") }]);
   });
 
@@ -311,7 +350,7 @@ describe("epochs and data that disagree", () => {
     "Error: Epoch of leader is lower",
   ])("a leader with a lower epoch is reported: %s", async (reason) => {
     const log = logOf(1, following, [5, "Exception when following the leader", `java.io.IOException: ${reason}`]);
-    const { findings } = await diagnosed({ ...three, "zk1.log": log });
+    const { findings } = await diagnoseTexts({ ...threeServerConfig, "zk1.log": log });
     expect(findings).toMatchObject([{ kind: "cannot-follow", cause: "leader-older" }]);
   });
 
@@ -319,7 +358,7 @@ describe("epochs and data that disagree", () => {
     const cause =
       "java.io.IOException: Follower is ahead of the leader, leader summary: 1 (current epoch), 4294967296 (last zxid)";
     const log = logOf(3, [0, "Unexpected exception causing shutdown while sock still open", cause]);
-    const { findings } = await diagnosed({ ...three, "zk3.log": log });
+    const { findings } = await diagnoseTexts({ ...threeServerConfig, "zk3.log": log });
     expect(findings).toMatchObject([{ kind: "ahead-of-leader", sids: [3] }]);
   });
 });
@@ -330,7 +369,7 @@ test.each([
   ["Invalid server id: 4 ", "target"],
   ["Couldn't find the leader with id = 4", "leader"],
 ])("servers that disagree about the members are reported: %s", async (message, how) => {
-  const { findings } = await diagnosed({ ...three, "zk1.log": logOf(1, [0, message]) });
+  const { findings } = await diagnoseTexts({ ...threeServerConfig, "zk1.log": logOf(1, [0, message]) });
   expect(findings).toMatchObject([{ kind: "members-disagree", sids: [1], stranger: 4, how }]);
 });
 
@@ -340,7 +379,7 @@ test.each([
   ["zxid lower 32 bits have rolled over, forcing re-election, and therefore new epoch start", "zxid-rollover"],
   ["Command mntr is not executed because it is not in the whitelist.", "command-blocked"],
 ])("a rare message gives its finding: %s", async (message, kind) => {
-  const { findings } = await diagnosed({ ...three, "zk1.log": logOf(1, [0, message]) });
+  const { findings } = await diagnoseTexts({ ...threeServerConfig, "zk1.log": logOf(1, [0, message]) });
   expect(findings).toMatchObject([{ kind, sids: [1] }]);
 });
 
@@ -355,6 +394,6 @@ test.each([
 test("an unknown protocol version on the election port is reported", async () => {
   const cause =
     "org.apache.zookeeper.server.quorum.QuorumCnxManager$InitialMessage$InitialMessageException: Got unrecognized protocol version 369295616";
-  const { findings } = await diagnosed({ "zk1.log": logOf(1, [0, "Initial message parsing error!", cause]) });
+  const { findings } = await diagnoseTexts({ "zk1.log": logOf(1, [0, "Initial message parsing error!", cause]) });
   expect(findings).toMatchObject([{ kind: "bad-greeting", version: "369295616" }]);
 });

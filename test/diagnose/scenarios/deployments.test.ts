@@ -4,19 +4,22 @@ import { run } from "../../cli/fake-io.ts";
 import { cfg } from "../support/log-builder.ts";
 
 /** Returns the exit code, followed by the kinds of the reported errors and warnings, or by the error output. */
-async function told(files: Readonly<Record<string, string>>, given = Object.keys(files)): Promise<string> {
-  const { out, code, err } = await run(["diagnose", ...given, "--json"], { files });
+async function summarizeDiagnosis(
+  files: Readonly<Record<string, string>>,
+  paths = Object.keys(files),
+): Promise<string> {
+  const { out, code, err } = await run(["diagnose", ...paths, "--json"], { files });
   if (out === "") return `${code} ${err}`;
   const { findings } = JSON.parse(out) as { findings: { kind: string; severity: string; explained?: true }[] };
   const kinds = findings.filter(({ severity, explained }) => severity !== "note" && !explained).map(({ kind }) => kind);
   return [code, ...kinds].join(" ");
 }
 
-const list = ["a", "b", "c"].map((host, at) => `server.${at + 1}=coord-${host}:2888:3888;2181`).join(" ");
+const serverList = ["a", "b", "c"].map((host, at) => `server.${at + 1}=coord-${host}:2888:3888;2181`).join(" ");
 
 describe("a script with docker run", () => {
   const script = (items: string, id: string, more = "--network coord") => `#!/bin/sh
-ALL="${list}"
+ALL="${serverList}"
 for n in ${items}; do
   docker run -d --name coord-$n ${more} \\
     -e ZOO_MY_ID=${id} -e ZOO_SERVERS="$ALL" zookeeper:3.9
@@ -35,7 +38,7 @@ done
     ["the network is connected later", `${script("1 2 3", "$n", "")}docker network connect coord coord-1\n`, "0"],
     ["the containers use --link", script("1 2 3", "$n", "--link coord-a"), "0"],
   ])("is checked if %s", async (_, text, expected) => {
-    expect(await told({ "start.sh": text })).toBe(expected);
+    expect(await summarizeDiagnosis({ "start.sh": text })).toBe(expected);
   });
 });
 
@@ -47,22 +50,24 @@ describe("a compose file with variables in other files", () => {
 
   test("takes variables from .env", async () => {
     const text = compose(`    environment:\n      - ZOO_MY_ID=NUMBER\n      - ZOO_SERVERS=\${MEMBERS}\n`);
-    const with_ = (env: string) => told({ "x/compose.yml": text, "x/.env": env }, ["x/compose.yml"]);
-    expect(await with_(`MEMBERS="${list}"\n`)).toBe("0");
-    expect(await with_(`MEMBERS=${list.replace("server.3", "server.2")}\n`)).toBe("1 id-twice");
-    expect(await told({ "compose.yml": text })).toMatch(/^2 .* reads its server list from the variable MEMBERS/);
+    const with_ = (env: string) => summarizeDiagnosis({ "x/compose.yml": text, "x/.env": env }, ["x/compose.yml"]);
+    expect(await with_(`MEMBERS="${serverList}"\n`)).toBe("0");
+    expect(await with_(`MEMBERS=${serverList.replace("server.3", "server.2")}\n`)).toBe("1 id-twice");
+    expect(await summarizeDiagnosis({ "compose.yml": text })).toMatch(
+      /^2 .* reads its server list from the variable MEMBERS/,
+    );
   });
 
   test("takes variables from env_file, also for services in a profile", async () => {
     const own = "    env_file: [./common.env]\n    environment: { ZOO_MY_ID: NUMBER }\n    profiles: [all]\n";
     const with_ = (env: string, text = compose(own)) =>
-      told({ "compose.yml": text, "common.env": env }, ["compose.yml"]);
-    expect(await with_(`ZOO_SERVERS=${list}\n`)).toBe("0");
-    expect(await with_(`ZOO_SERVERS=${list.replace("coord-c", "coord-d")}\n`)).toBe("1 no-such-host");
+      summarizeDiagnosis({ "compose.yml": text, "common.env": env }, ["compose.yml"]);
+    expect(await with_(`ZOO_SERVERS=${serverList}\n`)).toBe("0");
+    expect(await with_(`ZOO_SERVERS=${serverList.replace("coord-c", "coord-d")}\n`)).toBe("1 no-such-host");
     // A service's own `environment` overrides its `env_file`.
-    expect(await with_(`ZOO_SERVERS=${list}\nZOO_MY_ID=1\n`)).toBe("0");
+    expect(await with_(`ZOO_SERVERS=${serverList}\nZOO_MY_ID=1\n`)).toBe("0");
     const listed = compose("    env_file: common.env\n    environment:\n      - ZOO_MY_ID=NUMBER\n");
-    expect(await with_(`ZOO_SERVERS=${list}\nZOO_MY_ID=1\n`, listed)).toBe("0");
+    expect(await with_(`ZOO_SERVERS=${serverList}\nZOO_MY_ID=1\n`, listed)).toBe("0");
   });
 });
 
@@ -76,17 +81,17 @@ test("swarm tasks can be addressed by slot number, as in Docker 20.10 and later"
       ZOO_SERVERS: ${[1, 2, 3].map((id) => `server.${id}=coord-${id}:2888:3888;2181`).join(" ")}
     deploy: { replicas: 3 }
 `;
-  expect(await told({ "stack.yml": stack })).toBe("0");
-  expect(await told({ "stack.yml": stack.replace("coord-{{", "zk-{{") })).toBe("1 no-such-host");
+  expect(await summarizeDiagnosis({ "stack.yml": stack })).toBe("0");
+  expect(await summarizeDiagnosis({ "stack.yml": stack.replace("coord-{{", "zk-{{") })).toBe("1 no-such-host");
 });
 
 test("the ensemble size is checked in Helm values", async () => {
   const bitnami = "replicaCount: 3\ntickTime: 2000\ninitLimit: 10\nsyncLimit: 5\nheapSize: 2048\n";
   const confluent = "cp-zookeeper:\n  enabled: true\n  servers: 3\n  heapOptions: -Xmx1G\ncp-kafka:\n  brokers: 3\n";
-  expect(await told({ "values.yaml": bitnami })).toBe("0");
-  expect(await told({ "values.yaml": confluent })).toBe("0");
-  expect(await told({ "values.yaml": bitnami.replace("3", "2") })).toBe("1 tiny-ensemble");
-  expect(await told({ "values.yaml": confluent.replace("3", "4") })).toBe("1 even-ensemble");
+  expect(await summarizeDiagnosis({ "values.yaml": bitnami })).toBe("0");
+  expect(await summarizeDiagnosis({ "values.yaml": confluent })).toBe("0");
+  expect(await summarizeDiagnosis({ "values.yaml": bitnami.replace("3", "2") })).toBe("1 tiny-ensemble");
+  expect(await summarizeDiagnosis({ "values.yaml": confluent.replace("3", "4") })).toBe("1 even-ensemble");
 });
 
 describe("a StatefulSet whose pods write their own ids", () => {
@@ -125,7 +130,7 @@ spec:
     ["there are more pods than lines", manifest(1, `$((${own} + 1))`, 5), "1 not-in-list"],
     ["the ids cannot be determined", manifest(1, "$(cat /etc/coord-id)"), "0"],
   ])("has its ids checked against the server lines if %s", async (_, text, expected) => {
-    expect(await told({ "coord.yaml": text })).toBe(expected);
+    expect(await summarizeDiagnosis({ "coord.yaml": text })).toBe(expected);
   });
 
   test("is checked if it uses the script from the Kubernetes tutorial", async () => {
@@ -141,8 +146,8 @@ spec:
         - name: kubernetes-zookeeper
           command: [sh, -c, "start-zookeeper --servers=3 --data_dir=/var/lib/zookeeper/data"]
 `;
-    expect(await told({ "zk.yaml": tutorial(3) })).toBe("0");
-    expect(await told({ "zk.yaml": tutorial(5) })).toBe("1 not-in-list");
+    expect(await summarizeDiagnosis({ "zk.yaml": tutorial(3) })).toBe("0");
+    expect(await summarizeDiagnosis({ "zk.yaml": tutorial(5) })).toBe("1 not-in-list");
   });
 });
 
@@ -153,14 +158,14 @@ test("the zoo.cfg files of five hosts are compared", async () => {
       [`node${id}/myid`, `${id}\n`],
     ]),
   );
-  expect(await told(files)).toBe("0");
-  expect(await told({ ...files, "node4/zoo.cfg": cfg([1, 2, 3, 4]) })).toBe("1 members-differ");
+  expect(await summarizeDiagnosis(files)).toBe("0");
+  expect(await summarizeDiagnosis({ ...files, "node4/zoo.cfg": cfg([1, 2, 3, 4]) })).toBe("1 members-differ");
 });
 
 test("a Windows zoo.cfg is valid unless a path has single backslashes", async () => {
   const text = cfg([1, 2, 3]).replaceAll("\n", "\r\n");
-  expect(await told({ "zoo.cfg": text.replace("/data", "D:/zookeeper/data") })).toBe("0");
-  expect(await told({ "zoo.cfg": text.replace("/data", "D:\\zookeeper\\data") })).toBe("1 misread-value");
+  expect(await summarizeDiagnosis({ "zoo.cfg": text.replace("/data", "D:/zookeeper/data") })).toBe("0");
+  expect(await summarizeDiagnosis({ "zoo.cfg": text.replace("/data", "D:\\zookeeper\\data") })).toBe("1 misread-value");
 });
 
 test("a dynamic configuration with observers and groups is checked", async () => {
@@ -175,12 +180,14 @@ test("a dynamic configuration with observers and groups is checked", async () =>
   ];
   const main = cfg([], "dynamicConfigFile=/conf/zoo.cfg.dynamic").replace("clientPort=2181\n", "");
   const files = (text: string) => ({ "zoo.cfg": main, "zoo.cfg.dynamic": text });
-  expect(await told(files(dynamic.join("\n")))).toBe("0");
-  expect(await told(files(dynamic.join("\n").replace("7:8:9", "7:8")))).toBe("1 groupless");
+  expect(await summarizeDiagnosis(files(dynamic.join("\n")))).toBe("0");
+  expect(await summarizeDiagnosis(files(dynamic.join("\n").replace("7:8:9", "7:8")))).toBe("1 groupless");
 });
 
 test("a ClickHouse Keeper configuration is rejected with a hint", async () => {
   const server = (id: number) => `<server><id>${id}</id><hostname>ch${id}</hostname><port>9234</port></server>`;
   const text = `<clickhouse><keeper_server><tcp_port>9181</tcp_port><raft_configuration>${[1, 2, 3].map(server).join("\n")}</raft_configuration></keeper_server></clickhouse>`;
-  expect(await told({ "keeper.xml": text })).toMatch(/^2 .*ClickHouse Keeper.*--servers 3 --protocol raft/);
+  expect(await summarizeDiagnosis({ "keeper.xml": text })).toMatch(
+    /^2 .*ClickHouse Keeper.*--servers 3 --protocol raft/,
+  );
 });

@@ -1,14 +1,14 @@
 /** Tests servers that run standalone next to an ensemble, or whose id or host name is unknown. */
 import { expect, test } from "vitest";
 import { run } from "../../cli/fake-io.ts";
-import { heard, logOf, type Said } from "../support/log-builder.ts";
-import { diagnosed } from "../support/rule-tester.ts";
+import { type LogEntry, logOf, notificationEntry } from "../support/log-builder.ts";
+import { diagnoseTexts } from "../support/rule-tester.ts";
 
-const alone = logOf(1, [0, "Either no config or no quorum defined in config, running in standalone mode"]).replaceAll(
-  "[myid:1]",
-  "[myid:]",
-);
-const refused = (peer: number): Said => [
+const standaloneLog = logOf(1, [
+  0,
+  "Either no config or no quorum defined in config, running in standalone mode",
+]).replaceAll("[myid:1]", "[myid:]");
+const refusedEntry = (peer: number): LogEntry => [
   1,
   `Cannot open channel to ${peer} at election address /10.0.0.${peer}:3888`,
   "java.net.ConnectException: Connection refused",
@@ -16,8 +16,8 @@ const refused = (peer: number): Said => [
 
 test("an unidentified standalone server gets the id of the only peer that refuses connections", async () => {
   const sidsBy = async (...peers: number[]) => {
-    const own = logOf(3, [0, "LOOKING"], heard(1, 2), ...peers.map(refused), [2, "LEADING"]);
-    const { findings } = await diagnosed({ "a.log": alone, "b.log": own });
+    const own = logOf(3, [0, "LOOKING"], notificationEntry(1, 2), ...peers.map(refusedEntry), [2, "LEADING"]);
+    const { findings } = await diagnoseTexts({ "a.log": standaloneLog, "b.log": own });
     return findings.find(({ kind }) => kind === "stand-alone")?.sids;
   };
   expect(await sidsBy(1)).toEqual([1]);
@@ -31,7 +31,7 @@ test("a pod whose own name does not resolve is reported with that name", async (
     [0, "Exception while listening", "java.net.SocketException: Unresolved address"],
     [3, `Leaving listener thread for address ${address} after 3 errors. Use zookeeper.electionPortBindRetry property`],
   );
-  expect((await diagnosed({ "zk.log": log })).findings).toMatchObject([{ kind: "cannot-bind", address }]);
+  expect((await diagnoseTexts({ "zk.log": log })).findings).toMatchObject([{ kind: "cannot-bind", address }]);
 });
 
 test("a FourLetterWordMain response belongs to the host in the command", async () => {

@@ -1,7 +1,7 @@
 /** Deployments that work must give no finding, and the report must name what it could not check. */
 import { describe, expect, test } from "vitest";
 import { run } from "../../cli/fake-io.ts";
-import { keepsCalling, looking, threeServers } from "../support/case-inputs.ts";
+import { looking, repeatedRefusals, threeServers } from "../support/case-inputs.ts";
 import {
   bitnamiServices,
   composeFile,
@@ -16,13 +16,13 @@ import { logOf } from "../support/log-builder.ts";
 import { diagnoseFiles, type Files } from "../support/test-rule.ts";
 
 /** Diagnoses the files. Env files are only found through the Compose file. */
-async function report(files: Files, ...options: readonly string[]) {
+async function runDiagnose(files: Files, ...options: readonly string[]) {
   const named = Object.keys(files).filter((file) => !file.endsWith(".env"));
   return run(["diagnose", ...named, ...options], { files });
 }
 
 async function summarize(files: Files) {
-  const { findings, unchecked = [], looked } = JSON.parse((await report(files, "--json")).out);
+  const { findings, unchecked = [], looked } = JSON.parse((await runDiagnose(files, "--json")).out);
   return {
     kinds: findings.map(({ kind }: { kind: string }) => kind),
     unchecked: unchecked.map(({ kind, name }: { kind: string; name: string }) => `${kind} ${name}`),
@@ -121,7 +121,7 @@ test.each<[string, Files, string[]]>([
 });
 
 test("the text report has one line about what was not checked", async () => {
-  expect((await report(withEnvFile)).out).toContain("\nNot checked: settings that depend on the file zk.env.\n");
+  expect((await runDiagnose(withEnvFile)).out).toContain("\nNot checked: settings that depend on the file zk.env.\n");
 });
 
 test("a mistake in an override file is quoted from that file", async () => {
@@ -180,7 +180,7 @@ describe("server lists with no host in common", () => {
   });
 
   test("are matched with logs by the hosts that the logs mention", async () => {
-    const files = { ...composeFile(east, officialServices()), "one.log": logOf(1, looking, ...keepsCalling(2, 3)) };
+    const files = { ...composeFile(east, officialServices()), "one.log": logOf(1, looking, ...repeatedRefusals(2, 3)) };
     const { ensembles } = await diagnoseFiles(files);
     expect(ensembles?.map(({ name, looked }) => [name, looked.logs, looked.configs])).toEqual([
       ["one.log", 1, 3],
@@ -240,7 +240,7 @@ spec:
               EOF
               java org.apache.zookeeper.server.quorum.QuorumPeerMain /conf/zoo.cfg
 `;
-  const { findings, looked } = JSON.parse((await report({ "zk.yaml": manifest }, "--json")).out);
+  const { findings, looked } = JSON.parse((await runDiagnose({ "zk.yaml": manifest }, "--json")).out);
   expect({ findings, logs: looked.logs }).toEqual({ findings: [], logs: 0 });
 });
 
@@ -254,6 +254,6 @@ test.each([
     [0, "Starting quorum peer, myid=1"],
     [20, "Unexpected exception, exiting abnormally", "java.lang.OutOfMemoryError: Java heap space"],
   );
-  const { out } = await report({ ...composeFile(ensemble), "zk1.log": log });
+  const { out } = await runDiagnose({ ...composeFile(ensemble), "zk1.log": log });
   expect(out.match(/ZOO_HEAP_SIZE|KAFKA_HEAP_OPTS|SERVER_JVMFLAGS/g)).toEqual([variable]);
 });

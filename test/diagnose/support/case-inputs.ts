@@ -1,5 +1,5 @@
 /** Inputs that the cases of several topics share. */
-import { cfg, heard, logOf, refused, type Said } from "./log-builder.ts";
+import { cfg, type LogEntry, logOf, notificationEntry, refusedEntry } from "./log-builder.ts";
 import type { Files } from "./test-rule.ts";
 
 /** A correct configuration of three servers. */
@@ -11,8 +11,8 @@ export function configWith(...lines: readonly string[]): Files {
 }
 
 /** Returns the three-server zoo.cfg and the log of one server. */
-export function serverLog(sid: number, ...said: readonly Said[]): Files {
-  return { "zoo.cfg": threeServers, [`zk${sid}.log`]: logOf(sid, ...said) };
+export function serverLog(sid: number, ...entries: readonly LogEntry[]): Files {
+  return { "zoo.cfg": threeServers, [`zk${sid}.log`]: logOf(sid, ...entries) };
 }
 
 /** Returns the three-server zoo.cfg and a pasted terminal session. */
@@ -35,31 +35,31 @@ export function srvr(host: string, mode: string, ...more: readonly string[]): st
   return [`$ echo srvr | nc ${host} 2181`, "Zookeeper version: 3.8.4", `Mode: ${mode}`, ...more].join("\n");
 }
 
-export const starts = (seconds: number, sid: number): Said => [seconds, `Starting quorum peer, myid=${sid}`];
-export const looking: Said = [0, "LOOKING"];
+export const startEntry = (seconds: number, sid: number): LogEntry => [seconds, `Starting quorum peer, myid=${sid}`];
+export const looking: LogEntry = [0, "LOOKING"];
 /** Shows that a server has been LOOKING for 20 seconds. */
-export const stillLooking: Said = [20, "Notification time out: 25600 ms"];
+export const stillLooking: LogEntry = [20, "Notification time out: 25600 ms"];
 
 /** A server joins leader 3 and serves clients. */
-export const follows: readonly Said[] = [
+export const followerEntries: readonly LogEntry[] = [
   looking,
-  heard(0.5, 3, "LEADING"),
+  notificationEntry(0.5, 3, "LEADING"),
   [1, "FOLLOWING"],
   [1.5, "Peer state changed: following - broadcast"],
 ];
 
 /** Server 3 leads, with server 1 in its quorum. */
-export const leads: readonly Said[] = [
+export const leaderEntries: readonly LogEntry[] = [
   [0, "LEADING"],
   [0.2, "Have quorum of supporters, sids: [[1, 3]]; starting up and setting last processed zxid: 0x100000000"],
 ];
 
 /** Returns refused connections to each peer over 40 seconds. */
-export function keepsCalling(...peers: readonly number[]): Said[] {
-  return [1, 20, 40].flatMap((seconds) => peers.map((peer) => refused(seconds + peer / 10, peer)));
+export function repeatedRefusals(...peers: readonly number[]): LogEntry[] {
+  return [1, 20, 40].flatMap((seconds) => peers.map((peer) => refusedEntry(seconds + peer / 10, peer)));
 }
 
 /** Returns the lines of a follower that loses the connection to its leader. */
-export function losesLeader(seconds: number, exception = "java.io.EOFException"): Said {
+export function lostLeaderEntry(seconds: number, exception = "java.io.EOFException"): LogEntry {
   return [seconds, "Exception when following the leader", exception];
 }

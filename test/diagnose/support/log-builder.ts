@@ -1,19 +1,19 @@
 /** Builds server logs in Apache's layout, as ZooKeeper 3.8 writes them. */
-import { diagnosed } from "./rule-tester.ts";
+import { diagnoseTexts } from "./rule-tester.ts";
 
 /** One log entry: the seconds since 10:00, the message, and any stack trace lines. */
-export type Said = readonly [seconds: number, message: string, ...below: string[]];
+export type LogEntry = readonly [seconds: number, message: string, ...below: string[]];
 
 /** Formats entries as the log of server `sid`. */
-export function logOf(sid: number, ...said: readonly Said[]): string {
-  const lines = said.flatMap(([seconds, message, ...below]) => [
-    `2026-11-22 ${clock(seconds)} [myid:${sid}] - WARN  [main:Some@1] - ${message}`,
+export function logOf(sid: number, ...entries: readonly LogEntry[]): string {
+  const lines = entries.flatMap(([seconds, message, ...below]) => [
+    `2026-11-22 ${formatTime(seconds)} [myid:${sid}] - WARN  [main:Some@1] - ${message}`,
     ...below,
   ]);
   return `${lines.join("\n")}\n`;
 }
 
-function clock(seconds: number): string {
+function formatTime(seconds: number): string {
   const ms = Math.round(seconds * 1000);
   const part = (value: number, width = 2) => String(value).padStart(width, "0");
   const minutes = Math.floor(ms / 60_000);
@@ -27,7 +27,7 @@ export function cfg(ids: readonly number[], ...more: readonly string[]): string 
 }
 
 /** Returns the log entry for a received notification. */
-export function heard(seconds: number, from: number, state = "LOOKING", leader = from): Said {
+export function notificationEntry(seconds: number, from: number, state = "LOOKING", leader = from): LogEntry {
   return [
     seconds,
     `Notification: my state:LOOKING; n.sid:${from}, n.state:${state}, n.leader:${leader}, n.round:0x1, n.peerEpoch:0x0, n.zxid:0x0, message format version:0x2, n.config version:0x0`,
@@ -35,7 +35,7 @@ export function heard(seconds: number, from: number, state = "LOOKING", leader =
 }
 
 /** Returns the log entry for a refused election connection. */
-export function refused(seconds: number, to: number): Said {
+export function refusedEntry(seconds: number, to: number): LogEntry {
   return [
     seconds,
     `Cannot open channel to ${to} at election address zk${to}/10.0.0.${to}:3888`,
@@ -45,7 +45,7 @@ export function refused(seconds: number, to: number): Said {
 }
 
 /** Returns the log entry for an election connection that timed out. */
-export function timedOut(seconds: number, to: number): Said {
+export function timedOutEntry(seconds: number, to: number): LogEntry {
   return [
     seconds,
     `Cannot open channel to ${to} at election address zk${to}/10.0.0.${to}:3888`,
@@ -55,7 +55,7 @@ export function timedOut(seconds: number, to: number): Said {
 
 /** Diagnoses the files, and summarizes each finding as its severity, kind, sids and evidence lines. */
 export async function findingsOf(files: Readonly<Record<string, string>>): Promise<string[]> {
-  const { findings } = await diagnosed(files);
+  const { findings } = await diagnoseTexts(files);
   return findings.map(({ severity, kind, sids, evidence }) => {
     const lines = evidence.map(({ file, line }) => `${file}:${line}`).join(" ");
     return `${severity} ${kind} [${sids}] ${lines}`.trim();

@@ -4,15 +4,15 @@ import type { Detail } from "../../../src/diagnose/model/finding.ts";
 import { reconfigRefusals } from "../../../src/diagnose/model/finding-types/leader-problems.ts";
 import { exitCodes, recoverableErrorNames } from "../../../src/diagnose/model/finding-types/process-problems.ts";
 
-const whole = { unit: "votes", have: 3, need: 2, of: 3 } as const;
+const fullSupport = { unit: "votes", have: 3, need: 2, of: 3 } as const;
 
-const bind = (
+const cannotBindSample = (
   port: "election" | "quorum" | "admin" | "client",
   why: "in-use" | "foreign" | "unresolved" | "denied" | "other",
 ) => ({ kind: "cannot-bind", port, address: "/10.0.0.1:2888", inUse: why === "in-use", why }) as const;
 
 export const processSamples: readonly Detail[] = [
-  { ...bind("client", "in-use"), holder: "java (PID 1874)" },
+  { ...cannotBindSample("client", "in-use"), holder: "java (PID 1874)" },
   { kind: "myid-missing", cut: false, swept: true },
   { kind: "ended", code: 1, said: "Unexpected exception", reason: "it broke", thread: false, flaw: null },
   { kind: "ended", code: null, said: "Thread Thread[main] died", reason: null, thread: true, flaw: "old-java" },
@@ -114,7 +114,9 @@ export const processSamples: readonly Detail[] = [
   { kind: "open-files" },
   { kind: "empty-dynamic", file: "zoo.cfg.dynamic" },
   ...(["election", "quorum", "admin", "client"] as const).flatMap((port) =>
-    (["in-use", "foreign", "unresolved", "denied", "family", "other"] as const).map((why) => bind(port, why)),
+    (["in-use", "foreign", "unresolved", "denied", "family", "other"] as const).map((why) =>
+      cannotBindSample(port, why),
+    ),
   ),
   ...(["full", "read-only", "sealed", "denied", "unreadable", "gone", "relative", "broken"] as const).map(
     (problem) =>
@@ -147,7 +149,7 @@ export const leaderSamples: readonly Detail[] = [
   { kind: "paused", longestMs: 12_000 },
 ];
 
-export const placeSamples: readonly Detail[] = [
+export const addressAndStatusSamples: readonly Detail[] = [
   { kind: "loopback", addresses: ["zk1/127.0.1.1:3888"] },
   { kind: "loopback", addresses: ["10.0.7.6:3888"], reached: ["10.0.7.7"] },
   { kind: "loopback", addresses: ["zk1/127.0.1.1"], unlisted: true },
@@ -176,7 +178,7 @@ export const placeSamples: readonly Detail[] = [
       (ports) =>
         ({
           ...{ kind: "firewalled", by, hosts: ["hadoop102"], ports, open: [4999], callers: ports.slice(2), peers: [] },
-          standing: { without: [], left: [1, 2, 3], support: whole, elsewhere: [], leader: null },
+          standing: { without: [], left: [1, 2, 3], support: fullSupport, elsewhere: [], leader: null },
         }) as const,
     ),
   ),
@@ -190,7 +192,7 @@ export const placeSamples: readonly Detail[] = [
       callers: [1],
       peers: [2, 3],
     },
-    standing: { without: [2, 3], left: [1], support: { ...whole, have: 1 }, elsewhere: [], leader: null },
+    standing: { without: [2, 3], left: [1], support: { ...fullSupport, have: 1 }, elsewhere: [], leader: null },
   },
   { kind: "not-listening", hosts: ["hadoop102"], ports: [2181], isUp: false },
   { kind: "not-listening", hosts: [], ports: [3888], isUp: true },

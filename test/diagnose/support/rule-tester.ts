@@ -8,24 +8,24 @@ import { looksLikeStatusOutput } from "../../../src/diagnose/evidence/status/par
 import { Collector } from "../../../src/diagnose/input/evidence-collector.ts";
 import type { Diagnosis } from "../../../src/diagnose/model/diagnosis.ts";
 import { unknownSid } from "../../../src/diagnose/model/unknown-server-id.ts";
-import { withClientPortCheck } from "../../../src/logs/patterns/define-log-pattern.ts";
+import { withThreadDetails } from "../../../src/logs/patterns/define-log-pattern.ts";
 import { electionPatterns } from "../../../src/logs/patterns/election-messages.ts";
 import { failurePatterns } from "../../../src/logs/patterns/index.ts";
 import { readLog } from "../../../src/logs/read/read-log.ts";
 
-const patterns = [...electionPatterns, ...failurePatterns].map(withClientPortCheck);
+const patterns = [...electionPatterns, ...failurePatterns].map(withThreadDetails);
 
 /**
  * Diagnoses files that are given as a map from name to text. The kind of each file is detected from its name or
  * content.
  */
-export async function diagnosed(files: Readonly<Record<string, string>>): Promise<Diagnosis> {
+export async function diagnoseTexts(files: Readonly<Record<string, string>>): Promise<Diagnosis> {
   const diagnoser = new Collector();
   let stream = 0;
   for (const [file, text] of Object.entries(files)) {
     if (isMyidFile(file)) diagnoser.given.addMyid(file, text);
     else if (isEpochFile(file)) diagnoser.given.addEpoch(file, text);
-    else if (looksLikeStatusOutput(text)) diagnoser.addAnswers(new Document(file, text));
+    else if (looksLikeStatusOutput(text)) diagnoser.addStatusResponses(new Document(file, text));
     else if (looksLikeConfig(text) || (text === "" && isConfigName(file))) diagnoser.given.addConfig(file, text);
     else {
       const chunks = (async function* () {
@@ -39,7 +39,7 @@ export async function diagnosed(files: Readonly<Record<string, string>>): Promis
 }
 
 /** Diagnoses all files in a folder, except observed.txt. */
-export function diagnosedFolder(folder: string): Promise<Diagnosis> {
+export function diagnoseFolder(folder: string): Promise<Diagnosis> {
   const names = readdirSync(folder).filter((name) => name !== "observed.txt");
-  return diagnosed(Object.fromEntries(names.map((name) => [name, readFileSync(join(folder, name), "utf8")])));
+  return diagnoseTexts(Object.fromEntries(names.map((name) => [name, readFileSync(join(folder, name), "utf8")])));
 }

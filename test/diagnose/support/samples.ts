@@ -1,6 +1,6 @@
 /** Findings that exercise variants of the messages. A new kind needs no sample: `testRule` runs the same checks on its cases. */
 import type { Detail, Finding } from "../../../src/diagnose/model/finding.ts";
-import { leaderSamples, placeSamples, processSamples } from "./message-samples.ts";
+import { addressAndStatusSamples, leaderSamples, processSamples } from "./message-samples.ts";
 
 const line = { file: "zk1.log", line: 7, at: "2026-11-22 10:00:00,000", ms: 0, text: "as it is" };
 const common = { severity: "error", sids: [1, 2], evidence: [line], first: line, last: line, count: 2 } as const;
@@ -709,11 +709,11 @@ const details: readonly Detail[] = [
   { kind: "commands-closed", allowed: ["ruok"] },
   ...processSamples,
   ...leaderSamples,
-  ...placeSamples,
+  ...addressAndStatusSamples,
 ];
 
 /** The kinds of finding that can occur without a known server. */
-const ofNobody: ReadonlySet<Finding["kind"]> = new Set([
+const kindsWithoutServer: ReadonlySet<Finding["kind"]> = new Set([
   ...(["myid-missing", "myid-not-number", "invalid-config", "aborted", "cannot-bind", "database"] as const),
   ...(["misread-key", "misread-value", "misplaced-line"] as const),
   ...(["bad-server-line", "id-twice", "members-differ", "port-collision", "setting-missing"] as const),
@@ -727,5 +727,5 @@ export const samples: readonly Finding[] = details.flatMap((detail) => [
   { ...common, ...detail },
   { ...common, count: 1, sids: [1], ...detail },
   { ...common, severity: "warning", ...detail },
-  ...(ofNobody.has(detail.kind) ? [{ ...common, sids: [], ...detail }] : []),
+  ...(kindsWithoutServer.has(detail.kind) ? [{ ...common, sids: [], ...detail }] : []),
 ]);

@@ -100,7 +100,11 @@ export async function diagnoseFiles(files: Files): Promise<Diagnosis> {
     if (text !== "") yield Buffer.from(text);
   }
   const open = (file: string) => ({ file, chunks: chunksOf(file) });
-  const { diagnosis, others, faults } = await diagnose(Object.keys(files), open, 0, { warn() {}, skew() {} });
+  const {
+    diagnosis,
+    unusableFileErrors: others,
+    faults,
+  } = await diagnose(Object.keys(files), open, 0, { warn() {}, skew() {} });
   // A file that is not understood would make any valid case pass.
   expect([...others, ...faults], "files that were not used").toEqual([]);
   return diagnosis;

@@ -36,7 +36,7 @@ function rowsOf(files: Readonly<Record<string, string>>): Row[] {
     .map(({ row }) => row);
 }
 
-async function told(files: Record<string, string>) {
+async function summarizeDiagnosis(files: Record<string, string>) {
   const { code, out } = await run(["diagnose", ...Object.keys(files), "--json"], { files });
   const { findings, service } = JSON.parse(out) as { findings: { kind: string; sids: number[] }[]; service: object };
   return { code, service, findings: findings.map(({ kind, sids }) => `${kind} ${sids}`) };
@@ -95,10 +95,10 @@ test.each(
   Object.entries(documents),
 )("a JSON export from %s gets the same diagnosis as the original logs", async (_, write) => {
   for (const files of recordings) {
-    const expected = await told(files);
+    const expected = await summarizeDiagnosis(files);
     const document = write(rowsOf(files));
-    expect(await told({ "export.json": JSON.stringify(document) })).toEqual(expected);
-    expect(await told({ "export.json": JSON.stringify(document, undefined, 2) })).toEqual(expected);
+    expect(await summarizeDiagnosis({ "export.json": JSON.stringify(document) })).toEqual(expected);
+    expect(await summarizeDiagnosis({ "export.json": JSON.stringify(document, undefined, 2) })).toEqual(expected);
   }
 });
 
@@ -128,7 +128,7 @@ test.each(
   Object.entries(yaml),
 )("a YAML export from %s gets the same diagnosis as the original logs", async (_, write) => {
   for (const files of recordings)
-    expect(await told({ "export.yaml": write(rowsOf(files)) })).toEqual(await told(files));
+    expect(await summarizeDiagnosis({ "export.yaml": write(rowsOf(files)) })).toEqual(await summarizeDiagnosis(files));
 });
 
 test("consecutive objects pretty-printed by jq are read with their line numbers", async () => {
@@ -157,8 +157,10 @@ const tables: Readonly<Record<string, { head: string; row: (row: Row) => readonl
 test.each(Object.entries(tables))("a table exported by %s is read", async (name, { head, row }) => {
   for (const files of recordings.slice(0, name === "Kibana" ? 1 : 2)) {
     const rows = rowsOf(files).map((one) => row(one).map(cell).join(","));
-    const expected = await told(files);
-    expect(await told({ "export.csv": `${[head, ...rows].join("\n")}\n` })).toEqual(expected);
-    expect(await told({ "export.csv": `${[head, ...rows.toReversed()].join("\r\n")}\r\n` })).toEqual(expected);
+    const expected = await summarizeDiagnosis(files);
+    expect(await summarizeDiagnosis({ "export.csv": `${[head, ...rows].join("\n")}\n` })).toEqual(expected);
+    expect(await summarizeDiagnosis({ "export.csv": `${[head, ...rows.toReversed()].join("\r\n")}\r\n` })).toEqual(
+      expected,
+    );
   }
 });

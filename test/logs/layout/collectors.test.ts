@@ -3,13 +3,19 @@ import { describe, expect, test } from "vitest";
 import { failurePatterns } from "../../../src/logs/patterns/index.ts";
 import { dateOf, daysFromCivil } from "../../../src/logs/time/time-zone.ts";
 import { run } from "../../cli/fake-io.ts";
-import { coarse, exact, type Layout, names, timeless } from "../support/collectors.ts";
-import { interleaved, type Logged, logged } from "../support/layouts.ts";
+import {
+  coarseLayouts,
+  exactLayouts,
+  type Layout,
+  serverNamePrefixes,
+  timelessLayouts,
+} from "../support/collectors.ts";
+import { interleaveLogs, parseRecordedLog, type RecordedEntry } from "../support/layouts.ts";
 import { read, readOriginal, recordings } from "../support/recordings.ts";
 
 const logs = recordings.find(({ name }) => name === "leader-crash")?.logs ?? [];
 
-const own: Layout = (line) => [
+const apacheLayout: Layout = (line) => [
   `${line.at} [myid:${line.myid}] - ${line.level.padEnd(5)} [${line.thread}:${line.place}] - ${line.message}`,
   ...line.below,
 ];
@@ -17,12 +23,12 @@ const own: Layout = (line) => [
 type Event = Record<string, unknown>;
 
 /** Returns the logs of all servers, rewritten in `layout`, by file name. */
-function filesIn(layout: Layout): Record<string, string> {
+function rewriteLogs(layout: Layout): Record<string, string> {
   const written = logs.map(({ file, text }) => {
     const sid = /\d+/.exec(file)?.[0] as string;
     return [
       file,
-      `${logged(text)
+      `${parseRecordedLog(text)
         .flatMap((line) => layout(line, sid))
         .join("\n")}\n`,
     ] as const;
@@ -31,8 +37,8 @@ function filesIn(layout: Layout): Record<string, string> {
 }
 
 /** Returns the trace of all elections, without the fields that depend on the layout: timestamps and line references. */
-async function traced(layout: Layout): Promise<Event[]> {
-  const files = filesIn(layout);
+async function traceLayout(layout: Layout): Promise<Event[]> {
+  const files = rewriteLogs(layout);
   const { code, out, err } = await run(["trace", ...Object.keys(files), "--all"], { files });
   expect({ code, err }).toEqual({
     code: 0,
@@ -46,12 +52,12 @@ async function traced(layout: Layout): Promise<Event[]> {
 }
 
 test.each(
-  Object.entries({ ...coarse, ...timeless }),
+  Object.entries({ ...coarseLayouts, ...timelessLayouts }),
 )("the same lines are read without milliseconds or without timestamps: %s", async (_, layout) => {
   for (const { file, text } of logs) {
     const sid = /\d+/.exec(file)?.[0] as string;
     const { records } = await read(
-      `${logged(text)
+      `${parseRecordedLog(text)
         .flatMap((line) => layout(line, sid))
         .join("\n")}\n`,
       { file },
@@ -62,8 +68,8 @@ test.each(
 });
 
 /** Returns, for each election, the LOOKING servers with their reasons, and the outcome. */
-async function elected(layout: Layout): Promise<Event[]> {
-  const files = filesIn(layout);
+async function listElections(layout: Layout): Promise<Event[]> {
+  const files = rewriteLogs(layout);
   const { out } = await run(["trace", ...Object.keys(files), "--list", "--json"], { files });
   const sorted = (looking: readonly Event[]) => looking.map(({ sid, reason }) => `${sid} ${reason}`).sort();
   return (JSON.parse(out) as { looking: Event[]; outcome: Event }[]).map(({ looking, outcome }) => {
@@ -71,14 +77,14 @@ async function elected(layout: Layout): Promise<Event[]> {
   });
 }
 
-test.each(Object.entries(coarse))("the elections are the same without milliseconds: %s", async (_, layout) => {
-  expect(await elected(layout)).toEqual(await elected(own));
+test.each(Object.entries(coarseLayouts))("the elections are the same without milliseconds: %s", async (_, layout) => {
+  expect(await listElections(layout)).toEqual(await listElections(apacheLayout));
 });
 
-test.each(Object.entries(timeless))("the leaders are the same without timestamps: %s", async (_, layout) => {
+test.each(Object.entries(timelessLayouts))("the leaders are the same without timestamps: %s", async (_, layout) => {
   const leaders = async (layout: Layout) =>
-    (await elected(layout)).map(({ outcome }) => outcome as Event).filter(({ kind }) => kind === "elected");
-  expect(await leaders(layout)).toEqual(await leaders(own));
+    (await listElections(layout)).map(({ outcome }) => outcome as Event).filter(({ kind }) => kind === "elected");
+  expect(await leaders(layout)).toEqual(await leaders(apacheLayout));
 });
 
 test("a numeric timestamp is shown like the others", async () => {
@@ -91,10 +97,10 @@ test("a numeric timestamp is shown like the others", async () => {
 });
 
 describe("a recording gives the same trace in unknown layouts", async () => {
-  const expected = await traced(own);
+  const expected = await traceLayout(apacheLayout);
 
-  test.each(Object.entries(exact))("%s", async (_, layout) => {
-    expect(await traced(layout)).toEqual(expected);
+  test.each(Object.entries(exactLayouts))("%s", async (_, layout) => {
+    expect(await traceLayout(layout)).toEqual(expected);
   });
 });
 
@@ -163,14 +169,16 @@ describe("rearranged lines", () => {
   });
 });
 
-test.each(Object.entries(names))("servers without ids in one log are identified by name: %s", async (_, name) => {
-  const confluent = (line: Logged) =>
+test.each(
+  Object.entries(serverNamePrefixes),
+)("servers without ids in one log are identified by name: %s", async (_, name) => {
+  const confluent = (line: RecordedEntry) =>
     `[${line.at}] ${line.level} ${line.message} (org.apache.zookeeper.server.quorum.QuorumPeer)`;
   const all = logs.map(({ file, text }) => {
-    const lines = logged(text).filter(({ message }) => !/my ?id/i.test(message));
+    const lines = parseRecordedLog(text).filter(({ message }) => !/my ?id/i.test(message));
     return { sid: /\d+/.exec(file)?.[0] as string, lines };
   });
-  const { records, warnings } = await read(interleaved(all, confluent, (line, sid) => name(Number(sid), line)));
+  const { records, warnings } = await read(interleaveLogs(all, confluent, (line, sid) => name(Number(sid), line)));
   const counted = (sid: string) => records.filter((record) => record.sid === Number(sid)).length;
   const expected = await Promise.all(
     all.map(async ({ sid, lines }) => {

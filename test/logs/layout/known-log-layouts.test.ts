@@ -1,18 +1,27 @@
 import { describe, expect, test } from "vitest";
 import type { LogRecord } from "../../../src/logs/model/log-record-types.ts";
-import { inTurn, interleaved, type Logged, layouts, logged, prefixes, versions, written } from "../support/layouts.ts";
+import {
+  formatLog,
+  interleaveLogs,
+  layouts,
+  parseRecordedLog,
+  pickCyclically,
+  prefixes,
+  type RecordedEntry,
+  versions,
+} from "../support/layouts.ts";
 import { read, readOriginal, recordings } from "../support/recordings.ts";
 
 /** Returns the fields of a log record that must not depend on the layout or the ZooKeeper version. */
-function told({ sid, ms, entry, cause }: LogRecord) {
+function comparableFields({ sid, ms, entry, cause }: LogRecord) {
   return { sid, ms, entry: { ...entry, release: undefined }, cause };
 }
 
-const layoutOf = (name: string) => layouts[name] as (line: Logged) => string;
+const layoutOf = (name: string) => layouts[name] as (line: RecordedEntry) => string;
 
 /** The layouts that are combined with each log collector's prefix. */
 const prefixed = ["Apache's", "Debian's", "Confluent's", "Strimzi's"];
-const inOrder = (all: object) => Object.keys(all).map((name, at) => [name, at] as const);
+const indexedKeys = (all: object) => Object.keys(all).map((name, at) => [name, at] as const);
 
 // Testing every combination is unnecessary. Each recording is tested once with every layout and every prefix. Across
 // all recordings, every layout is combined with every version, and every prefix with the four layouts in `prefixed`.
@@ -44,40 +53,48 @@ describe.each(recordings.map((recording, turn) => ({ ...recording, turn })))("$n
     }
   });
 
-  test.each(inOrder(layouts))("the records are the same in the layout: %s", async (layout, at) => {
+  test.each(indexedKeys(layouts))("the records are the same in the layout: %s", async (layout, at) => {
     for (const { text } of logs) {
-      const log = written(logged(text).map(inTurn(versions, at + turn)), layoutOf(layout), () => "");
+      const log = formatLog(
+        parseRecordedLog(text).map(pickCyclically(versions, at + turn)),
+        layoutOf(layout),
+        () => "",
+      );
       const { records, warnings } = await read(log, { year: 2026 });
-      expect(records.map(told)).toEqual((await readOriginal(text)).map(told));
+      expect(records.map(comparableFields)).toEqual((await readOriginal(text)).map(comparableFields));
       expect(warnings).toEqual([]);
     }
   });
 
-  test.each(inOrder(prefixes))("the records are the same after the prefix: %s", async (name, at) => {
-    const prefix = prefixes[name] as (line: Logged, sid: string) => string;
+  test.each(indexedKeys(prefixes))("the records are the same after the prefix: %s", async (name, at) => {
+    const prefix = prefixes[name] as (line: RecordedEntry, sid: string) => string;
     for (const { file, text } of logs) {
       const sid = /\d+/.exec(file)?.[0] as string;
-      const log = written(logged(text), layoutOf(inTurn(prefixed, at + turn)), (line) => prefix(line, sid));
+      const log = formatLog(parseRecordedLog(text), layoutOf(pickCyclically(prefixed, at + turn)), (line) =>
+        prefix(line, sid),
+      );
       const { records, warnings } = await read(log, { year: 2026 });
-      expect(records.map(told)).toEqual((await readOriginal(text)).map(told));
+      expect(records.map(comparableFields)).toEqual((await readOriginal(text)).map(comparableFields));
       expect(warnings).toEqual([]);
     }
   });
 
   test.each(
-    inOrder(prefixes),
+    indexedKeys(prefixes),
   )("the records are the same with all servers in one log, after the prefix: %s", async (name, at) => {
-    const prefix = prefixes[name] as (line: Logged, sid: string) => string;
+    const prefix = prefixes[name] as (line: RecordedEntry, sid: string) => string;
     const named = /compose|prefix|syslog|journald/.test(name);
-    const all = logs.map(({ file, text }) => ({ sid: /\d+/.exec(file)?.[0] as string, lines: logged(text) }));
-    const expected = await Promise.all(logs.map(async ({ text }) => (await readOriginal(text)).map(told)));
+    const all = logs.map(({ file, text }) => ({ sid: /\d+/.exec(file)?.[0] as string, lines: parseRecordedLog(text) }));
+    const expected = await Promise.all(logs.map(async ({ text }) => (await readOriginal(text)).map(comparableFields)));
     // If the prefix has no server name, only `myid` identifies a line's server. Skip recordings with duplicate ids.
     if (!named && new Set(expected.flat().map(({ sid }) => sid)).size < logs.length) return;
-    const log = interleaved(all, layoutOf(named ? inTurn(prefixed, at + turn) : "Apache's"), prefix);
+    const log = interleaveLogs(all, layoutOf(named ? pickCyclically(prefixed, at + turn) : "Apache's"), prefix);
     const { records } = await read(log, { year: 2026 });
     const streams = new Set(records.map(({ stream }) => stream));
     expect(streams.size).toBe(logs.length);
-    const byStream = [...streams].map((stream) => records.filter((record) => record.stream === stream).map(told));
+    const byStream = [...streams].map((stream) =>
+      records.filter((record) => record.stream === stream).map(comparableFields),
+    );
     const key = (one: readonly unknown[]) => JSON.stringify(one, (_, it) => (typeof it === "bigint" ? `${it}` : it));
     expect(byStream.map(key).sort()).toEqual(expected.map(key).sort());
     expect(records.map(({ line }) => line)).toEqual(records.map(({ line }) => line).sort((a, b) => a - b));

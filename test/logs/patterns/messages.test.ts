@@ -6,64 +6,68 @@ import type { Entry } from "../../../src/logs/model/log-record-types.ts";
 import { electionPatterns } from "../../../src/logs/patterns/election-messages.ts";
 import { failurePatterns } from "../../../src/logs/patterns/index.ts";
 import { LineReader } from "../../../src/logs/read/line-parser.ts";
-import { logsFolder, read, said } from "../support/recordings.ts";
+import { logsFolder, parseLoggedMessage, read } from "../support/recordings.ts";
 
 const vote = { leader: 3, zxid: 0x100000008n, peerEpoch: 1, electionEpoch: 2 };
-const heardAs = (release: "3.4.0" | "3.4.6" | "3.6.0"): Entry => {
+const notificationEntry = (release: "3.4.0" | "3.4.6" | "3.6.0"): Entry => {
   return { kind: "notification", from: 2, vote, state: "FOLLOWING", myState: "LOOKING", release };
 };
 const sent: Entry = { kind: "sending", to: 2, vote };
 
 /** Log messages in the wording of each ZooKeeper version, with the entry that each must be parsed to. */
-const texts: [version: string, message: string, entry: Entry][] = [
+const sampleMessages: [version: string, message: string, entry: Entry][] = [
   [
     "3.6",
     "Notification: my state:LOOKING; n.sid:2, n.state:FOLLOWING, n.leader:3, n.round:0x2, n.peerEpoch:0x1, " +
       "n.zxid:0x100000008, message format version:0x2, n.config version:0x0",
-    heardAs("3.6.0"),
+    notificationEntry("3.6.0"),
   ],
   [
     "3.5",
     "Notification: 2 (message format version), 3 (n.leader), 0x100000008 (n.zxid), 0x2 (n.round), FOLLOWING (n.state), " +
       "2 (n.sid), 0x1 (n.peerEPoch), LOOKING (my state)0 (n.config version)",
-    heardAs("3.4.6"),
+    notificationEntry("3.4.6"),
   ],
   [
     "3.6, from a 3.4 server",
     "Notification: my state:LOOKING; n.sid:2, n.state:FOLLOWING, n.leader:3, n.round:0x2, n.peerEpoch:0x1, " +
       "n.zxid:0x100000008, message format version:0x0, n.config version:0x0",
-    { ...heardAs("3.6.0"), unversioned: true } as Entry,
+    { ...notificationEntry("3.6.0"), unversioned: true } as Entry,
   ],
   [
     "3.5, from a server that sent no configuration",
     "Notification: 1 (message format version), 3 (n.leader), 0x100000008 (n.zxid), 0x2 (n.round), FOLLOWING (n.state), " +
       "2 (n.sid), 0x1 (n.peerEPoch), LOOKING (my state)",
-    heardAs("3.4.6"),
+    notificationEntry("3.4.6"),
   ],
   [
     "3.4.6",
     "Notification: 1 (message format version), 3 (n.leader), 0x100000008 (n.zxid), 0x2 (n.round), FOLLOWING (n.state), " +
       "2 (n.sid), 0x1 (n.peerEpoch) LOOKING (my state)",
-    heardAs("3.4.6"),
+    notificationEntry("3.4.6"),
   ],
   [
     "3.4.5",
     "Notification: 3 (n.leader), 0x100000008 (n.zxid), 0x2 (n.round), FOLLOWING (n.state), 2 (n.sid), " +
       "0x1 (n.peerEPoch), LOOKING (my state)",
-    heardAs("3.4.0"),
+    notificationEntry("3.4.0"),
   ],
   [
     "3.4.0",
     "Notification: 3 (n.leader), 4294967304 (n.zxid), 2 (n.round), FOLLOWING (n.state), 2 (n.sid), 1 (n.peerEPoch), " +
       "LOOKING (my state)",
-    heardAs("3.4.0"),
+    notificationEntry("3.4.0"),
   ],
   [
     "3.3, without the epoch",
     "Notification: 3 (n.leader), 4294967304 (n.zxid), 2 (n.round), FOLLOWING (n.state), 2 (n.sid), LOOKING (my state)",
-    heardAs("3.4.0"),
+    notificationEntry("3.4.0"),
   ],
-  ["3.3.1, without field names", "Notification: 3, 4294967304, 2, 1, LOOKING, FOLLOWING, 2", heardAs("3.4.0")],
+  [
+    "3.3.1, without field names",
+    "Notification: 3, 4294967304, 2, 1, LOOKING, FOLLOWING, 2",
+    notificationEntry("3.4.0"),
+  ],
   [
     "3.8, from an observer",
     "Notification: my state:LEADING; n.sid:4, n.state:LOOKING, n.leader:-9223372036854775808, n.round:0x1, " +
@@ -260,8 +264,8 @@ const texts: [version: string, message: string, entry: Entry][] = [
   ["3.6", "zookeeper.fastleader.maxNotificationInterval=60000", { kind: "interval", which: "max", ms: 60000 }],
 ];
 
-test.each(texts)("a message is parsed (%s): %s", async (_, message, entry) => {
-  expect(await said(message)).toEqual([entry]);
+test.each(sampleMessages)("a message is parsed (%s): %s", async (_, message, entry) => {
+  expect(await parseLoggedMessage(message)).toEqual([entry]);
 });
 
 test("every kind of entry has sample messages here", () => {
@@ -287,7 +291,7 @@ test("every kind of entry has sample messages here", () => {
     proposal: true,
     counted: true,
   };
-  expect(new Set(texts.map(([, , entry]) => entry.kind))).toEqual(new Set(Object.keys(all)));
+  expect(new Set(sampleMessages.map(([, , entry]) => entry.kind))).toEqual(new Set(Object.keys(all)));
 });
 
 describe("unrelated messages are not recognized", () => {
@@ -304,12 +308,12 @@ describe("unrelated messages are not recognized", () => {
     "at org.apache.zookeeper.server.NIOServerCnxn",
   ];
   test.each(others)("%s", async (message) => {
-    expect(await said(message)).toEqual([]);
+    expect(await parseLoggedMessage(message)).toEqual([]);
   });
 });
 
 test("a truncated message is not accepted as complete, and trailing text does not change a message's meaning", () => {
-  for (const [, message, entry] of texts) {
+  for (const [, message, entry] of sampleMessages) {
     const parsed = (text: string) => electionPatterns.map(({ parse }) => parse(text, "main")).find(Boolean);
     if (entry.kind !== "notification" && entry.kind !== "sending") continue;
     for (let length = 0; length < message.trimEnd().length; length++) {
@@ -324,7 +328,7 @@ test("a truncated message is not accepted as complete, and trailing text does no
 });
 
 test("every message contains one of its pattern's keywords", () => {
-  for (const [, message] of texts) {
+  for (const [, message] of sampleMessages) {
     const found = electionPatterns.find(({ parse }) => parse(message, "main"));
     // In a real log line, a space always precedes the message, so a keyword may start with one.
     expect([message, found?.words.some((word) => ` ${message}`.includes(word))]).toEqual([message, true]);
@@ -340,7 +344,7 @@ test("keywords are long enough for a fast search", () => {
 
 test("a message is parsed the same way whatever precedes it", () => {
   const reader = new LineReader([...electionPatterns, ...failurePatterns], []);
-  const told = (line: string) => reader.meaningOf(line)?.replace(/ +(?=")/g, "");
+  const reportOf = (line: string) => reader.meaningOf(line)?.replace(/ +(?=")/g, "");
   const logs = readdirSync(logsFolder, { recursive: true, encoding: "utf8" }).filter((file) => file.endsWith(".log"));
   const lines = logs.flatMap((file) => readFileSync(join(logsFolder, file), "latin1").split("\n"));
   const kinds = new Map(lines.map((line) => [line.replace(/.* - |\d+/g, ""), sanitizeLine(line)]));
@@ -352,12 +356,12 @@ test("a message is parsed the same way whatever precedes it", () => {
   for (const line of known) {
     const { message } = parseLine(line);
     for (const front of ["1789366348 [myid:1] WARN Follower: ", "Sep 14 06:12:03 host zk: "])
-      expect(told(front + message), message).toBe(told(line));
+      expect(reportOf(front + message), message).toBe(reportOf(line));
   }
 });
 
 test("a start is reported only once in a log with DEBUG lines", async () => {
-  expect(await said("Starting quorum peer", "QuorumPeer[myid=1]/0:0:0:0:0:0:0:0:2181")).toEqual([]);
+  expect(await parseLoggedMessage("Starting quorum peer", "QuorumPeer[myid=1]/0:0:0:0:0:0:0:0:2181")).toEqual([]);
 });
 
 test("a message that 3.4 logs as an exception is found", async () => {

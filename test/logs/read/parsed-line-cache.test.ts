@@ -4,10 +4,10 @@ import { electionPatterns } from "../../../src/logs/patterns/election-messages.t
 import { LineReader, type ParsedLine } from "../../../src/logs/read/line-parser.ts";
 import { LineCache } from "../../../src/logs/read/parsed-line-cache.ts";
 import { LineScanner } from "../../../src/logs/scan/line-scanner.ts";
-import { type Logged, layouts, logged, prefixes, written } from "../support/layouts.ts";
+import { formatLog, layouts, parseRecordedLog, prefixes, type RecordedEntry } from "../support/layouts.ts";
 import { recordings } from "../support/recordings.ts";
 
-const words = electionPatterns.flatMap((pattern) => pattern.words);
+const keywords = electionPatterns.flatMap((pattern) => pattern.words);
 
 /** Reads a log with the cache (`known`) and without it (`alone`). `apart` is the number of cache misses. */
 function readBoth(log: string): { known: unknown[]; alone: ParsedLine[]; apart: number } {
@@ -18,7 +18,7 @@ function readBoth(log: string): { known: unknown[]; alone: ParsedLine[]; apart: 
     return lines.read(line.text());
   });
   const finder = new LineScanner(
-    words,
+    keywords,
     (line) => {
       if (!line.isPlain()) return;
       both.known.push(known.read(line));
@@ -31,26 +31,28 @@ function readBoth(log: string): { known: unknown[]; alone: ParsedLine[]; apart: 
   return both;
 }
 
-const recorded = logged(recordings[4]?.logs[0]?.text ?? "").filter(({ message }) =>
+const recorded = parseRecordedLog(recordings[4]?.logs[0]?.text ?? "").filter(({ message }) =>
   /LOOKING|Cannot open/.test(message),
 );
 const days = ["2026-11-22 09", "2026-11-22 23", "2026-12-31 00", "2028-02-29 17"];
-const again = days.flatMap((day) => recorded.map((line): Logged => ({ ...line, at: day + line.at.slice(13) })));
+const repeatedEntries = days.flatMap((day) =>
+  recorded.map((line): RecordedEntry => ({ ...line, at: day + line.at.slice(13) })),
+);
 
 describe.each(Object.entries(layouts))("%s", (_, layout) => {
   test("cached and uncached parsing agree after every prefix", () => {
     for (const prefix of Object.values(prefixes)) {
-      const { known, alone } = readBoth(written(again, layout, (line) => prefix(line, "1")));
+      const { known, alone } = readBoth(formatLog(repeatedEntries, layout, (line) => prefix(line, "1")));
       expect(known).toEqual(alone);
     }
   });
 });
 
-const at = (time: string, message = "LOOKING") => `${time} [myid:1] - INFO  [main:QuorumPeer@1] - ${message}\n`;
+const formatLine = (time: string, message = "LOOKING") => `${time} [myid:1] - INFO  [main:QuorumPeer@1] - ${message}\n`;
 
 test("a line is parsed only twice, however often it repeats", () => {
   const times = Array.from({ length: 50 }, (_, second) => `2026-11-22 09:42:${10 + second},${100 + second}`);
-  const { known, alone, apart } = readBoth(times.map((time) => at(time)).join(""));
+  const { known, alone, apart } = readBoth(times.map((time) => formatLine(time)).join(""));
   expect(known).toEqual(alone);
   expect([alone.length, apart]).toEqual([50, 2]);
 });
@@ -58,7 +60,7 @@ test("a line is parsed only twice, however often it repeats", () => {
 test.each([
   [
     "the timestamp is not a valid time",
-    ["08,070", "08,071", "08,072", "61,000", "0x,000"].map((end) => at(`2026-11-22 09:42:${end}`)),
+    ["08,070", "08,071", "08,072", "61,000", "0x,000"].map((end) => formatLine(`2026-11-22 09:42:${end}`)),
   ],
   [
     "the timestamp is part of the message",
@@ -66,7 +68,9 @@ test.each([
   ],
   [
     "the time zone is inferred from a second timestamp",
-    [9, 9, 9, 8].map((n) => `{"log":"${at(`2026-11-22 0${n}:42:08,070`).trim()}","time":"2026-11-22T01:42:08Z"}\n`),
+    [9, 9, 9, 8].map(
+      (n) => `{"log":"${formatLine(`2026-11-22 0${n}:42:08,070`).trim()}","time":"2026-11-22T01:42:08Z"}\n`,
+    ),
   ],
 ])("a line is not cached by its timestamp if %s", (_, lines) => {
   const { known, alone } = readBoth(lines.join(""));
@@ -75,7 +79,9 @@ test.each([
 });
 
 test("a full cache evicts lines and never confuses one with another", () => {
-  const lines = Array.from({ length: 6000 }, (_, n) => at("2026-11-22 09:42:08,070", `Notification time out: ${n}`));
+  const lines = Array.from({ length: 6000 }, (_, n) =>
+    formatLine("2026-11-22 09:42:08,070", `Notification time out: ${n}`),
+  );
   const { known, alone } = readBoth([...lines.map((line) => line.repeat(3)), ...lines].join(""));
   expect(known.map((one) => (one as ParsedLine).entry)).toEqual(alone.map(({ entry }) => entry));
 });

@@ -2,13 +2,13 @@
 import { expect, test } from "vitest";
 import { hasServerHeadings, normalizeServerHeadings } from "../../../src/logs/repair/server-headings-in-pasted-logs.ts";
 import { logOf } from "../../diagnose/support/log-builder.ts";
-import { diagnosed } from "../../diagnose/support/rule-tester.ts";
+import { diagnoseTexts } from "../../diagnose/support/rule-tester.ts";
 import { read } from "../support/recordings.ts";
 
 const bytes = (text: string) => Buffer.from(text).toString("latin1");
 const log = "2026-11-22 10:00:00,000 [myid:] - INFO  [main:QuorumPeerMain@1] - LOOKING";
 
-async function shown(text: string, size: number): Promise<string> {
+async function normalizeInChunks(text: string, size: number): Promise<string> {
   async function* pieces() {
     for (let at = 0; at < text.length; at += size) yield Buffer.from(text.slice(at, at + size), "latin1");
   }
@@ -32,7 +32,8 @@ test.each([
 ])("the heading %j names the server %s", async (title, name) => {
   const text = bytes(`Hi\n${title}\n\n\`\`\`\n${log}\n`);
   expect(hasServerHeadings(text.split("\n"))).toBe(true);
-  for (const size of [7, 1000]) expect(await shown(text, size)).toBe(`Hi\n==> ${name}.log <==\n\n\`\`\`\n${log}\n`);
+  for (const size of [7, 1000])
+    expect(await normalizeInChunks(text, size)).toBe(`Hi\n==> ${name}.log <==\n\n\`\`\`\n${log}\n`);
 });
 
 test.each([
@@ -46,12 +47,12 @@ test.each([
 ])("%j is not a heading", async (line) => {
   const text = `${line}\n${log}`;
   expect(hasServerHeadings(text.split("\n"))).toBe(false);
-  expect(await shown(text, 5)).toBe(text);
+  expect(await normalizeInChunks(text, 5)).toBe(text);
 });
 
 test("headings distinguish servers that all have the id 1", async () => {
   const one = logOf(1, [0, "LOOKING"], [60, "Notification time out: 51200 ms"]);
-  const { findings } = await diagnosed({
+  const { findings } = await diagnoseTexts({
     "mail.txt": `Server 1:\n${one}\nServer 2:\n${one.replaceAll(":00,", ":01,")}`,
   });
   expect(findings[0]).toMatchObject({ kind: "duplicate-sid", evidence: [{ line: 2 }, { line: 6 }] });

@@ -11,7 +11,7 @@ const recorded = Object.fromEntries(
     .map((file) => [file, readFileSync(join(folder, file), "utf8")]),
 );
 
-async function told(change: (text: string) => string) {
+async function diagnoseChangedLogs(change: (text: string) => string) {
   const files = Object.fromEntries(Object.entries(recorded).map(([file, text]) => [file, change(text)]));
   const { code, out } = await run(["diagnose", ...Object.keys(files), "--json"], { files });
   const { findings, service } = JSON.parse(out) as {
@@ -27,12 +27,12 @@ const eachLine = (change: (line: string) => string) => (text: string) =>
     .split("\n")
     .map((line) => (line === "" ? line : change(line)))
     .join("\n");
-const entries = (end: string, indent: string) => (text: string) =>
+const joinStackTraces = (end: string, indent: string) => (text: string) =>
   text.replace(/\n(?!\d{4}-|$)/g, end).replaceAll(`${end}\t`, `${end}${indent}`);
-const asPage = (line: string) => line.replace(/&/g, "&amp;").replace(/</g, "&lt;").replace(/>/g, "&gt;");
+const escapeHtml = (line: string) => line.replace(/&/g, "&amp;").replace(/</g, "&lt;").replace(/>/g, "&gt;");
 
 /** Wraps lines between words, as email programs do. A word longer than `width` gets its own line. */
-const wrapped = (width: number, quote: string) =>
+const wrapLines = (width: number, quote: string) =>
   eachLine((line) => {
     const lines = [""];
     for (const word of line.split(" ")) {
@@ -49,9 +49,9 @@ test.each<[string, (text: string) => string]>([
   ["colours as cat -v shows them", eachLine((line) => `^[[32m${line}^[[0m`)],
   ["colours as rsyslog writes them", eachLine((line) => `#033[1;33m${line}#033[0m`)],
   ["colour codes as a web page shows them", eachLine((line) => `[32m${line}[0;39m`)],
-  ["HTML line breaks", eachLine((line) => `${asPage(line)}<br>`)],
-  ["an HTML element around each line", eachLine((line) => `<div class="line">${asPage(line)}</div>`)],
-  ["HTML entities", asPage],
+  ["HTML line breaks", eachLine((line) => `${escapeHtml(line)}<br>`)],
+  ["an HTML element around each line", eachLine((line) => `<div class="line">${escapeHtml(line)}</div>`)],
+  ["HTML entities", escapeHtml],
   [
     "typographic quotes and dashes",
     (text) =>
@@ -60,19 +60,21 @@ test.each<[string, (text: string) => string]>([
         .replace(/"(.*?)"/g, "“$1”")
         .replace(/ - /g, " – "),
   ],
-  ["stack traces that rsyslog joined into one line", entries("#012", "#011")],
-  ["stack traces joined into one line with \\n", entries("\\n", "\\t")],
-  ["stack traces joined into one line with spaces", entries(" ", "")],
+  ["stack traces that rsyslog joined into one line", joinStackTraces("#012", "#011")],
+  ["stack traces joined into one line with \\n", joinStackTraces("\\n", "\\t")],
+  ["stack traces joined into one line with spaces", joinStackTraces(" ", "")],
   ["the text form of aws logs get-log-events", eachLine((line) => `EVENTS\t1795341210900\t${line}\t1795341210612`)],
-  ["lines that a mail program wrapped", wrapped(78, "")],
-  ["lines that a mail program wrapped and quoted", wrapped(72, "> ")],
+  ["lines that a mail program wrapped", wrapLines(78, "")],
+  ["lines that a mail program wrapped and quoted", wrapLines(72, "> ")],
   ["double spaces where lines were wrapped", eachLine((line) => line.replace(/(?<=.{60}\S) (?=[\w(])/, "  "))],
   ["a number above each line", (text) => text.replace(/^/gm, "17\n")],
 ])("the diagnosis is unchanged by %s", async (_, change) => {
-  expect(await told(change)).toEqual(await told((text) => text));
+  expect(await diagnoseChangedLogs(change)).toEqual(await diagnoseChangedLogs((text) => text));
 });
 
 test("exceptions are found if entries have a prefix of fields and their stack traces do not", async () => {
-  const fields = await told((text) => text.replace(/^(\d{4}\S+ \S+) .*?@\d+\] - /gm, "$1 tid=main level=INFO msg="));
-  expect(fields.findings).toEqual((await told((text) => text)).findings);
+  const fields = await diagnoseChangedLogs((text) =>
+    text.replace(/^(\d{4}\S+ \S+) .*?@\d+\] - /gm, "$1 tid=main level=INFO msg="),
+  );
+  expect(fields.findings).toEqual((await diagnoseChangedLogs((text) => text)).findings);
 });

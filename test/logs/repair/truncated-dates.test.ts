@@ -4,12 +4,12 @@ import { recordings } from "../support/recordings.ts";
 
 test("a log copied without its first characters is read like the original", async () => {
   const logs = recordings.find(({ name }) => name === "no-quorum")?.logs ?? [];
-  const told = async (length: number) => {
+  const outputOf = async (length: number) => {
     const files = Object.fromEntries(logs.map(({ file, text }) => [file, text.slice(length)]));
     return (await run(["diagnose", ...Object.keys(files), "--json"], { files })).out;
   };
-  const whole = await told(0);
+  const whole = await outputOf(0);
   expect(whole).toContain('"file"');
   const dateLength = "2026-11-22 ".length;
-  for (const length of [1, 5, 8, dateLength]) expect(await told(length)).toBe(whole);
+  for (const length of [1, 5, 8, dateLength]) expect(await outputOf(length)).toBe(whole);
 });

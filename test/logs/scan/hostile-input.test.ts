@@ -5,11 +5,11 @@ import { failurePatterns } from "../../../src/logs/patterns/index.ts";
 import { createKeywordSearch } from "../../../src/logs/scan/keyword-search.ts";
 import { read, recordings } from "../support/recordings.ts";
 
-const front = "2026-11-22 09:42:08,070 [myid:1] - INFO  [QuorumPeer[myid=1](plain=0.0.0.0:2181):QuorumPeer@1] - ";
-const looking = `${front}LOOKING\n`;
-const unreachable = `${front}Cannot open channel to 3 at election address zoo3/10.0.0.3:3888\n`;
-const look = `${front}New election. My id = 1, proposed zxid=0x100000008`;
-const heard =
+const linePrefix = "2026-11-22 09:42:08,070 [myid:1] - INFO  [QuorumPeer[myid=1](plain=0.0.0.0:2181):QuorumPeer@1] - ";
+const looking = `${linePrefix}LOOKING\n`;
+const unreachable = `${linePrefix}Cannot open channel to 3 at election address zoo3/10.0.0.3:3888\n`;
+const newElectionLine = `${linePrefix}New election. My id = 1, proposed zxid=0x100000008`;
+const notification =
   "Notification: my state:LOOKING; n.sid:2, n.state:LOOKING, n.leader:2, n.round:0x1, n.peerEpoch:0x0, n.zxid:0x0, " +
   "message format version:0x2, n.config version:0x0";
 
@@ -82,7 +82,7 @@ describe("chunks", () => {
 describe("long lines", () => {
   test("long lines are truncated and reported, at little cost", async () => {
     const long = "LOOKING LEADING Notification ".repeat(1_000_000);
-    const log = Buffer.concat([Buffer.from(looking), Buffer.from(`${front}${long}\n`), Buffer.from(looking)]);
+    const log = Buffer.concat([Buffer.from(looking), Buffer.from(`${linePrefix}${long}\n`), Buffer.from(looking)]);
     const started = performance.now();
     const { records, warnings } = await read(log, { piece: 1 << 20 });
     expect(performance.now() - started).toBeLessThan(5000);
@@ -92,7 +92,7 @@ describe("long lines", () => {
 
   test("the start of a long line is still parsed", async () => {
     const { records, warnings } = await read(
-      `${front}Shutdown called. For the reason ${"y".repeat(3_000_000)}\n${looking}${front}Cannot open channel to 3 at election address ${"z".repeat(100_000)}\n`,
+      `${linePrefix}Shutdown called. For the reason ${"y".repeat(3_000_000)}\n${looking}${linePrefix}Cannot open channel to 3 at election address ${"z".repeat(100_000)}\n`,
     );
     expect(records.map(({ line, entry }) => [line, entry.kind])).toEqual([
       [1, "left"],
@@ -127,21 +127,26 @@ describe("long lines", () => {
 
 describe("truncated lines", () => {
   test("a last line without a line break is read if it is complete", async () => {
-    expect((await read(`${looking}${front}${heard}`)).records).toHaveLength(2);
-    expect((await read(`${looking}${front}LEADING`)).records).toHaveLength(2);
+    expect((await read(`${looking}${linePrefix}${notification}`)).records).toHaveLength(2);
+    expect((await read(`${looking}${linePrefix}LEADING`)).records).toHaveLength(2);
   });
 
   test("a number that may be truncated is not used", async () => {
-    for (const half of [look, look.slice(0, -4), `${front}Notification time out: 40`, `${front}Notification: my st`]) {
+    for (const half of [
+      newElectionLine,
+      newElectionLine.slice(0, -4),
+      `${linePrefix}Notification time out: 40`,
+      `${linePrefix}Notification: my st`,
+    ]) {
       const { records, warnings } = await read(`${looking}${half}`);
       expect(records).toHaveLength(1);
       expect(warnings).toEqual([{ file: "some.log", line: 2, kind: "half-line", args: [1] }]);
     }
-    expect((await read(`${looking}${look}\n`)).records).toHaveLength(2);
+    expect((await read(`${looking}${newElectionLine}\n`)).records).toHaveLength(2);
   });
 
   test("notifications in an unknown format are reported with their count", async () => {
-    const { records, warnings } = await read(`${looking}${`${front}Notification: by pigeon\n`.repeat(3)}`);
+    const { records, warnings } = await read(`${looking}${`${linePrefix}Notification: by pigeon\n`.repeat(3)}`);
     expect(records).toHaveLength(1);
     expect(warnings).toEqual([{ file: "some.log", line: 2, kind: "unknown-notification", args: [3] }]);
   });
@@ -160,7 +165,7 @@ describe("bytes that are not text", () => {
       fc.oneof(
         fc.uint8Array({ maxLength: 40 }),
         fc
-          .constantFrom(looking, front, heard, look, "\n", "zoo1 | ", "[pod/zk-1/a] ", "\u001b[")
+          .constantFrom(looking, linePrefix, notification, newElectionLine, "\n", "zoo1 | ", "[pod/zk-1/a] ", "\u001b[")
           .map((text) => Buffer.from(text)),
       ),
     );
@@ -173,7 +178,7 @@ describe("bytes that are not text", () => {
   });
 
   test("UTF-16 is read in both byte orders", async () => {
-    const little = Buffer.from(`\ufeff${looking}${look}\n`, "utf16le");
+    const little = Buffer.from(`\ufeff${looking}${newElectionLine}\n`, "utf16le");
     for (const log of [little, Buffer.from(little).swap16()]) {
       for (const piece of [1, 3, 1000]) expect((await read(log, { piece })).records).toHaveLength(2);
     }
@@ -183,7 +188,7 @@ describe("bytes that are not text", () => {
     const { records, warnings } = await read(
       Buffer.concat([
         Buffer.from(`\ufeff${looking.replace("\n", "\r\n")}`),
-        Buffer.from(`${front}Cannot open channel to 3 at election address caf\xe9:3888\r\n`, "latin1"),
+        Buffer.from(`${linePrefix}Cannot open channel to 3 at election address caf\xe9:3888\r\n`, "latin1"),
       ]),
     );
     expect(records.map(({ line, at }) => [line, at])).toEqual([
@@ -197,7 +202,7 @@ describe("bytes that are not text", () => {
   test("characters that could move the cursor or reverse a line are removed", async () => {
     const evil = "zoo3\x1b[2J\x1b]0;title\x07\x9b1m\u202e\u2066\x00\x7f\x08/10.0.0.1:3888";
     const { records } = await read(
-      `${front}Cannot open channel to 3 at election address ${evil}\njava.net.ConnectException: \x1b[31mno\u2028\n`,
+      `${linePrefix}Cannot open channel to 3 at election address ${evil}\njava.net.ConnectException: \x1b[31mno\u2028\n`,
     );
     expect(records[0]?.entry).toMatchObject({ address: "zoo3/10.0.0.1:3888" });
     expect(records[0]?.cause).toBe("java.net.ConnectException: no");

@@ -1,7 +1,7 @@
 /** Rewrites recorded logs in other layouts and in the wording of other versions, without using the product's reader. */
 
 /** One log entry, with its stack trace lines in `below`. */
-export interface Logged {
+export interface RecordedEntry {
   readonly at: string;
   readonly myid: string;
   readonly level: string;
@@ -11,42 +11,43 @@ export interface Logged {
   readonly below: readonly string[];
 }
 
-const recorded = /^(\d{4}-\d\d-\d\d \d\d:\d\d:\d\d,\d{3}) \[myid:(\d*)\] - ([A-Z]+) +\[(.*):([\w$]+@\d+)\] - (.*)$/;
+const recordedLinePattern =
+  /^(\d{4}-\d\d-\d\d \d\d:\d\d:\d\d,\d{3}) \[myid:(\d*)\] - ([A-Z]+) +\[(.*):([\w$]+@\d+)\] - (.*)$/;
 
-const parsedLogs = new Map<string, readonly Logged[]>();
+const parsedLogs = new Map<string, readonly RecordedEntry[]>();
 
 /** Parses a recorded log into its entries. Each text is parsed only once. */
-export function logged(text: string): Logged[] {
+export function parseRecordedLog(text: string): RecordedEntry[] {
   const lines = parsedLogs.get(text) ?? parseLog(text);
   parsedLogs.set(text, lines);
   return [...lines];
 }
 
-function parseLog(text: string): Logged[] {
-  const all: (Logged & { below: string[] })[] = [];
+function parseLog(text: string): RecordedEntry[] {
+  const all: (RecordedEntry & { below: string[] })[] = [];
   for (const line of text.split("\n").slice(0, -1)) {
-    const match = recorded.exec(line);
+    const match = recordedLinePattern.exec(line);
     if (!match) {
       all.at(-1)?.below.push(line);
       continue;
     }
     const [, at, myid, level, thread, place, message] = match as unknown as [string, ...string[]];
-    all.push({ at, myid, level, thread, place, message, below: [] } as Logged & { below: string[] });
+    all.push({ at, myid, level, thread, place, message, below: [] } as RecordedEntry & { below: string[] });
   }
   return all;
 }
 
 const padded = (level: string) => level.padEnd(5);
-const className = ({ place }: Logged) => `org.apache.zookeeper.server.quorum.${place.split("@")[0]}`;
+const className = ({ place }: RecordedEntry) => `org.apache.zookeeper.server.quorum.${place.split("@")[0]}`;
 
 /** Returns the item at `turn`, wrapping around, so that a counter cycles through all items. */
-export function inTurn<T>(all: Readonly<Record<string, T>> | readonly T[], turn: number): T {
+export function pickCyclically<T>(all: Readonly<Record<string, T>> | readonly T[], turn: number): T {
   const values = Object.values<T>(all);
   return values[turn % values.length] as T;
 }
 
 /** Formatters for the first line of a log entry, by layout name. */
-export const layouts: Readonly<Record<string, (line: Logged) => string>> = {
+export const layouts: Readonly<Record<string, (line: RecordedEntry) => string>> = {
   "Apache's": (line) =>
     `${line.at} [myid:${line.myid}] - ${padded(line.level)} [${line.thread}:${line.place}] - ${line.message}`,
   "Apache's of 3.8, the id empty": (line) =>
@@ -78,28 +79,29 @@ export const layouts: Readonly<Record<string, (line: Logged) => string>> = {
 const dot = (at: string) => at.replace(",", ".");
 
 /** The prefixes that log collectors add to every line, including stack trace lines. */
-export const prefixes: Readonly<Record<string, (line: Logged, sid: string) => string>> = {
+export const prefixes: Readonly<Record<string, (line: RecordedEntry, sid: string) => string>> = {
   nothing: () => "",
   "docker-compose": (_, sid) => `zoo${sid}_1  | `,
   "docker compose, coloured": (_, sid) => `\x1b[3${sid}mzoo${sid}-1  | \x1b[0m`,
-  "docker compose with timestamps": (line, sid) => `zoo${sid}-1  | ${forwarded(line)} `,
-  "kubectl logs --timestamps": (line) => `${forwarded(line)} `,
+  "docker compose with timestamps": (line, sid) => `zoo${sid}-1  | ${collectorTimestamp(line)} `,
+  "kubectl logs --timestamps": (line) => `${collectorTimestamp(line)} `,
   "kubectl logs --prefix": (_, sid) => `[pod/zk-${Number(sid) - 1}/zookeeper] `,
-  "kubectl logs --prefix --timestamps": (line, sid) => `[pod/zk-${Number(sid) - 1}/zookeeper] ${forwarded(line)} `,
+  "kubectl logs --prefix --timestamps": (line, sid) =>
+    `[pod/zk-${Number(sid) - 1}/zookeeper] ${collectorTimestamp(line)} `,
   syslog: (line, sid) => `Nov ${line.at.slice(8, 10)} ${line.at.slice(11, 19)} zk-${sid} zookeeper[123]: `,
   "journald in full": (line, sid) => `${line.at.slice(0, 19).replace(" ", "T")}+00:00 zk-${sid} java[123]: `,
 };
 
 /** Returns a collector's timestamp, slightly later than the line's own. */
-const forwarded = ({ at }: Logged) => `${at.slice(0, 19).replace(" ", "T")}.999123456Z`;
+const collectorTimestamp = ({ at }: RecordedEntry) => `${at.slice(0, 19).replace(" ", "T")}.999123456Z`;
 
 /** Converters to the message wording of each ZooKeeper version. */
-export const versions: Readonly<Record<string, (line: Logged) => Logged>> = {
+export const versions: Readonly<Record<string, (line: RecordedEntry) => RecordedEntry>> = {
   "3.8": (line) => line,
-  "3.6": (line) => said(line, (text) => text.replace(/^(Notification time out: \d+) ms/, "$1")),
+  "3.6": (line) => changeMessage(line, (text) => text.replace(/^(Notification time out: \d+) ms/, "$1")),
   "3.5": (line) =>
-    said(line, (text) =>
-      older(text, ({ leader, zxid, round, state, sid, epoch, mine }) =>
+    changeMessage(line, (text) =>
+      toOlderWording(text, ({ leader, zxid, round, state, sid, epoch, mine }) =>
         [
           `2 (message format version), ${leader} (n.leader), 0x${zxid} (n.zxid), 0x${round} (n.round), ${state} (n.state), `,
           `${sid} (n.sid), 0x${epoch} (n.peerEPoch), ${mine} (my state)0 (n.config version)`,
@@ -107,8 +109,8 @@ export const versions: Readonly<Record<string, (line: Logged) => Logged>> = {
       ),
     ),
   "3.4": (line) =>
-    said({ ...line, thread: line.thread.replace(/\(plain.*$/, "/0:0:0:0:0:0:0:0:2181") }, (text) =>
-      older(text, ({ leader, zxid, round, state, sid, epoch, mine }) =>
+    changeMessage({ ...line, thread: line.thread.replace(/\(plain.*$/, "/0:0:0:0:0:0:0:0:2181") }, (text) =>
+      toOlderWording(text, ({ leader, zxid, round, state, sid, epoch, mine }) =>
         [
           `1 (message format version), ${leader} (n.leader), 0x${zxid} (n.zxid), 0x${round} (n.round), ${state} (n.state), `,
           `${sid} (n.sid), 0x${epoch} (n.peerEpoch) ${mine} (my state)`,
@@ -116,8 +118,8 @@ export const versions: Readonly<Record<string, (line: Logged) => Logged>> = {
       ),
     ),
   "3.4.0": (line) =>
-    said(line, (text) =>
-      older(text, ({ leader, zxid, round, state, sid, epoch, mine }) =>
+    changeMessage(line, (text) =>
+      toOlderWording(text, ({ leader, zxid, round, state, sid, epoch, mine }) =>
         [
           `${leader} (n.leader), ${decimal(zxid)} (n.zxid), ${decimal(round)} (n.round), ${state} (n.state), `,
           `${sid} (n.sid), ${decimal(epoch)} (n.peerEPoch), ${mine} (my state)`,
@@ -131,7 +133,7 @@ const decimal = (hex: string | undefined) => BigInt.asIntN(64, BigInt(`0x${hex}`
 const notification =
   /^Notification: my state:(?<mine>\w+); n\.sid:(?<sid>\d+), n\.state:(?<state>\w+), n\.leader:(?<leader>-?\d+), n\.round:0x(?<round>\w+), n\.peerEpoch:0x(?<epoch>\w+), n\.zxid:0x(?<zxid>\w+), .*$/;
 
-function older(text: string, write: (fields: Record<string, string>) => string): string {
+function toOlderWording(text: string, write: (fields: Record<string, string>) => string): string {
   const fields = notification.exec(text)?.groups;
   if (fields) return `Notification: ${write(fields)}`;
   return text
@@ -139,24 +141,24 @@ function older(text: string, write: (fields: Record<string, string>) => string):
     .replace(/^(Notification time out: \d+) ms/, "$1");
 }
 
-function said(line: Logged, change: (message: string) => string): Logged {
+function changeMessage(line: RecordedEntry, change: (message: string) => string): RecordedEntry {
   return { ...line, message: change(line.message) };
 }
 
 /** Formats log entries as the text of a log file. */
-export function written(
-  lines: readonly Logged[],
-  layout: (line: Logged) => string,
-  prefix: (line: Logged) => string,
+export function formatLog(
+  lines: readonly RecordedEntry[],
+  layout: (line: RecordedEntry) => string,
+  prefix: (line: RecordedEntry) => string,
 ): string {
   return lines.flatMap((line) => [layout(line), ...line.below].map((text) => `${prefix(line)}${text}\n`)).join("");
 }
 
 /** Merges the logs of several servers by time. A stack trace stays with its entry. */
-export function interleaved(
-  all: readonly { sid: string; lines: readonly Logged[] }[],
-  layout: (line: Logged) => string,
-  prefix: (line: Logged, sid: string) => string,
+export function interleaveLogs(
+  all: readonly { sid: string; lines: readonly RecordedEntry[] }[],
+  layout: (line: RecordedEntry) => string,
+  prefix: (line: RecordedEntry, sid: string) => string,
 ): string {
   const lines = all.flatMap(({ sid, lines }) => {
     let latest = "";
@@ -166,5 +168,5 @@ export function interleaved(
     });
   });
   lines.sort((a, b) => (a.at < b.at ? -1 : a.at > b.at ? 1 : 0));
-  return lines.map(({ sid, line }) => written([line], layout, (it) => prefix(it, sid))).join("");
+  return lines.map(({ sid, line }) => formatLog([line], layout, (it) => prefix(it, sid))).join("");
 }

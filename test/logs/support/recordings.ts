@@ -27,7 +27,7 @@ export const recordings: readonly Recording[] = [
   return { name, logs: files.map((file) => ({ file, text: readFileSync(join(logsFolder, name, file), "utf8") })) };
 });
 
-interface Read {
+interface ReadResult {
   records: LogRecord[];
   warnings: LogWarning[];
 }
@@ -39,12 +39,12 @@ interface Options extends Partial<ReadOptions> {
 }
 
 /** Reads a log from memory, and returns its records and warnings. */
-export async function read(log: string | Uint8Array, options: Options = {}): Promise<Read> {
+export async function read(log: string | Uint8Array, options: Options = {}): Promise<ReadResult> {
   const { file = "some.log", piece = 1 << 16, ...others } = options;
-  const read: Read = { records: [], warnings: [] };
+  const read: ReadResult = { records: [], warnings: [] };
   let streams = 0;
   const reader = readLog(
-    { file, chunks: pieces(Buffer.from(log), piece) },
+    { file, chunks: splitIntoChunks(Buffer.from(log), piece) },
     { patterns: electionPatterns, nextStream: () => streams++, warn: (it) => read.warnings.push(it), ...others },
   );
   for await (const batch of reader) read.records.push(...batch);
@@ -55,7 +55,7 @@ export async function read(log: string | Uint8Array, options: Options = {}): Pro
  * Yields chunks in a reused buffer, as the file reader does. The buffer is overwritten between chunks to expose stale
  * references.
  */
-async function* pieces(bytes: Buffer, length: number): AsyncGenerator<Uint8Array> {
+async function* splitIntoChunks(bytes: Buffer, length: number): AsyncGenerator<Uint8Array> {
   const buffer = Buffer.alloc(length);
   for (let at = 0; at < bytes.length; at += length) {
     yield buffer.subarray(0, bytes.copy(buffer, 0, at, at + length));
@@ -64,7 +64,7 @@ async function* pieces(bytes: Buffer, length: number): AsyncGenerator<Uint8Array
 }
 
 /** Returns the entries parsed from one message, logged by server 1 in Apache's layout. */
-export async function said(message: string, thread = "main"): Promise<LogRecord["entry"][]> {
+export async function parseLoggedMessage(message: string, thread = "main"): Promise<LogRecord["entry"][]> {
   const { records } = await read(`2026-11-22 09:42:08,070 [myid:1] - INFO  [${thread}:Some@1] - ${message}\n`);
   return records.map((record) => record.entry);
 }

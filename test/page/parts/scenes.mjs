@@ -21,11 +21,11 @@ export async function run(session) {
     const name = args.join(" ");
     const url = listed || `${session.pageOf("simulate", ...args)}#scene=1`;
     await load(wide, url);
-    const scenes = await walk(wide, "ArrowRight");
+    const scenes = await collectScenes(wide, "ArrowRight");
     checkScenes(session, scenes, parseTrace(zkElect("simulate", ...args, "--json")), name);
     // Every second run is in Chinese on the phone.
     await load(narrow, url.replace("scene=1", `scene=9999&lang=${at % 2 ? "zh-CN" : "en"}`));
-    const back = await walk(narrow, "ArrowLeft");
+    const back = await collectScenes(narrow, "ArrowLeft");
     checkOverlaps(session, back, `${name} on a phone`);
     if (at % 2 === 0)
       session.checkEqual(
@@ -36,12 +36,12 @@ export async function run(session) {
     count += scenes.length;
   }
   await load(narrow, session.pageOf("trace", recording));
-  checkOverlaps(session, await walk(narrow, "ArrowRight"), "real logs on a phone");
+  checkOverlaps(session, await collectScenes(narrow, "ArrowRight"), "real logs on a phone");
   return `${runs.length} runs with ${count} scenes played to the end and back`;
 }
 
 /** Presses a key until the scene stays the same, and returns what each scene shows. It runs in the browser for speed. */
-function walk(page, key) {
+function collectScenes(page, key) {
   return page.evaluate(async (key) => {
     const scenes = [];
     const position = () => document.querySelector(".count").textContent;

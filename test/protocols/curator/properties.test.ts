@@ -6,35 +6,40 @@ import type { Cluster } from "../../../src/scenario/model/cluster.ts";
 import { runProtocol } from "../../../src/simulation/protocol-runner/run-protocol.ts";
 import { property, runs } from "../../property-runs.ts";
 import { read } from "../../scenario/helpers.ts";
-import { believers, faultsIn, faulty, type Traced } from "../zookeeper-clients/faults.ts";
+import {
+  findViolations,
+  type RawEvent,
+  randomFaultScenario,
+  selfDeclaredLeaders,
+} from "../zookeeper-clients/faults.ts";
 
 const latch: CuratorOptions = { recipe: "LeaderLatch", sessionTimeout: 6000, turnMs: 1000, autoRequeue: true };
 const selector: CuratorOptions = { ...latch, recipe: "LeaderSelector" };
-const all = ["fail", "restart", "pause", "resume", "partition", "heal", "wait"] as const;
+const stepKinds = ["fail", "restart", "pause", "resume", "partition", "heal", "wait"] as const;
 
-function traced(cluster: Cluster, options: CuratorOptions) {
-  const events: Traced[] = [];
-  const result = runProtocol(curator, cluster, options, (event) => events.push(event as unknown as Traced));
+function runWithTrace(cluster: Cluster, options: CuratorOptions) {
+  const events: RawEvent[] = [];
+  const result = runProtocol(curator, cluster, options, (event) => events.push(event as unknown as RawEvent));
   return { events, result };
 }
 
-const ofEither = fc.constantFrom(latch, selector);
+const anyRecipe = fc.constantFrom(latch, selector);
 
 test("a watch fires only once, and a znode is deleted when its session ends", property, async () => {
   await fc.assert(
-    fc.asyncProperty(faulty(all), ofEither, async (text, options) => {
-      expect(faultsIn(traced(await read(text), options).events)).toEqual([]);
+    fc.asyncProperty(randomFaultScenario(stepKinds), anyRecipe, async (text, options) => {
+      expect(findViolations(runWithTrace(await read(text), options).events)).toEqual([]);
     }),
     runs(200),
   );
 });
 
 test("crashes and partitions never cause two simultaneous leaders", property, async () => {
-  const unpaused = all.filter((kind) => kind !== "pause" && kind !== "resume");
+  const unpaused = stepKinds.filter((kind) => kind !== "pause" && kind !== "resume");
   await fc.assert(
-    fc.asyncProperty(faulty(unpaused), ofEither, async (text, options) => {
+    fc.asyncProperty(randomFaultScenario(unpaused), anyRecipe, async (text, options) => {
       const cluster = await read(text);
-      for (const leading of believers(traced(cluster, options).events, cluster.leader)) {
+      for (const leading of selfDeclaredLeaders(runWithTrace(cluster, options).events, cluster.leader)) {
         expect(leading.length).toBeLessThan(2);
       }
     }),
@@ -50,10 +55,10 @@ test("after a pause longer than the session timeout, two servers lead until the 
     const cluster = await read(
       JSON.stringify({ servers: 3, leader: 1, steps: [{ pause: [1], for: ms }, { resume: [1] }] }),
     );
-    const { events } = traced(cluster, latch);
+    const { events } = runWithTrace(cluster, latch);
     const resumed = events.find(({ action }) => (action as { resume?: number[] } | undefined)?.resume);
     const stopped = events.find(({ type, sid, from }) => type === "state" && sid === 1 && from === "LEADING");
-    const most = Math.max(...[...believers(events, 1)].map((leading) => leading.length));
+    const most = Math.max(...[...selfDeclaredLeaders(events, 1)].map((leading) => leading.length));
     return { most, ledOn: stopped && stopped.t - (resumed?.t ?? 0), reason: stopped?.["reason"] };
   };
   expect(await paused(10_000)).toEqual({ most: 2, ledOn: 1, reason: "suspended" });
@@ -65,8 +70,8 @@ test("after a pause longer than the session timeout, two servers lead until the 
 
 test("after all faults end, the first server in the queue leads", property, async () => {
   await fc.assert(
-    fc.asyncProperty(faulty(all, true), ofEither, async (text, options) => {
-      const { events, result } = traced(await read(text), options);
+    fc.asyncProperty(randomFaultScenario(stepKinds, true), anyRecipe, async (text, options) => {
+      const { events, result } = runWithTrace(await read(text), options);
       const queue = events.findLast(({ type }) => type === "queue")?.["places"] as { sid: number }[];
       if (result.eligible.length > 0) expect(result.leader).toBe(queue[0]?.sid);
     }),
@@ -79,7 +84,7 @@ test("a queued server that fails wakes only the server behind it", property, asy
     fc.asyncProperty(fc.integer({ min: 2, max: 9 }), fc.nat(8), fc.nat(1000), async (servers, at, seed) => {
       const sid = (at % servers) + 1;
       const text = JSON.stringify({ servers, leader: 1, steps: [{ fail: [sid] }], network: { seed } });
-      const { events, result } = traced(await read(text), latch);
+      const { events, result } = runWithTrace(await read(text), latch);
       const fired = events.filter(({ type, change }) => type === "watch" && change === "fired");
       expect(fired.map((event) => event["sid"])).toEqual(sid === servers ? [] : [sid + 1]);
       expect(result.leader).toBe(sid === 1 ? 2 : 1);
@@ -91,7 +96,7 @@ test("a queued server that fails wakes only the server behind it", property, asy
 
 test("a closed latch removes its watch and is not woken again", async () => {
   const steps = [{ command: { close: [2] } }, { command: { close: [1] } }];
-  const { events, result } = traced(
+  const { events, result } = runWithTrace(
     await read(JSON.stringify({ protocol: "curator", servers: 3, leader: 1, steps })),
     latch,
   );
@@ -107,7 +112,7 @@ test("a closed latch removes its watch and is not woken again", async () => {
 
 test("selectors lead in queue order, and each leads once before any leads again", async () => {
   const cluster = await read(JSON.stringify({ servers: 4, leader: 1, steps: [{ wait: 1 }] }));
-  const { events } = traced(cluster, selector);
+  const { events } = runWithTrace(cluster, selector);
   const turns = events.filter(({ type, change }) => type === "turn" && change === "begins");
   expect(turns.map((event) => event["sid"])).toEqual([2, 3, 4, 1, 2]);
 });
@@ -116,7 +121,11 @@ test("only the next server in the queue is eligible", async () => {
   const vacant = async (description: object) => {
     const cluster = await read(JSON.stringify(description));
     const found: (readonly number[])[] = [];
-    const observer = { messages: false, drawn: () => {}, vacant: (sids: readonly number[]) => found.push(sids) };
+    const observer = {
+      messages: false,
+      onRandomNumber: () => {},
+      onNoLeader: (sids: readonly number[]) => found.push(sids),
+    };
     runProtocol(curator, cluster, latch, undefined, observer);
     return found;
   };
@@ -126,7 +135,7 @@ test("only the next server in the queue is eligible", async () => {
 
 test("without autoRequeue each server leads once, and then there is no leader", async () => {
   const cluster = await read(JSON.stringify({ servers: 3, leader: 1, steps: [{ wait: 1 }] }));
-  const { events, result } = traced(cluster, { ...selector, autoRequeue: false });
+  const { events, result } = runWithTrace(cluster, { ...selector, autoRequeue: false });
   const turns = events.filter(({ type, change }) => type === "turn" && change === "begins");
   expect(turns.map((event) => event["sid"])).toEqual([2, 3]);
   expect([result.leader, result.eligible]).toEqual([null, []]);
@@ -135,7 +144,12 @@ test("without autoRequeue each server leads once, and then there is no leader", 
 test("a selector that was interrupted while cut off leaves the queue if it reconnects in time", async () => {
   const steps = [{ partition: [[1], [2, 3]], for: 41_000 }, { heal: true }];
   const cluster = await read(JSON.stringify({ servers: 3, leader: 1, steps }));
-  const { events } = traced(cluster, { ...selector, autoRequeue: false, sessionTimeout: 60_000, turnMs: 100_000 });
+  const { events } = runWithTrace(cluster, {
+    ...selector,
+    autoRequeue: false,
+    sessionTimeout: 60_000,
+    turnMs: 100_000,
+  });
   const turns = events.filter(({ type, change }) => type === "turn" && change !== "ends");
   expect(turns.map((event) => [event["sid"], event["change"]])).toEqual([
     [1, "interrupted"],
@@ -147,7 +161,7 @@ test("a selector that was interrupted while cut off leaves the queue if it recon
 });
 
 test("the checker detects a second leader in a mutated trace", async () => {
-  const { events } = traced(await read(JSON.stringify({ servers: 3, leader: 1, steps: [{ fail: [1] }] })), latch);
+  const { events } = runWithTrace(await read(JSON.stringify({ servers: 3, leader: 1, steps: [{ fail: [1] }] })), latch);
   const late = events.filter(({ type, to }) => !(type === "state" && to === "DOWN"));
-  expect([...believers(late, 1)].some((leading) => leading.length > 1)).toBe(true);
+  expect([...selfDeclaredLeaders(late, 1)].some((leading) => leading.length > 1)).toBe(true);
 });

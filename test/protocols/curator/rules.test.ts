@@ -13,13 +13,13 @@ import type {
 import type { Reply, Request } from "../../../src/protocols/zookeeper-clients/algorithm/messages.ts";
 import type { Address, ClusterView } from "../../../src/simulation/protocol-runner/protocol-interface.ts";
 
-import { One as AnyOne, ofThree } from "../zookeeper-clients/actor-harness.ts";
+import { ActorHarness as AnyOne, threeServers } from "../zookeeper-clients/actor-harness.ts";
 
 const latch: CuratorOptions = { recipe: "LeaderLatch", sessionTimeout: 6000, turnMs: 1000, autoRequeue: true };
 const selector: CuratorOptions = { ...latch, recipe: "LeaderSelector" };
-const once: CuratorOptions = { ...selector, autoRequeue: false };
+const selectorWithoutRequeue: CuratorOptions = { ...selector, autoRequeue: false };
 
-class One extends AnyOne<CuratorState, CuratorMessage, CuratorEvent, CuratorOptions> {
+class CuratorHarness extends AnyOne<CuratorState, CuratorMessage, CuratorEvent, CuratorOptions> {
   constructor(options: CuratorOptions, address: Address = 2) {
     super(curator, options, address);
   }
@@ -49,108 +49,108 @@ const nameOf = (options: CuratorOptions, counter: number) =>
   `${options.recipe === "LeaderLatch" ? "latch-" : "lock-"}000000000${counter}`;
 const pathOf = (options: CuratorOptions, counter: number) => `${prefix(options)}000000000${counter}`;
 
-const creates = (options: CuratorOptions, session: number): Request => {
+const createRequest = (options: CuratorOptions, session: number): Request => {
   return { kind: "create", session, path: prefix(options), data: "2", ephemeral: true, sequential: true };
 };
-const looks = (options: CuratorOptions): Request => {
+const childrenRequest = (options: CuratorOptions): Request => {
   const path = options.recipe === "LeaderLatch" ? "/latch" : "/selector";
   return { kind: "children", session: 7, path, watch: false };
 };
-const deletes = (options: CuratorOptions, counter: number): Request => {
+const deleteRequest = (options: CuratorOptions, counter: number): Request => {
   return { kind: "delete", session: 7, path: pathOf(options, counter) };
 };
-const takesBack = (options: CuratorOptions, counter: number): Request => {
+const removeWatchesRequest = (options: CuratorOptions, counter: number): Request => {
   return { kind: "removeWatches", session: 7, path: pathOf(options, counter) };
 };
 
-const created = (options: CuratorOptions, counter: number): Reply => {
+const createdReply = (options: CuratorOptions, counter: number): Reply => {
   const path = pathOf(options, counter);
   const znode = { path, owner: 2, session: 7, data: "2", version: 0, czxid: counter };
   return { kind: "created", path, asked: prefix(options), znode };
 };
-const children = (options: CuratorOptions, ...counters: number[]): Reply => {
+const childrenReply = (options: CuratorOptions, ...counters: number[]): Reply => {
   const path = options.recipe === "LeaderLatch" ? "/latch" : "/selector";
   return { kind: "names", path, names: counters.map((counter) => nameOf(options, counter)) };
 };
 /** Builds ZooKeeper's reply to getData for the preceding znode in the queue, which server 3 owns. */
-const held = (options: CuratorOptions, counter: number): Reply => {
+const znodeReply = (options: CuratorOptions, counter: number): Reply => {
   const path = pathOf(options, counter);
   return { kind: "znode", path, znode: { path, owner: 3, session: 8, data: "3", version: 0, czxid: counter } };
 };
-const gone = (options: CuratorOptions, counter: number): Reply => {
+const deletedNotification = (options: CuratorOptions, counter: number): Reply => {
   return { kind: "watch", session: 7, path: pathOf(options, counter), change: "deleted" };
 };
 
 /** Returns server 2 just after it has got session 7 and asked to create its znode. */
 const connected = (options: CuratorOptions) =>
-  new One(options).give({ kind: "start", reason: "start" }).hear({ kind: "connected", session: 7 });
+  new CuratorHarness(options).give({ kind: "start", reason: "start" }).hear({ kind: "connected", session: 7 });
 /** Returns server 2 after its znode was created with the number 3. It has asked for the list of queued znodes. */
-const queued = (options: CuratorOptions) => connected(options).hear(created(options, 3));
+const queued = (options: CuratorOptions) => connected(options).hear(createdReply(options, 3));
 /** Returns server 2 as the first in the queue, and so the leader. */
-const leader = (options: CuratorOptions) => queued(options).hear(children(options, 3, 5));
+const leader = (options: CuratorOptions) => queued(options).hear(childrenReply(options, 3, 5));
 /** Returns server 2 as the second in the queue, behind server 3, whose znode has the number 1. */
 const follower = (options: CuratorOptions) =>
   queued(options)
-    .hear(children(options, 1, 3))
-    .hear(held(options, 1));
-const cutOff = (one: One) => one.timer("silent");
-const isBack = (one: One) => one.hear({ kind: "pong" });
+    .hear(childrenReply(options, 1, 3))
+    .hear(znodeReply(options, 1));
+const suspend = (one: CuratorHarness) => one.timer("silent");
+const reconnect = (one: CuratorHarness) => one.hear({ kind: "pong" });
 
-const either: [string, CuratorOptions][] = [
+const recipes: [string, CuratorOptions][] = [
   ["a latch", latch],
   ["a selector", selector],
 ];
 
-describe.each(either)("%s in the queue", (_, options) => {
+describe.each(recipes)("%s in the queue", (_, options) => {
   test("creates an ephemeral sequential znode (LeaderLatch.reset, LockInternalsDriver.createsTheLock)", () => {
-    expect(connected(options).asked).toEqual([creates(options, 7)]);
+    expect(connected(options).asked).toEqual([createRequest(options, 7)]);
   });
 
   test("lists the queue without setting a watch (LeaderLatch.getChildren, LockInternals.internalLockLoop)", () => {
     const one = queued(options);
-    expect(one.asked).toEqual([looks(options)]);
+    expect(one.asked).toEqual([childrenRequest(options)]);
     expect(one.role).toBe("LOOKING");
   });
 
   test("leads if it has the lowest number, whatever the order of the listing (checkLeadership, getsTheLock)", () => {
-    expect(queued(options).hear(children(options, 5, 3, 4)).role).toBe("LEADING");
-    expect(queued(options).hear(children(options, 5, 2, 3)).role).toBe("LOOKING");
+    expect(queued(options).hear(childrenReply(options, 5, 3, 4)).role).toBe("LEADING");
+    expect(queued(options).hear(childrenReply(options, 5, 2, 3)).role).toBe("LOOKING");
   });
 
   test("watches only the znode just before its own (checkLeadership, internalLockLoop)", () => {
-    const one = queued(options).hear(children(options, 5, 2, 3, 1));
+    const one = queued(options).hear(childrenReply(options, 5, 2, 3, 1));
     expect(one.asked).toEqual([{ kind: "get", session: 7, path: pathOf(options, 2), watch: true }]);
-    one.hear(held(options, 2));
+    one.hear(znodeReply(options, 2));
     expect(curator.status(one.state)).toEqual({ state: "FOLLOWING", leader: null, behind: 3 });
   });
 
   test("lists the queue again if the preceding znode is already gone: NoNode (checkLeadership, internalLockLoop)", () => {
-    const one = queued(options).hear(children(options, 1, 3));
+    const one = queued(options).hear(childrenReply(options, 1, 3));
     one.hear({ kind: "failed", request: "get", path: pathOf(options, 1), reason: "none", znode: null });
-    expect(one.asked).toEqual([looks(options)]);
+    expect(one.asked).toEqual([childrenRequest(options)]);
   });
 
   test("lists the queue again when the preceding znode is deleted, and leads only if it is now first", () => {
-    const one = follower(options).hear(gone(options, 1));
-    expect([one.asked, one.role]).toEqual([[looks(options)], "FOLLOWING"]);
-    const behindAnother = follower(options).hear(children(options, 2, 3));
+    const one = follower(options).hear(deletedNotification(options, 1));
+    expect([one.asked, one.role]).toEqual([[childrenRequest(options)], "FOLLOWING"]);
+    const behindAnother = follower(options).hear(childrenReply(options, 2, 3));
     expect(behindAnother.asked).toMatchObject([{ kind: "get", path: pathOf(options, 2), watch: true }]);
-    expect(one.hear(children(options, 3, 4)).role).toBe("LEADING");
+    expect(one.hear(childrenReply(options, 3, 4)).role).toBe("LEADING");
   });
 
   test("ignores the deletion of other znodes", () => {
-    expect(follower(options).hear(gone(options, 2)).asked).toEqual([]);
+    expect(follower(options).hear(deletedNotification(options, 2)).asked).toEqual([]);
   });
 
   test("stops leading on SUSPENDED, before it knows whether its session is alive (StandardConnectionStateErrorPolicy)", () => {
-    const one = cutOff(leader(options));
+    const one = suspend(leader(options));
     expect([one.role, one.asked]).toEqual(["LOOKING", []]);
   });
 
   test("creates a new znode in a new session, because the old znode was deleted (LOST)", () => {
-    const one = cutOff(leader(options)).hear({ kind: "expired", session: 7 });
+    const one = suspend(leader(options)).hear({ kind: "expired", session: 7 });
     expect([one.role, one.asked]).toEqual(["LOOKING", []]);
-    expect(one.hear({ kind: "connected", session: 9 }).asked).toEqual([creates(options, 9)]);
+    expect(one.hear({ kind: "connected", session: 9 }).asked).toEqual([createRequest(options, 9)]);
     // Closing deletes nothing, because the new znode has not been created yet.
     expect(one.close(2).asked).toEqual([]);
   });
@@ -164,8 +164,8 @@ describe.each(either)("%s in the queue", (_, options) => {
 
   test("stops leading, deletes its znode and does not requeue when closed (LeaderLatch.close, LeaderSelector.close)", () => {
     const one = leader(options).close(1, 2);
-    expect([one.role, one.asked]).toEqual(["OBSERVING", [deletes(options, 3)]]);
-    expect(isBack(cutOff(one)).asked).toEqual([]);
+    expect([one.role, one.asked]).toEqual(["OBSERVING", [deleteRequest(options, 3)]]);
+    expect(reconnect(suspend(one)).asked).toEqual([]);
     expect(one.hear({ kind: "expired", session: 7 }).hear({ kind: "connected", session: 9 }).asked).toEqual([]);
   });
 
@@ -173,14 +173,14 @@ describe.each(either)("%s in the queue", (_, options) => {
     const one = follower(options).close(1, 3);
     expect([one.role, one.asked]).toEqual(["FOLLOWING", []]);
     // A latch removes its watch when it is closed (internalClose: removeWatchers), but a selector leaves it in place.
-    const watch = options.recipe === "LeaderLatch" ? [takesBack(options, 1)] : [];
-    expect([one.close(2).role, one.asked]).toEqual(["OBSERVING", [deletes(options, 3), ...watch]]);
+    const watch = options.recipe === "LeaderLatch" ? [removeWatchesRequest(options, 1)] : [];
+    expect([one.close(2).role, one.asked]).toEqual(["OBSERVING", [deleteRequest(options, 3), ...watch]]);
   });
 
   test("deletes its znode as soon as it learns the path, if it was closed before that (LeaderLatch.reset's callback)", () => {
     const one = connected(options).close(2);
     expect(one.asked).toEqual([]);
-    expect(one.hear(created(options, 3)).asked).toEqual([deletes(options, 3)]);
+    expect(one.hear(createdReply(options, 3)).asked).toEqual([deleteRequest(options, 3)]);
   });
 
   test("forgets its znode in a crash and creates a new one behind it", () => {
@@ -188,7 +188,7 @@ describe.each(either)("%s in the queue", (_, options) => {
     one.state = curator.crash(one.state);
     expect(one.role).toBe("DOWN");
     one.give({ kind: "start", reason: "restart" }).hear({ kind: "connected", session: 9 });
-    expect([one.role, one.asked]).toEqual(["LOOKING", [creates(options, 9)]]);
+    expect([one.role, one.asked]).toEqual(["LOOKING", [createRequest(options, 9)]]);
   });
 });
 
@@ -202,19 +202,19 @@ describe("a latch", () => {
   });
 
   test("keeps waiting on SUSPENDED (LeaderLatch.handleStateChange: setLeadership(false) changes nothing)", () => {
-    expect(cutOff(follower(latch)).role).toBe("FOLLOWING");
+    expect(suspend(follower(latch)).role).toBe("FOLLOWING");
   });
 
   test("keeps its place until RECONNECTED, then lists the queue and leads again if it is first (handleStateChange)", () => {
-    const one = isBack(cutOff(leader(latch)));
-    expect([one.role, one.asked]).toEqual(["LOOKING", [looks(latch)]]);
-    expect(one.hear(children(latch, 3, 5)).role).toBe("LEADING");
+    const one = reconnect(suspend(leader(latch)));
+    expect([one.role, one.asked]).toEqual(["LOOKING", [childrenRequest(latch)]]);
+    expect(one.hear(childrenReply(latch, 3, 5)).role).toBe("LEADING");
   });
 
   test("keeps waiting for its pending create after RECONNECTED", () => {
-    const one = isBack(cutOff(connected(latch)));
+    const one = reconnect(suspend(connected(latch)));
     expect(one.asked).toEqual([]);
-    expect(one.hear(created(latch, 3)).asked).toEqual([looks(latch)]);
+    expect(one.hear(createdReply(latch, 3)).asked).toEqual([childrenRequest(latch)]);
   });
 });
 
@@ -230,38 +230,45 @@ describe("a selector", () => {
   test("deletes its znode and requeues after its turn (doWork: mutex.release; taskDone: autoRequeue)", () => {
     const one = leader(selector).timer("turn");
     expect([one.role, one.turns]).toEqual(["LOOKING", ["ends"]]);
-    expect(one.asked).toEqual([deletes(selector, 3), creates(selector, 7)]);
+    expect(one.asked).toEqual([deleteRequest(selector, 3), createRequest(selector, 7)]);
   });
 
   test("does not requeue without autoRequeue", () => {
-    const one = leader(once).timer("turn");
-    expect([one.role, one.turns, one.asked]).toEqual(["OBSERVING", ["ends"], [deletes(once, 3)]]);
+    const one = leader(selectorWithoutRequeue).timer("turn");
+    expect([one.role, one.turns, one.asked]).toEqual([
+      "OBSERVING",
+      ["ends"],
+      [deleteRequest(selectorWithoutRequeue, 3)],
+    ]);
   });
 
   test("is interrupted during its turn on SUSPENDED (LeaderSelectorListenerAdapter.stateChanged, cancelElection)", () => {
-    const one = cutOff(leader(selector));
+    const one = suspend(leader(selector));
     expect([one.role, one.turns]).toEqual(["LOOKING", ["interrupted"]]);
     expect(one.effects).toContainEqual({ kind: "cancel", name: "turn" });
   });
 
   test("is also interrupted while waiting (cancelElection: regardless of leadership)", () => {
-    const one = cutOff(follower(selector));
+    const one = suspend(follower(selector));
     expect([one.role, one.turns]).toEqual(["LOOKING", []]);
   });
 
   test("loses its place on RECONNECTED: it deletes its znode and requeues (deleteOurPathQuietly)", () => {
     for (const before of [leader(selector), follower(selector)]) {
-      expect(isBack(cutOff(before)).asked).toEqual([deletes(selector, 3), creates(selector, 7)]);
+      expect(reconnect(suspend(before)).asked).toEqual([deleteRequest(selector, 3), createRequest(selector, 7)]);
     }
   });
 
   test("only deletes its znode after an interruption without autoRequeue (doWorkLoop)", () => {
-    const one = cutOff(leader(once));
+    const one = suspend(leader(selectorWithoutRequeue));
     expect(one.role).toBe("OBSERVING");
-    expect([isBack(one).asked, one.role]).toEqual([[deletes(once, 3)], "OBSERVING"]);
+    expect([reconnect(one).asked, one.role]).toEqual([[deleteRequest(selectorWithoutRequeue, 3)], "OBSERVING"]);
     // If the session has expired, its znode is already gone, so there is nothing to delete.
-    const late = cutOff(leader(once)).hear({ kind: "expired", session: 7 }, { kind: "connected", session: 9 });
-    expect([isBack(cutOff(late)).asked, late.role]).toEqual([[], "OBSERVING"]);
+    const late = suspend(leader(selectorWithoutRequeue)).hear(
+      { kind: "expired", session: 7 },
+      { kind: "connected", session: 9 },
+    );
+    expect([reconnect(suspend(late)).asked, late.role]).toEqual([[], "OBSERVING"]);
   });
 
   test("is interrupted if it is closed during its turn (LeaderSelector.close)", () => {
@@ -271,7 +278,7 @@ describe("a selector", () => {
   });
 
   test("has one timed turn per step, and a second turn is timed only from the start of the next step", () => {
-    const again = leader(selector).timer("turn").hear(created(selector, 6)).hear(children(selector, 6));
+    const again = leader(selector).timer("turn").hear(createdReply(selector, 6)).hear(childrenReply(selector, 6));
     expect([again.role, again.turns]).toEqual(["LEADING", ["begins"]]);
     expect(again.effects).not.toContainEqual(turn);
     expect(again.give({ kind: "release" }).effects).toEqual([turn]);
@@ -279,20 +286,21 @@ describe("a selector", () => {
     // beginning.
     expect(leader(selector).give({ kind: "release" }).effects).toEqual([]);
     const next = leader(selector).timer("turn").give({ kind: "release" });
-    expect(next.hear(created(selector, 6), children(selector, 6)).effects).toContainEqual(turn);
+    expect(next.hear(createdReply(selector, 6), childrenReply(selector, 6)).effects).toContainEqual(turn);
   });
 });
 
-describe.each(either)("with %s as the initial leader", (_, options) => {
+describe.each(recipes)("with %s as the initial leader", (_, options) => {
   const up = [1, 2, 3];
-  const inOffice = (address: Address) => new One(options, address).give({ kind: "initial-leader", leader: 2, up });
+  const inOffice = (address: Address) =>
+    new CuratorHarness(options, address).give({ kind: "initial-leader", leader: 2, up });
   const view = (change: Partial<ClusterView<CuratorState>> = {}): ClusterView<CuratorState> => ({
     states: new Map(([1, 2, 3, "zookeeper"] as const).map((address) => [address, inOffice(address).state])),
     running: () => true,
     reachable: () => true,
     ...change,
   });
-  const outcome = (change: Partial<ClusterView<CuratorState>>) => curator.outcome(view(change), ofThree(options));
+  const outcome = (change: Partial<ClusterView<CuratorState>>) => curator.outcome(view(change), threeServers(options));
 
   test("the others queue behind the leader in sid order, each watching the one before it", () => {
     const service = inOffice("zookeeper");
@@ -323,14 +331,14 @@ describe.each(either)("with %s as the initial leader", (_, options) => {
 
   test("a queue event is emitted only when the queue changes", () => {
     const service = inOffice("zookeeper");
-    const told = () =>
+    const reportOf = () =>
       service.effects.flatMap((effect) =>
         effect.kind === "event" && effect.event.type === "queue" ? [effect.event.places.map(({ sid }) => sid)] : [],
       );
-    service.give({ kind: "message", from: 3, message: { ...looks(options), session: 3 } as Request });
-    expect(told()).toEqual([]);
+    service.give({ kind: "message", from: 3, message: { ...childrenRequest(options), session: 3 } as Request });
+    expect(reportOf()).toEqual([]);
     service.give({ kind: "timer", name: "session-2" });
-    expect(told()).toEqual([[1, 3]]);
+    expect(reportOf()).toEqual([[1, 3]]);
   });
 
   test("the leader is first in the queue and knows it; the first available server is eligible", () => {
@@ -339,7 +347,7 @@ describe.each(either)("with %s as the initial leader", (_, options) => {
     // Server 2 cannot reach ZooKeeper but has not noticed yet, so it is still the leader.
     expect(outcome({ reachable: (a) => a !== 2 })).toMatchObject({ leader: 2, eligible: [1] });
     const { states } = view();
-    const suspended = new Map(states).set(2, cutOff(inOffice(2)).state);
+    const suspended = new Map(states).set(2, suspend(inOffice(2)).state);
     expect(outcome({ states: suspended })).toMatchObject({ leader: null, eligible: [2] });
     const closed = new Map(states).set(2, inOffice(2).close(2).state);
     expect(outcome({ states: closed })).toMatchObject({ leader: null, eligible: [1] });
@@ -351,15 +359,15 @@ describe.each(either)("with %s as the initial leader", (_, options) => {
   });
 
   test("while the queue is empty, all available servers that are not closed are eligible", () => {
-    const states = new Map(curator.begin(ofThree(options)));
+    const states = new Map(curator.begin(threeServers(options)));
     expect(outcome({ states, running: (sid) => sid > 1 })).toEqual({ leader: null, eligible: [2, 3], watches: 0 });
-    states.set(3, new One(options, 3).give({ kind: "start", reason: "start" }).close(3).state);
+    states.set(3, new CuratorHarness(options, 3).give({ kind: "start", reason: "start" }).close(3).state);
     expect(outcome({ states })).toMatchObject({ leader: null, eligible: [1, 2] });
   });
 });
 
 test("an initial selector's turn ends on time and counts as one of the step's turns", () => {
-  const one = new One(selector).give({ kind: "initial-leader", leader: 2, up: [1, 2, 3] });
+  const one = new CuratorHarness(selector).give({ kind: "initial-leader", leader: 2, up: [1, 2, 3] });
   expect(one.effects).toContainEqual({ kind: "timer", name: "turn", ms: 1000 });
   expect(one.timer("turn").turns).toEqual(["ends"]);
 });

@@ -5,20 +5,20 @@ import { defaultCommitLogCount, defaultTiming } from "../../../src/scenario/mode
 
 type Condition = "up" | "down" | "paused";
 
-const wish = fc.record({
+const candidateStep = fc.record({
   kind: fc.constantFrom("fail", "restart", "pause", "resume", "partition", "heal", "wait"),
   picks: fc.array(fc.boolean(), { minLength: 7, maxLength: 7 }),
   forMs: fc.option(fc.constantFrom(0, 1, 500, 3_000, 3_001, 20_000, 95_000)),
 });
 
-interface Kind {
+interface ClusterOptions {
   readonly minimum: "majority" | "any";
   readonly pauses: boolean;
   /** If set, the generated scenario ends by healing the network and resuming and restarting all nodes. */
   readonly mend?: true;
 }
 
-export function clusters({ minimum, pauses, mend }: Kind): fc.Arbitrary<Cluster> {
+export function clusters({ minimum, pauses, mend }: ClusterOptions): fc.Arbitrary<Cluster> {
   return fc
     .record({
       size: fc.integer({ min: 1, max: 6 }),
@@ -27,7 +27,7 @@ export function clusters({ minimum, pauses, mend }: Kind): fc.Arbitrary<Cluster>
       inOffice: fc.boolean(),
       minimum: fc.integer({ min: 1, max: 4 }),
       order: fc.constantFrom("id", "version"),
-      wishes: fc.array(wish, { minLength: 1, maxLength: 6 }),
+      wishes: fc.array(candidateStep, { minLength: 1, maxLength: 6 }),
       network: fc.record({
         latency: fc.constantFrom({ min: 1, max: 1 }, { min: 0, max: 20 }, { min: 100, max: 600 }),
         loss: fc.constantFrom(0, 0, 0.1),
@@ -45,8 +45,8 @@ export function clusters({ minimum, pauses, mend }: Kind): fc.Arbitrary<Cluster>
       const conditions = new Map<number, Condition>(servers.map(({ sid }) => [sid, "up"]));
       const start: Step[] = [{ action: { kind: "start", sids: [...conditions.keys()] } }];
       const wishes = parts.wishes.filter(({ kind }) => pauses || kind !== "pause");
-      const steps = wishes.flatMap((one) => possible(conditions, one));
-      if (mend) steps.push(...mended(conditions));
+      const steps = wishes.flatMap((one) => toValidSteps(conditions, one));
+      if (mend) steps.push(...buildRecoverySteps(conditions));
       const set = { order: parts.order, ...(minimum === "any" && { minimumMasterNodes: parts.minimum }) };
       return {
         protocol: "elasticsearch",
@@ -69,7 +69,7 @@ const changes = {
   resume: { from: ["paused"], to: "up" },
 } as const;
 
-function possible(
+function toValidSteps(
   conditions: Map<number, Condition>,
   { kind, picks, forMs }: { kind: string; picks: boolean[]; forMs: number | null },
 ): Step[] {
@@ -88,7 +88,7 @@ function possible(
   return sids.length === 0 ? [] : [{ action: { kind: kind as keyof typeof changes, sids }, ...limit }];
 }
 
-function mended(conditions: ReadonlyMap<number, Condition>): Step[] {
+function buildRecoverySteps(conditions: ReadonlyMap<number, Condition>): Step[] {
   const those = (condition: Condition) => [...conditions].flatMap(([sid, is]) => (is === condition ? [sid] : []));
   const [paused, down] = [those("paused"), those("down")];
   return [

@@ -12,9 +12,9 @@ import { encodeLine } from "../../../src/trace/format/encode-as-ndjson.ts";
 import { readTraceInBatches } from "../../../src/trace/read/read-trace.ts";
 import { run as program } from "../../cli/fake-io.ts";
 import { read } from "../../scenario/helpers.ts";
-import { run, told } from "./run.ts";
+import { run, simulateScenario } from "./run.ts";
 
-async function builtin(name: string) {
+async function simulateFixture(name: string) {
   const file = join(import.meta.dirname, "../../../fixtures/scenarios", `elasticsearch-${name}.yaml`);
   return run(await read(readFileSync(file, "utf8"), file));
 }
@@ -23,18 +23,18 @@ const names = ["master-fails", "two-masters", "enough-masters", "no-quorum"];
 
 describe.each(names)("the explanation of %s", (name) => {
   test("cites the trace lines of the right events", async () => {
-    const trace = await builtin(name);
+    const trace = await simulateFixture(name);
     const { answer, parts } = explain(trace);
     for (const { fact, lines } of [answer, ...parts.flatMap(({ told: facts }) => facts)]) {
       const events = lines.map((line) => trace.events[line - 2]);
       expect(events).not.toContain(undefined);
-      const type = proof[fact.kind];
+      const type = citedEventTypes[fact.kind];
       if (type) expect(events.map((event) => event?.type)).toEqual(lines.map(() => type));
     }
   });
 
   test.each(languages)("is rendered in %s with no missing text", async (language) => {
-    const { answer, parts, today } = explain(await builtin(name));
+    const { answer, parts, today } = explain(await simulateFixture(name));
     const words = fullMessagesOf(language);
     const facts = [
       answer.fact,
@@ -46,7 +46,7 @@ describe.each(names)("the explanation of %s", (name) => {
 });
 
 /** For each kind of explanation entry, the type of the trace events that it must cite. */
-const proof: Partial<Record<ZenFact["kind"], string>> = {
+const citedEventTypes: Partial<Record<ZenFact["kind"], string>> = {
   started: "state",
   lost: "state",
   joined: "state",
@@ -58,7 +58,7 @@ const proof: Partial<Record<ZenFact["kind"], string>> = {
 
 describe("the answer", () => {
   test("names the master, the nodes that it saw and the number needed", async () => {
-    expect(explain(await builtin("master-fails")).answer.fact).toEqual({
+    expect(explain(await simulateFixture("master-fails")).answer.fact).toEqual({
       ...{ kind: "master", sid: 2, sees: [2, 3, 4, 5], newest: undefined, alike: true, have: 4, need: 3, eligible: 5 },
     });
   });
@@ -68,7 +68,7 @@ describe("the answer", () => {
       { master: 1, nodes: [1, 2] },
       { master: 3, nodes: [3, 4, 5] },
     ];
-    const { answer, parts } = explain(await builtin("two-masters"));
+    const { answer, parts } = explain(await simulateFixture("two-masters"));
     expect(answer.fact).toEqual({ kind: "two", sides, need: 2, majority: 3 });
     const facts = parts.flatMap((part) => part.told.map(({ fact }) => fact));
     expect(facts).toContainEqual({ kind: "unaware", masters: [1, 3] });
@@ -76,19 +76,21 @@ describe("the answer", () => {
   });
 
   test("says that there is no master, and how many nodes were needed", async () => {
-    const { answer } = explain(await builtin("no-quorum"));
+    const { answer } = explain(await simulateFixture("no-quorum"));
     expect(answer.fact).toEqual({ kind: "nobody", most: 2, need: 3, eligible: 5 });
   });
 
   test("says that the initial master stays", async () => {
-    const { answer } = explain(await told({ servers: 3, leader: 2, steps: [{ fail: [1] }] }));
+    const { answer } = explain(await simulateScenario({ servers: 3, leader: 2, steps: [{ fail: [1] }] }));
     expect(answer.fact).toEqual({ kind: "stays", sid: 2, nodes: [2, 3] });
   });
 
   test("gives the newer cluster state as the reason instead of the id, if the state decided", async () => {
     const servers = [9, 7, 8].map((zxid, index) => ({ sid: index + 1, zxid }));
     const elasticsearch = { order: "version" };
-    const { answer, parts } = explain(await told({ servers, leader: 1, elasticsearch, steps: [{ fail: [1] }] }));
+    const { answer, parts } = explain(
+      await simulateScenario({ servers, leader: 1, elasticsearch, steps: [{ fail: [1] }] }),
+    );
     expect(answer.fact).toMatchObject({ kind: "master", sid: 3, newest: 8 });
     expect(parts.at(-1)?.told.map(({ fact }) => fact)).toContainEqual({
       kind: "not",
@@ -101,7 +103,7 @@ describe("the answer", () => {
 
 test("a newer cluster state is given as the reason even if the winner also has the lowest id", async () => {
   const servers = [9, 9, 8].map((zxid, index) => ({ sid: index + 1, zxid }));
-  const trace = await told({ servers, leader: 1, steps: [{ fail: [1] }] });
+  const trace = await simulateScenario({ servers, leader: 1, steps: [{ fail: [1] }] });
   expect(explain(trace).answer.fact).toMatchObject({ kind: "master", sid: 2, newest: 9 });
   const events = { from: 0, to: trace.events.length, events: trace.events };
   expect(JSON.stringify(renderSection(events, trace, "en", { arrow: "→", dot: "·" } as never))).toContain(
@@ -111,7 +113,9 @@ test("a newer cluster state is given as the reason even if the winner also has t
 
 test("a master that is down no longer counts as an overlapping master", async () => {
   const steps = [{ partition: [[1], [2, 3], [4, 5]] }, { heal: true }, { fail: [2] }];
-  const { parts } = explain(await told({ servers: 5, leader: 1, elasticsearch: { minimumMasterNodes: 1 }, steps }));
+  const { parts } = explain(
+    await simulateScenario({ servers: 5, leader: 1, elasticsearch: { minimumMasterNodes: 1 }, steps }),
+  );
   const overlaps = parts.flatMap((part) => part.told.map(({ fact }) => fact)).filter(({ kind }) => kind === "overlap");
   expect(overlaps).toEqual([
     expect.objectContaining({ masters: [1, 2, 4], to: expect.any(Number) }),
@@ -121,7 +125,7 @@ test("a master that is down no longer counts as an overlapping master", async ()
 
 test("with order id, the cluster state version is not given as a reason", async () => {
   const servers = [9, 8, 7, 5].map((zxid, index) => ({ sid: index + 1, zxid }));
-  const trace = await told({ servers, leader: 1, elasticsearch: { order: "id" }, steps: [{ fail: [1] }] });
+  const trace = await simulateScenario({ servers, leader: 1, elasticsearch: { order: "id" }, steps: [{ fail: [1] }] });
   const { parts } = explain(trace);
   const facts = parts.at(-1)?.told.map(({ fact }) => fact) ?? [];
   expect(facts).toContainEqual({ kind: "not", why: "higher-id", sid: 4, than: 2 });
@@ -129,7 +133,7 @@ test("with order id, the cluster state version is not given as a reason", async 
 });
 
 test("a state event whose master is not a sid is rejected", async () => {
-  const { header, events } = await builtin("master-fails");
+  const { header, events } = await simulateFixture("master-fails");
   const lines = [header, ...events].map(encodeLine).join("").replace('"master":1}', '"master":"\\u001b[2J"}');
   const readAll = async () => {
     for await (const _ of readTraceInBatches([lines], undefined, eventSchemas));
@@ -138,14 +142,14 @@ test("a state event whose master is not a sid is rejected", async () => {
 });
 
 test("the summary counts the ping rounds after a master was lost, and has no watches", async () => {
-  const attempts = async (name: string) => summarize(await builtin(name)).attempts;
+  const attempts = async (name: string) => summarize(await simulateFixture(name)).attempts;
   expect(await attempts("master-fails")).toEqual({ count: 1, unit: "round" });
   expect((await attempts("no-quorum"))?.count).toBeGreaterThan(2);
-  expect(summarize(await builtin("master-fails"))).toMatchObject({ watches: null, write: "outside" });
+  expect(summarize(await simulateFixture("master-fails"))).toMatchObject({ watches: null, write: "outside" });
 });
 
 test("a node that has not started yet has no master", async () => {
-  const trace = await told({ servers: 4, leader: 3, steps: [{ wait: 100 }, { start: [4] }] });
+  const trace = await simulateScenario({ servers: 4, leader: 3, steps: [{ wait: 100 }, { start: [4] }] });
   const sides = explain(trace).parts.map((part) => part.told.find(({ fact }) => fact.kind === "sides")?.fact);
   expect(sides).toEqual([
     { kind: "sides", sides: [{ master: 3, nodes: [1, 2, 3] }] },
@@ -155,7 +159,7 @@ test("a node that has not started yet has no master", async () => {
 
 test("a version 0.1 trace is explained by lowest id, which was the default then", async () => {
   const servers = [9, 7, 8].map((zxid, index) => ({ sid: index + 1, zxid }));
-  const trace = await told({ servers, leader: 1, elasticsearch: { order: "id" }, steps: [{ fail: [1] }] });
+  const trace = await simulateScenario({ servers, leader: 1, elasticsearch: { order: "id" }, steps: [{ fail: [1] }] });
   const old = { ...trace, header: { ...trace.header, cluster: { ...trace.header.cluster, elasticsearch: {} } } };
   expect(explain(old)).toEqual(explain(trace));
   expect(explain(old).answer.fact).toMatchObject({ sid: 2, newest: undefined, alike: false });

@@ -5,8 +5,8 @@ import type { ZenOptions } from "../../../src/protocols/elasticsearch/algorithm/
 import type { Cluster } from "../../../src/scenario/model/cluster.ts";
 import { property, runs } from "../../property-runs.ts";
 import { clusters } from "./arbitrary.ts";
-import { longestOverlap, violations } from "./invariants.ts";
-import { run, told } from "./run.ts";
+import { findViolations, longestOverlap } from "./invariants.ts";
+import { run, simulateScenario } from "./run.ts";
 
 function rulesOf(cluster: Cluster): { minimum: number; order: string } {
   const { minimumMasterNodes, order } = resolveProtocolOptions(cluster) as ZenOptions;
@@ -17,7 +17,7 @@ describe("under crashes, pauses and partitions", () => {
   test("masters are chosen by the rules and have enough joins and acknowledgements", property, () => {
     fc.assert(
       fc.property(clusters({ minimum: "any", pauses: true }), (cluster) => {
-        expect(violations(run(cluster), rulesOf(cluster))).toEqual([]);
+        expect(findViolations(run(cluster), rulesOf(cluster))).toEqual([]);
       }),
       runs(250),
     );
@@ -28,7 +28,7 @@ describe("under crashes, pauses and partitions", () => {
   test("if minimumMasterNodes is a majority, two masters overlap only until the old one notices", property, () => {
     fc.assert(
       fc.property(clusters({ minimum: "majority", pauses: false }), (cluster) => {
-        expect(longestOverlap(run(cluster))).toBeLessThanOrEqual(noticedMs);
+        expect(longestOverlap(run(cluster))).toBeLessThanOrEqual(maxDetectionMs);
       }),
       runs(250),
     );
@@ -80,7 +80,7 @@ function resultOf(cluster: Cluster) {
  * The longest time in ms until a node notices a failure: the default ping interval, three ping timeouts, and a margin
  * for message latency.
  */
-const noticedMs = 1_000 + 3 * 30_000 + 5_000;
+const maxDetectionMs = 1_000 + 3 * 30_000 + 5_000;
 
 test("if minimumMasterNodes is below a majority, two masters coexist during and after a partition", async () => {
   const split = {
@@ -91,7 +91,7 @@ test("if minimumMasterNodes is below a majority, two masters coexist during and 
   };
   const elasticsearch = { minimumMasterNodes: 2 };
   const steps = [split, { wait: 1_000_000 }, { heal: true }, { wait: 1_000_000 }];
-  const trace = await told({ elasticsearch, servers: 5, leader: 1, steps });
+  const trace = await simulateScenario({ elasticsearch, servers: 5, leader: 1, steps });
   expect(longestOverlap(trace)).toBeGreaterThan(2_000_000);
   expect(trace.result).toMatchObject({ masters: [1, 3] });
 });
@@ -107,7 +107,7 @@ test("an old master stays master without followers if the new master is not one 
     { resume: [2] },
     { wait: 200_000 },
   ];
-  const { result } = await told({ servers: 3, leader: 1, elasticsearch: { order: "id" }, steps });
+  const { result } = await simulateScenario({ servers: 3, leader: 1, elasticsearch: { order: "id" }, steps });
   expect(result).toMatchObject({ leader: 1, masters: [1, 2] });
   expect(result?.servers.map(({ leader }) => leader)).toEqual([1, 2, 1]);
 });
@@ -117,9 +117,9 @@ describe("the invariant checker", () => {
   const rules = { minimum: 3, order: "id" };
 
   async function mutated(change: (event: Record<string, unknown>) => object | undefined): Promise<string[]> {
-    const trace = await told(description);
+    const trace = await simulateScenario(description);
     const events = (trace.events as unknown as Record<string, unknown>[]).flatMap((event) => change(event) ?? []);
-    return violations({ ...trace, events } as unknown as typeof trace, rules);
+    return findViolations({ ...trace, events } as unknown as typeof trace, rules);
   }
 
   test("accepts the original trace", async () => {
@@ -158,10 +158,10 @@ describe("the invariant checker", () => {
   });
 
   test("detects two masters without any failure", async () => {
-    const trace = await told(description);
+    const trace = await simulateScenario(description);
     const events = trace.events.filter(({ type }) => type !== "state");
     const twice = [...events, { type: "state", t: 0, sid: 3, from: "LOOKING", to: "LEADING", reason: "elected" }];
     const late = [...twice, { type: "settled", t: 200_000, leader: null }];
-    expect(longestOverlap({ ...trace, events: late } as unknown as typeof trace)).toBeGreaterThan(noticedMs);
+    expect(longestOverlap({ ...trace, events: late } as unknown as typeof trace)).toBeGreaterThan(maxDetectionMs);
   });
 });

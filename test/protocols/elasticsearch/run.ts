@@ -11,7 +11,7 @@ import type { OwnEvent } from "../../../src/trace/format/non-zookeeper-event-typ
 import { read } from "../../scenario/helpers.ts";
 
 /** Simulates a scenario with the Elasticsearch protocol and returns its trace. */
-export async function told(description: object): Promise<ZenTrace> {
+export async function simulateScenario(description: object): Promise<ZenTrace> {
   return run(await read(JSON.stringify({ protocol: "elasticsearch", ...description }), "cluster.json"));
 }
 
@@ -25,17 +25,17 @@ export function run(cluster: Cluster): ZenTrace {
 }
 
 /** Returns the nodes that could be elected, for each time that a scenario step leaves the cluster without a master. */
-export function vacancies(cluster: Cluster): (readonly number[])[] {
+export function findEligibleNodes(cluster: Cluster): (readonly number[])[] {
   const options = resolveProtocolOptions({ ...cluster, protocol: "elasticsearch" }) as ReturnType<
     typeof elasticsearchExtension.options
   >;
   const found: (readonly number[])[] = [];
   const vacant = (sids: readonly number[]) => found.push(sids);
-  runProtocol(zen, cluster, options, undefined, { messages: false, drawn: () => {}, vacant });
+  runProtocol(zen, cluster, options, undefined, { messages: false, onRandomNumber: () => {}, onNoLeader: vacant });
   return found;
 }
 
 /** Returns the trace's events of one type, as untyped records. */
-export function of(trace: ZenTrace, type: string): Record<string, unknown>[] {
+export function eventsOfType(trace: ZenTrace, type: string): Record<string, unknown>[] {
   return trace.events.filter((event) => event.type === type) as unknown as Record<string, unknown>[];
 }

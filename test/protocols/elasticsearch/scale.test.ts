@@ -2,8 +2,8 @@ import { expect, test } from "vitest";
 import { onPingResponse } from "../../../src/protocols/elasticsearch/algorithm/discover-nodes-by-ping.ts";
 import type { Node } from "../../../src/protocols/elasticsearch/algorithm/node-state.ts";
 import { zen } from "../../../src/protocols/elasticsearch/algorithm/protocol-definition.ts";
-import { problems, run } from "../../cli/fake-io.ts";
-import { told } from "./run.ts";
+import { run, runAndGetErrors } from "../../cli/fake-io.ts";
+import { simulateScenario } from "./run.ts";
 
 test("a node records an answer to its ping without reading the earlier answers", () => {
   let reads = 0;
@@ -34,7 +34,7 @@ test.each([
   ["--servers 2000", 2000],
   ["--servers 2000 --leader 2000 --fail 2000", 1999],
 ])("%s is refused before the election is simulated", async (flags, electors) => {
-  expect(await problems(`simulate ${flags} --protocol elasticsearch`.split(" "))).toEqual([
+  expect(await runAndGetErrors(`simulate ${flags} --protocol elasticsearch`.split(" "))).toEqual([
     expect.stringContaining(`an election among ${electors} servers would take the simulation past its limit`),
   ]);
 });
@@ -45,7 +45,7 @@ test.each([
   { loss: 0.3 },
 ])("an election delivers at least as many pings as minElectionInputs assumes, with network %j", async (network) => {
   for (const scenario of [{ servers: 7 }, { servers: 8, leader: 8, steps: [{ fail: [8] }] }]) {
-    const { events } = await told({ ...scenario, network });
+    const { events } = await simulateScenario({ ...scenario, network });
     const pings = events.filter((event) => event.type === "message" && event.kind.startsWith("ping"));
     expect(pings.length).toBeGreaterThanOrEqual(zen.minElectionInputs?.(7) ?? Number.NaN);
   }

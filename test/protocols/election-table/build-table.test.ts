@@ -16,7 +16,7 @@ const state = (t: number, sid: number, to: ServerState, reason = "any"): Event =
 };
 
 /** Builds a trace of three servers from handwritten events. */
-function traced(leader: number | null, events: readonly Event[], end: number): ProtocolTrace {
+function buildTrace(leader: number | null, events: readonly Event[], end: number): ProtocolTrace {
   const servers = [1, 2, 3].map((sid) => {
     return { sid, zxid: 0n, epoch: 0, electionEpoch: 0, role: "participant" } as const;
   });
@@ -28,26 +28,30 @@ function traced(leader: number | null, events: readonly Event[], end: number): P
   };
 }
 
-const plain: ElectionTableExtension<OwnEvent> = { leaderTitle: "leader", above: ["The rule."], below: () => [] };
+const minimalExtension: ElectionTableExtension<OwnEvent> = {
+  leaderTitle: "leader",
+  above: ["The rule."],
+  below: () => [],
+};
 
-function shown(
+function renderLines(
   trace: ProtocolTrace,
   { language = "en", full = false, step: only }: { language?: Language; full?: boolean; step?: number } = {},
-  part = plain,
+  extension = minimalExtension,
 ): string[] {
-  const blocks = renderProtocolElectionTable(trace, { language, full, step: only }, part);
+  const blocks = renderProtocolElectionTable(trace, { language, full, step: only }, extension);
   const style = { messages: tableMessagesOf(language), width: 80, ascii: false, chalk: new Chalk({ level: 0 }) };
   return blocksToText(blocks, style).trimEnd().split("\n");
 }
 
-const paused = traced(
+const pausedLeaderTrace = buildTrace(
   1,
   [step(0, { pause: [1] }), state(500, 2, "LEADING"), step(600, { resume: [1] }), state(640, 1, "FOLLOWING")],
   700,
 );
 
 test("the election table shows the leader, paused servers and two simultaneous leaders", () => {
-  expect(shown(paused)).toEqual([
+  expect(renderLines(pausedLeaderTrace)).toEqual([
     "S2 becomes the leader.",
     "The rule.",
     "",
@@ -64,7 +68,7 @@ test("the election table shows the leader, paused servers and two simultaneous l
 });
 
 test("the election table of a single step starts with the servers' states before that step", () => {
-  expect(shown(paused, { step: 2 }).slice(3, 7)).toEqual([
+  expect(renderLines(pausedLeaderTrace, { step: 2 }).slice(3, 7)).toEqual([
     "                  S1       S2     S3",
     " at first         paused   LEADS  follows",
     " S1 continues     LEADS    LEADS  follows",
@@ -73,12 +77,12 @@ test("the election table of a single step starts with the servers' states before
 });
 
 test("the election table is rendered in simplified and traditional Chinese", () => {
-  expect(shown(paused, { language: "zh-CN" })).toContain("同时有 2 个 leader：S1、S2，持续 40 ms。");
-  expect(shown(paused, { language: "zh-TW" })).toContain("同時有 2 個 leader：S1、S2，持續 40 ms。");
+  expect(renderLines(pausedLeaderTrace, { language: "zh-CN" })).toContain("同时有 2 个 leader：S1、S2，持续 40 ms。");
+  expect(renderLines(pausedLeaderTrace, { language: "zh-TW" })).toContain("同時有 2 個 leader：S1、S2，持續 40 ms。");
 });
 
 test("the election table distinguishes servers that are off, down, stopped, cut off or waiting", () => {
-  const trace = traced(
+  const trace = buildTrace(
     null,
     [
       step(0, { start: [1, 2] }),
@@ -92,7 +96,7 @@ test("the election table distinguishes servers that are off, down, stopped, cut 
     ],
     20,
   );
-  expect(shown(trace).slice(3, 8)).toEqual([
+  expect(renderLines(trace).slice(3, 8)).toEqual([
     "                   S1       S2     S3",
     " S1 and S2 start   waits    waits  off",
     " split S1 | S2 S3  cut off  waits  off",
@@ -110,24 +114,24 @@ describe("the election table of a long run", () => {
       state(at * 1000 + 500, next, "LEADING"),
     ];
   }).flat();
-  const trace = traced(1, changes, 12_000);
+  const trace = buildTrace(1, changes, 12_000);
   const rowsOf = (lines: readonly string[]) => lines.slice(lines.indexOf("") + 2, lines.lastIndexOf(""));
 
   test("shows each step before the last election in one row", () => {
-    const rows = rowsOf(shown(trace));
+    const rows = rowsOf(renderLines(trace));
     expect(rows).toHaveLength(15);
     expect(rows[1]).toMatch(/^ 1000 ms pass: S2 wins +follows +LEADS/);
     expect(rows.at(-1)).toMatch(/^ {3}S1 is elected +LEADS +follows +follows$/);
   });
 
   test("shows every step with --full", () => {
-    expect(rowsOf(shown(trace, { full: true }))).toHaveLength(1 + 12 * 3);
+    expect(rowsOf(renderLines(trace, { full: true }))).toHaveLength(1 + 12 * 3);
   });
 });
 
 test("a protocol can add its own rows, cell text, column and footer to the election table", () => {
   const part: ElectionTableExtension<OwnEvent> = {
-    ...plain,
+    ...minimalExtension,
     leaderTitle: "master",
     counts: "votes",
     extraColumn: { head: "service", cell: (index) => ({ text: index < 2 ? "waits" : "knows S2" }) },
@@ -138,7 +142,7 @@ test("a protocol can add its own rows, cell text, column and footer to the elect
     },
     below: (segments) => [{ kind: "line", text: `Because of ${segments.length} steps.` }],
   };
-  expect(shown(paused, { step: 1 }, part)).toEqual([
+  expect(renderLines(pausedLeaderTrace, { step: 1 }, part)).toEqual([
     "S1 pauses: S2 becomes the master.",
     "The rule.",
     "",

@@ -17,8 +17,8 @@ import { run } from "../../cli/fake-io.ts";
 import { property, runs } from "../../property-runs.ts";
 import { clusters } from "../elasticsearch/arbitrary.ts";
 import { run as runElasticsearch } from "../elasticsearch/run.ts";
-import { runOf } from "../raft/arbitrary.ts";
-import { shownAtTheEnd, trueAtTheEnd } from "./last-row.ts";
+import { randomRun } from "../raft/arbitrary.ts";
+import { readLastRowStates, readResultStates } from "./last-row.ts";
 
 const names = builtinScenarios()
   .filter(({ protocol }) => protocol === "raft" || protocol === "elasticsearch")
@@ -46,13 +46,13 @@ test.each(names)("%s: all output names servers in the form S3", async (name) => 
 
 test("the last row of Raft's election table matches the result, for any failures", property, () => {
   fc.assert(
-    fc.property(runOf(), ({ cluster, options: given }) => {
+    fc.property(randomRun(), ({ cluster, options: given }) => {
       const events: ProtocolTrace["events"][number][] = [];
       const emit = (event: unknown) => events.push(event as ProtocolTrace["events"][number]);
       const result = runProtocol(raft, cluster, given, emit);
       const trace = { header: traceHeader(cluster), events, result };
       const blocks = raftTelling.electionTable?.(trace as never, options) ?? [];
-      expect(shownAtTheEnd(blocks, /^LEADS t\d+$/)).toEqual(trueAtTheEnd(trace));
+      expect(readLastRowStates(blocks, /^LEADS t\d+$/)).toEqual(readResultStates(trace));
     }),
     runs(60),
   );
@@ -63,7 +63,7 @@ test("the last row of Elasticsearch's election table matches the result, for any
     fc.property(clusters({ minimum: "any", pauses: true }), (cluster) => {
       const trace = runElasticsearch(cluster);
       const blocks = elasticsearch.presenter.electionTable?.(trace, options) ?? [];
-      expect(shownAtTheEnd(blocks, /^MASTER$/)).toEqual(trueAtTheEnd(trace as unknown as ProtocolTrace));
+      expect(readLastRowStates(blocks, /^MASTER$/)).toEqual(readResultStates(trace as unknown as ProtocolTrace));
     }),
     runs(60),
   );

@@ -28,7 +28,7 @@ export type FakeEvent =
       readonly reason: string;
     };
 
-interface FakeProtocol {
+interface FakeState {
   readonly sid: Address;
   readonly zxid: bigint;
   readonly state: "DOWN" | "LOOKING" | "FOLLOWING" | "LEADING";
@@ -39,11 +39,11 @@ export interface FakeOptions {
   readonly quiet: number;
 }
 
-type Done = Step<FakeProtocol, Say, FakeEvent>;
-type Told = Readonly<Record<string, unknown>>;
+type FakeStep = Step<FakeState, Say, FakeEvent>;
+type RawArguments = Readonly<Record<string, unknown>>;
 
 /** The arguments of the fake protocol's commands. */
-interface Spoken {
+interface CommandArguments {
   readonly from: number;
   readonly to: number;
   readonly text: string;
@@ -54,35 +54,35 @@ interface Spoken {
   readonly ms: number | readonly [number, number];
 }
 
-export const protocol: Protocol<FakeProtocol, Say, FakeEvent, FakeOptions> = {
+export const protocol: Protocol<FakeState, Say, FakeEvent, FakeOptions> = {
   name: "fakeProtocol",
   begin: ({ servers }) =>
-    new Map<Address, FakeProtocol>([
+    new Map<Address, FakeState>([
       ...servers.map(({ sid, zxid }) => [sid, { sid, zxid, state: "DOWN", leader: null }] as const),
       ["zookeeper", { sid: "zookeeper", zxid: 0n, state: "LOOKING", leader: null }],
     ]),
   step: (state, input) => {
     switch (input.kind) {
       case "initial-leader":
-        return become(state, input.leader, "initial-leader");
+        return setLeader(state, input.leader, "initial-leader");
       case "start":
-        return become(state, null, input.reason);
+        return setLeader(state, null, input.reason);
       case "message": {
         const { text, zxid } = input.message;
-        return emitted(state, { type: "heard", sid: state.sid, from: input.from, text, zxid });
+        return emitEvent(state, { type: "heard", sid: state.sid, from: input.from, text, zxid });
       }
       case "timer":
-        return emitted(state, { type: "woke", sid: state.sid, name: input.name });
+        return emitEvent(state, { type: "woke", sid: state.sid, name: input.name });
       case "disconnected":
         // The ZooKeeper service also receives this input, but emits no event for it.
         if (typeof state.sid !== "number") return { state, effects: [] };
-        return emitted(state, { type: "alone", sid: state.sid, gone: input.from });
+        return emitEvent(state, { type: "alone", sid: state.sid, gone: input.from });
       case "write":
-        return emitted(state, { type: "told", sid: state.sid, name: `write ${input.count}` });
+        return emitEvent(state, { type: "told", sid: state.sid, name: `write ${input.count}` });
       case "release":
         return { state, effects: [] };
       case "command":
-        return commanded(state, input.name, input.argument as Told);
+        return handleCommand(state, input.name, input.argument as RawArguments);
     }
   },
   crash: (state) => ({ ...state, state: "DOWN", leader: null }),
@@ -99,9 +99,9 @@ export const protocol: Protocol<FakeProtocol, Say, FakeEvent, FakeOptions> = {
  * Handles the fake protocol's commands: `say: { from, to, text }` sends a message, `wake: { sid, name, ms }` sets a
  * timer, and `lead: sid` names the leader.
  */
-function commanded(state: FakeProtocol, name: string, argument: Told): Done {
-  const { from, sid, to, text, ms, heartbeat, redundant, awaited } = argument as unknown as Spoken;
-  if (name === "lead") return become(state, Number(argument), "command");
+function handleCommand(state: FakeState, name: string, argument: RawArguments): FakeStep {
+  const { from, sid, to, text, ms, heartbeat, redundant, awaited } = argument as unknown as CommandArguments;
+  if (name === "lead") return setLeader(state, Number(argument), "command");
   const effects: Effect<Say, FakeEvent>[] = [];
   if (name === "say" && from === state.sid) {
     const message = { kind: "say", text, zxid: state.zxid } as const;
@@ -113,7 +113,7 @@ function commanded(state: FakeProtocol, name: string, argument: Told): Done {
   return { state, effects };
 }
 
-function become(state: FakeProtocol, leader: number | null, reason: string): Done {
+function setLeader(state: FakeState, leader: number | null, reason: string): FakeStep {
   const { sid } = state;
   if (typeof sid !== "number") return { state, effects: [] };
   const to = leader === null ? "LOOKING" : leader === sid ? "LEADING" : "FOLLOWING";
@@ -121,6 +121,6 @@ function become(state: FakeProtocol, leader: number | null, reason: string): Don
   return { state: { ...state, state: to, leader }, effects: to === state.state ? [] : [{ kind: "event", event }] };
 }
 
-function emitted(state: FakeProtocol, event: FakeEvent): Done {
+function emitEvent(state: FakeState, event: FakeEvent): FakeStep {
   return { state, effects: [{ kind: "event", event }] };
 }

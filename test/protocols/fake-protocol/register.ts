@@ -5,7 +5,7 @@ import type { Fact, Presenter } from "../../../src/protocols/api/protocol-output
 import { buildCsvColumns } from "../../../src/render/non-zookeeper-protocols/csv.ts";
 import type { ProtocolExtension, ProtocolExtensions } from "../../../src/scenario/model/protocol-specific-fields.ts";
 import {
-  either,
+  dualSchema,
   integer,
   ms,
   objectSchema,
@@ -18,7 +18,7 @@ import { type FakeEvent, type FakeOptions, protocol } from "./protocol.ts";
 
 const text = v.string();
 const service = v.literal("zookeeper");
-const address = either(v.union([sid, service]), (input) => (input === "zookeeper" ? service : sid));
+const address = dualSchema(v.union([sid, service]), (input) => (input === "zookeeper" ? service : sid));
 const flag = v.literal(true);
 
 const extension: ProtocolExtension<FakeOptions> = {
@@ -54,12 +54,12 @@ const extension: ProtocolExtension<FakeOptions> = {
   ignores: ["epoch", "weight", "group", "partition", "observer", "initLimit"],
 };
 
-interface Spoken extends Fact {
+interface FakeFact extends Fact {
   readonly kind: "heard" | "silence" | "step" | "lead" | "past";
   readonly count?: number;
 }
 
-const presenter: Presenter<FakeEvent & { t: number }, Spoken> = {
+const presenter: Presenter<FakeEvent & { t: number }, FakeFact> = {
   schemas: [
     v.looseObject({
       type: v.literal("heard"),
@@ -109,7 +109,7 @@ const presenter: Presenter<FakeEvent & { t: number }, Spoken> = {
 };
 
 /** The scenario extensions for tests in which the fake protocol is the only one besides ZooKeeper's own. */
-export const fakeAlone = { fakeProtocol: extension } satisfies ProtocolExtensions;
+export const fakeOnlyExtensions = { fakeProtocol: extension } satisfies ProtocolExtensions;
 
 const fakeProtocol = { extension, load: async () => ({ protocol, presenter }) };
 
@@ -120,6 +120,6 @@ export function withFakeProtocol<Registry extends { protocols: object; protocolE
   return {
     ...registry,
     protocols: { ...registry.protocols, fakeProtocol },
-    protocolExtensions: { ...registry.protocolExtensions, ...fakeAlone },
+    protocolExtensions: { ...registry.protocolExtensions, ...fakeOnlyExtensions },
   };
 }

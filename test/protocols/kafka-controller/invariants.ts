@@ -1,12 +1,17 @@
 /** Checks the invariants of a Kafka trace from its events alone. Returns one sentence for each violation. */
 import type { AnyEvent, KafkaTrace } from "../../../src/protocols/kafka-controller/explain/trace-types.ts";
 
-export function broken({ events }: KafkaTrace, unclean: boolean): string[] {
-  return [...epochs(events), ...fencing(events), ...leaders(events, unclean), ...(unclean ? [] : losses(events))];
+export function findViolations({ events }: KafkaTrace, unclean: boolean): string[] {
+  return [
+    ...checkControllerEpochs(events),
+    ...checkFencing(events),
+    ...checkPartitionLeaders(events, unclean),
+    ...(unclean ? [] : checkCommittedRecords(events)),
+  ];
 }
 
 /** Checks that controller epochs only increase, and that each elected controller has its own epoch. */
-function epochs(events: readonly AnyEvent[]): string[] {
+function checkControllerEpochs(events: readonly AnyEvent[]): string[] {
   const found: string[] = [];
   let last = 1;
   for (const event of events) {
@@ -25,7 +30,7 @@ function epochs(events: readonly AnyEvent[]): string[] {
  * Checks that a broker accepts no RPC with a lower controller epoch than it has seen, and that partition changes never
  * go back to a lower controller epoch.
  */
-function fencing(events: readonly AnyEvent[]): string[] {
+function checkFencing(events: readonly AnyEvent[]): string[] {
   const found: string[] = [];
   const seen = new Map<number, number>();
   let raised = 0;
@@ -49,7 +54,7 @@ function fencing(events: readonly AnyEvent[]): string[] {
  * Checks that each new partition leader is in sync, is live as far as the controller knows, and has a higher leader
  * epoch than its predecessor.
  */
-function leaders(events: readonly AnyEvent[], unclean: boolean): string[] {
+function checkPartitionLeaders(events: readonly AnyEvent[], unclean: boolean): string[] {
   const found: string[] = [];
   const last = new Map<string, { epoch: number; isr: readonly number[] }>();
   const live = new Map<number, readonly number[]>();
@@ -77,7 +82,7 @@ function leaders(events: readonly AnyEvent[], unclean: boolean): string[] {
 }
 
 /** Checks that each new partition leader has every record that was committed in an earlier leader epoch. */
-function losses(events: readonly AnyEvent[]): string[] {
+function checkCommittedRecords(events: readonly AnyEvent[]): string[] {
   const found: string[] = [];
   const committed = new Map<string, { epoch: number; to: number }[]>();
   for (const event of events) {

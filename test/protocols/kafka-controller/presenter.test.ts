@@ -1,61 +1,69 @@
 import { expect, test } from "vitest";
 import { LeadershipTimes } from "../../../src/compare/time-with-and-without-leader.ts";
-import { at, clusterOf, presenter, traceOf, vacancies } from "./run.ts";
+import { clusterOf, findEligibleBrokers, presenter, scenarioStep, traceOf } from "./run.ts";
 
-const cold = (...sids: number[]) => clusterOf([9, 9, 9], [at({ kind: "start", sids })], null);
-const fails = clusterOf([9, 9, 9, 9, 9], [at({ kind: "fail", sids: [1, 5] })]);
+const coldStartCluster = (...sids: number[]) => clusterOf([9, 9, 9], [scenarioStep({ kind: "start", sids })], null);
+const controllerFailsCluster = clusterOf([9, 9, 9, 9, 9], [scenarioStep({ kind: "fail", sids: [1, 5] })]);
 
 test("all brokers that could race while there was no controller are eligible, with or without a session", () => {
-  expect(vacancies(cold(2, 3))).toEqual([[2, 3]]);
+  expect(findEligibleBrokers(coldStartCluster(2, 3))).toEqual([[2, 3]]);
   expect(
-    vacancies(clusterOf([9, 9], [at({ kind: "start", sids: [1] }), at({ kind: "start", sids: [2] })], null)),
+    findEligibleBrokers(
+      clusterOf([9, 9], [scenarioStep({ kind: "start", sids: [1] }), scenarioStep({ kind: "start", sids: [2] })], null),
+    ),
   ).toEqual([[1]]);
-  expect(vacancies(fails)).toEqual([[2, 3, 4]]);
+  expect(findEligibleBrokers(controllerFailsCluster)).toEqual([[2, 3, 4]]);
 });
 
 test("after a cold start, the leader stored in ZooKeeper is not reported as having led in this run", () => {
-  const trace = traceOf(cold(1, 2));
+  const trace = traceOf(coldStartCluster(1, 2));
   const facts = presenter.explain(trace).parts.flatMap(({ told }) => told.map(({ fact }) => fact));
   const texts = facts
     .filter(({ kind }) => kind === "changed")
     .map((fact) => presenter.words("en")["changed"]?.(fact as never));
   expect(texts[0]).toContain("ZooKeeper still lists S");
   expect(texts.join()).not.toContain("remains the leader");
-  const later = presenter.explain(traceOf(fails)).parts.flatMap(({ told }) => told.map(({ fact }) => fact));
+  const later = presenter
+    .explain(traceOf(controllerFailsCluster))
+    .parts.flatMap(({ told }) => told.map(({ fact }) => fact));
   expect(later.filter((fact) => fact.kind === "changed" && fact.fromBefore)).toEqual([]);
 });
 
 test("the summary counts the watches fired by deleting /controller, but not by creating it", () => {
-  expect(presenter.summary(traceOf(fails)).watches).toBe(3);
+  expect(presenter.summary(traceOf(controllerFailsCluster)).watches).toBe(3);
 });
 
 test("a write is open when its partition has no leader at the end, and lost when a replica without it leads", () => {
   const partitions = [{ name: "a", replicas: [1, 2] }];
-  const steps = [at({ kind: "write", count: 1, reach: [1] }), at({ kind: "fail", sids: [1, 2] })];
-  const fate = (more: ReturnType<typeof at>[]) =>
+  const steps = [scenarioStep({ kind: "write", count: 1, reach: [1] }), scenarioStep({ kind: "fail", sids: [1, 2] })];
+  const fate = (more: ReturnType<typeof scenarioStep>[]) =>
     presenter.summary(traceOf(clusterOf([9, 9, 9], [...steps, ...more], 3), { partitions })).write;
   expect(fate([])).toBe("open");
-  expect(fate([at({ kind: "restart", sids: [2] })])).toBe("lost");
-  expect(fate([at({ kind: "restart", sids: [1] })])).toBe("open");
+  expect(fate([scenarioStep({ kind: "restart", sids: [2] })])).toBe("lost");
+  expect(fate([scenarioStep({ kind: "restart", sids: [1] })])).toBe("open");
 });
 
-const said = (trace: ReturnType<typeof traceOf>) => {
+const explainSteps = (trace: ReturnType<typeof traceOf>) => {
   const words = presenter.words("en") as Record<string, (fact: never) => string>;
   return presenter.explain(trace).parts.map(({ told }) => told.map(({ fact }) => words[fact.kind]?.(fact as never)));
 };
 
 test("two leaders of one partition have separate records, and a commit by one does not cover the other's", () => {
   const trace = traceOf(
-    clusterOf([9, 9, 9], [at({ kind: "partition", groups: [[1], [2, 3]] }), at({ kind: "write", count: 2 })], 1),
+    clusterOf(
+      [9, 9, 9],
+      [scenarioStep({ kind: "partition", groups: [[1], [2, 3]] }), scenarioStep({ kind: "write", count: 2 })],
+      1,
+    ),
   );
-  expect(said(trace)[1]?.join(" ")).toContain(
+  expect(explainSteps(trace)[1]?.join(" ")).toContain(
     "4 records are appended to 1 partition. This partition has two leaders, and each leader appends its own records. Only 2 of the records are committed.",
   );
 });
 
 test("the loss of committed records is reported as such", () => {
   const partitions = [{ name: "a", replicas: [1, 2], isr: [1] }];
-  const trace = traceOf(clusterOf([9, 5, 9], [at({ kind: "fail", sids: [1] })], 3), {
+  const trace = traceOf(clusterOf([9, 5, 9], [scenarioStep({ kind: "fail", sids: [1] })], 3), {
     partitions,
     uncleanElection: true,
   });
@@ -64,19 +72,22 @@ test("the loss of committed records is reported as such", () => {
 
 test("a partition without a leader is not described as keeping its leader", () => {
   const partitions = [{ name: "b", replicas: [2, 3], isr: [2] }];
-  const steps = [at({ kind: "fail", sids: [2] }), at({ kind: "command", name: "preferred-election", argument: true })];
+  const steps = [
+    scenarioStep({ kind: "fail", sids: [2] }),
+    scenarioStep({ kind: "command", name: "preferred-election", argument: true }),
+  ];
   const trace = traceOf(clusterOf([9, 9, 9], steps), { partitions });
-  expect(said(trace)[1]?.[0]).toBe(
+  expect(explainSteps(trace)[1]?.[0]).toBe(
     "b still has no leader: the preferred replica is not live (PreferredReplicaPartitionLeaderSelector).",
   );
   // The scenario ends with a preferred leader election, so the explanation also says when Kafka runs one automatically.
-  expect(said(trace)[1]?.slice(1)).toEqual([expect.stringContaining("auto.leader.rebalance.enable")]);
+  expect(explainSteps(trace)[1]?.slice(1)).toEqual([expect.stringContaining("auto.leader.rebalance.enable")]);
 });
 
 test("a broker can restart after a controlled shutdown", () => {
   const steps = [1, 2, 3].flatMap((sid) => [
-    at({ kind: "command", name: "shut-down", argument: [sid] }),
-    at({ kind: "restart", sids: [sid] }),
+    scenarioStep({ kind: "command", name: "shut-down", argument: [sid] }),
+    scenarioStep({ kind: "restart", sids: [sid] }),
   ]);
   const trace = traceOf(clusterOf([9, 9, 9], steps));
   expect(trace.result?.servers.map(({ state }) => state).sort()).toEqual(["FOLLOWING", "FOLLOWING", "LEADING"]);
@@ -85,8 +96,8 @@ test("a broker can restart after a controlled shutdown", () => {
 });
 
 test("a stale controller is reported, with how long it stays stale", () => {
-  const steps = [at({ kind: "partition", groups: [[1], [2, 3]] }), at({ kind: "heal" })];
-  const [first, second] = said(traceOf(clusterOf([9, 9, 9], steps)));
+  const steps = [scenarioStep({ kind: "partition", groups: [[1], [2, 3]] }), scenarioStep({ kind: "heal" })];
+  const [first, second] = explainSteps(traceOf(clusterOf([9, 9, 9], steps)));
   expect(first).toContain(
     "S1 does not know that it has been replaced. It still considers itself the controller (epoch 1) until step 2.",
   );
@@ -94,57 +105,67 @@ test("a stale controller is reported, with how long it stays stale", () => {
 });
 
 test("a paused controller counts as stale from when it resumes until it learns of its successor", () => {
-  const steps = [at({ kind: "pause", sids: [1] }), at({ kind: "resume", sids: [1] })];
-  const [first, second] = said(traceOf(clusterOf([9, 9, 9], steps)));
+  const steps = [scenarioStep({ kind: "pause", sids: [1] }), scenarioStep({ kind: "resume", sids: [1] })];
+  const [first, second] = explainSteps(traceOf(clusterOf([9, 9, 9], steps)));
   expect(first?.join()).toMatch(/There was no controller for \d+ ms\./);
   expect(first?.join()).not.toContain("still considers itself the controller");
   expect(second?.join()).toMatch(/S1 .* still considers itself the controller \(epoch 1\) for \d+ ms\./);
 });
 
 test("the time without a controller matches the figure in a comparison", () => {
-  const trace = traceOf(fails);
+  const trace = traceOf(controllerFailsCluster);
   const times = new LeadershipTimes(1);
   for (const event of trace.events) times.add(event);
-  const { withoutMs } = times.finish(trace.result?.t ?? 0);
-  expect(said(trace)[0]).toContain(`There was no controller for ${withoutMs} ms.`);
+  const { withoutLeaderMs: withoutMs } = times.finish(trace.result?.t ?? 0);
+  expect(explainSteps(trace)[0]).toContain(`There was no controller for ${withoutMs} ms.`);
 });
 
 test("each batch of RPCs is reported when it is sent, with whether it was still in transit", () => {
   const partitions = [{ name: "a", replicas: [1, 2] }];
-  const steps = [at({ kind: "command", name: "reassign", argument: { a: [3] } })];
-  const told = said(traceOf(clusterOf([9, 9, 9], steps), { partitions }))[0]?.filter((text) => text?.includes("RPC"));
-  expect(told).toEqual([
+  const steps = [scenarioStep({ kind: "command", name: "reassign", argument: { a: [3] } })];
+  const reported = explainSteps(traceOf(clusterOf([9, 9, 9], steps), { partitions }))[0]?.filter((text) =>
+    text?.includes("RPC"),
+  );
+  expect(reported).toEqual([
     "Controller S1 sends RPCs with controller epoch 1. It sends LeaderAndIsr requests to S1, S2, S3. It sends UpdateMetadata requests to S1, S2, S3.",
     "Controller S1 sends RPCs with controller epoch 1. It sends LeaderAndIsr requests to S3. It sends UpdateMetadata requests to S1, S2, S3. It sends StopReplica requests to S1, S2.",
   ]);
-  const cut = [at({ kind: "command", name: "reassign", argument: { a: [3] } }, 4), at({ kind: "fail", sids: [1] })];
-  expect(said(traceOf(clusterOf([9, 9, 9], cut), { partitions }))[0]?.join()).toContain(
+  const cut = [
+    scenarioStep({ kind: "command", name: "reassign", argument: { a: [3] } }, 4),
+    scenarioStep({ kind: "fail", sids: [1] }),
+  ];
+  expect(explainSteps(traceOf(clusterOf([9, 9, 9], cut), { partitions }))[0]?.join()).toContain(
     "The RPCs are still in transit when the step ends.",
   );
 });
 
 test("a broker that is down but has a session can be chosen as leader, and a reassignment to it does not finish", () => {
-  const cluster = clusterOf([9, 9, 9], [at({ kind: "fail", sids: [1, 2] })]);
-  expect(said(traceOf(cluster))[0]?.join()).toContain(
+  const cluster = clusterOf([9, 9, 9], [scenarioStep({ kind: "fail", sids: [1, 2] })]);
+  expect(explainSteps(traceOf(cluster))[0]?.join()).toContain(
     "S2 is not running, but its session has not expired yet, so it still counts as live.",
   );
-  const steps = [at({ kind: "fail", sids: [3] }), at({ kind: "command", name: "reassign", argument: { a: [3, 2] } })];
-  const moved = said(traceOf(clusterOf([9, 9, 9], steps), { partitions: [{ name: "a", replicas: [1, 2] }] }));
+  const steps = [
+    scenarioStep({ kind: "fail", sids: [3] }),
+    scenarioStep({ kind: "command", name: "reassign", argument: { a: [3, 2] } }),
+  ];
+  const moved = explainSteps(traceOf(clusterOf([9, 9, 9], steps), { partitions: [{ name: "a", replicas: [1, 2] }] }));
   expect(moved[1]?.join()).toContain("S3 is not running: the reassignment cannot finish until it is back and in sync.");
 });
 
 test("a record that its leader commits in a later step is not reported as lost", () => {
   const steps = [
-    at({ kind: "pause", sids: [1] }, 1000),
-    at({ kind: "write", count: 1 }, 100),
-    at({ kind: "resume", sids: [1] }),
+    scenarioStep({ kind: "pause", sids: [1] }, 1000),
+    scenarioStep({ kind: "write", count: 1 }, 100),
+    scenarioStep({ kind: "resume", sids: [1] }),
   ];
-  expect(said(traceOf(clusterOf([9, 9, 9], steps, 3)))[1]?.join(" ")).toContain(
+  expect(explainSteps(traceOf(clusterOf([9, 9, 9], steps, 3)))[1]?.join(" ")).toContain(
     "A later step commits the uncommitted record.",
   );
 });
 
 test("a write that no partition leader accepts is reported", () => {
-  const steps = [at({ kind: "fail", sids: [3] }, 2000), at({ kind: "write", count: 1 })];
-  expect(said(traceOf(clusterOf([9, 9, 9], steps, 3)))[1]?.join(" ")).toContain("Client writes are not accepted");
+  const steps = [scenarioStep({ kind: "fail", sids: [3] }, 2000), scenarioStep({ kind: "write", count: 1 })];
+  expect(explainSteps(traceOf(clusterOf([9, 9, 9], steps, 3)))[1]?.join(" ")).toContain(
+    "Client writes are not accepted",
+  );
 });

@@ -4,12 +4,12 @@ import { describe, expect, test } from "vitest";
 import type { KafkaTrace } from "../../../src/protocols/kafka-controller/explain/trace-types.ts";
 import type { Action, Step } from "../../../src/scenario/model/cluster.ts";
 import { property, runs } from "../../property-runs.ts";
-import { broken } from "./invariants.ts";
-import { at, clusterOf, presenter, traceOf } from "./run.ts";
+import { findViolations } from "./invariants.ts";
+import { clusterOf, presenter, scenarioStep, traceOf } from "./run.ts";
 
 const sids = [1, 2, 3, 4];
 
-interface Draw {
+interface RandomStep {
   readonly kind:
     | "fail"
     | "restart"
@@ -25,8 +25,8 @@ interface Draw {
   readonly forMs: number | undefined;
 }
 
-const draw = fc.record({
-  kind: fc.constantFrom<Draw["kind"]>(
+const randomStep = fc.record({
+  kind: fc.constantFrom<RandomStep["kind"]>(
     ...(["fail", "fail", "restart", "restart", "pause", "resume", "partition", "heal"] as const),
     ...(["write", "write", "reach", "wait", "command"] as const),
   ),
@@ -35,11 +35,11 @@ const draw = fc.record({
 });
 
 /** Converts random draws to scenario steps, skipping impossible ones, such as failing a broker that is already down. */
-function stepsOf(draws: readonly Draw[]): Step[] {
+function stepsOf(draws: readonly RandomStep[]): Step[] {
   const down = new Set<number>();
   const paused = new Set<number>();
   return draws.flatMap(({ kind, sid, forMs }): Step[] => {
-    const one = (action: Action) => [at(action, forMs)];
+    const one = (action: Action) => [scenarioStep(action, forMs)];
     if (kind === "fail" && !down.has(sid)) {
       down.add(sid);
       paused.delete(sid);
@@ -67,8 +67,8 @@ function stepsOf(draws: readonly Draw[]): Step[] {
   });
 }
 
-const given = fc.record({
-  steps: fc.array(draw, { minLength: 1, maxLength: 9 }).map(stepsOf),
+const randomScenario = fc.record({
+  steps: fc.array(randomStep, { minLength: 1, maxLength: 9 }).map(stepsOf),
   leader: fc.constantFrom(null, 1, 2, 4),
   counts: fc.tuple(...sids.map(() => fc.constantFrom(4, 4, 4, 3))),
   seed: fc.nat(1000),
@@ -80,16 +80,16 @@ test("epochs increase, fenced controllers change nothing, leaders are in sync, a
   timeout: 4 * property.timeout,
 }, () => {
   fc.assert(
-    fc.property(given, ({ steps, leader, counts, seed, latency, uncleanElection }) => {
-      const begun = leader === null ? [at({ kind: "start", sids }), ...steps] : steps;
+    fc.property(randomScenario, ({ steps, leader, counts, seed, latency, uncleanElection }) => {
+      const begun = leader === null ? [scenarioStep({ kind: "start", sids }), ...steps] : steps;
       const cluster = clusterOf(counts, begun, leader, seed, latency);
       const trace = traceOf(cluster, { partitions: 3, uncleanElection });
-      expect(broken(trace, uncleanElection)).toEqual([]);
+      expect(findViolations(trace, uncleanElection)).toEqual([]);
       // Check that the explanation of any run can be formatted in every language.
       for (const language of ["en", "zh-CN", "zh-TW"] as const) {
         const words = presenter.words(language) as Record<string, (fact: unknown) => string>;
-        const told = presenter.explain(trace);
-        const facts = [told.answer.fact, ...told.parts.flatMap((part) => part.told.map(({ fact }) => fact))];
+        const reported = presenter.explain(trace);
+        const facts = [reported.answer.fact, ...reported.parts.flatMap((part) => part.told.map(({ fact }) => fact))];
         for (const fact of facts) expect(words[fact.kind]?.(fact)).not.toMatch(/undefined|NaN|\[object|Infinity/);
       }
     }),
@@ -98,7 +98,7 @@ test("epochs increase, fenced controllers change nothing, leaders are in sync, a
 });
 
 describe("the invariant checker", () => {
-  const steps = [at({ kind: "write", count: 2 }), at({ kind: "fail", sids: [1] })];
+  const steps = [scenarioStep({ kind: "write", count: 2 }), scenarioStep({ kind: "fail", sids: [1] })];
   const trace = traceOf(clusterOf([4, 4, 4, 4], steps), { partitions: 3 });
   const mutated = (type: string, change: (event: Record<string, unknown>) => object): KafkaTrace => {
     let done = false;
@@ -111,7 +111,7 @@ describe("the invariant checker", () => {
     return { ...trace, events: events as KafkaTrace["events"] };
   };
 
-  test("accepts an unmodified trace", () => expect(broken(trace, false)).toEqual([]));
+  test("accepts an unmodified trace", () => expect(findViolations(trace, false)).toEqual([]));
   test.each<[string, string, (event: Record<string, unknown>) => object]>([
     ["a leader that is not in sync", "partition", (event) => (event["leader"] === null ? {} : { leader: 9 })],
     ["a leader epoch that does not increase", "partition", () => ({ epoch: 0 })],
@@ -124,12 +124,12 @@ describe("the invariant checker", () => {
     ["the loss of a committed record", "leads", () => ({ end: 1 })],
     ["a refused RPC whose epoch is not stale", "accepted", (event) => ({ type: "fenced", current: event["epoch"] })],
   ])("detects %s", (_, type, change) => {
-    expect(broken(mutated(type, change), false)).not.toEqual([]);
+    expect(findViolations(mutated(type, change), false)).not.toEqual([]);
   });
 
   test("detects an accepted RPC from a stale controller epoch", () => {
     const last = trace.events.findLast(({ type }) => type === "accepted");
     const events = [...trace.events, { ...last, epoch: 1 }] as KafkaTrace["events"];
-    expect(broken({ ...trace, events }, false)).not.toEqual([]);
+    expect(findViolations({ ...trace, events }, false)).not.toEqual([]);
   });
 });

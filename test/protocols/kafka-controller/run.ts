@@ -30,23 +30,26 @@ export function clusterOf(
 }
 
 /** Simulates Kafka and returns the whole trace. Its header has only the fields that the presenter needs. */
-export function traceOf(cluster: Cluster, part?: unknown): KafkaTrace {
+export function traceOf(cluster: Cluster, kafkaOptions?: unknown): KafkaTrace {
   const events: unknown[] = [];
-  const options = kafkaControllerExtension.options(part, cluster);
+  const options = kafkaControllerExtension.options(kafkaOptions, cluster);
   const result = runProtocol(protocol, cluster, options, (event) => events.push(event));
   return { header: { cluster }, events, result } as unknown as KafkaTrace;
 }
 
-export const at = (action: Step["action"], forMs?: number): Step => ({ action, ...(forMs !== undefined && { forMs }) });
+export const scenarioStep = (action: Step["action"], forMs?: number): Step => ({
+  action,
+  ...(forMs !== undefined && { forMs }),
+});
 
 /**
  * Returns the brokers that could be elected, for each time that a scenario step leaves the cluster without a
  * controller.
  */
-export function vacancies(cluster: Cluster): (readonly number[])[] {
+export function findEligibleBrokers(cluster: Cluster): (readonly number[])[] {
   const found: (readonly number[])[] = [];
   const options = kafkaControllerExtension.options(undefined, cluster);
   const vacant = (sids: readonly number[]) => found.push(sids);
-  runProtocol(protocol, cluster, options, undefined, { messages: false, drawn: () => {}, vacant });
+  runProtocol(protocol, cluster, options, undefined, { messages: false, onRandomNumber: () => {}, onNoLeader: vacant });
   return found;
 }

@@ -18,7 +18,7 @@ const server = fc.record({
 });
 
 const ms = fc.oneof(fc.nat(40), fc.nat(400), fc.constantFrom(700, 1500));
-const wish = fc.record({
+const stepRequest = fc.record({
   kind: fc.nat(8),
   picks: fc.array(fc.boolean(), { minLength: maxServers, maxLength: maxServers }),
   count: fc.integer({ min: 1, max: 4 }),
@@ -26,7 +26,7 @@ const wish = fc.record({
   limit: fc.option(ms),
   held: fc.boolean(),
 });
-type Wish = typeof wish extends fc.Arbitrary<infer W> ? W : never;
+type StepRequest = typeof stepRequest extends fc.Arbitrary<infer W> ? W : never;
 
 const latency = fc.oneof(
   fc.constant({ min: 1, max: 1 }),
@@ -52,11 +52,11 @@ export interface Run {
  *
  * @param calm whether the scenario ends with the network healed and all servers running for a while
  */
-export function runOf({ calm = false } = {}): fc.Arbitrary<Run> {
+export function randomRun({ calm = false } = {}): fc.Arbitrary<Run> {
   const parts = {
     list: fc.array(server, { minLength: 1, maxLength: maxServers }),
     inOffice: fc.boolean(),
-    wishes: fc.array(wish, { minLength: 1, maxLength: 9, size: "max" }),
+    wishes: fc.array(stepRequest, { minLength: 1, maxLength: 9, size: "max" }),
     network,
     options,
   };
@@ -65,7 +65,7 @@ export function runOf({ calm = false } = {}): fc.Arbitrary<Run> {
     const leader = inOffice ? 1 : null;
     const begin: Step[] = inOffice ? [] : [start(servers.map(({ sid }) => sid))];
     const steps = [...begin, ...stepsOf(servers, wishes)];
-    if (calm) steps.push(...calming(servers, steps));
+    if (calm) steps.push(...buildRecoverySteps(servers, steps));
     const cluster: Cluster = {
       servers,
       leader,
@@ -99,15 +99,18 @@ function start(sids: number[]): Step {
 
 type Condition = "up" | "down" | "paused";
 
-function stepsOf(servers: readonly Server[], wishes: readonly Wish[]): Step[] {
+function stepsOf(servers: readonly Server[], requests: readonly StepRequest[]): Step[] {
   const conditions = new Map(servers.map(({ sid }): [number, Condition] => [sid, "up"]));
-  return wishes.flatMap((wish): Step[] => {
+  return requests.flatMap((wish): Step[] => {
     const action = actionOf(wish, conditions);
     return action ? [{ action, ...(wish.limit !== null && { forMs: wish.limit }) }] : [];
   });
 }
 
-function actionOf({ kind, picks, count, ms, held }: Wish, conditions: Map<number, Condition>): Action | undefined {
+function actionOf(
+  { kind, picks, count, ms, held }: StepRequest,
+  conditions: Map<number, Condition>,
+): Action | undefined {
   const picked = [...conditions.keys()].filter((_, index) => picks[index]);
   const change = (name: "fail" | "restart" | "pause" | "resume", from: Condition[], to: Condition) => {
     const sids = picked.filter((sid) => from.includes(conditions.get(sid) ?? "down"));
@@ -141,7 +144,7 @@ function actionOf({ kind, picks, count, ms, held }: Wish, conditions: Map<number
  * Returns scenario steps that end all faults: they heal the network, and resume and restart servers. The last step is
  * long.
  */
-function calming(servers: readonly Server[], before: readonly Step[]): Step[] {
+function buildRecoverySteps(servers: readonly Server[], before: readonly Step[]): Step[] {
   const conditions = new Map(servers.map(({ sid }): [number, Condition] => [sid, "up"]));
   const after = { fail: "down", restart: "up", pause: "paused", resume: "up", start: "up" } as const;
   for (const { action } of before)

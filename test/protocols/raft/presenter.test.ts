@@ -17,7 +17,7 @@ import { traceHeader } from "../../../src/simulation/trace-header.ts";
 import { viewOf } from "../../../src/trace/query/trace-indexed-by-step-and-type.ts";
 import { run } from "../../cli/fake-io.ts";
 import { property, runs } from "../../property-runs.ts";
-import { runOf } from "./arbitrary.ts";
+import { randomRun } from "./arbitrary.ts";
 
 const languages = ["en", "zh-CN", "zh-TW"] as const;
 
@@ -28,7 +28,7 @@ function traceOf(cluster: Cluster, options: Parameters<typeof runProtocol>[2]): 
   return { header: traceHeader(cluster), events, result };
 }
 
-function texts(trace: RaftTrace): string[] {
+function renderAllTexts(trace: RaftTrace): string[] {
   const { answer, parts, today } = presenter.explain(trace);
   const facts = [
     answer.fact,
@@ -46,10 +46,11 @@ function texts(trace: RaftTrace): string[] {
 
 test("any complete or truncated run can be rendered in every language", property, () => {
   fc.assert(
-    fc.property(runOf(), fc.nat(200), ({ cluster, options }, keep) => {
+    fc.property(randomRun(), fc.nat(200), ({ cluster, options }, keep) => {
       const trace = traceOf(cluster, options);
       const cut = { ...trace, events: trace.events.slice(0, keep), result: undefined };
-      for (const text of [...texts(trace), ...texts(cut)]) expect(text).not.toMatch(/undefined|NaN|Infinity|no words/);
+      for (const text of [...renderAllTexts(trace), ...renderAllTexts(cut)])
+        expect(text).not.toMatch(/undefined|NaN|Infinity|no words/);
       presenter.summary(trace);
     }),
     runs(60),
@@ -60,7 +61,7 @@ test("Raft's events match their schemas and survive a JSON round trip", () => {
   const shapes = v.variant("type", presenter.schemas as never);
   const own = new Set(["candidate", "ballot", "won", "term", "append", "discard", "commit"]);
   fc.assert(
-    fc.property(runOf(), ({ cluster, options }) => {
+    fc.property(randomRun(), ({ cluster, options }) => {
       for (const event of traceOf(cluster, options).events) {
         if (!own.has(event.type)) continue;
         expect(v.parse(shapes, JSON.parse(JSON.stringify(event)))).toEqual(event);
@@ -70,7 +71,7 @@ test("Raft's events match their schemas and survive a JSON round trip", () => {
   );
 });
 
-async function told(description: object) {
+async function simulateScenario(description: object) {
   const cluster = await readScenario(JSON.stringify({ protocol: "raft", ...description }), "cluster.json");
   return traceOf(cluster, raftExtension.options(cluster.parts?.["raft"], cluster));
 }
@@ -99,7 +100,7 @@ describe("the summary reports the outcome of uncommitted writes:", () => {
       "split",
     ],
   ])("%s", async (_, steps, write) => {
-    expect(presenter.summary(await told({ ...five, steps })).write).toBe(write);
+    expect(presenter.summary(await simulateScenario({ ...five, steps })).write).toBe(write);
   });
 
   test.each([
@@ -111,19 +112,19 @@ describe("the summary reports the outcome of uncommitted writes:", () => {
       { ...(leader ? { fail: [3] } : { start: [1, 2] }) },
       { ...(leader ? { restart: [3] } : { start: [3] }) },
     ];
-    expect(presenter.summary(await told({ servers, leader, steps })).write).toBe(write);
+    expect(presenter.summary(await simulateScenario({ servers, leader, steps })).write).toBe(write);
   });
 });
 
 test("a summary counts the terms since a leader was lost", async () => {
   const servers = [8, 8, 8, 7, 7].map((counter, index) => ({ sid: index + 1, zxid: `1:${counter}` }));
-  const trace = await told({ servers, leader: 3, steps: [{ fail: [3, 5] }] });
+  const trace = await simulateScenario({ servers, leader: 3, steps: [{ fail: [3, 5] }] });
   // The two terms are term 2, started by server 4, whose log is behind, and term 3, started by server 1.
   expect(presenter.summary(trace).attempts).toEqual({ count: 2, unit: "term" });
 });
 
 test("equal timeouts split the votes forever, but the step still ends", async () => {
-  const trace = await told({
+  const trace = await simulateScenario({
     servers: 3,
     steps: [{ start: [1, 2, 3] }],
     raft: { electionTimeout: [150, 150] },
@@ -138,7 +139,7 @@ test("equal timeouts split the votes forever, but the step still ends", async ()
 
 test("requests sent during a partition arrive when it heals, and a resulting win is reported", async () => {
   const steps = [{ partition: [[1, 2], [3]], for: 2000 }, { heal: true }];
-  const trace = await told({ servers: 3, epoch: 1, leader: 1, steps });
+  const trace = await simulateScenario({ servers: 3, epoch: 1, leader: 1, steps });
   const asked = trace.events.flatMap((event) => (event.type === "candidate" && event.sid === 3 ? [event.term] : []));
   const heard = (sid: number) =>
     trace.events.flatMap((event) => (event.type === "ballot" && event.sid === sid ? [event.term] : []));
@@ -155,12 +156,12 @@ test("requests sent during a partition arrive when it heals, and a resulting win
 });
 
 test("a candidate that is paused before its votes arrive wins when it resumes, and this is reported", async () => {
-  const whole = await told({ servers: 3, leader: 1, steps: [{ fail: [1] }] });
+  const whole = await simulateScenario({ servers: 3, leader: 1, steps: [{ fail: [1] }] });
   const [asks] = whole.events.flatMap((event) => (event.type === "candidate" ? [event] : []));
   const { sid = 0, t = 0, term } = asks ?? {};
   // Pause the candidate 1 ms after it requests votes. The answers are sent at that time and would arrive 1 ms later.
   const steps = [{ fail: [1], for: t + 1 }, { pause: [sid], for: 10 }, { resume: [sid] }];
-  const { answer, parts } = presenter.explain(await told({ servers: 3, leader: 1, steps }));
+  const { answer, parts } = presenter.explain(await simulateScenario({ servers: 3, leader: 1, steps }));
   expect(answer.fact).toMatchObject({ kind: "leads-late", leader: sid, term, of: 3 });
   expect(parts[2]?.told.map(({ fact }) => fact.kind).slice(0, 2)).toEqual(["won-late", "no-op"]);
 });
@@ -173,7 +174,7 @@ describe("options", () => {
     [{ preVote: "yes" }, /raft\.preVote.*true or false/],
     [{ preVotes: true }, /preVotes/],
   ])("%j are rejected with the option's name", async (raft, message) => {
-    await expect(told({ servers: 3, raft })).rejects.toThrow(message);
+    await expect(simulateScenario({ servers: 3, raft })).rejects.toThrow(message);
   });
 });
 
@@ -182,9 +183,9 @@ describe("an explanation", () => {
     presenter.explain(trace).parts.flatMap(({ told }) => told.map(({ fact, label }) => ({ label, ...fact })));
 
   test("does not describe servers as down if they are running at the end or started late", async () => {
-    const back = await told({ servers: 3, leader: 1, steps: [{ fail: [1] }, { restart: [1] }] });
+    const back = await simulateScenario({ servers: 3, leader: 1, steps: [{ fail: [1] }, { restart: [1] }] });
     expect(facts(back)).toContainEqual({ label: "1", kind: "not-up", leader: back.result?.leader });
-    const later = await told({ servers: 3, steps: [{ start: [1, 2] }, { start: [3] }] });
+    const later = await simulateScenario({ servers: 3, steps: [{ start: [1, 2] }, { start: [3] }] });
     expect(facts(later)).toContainEqual({ label: "3", kind: "not-up", leader: later.result?.leader });
   });
 
@@ -193,7 +194,7 @@ describe("an explanation", () => {
       [4, 5],
       [1, 2, 3],
     ];
-    const trace = await told({ servers: 5, leader: 5, steps: [{ partition }, { heal: true }] });
+    const trace = await simulateScenario({ servers: 5, leader: 5, steps: [{ partition }, { heal: true }] });
     expect(facts(trace)).toContainEqual({ label: "4", kind: "heard-another", leader: trace.result?.leader, other: 5 });
   });
 
@@ -209,7 +210,7 @@ describe("an explanation", () => {
       { partition: [[1], [2, 3, 4, 5]] },
       { heal: true },
     ];
-    const trace = await told({ servers: 5, epoch: 2, leader: 1, steps });
+    const trace = await simulateScenario({ servers: 5, epoch: 2, leader: 1, steps });
     const [down] = facts(trace).filter((fact) => fact.kind === "steps-down");
     expect(down).toMatchObject({ sid: 1, was: 2 });
     const now = down?.kind === "steps-down" ? down.term : undefined;
@@ -219,7 +220,7 @@ describe("an explanation", () => {
   test("does not count a term that had a winner as a split vote", async () => {
     const servers = [8, 8, 9].map((counter, index) => ({ sid: index + 1, zxid: `1:${counter}` }));
     const steps = [{ fail: [3] }, { fail: [1, 2] }, { restart: [1, 2, 3] }];
-    const trace = await told({ servers, leader: 3, steps });
+    const trace = await simulateScenario({ servers, leader: 3, steps });
     const late = trace.events.some((event) => event.type === "candidate" && event.sid === 3 && event.term === 2);
     expect(late).toBe(true);
     expect(presenter.explain(trace).answer.fact).toMatchObject({ kind: "leads", split: 0 });
@@ -229,12 +230,12 @@ describe("an explanation", () => {
 
   test("reports which failed terms had a winner, and whether timeouts are too short for the network", async () => {
     const lossy = { latency: [1, 20], loss: 0.3, seed: 7 };
-    const won = await told({ servers: 5, leader: 5, network: lossy, steps: [{ fail: [5] }] });
+    const won = await simulateScenario({ servers: 5, leader: 5, network: lossy, steps: [{ fail: [5] }] });
     const wins = won.events.filter((event) => event.type === "won").length;
     expect(wins).toBeGreaterThan(0);
     expect(presenter.explain(won).answer.fact).toMatchObject({ kind: "no-winner", won: wins, slow: undefined });
     const far = { latency: [1, 400], seed: 1 };
-    const late = await told({ servers: 5, leader: 5, network: far, steps: [{ fail: [5] }] });
+    const late = await simulateScenario({ servers: 5, leader: 5, network: far, steps: [{ fail: [5] }] });
     const slow = { roundTrip: 800, timeout: [150, 300] };
     expect(presenter.explain(late).answer.fact).toMatchObject({ kind: "no-winner", won: 0, slow });
   });
@@ -242,7 +243,7 @@ describe("an explanation", () => {
 
 test("a paused leader does not overlap with its successor, but a partitioned one does", async () => {
   const kinds = async (step: object) => {
-    const { parts } = presenter.explain(await told({ servers: 3, leader: 1, steps: [step] }));
+    const { parts } = presenter.explain(await simulateScenario({ servers: 3, leader: 1, steps: [step] }));
     return parts.flatMap((part) => part.told.map(({ fact }) => fact.kind));
   };
   expect(await kinds({ pause: [1] })).not.toContain("two-leaders");
@@ -250,7 +251,7 @@ test("a paused leader does not overlap with its successor, but a partitioned one
 });
 
 test("a resumed leader overlaps with its successor until it sees the higher term (§5.1; reads: §8)", async () => {
-  const trace = await told({ servers: 3, leader: 1, steps: [{ pause: [1] }, { resume: [1] }] });
+  const trace = await simulateScenario({ servers: 3, leader: 1, steps: [{ pause: [1] }, { resume: [1] }] });
   const facts = presenter.explain(trace).parts[1]?.told.map(({ fact }) => fact) ?? [];
   expect(facts).toContainEqual({ kind: "led-on", sid: 1, term: 1, beside: [trace.result?.leader], ms: 1 });
   expect(facts).toContainEqual(expect.objectContaining({ kind: "steps-down", sid: 1, was: 1, term: 2 }));
@@ -258,7 +259,7 @@ test("a resumed leader overlaps with its successor until it sees the higher term
 
 test("a write that a later step commits is not reported as lost", async () => {
   const writtenIn = async (steps: readonly object[]) => {
-    const trace = await told({ servers: 3, leader: 3, steps });
+    const trace = await simulateScenario({ servers: 3, leader: 3, steps });
     const words = presenter.words("en") as FactMessages<Fact>;
     const facts = presenter.explain(trace).parts.flatMap((part) => part.told.map(({ fact }) => fact));
     return facts.filter(({ kind }) => kind === "written").map((fact) => words["written"]?.(fact as never));
@@ -276,7 +277,7 @@ test("a write that a later step commits is not reported as lost", async () => {
 
 test("a write that no leader accepts is reported", async () => {
   const kinds = async (steps: readonly object[]) => {
-    const { parts } = presenter.explain(await told({ servers: 3, leader: 3, steps }));
+    const { parts } = presenter.explain(await simulateScenario({ servers: 3, leader: 3, steps }));
     return parts.flatMap((part) => part.told.map(({ fact }) => fact.kind)).filter((kind) => /writ/.test(kind));
   };
   expect(await kinds([{ fail: [2, 3] }, { write: 1 }])).toEqual(["not-written"]);

@@ -23,7 +23,7 @@ interface Member {
 }
 
 /** Any trace event, with untyped fields. */
-export type Line = { readonly type: string; readonly t: number } & Readonly<Record<string, unknown>>;
+export type TraceLine = { readonly type: string; readonly t: number } & Readonly<Record<string, unknown>>;
 
 export class NaiveRaft {
   readonly #members = new Map<number, Member>();
@@ -63,7 +63,7 @@ export class NaiveRaft {
     this.#led.set(`${leader} ${term}`, [...this.#member(leader).log]);
   }
 
-  add(line: Line): void {
+  add(line: TraceLine): void {
     switch (line.type) {
       case "state":
         this.#state(line);
@@ -103,7 +103,7 @@ export class NaiveRaft {
     }
   }
 
-  #state({ sid, to, term }: Line): void {
+  #state({ sid, to, term }: TraceLine): void {
     const member = this.#member(Number(sid));
     if (to === "DOWN") member.commit = 0;
     else this.#hold(Number(term) >= member.term, `term of ${sid} falls to ${term}`);
@@ -119,7 +119,7 @@ export class NaiveRaft {
     member.term = term;
   }
 
-  #candidate({ sid, term, pre, lastLogTerm, lastLogIndex }: Line): void {
+  #candidate({ sid, term, pre, lastLogTerm, lastLogIndex }: TraceLine): void {
     const member = this.#member(Number(sid));
     this.#hold(Number(term) === member.term + 1, `${sid} begins term ${term} after ${member.term}`);
     const end = `${member.log.at(-1)?.term ?? 0} ${member.log.length}`;
@@ -137,7 +137,7 @@ export class NaiveRaft {
     votes.set(term, candidate);
   }
 
-  #ballot(line: Line): void {
+  #ballot(line: TraceLine): void {
     const [sid, candidate, term] = [Number(line["sid"]), Number(line["candidate"]), Number(line["term"])];
     const own = this.#member(sid).log;
     const [lastTerm, lastIndex] = [Number(line["candidateLogTerm"]), Number(line["candidateLogIndex"])];
@@ -154,7 +154,7 @@ export class NaiveRaft {
     this.#vote(sid, term, candidate);
   }
 
-  #won({ sid: winner, term: number, votes }: Line): void {
+  #won({ sid: winner, term: number, votes }: TraceLine): void {
     const [sid, term] = [Number(winner), Number(number)];
     const from = votes as number[];
     this.#hold(new Set(from).size > this.#voters.length / 2, `${sid} wins with ${from}`);
@@ -175,7 +175,7 @@ export class NaiveRaft {
     this.seen.leaders++;
   }
 
-  #discard({ sid, leader, first, last }: Line): void {
+  #discard({ sid, leader, first, last }: TraceLine): void {
     const member = this.#member(Number(sid));
     this.#hold(sid !== leader, `leader ${sid} discards`);
     this.#hold(Number(last) === member.log.length, `${sid} discards up to ${last} of ${member.log.length}`);
@@ -191,7 +191,7 @@ export class NaiveRaft {
     return log[index - 1]?.id === this.#committed[index - 1]?.id;
   }
 
-  #append(line: Line): void {
+  #append(line: TraceLine): void {
     const [sid, leader, term] = [Number(line["sid"]), Number(line["leader"]), Number(line["term"])];
     const [first, last] = [Number(line["first"]), Number(line["last"])];
     const member = this.#member(sid);
@@ -202,11 +202,11 @@ export class NaiveRaft {
     if (sid === leader)
       for (let index = first; index <= last; index++) source.push({ term, id: `${leader} in ${term}: ${index}` });
     const added = source.slice(first - 1, last);
-    const told = (line["entries"] as { term: number; count: number }[]).flatMap(({ term, count }) =>
+    const reported = (line["entries"] as { term: number; count: number }[]).flatMap(({ term, count }) =>
       Array(count).fill(term),
     );
     this.#hold(
-      String(added.map((entry) => entry.term)) === String(told),
+      String(added.map((entry) => entry.term)) === String(reported),
       `${sid} appends other entries than ${leader}'s`,
     );
     member.log.push(...added);
@@ -223,7 +223,7 @@ export class NaiveRaft {
     for (; at >= 0; at--) this.#hold(one.log[at]?.id === other.log[at]?.id, `logs differ at ${at + 1}`);
   }
 
-  #commit({ sid: who, index: to, term: now, was }: Line): void {
+  #commit({ sid: who, index: to, term: now, was }: TraceLine): void {
     const [sid, index, term] = [Number(who), Number(to), Number(now)];
     const member = this.#member(sid);
     this.#hold(index > Number(was) && Number(was) >= member.commit, `${sid} commits ${index} after ${was}`);

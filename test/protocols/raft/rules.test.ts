@@ -14,7 +14,7 @@ const options: RaftOptions = { electionTimeout: [150, 300], heartbeat: 50, preVo
 const zxid = (epoch: number, counter: number) => (BigInt(epoch) << 32n) + BigInt(counter);
 
 /** Returns five servers in term 2, whose logs end at term 2, index 8. `second` gives server 2 a different last zxid. */
-function five(preVote = false, second = zxid(2, 8)): Ensemble<RaftOptions> {
+function fiveServers(preVote = false, second = zxid(2, 8)): Ensemble<RaftOptions> {
   const servers = [1, 2, 3, 4, 5].map((sid) => ({
     sid,
     zxid: sid === 2 ? second : zxid(2, 8),
@@ -24,14 +24,14 @@ function five(preVote = false, second = zxid(2, 8)): Ensemble<RaftOptions> {
   return { servers, leader: null, timing: { tickTime: 2000 }, options: { ...options, preVote } };
 }
 
-type Own = Effect<RaftMessage, RaftEvent>;
+type RaftEffect = Effect<RaftMessage, RaftEvent>;
 
 /** A test harness that feeds inputs to one Raft server and keeps the effects of the last input. */
-class One {
+class ServerHarness {
   server: Server;
-  effects: readonly Own[] = [];
+  effects: readonly RaftEffect[] = [];
 
-  constructor(sid: number, ensemble = five()) {
+  constructor(sid: number, ensemble = fiveServers()) {
     const server = createInitialServers(ensemble).get(sid);
     if (!server) throw new Error(`no server ${sid}`);
     this.server = server;
@@ -64,14 +64,19 @@ class One {
   }
 }
 
-const asks = (term: number, lastLogTerm = 2, lastLogIndex = 8): RaftMessage => ({
+const requestVote = (term: number, lastLogTerm = 2, lastLogIndex = 8): RaftMessage => ({
   kind: "RequestVote",
   term,
   lastLogTerm,
   lastLogIndex,
 });
-const agrees = (term: number): RaftMessage => ({ kind: "RequestVoteResult", term, asked: term, voteGranted: true });
-const sends = (
+const grantedVote = (term: number): RaftMessage => ({
+  kind: "RequestVoteResult",
+  term,
+  asked: term,
+  voteGranted: true,
+});
+const appendEntries = (
   term: number,
   prevLogIndex: number,
   prevLogTerm: number,
@@ -87,45 +92,47 @@ const sends = (
 });
 
 /** Returns server 1 after it has won term 3 with the votes of servers 2 and 3. */
-const leader = () => new One(1).timeOut().hear(2, agrees(3)).hear(3, agrees(3));
+const leader = () => new ServerHarness(1).timeOut().hear(2, grantedVote(3)).hear(3, grantedVote(3));
 
 describe("a candidate (§5.2)", () => {
   test("begins a term, votes for itself, and asks all others", () => {
-    const one = new One(1).timeOut();
+    const one = new ServerHarness(1).timeOut();
     expect(one.server).toMatchObject({ role: "candidate", currentTerm: 3, votedFor: 1 });
-    expect(one.sent).toEqual(Array(4).fill(asks(3)));
+    expect(one.sent).toEqual(Array(4).fill(requestVote(3)));
     expect(one.effects).toContainEqual({ kind: "timer", name: "election", ms: [150, 300] });
   });
 
   test("becomes leader only with a majority of all voters", () => {
-    const one = new One(1).timeOut().hear(2, agrees(3));
+    const one = new ServerHarness(1).timeOut().hear(2, grantedVote(3));
     expect(one.server.role).toBe("candidate");
-    expect(one.hear(2, agrees(3)).server.role).toBe("candidate");
-    expect(one.hear(4, agrees(3)).server.role).toBe("leader");
+    expect(one.hear(2, grantedVote(3)).server.role).toBe("candidate");
+    expect(one.hear(4, grantedVote(3)).server.role).toBe("leader");
   });
 
   test("counts no votes of an earlier term", () => {
-    const one = new One(1).timeOut().timeOut().hear(2, agrees(3)).hear(3, agrees(3));
+    const one = new ServerHarness(1).timeOut().timeOut().hear(2, grantedVote(3)).hear(3, grantedVote(3));
     expect(one.server).toMatchObject({ role: "candidate", currentTerm: 4 });
   });
 
   test("gives up when it hears of a leader of its term", () => {
-    const one = new One(1).timeOut().hear(2, sends(3, 8, 2, []));
+    const one = new ServerHarness(1).timeOut().hear(2, appendEntries(3, 8, 2, []));
     expect(one.server).toMatchObject({ role: "follower", leader: 2, currentTerm: 3, votedFor: 1 });
   });
 });
 
 describe("a voter", () => {
   test("grants one vote per term, first come, first served (§5.2)", () => {
-    const one = new One(1).hear(2, asks(3));
+    const one = new ServerHarness(1).hear(2, requestVote(3));
     expect(one.why).toEqual(["granted"]);
-    expect(one.hear(3, asks(3)).why).toEqual(["already-voted"]);
-    expect(one.hear(2, asks(3)).why).toEqual(["granted"]);
-    expect(one.hear(3, asks(4)).why).toEqual(["granted"]);
+    expect(one.hear(3, requestVote(3)).why).toEqual(["already-voted"]);
+    expect(one.hear(2, requestVote(3)).why).toEqual(["granted"]);
+    expect(one.hear(3, requestVote(4)).why).toEqual(["granted"]);
   });
 
   test("keeps term, vote and log when it crashes, and forgets what is committed (figure 2)", () => {
-    const one = new One(1).hear(2, asks(3)).hear(2, sends(3, 8, 2, [{ term: 3, count: 1 }], 9));
+    const one = new ServerHarness(1)
+      .hear(2, requestVote(3))
+      .hear(2, appendEntries(3, 8, 2, [{ term: 3, count: 1 }], 9));
     expect(one.server.commitIndex).toBe(9);
     const { currentTerm, votedFor, log, commitIndex } = crash(one.server);
     expect({ currentTerm, votedFor, log, commitIndex }).toEqual({
@@ -140,7 +147,7 @@ describe("a voter", () => {
   });
 
   test("refuses an older term (§5.1)", () => {
-    expect(new One(1).hear(2, asks(5)).hear(3, asks(4)).why).toEqual(["older-term"]);
+    expect(new ServerHarness(1).hear(2, requestVote(5)).hear(3, requestVote(4)).why).toEqual(["older-term"]);
   });
 
   test.each([
@@ -150,11 +157,11 @@ describe("a voter", () => {
     [2, 9, "granted"],
     [3, 1, "granted"],
   ])("answers a candidate whose log ends at term %i, index %i with %s (§5.4.1)", (term, index, why) => {
-    expect(new One(1).hear(3, asks(4, term, index)).why).toEqual([why]);
+    expect(new ServerHarness(1).hear(3, requestVote(4, term, index)).why).toEqual([why]);
   });
 
   test("adopts a higher term even if it refuses the vote, without restarting its timer", () => {
-    const one = new One(1).hear(3, asks(7, 2, 7));
+    const one = new ServerHarness(1).hear(3, requestVote(7, 2, 7));
     expect(one.server).toMatchObject({ currentTerm: 7, votedFor: null });
     expect(one.effects.some(({ kind }) => kind === "timer")).toBe(false);
   });
@@ -167,7 +174,7 @@ describe("a leader", () => {
       { term: 2, count: 8 },
       { term: 3, count: 1 },
     ]);
-    expect(one.sent).toEqual(Array(4).fill(sends(3, 8, 2, [{ term: 3, count: 1 }])));
+    expect(one.sent).toEqual(Array(4).fill(appendEntries(3, 8, 2, [{ term: 3, count: 1 }])));
   });
 
   test("commits an entry that a majority has only if the entry is from its own term (§5.4.2)", () => {
@@ -184,7 +191,7 @@ describe("a leader", () => {
   test("retries from an earlier index after a log mismatch (§5.3)", () => {
     const one = leader().hear(2, { kind: "AppendEntriesResult", term: 3, success: false, index: 8, retry: 6 });
     expect(one.sent).toEqual([
-      sends(3, 5, 2, [
+      appendEntries(3, 5, 2, [
         { term: 2, count: 3 },
         { term: 3, count: 1 },
       ]),
@@ -196,7 +203,7 @@ describe("a leader", () => {
     one.give({ kind: "disconnected", from: 2 });
     one.hear(2, { kind: "AppendEntriesResult", term: 3, success: false, index: 9, retry: 1 });
     expect(one.sent).toEqual([
-      sends(3, 0, 0, [
+      appendEntries(3, 0, 0, [
         { term: 2, count: 8 },
         { term: 3, count: 1 },
       ]),
@@ -227,19 +234,19 @@ describe("a leader", () => {
 
 describe("a follower (§5.3)", () => {
   test("rejects entries whose predecessor it lacks, and returns the index to retry from", () => {
-    const [answer] = new One(1).hear(2, sends(3, 12, 3, [{ term: 3, count: 1 }])).sent;
+    const [answer] = new ServerHarness(1).hear(2, appendEntries(3, 12, 3, [{ term: 3, count: 1 }])).sent;
     expect(answer).toMatchObject({ success: false, index: 12, retry: 9 });
   });
 
   test("rejects entries whose predecessor has another term, and returns its own first index of the conflicting term", () => {
-    const [answer] = new One(1).hear(2, sends(3, 8, 1, [{ term: 3, count: 1 }])).sent;
+    const [answer] = new ServerHarness(1).hear(2, appendEntries(3, 8, 1, [{ term: 3, count: 1 }])).sent;
     expect(answer).toMatchObject({ success: false, index: 8, retry: 1 });
   });
 
   test("discards conflicting entries and keeps the rest", () => {
-    const one = new One(1).hear(
+    const one = new ServerHarness(1).hear(
       2,
-      sends(3, 5, 2, [
+      appendEntries(3, 5, 2, [
         { term: 2, count: 1 },
         { term: 3, count: 1 },
       ]),
@@ -255,12 +262,12 @@ describe("a follower (§5.3)", () => {
   });
 
   test("keeps its log when older entries come late", () => {
-    const one = new One(1).hear(2, sends(3, 3, 2, [{ term: 2, count: 2 }]));
+    const one = new ServerHarness(1).hear(2, appendEntries(3, 3, 2, [{ term: 2, count: 2 }]));
     expect(one.server.log).toEqual([{ term: 2, count: 8 }]);
   });
 
   test("commits no further than the entries received from the leader (figure 2)", () => {
-    expect(new One(1).hear(2, sends(3, 5, 2, [], 8)).server.commitIndex).toBe(5);
+    expect(new ServerHarness(1).hear(2, appendEntries(3, 5, 2, [], 8)).server.commitIndex).toBe(5);
   });
 });
 
@@ -268,7 +275,7 @@ describe("pre-vote (thesis, §9.6)", () => {
   const would = (asked: number): RaftMessage => ({ kind: "PreVoteResult", term: 2, asked, voteGranted: true });
 
   test("starts no term until a majority would vote for the candidate", () => {
-    const one = new One(1, five(true)).timeOut();
+    const one = new ServerHarness(1, fiveServers(true)).timeOut();
     expect(one.server).toMatchObject({ role: "pre-candidate", currentTerm: 2, votedFor: null });
     expect(one.hear(2, would(3)).server.currentTerm).toBe(2);
     expect(one.hear(3, would(3)).server).toMatchObject({ role: "candidate", currentTerm: 3, votedFor: 1 });
@@ -276,10 +283,10 @@ describe("pre-vote (thesis, §9.6)", () => {
 
   test("is not binding, and is refused while the voter hears from a leader", () => {
     const asked: RaftMessage = { kind: "PreVote", term: 3, lastLogTerm: 2, lastLogIndex: 8 };
-    const one = new One(2, five(true)).hear(1, asked);
+    const one = new ServerHarness(2, fiveServers(true)).hear(1, asked);
     expect(one.why).toEqual(["granted"]);
     expect(one.server).toMatchObject({ currentTerm: 2, votedFor: null });
-    one.hear(4, sends(2, 8, 2, []));
+    one.hear(4, appendEntries(2, 8, 2, []));
     expect(one.hear(1, asked).why).toEqual(["leader-alive"]);
     one.give({ kind: "timer", name: "lease" });
     expect(one.hear(1, asked).why).toEqual(["granted"]);
@@ -287,6 +294,6 @@ describe("pre-vote (thesis, §9.6)", () => {
 });
 
 test("a zxid's epoch becomes a term and its counter a log index, however large they are", () => {
-  const server = createInitialServers(five(false, zxid(2, 2 ** 31))).get(2);
+  const server = createInitialServers(fiveServers(false, zxid(2, 2 ** 31))).get(2);
   expect(server?.log).toEqual([{ term: 2, count: 2 ** 31 }]);
 });

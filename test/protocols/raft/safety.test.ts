@@ -8,21 +8,21 @@ import { protocol } from "../../../src/protocols/raft/algorithm/protocol-definit
 import { defaultNetwork, defaultTiming } from "../../../src/scenario/model/defaults.ts";
 import { runProtocol } from "../../../src/simulation/protocol-runner/run-protocol.ts";
 import { property, runs } from "../../property-runs.ts";
-import { type Run, runOf } from "./arbitrary.ts";
-import { type Line, NaiveRaft } from "./reference-model.ts";
+import { type Run, randomRun } from "./arbitrary.ts";
+import { NaiveRaft, type TraceLine } from "./reference-model.ts";
 
-function traced({ cluster, options }: Run) {
-  const lines: Line[] = [];
-  const result = runProtocol(protocol, cluster, options, (event) => lines.push(event as unknown as Line));
+function simulateRun({ cluster, options }: Run) {
+  const lines: TraceLine[] = [];
+  const result = runProtocol(protocol, cluster, options, (event) => lines.push(event as unknown as TraceLine));
   return { lines, result };
 }
 
 test("each term has at most one leader, logs match, and no committed entry is lost", property, () => {
   const seen = { leaders: 0, ballots: 0, commits: 0, discards: 0 };
   fc.assert(
-    fc.property(runOf(), (run) => {
+    fc.property(randomRun(), (run) => {
       const naive = new NaiveRaft(run.cluster);
-      const { lines, result } = traced(run);
+      const { lines, result } = simulateRun(run);
       for (const line of lines) naive.add(line);
       naive.finish(result);
       for (const what of ["leaders", "ballots", "commits", "discards"] as const) seen[what] += naive.seen[what];
@@ -36,8 +36,8 @@ test("each term has at most one leader, logs match, and no committed entry is lo
 
 test("after all failures end, a leader is elected and commits new writes", property, () => {
   fc.assert(
-    fc.property(runOf({ calm: true }), (run) => {
-      const { result } = traced(run);
+    fc.property(randomRun({ calm: true }), (run) => {
+      const { result } = simulateRun(run);
       const voters = run.cluster.servers.filter(({ role }) => role === "participant");
       expect(result.leader).not.toBeNull();
       expect(voters.map(({ sid }) => sid)).toContain(result.leader);
@@ -50,8 +50,8 @@ test("after all failures end, a leader is elected and commits new writes", prope
 
 test("the same cluster gives the same trace", () => {
   fc.assert(
-    fc.property(runOf(), (run) => {
-      expect(traced(run)).toEqual(traced(run));
+    fc.property(randomRun(), (run) => {
+      expect(simulateRun(run)).toEqual(simulateRun(run));
     }),
     runs(30),
   );
@@ -91,7 +91,7 @@ const eventful: Run = {
 };
 
 describe("the checker detects a mutated trace:", () => {
-  const mutations: [string, (line: Line) => Line | undefined | Line[]][] = [
+  const mutations: [string, (line: TraceLine) => TraceLine | undefined | TraceLine[]][] = [
     [
       "a second vote in the same term",
       (line) => (line.type === "ballot" && line["granted"] ? [line, { ...line, candidate: 99 }] : line),
@@ -123,8 +123,8 @@ describe("the checker detects a mutated trace:", () => {
     ],
   ];
   test.each(mutations)("%s", (_, mutate) => {
-    const { lines, result } = traced(eventful);
-    const check = (told: readonly Line[]) => {
+    const { lines, result } = simulateRun(eventful);
+    const check = (told: readonly TraceLine[]) => {
       const naive = new NaiveRaft(eventful.cluster);
       for (const line of told) naive.add(line);
       naive.finish(result);

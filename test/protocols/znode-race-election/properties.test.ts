@@ -5,22 +5,22 @@ import type { Cluster } from "../../../src/scenario/model/cluster.ts";
 import { runProtocol } from "../../../src/simulation/protocol-runner/run-protocol.ts";
 import { property, runs } from "../../property-runs.ts";
 import { read } from "../../scenario/helpers.ts";
-import { faultsIn, faulty, type Traced } from "../zookeeper-clients/faults.ts";
+import { findViolations, type RawEvent, randomFaultScenario } from "../zookeeper-clients/faults.ts";
 
-const all = ["fail", "restart", "pause", "resume", "partition", "heal", "wait"] as const;
+const faultKinds = ["fail", "restart", "pause", "resume", "partition", "heal", "wait"] as const;
 
-function traced(cluster: Cluster, partitions: number) {
-  const events: Traced[] = [];
+function simulateRace(cluster: Cluster, partitions: number) {
+  const events: RawEvent[] = [];
   const result = runProtocol(znodeRace, cluster, { partitions, sessionTimeout: 6000 }, (event) =>
-    events.push(event as unknown as Traced),
+    events.push(event as unknown as RawEvent),
   );
   return { events, result };
 }
 
 test("watches fire once, znodes end with their sessions, a partition has one owner", property, async () => {
   await fc.assert(
-    fc.asyncProperty(faulty(all), fc.integer({ min: 1, max: 3 }), async (text, partitions) => {
-      expect(faultsIn(traced(await read(text), partitions).events)).toEqual([]);
+    fc.asyncProperty(randomFaultScenario(faultKinds), fc.integer({ min: 1, max: 3 }), async (text, partitions) => {
+      expect(findViolations(simulateRace(await read(text), partitions).events)).toEqual([]);
     }),
     runs(200),
   );
@@ -35,7 +35,7 @@ test("losing the leader fires one watch per partition and remaining replica", pr
       async (others, partitions, seed) => {
         const servers = Array.from({ length: others + 1 }, (_, at) => ({ sid: at + 1 }));
         const cluster = await read(JSON.stringify({ servers, leader: 1, steps: [{ fail: [1] }], network: { seed } }));
-        const { events, result } = traced(cluster, partitions);
+        const { events, result } = simulateRace(cluster, partitions);
         const fired = events.filter(({ type, change }) => type === "watch" && change === "fired");
         expect(fired).toHaveLength(partitions * others);
         expect(result["watches"]).toBe(partitions * others);
@@ -51,20 +51,24 @@ test("the checker detects a watch that fires twice and a znode that outlives its
   const cluster = await read(
     JSON.stringify({ servers: 3, steps: [{ start: [1, 2, 3] }, { fail: [1] }, { fail: [2] }] }),
   );
-  const { events } = traced(cluster, 1);
+  const { events } = simulateRace(cluster, 1);
   const fired = events.findIndex(({ type, change }) => type === "watch" && change === "fired");
-  const twice = events.toSpliced(fired, 0, { ...(events[fired] as Traced), session: 99 });
-  expect(faultsIn(events)).toEqual([]);
-  expect(faultsIn(twice)).not.toEqual([]);
+  const twice = events.toSpliced(fired, 0, { ...(events[fired] as RawEvent), session: 99 });
+  expect(findViolations(events)).toEqual([]);
+  expect(findViolations(twice)).not.toEqual([]);
   const without = events.filter(({ type, change }) => !(type === "znode" && change === "deleted"));
-  expect(faultsIn(without)).not.toEqual([]);
+  expect(findViolations(without)).not.toEqual([]);
 });
 
 test("a server that is cut off when its znode is deleted is not eligible", async () => {
   const steps = [{ partition: [[1], [2, 3]] }, { heal: true }];
   const cluster = await read(JSON.stringify({ servers: 3, leader: 1, steps }));
   const found: (readonly number[])[] = [];
-  const observer = { messages: false, drawn: () => {}, vacant: (sids: readonly number[]) => found.push(sids) };
+  const observer = {
+    messages: false,
+    onRandomNumber: () => {},
+    onNoLeader: (sids: readonly number[]) => found.push(sids),
+  };
   runProtocol(znodeRace, cluster, { partitions: 1, sessionTimeout: 6000 }, undefined, observer);
   expect(found).toEqual([[2, 3]]);
 });

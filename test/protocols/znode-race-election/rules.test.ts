@@ -14,9 +14,9 @@ import type {
 import type { Reply, Request } from "../../../src/protocols/zookeeper-clients/algorithm/messages.ts";
 import type { Address, ClusterView } from "../../../src/simulation/protocol-runner/protocol-interface.ts";
 
-import { One as AnyOne, ofThree } from "../zookeeper-clients/actor-harness.ts";
+import { ActorHarness as AnyOne, threeServers } from "../zookeeper-clients/actor-harness.ts";
 
-class One extends AnyOne<RaceState, RaceMessage, RaceEvent, RaceOptions> {
+class RaceHarness extends AnyOne<RaceState, RaceMessage, RaceEvent, RaceOptions> {
   constructor(address: Address = 2, partitions = 2) {
     super(znodeRace, { partitions, sessionTimeout: 6000 }, address);
   }
@@ -34,10 +34,10 @@ class One extends AnyOne<RaceState, RaceMessage, RaceEvent, RaceOptions> {
 }
 
 const pathOf = (partition: number) => `/partition-${partition}/leader`;
-const creates = (partition: number, session = 7, data = "2"): Request => {
+const createRequest = (partition: number, session = 7, data = "2"): Request => {
   return { kind: "create", session, path: pathOf(partition), data, ephemeral: true, sequential: false };
 };
-const reads = (partition: number, session = 7): Request => {
+const getRequest = (partition: number, session = 7): Request => {
   return { kind: "get", session, path: pathOf(partition), watch: true };
 };
 
@@ -48,47 +48,48 @@ const created = (partition: number): Reply => {
   const path = pathOf(partition);
   return { kind: "created", path, asked: path, znode: znodeOf(partition, 2) };
 };
-const refused = (partition: number): Reply => {
+const nodeExistsReply = (partition: number): Reply => {
   const znode = znodeOf(partition, 3);
   return { kind: "failed", request: "create", path: pathOf(partition), reason: "exists", znode };
 };
-const nothingThere = (partition: number): Reply => {
+const noNodeReply = (partition: number): Reply => {
   return { kind: "failed", request: "get", path: pathOf(partition), reason: "none", znode: null };
 };
 const heldBy = (owner: number, partition: number): Reply => {
   return { kind: "znode", path: pathOf(partition), znode: znodeOf(partition, owner) };
 };
-const gone = (partition: number): Reply => {
+const deletedNotification = (partition: number): Reply => {
   return { kind: "watch", session: 7, path: pathOf(partition), change: "deleted" };
 };
 
 /** Returns server 2 just after it has got session 7 and tried to create the znodes of both partitions. */
-const connected = () => new One().give({ kind: "start", reason: "start" }).hear({ kind: "connected", session: 7 });
-const leader = () => connected().hear(created(1), refused(2), heldBy(2, 1), heldBy(3, 2));
-const follower = () => connected().hear(refused(1), created(2), heldBy(3, 1), heldBy(2, 2));
+const connected = () =>
+  new RaceHarness().give({ kind: "start", reason: "start" }).hear({ kind: "connected", session: 7 });
+const leader = () => connected().hear(created(1), nodeExistsReply(2), heldBy(2, 1), heldBy(3, 2));
+const follower = () => connected().hear(nodeExistsReply(1), created(2), heldBy(3, 1), heldBy(2, 2));
 
 describe("a replica", () => {
   test("tries to create an ephemeral znode for each partition as soon as it has a session", () => {
     const one = connected();
-    expect(one.asked).toEqual([creates(1), creates(2)]);
+    expect(one.asked).toEqual([createRequest(1), createRequest(2)]);
     expect(one.believes).toEqual(["LOOKING", null, null]);
   });
 
   test("leads the partition whose znode it created, and watches that znode too", () => {
     const one = connected().hear(created(1));
     expect(one.believes).toEqual(["LEADING", 2, null]);
-    expect(one.asked).toEqual([reads(1)]);
+    expect(one.asked).toEqual([getRequest(1)]);
   });
 
   test("reads and watches the winner's znode and follows it after losing the race", () => {
-    const one = connected().hear(refused(1));
-    expect([one.asked, one.believes]).toEqual([[reads(1)], ["LOOKING", null, null]]);
+    const one = connected().hear(nodeExistsReply(1));
+    expect([one.asked, one.believes]).toEqual([[getRequest(1)], ["LOOKING", null, null]]);
     expect(one.hear(heldBy(3, 1)).believes).toEqual(["FOLLOWING", 3, null]);
     expect(one.asked).toEqual([]);
   });
 
   test("tries again if the winner's znode is deleted before it can be read", () => {
-    expect(connected().hear(refused(1), nothingThere(1)).asked).toEqual([creates(1)]);
+    expect(connected().hear(nodeExistsReply(1), noNodeReply(1)).asked).toEqual([createRequest(1)]);
   });
 
   test("tries again as soon as its watch fires", () => {
@@ -96,7 +97,7 @@ describe("a replica", () => {
       [leader(), 3],
       [follower(), 2],
     ] as const) {
-      expect(one.hear(gone(1)).asked).toEqual([creates(1)]);
+      expect(one.hear(deletedNotification(1)).asked).toEqual([createRequest(1)]);
       expect(one.believes).toEqual(["LOOKING", null, other]);
     }
   });
@@ -105,8 +106,8 @@ describe("a replica", () => {
     expect(leader().believes).toEqual(["LEADING", 2, 3]);
     expect(follower().believes).toEqual(["FOLLOWING", 3, 2]);
     expect(znodeRace.status(follower().state)).toEqual({ state: "FOLLOWING", leader: 3, leads: 1 });
-    const one = follower().hear(gone(2));
-    expect([one.asked, one.believes]).toEqual([[creates(2)], ["FOLLOWING", 3, null]]);
+    const one = follower().hear(deletedNotification(2));
+    expect([one.asked, one.believes]).toEqual([[createRequest(2)], ["FOLLOWING", 3, null]]);
     expect(one.effects.filter((effect) => effect.kind === "event" && effect.event.type === "state")).toEqual([]);
   });
 
@@ -120,7 +121,7 @@ describe("a replica", () => {
   test("forgets all leaders when its session expires, and races for every partition in the next session", () => {
     const one = leader().hear({ kind: "expired", session: 7 });
     expect([one.asked, one.believes]).toEqual([[], ["LOOKING", null, null]]);
-    expect(one.hear({ kind: "connected", session: 9 }).asked).toEqual([creates(1, 9), creates(2, 9)]);
+    expect(one.hear({ kind: "connected", session: 9 }).asked).toEqual([createRequest(1, 9), createRequest(2, 9)]);
   });
 
   test("forgets everything in a crash, and races for every partition in a new session", () => {
@@ -130,8 +131,8 @@ describe("a replica", () => {
     one.give({ kind: "start", reason: "restart" });
     expect([one.asked, one.believes]).toEqual([[], ["LOOKING", null, null]]);
     // A watch notification from the session before the crash is ignored.
-    expect(one.hear(gone(1)).asked).toEqual([]);
-    expect(one.hear({ kind: "connected", session: 9 }).asked).toEqual([creates(1, 9), creates(2, 9)]);
+    expect(one.hear(deletedNotification(1)).asked).toEqual([]);
+    expect(one.hear({ kind: "connected", session: 9 }).asked).toEqual([createRequest(1, 9), createRequest(2, 9)]);
   });
 });
 
@@ -139,22 +140,23 @@ describe("a replica", () => {
  * Returns a server, or the ZooKeeper service, in a cluster where server 2 leads both partitions. Each server's session
  * id equals its sid.
  */
-const inOffice = (address: Address) => new One(address).give({ kind: "initial-leader", leader: 2, up: [1, 2, 3] });
+const withInitialLeader = (address: Address) =>
+  new RaceHarness(address).give({ kind: "initial-leader", leader: 2, up: [1, 2, 3] });
 
 describe("the service", () => {
   test("grants the znode only to the first request", () => {
-    const service = new One("zookeeper");
+    const service = new RaceHarness("zookeeper");
     for (const sid of [1, 2]) service.ask(sid, { kind: "connect", timeoutMs: 6000 });
-    expect(service.ask(2, creates(1, 2)).sent).toMatchObject([{ to: 2, message: { kind: "created" } }]);
-    expect(service.ask(1, creates(1, 1, "1")).sent).toMatchObject([
+    expect(service.ask(2, createRequest(1, 2)).sent).toMatchObject([{ to: 2, message: { kind: "created" } }]);
+    expect(service.ask(1, createRequest(1, 1, "1")).sent).toMatchObject([
       { to: 1, message: { kind: "failed", reason: "exists", znode: { owner: 2 } } },
     ]);
   });
 
   test("keeps a leader's znodes until its session ends, and then wakes all other replicas for each znode", () => {
-    const service = inOffice("zookeeper").give({ kind: "disconnected", from: 2 });
+    const service = withInitialLeader("zookeeper").give({ kind: "disconnected", from: 2 });
     expect(service.sent).toEqual([]);
-    expect(service.ask(1, creates(1, 1, "1")).sent).toMatchObject([{ to: 1, message: { reason: "exists" } }]);
+    expect(service.ask(1, createRequest(1, 1, "1")).sent).toMatchObject([{ to: 1, message: { reason: "exists" } }]);
     service.give({ kind: "timer", name: "session-2" });
     // Check each partition separately, because DataTree.killSession deletes the znodes in no defined order.
     const woken = (partition: number) =>
@@ -165,7 +167,7 @@ describe("the service", () => {
   });
 
   test("reports its number of watches before each step: one per replica of each partition", () => {
-    expect(inOffice("zookeeper").give({ kind: "release" }).effects).toEqual([
+    expect(withInitialLeader("zookeeper").give({ kind: "release" }).effects).toEqual([
       { kind: "event", event: { type: "holds", watches: 6 } },
     ]);
   });
@@ -173,16 +175,16 @@ describe("the service", () => {
 
 describe("with an initial leader", () => {
   const view = (change: Partial<ClusterView<RaceState>> = {}): ClusterView<RaceState> => ({
-    states: new Map(([1, 2, 3, "zookeeper"] as const).map((address) => [address, inOffice(address).state])),
+    states: new Map(([1, 2, 3, "zookeeper"] as const).map((address) => [address, withInitialLeader(address).state])),
     running: () => true,
     reachable: () => true,
     ...change,
   });
   const outcome = (change: Partial<ClusterView<RaceState>>) =>
-    znodeRace.outcome(view(change), ofThree({ partitions: 2, sessionTimeout: 6000 }));
+    znodeRace.outcome(view(change), threeServers({ partitions: 2, sessionTimeout: 6000 }));
 
   test("all replicas see that server as the leader of all partitions", () => {
-    expect([1, 2, 3].map((sid) => inOffice(sid).believes)).toEqual([
+    expect([1, 2, 3].map((sid) => withInitialLeader(sid).believes)).toEqual([
       ["FOLLOWING", 2, 2],
       ["LEADING", 2, 2],
       ["FOLLOWING", 2, 2],
@@ -196,14 +198,14 @@ describe("with an initial leader", () => {
     // session will end soon.
     expect(outcome({ reachable: (a) => a !== 2 })).toMatchObject({ leader: null, eligible: [1, 3] });
     const { states } = view();
-    const expired = inOffice("zookeeper").give({ kind: "timer", name: "session-2" }).state;
+    const expired = withInitialLeader("zookeeper").give({ kind: "timer", name: "session-2" }).state;
     expect(outcome({ states: new Map(states).set("zookeeper", expired) }).leader).toBeNull();
     const without = (partition: number) => {
       const request: Request = { kind: "delete", session: 2, path: pathOf(partition) };
-      return new Map(states).set("zookeeper", inOffice("zookeeper").ask(2, request).state);
+      return new Map(states).set("zookeeper", withInitialLeader("zookeeper").ask(2, request).state);
     };
     expect([1, 2].map((partition) => outcome({ states: without(partition) }).leader)).toEqual([null, 2]);
-    const told = inOffice(2).hear({ kind: "expired", session: 2 }).state;
-    expect(outcome({ states: new Map(states).set(2, told) }).leader).toBeNull();
+    const reported = withInitialLeader(2).hear({ kind: "expired", session: 2 }).state;
+    expect(outcome({ states: new Map(states).set(2, reported) }).leader).toBeNull();
   });
 });

@@ -10,7 +10,7 @@ import type {
 } from "../../../src/simulation/protocol-runner/protocol-interface.ts";
 
 /** Returns a cluster of three servers without a leader, for a protocol that uses the ZooKeeper service. */
-export function ofThree<O>(options: O): Ensemble<O> {
+export function threeServers<O>(options: O): Ensemble<O> {
   const servers = [1, 2, 3].map((sid) => ({ sid, zxid: 0n, epoch: 0, role: "participant" as const }));
   return { servers, leader: null, timing: { tickTime: 2000 }, options };
 }
@@ -19,13 +19,13 @@ export function ofThree<O>(options: O): Ensemble<O> {
  * A test harness that feeds inputs to one of three servers, or to the ZooKeeper service, and keeps the effects of the
  * last input.
  */
-export class One<S, M extends Message, E extends UntimedEvent, O> {
+export class ActorHarness<S, M extends Message, E extends UntimedEvent, O> {
   state: S;
   effects: readonly Effect<M, E>[] = [];
   readonly #protocol: Protocol<S, M, E, O>;
 
   constructor(protocol: Protocol<S, M, E, O>, options: O, address: Address) {
-    const state = protocol.begin(ofThree(options)).get(address);
+    const state = protocol.begin(threeServers(options)).get(address);
     if (!state) throw new Error(`no ${address}`);
     this.#protocol = protocol;
     this.state = state;

@@ -15,9 +15,9 @@ import type { ProtocolEvent, ProtocolTrace } from "../../../src/trace/format/non
 import { run } from "../../cli/fake-io.ts";
 import { property, runs } from "../../property-runs.ts";
 import { read } from "../../scenario/helpers.ts";
-import { faulty, type Traced } from "./faults.ts";
+import { type RawEvent, randomFaultScenario } from "./faults.ts";
 
-const all = ["fail", "restart", "pause", "resume", "partition", "heal", "wait"] as const;
+const faultKinds = ["fail", "restart", "pause", "resume", "partition", "heal", "wait"] as const;
 /**
  * For each protocol, the table's word for a leader and the path of the leader znode. Curator has a queue of znodes
  * instead of one path.
@@ -45,7 +45,7 @@ function electionTableOf({ presenter }: ProtocolModule, trace: ProtocolTrace): E
 }
 
 /** Returns the servers that are paused at the end of the trace, computed from its events alone. */
-function pausedIn(events: readonly Traced[]): Set<number> {
+function findPausedServers(events: readonly RawEvent[]): Set<number> {
   const paused = new Set<number>();
   for (const event of events) {
     const { pause = [], resume = [] } = (event["action"] ?? {}) as { pause?: number[]; resume?: number[] };
@@ -60,7 +60,7 @@ function pausedIn(events: readonly Traced[]): Set<number> {
  * Returns the text that the table's ZooKeeper column must show at the end (the znode's owner, or Curator's queue),
  * computed from the events alone.
  */
-function heldIn(events: readonly Traced[], path: string | undefined, leader: number | null): string {
+function expectedZooKeeperCell(events: readonly RawEvent[], path: string | undefined, leader: number | null): string {
   if (path === undefined) {
     const places = events.findLast(({ type }) => type === "queue")?.["places"] as { sid: number }[];
     return places.length === 0 ? "no znode" : places.map(({ sid }) => `S${sid}`).join(" ");
@@ -77,21 +77,23 @@ test.each(subjects)(
     const loaded = await protocols[name]?.load();
     if (!loaded) throw new Error(`no protocol ${name}`);
     await fc.assert(
-      fc.asyncProperty(faulty(all), async (text) => {
+      fc.asyncProperty(randomFaultScenario(faultKinds), async (text) => {
         const trace = await traceOf(loaded, name, text);
-        const events = trace.events as unknown as Traced[];
+        const events = trace.events as unknown as RawEvent[];
         const cells =
           electionTableOf(loaded, trace)
             .rows.at(-1)
             ?.cells.map((cell) => cell.text) ?? [];
-        const paused = pausedIn(events);
+        const paused = findPausedServers(events);
         trace.result?.servers.forEach(({ sid, state }, column) => {
           const cell = cells[column];
           if (paused.has(sid)) expect(cell).toBe("paused");
           else if (state === "DOWN") expect(["down", "stopped", "off"]).toContain(cell);
           else expect(cell === leads, `S${sid} is ${state}, and shown as ${cell}`).toBe(state === "LEADING");
         });
-        expect(cells.at(-1)).toMatch(new RegExp(`^${heldIn(events, path, trace.header.cluster.leader ?? null)}`));
+        expect(cells.at(-1)).toMatch(
+          new RegExp(`^${expectedZooKeeperCell(events, path, trace.header.cluster.leader ?? null)}`),
+        );
       }),
       runs(100),
     );

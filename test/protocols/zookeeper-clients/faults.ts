@@ -4,7 +4,7 @@
  */
 import fc from "fast-check";
 
-export interface Traced {
+export interface RawEvent {
   readonly type: string;
   readonly t: number;
   readonly [field: string]: unknown;
@@ -25,9 +25,9 @@ const fault = (kinds: readonly Fault["kind"][], servers: number): fc.Arbitrary<F
 
 /**
  * Generates a scenario as JSON: a cluster with or without an initial leader, and faults that are possible at the time
- * they occur. With `well`, the scenario ends with no paused server and no network partition.
+ * they occur. With `endsRecovered`, the scenario ends with no paused server and no network partition.
  */
-export function faulty(kinds: readonly Fault["kind"][], well = false): fc.Arbitrary<string> {
+export function randomFaultScenario(kinds: readonly Fault["kind"][], endsRecovered = false): fc.Arbitrary<string> {
   return fc.integer({ min: 2, max: 5 }).chain((servers) =>
     fc
       .record({
@@ -38,7 +38,7 @@ export function faulty(kinds: readonly Fault["kind"][], well = false): fc.Arbitr
       })
       .map(({ faults, office, seed, latency }) => {
         const begin = office ? [] : [{ start: Array.from({ length: servers }, (_, at) => at + 1) }];
-        const steps = [...begin, ...possible(faults, servers, well)];
+        const steps = [...begin, ...toPossibleSteps(faults, servers, endsRecovered)];
         return JSON.stringify({
           servers,
           ...(office && { leader: 1 }),
@@ -49,7 +49,7 @@ export function faulty(kinds: readonly Fault["kind"][], well = false): fc.Arbitr
   );
 }
 
-function possible(faults: readonly Fault[], servers: number, well: boolean): object[] {
+function toPossibleSteps(faults: readonly Fault[], servers: number, endsRecovered: boolean): object[] {
   const up = new Set(Array.from({ length: servers }, (_, at) => at + 1));
   const paused = new Set<number>();
   let whole = true;
@@ -85,7 +85,7 @@ function possible(faults: readonly Fault[], servers: number, well: boolean): obj
         return [{ wait: ms }];
     }
   });
-  if (!well) return steps;
+  if (!endsRecovered) return steps;
   const resumed = paused.size > 0 ? [{ resume: [...paused] }] : [];
   return [...steps, ...(whole ? [] : [{ heal: true }]), ...resumed, { wait: 20_000 }];
 }
@@ -94,7 +94,7 @@ function possible(faults: readonly Fault[], servers: number, well: boolean): obj
  * Returns the violations in a trace, such as watches that fire without being set, znodes that outlive their sessions,
  * and znodes that are created twice.
  */
-export function faultsIn(events: readonly Traced[]): string[] {
+export function findViolations(events: readonly RawEvent[]): string[] {
   const found: string[] = [];
   const set = new Set<string>();
   const ended = new Set<number>();
@@ -110,7 +110,7 @@ export function faultsIn(events: readonly Traced[]): string[] {
         if (set.has(key)) found.push(`${key} set twice`);
         set.add(key);
         known = true;
-      } else if (!set.delete(key) && known && !inOffice(event.session as number))
+      } else if (!set.delete(key) && known && !mayBeInitialSession(event.session as number))
         found.push(`${key} ${event.change} unset`);
       if (ended.has(event.session as number)) found.push(`${key} after its session`);
     }
@@ -137,14 +137,14 @@ export function faultsIn(events: readonly Traced[]): string[] {
  * Whether a session may be one of those that exist at the start of a scenario with a leader. Such sessions set their
  * first watch before the trace begins.
  */
-function inOffice(session: number): boolean {
+function mayBeInitialSession(session: number): boolean {
   return session <= 5;
 }
 
 /**
  * Yields, at the end of each millisecond with events, the servers that consider themselves leader and are not paused.
  */
-export function* believers(events: readonly Traced[], leader: number | null): Generator<readonly number[]> {
+export function* selfDeclaredLeaders(events: readonly RawEvent[], leader: number | null): Generator<readonly number[]> {
   const leads = new Set(leader === null ? [] : [leader]);
   const paused = new Set<number>();
   for (const [at, event] of events.entries()) {

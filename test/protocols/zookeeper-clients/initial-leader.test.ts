@@ -6,7 +6,7 @@ import { expect, test } from "vitest";
 import { curator } from "../../../src/protocols/curator/algorithm/protocol-definition.ts";
 import { runProtocol } from "../../../src/simulation/protocol-runner/run-protocol.ts";
 import { read } from "../../scenario/helpers.ts";
-import type { Traced } from "./faults.ts";
+import type { RawEvent } from "./faults.ts";
 
 const cutOff = `
 servers: [{ sid: 1, zxid: 0 }, { sid: 2, zxid: 0 }, { sid: 3, zxid: 0 }]
@@ -19,11 +19,11 @@ test("a partitioned leader gives up before its session expires, by the differenc
   const cluster = await read(cutOff);
   const gaveUp = new Set<number>();
   for (let seed = 1; seed <= 40; seed++) {
-    const events: Traced[] = [];
+    const events: RawEvent[] = [];
     runProtocol(curator, { ...cluster, network: { ...cluster.network, seed } }, options, (event) =>
-      events.push(event as unknown as Traced),
+      events.push(event as unknown as RawEvent),
     );
-    const at = (fits: (event: Traced) => boolean) => events.find(fits)?.t ?? Number.NaN;
+    const at = (fits: (event: RawEvent) => boolean) => events.find(fits)?.t ?? Number.NaN;
     const stopped = at((event) => event.type === "state" && event["reason"] === "suspended");
     const expired = at((event) => event.type === "session" && event["change"] === "expired");
     // The client gives up after two thirds of the 6000 ms session timeout, which is 2000 ms before the session expires.

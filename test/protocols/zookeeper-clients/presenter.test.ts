@@ -7,7 +7,7 @@ import { traceHeader } from "../../../src/simulation/trace-header.ts";
 import { viewOf } from "../../../src/trace/query/trace-indexed-by-step-and-type.ts";
 import { read } from "../../scenario/helpers.ts";
 
-async function tracedBy(protocol: ProtocolModule, options: object, description: object) {
+async function simulateScenario(protocol: ProtocolModule, options: object, description: object) {
   const cluster = await read(JSON.stringify(description));
   const events: object[] = [];
   const result = runProtocol(protocol.protocol, cluster, options, (event) => events.push(event));
@@ -18,26 +18,26 @@ async function tracedBy(protocol: ProtocolModule, options: object, description: 
  * Simulates a znode race among three servers, with server 1 as the initial leader. Returns the trace and the
  * explanation's entries for each scenario step.
  */
-async function raced(steps: readonly object[], partitions = 1) {
+async function simulateRace(steps: readonly object[], partitions = 1) {
   const options = { partitions, sessionTimeout: 6000 };
   const description = { protocol: "znode-race", servers: 3, leader: 1, "znode-race": { partitions }, steps };
-  const trace = await tracedBy(znodeRace, options, description);
+  const trace = await simulateScenario(znodeRace, options, description);
   const parts = znodeRace.presenter.explain(trace as never).parts.map(({ told }) => told);
   return { trace, parts: parts.map((told) => told.map(({ fact }) => fact)), told: parts.flat() };
 }
 
-async function expiredIn(steps: readonly object[]) {
+async function findSessionExpiries(steps: readonly object[]) {
   const {
     trace: { events },
     told,
-  } = await raced(steps);
+  } = await simulateRace(steps);
   const facts = told.filter(({ fact }) => fact.kind === "expired");
   return { facts: facts as unknown as { fact: { crashed: boolean; since: number }; lines: number[] }[], events };
 }
 
 test("a session expiry is attributed to a crash, even one from an earlier step", async () => {
   const steps = [{ fail: [1], for: 1000 }, { wait: 1000, for: 1000 }, { wait: 6000 }];
-  const { facts, events } = await expiredIn(steps);
+  const { facts, events } = await findSessionExpiries(steps);
   const [first] = facts;
   expect(facts).toHaveLength(1);
   expect(first?.fact.crashed).toBe(true);
@@ -48,12 +48,12 @@ test("a session expiry is attributed to a crash, even one from an earlier step",
 
 test("the expiry of a session opened after a crash is not attributed to that crash", async () => {
   const steps = [{ fail: [1] }, { restart: [1] }, { pause: [1] }];
-  const { facts } = await expiredIn(steps);
+  const { facts } = await findSessionExpiries(steps);
   expect(facts.map(({ fact }) => fact.crashed)).toEqual([true, false]);
 });
 
 test("a server mistakes the znode of its earlier session for its own, and that znode's deletion starts a separate race", async () => {
-  const { parts } = await raced([{ fail: [1], for: 500 }, { restart: [1] }]);
+  const { parts } = await simulateRace([{ fail: [1], for: 500 }, { restart: [1] }]);
   const [first, second] = parts[1]?.filter(({ kind }) => kind === "race") ?? [];
   expect(first).toEqual({ kind: "race", order: [1], winner: null });
   expect(second).toMatchObject({ order: expect.arrayContaining([1, 2, 3]) });
@@ -61,7 +61,7 @@ test("a server mistakes the znode of its earlier session for its own, and that z
 });
 
 test("the servers' differing views are reported after a leader change, but not when restarted servers find the existing leader", async () => {
-  const { parts } = await raced([{ fail: [2] }, { fail: [3] }, { restart: [2, 3] }, { fail: [1] }]);
+  const { parts } = await simulateRace([{ fail: [2] }, { fail: [3] }, { restart: [2, 3] }, { fail: [1] }]);
   const kinds = parts.map((facts) => facts.map(({ kind }) => kind));
   expect(kinds[2]).toContain("race");
   expect(kinds[2]).not.toContain("views");
@@ -69,7 +69,7 @@ test("the servers' differing views are reported after a leader change, but not w
 });
 
 test("if every create request fails, the explanation reports that no server won a partition", async () => {
-  const { parts } = await raced([{ fail: [2] }, { restart: [2] }], 4);
+  const { parts } = await simulateRace([{ fail: [2] }, { restart: [2] }], 4);
   const spread = parts[1]?.find(({ kind }) => kind === "spread") as never;
   expect(spread).toEqual({ kind: "spread", won: [], tried: 4, refused: 4 });
   const say = (language: "en" | "zh-CN") => znodeRace.presenter.words(language)["spread"]?.(spread);
@@ -80,12 +80,12 @@ test("if every create request fails, the explanation reports that no server won 
 });
 
 test("an overlap that lasts until the next step is reported as such, without a duration", async () => {
-  const { parts } = await raced([{ partition: [[1], [2, 3]] }, { heal: true }]);
+  const { parts } = await simulateRace([{ partition: [[1], [2, 3]] }, { heal: true }]);
   expect(parts[0]).toContainEqual(expect.objectContaining({ kind: "two", one: 1, until: 2 }));
 });
 
 test("a table mentions deleted znodes only if the session had some", async () => {
-  const { trace } = await raced([{ fail: [1, 3] }]);
+  const { trace } = await simulateRace([{ fail: [1, 3] }]);
   const [section] = viewOf(trace as never).steps;
   const blocks = JSON.stringify(
     znodeRace.presenter.section(section as never, trace as never, "en", { arrow: "→" } as never),
@@ -99,7 +99,7 @@ test("Curator's queue changes are reported in chronological order", async () => 
   const options = { recipe: "LeaderLatch", sessionTimeout: 6000, turnMs: 1000, autoRequeue: true };
   for (const seed of [1, 2, 3, 4, 5]) {
     const description = { protocol: "curator", servers: 4, leader: 1, steps, network: { seed } };
-    const trace = await tracedBy(curator, options, description);
+    const trace = await simulateScenario(curator, options, description);
     const [part] = curator.presenter.explain(trace as never).parts;
     const happened = (part?.told ?? []).filter(({ fact }) => fact.kind !== "line");
     const at = happened.map(({ fact, lines }) => (fact.kind === "expired" ? lines.at(-1) : lines[0]) ?? 0);
@@ -118,7 +118,7 @@ test("the explanation states the condition under which a selector stops by itsel
   const notes = async (options: object, steps: object[]) => {
     // Put the options into the scenario too, because the explanation reads them from the trace's header.
     const description = { protocol: "curator", servers: 3, leader: 1, curator: options, steps };
-    return curator.presenter.explain((await tracedBy(curator, options, description)) as never).today;
+    return curator.presenter.explain((await simulateScenario(curator, options, description)) as never).today;
   };
   const selector = { ...latch, recipe: "LeaderSelector" };
   expect(await notes(selector, split)).toContainEqual({ kind: "listener", interrupted: true });

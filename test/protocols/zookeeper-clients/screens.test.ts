@@ -37,8 +37,8 @@ test.each(names)("%s: all output names servers in the form S3", async (name) => 
       async ([command = "", ...more]) => (await run([command, name, ...more])).out,
     ),
   );
-  const told = texts.join("\n").split("\n");
-  expect(told.filter((line) => /\b(server|broker|controller|leader) \d+\b(?! times)/i.test(line))).toEqual([]);
+  const reported = texts.join("\n").split("\n");
+  expect(reported.filter((line) => /\b(server|broker|controller|leader) \d+\b(?! times)/i.test(line))).toEqual([]);
 });
 
 test("--step explains a single step, and rejects a step that does not exist", async () => {

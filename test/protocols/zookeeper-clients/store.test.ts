@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { create, Service } from "./service-harness.ts";
 
 /** Returns a ZooKeeper service in which servers 1, 2 and 3 have opened sessions 1, 2 and 3. */
-function withThree(paths: readonly string[] = []): Service {
+function serviceWithThreeSessions(paths: readonly string[] = []): Service {
   const service = new Service(paths);
   for (const sid of [1, 2, 3]) service.ask(sid, { kind: "connect", timeoutMs: 6000 });
   return service;
@@ -15,7 +15,7 @@ test("connecting opens a session and starts its expiry timer", () => {
 });
 
 test("every client request postpones the session's expiry", () => {
-  const service = withThree();
+  const service = serviceWithThreeSessions();
   for (const request of [
     { kind: "ping", session: 2 },
     { kind: "exists", session: 2, path: "/a", watch: false },
@@ -30,7 +30,7 @@ test("every client request postpones the session's expiry", () => {
 });
 
 test("an expired session loses its ephemeral znodes and watches, and its client finds out at its next request", () => {
-  const service = withThree()
+  const service = serviceWithThreeSessions()
     .ask(1, create(1, "/a"))
     .ask(1, create(1, "/b", { lasting: true }));
   service.ask(1, { kind: "exists", session: 1, path: "/a", watch: true });
@@ -47,7 +47,7 @@ test("an expired session loses its ephemeral znodes and watches, and its client 
 });
 
 test("a crashed client loses its watches, but its session and znodes remain until the session expires", () => {
-  const service = withThree().ask(1, create(1, "/a"));
+  const service = serviceWithThreeSessions().ask(1, create(1, "/a"));
   service.ask(1, { kind: "exists", session: 1, path: "/b", watch: true });
   service.disconnected(1);
   expect(service.told).toEqual([{ type: "session", sid: 1, session: 1, change: "disconnected", dropped: 1, held: 0 }]);
@@ -60,7 +60,7 @@ test("a crashed client loses its watches, but its session and znodes remain unti
 });
 
 test("closing a session deletes its ephemeral znodes at once, in the order of their creation", () => {
-  const service = withThree(["/q"]).ask(1, create(1, "/q/b")).ask(1, create(1, "/q/a"));
+  const service = serviceWithThreeSessions(["/q"]).ask(1, create(1, "/q/b")).ask(1, create(1, "/q/a"));
   service.ask(2, { kind: "children", session: 2, path: "/q", watch: true });
   service.ask(1, { kind: "close", session: 1 });
   expect(service.told.filter(({ type }) => type === "znode")).toMatchObject([
@@ -72,7 +72,7 @@ test("closing a session deletes its ephemeral znodes at once, in the order of th
 });
 
 test("sequential znodes count every child that their parent ever had, in ten digits", () => {
-  const service = withThree(["/latch"]);
+  const service = serviceWithThreeSessions(["/latch"]);
   service.ask(1, create(1, "/latch/n-", { sequential: true })).ask(2, create(2, "/latch/other"));
   service.ask(1, { kind: "delete", session: 1, path: "/latch/n-0000000000" });
   service.ask(3, create(3, "/latch/n-", { sequential: true }));
@@ -82,7 +82,7 @@ test("sequential znodes count every child that their parent ever had, in ten dig
 });
 
 test("a create fails if the znode exists or its parent does not", () => {
-  const service = withThree().ask(1, create(1, "/a")).ask(2, create(2, "/a"));
+  const service = serviceWithThreeSessions().ask(1, create(1, "/a")).ask(2, create(2, "/a"));
   expect(service.said[0]?.[1]).toMatchObject({ kind: "failed", reason: "exists", znode: { owner: 1 } });
   expect(service.told).toEqual([
     { type: "refused", sid: 2, request: "create", path: "/a", reason: "exists", owner: 1 },
@@ -92,7 +92,7 @@ test("a create fails if the znode exists or its parent does not", () => {
 });
 
 test("a set succeeds with the matching version or with -1", () => {
-  const service = withThree().ask(1, create(1, "/a"));
+  const service = serviceWithThreeSessions().ask(1, create(1, "/a"));
   const set = (version: number) => service.ask(2, { kind: "set", session: 2, path: "/a", data: "new", version }).said;
   expect(set(1)[0]?.[1]).toMatchObject({ kind: "failed", reason: "version", znode: { version: 0 } });
   expect(set(0)[0]?.[1]).toMatchObject({ kind: "done", znode: { version: 1, data: "new" } });
@@ -101,7 +101,7 @@ test("a set succeeds with the matching version or with -1", () => {
 });
 
 test("a watch fires once per session, however often it was set, and is then removed", () => {
-  const service = withThree().ask(1, create(1, "/a"));
+  const service = serviceWithThreeSessions().ask(1, create(1, "/a"));
   for (const session of [3, 2, 3]) service.ask(session, { kind: "get", session, path: "/a", watch: true });
   expect(service.store.held).toBe(2);
   service.ask(1, { kind: "set", session: 1, path: "/a", data: "x", version: -1 });
@@ -112,7 +112,7 @@ test("a watch fires once per session, however often it was set, and is then remo
 });
 
 test("exists sets a watch on a missing znode, but getData does not", () => {
-  const service = withThree();
+  const service = serviceWithThreeSessions();
   service.ask(2, { kind: "exists", session: 2, path: "/a", watch: true });
   expect(service.said).toEqual([[2, { kind: "znode", path: "/a", znode: null }]]);
   service.ask(3, { kind: "get", session: 3, path: "/a", watch: true });
@@ -122,7 +122,7 @@ test("exists sets a watch on a missing znode, but getData does not", () => {
 });
 
 test("a child watch fires when children are added or removed, but not when their data changes", () => {
-  const service = withThree(["/q"]);
+  const service = serviceWithThreeSessions(["/q"]);
   const watch = () => service.ask(2, { kind: "children", session: 2, path: "/q", watch: true });
   watch().ask(1, create(1, "/q/a"));
   expect(service.woken).toEqual([2]);
@@ -133,7 +133,7 @@ test("a child watch fires when children are added or removed, but not when their
 });
 
 test("a session that watches a znode and its children is notified once of its deletion, and loses both watches", () => {
-  const service = withThree(["/q"]);
+  const service = serviceWithThreeSessions(["/q"]);
   service.ask(2, { kind: "children", session: 2, path: "/q", watch: true });
   service.ask(2, { kind: "exists", session: 2, path: "/q", watch: true });
   service.ask(1, { kind: "delete", session: 1, path: "/q" });
@@ -142,13 +142,13 @@ test("a session that watches a znode and its children is notified once of its de
 });
 
 test("a znode with children cannot be deleted", () => {
-  const service = withThree(["/q"]).ask(1, create(1, "/q/a"));
+  const service = serviceWithThreeSessions(["/q"]).ask(1, create(1, "/q/a"));
   service.ask(2, { kind: "delete", session: 2, path: "/q" });
   expect(service.said[0]?.[1]).toMatchObject({ kind: "failed", reason: "children" });
 });
 
 test("a step does not mutate the previous store", () => {
-  const service = withThree().ask(1, create(1, "/a"));
+  const service = serviceWithThreeSessions().ask(1, create(1, "/a"));
   const before = service.store;
   service.ask(2, { kind: "exists", session: 2, path: "/a", watch: true }).timer("session-1");
   expect(before.znodes.get("/a")?.owner).toBe(1);

@@ -12,7 +12,7 @@ import type { ProtocolEvent } from "../../../src/trace/format/non-zookeeper-even
 
 type Line = ProtocolEvent & Readonly<Record<string, unknown>>;
 
-async function told(protocol: string, description: object) {
+async function simulateAndExplain(protocol: string, description: object) {
   const loaded = await protocols[protocol]?.load();
   if (!loaded) throw new Error(`no protocol ${protocol}`);
   const cluster = await readScenario(JSON.stringify({ protocol, leader: 1, ...description }), "cluster.json");
@@ -31,11 +31,11 @@ async function told(protocol: string, description: object) {
   };
 }
 
-const at = (events: readonly Line[], fields: object) =>
+const timeOfEvent = (events: readonly Line[], fields: object) =>
   events.find((event) => Object.entries(fields).every(([key, value]) => event[key] === value))?.t ?? Number.NaN;
 
 test("znode-race: all replicas wake and race for every partition, and one wins each", async () => {
-  const { summary, fact, proof, events } = await told("znode-race", {
+  const { summary, fact, proof, events } = await simulateAndExplain("znode-race", {
     servers: 5,
     steps: [{ fail: [1] }],
     "znode-race": { partitions: 3 },
@@ -53,10 +53,10 @@ test("znode-race: all replicas wake and race for every partition, and one wins e
   expect(order).toHaveLength(4);
   expect(fact("race")).toEqual({ kind: "race", order, winner });
   expect(proof("race")).toEqual(requests);
-  const expired = at(events, { type: "session", sid: 1, change: "expired" });
+  const expired = timeOfEvent(events, { type: "session", sid: 1, change: "expired" });
   expect(fact("expired")).toMatchObject({ sid: 1, crashed: true, since: expired, znodes: 3 });
   // The crash is at 0 ms, so the time without a leader equals the time at which the next one takes over.
-  expect(fact("gap")).toMatchObject({ ms: at(events, { type: "state", to: "LEADING" }) });
+  expect(fact("gap")).toMatchObject({ ms: timeOfEvent(events, { type: "state", to: "LEADING" }) });
 });
 
 test.each([
@@ -64,13 +64,17 @@ test.each([
   ["a server in the middle", 3, null],
   ["the last server", 5, null],
 ])("curator: losing %s wakes only the next server in the queue, if there is one", async (_, gone, next) => {
-  const { summary, fact, events } = await told("curator", { servers: 5, steps: [{ fail: [gone] }] });
+  const { summary, fact, events } = await simulateAndExplain("curator", { servers: 5, steps: [{ fail: [gone] }] });
   const fired = events.filter(({ type, change }) => type === "watch" && change === "fired");
   expect(fired.map(({ sid }) => sid)).toEqual(gone === 5 ? [] : [gone + 1]);
   expect(summary).toMatchObject({ watches: fired.length, write: "outside" });
-  expect(fact("expired")).toMatchObject({ sid: gone, since: at(events, { type: "session", change: "expired" }) });
+  expect(fact("expired")).toMatchObject({
+    sid: gone,
+    since: timeOfEvent(events, { type: "session", change: "expired" }),
+  });
   if (next === null) expect(fact("gap")).toBeUndefined();
-  else expect(fact("gap")).toMatchObject({ next, ms: at(events, { type: "state", sid: next, to: "LEADING" }) });
+  else
+    expect(fact("gap")).toMatchObject({ next, ms: timeOfEvent(events, { type: "state", sid: next, to: "LEADING" }) });
 });
 
 test.each([
@@ -79,7 +83,7 @@ test.each([
   ["reached a follower but not the next leader", [3], "lost"],
 ])("kafka-controller: reports the outcome of a write that %s, and each remaining broker wakes and tries once", async (_, reach, write) => {
   const steps = [{ write: { n: 2, reach } }, { fail: [1] }];
-  const { summary, events } = await told("kafka-controller", { servers: 4, steps });
+  const { summary, events } = await simulateAndExplain("kafka-controller", { servers: 4, steps });
   // Partition topic-0 goes to the first in-sync replica that is up.
   expect(events.findLast(({ type }) => type === "partition")).toMatchObject({ was: 1, leader: 2 });
   expect(summary).toMatchObject({ watches: 3, attempts: { count: 3, unit: "attempt" }, write });

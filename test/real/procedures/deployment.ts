@@ -151,7 +151,7 @@ export class Deployment {
 
   /** Returns the Mode line's value in the answer to `srvr`, or undefined if the server does not serve. */
   async askMode(sid: number): Promise<string | undefined> {
-    return /^Mode: (.+)$/m.exec(await this.ensemble.server(sid).ask("srvr"))?.[1];
+    return /^Mode: (.+)$/m.exec(await this.ensemble.server(sid).sendCommand("srvr"))?.[1];
   }
 
   /** Waits until a server serves clients, and returns its mode. */

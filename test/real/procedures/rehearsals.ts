@@ -65,7 +65,7 @@ async function emptyMajority(deployment: Deployment): Promise<void> {
 
 /** Stops S1, and creates the transaction log of 0 bytes that a full disk leaves. Returns the file's path. */
 async function leaveEmptyLog(deployment: Deployment): Promise<string> {
-  const [, zxid = ""] = /^Zxid: (\w+)/m.exec(await deployment.ensemble.server(1).ask("srvr")) ?? [];
+  const [, zxid = ""] = /^Zxid: (\w+)/m.exec(await deployment.ensemble.server(1).sendCommand("srvr")) ?? [];
   await deployment.stop([1]);
   const file = join(dirname(lastLogFile(deployment, 1)), `log.${(BigInt(zxid) + 1n).toString(16)}`);
   fs.writeFileSync(file, "");
@@ -124,7 +124,7 @@ async function cleanUpTmp(deployment: Deployment, sids: readonly number[], file 
 }
 
 export const joinThree: Rehearsal = {
-  procedure: "joinIfUsed",
+  procedure: "addStepsForExistingData",
   title: "three servers ran standalone, because all their server lines had the same id",
   servers: 3,
   kind: "id-twice",
@@ -408,7 +408,7 @@ export const rehearsals: readonly Rehearsal[] = [
       while (deployment.dataFiles(1, "snapshot").length < 9) {
         Object.assign(survivors, await deployment.write(1, `keep-${Object.keys(survivors).length}`));
       }
-      const [, zxid = ""] = /^Zxid: 0x(\w+)/m.exec(await deployment.ensemble.server(1).ask("srvr")) ?? [];
+      const [, zxid = ""] = /^Zxid: 0x(\w+)/m.exec(await deployment.ensemble.server(1).sendCommand("srvr")) ?? [];
       await deployment.stop();
       for (const file of deployment.dataFiles(1, "snapshot").slice(-3)) fs.truncateSync(file, 100);
       // The server writes this snapshot when it starts. Writing to /dev/full fails as on a full disk.

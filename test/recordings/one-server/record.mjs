@@ -73,15 +73,15 @@ function lineOf({ servers, server: { sid, zxid, epoch, electionEpoch }, hears })
     const sids = grouped.filter((each) => each.group === group).map((each) => each.sid);
     return `group.${group}=${sids.join(":")}`;
   });
-  const said = hears.map((each) => {
+  const notifications = hears.map((each) => {
     const leader = each.leader ?? "-9223372036854775808";
     return [each.from, each.state, leader, each.zxid, each.electionEpoch, each.peerEpoch].join(":");
   });
-  return [[...members, ...groups, ...weights].join(), sid, zxid, epoch, electionEpoch, ...said].join(" ");
+  return [[...members, ...groups, ...weights].join(), sid, zxid, epoch, electionEpoch, ...notifications].join(" ");
 }
 
 /** Merges consecutive identical notifications to different servers into one entry. */
-function gathered(sent) {
+function mergeNotifications(sent) {
   const all = [];
   for (const { to, ...notification } of sent) {
     const last = all.at(-1);
@@ -119,7 +119,14 @@ try {
     const hex = (each) => ({ ...each, zxid: `0x${each.zxid.toString(16)}` });
     const { servers, outcome } = rest;
     return JSON.stringify({
-      ...{ name: `one-${at + 1}`, servers, server: hex(server), hears: hears.map(hex), outcome, sent: gathered(sent) },
+      ...{
+        name: `one-${at + 1}`,
+        servers,
+        server: hex(server),
+        hears: hears.map(hex),
+        outcome,
+        sent: mergeNotifications(sent),
+      },
     });
   });
   writeFileSync(file, `${lines.join("\n")}\n`);

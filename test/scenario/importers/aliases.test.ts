@@ -231,7 +231,7 @@ const otherNames: Readonly<Record<string, readonly string[]>> = {
 };
 
 /** Rewrites a scenario with random shorthand. `choose(n)` returns a random number below n. */
-function byHand(description: object, choose: (count: number) => number): object {
+function toRandomShorthand(description: object, choose: (count: number) => number): object {
   const one = <T>(...forms: readonly T[]) => forms[choose(forms.length)];
   const written = (value: unknown, field: string, isServer = false): unknown => {
     if (Array.isArray(value)) {
@@ -254,7 +254,7 @@ test("any cluster reads the same when it is written in shorthand", async () => {
   await fc.assert(
     fc.asyncProperty(cluster, fc.infiniteStream(fc.nat(59)), async (any: Cluster, draws) => {
       const description = serializeCluster(any);
-      const text = JSON.stringify(byHand(description, (count) => Number(draws.next().value) % count));
+      const text = JSON.stringify(toRandomShorthand(description, (count) => Number(draws.next().value) % count));
       expect(await read(text)).toEqual(await read(JSON.stringify(description)));
     }),
     { numRuns: 100 },

@@ -39,7 +39,7 @@ const snippets = [
   "<<: ",
 ];
 
-const whole = fc.oneof(
+const undamagedText = fc.oneof(
   fc.constantFrom(...texts, config, table, compose, manifest),
   cluster.map((any) => JSON.stringify(serializeCluster(any))),
   fc.string(),
@@ -48,7 +48,7 @@ const damage = fc.record({ at: fc.nat(), cut: fc.nat(20), put: fc.oneof(fc.const
 
 test("any text gives either a cluster or one-line errors, in every language", async () => {
   await fc.assert(
-    fc.asyncProperty(whole, fc.array(damage, { maxLength: 3 }), async (text, damages) => {
+    fc.asyncProperty(undamagedText, fc.array(damage, { maxLength: 3 }), async (text, damages) => {
       const damaged = damages.reduce((rest, { at, cut, put }) => {
         const start = at % (rest.length + 1);
         return rest.slice(0, start) + put + rest.slice(start + cut);

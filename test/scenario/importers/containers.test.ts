@@ -6,10 +6,10 @@ import { problemsOf, read } from "../helpers.ts";
 const lines = "server.1=a:2888:3888;2181 server.2=b:2888:3888;2181 server.3=c:2888:3888:observer;2181";
 const roles = async (text: string, file = "-") =>
   (await read(text, file)).servers.map(({ sid, role }) => `${sid} ${role}`);
-const three = ["1 participant", "2 participant", "3 observer"];
-const equals = ["1 participant", "2 participant", "3 participant"];
+const rolesWithObserver = ["1 participant", "2 participant", "3 observer"];
+const threeParticipants = ["1 participant", "2 participant", "3 participant"];
 
-const set = (container: object, replicas = 3) => ({
+const statefulSet = (container: object, replicas = 3) => ({
   apiVersion: "apps/v1",
   kind: "StatefulSet",
   metadata: { name: "zk" },
@@ -24,27 +24,29 @@ describe("reading an ensemble from a deployment file", () => {
   test("reads a Compose file", async () => {
     const service = (id: number) =>
       `  zoo${id}:\n    image: zookeeper:3.8\n    environment:\n      ZOO_MY_ID: ${id}\n      ZOO_SERVERS: ${lines}\n`;
-    expect(await roles(`version: "3"\nservices:\n${service(1)}${service(2)}`)).toEqual(three);
+    expect(await roles(`version: "3"\nservices:\n${service(1)}${service(2)}`)).toEqual(rolesWithObserver);
   });
 
   test("reads a StatefulSet that lists its servers", async () => {
     const env = [{ name: "ZOO_SERVERS", value: "a:2888:3888::1 b:2888:3888::2 c:2888:3888::3" }];
-    expect(await roles(json({ kind: "Service" }, set({ image: "bitnami/zookeeper", command, env })))).toEqual(equals);
+    expect(await roles(json({ kind: "Service" }, statefulSet({ image: "bitnami/zookeeper", command, env })))).toEqual(
+      threeParticipants,
+    );
   });
 
   test("reads a StatefulSet without a server list from a multi-document file", async () => {
-    const text = `apiVersion: v1\nkind: Service\n---\n${JSON.stringify(set({ image: "zookeeper:3.9" }))}\n`;
-    expect(await roles(text)).toEqual(equals);
+    const text = `apiVersion: v1\nkind: Service\n---\n${JSON.stringify(statefulSet({ image: "zookeeper:3.9" }))}\n`;
+    expect(await roles(text)).toEqual(threeParticipants);
   });
 
   test("reads a ConfigMap with variables or with a zoo.cfg", async () => {
-    expect(await roles(json({ kind: "ConfigMap", data: { ZOO_SERVERS: lines } }))).toEqual(three);
+    expect(await roles(json({ kind: "ConfigMap", data: { ZOO_SERVERS: lines } }))).toEqual(rolesWithObserver);
     const config = lines
       .split(" ")
       .map((line) => `    ${line}\n`)
       .join("");
     expect(await roles(`apiVersion: v1\nkind: ConfigMap\ndata:\n  zoo.cfg: |\n    tickTime=2000\n${config}`)).toEqual(
-      three,
+      rolesWithObserver,
     );
   });
 });
@@ -63,7 +65,7 @@ const deployment = (name: string, id: string, replicas = 1) => {
     { name: "ZOO_MY_ID", value: id },
     { name: "ZOO_SERVERS", value: hosts },
   ];
-  return { ...set({ image: "zookeeper:3.8", env }, replicas), kind: "Deployment", metadata: { name } };
+  return { ...statefulSet({ image: "zookeeper:3.8", env }, replicas), kind: "Deployment", metadata: { name } };
 };
 const env = [{ name: "ZOO_SERVERS", value: hosts }];
 
@@ -90,7 +92,7 @@ test.each([
   ],
   [
     "a StatefulSet whose pods all have the same id",
-    json(set({ image: "zookeeper", env })),
+    json(statefulSet({ image: "zookeeper", env })),
     "f:16: zk (×3) have the same id, 1 (the default if ZOO_MY_ID is not set); give each its own ZOO_MY_ID",
   ],
   [
@@ -100,7 +102,7 @@ test.each([
   ],
   [
     "more pods than are listed",
-    json(set({ image: "zookeeper", command, env }, 5)),
+    json(statefulSet({ image: "zookeeper", command, env }, 5)),
     "f:12: the replicas field asks for 5 pods, but the server list names only 3 of them; make the two numbers match",
   ],
 ])("containers are rejected with %s", async (_, text, problem) => {
@@ -116,7 +118,7 @@ test.each([
   ],
   [
     "is beyond the StatefulSet's replica count",
-    json(set({ image: "zookeeper", command, env }, 2)),
+    json(statefulSet({ image: "zookeeper", command, env }, 2)),
     "S2 becomes the leader.",
     "note: S3 is in the list of servers, but the file starts no container for it",
   ],
@@ -141,29 +143,34 @@ test("ids from an env_file, and a second ensemble, are accepted", async () => {
 });
 
 /** Builds a StatefulSet with the given pod management policy and readiness probe command. */
-const ready = (podManagementPolicy: string | undefined, ...command: string[]) => {
-  const { spec, ...others } = set({ image: "zookeeper", readinessProbe: { exec: { command } } });
+const statefulSetWithProbe = (podManagementPolicy: string | undefined, ...command: string[]) => {
+  const { spec, ...others } = statefulSet({ image: "zookeeper", readinessProbe: { exec: { command } } });
   return json({ ...others, spec: { ...spec, podManagementPolicy } });
 };
 
 test.each([
   [
     "in order if the probe checks a port or ruok",
-    ready("OrderedReady", "sh", "-c", "zookeeper-ready 2181"),
+    statefulSetWithProbe("OrderedReady", "sh", "-c", "zookeeper-ready 2181"),
     "2",
     "one after",
   ],
-  ["in order by default", ready(undefined, "sh", "-c", "echo ruok | nc localhost 2181"), "2", "one after"],
-  ["together if the policy is Parallel", ready("Parallel", "zkServer.sh", "status"), "3", ""],
+  [
+    "in order by default",
+    statefulSetWithProbe(undefined, "sh", "-c", "echo ruok | nc localhost 2181"),
+    "2",
+    "one after",
+  ],
+  ["together if the policy is Parallel", statefulSetWithProbe("Parallel", "zkServer.sh", "status"), "3", ""],
   [
     "only the first server if the probe needs a leader",
-    ready("OrderedReady", "zkServer.sh", "status"),
+    statefulSetWithProbe("OrderedReady", "zkServer.sh", "status"),
     "null",
     "only S1 starts",
   ],
   [
     "only the first server if the probe checks the mode in srvr",
-    ready(undefined, "sh", "-c", "echo srvr | nc localhost 2181 | grep Mode"),
+    statefulSetWithProbe(undefined, "sh", "-c", "echo srvr | nc localhost 2181 | grep Mode"),
     "null",
     "only S1",
   ],
@@ -174,7 +181,7 @@ test.each([
 });
 
 test("flags override the pod start order and the number of pods", async () => {
-  const files = { "z.json": ready("OrderedReady", "true") };
+  const files = { "z.json": statefulSetWithProbe("OrderedReady", "true") };
   const first = async (...flags: string[]) =>
     (await run(["simulate", "z.json", ...flags], { files })).out.split("\n")[0];
   expect(await first("--servers", "5")).toContain("S3 becomes and stays the leader");
@@ -200,7 +207,7 @@ test("a deployment file without an ensemble gets a one-line error", async () => 
   expect(await problemsOf("apiVersion: v1\nkind: Service\nmetadata: { name: zookeeper }\n", "f")).toEqual([
     'f:1:1: expected a scenario (an object with a servers field), found an object with "apiVersion", "kind", "metadata"',
   ]);
-  expect(await problemsOf(json(set({ image: "zookeeper" }, 0)), "f")).toEqual([
+  expect(await problemsOf(json(statefulSet({ image: "zookeeper" }, 0)), "f")).toEqual([
     "f:12:1: servers: expected a number of servers from 1 to 2000, found 0",
   ]);
 });
@@ -211,7 +218,7 @@ test("any server list in containers gives the same servers as in a zoo.cfg", asy
   const layouts = fc.constantFrom(
     (value: string) => `services:\n  zk:\n    image: zookeeper\n    environment:\n      ZOO_SERVERS: ${value}\n`,
     (value: string) => `services:\n  zk:\n    image: zookeeper\n    environment:\n      - ZOO_SERVERS=${value}\n`,
-    (value: string) => json(set({ image: "zookeeper", command, env: [{ name: "ZOO_SERVERS", value }] }, 1)),
+    (value: string) => json(statefulSet({ image: "zookeeper", command, env: [{ name: "ZOO_SERVERS", value }] }, 1)),
     (value: string) => json({ kind: "ConfigMap", data: { ZOO_SERVERS: value } }),
   );
   await fc.assert(

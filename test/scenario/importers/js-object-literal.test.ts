@@ -46,11 +46,11 @@ describe("one-line errors for other formats", () => {
 });
 
 /** Formats a value as source code: unquoted keys, trailing commas and comments. */
-function inSource(value: unknown, note: string): string {
-  if (Array.isArray(value)) return `[${value.map((item) => `${inSource(item, note)},`).join(" ")}]`;
+function formatAsSource(value: unknown, note: string): string {
+  if (Array.isArray(value)) return `[${value.map((item) => `${formatAsSource(item, note)},`).join(" ")}]`;
   if (typeof value !== "object" || value === null) return JSON.stringify(value);
   const fields = Object.entries(value).map(([name, item]) => {
-    return `${/^\w+$/.test(name) ? name : JSON.stringify(name)}: ${inSource(item, note)}, ${note}\n`;
+    return `${/^\w+$/.test(name) ? name : JSON.stringify(name)}: ${formatAsSource(item, note)}, ${note}\n`;
   });
   return `{ ${fields.join("")} }`;
 }
@@ -61,7 +61,7 @@ test("any cluster reads the same from an object literal as from JSON", async () 
   await fc.assert(
     fc.asyncProperty(cluster, begin, note, async (any, before, comment) => {
       const description = JSON.parse(JSON.stringify(serializeCluster(any)));
-      expect(await read(`${before}${inSource(description, comment)};\n`, "-")).toEqual(
+      expect(await read(`${before}${formatAsSource(description, comment)};\n`, "-")).toEqual(
         await read(JSON.stringify(description)),
       );
     }),

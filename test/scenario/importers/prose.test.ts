@@ -3,33 +3,36 @@ import { run } from "../../cli/fake-io.ts";
 import { problemsOf, read } from "../helpers.ts";
 
 const list = "S1 (1, 8), S2 (2, 9), S3 (3, 9)";
-const plain = "servers: [{ sid: 1, zxid: 8 }, { sid: 2, zxid: 9 }, { sid: 3, zxid: 9 }]\n";
-const led = `${plain}leader: 3\n`;
-const failed = `${led}steps: [{ fail: [3] }]\n`;
+const plainScenario = "servers: [{ sid: 1, zxid: 8 }, { sid: 2, zxid: 9 }, { sid: 3, zxid: 9 }]\n";
+const scenarioWithLeader = `${plainScenario}leader: 3\n`;
+const scenarioWithCrash = `${scenarioWithLeader}steps: [{ fail: [3] }]\n`;
 
 test.each([
-  [`${list}. Which one is elected?`, plain],
-  [`${list}\n\nWho wins?`, plain],
-  ["S1(myid=1, zxid=8)，S2(myid=2, zxid=9)，S3(myid=3, zxid=9)，谁会成为 Leader？", plain],
-  ["(1, 8), (2, 9), (3, 9): who becomes the new leader?", plain],
-  ["| sid | zxid |\n|--|--|\n| 1 | 8 |\n| 2 | 9 |\n| 3 | 9 |\n\n最后哪台服务器当选？", plain],
-  ["S1(1, 8)，S2(2, 9)，S3(3, 9) 是 Leader", led],
-  ["S1(1, 8)，S2(2, 9)，S3(3, 9) 为Leader。", led],
-  [`${list}. The leader is S3.`, led],
-  [`${list}. The leader was S3 and has just crashed. Which server is elected?`, failed],
-  [`${list} leader. S3 crashes.`, failed],
-  [`${list} was the leader`, failed],
-  [`${list} is the leader, it crashes`, failed],
-  [`${list}. S3 is the leader and fails. Who is next?`, failed],
-  [`${list} leader. What happens if the leader dies?`, failed],
-  ["sid,zxid,role\n1,8,follower\n2,9,follower\n3,9,leader\n\nThe leader crashes.", failed],
-  ["服务器1 (1, 8)，服务器2 (2, 9)，服务器3 (3, 9)，其中服务器3是Leader，突然宕机，请问谁是新的Leader？", failed],
-  [`${list} leader. S3 crashes. Who leads?`, failed],
+  [`${list}. Which one is elected?`, plainScenario],
+  [`${list}\n\nWho wins?`, plainScenario],
+  ["S1(myid=1, zxid=8)，S2(myid=2, zxid=9)，S3(myid=3, zxid=9)，谁会成为 Leader？", plainScenario],
+  ["(1, 8), (2, 9), (3, 9): who becomes the new leader?", plainScenario],
+  ["| sid | zxid |\n|--|--|\n| 1 | 8 |\n| 2 | 9 |\n| 3 | 9 |\n\n最后哪台服务器当选？", plainScenario],
+  ["S1(1, 8)，S2(2, 9)，S3(3, 9) 是 Leader", scenarioWithLeader],
+  ["S1(1, 8)，S2(2, 9)，S3(3, 9) 为Leader。", scenarioWithLeader],
+  [`${list}. The leader is S3.`, scenarioWithLeader],
+  [`${list}. The leader was S3 and has just crashed. Which server is elected?`, scenarioWithCrash],
+  [`${list} leader. S3 crashes.`, scenarioWithCrash],
+  [`${list} was the leader`, scenarioWithCrash],
+  [`${list} is the leader, it crashes`, scenarioWithCrash],
+  [`${list}. S3 is the leader and fails. Who is next?`, scenarioWithCrash],
+  [`${list} leader. What happens if the leader dies?`, scenarioWithCrash],
+  ["sid,zxid,role\n1,8,follower\n2,9,follower\n3,9,leader\n\nThe leader crashes.", scenarioWithCrash],
+  [
+    "服务器1 (1, 8)，服务器2 (2, 9)，服务器3 (3, 9)，其中服务器3是Leader，突然宕机，请问谁是新的Leader？",
+    scenarioWithCrash,
+  ],
+  [`${list} leader. S3 crashes. Who leads?`, scenarioWithCrash],
   // "It" refers to the server that was named last.
-  [`${list} leader. S2 crashes. After it crashes, who is the leader?`, `${led}steps: [{ fail: [2] }]`],
-  [`${list} leader. S3 and S1 both fail`, `${led}steps: [{ fail: [3, 1] }]`],
-  [`${list} leader. S1 fails. Then S3 fails.`, `${led}steps: [{ fail: [1] }, { fail: [3] }]`],
-  [`${list}. S2 is down, who wins?`, `${plain}steps: [{ start: [1, 3] }]`],
+  [`${list} leader. S2 crashes. After it crashes, who is the leader?`, `${scenarioWithLeader}steps: [{ fail: [2] }]`],
+  [`${list} leader. S3 and S1 both fail`, `${scenarioWithLeader}steps: [{ fail: [3, 1] }]`],
+  [`${list} leader. S1 fails. Then S3 fails.`, `${scenarioWithLeader}steps: [{ fail: [1] }, { fail: [3] }]`],
+  [`${list}. S2 is down, who wins?`, `${plainScenario}steps: [{ start: [1, 3] }]`],
   // A server that has only a state is still part of the list.
   ["S1 zxid=8\nS2 zxid=9\nS3 zxid=9 leader\nS4 zxid=9\nS5 down\nS3 crashes", undefined],
 ])("a server list with sentences is read: %j", async (text, meant) => {
@@ -124,11 +127,11 @@ test.each([
 });
 
 const table = "| sid | zxid |\n|--|--|\n| 1 | 8 |\n| 2 | 9 |\n| 3 | 9 |\n";
-const five = `${table}| 4 | 7 |\n| 5 | 7 |\n`;
+const fiveServerTable = `${table}| 4 | 7 |\n| 5 | 7 |\n`;
 
 test.each([
   [`${table}\nServer 3 is an observer.`, 2],
-  [`Servers 2 and 3 crash. Who is elected?\n\n${five}`, 1],
+  [`Servers 2 and 3 crash. Who is elected?\n\n${fiveServerTable}`, 1],
   [`服务器2和3宕机\n${table}`, null],
   [`${table}\nThe leader, server 3, crashes.`, 2],
   ["sid,zxid\n1,8\n2,9\n3,9\n服务器3是leader。leader宕机后谁当选？", 2],
@@ -156,7 +159,7 @@ test.each([
   ]);
 });
 
-const rules = [
+const generalStatements = [
   "If the leader dies, the rest choose another one.",
   "A quorum of 2 is required.",
   "With 2n+1 servers, n of them may fail.",
@@ -170,17 +173,17 @@ const rules = [
   "奇数台服务器最合适，例如3台、5台。",
 ];
 
-test.each(rules)("a general statement about elections does not change the scenario: %s", async (rule) => {
-  const known = await read(plain);
+test.each(generalStatements)("a general statement about elections does not change the scenario: %s", async (rule) => {
+  const known = await read(plainScenario);
   expect(await read(`${rule}\n\n${table}`)).toEqual(known);
   expect(await read(`${table}\n${rule}`)).toEqual(known);
   expect(await read(`${list}. ${rule}`)).toEqual(known);
 });
 
 test("a general statement supplies the leader's crash only if the text asks a question", async () => {
-  const text = `${list} leader. ${rules[0]}`;
-  expect(await read(text)).toEqual(await read(led));
-  expect(await read(`${text} Who is it?`)).toEqual(await read(failed));
+  const text = `${list} leader. ${generalStatements[0]}`;
+  expect(await read(text)).toEqual(await read(scenarioWithLeader));
+  expect(await read(`${text} Who is it?`)).toEqual(await read(scenarioWithCrash));
 });
 
 test.each([
@@ -199,12 +202,12 @@ test("a text with more than 200 statements is rejected", async () => {
 });
 
 test.each([
-  ["Server 1: zxid=8. Server 2: zxid=9. Server 3: zxid=9.", plain],
-  ["Server 1 has zxid 8, server 2 has zxid 9, server 3 has zxid 9.", plain],
-  ["服务器1的zxid是8，服务器2的zxid是9，服务器3的zxid是9。", plain],
-  ["S1:8, S2:9, S3:9", plain],
-  ["<zxid, myid>: (8, 1), (9, 2), (9, 3)", plain],
-  ["(sid, zxid)\n(1, 8) [未当选]\n(2, 9)\n(3, 9) [当选为新Leader]", plain],
+  ["Server 1: zxid=8. Server 2: zxid=9. Server 3: zxid=9.", plainScenario],
+  ["Server 1 has zxid 8, server 2 has zxid 9, server 3 has zxid 9.", plainScenario],
+  ["服务器1的zxid是8，服务器2的zxid是9，服务器3的zxid是9。", plainScenario],
+  ["S1:8, S2:9, S3:9", plainScenario],
+  ["<zxid, myid>: (8, 1), (9, 2), (9, 3)", plainScenario],
+  ["(sid, zxid)\n(1, 8) [未当选]\n(2, 9)\n(3, 9) [当选为新Leader]", plainScenario],
   ["Which vote wins, (3, 9) or (2, 9)?", "servers: [{ sid: 2, zxid: 9 }, { sid: 3, zxid: 9 }]"],
   [
     "group.1=1:2\ngroup.2=3\nweight.3=5\n",
@@ -265,8 +268,8 @@ async function leaderOf(stdin: string): Promise<number | null | undefined> {
   return code === 2 ? undefined : JSON.parse(out.trim().split("\n").at(-1) ?? "").leader;
 }
 
-const led5 = "5 servers with zxids 6, 6, 6, 5, 5. Server 3 is the leader.";
-const led5InChinese = "5台服务器的ZXID分别为6、6、6、5、5，3号是Leader。";
+const fiveWithLeader = "5 servers with zxids 6, 6, 6, 5, 5. Server 3 is the leader.";
+const fiveWithLeaderInChinese = "5台服务器的ZXID分别为6、6、6、5、5，3号是Leader。";
 
 test.each([
   "Its process is killed.",
@@ -287,7 +290,7 @@ test.each([
   "5号先宕机，然后是leader。",
   "leader没了。",
 ])("other wordings of a leader's crash are understood: %s", async (event) => {
-  const text = /\p{Script=Han}/u.test(event) ? led5InChinese : led5;
+  const text = /\p{Script=Han}/u.test(event) ? fiveWithLeaderInChinese : fiveWithLeader;
   expect(await leaderOf(`${text} ${event}`)).toBe(2);
 });
 
@@ -302,7 +305,7 @@ test.each([
   "3号着火了。",
   "3号差点宕机。",
 ])("an event in unknown words is rejected: %s", async (event) => {
-  const text = /\p{Script=Han}/u.test(event) ? led5InChinese : led5;
+  const text = /\p{Script=Han}/u.test(event) ? fiveWithLeaderInChinese : fiveWithLeader;
   expect(await leaderOf(`${text} ${event}`)).toBeUndefined();
   expect(await leaderOf(`S1 (1, 6), S2 (2, 6), S3 (3, 6). S3 is the leader. ${event}`)).toBeUndefined();
 });
@@ -319,7 +322,7 @@ test.each([
   "服务器4的数据较旧。",
   "触发新一轮选举。",
 ])("a statement that only repeats a consequence is ignored: %s", async (talk) => {
-  expect(await leaderOf(`${led5} Servers 3 and 5 crash. ${talk}`)).toBe(2);
+  expect(await leaderOf(`${fiveWithLeader} Servers 3 and 5 crash. ${talk}`)).toBe(2);
   const list = "S1 (1, 6), S2 (2, 6), S3 (3, 6), S4 (4, 5), S5 (5, 5)";
   expect(await leaderOf(`${list}. S3 is the leader. Servers 3 and 5 crash. ${talk}`)).toBe(2);
 });
@@ -328,9 +331,9 @@ test.each([
   ["a list of participants", "5 servers with zxids 9, 8, 8, 7, 7. Only servers 2 to 5 take part in the election."],
   ["all servers but one start", "5 servers with zxids 9, 8, 8, 7, 7. All servers except server 1 start."],
   ["all servers but one start, in Chinese", "5台服务器的ZXID分别为9、8、8、7、7，除了服务器1都启动了。"],
-  ["only followers are left", `${led5} Servers 4 and 5 are left.`],
+  ["only followers are left", `${fiveWithLeader} Servers 4 and 5 are left.`],
   ["newer data without zxids", "5 servers, leader 3. Server 3 crashes. Server 1 has newer data."],
-  ["a zxid without a server", `${led5} Its zxid is 9.`],
+  ["a zxid without a server", `${fiveWithLeader} Its zxid is 9.`],
 ])("a statement that flags cannot express is rejected: %s", async (_, text) => {
   expect(await leaderOf(text)).toBeUndefined();
 });

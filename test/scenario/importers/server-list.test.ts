@@ -99,7 +99,7 @@ test("any servers with any separator keep their sids and zxids", async () => {
 });
 
 /** The expected scenario for the cases below: leader S3 and S5 crash. */
-const down =
+const scenarioWithCrashes =
   "servers: [{sid: 1, zxid: 8}, {sid: 2, zxid: 8}, {sid: 3, zxid: 8}, {sid: 5, zxid: 7}]\nleader: 3\nsteps: [{fail: [3, 5]}]\n";
 test.each([
   "myid=1 zxid=8 ; myid=2 zxid=8 ; myid=3 zxid=8 leader down; myid=5 zxid=7 down\n",
@@ -114,7 +114,7 @@ test.each([
   "S1: zxid=8\nS2: zxid=8\nS3: zxid=8 (leader, down)\nS5: zxid=7 (down)\n",
   "server.1 mode: follower zxid: 8\nserver.2 mode: follower zxid: 8\nserver.3 mode: leader zxid: 8, down\nserver.5 zxid: 7 down\n",
 ])("the leader and the crashed servers are read from %j", async (text) => {
-  expect(await read(text, "-")).toEqual(await read(down));
+  expect(await read(text, "-")).toEqual(await read(scenarioWithCrashes));
 });
 
 test.each([

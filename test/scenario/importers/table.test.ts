@@ -11,21 +11,21 @@ const rows = [
   ["2", "8", ""],
   ["3", "7", "observer"],
 ];
-const withCells = (join: (cells: readonly string[]) => string, end = "\n") =>
+const renderTable = (join: (cells: readonly string[]) => string, end = "\n") =>
   rows.map((row) => join(row) + end).join("");
 
 /** Each case is the same table, as saved by a different program or pasted by a user. */
 test.each([
-  ["CSV", withCells((cells) => cells.join(","))],
+  ["CSV", renderTable((cells) => cells.join(","))],
   [
     "CSV with semicolons, quotes and a byte order mark",
-    `\ufeff${withCells((cells) => cells.map((cell) => `"${cell}"`).join(";"), "\r\n")}`,
+    `\ufeff${renderTable((cells) => cells.map((cell) => `"${cell}"`).join(";"), "\r\n")}`,
   ],
   [
     "below a title, with empty columns and rows",
-    `My cluster,,,\n,,,\n${withCells((cells) => `${cells.join(",")},,`)},,,\n`,
+    `My cluster,,,\n,,,\n${renderTable((cells) => `${cells.join(",")},,`)},,,\n`,
   ],
-  ["copied from a spreadsheet", withCells((cells) => cells.join("\t"))],
+  ["copied from a spreadsheet", renderTable((cells) => cells.join("\t"))],
   [
     "Markdown",
     "## Servers\n\n| sid | **zxid** | role |\n|:---|---:|---|\n| 1 | `8` | |\n| 2 | 8 | |\n| 3 | 7 | observer |\n\nWho leads?\n",
@@ -179,15 +179,16 @@ const server = fc.record({
 });
 
 type Rows = readonly (readonly unknown[])[];
-const joined = (separator: string) => (rows: Rows) => rows.map((row) => row.join(separator)).join("\n");
-const turned = (rows: Rows) => (rows[0] ?? []).map((_, at) => rows.map((row) => row[at]));
-const tagged = (rows: Rows) =>
+const joinCellsWith = (separator: string) => (rows: Rows) => rows.map((row) => row.join(separator)).join("\n");
+const transposeRows = (rows: Rows) => (rows[0] ?? []).map((_, at) => rows.map((row) => row[at]));
+const renderHtmlTable = (rows: Rows) =>
   `<table>${rows.map((row) => `<tr>${row.map((cell) => `<td>${cell}</td>`).join("\n")}</tr>`).join("")}</table>`;
 const layouts = [
-  ...[",", ";", "，", "\t", " | ", "  ", " "].map(joined),
-  tagged,
+  ...[",", ";", "，", "\t", " | ", "  ", " "].map(joinCellsWith),
+  renderHtmlTable,
   // One server per column, with the row of sids first.
-  (rows: Rows) => joined("\t")(turned(rows).sort((a, b) => Number(b[0] === "sid") - Number(a[0] === "sid"))),
+  (rows: Rows) =>
+    joinCellsWith("\t")(transposeRows(rows).sort((a, b) => Number(b[0] === "sid") - Number(a[0] === "sid"))),
 ];
 
 test("any table, in any column order and layout, gives the same cluster as YAML", async () => {

@@ -2,16 +2,19 @@ import { describe, expect, test } from "vitest";
 import { problemsOf } from "../helpers.ts";
 
 const expected = "1:1: expected a scenario (an object with a servers field), found";
-const inWords = (line: string) =>
+const formatProseError = (line: string) =>
   `1:1: expected a scenario (YAML, JSON, a table or zoo.cfg), found "${line}"; try describing the cluster with flags, for example: zk-elect simulate --servers 5 --zxid 8,8,8,7,7 --leader 3 --fail 3,5`;
 
-const kraft = (servers: string) =>
+const formatKraftError = (servers: string) =>
   `configures Kafka in KRaft mode, which uses Raft instead of ZooKeeper; to see a Raft election, run: zk-elect simulate --servers ${servers} --protocol raft`;
 
 /** Inputs that are not scenarios, each with its expected one-line error. */
-const others: { [what: string]: readonly [text: string, problem: string] } = {
-  "a sentence with full-width punctuation": ["天气很好，大家都在：谁当选？", inWords("天气很好，大家都在：谁当选？")],
-  "a letter": ["Dear all:\n  the leader is gone\nagain: and again: why?\n", inWords("Dear all:")],
+const unsupportedInputs: { [what: string]: readonly [text: string, problem: string] } = {
+  "a sentence with full-width punctuation": [
+    "天气很好，大家都在：谁当选？",
+    formatProseError("天气很好，大家都在：谁当选？"),
+  ],
+  "a letter": ["Dear all:\n  the leader is gone\nagain: and again: why?\n", formatProseError("Dear all:")],
   "settings of another program": ["a: 1\nb: 2\n", `${expected} an object with "a", "b"`],
   "an object with many unrelated fields": ["a: 1\nb: 2\nc: 3\nd: 4\n", `${expected} an object with "a", "b", "c", …`],
   "a web page": [
@@ -25,24 +28,24 @@ const others: { [what: string]: readonly [text: string, problem: string] } = {
   ],
   "KRaft in server.properties": [
     "process.roles=broker,controller\ncontroller.quorum.voters=4@a:9093,5@b:9093,6@c:9093\n",
-    kraft("4,5,6"),
+    formatKraftError("4,5,6"),
   ],
   "KRaft in docker-compose.yml": [
     "services:\n  kafka:\n    image: apache/kafka:3.8.0\n    environment:\n      KAFKA_PROCESS_ROLES: broker,controller\n",
-    kraft("3"),
+    formatKraftError("3"),
   ],
   "KRaft in a Strimzi manifest": [
     "apiVersion: kafka.strimzi.io/v1beta2\nkind: Kafka\nmetadata:\n  annotations:\n    strimzi.io/kraft: enabled\n",
-    kraft("3"),
+    formatKraftError("3"),
   ],
-  "KRaft in Helm values": ["kraft:\n  enabled: true\n", kraft("3")],
+  "KRaft in Helm values": ["kraft:\n  enabled: true\n", formatKraftError("3")],
   "the output of mntr": [
     "zk_version\t3.8.4\nzk_server_state\tleader\n",
     "is a server's status output, not a scenario; read it with zk-elect diagnose",
   ],
 };
 
-test.each(Object.entries(others))("%s gets a one-line error", async (_, [text, problem]) => {
+test.each(Object.entries(unsupportedInputs))("%s gets a one-line error", async (_, [text, problem]) => {
   expect(await problemsOf(text, "f")).toEqual([problem.startsWith("1:") ? `f:${problem}` : `f: ${problem}`]);
 });
 

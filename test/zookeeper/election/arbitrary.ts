@@ -41,7 +41,7 @@ export function notificationOf(senders: readonly number[], leaders: readonly (nu
 /**
  * Returns the configuration of one server in an ensemble. The server is an observer if its sid is not among `voters`.
  */
-export function selfOf(sid: number, voters: readonly Voter[]): ServerConfig {
+export function buildServerConfig(sid: number, voters: readonly Voter[]): ServerConfig {
   const verifier = new QuorumVerifier(voters);
   const waits = { minNotificationInterval: 200, maxNotificationInterval: 60_000, finalizeWait: 200 };
   return { sid, verifier, canVote: verifier.indexOf(sid) !== undefined, ...waits };

@@ -9,11 +9,11 @@ import type {
 } from "../../../src/zookeeper/election/state-machine-input-and-output-types.ts";
 import type { Vote } from "../../../src/zookeeper/election/vote.ts";
 import type { Notification } from "../../../src/zookeeper/election/vote-notification.ts";
-import { selfOf } from "./arbitrary.ts";
-import type { Done } from "./java-reference.ts";
-import { doneBy } from "./step-results.ts";
+import { buildServerConfig } from "./arbitrary.ts";
+import type { InputEffects } from "./java-reference.ts";
+import { collectEffects } from "./step-results.ts";
 
-export interface Given {
+export interface ServerOptions {
   /** The ensemble's voters, or their number. Defaults to 3. */
   readonly voters?: number | readonly Voter[];
   readonly sid?: number;
@@ -24,36 +24,45 @@ export interface Given {
 }
 
 /** The server under test, with the effects of its last input. */
-export interface Subject {
+export interface ServerUnderTest {
   readonly state: ServerState;
-  readonly done: Done;
+  readonly done: InputEffects;
   readonly effects: readonly ElectionEffect[];
 }
 
 /** Returns a server that has just become LOOKING. */
-export function looking({ voters = 3, sid = 1, zxid = 0n, currentEpoch = 0, clock = 1 }: Given = {}): Subject {
+export function startLooking({
+  voters = 3,
+  sid = 1,
+  zxid = 0n,
+  currentEpoch = 0,
+  clock = 1,
+}: ServerOptions = {}): ServerUnderTest {
   const list =
     typeof voters === "number"
       ? Array.from({ length: voters }, (_, index) => ({ sid: index + 1, weight: 1, group: 0 }))
       : voters;
-  return take(newServer(selfOf(sid, list), clock - 1), { kind: "look", zxid, currentEpoch });
+  return applyInput(newServer(buildServerConfig(sid, list), clock - 1), { kind: "look", zxid, currentEpoch });
 }
 
-export function take(state: ServerState, input: ElectionInput): Subject {
+export function applyInput(state: ServerState, input: ElectionInput): ServerUnderTest {
   const result = stepElection(state, input);
-  return { state: result.state, effects: result.effects, done: doneBy(result.effects, result.state) };
+  return { state: result.state, effects: result.effects, done: collectEffects(result.effects, result.state) };
 }
 
 /**
  * Delivers notifications to a server one after another and returns its new state. `done` holds the effects of the last
  * one.
  */
-export function hears(subject: Subject, ...notifications: Notification[]): Subject {
-  return notifications.reduce((before, notification) => take(before.state, { kind: "receive", notification }), subject);
+export function deliverNotifications(subject: ServerUnderTest, ...notifications: Notification[]): ServerUnderTest {
+  return notifications.reduce(
+    (before, notification) => applyInput(before.state, { kind: "receive", notification }),
+    subject,
+  );
 }
 
-export function timesOut(subject: Subject, delivered = true): Subject {
-  return take(subject.state, { kind: "timeout", delivered });
+export function fireTimeout(subject: ServerUnderTest, delivered = true): ServerUnderTest {
+  return applyInput(subject.state, { kind: "timeout", delivered });
 }
 
 export function vote(leader: number | null, zxid = 0n, peerEpoch = 0): Vote {
@@ -66,7 +75,7 @@ export function from(sid: number, theirs: Vote, more: Partial<Notification> = {}
 }
 
 /** Describes how the server handled its last notification: the outcome, followed by the rule or reason. */
-export function handled({ effects }: Subject): string {
+export function describeHandling({ effects }: ServerUnderTest): string {
   const effect = effects.find(({ kind }) => kind === "handled");
   return effect?.kind === "handled" ? [effect.outcome, effect.by, effect.rule].filter(Boolean).join(" ") : "nothing";
 }

@@ -7,9 +7,9 @@ import { newServer, proposalNotification, type ServerState } from "../../../src/
 import type { ElectionInput } from "../../../src/zookeeper/election/state-machine-input-and-output-types.ts";
 import type { Notification, PeerState } from "../../../src/zookeeper/election/vote-notification.ts";
 import { property, runs } from "../../property-runs.ts";
-import { notificationOf, selfOf, votersOf, zxid } from "./arbitrary.ts";
-import { type Done, JavaServer } from "./java-reference.ts";
-import { doneBy, snapshot, text } from "./step-results.ts";
+import { buildServerConfig, notificationOf, votersOf, zxid } from "./arbitrary.ts";
+import { type InputEffects, JavaServer } from "./java-reference.ts";
+import { collectEffects, snapshot, stringifySorted } from "./step-results.ts";
 
 type Event =
   | { kind: "receive"; notification: Notification }
@@ -19,14 +19,14 @@ type Event =
   | { kind: "look"; zxid: bigint; currentEpoch: number }
   | { kind: "established"; epoch: number };
 
-interface Life {
+interface ServerHistory {
   voters: Voter[];
   sid: number;
   clock: number;
   events: Event[];
 }
 
-const life: fc.Arbitrary<Life> = votersOf(5).chain((voters) => {
+const serverHistory: fc.Arbitrary<ServerHistory> = votersOf(5).chain((voters) => {
   const members = voters.map(({ sid }) => sid);
   const observer = 90;
   const stranger = 91;
@@ -79,31 +79,31 @@ function inputOf(event: Event, server: ServerState): ElectionInput | undefined {
   }
 }
 
-function twinDoes(twin: JavaServer, input: ElectionInput): Done | undefined {
+function applyToReference(reference: JavaServer, input: ElectionInput): InputEffects | undefined {
   switch (input.kind) {
     case "receive":
-      return twin.receive(input.notification);
+      return reference.receive(input.notification);
     case "timeout":
-      return twin.timeout(input.delivered);
+      return reference.timeout(input.delivered);
     case "look":
-      return twin.look(input.zxid, input.currentEpoch);
+      return reference.look(input.zxid, input.currentEpoch);
     case "established":
-      twin.established(input.epoch);
+      reference.established(input.epoch);
       return undefined;
   }
 }
 
-function observable(state: ServerState): object {
+function observeState(state: ServerState): object {
   const { peerState, logicalClock, proposal, round, current, finalizing } = state;
   return { peerState, clock: logicalClock, proposal, round, current, finalizing };
 }
 
-function observableTwin({ peerState, clock, proposal, round, current, finalizing }: JavaServer): object {
+function observeReference({ peerState, clock, proposal, round, current, finalizing }: JavaServer): object {
   const { leader, zxid, peerEpoch, ...rest } = current;
   return { peerState, clock, proposal, round, current: { vote: { leader, zxid, peerEpoch }, ...rest }, finalizing };
 }
 
-function sorted(done: Done): Done {
+function sortSupporters(done: InputEffects): InputEffects {
   const { decided } = done;
   return { ...done, decided: decided && { ...decided, supporters: [...decided.supporters].sort((a, b) => a - b) } };
 }
@@ -114,18 +114,18 @@ test(
   () => {
     const seen = { quorum: 0, joined: 0 };
     fc.assert(
-      fc.property(life, ({ voters, sid, clock, events }) => {
+      fc.property(serverHistory, ({ voters, sid, clock, events }) => {
         const twin = new JavaServer(sid, voters, clock);
-        let server = newServer(selfOf(sid, voters), clock);
+        let server = newServer(buildServerConfig(sid, voters), clock);
         for (const event of events) {
           const input = inputOf(event, server);
           if (!input) continue;
-          const expected = twinDoes(twin, input);
+          const expected = applyToReference(twin, input);
           const { state, effects } = stepElection(server, input);
           server = state;
-          const done = doneBy(effects, server);
-          expect(text(observable(server))).toBe(text(observableTwin(twin)));
-          if (expected) expect(text(done)).toBe(text(sorted(expected)));
+          const done = collectEffects(effects, server);
+          expect(stringifySorted(observeState(server))).toBe(stringifySorted(observeReference(twin)));
+          if (expected) expect(stringifySorted(done)).toBe(stringifySorted(sortSupporters(expected)));
           if (done.decided) seen[done.decided.via]++;
         }
       }),
@@ -137,21 +137,21 @@ test(
 
 test("a step does not modify its input state and is repeatable", property, () => {
   fc.assert(
-    fc.property(life, ({ voters, sid, clock, events }) => {
-      let server = newServer(selfOf(sid, voters), clock);
+    fc.property(serverHistory, ({ voters, sid, clock, events }) => {
+      let server = newServer(buildServerConfig(sid, voters), clock);
       const past: { server: ServerState; input: ElectionInput; before: string; after: string }[] = [];
       for (const event of events) {
         const input = inputOf(event, server);
         if (!input) continue;
         const before = snapshot(server);
         const { state, effects } = stepElection(server, input);
-        past.push({ server, input, before, after: snapshot(state) + text(doneBy(effects, state)) });
+        past.push({ server, input, before, after: snapshot(state) + stringifySorted(collectEffects(effects, state)) });
         server = state;
       }
       for (const { server, input, before, after } of past.reverse()) {
         expect(snapshot(server)).toBe(before);
         const { state, effects } = stepElection(server, input);
-        expect(snapshot(state) + text(doneBy(effects, state))).toBe(after);
+        expect(snapshot(state) + stringifySorted(collectEffects(effects, state))).toBe(after);
         expect(snapshot(server)).toBe(before);
       }
     }),

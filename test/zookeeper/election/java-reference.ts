@@ -17,7 +17,7 @@ export interface JavaVote {
 }
 
 /** The effects of one input on a server, such as the notifications that it sent. */
-export interface Done {
+export interface InputEffects {
   sent: Notification[];
   answers: { to: number; notification: Notification }[];
   /** The length in ms of the wait for notifications that this input started, or undefined if it started none. */
@@ -77,7 +77,7 @@ export class JavaServer {
   #init = this.proposal;
   #outofelection = new Map<number, JavaVote>();
   #notTimeout: number;
-  #done: Done = nothing();
+  #done: InputEffects = createEmptyEffects();
   #ever = false;
   readonly sid: number;
   readonly #voters: readonly Voter[];
@@ -107,17 +107,17 @@ export class JavaServer {
   install(current: JavaServer["current"]): void {
     this.#ever = true;
     this.#decide("quorum", current, []);
-    this.#done = nothing();
+    this.#done = createEmptyEffects();
   }
 
-  look(zxid: bigint, peerEpoch: number): Done {
+  look(zxid: bigint, peerEpoch: number): InputEffects {
     this.peerState = "LOOKING";
     this.recvset.clear();
     this.#outofelection.clear();
     this.finalizing = false;
     this.#notTimeout = this.#waits.minNotificationInterval;
     this.clock++;
-    this.#init = this.#validVoter(this.sid) ? { leader: this.sid, zxid, peerEpoch } : { ...nobody };
+    this.#init = this.#validVoter(this.sid) ? { leader: this.sid, zxid, peerEpoch } : { ...emptyVote };
     this.proposal = this.#init;
     this.round = 1;
     if (!this.#ever) this.current = { ...this.#init, electionEpoch: this.clock, round: 1 };
@@ -126,7 +126,7 @@ export class JavaServer {
     return this.#finish(this.#notTimeout);
   }
 
-  timeout(delivered: boolean): Done {
+  timeout(delivered: boolean): InputEffects {
     if (this.finalizing) {
       this.finalizing = false;
       const { proposal, clock, round } = this;
@@ -147,7 +147,7 @@ export class JavaServer {
    * Handles a notification as WorkerReceiver.run does, except that an observer never answers a voter. In Java, the
    * voter would answer back, endlessly.
    */
-  receive(n: Notification): Done {
+  receive(n: Notification): InputEffects {
     const { leader, zxid, peerEpoch, electionEpoch, round } = this.current;
     const current = { from: this.sid, vote: { leader, zxid, peerEpoch }, state: this.peerState, round };
     if (!this.#validVoter(n.from)) {
@@ -278,15 +278,15 @@ export class JavaServer {
     this.#done.answers.push({ to, notification });
   }
 
-  #finish(poll: number | undefined, outcome?: string): Done {
+  #finish(poll: number | undefined, outcome?: string): InputEffects {
     const done = { ...this.#done, poll, outcome };
-    this.#done = nothing();
+    this.#done = createEmptyEffects();
     return done;
   }
 }
 
-const nobody = { leader: null, zxid: 0n, peerEpoch: 0 };
+const emptyVote = { leader: null, zxid: 0n, peerEpoch: 0 };
 
-function nothing(): Done {
+function createEmptyEffects(): InputEffects {
   return { sent: [], answers: [], poll: undefined, outcome: undefined, decided: undefined };
 }

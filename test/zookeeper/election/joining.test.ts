@@ -2,95 +2,125 @@
 import { describe, expect, test } from "vitest";
 import { type ReportRelease, reportRules } from "../../../src/zookeeper/election/version-differences.ts";
 import type { Notification } from "../../../src/zookeeper/election/vote-notification.ts";
-import { from, handled, hears, looking, type Subject, timesOut, vote } from "./harness.ts";
-import { doneBy } from "./step-results.ts";
+import {
+  deliverNotifications,
+  describeHandling,
+  fireTimeout,
+  from,
+  type ServerUnderTest,
+  startLooking,
+  vote,
+} from "./harness.ts";
+import { collectEffects } from "./step-results.ts";
 
-const reports = (sid: number, leader: number, more: Partial<Notification> = {}): Notification =>
+const buildReport = (sid: number, leader: number, more: Partial<Notification> = {}): Notification =>
   from(sid, vote(leader, 0n, 1), { state: sid === leader ? "LEADING" : "FOLLOWING", round: 2, ...more });
 
 describe("joining a leader that a quorum and the leader itself report", () => {
   test("a server joins the leader of its own election", () => {
-    const one = hears(looking({ sid: 1 }), reports(2, 3));
-    expect(handled(one)).toBe("kept quorum");
-    const after = hears(one, reports(3, 3));
-    expect(handled(after)).toBe("joined established");
+    const one = deliverNotifications(startLooking({ sid: 1 }), buildReport(2, 3));
+    expect(describeHandling(one)).toBe("kept quorum");
+    const after = deliverNotifications(one, buildReport(3, 3));
+    expect(describeHandling(after)).toBe("joined established");
     expect(after.state).toMatchObject({ peerState: "FOLLOWING", logicalClock: 1 });
     expect(after.state.current).toEqual({ vote: vote(3, 0n, 1), electionEpoch: 1, round: 2 });
     expect(after.done).toMatchObject({ sent: [], poll: undefined, decided: { via: "joined", supporters: [2, 3] } });
   });
 
   test("a server joins the leader of its own election even if the reports have the old and the new peerEpoch", () => {
-    const before = reports(2, 3, { vote: vote(3, 0n, 0) });
-    const after = hears(looking({ sid: 1 }), before, reports(3, 3));
-    expect(handled(after)).toBe("joined established");
+    const before = buildReport(2, 3, { vote: vote(3, 0n, 0) });
+    const after = deliverNotifications(startLooking({ sid: 1 }), before, buildReport(3, 3));
+    expect(describeHandling(after)).toBe("joined established");
     expect(after.done.decided).toEqual({ via: "joined", supporters: [2, 3] });
-    expect(handled(hears(looking({ sid: 1, clock: 4 }), before, reports(3, 3)))).toBe("kept quorum");
+    expect(describeHandling(deliverNotifications(startLooking({ sid: 1, clock: 4 }), before, buildReport(3, 3)))).toBe(
+      "kept quorum",
+    );
   });
 
   test.each([
     ["older", 5],
     ["newer", 1],
   ])("a server joins the leader of an %s election and adopts its electionEpoch", (_, clock) => {
-    const after = hears(
-      looking({ sid: 1, clock }),
-      reports(2, 3, { electionEpoch: 3 }),
-      reports(3, 3, { electionEpoch: 3 }),
+    const after = deliverNotifications(
+      startLooking({ sid: 1, clock }),
+      buildReport(2, 3, { electionEpoch: 3 }),
+      buildReport(3, 3, { electionEpoch: 3 }),
     );
     expect(after.state).toMatchObject({ peerState: "FOLLOWING", logicalClock: 3, current: { electionEpoch: 3 } });
   });
 
   test("a server joins even if the others decided in different elections and with different zxids", () => {
-    const older = reports(2, 3, { electionEpoch: 2, vote: vote(3, 8n, 1) });
-    const after = hears(looking({ sid: 1, clock: 7 }), older, reports(3, 3, { electionEpoch: 4 }));
-    expect(handled(after)).toBe("joined established");
+    const older = buildReport(2, 3, { electionEpoch: 2, vote: vote(3, 8n, 1) });
+    const after = deliverNotifications(
+      startLooking({ sid: 1, clock: 7 }),
+      older,
+      buildReport(3, 3, { electionEpoch: 4 }),
+    );
+    expect(describeHandling(after)).toBe("joined established");
     expect(after.state.logicalClock).toBe(4);
   });
 
   test("a server joins even if its own vote is better than the leader's", () => {
-    const best = looking({ sid: 1, zxid: 99n, currentEpoch: 9, clock: 2 });
-    expect(hears(best, reports(2, 3), reports(3, 3)).state.peerState).toBe("FOLLOWING");
+    const best = startLooking({ sid: 1, zxid: 99n, currentEpoch: 9, clock: 2 });
+    expect(deliverNotifications(best, buildReport(2, 3), buildReport(3, 3)).state.peerState).toBe("FOLLOWING");
   });
 
   test("an observer that joins becomes OBSERVING", () => {
-    expect(hears(looking({ sid: 9 }), reports(2, 3), reports(3, 3)).state.peerState).toBe("OBSERVING");
+    expect(deliverNotifications(startLooking({ sid: 9 }), buildReport(2, 3), buildReport(3, 3)).state.peerState).toBe(
+      "OBSERVING",
+    );
   });
 });
 
 describe("waiting before joining", () => {
   test("a server waits while too few servers report the leader", () => {
-    const after = hears(looking({ voters: 5, clock: 4 }), reports(2, 3), reports(3, 3), reports(4, 5), reports(3, 3));
-    expect(handled(after)).toBe("kept quorum");
+    const after = deliverNotifications(
+      startLooking({ voters: 5, clock: 4 }),
+      buildReport(2, 3),
+      buildReport(3, 3),
+      buildReport(4, 5),
+      buildReport(3, 3),
+    );
+    expect(describeHandling(after)).toBe("kept quorum");
     expect(after.state.peerState).toBe("LOOKING");
   });
 
   test("a server waits while the reports disagree on the leader's epoch", () => {
-    const after = hears(looking({ clock: 4 }), reports(2, 3, { vote: vote(3, 0n, 2) }), reports(3, 3));
-    expect(handled(after)).toBe("kept quorum");
+    const after = deliverNotifications(
+      startLooking({ clock: 4 }),
+      buildReport(2, 3, { vote: vote(3, 0n, 2) }),
+      buildReport(3, 3),
+    );
+    expect(describeHandling(after)).toBe("kept quorum");
   });
 
   test.each([
     ["the same", 1],
     ["another", 4],
   ])("a server waits until the leader itself reports LEADING, in %s election", (_, clock) => {
-    const begun = looking({ voters: 5, sid: 1, clock });
-    const without = hears(begun, reports(2, 5), reports(3, 5), reports(4, 5));
-    expect(handled(without)).toBe("kept leader");
+    const begun = startLooking({ voters: 5, sid: 1, clock });
+    const without = deliverNotifications(begun, buildReport(2, 5), buildReport(3, 5), buildReport(4, 5));
+    expect(describeHandling(without)).toBe("kept leader");
     expect(without.state.peerState).toBe("LOOKING");
-    const notYet = hears(without, reports(5, 5, { state: "FOLLOWING" }));
-    expect(handled(notYet)).toBe("kept leader");
-    expect(hears(notYet, reports(5, 5)).state.peerState).toBe("FOLLOWING");
+    const notYet = deliverNotifications(without, buildReport(5, 5, { state: "FOLLOWING" }));
+    expect(describeHandling(notYet)).toBe("kept leader");
+    expect(deliverNotifications(notYet, buildReport(5, 5)).state.peerState).toBe("FOLLOWING");
   });
 
   test("a server waits if it is reported as the leader of another election", () => {
-    const reported = (subject: Subject) => hears(subject, reports(2, 1), reports(3, 1));
-    const other = reported(looking({ sid: 1, clock: 4 }));
-    expect(handled(other)).toBe("kept leader");
-    const own = reported(looking({ sid: 1, clock: 1 }));
+    const reported = (subject: ServerUnderTest) => deliverNotifications(subject, buildReport(2, 1), buildReport(3, 1));
+    const other = reported(startLooking({ sid: 1, clock: 4 }));
+    expect(describeHandling(other)).toBe("kept leader");
+    const own = reported(startLooking({ sid: 1, clock: 1 }));
     expect(own.state.peerState).toBe("LEADING");
   });
 
   test("a waiting server neither sends nor replies", () => {
-    expect(hears(looking(), reports(2, 3)).done).toMatchObject({ sent: [], answers: [], poll: 200 });
+    expect(deliverNotifications(startLooking(), buildReport(2, 3)).done).toMatchObject({
+      sent: [],
+      answers: [],
+      poll: 200,
+    });
   });
 });
 
@@ -100,12 +130,14 @@ describe("older releases count reports differently", () => {
    * follower's.
    */
   const hearsAs = (release: ReportRelease, clock: number, follower: Notification): string => {
-    const { state } = looking({ sid: 1, clock });
+    const { state } = startLooking({ sid: 1, clock });
     const old = { ...state, self: { ...state.self, reports: reportRules[release] } };
-    return handled(hears({ state: old, effects: [], done: doneBy([], old) }, follower, reports(3, 3)));
+    return describeHandling(
+      deliverNotifications({ state: old, effects: [], done: collectEffects([], old) }, follower, buildReport(3, 3)),
+    );
   };
-  const otherEpoch = reports(2, 3, { vote: vote(3, 0n, 0) });
-  const otherZxid = reports(2, 3, { vote: vote(3, 8n, 1) });
+  const otherEpoch = buildReport(2, 3, { vote: vote(3, 0n, 0) });
+  const otherZxid = buildReport(2, 3, { vote: vote(3, 8n, 1) });
 
   test.each([
     ["3.4.0", "kept quorum", "kept quorum"],
@@ -125,10 +157,10 @@ describe("older releases count reports differently", () => {
 
   test("up to 3.5, LOOKING votes count together with a leader's report only if that report is in outofelection", () => {
     const begun = (release: ReportRelease) => {
-      const { state } = looking({ voters: 5, sid: 1 });
+      const { state } = startLooking({ voters: 5, sid: 1 });
       const old = { ...state, self: { ...state.self, reports: reportRules[release] } };
-      const subject = { state: old, effects: [], done: doneBy([], old) };
-      return hears(subject, from(2, vote(3)), from(4, vote(3)), reports(3, 3, { vote: vote(3) }));
+      const subject = { state: old, effects: [], done: collectEffects([], old) };
+      return deliverNotifications(subject, from(2, vote(3)), from(4, vote(3)), buildReport(3, 3, { vote: vote(3) }));
     };
     expect(begun("3.6.0").state.peerState).toBe("FOLLOWING");
     expect(begun("3.4.6").state.peerState).toBe("LOOKING");
@@ -136,14 +168,14 @@ describe("older releases count reports differently", () => {
 });
 
 test("reports from the same election count together with LOOKING votes if all fields are equal", () => {
-  const begun = hears(looking({ voters: 5, sid: 1 }), from(3, vote(3)), from(1, vote(3)));
-  const after = hears(begun, from(2, vote(3), { state: "FOLLOWING" }), from(1, vote(3)));
+  const begun = deliverNotifications(startLooking({ voters: 5, sid: 1 }), from(3, vote(3)), from(1, vote(3)));
+  const after = deliverNotifications(begun, from(2, vote(3), { state: "FOLLOWING" }), from(1, vote(3)));
   expect(after.state.finalizing).toBe(true);
-  expect(timesOut(after).done.decided).toEqual({ via: "quorum", supporters: [1, 2, 3] });
+  expect(fireTimeout(after).done.decided).toEqual({ via: "quorum", supporters: [1, 2, 3] });
 });
 
 test("reports from another election are kept after a timeout or a switch to a newer election", () => {
-  const begun = hears(looking({ voters: 3, sid: 1, clock: 2 }), reports(2, 3));
-  const newer = timesOut(hears(begun, from(2, vote(2), { electionEpoch: 6 })));
-  expect(hears(newer, reports(3, 3)).state.peerState).toBe("FOLLOWING");
+  const begun = deliverNotifications(startLooking({ voters: 3, sid: 1, clock: 2 }), buildReport(2, 3));
+  const newer = fireTimeout(deliverNotifications(begun, from(2, vote(2), { electionEpoch: 6 })));
+  expect(deliverNotifications(newer, buildReport(3, 3)).state.peerState).toBe("FOLLOWING");
 });

@@ -11,9 +11,9 @@ import { newServer, type ServerState } from "../../../src/zookeeper/election/ser
 import type { ElectionInput } from "../../../src/zookeeper/election/state-machine-input-and-output-types.ts";
 import type { Notification, PeerState } from "../../../src/zookeeper/election/vote-notification.ts";
 import { hexZxid } from "../../../src/zxid.ts";
-import { selfOf } from "./arbitrary.ts";
-import { type Done, JavaServer } from "./java-reference.ts";
-import { doneBy } from "./step-results.ts";
+import { buildServerConfig } from "./arbitrary.ts";
+import { type InputEffects, JavaServer } from "./java-reference.ts";
+import { collectEffects } from "./step-results.ts";
 
 interface RecordedVote {
   readonly state: PeerState;
@@ -43,19 +43,19 @@ const cases: Case[] = (await readFile(file, "utf8"))
 interface Server {
   readonly finalizing: boolean;
   readonly outcome: RecordedVote;
-  take(input: ElectionInput): Done;
+  take(input: ElectionInput): InputEffects;
 }
 
-function recorded({ vote, electionEpoch, state }: Omit<Notification, "from" | "round">): RecordedVote {
+function toRecordedVote({ vote, electionEpoch, state }: Omit<Notification, "from" | "round">): RecordedVote {
   const { leader, zxid, peerEpoch } = vote;
   return { state, leader, zxid: hexZxid(zxid), peerEpoch, electionEpoch };
 }
 
-class Stepping implements Server {
+class StepElectionServer implements Server {
   #state: ServerState;
 
   constructor(sid: number, voters: readonly Voter[], clock: number) {
-    this.#state = newServer(selfOf(sid, voters), clock);
+    this.#state = newServer(buildServerConfig(sid, voters), clock);
   }
 
   get finalizing(): boolean {
@@ -64,17 +64,17 @@ class Stepping implements Server {
 
   get outcome(): RecordedVote {
     const { peerState: state, proposal, current, logicalClock: electionEpoch } = this.#state;
-    return recorded({ vote: state === "LOOKING" ? proposal : current.vote, electionEpoch, state });
+    return toRecordedVote({ vote: state === "LOOKING" ? proposal : current.vote, electionEpoch, state });
   }
 
-  take(input: ElectionInput): Done {
+  take(input: ElectionInput): InputEffects {
     const { state, effects } = stepElection(this.#state, input);
     this.#state = state;
-    return doneBy(effects, state);
+    return collectEffects(effects, state);
   }
 }
 
-class Twin implements Server {
+class ReferenceServer implements Server {
   readonly #java: JavaServer;
 
   constructor(sid: number, voters: readonly Voter[], clock: number) {
@@ -87,10 +87,10 @@ class Twin implements Server {
 
   get outcome(): RecordedVote {
     const { peerState: state, proposal, current, clock: electionEpoch } = this.#java;
-    return recorded({ vote: state === "LOOKING" ? proposal : current, electionEpoch, state });
+    return toRecordedVote({ vote: state === "LOOKING" ? proposal : current, electionEpoch, state });
   }
 
-  take(input: ElectionInput): Done {
+  take(input: ElectionInput): InputEffects {
     if (input.kind === "look") return this.#java.look(input.zxid, input.currentEpoch);
     if (input.kind === "receive") return this.#java.receive(input.notification);
     return this.#java.timeout(true);
@@ -101,13 +101,13 @@ class Twin implements Server {
  * Replays a recorded case and returns the notifications that the server sends and its final state. Notifications to
  * itself are delivered before any others.
  */
-function replayed(server: Server, { servers, server: self, hears }: Case): Pick<Case, "outcome" | "sent"> {
+function replayCase(server: Server, { servers, server: self, hears }: Case): Pick<Case, "outcome" | "sent"> {
   const voters = servers.filter(({ role }) => role === undefined).map(({ sid }) => sid);
   const sent: Case["sent"][number][] = [];
   const take = (input: ElectionInput): void => {
     const { sent: proposals, answers } = server.take(input);
-    for (const { to, notification } of answers) sent.push({ to: [to], ...recorded(notification) });
-    for (const notification of proposals) sent.push({ to: voters, ...recorded(notification) });
+    for (const { to, notification } of answers) sent.push({ to: [to], ...toRecordedVote(notification) });
+    for (const notification of proposals) sent.push({ to: voters, ...toRecordedVote(notification) });
     if (!voters.includes(self.sid)) return;
     for (const notification of proposals) take({ kind: "receive", notification });
   };
@@ -121,22 +121,22 @@ function replayed(server: Server, { servers, server: self, hears }: Case): Pick<
 }
 
 /** Formats a server's final state as one line, followed by one line for each notification to each receiver. */
-function text({ outcome, sent }: Pick<Case, "outcome" | "sent">): string[] {
+function formatOutcome({ outcome, sent }: Pick<Case, "outcome" | "sent">): string[] {
   const line = ({ state, leader, zxid, peerEpoch, electionEpoch }: RecordedVote): string =>
     `${state} ${leader} ${zxid} e${peerEpoch} in ${electionEpoch}`;
   return [line(outcome), ...sent.flatMap(({ to, ...vote }) => to.map((sid) => `to ${sid}: ${line(vote)}`))];
 }
 
 test.each([
-  ["stepElection", Stepping],
-  ["the reference implementation", Twin],
+  ["stepElection", StepElectionServer],
+  ["the reference implementation", ReferenceServer],
 ] as const)("%s behaves like the real FastLeaderElection class", (_, Subject) => {
   const differences = cases.flatMap((each) => {
     const { servers, server } = each;
     const voters = servers.filter(({ role }) => role === undefined);
     const weighted = voters.map(({ sid, weight = 1, group = 0 }) => ({ sid, weight, group }));
-    const found = text(replayed(new Subject(server.sid, weighted, server.electionEpoch), each));
-    const expected = text(each);
+    const found = formatOutcome(replayCase(new Subject(server.sid, weighted, server.electionEpoch), each));
+    const expected = formatOutcome(each);
     // For an observer, compare only the final state. A real observer also answers voters, which the simulation leaves
     // out.
     if (!voters.some(({ sid }) => sid === server.sid)) found.length = expected.length = 1;

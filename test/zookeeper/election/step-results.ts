@@ -2,14 +2,14 @@
 
 import { pollMs, proposalNotification, type ServerState } from "../../../src/zookeeper/election/server-state.ts";
 import type { ElectionEffect } from "../../../src/zookeeper/election/state-machine-input-and-output-types.ts";
-import type { Done } from "./java-reference.ts";
+import type { InputEffects } from "./java-reference.ts";
 
 /**
  * Converts the effects of one election input to the reference implementation's format. `state` is the server's state
  * after that input.
  */
-export function doneBy(effects: readonly ElectionEffect[], state: ServerState): Done {
-  const done: Done = { sent: [], answers: [], poll: undefined, outcome: undefined, decided: undefined };
+export function collectEffects(effects: readonly ElectionEffect[], state: ServerState): InputEffects {
+  const done: InputEffects = { sent: [], answers: [], poll: undefined, outcome: undefined, decided: undefined };
   for (const effect of effects) {
     if (effect.kind === "broadcast") done.sent.push(proposalNotification(state));
     else if (effect.kind === "answer") done.answers.push({ to: effect.to, notification: effect.notification });
@@ -29,15 +29,20 @@ export function doneBy(effects: readonly ElectionEffect[], state: ServerState): 
  */
 export function snapshot(state: ServerState): string {
   const votes = (set: ServerState["recvset"]) => state.self.verifier.voters.map((_, index) => set.get(index));
-  return text({ ...state, self: 0, recvset: votes(state.recvset), outofelection: votes(state.outofelection) });
+  return stringifySorted({
+    ...state,
+    self: 0,
+    recvset: votes(state.recvset),
+    outofelection: votes(state.outofelection),
+  });
 }
 
 /** Serializes a value so that equal values give the same text, whatever the order of their fields. */
-export function text(value: object): string {
-  return JSON.stringify(value, (_, part) => (typeof part === "bigint" ? `${part}n` : inOrder(part)));
+export function stringifySorted(value: object): string {
+  return JSON.stringify(value, (_, part) => (typeof part === "bigint" ? `${part}n` : sortKeys(part)));
 }
 
-function inOrder(part: unknown): unknown {
+function sortKeys(part: unknown): unknown {
   if (typeof part !== "object" || part === null || Array.isArray(part)) return part;
   return Object.fromEntries(Object.entries(part).sort(([a], [b]) => (a < b ? -1 : 1)));
 }

@@ -26,7 +26,7 @@ const javaVote = ({ vote, electionEpoch, state }: Notification, version: number)
  * Returns, in ascending order, the sids of the servers whose last vote equals `vote`, if votes are stored with the
  * given format version.
  */
-function walk(naive: Naive, vote: JavaVote, version = vote.version): number[] {
+function findEqualVoters(naive: Naive, vote: JavaVote, version = vote.version): number[] {
   const equal = [...naive].filter(([, notification]) => javaEquals(vote, javaVote(notification, version)));
   return equal.map(([sid]) => sid).sort((a, b) => a - b);
 }
@@ -41,9 +41,15 @@ function compare(verifier: QuorumVerifier, { set, naive }: Version, asked: reado
   for (const { vote, electionEpoch } of asked) {
     const leader = verifier.indexOf(vote.leader ?? -1) ?? -1;
     const cast: JavaVote = { ...vote, electionEpoch, state: "LOOKING", version: 0 };
-    expect(set.supportOfProposal(leader, vote, electionEpoch)).toEqual(supportOf(verifier, walk(naive, cast)));
+    expect(set.supportOfProposal(leader, vote, electionEpoch)).toEqual(
+      supportOf(verifier, findEqualVoters(naive, cast)),
+    );
     const report: JavaVote = { ...cast, state: "FOLLOWING", version: 2 };
-    const equal = { all: walk(naive, cast), peerEpoch: walk(naive, report), leader: walk(naive, report, 0) };
+    const equal = {
+      all: findEqualVoters(naive, cast),
+      peerEpoch: findEqualVoters(naive, report),
+      leader: findEqualVoters(naive, report, 0),
+    };
     for (const [equality, sids] of Object.entries(equal) as [VoteEquality, number[]][]) {
       expect(set.supporters(vote, electionEpoch, equality)).toEqual(sids);
       const support = set.supportOfReport(leader, vote, electionEpoch, equality);
@@ -69,14 +75,14 @@ function put(verifier: QuorumVerifier, { set, naive }: Version, notification: No
   const next = new Map(naive);
   const last = naive.get(notification.from);
   // A notification with the same content as the sender's previous one does not replace it.
-  if (!last || JSON.stringify(said(last)) !== JSON.stringify(said(notification)))
+  if (!last || JSON.stringify(contentOf(last)) !== JSON.stringify(contentOf(notification)))
     next.set(notification.from, notification);
   const voter = verifier.indexOf(notification.from) ?? -1;
   const leader = verifier.indexOf(notification.vote.leader ?? -1) ?? -1;
   return { set: set.put(voter, leader, notification), naive: next };
 }
 
-function said({ vote, electionEpoch, state }: Notification): unknown {
+function contentOf({ vote, electionEpoch, state }: Notification): unknown {
   return [vote.leader, String(vote.zxid), vote.peerEpoch, electionEpoch, state];
 }
 
@@ -117,7 +123,7 @@ test("a set with hundreds of voters counts correctly, and the shared empty set s
 
 test("a repeated notification returns the same set", () => {
   const verifier = new QuorumVerifier(three);
-  const notification = notified(1, "LOOKING", 0n);
+  const notification = buildNotification(1, "LOOKING", 0n);
   const set = VoteSet.empty(verifier).put(0, 1, notification);
   expect(set.put(0, 1, { ...notification, vote: { ...notification.vote }, round: 7 })).toBe(set);
 });
@@ -125,14 +131,14 @@ test("a repeated notification returns the same set", () => {
 test("decided votes match on leader and peerEpoch, but a LOOKING vote must match in all four fields", () => {
   const verifier = new QuorumVerifier(three);
   const decided = VoteSet.empty(verifier)
-    .put(0, 1, notified(1, "FOLLOWING", 5n))
-    .put(1, 1, notified(2, "LEADING", 6n));
+    .put(0, 1, buildNotification(1, "FOLLOWING", 5n))
+    .put(1, 1, buildNotification(2, "LEADING", 6n));
   const vote = { leader: 2, zxid: 6n, peerEpoch: 1 };
   expect(decided.supporters(vote, 1, "peerEpoch")).toEqual([1, 2]);
   expect(decided.supporters(vote, 1, "all")).toEqual([2]);
-  expect(decided.put(0, 1, notified(1, "LOOKING", 5n)).supporters(vote, 1, "peerEpoch")).toEqual([2]);
+  expect(decided.put(0, 1, buildNotification(1, "LOOKING", 5n)).supporters(vote, 1, "peerEpoch")).toEqual([2]);
 });
 
-function notified(from: number, state: Notification["state"], zxid: bigint): Notification {
+function buildNotification(from: number, state: Notification["state"], zxid: bigint): Notification {
   return { from, vote: { leader: 2, zxid, peerEpoch: 1 }, electionEpoch: 1, state, round: 1 };
 }

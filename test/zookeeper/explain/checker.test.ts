@@ -6,46 +6,47 @@ import type { Cluster } from "../../../src/scenario/model/cluster.ts";
 import type { Explanation, Part } from "../../../src/zookeeper/explanation-types/explanation.ts";
 import { property } from "../../property-runs.ts";
 import { linesOf } from "./build-trace.ts";
-import { explain, wrongIn } from "./checker/check-explanation.ts";
+import { explain, findFalseClaims } from "./checker/check-explanation.ts";
 
 type Fields = Readonly<Record<string, unknown>>;
 
 /** Yields copies of a claim in which one field is changed, each with the name of that field. */
-function* changed(claims: Fields): Generator<[string, Fields]> {
+function* mutateFields(claims: Fields): Generator<[string, Fields]> {
   for (const [key, value] of Object.entries(claims)) {
     if (key === "kind" || key === "criterion") continue;
-    for (const other of others(value)) yield [key, { ...claims, [key]: other }];
+    for (const other of mutateValue(value)) yield [key, { ...claims, [key]: other }];
   }
 }
 
-function* others(value: unknown): Generator<unknown> {
+function* mutateValue(value: unknown): Generator<unknown> {
   if (typeof value === "number") yield value + 1;
   else if (typeof value === "bigint") yield value + 1n;
   else if (typeof value === "boolean") yield !value;
   else if (typeof value === "string") yield `${value}?`;
   else if (Array.isArray(value) && value.length === 0) yield [-1];
-  else if (Array.isArray(value)) yield [...value.slice(0, -1), ...others(value.at(-1))];
-  else if (typeof value === "object" && value !== null) for (const [, other] of changed(value as Fields)) yield other;
+  else if (Array.isArray(value)) yield [...value.slice(0, -1), ...mutateValue(value.at(-1))];
+  else if (typeof value === "object" && value !== null)
+    for (const [, other] of mutateFields(value as Fields)) yield other;
 }
 
 /** Yields copies of an explanation with one thing changed, each with a label for the change. */
-function* mutated(explanation: Explanation): Generator<[string, Explanation]> {
+function* mutateExplanation(explanation: Explanation): Generator<[string, Explanation]> {
   const { answer, others, parts } = explanation;
-  for (const [key, other] of changed(answer as unknown as Fields)) {
+  for (const [key, other] of mutateFields(answer as unknown as Fields)) {
     yield [`answer.${key}`, { ...explanation, answer: other as unknown as Explanation["answer"] }];
   }
   for (const [at, loss] of others.entries()) {
-    for (const [key, other] of changed(loss as unknown as Fields)) {
+    for (const [key, other] of mutateFields(loss as unknown as Fields)) {
       yield [`${loss.criterion}.${key}`, { ...explanation, others: others.with(at, other as unknown as typeof loss) }];
     }
   }
   for (const [at, part] of parts.entries()) {
     const replaced = (other: Part) => ({ ...explanation, parts: parts.with(at, other) });
     const { facts, ...rest } = part;
-    for (const [key, other] of changed(rest)) yield [`part.${key}`, replaced({ ...part, ...other })];
+    for (const [key, other] of mutateFields(rest)) yield [`part.${key}`, replaced({ ...part, ...other })];
     for (const [index, fact] of facts.entries()) {
       yield [`without ${fact.kind}`, replaced({ ...part, facts: facts.toSpliced(index, 1) })];
-      for (const [key, other] of changed(fact as unknown as Fields)) {
+      for (const [key, other] of mutateFields(fact as unknown as Fields)) {
         yield [`${fact.kind}.${key}`, replaced({ ...part, facts: facts.with(index, other as unknown as typeof fact) })];
       }
     }
@@ -56,13 +57,13 @@ function* mutated(explanation: Explanation): Generator<[string, Explanation]> {
  * Returns the changes to an explanation that the checker failed to detect. Each kind of change is tried at most three
  * times.
  */
-function missed(explanation: Explanation, lines: Parameters<typeof wrongIn>[1]): string[] {
+function findUndetectedMutations(explanation: Explanation, lines: Parameters<typeof findFalseClaims>[1]): string[] {
   const tried = new Map<string, number>();
   const unnoticed = new Set<string>();
-  for (const [what, other] of mutated(explanation)) {
+  for (const [what, other] of mutateExplanation(explanation)) {
     const times = tried.get(what) ?? 0;
     tried.set(what, times + 1);
-    if (times < 3 && !free.test(what) && wrongIn(other, lines).length === 0) unnoticed.add(what);
+    if (times < 3 && !harmlessMutations.test(what) && findFalseClaims(other, lines).length === 0) unnoticed.add(what);
   }
   return [...unnoticed];
 }
@@ -71,14 +72,14 @@ function missed(explanation: Explanation, lines: Parameters<typeof wrongIn>[1]):
  * Matches the changes that leave an explanation true: removing entries that are implied or repeated, and changing the
  * cited trace lines.
  */
-const free = /^without (quorum-reached|established|acknowledged|lost|too-few|not-counted)$|\.events$/;
+const harmlessMutations = /^without (quorum-reached|established|acknowledged|lost|too-few|not-counted)$|\.events$/;
 
 describe("the checker rejects an explanation with an altered claim", () => {
   const names = ["no-quorum", "three-server-leader-fails"];
   test.each(names)("in %s", property, (name) => {
     const lines = linesOf(builtin(name) as Cluster);
     const explanation = explain(lines);
-    expect(missed(explanation, lines)).toEqual([]);
+    expect(findUndetectedMutations(explanation, lines)).toEqual([]);
   });
 
   test("in a run with an interrupted election and a returning leader", property, async () => {
@@ -88,7 +89,7 @@ describe("the checker rejects an explanation with an altered claim", () => {
     };
     const lines = linesOf(await readScenario(JSON.stringify(description), "cluster.json"));
     const explanation = explain(lines);
-    expect(wrongIn(explanation, lines)).toEqual([]);
-    expect(missed(explanation, lines)).toEqual([]);
+    expect(findFalseClaims(explanation, lines)).toEqual([]);
+    expect(findUndetectedMutations(explanation, lines)).toEqual([]);
   });
 });

@@ -12,7 +12,7 @@ import { property, runs } from "../../property-runs.ts";
 import { zookeeperScenarios } from "../../scenario/zookeeper-scenarios.ts";
 import { runOf } from "../simulation/arbitrary.ts";
 import { linesOf } from "./build-trace.ts";
-import { explain, wrongIn } from "./checker/check-explanation.ts";
+import { explain, findFalseClaims } from "./checker/check-explanation.ts";
 
 const builtins = zookeeperScenarios.map(({ name }) => ({ name, lines: linesOf(builtin(name) as Cluster) }));
 
@@ -28,14 +28,14 @@ describe("every claim of an explanation is true", () => {
     fc.assert(
       fc.property(runOf(), ({ cluster }) => {
         const lines = linesOf(cluster);
-        expect(wrongIn(explain(lines), lines)).toEqual([]);
+        expect(findFalseClaims(explain(lines), lines)).toEqual([]);
       }),
       runs(150),
     );
   });
 
   test.each(builtins)("for the built-in scenario $name", ({ lines }) => {
-    expect(wrongIn(explain(lines), lines)).toEqual([]);
+    expect(findFalseClaims(explain(lines), lines)).toEqual([]);
   });
 
   test("for the cases recorded from ZooKeeper's own FastLeaderElection", property, async () => {
@@ -44,7 +44,7 @@ describe("every claim of an explanation is true", () => {
     for (const one of cases) {
       const { name, scenario } = JSON.parse(one) as { name: string; scenario: object };
       const lines = linesOf(await readScenario(JSON.stringify(scenario), `${name}.json`));
-      expect({ name, wrong: wrongIn(explain(lines), lines) }).toEqual({ name, wrong: [] });
+      expect({ name, wrong: findFalseClaims(explain(lines), lines) }).toEqual({ name, wrong: [] });
     }
   });
 });

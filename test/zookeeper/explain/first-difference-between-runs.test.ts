@@ -19,7 +19,7 @@ import { run, scenario } from "../what-if/run.ts";
  * Describes what a server did in one of two runs. If it voted for the same candidate in both, the text includes the
  * deciding rule.
  */
-function deed(done: ServerAction, _: number, both: readonly ServerAction[]): string {
+function formatAction(done: ServerAction, _: number, both: readonly ServerAction[]): string {
   if (done.kind === "voted") {
     const leaders = both.map((one) => (one.kind === "voted" ? one.fact.vote?.leader : undefined));
     const rule = leaders[0] === leaders[1] && "comparison" in done.fact ? ` by ${done.fact.comparison?.rule}` : "";
@@ -30,16 +30,16 @@ function deed(done: ServerAction, _: number, both: readonly ServerAction[]): str
 }
 
 /** Formats the first difference between two runs, for example `parts 1/1, round 2, server 1: votes 2 / votes 4`. */
-function told(parting: FirstDivergence | null): string {
-  if (!parting) return "same";
-  if (parting.kind === "leader") return `leader ${parting.leaders.join(" / ")}`;
-  const { parts, round, sid, deeds } = parting;
-  return `parts ${parts.map(String).join("/")}, round ${round}, server ${sid}: ${deeds.map(deed).join(" / ")}`;
+function formatDivergence(divergence: FirstDivergence | null): string {
+  if (!divergence) return "same";
+  if (divergence.kind === "leader") return `leader ${divergence.leaders.join(" / ")}`;
+  const { parts, round, sid, deeds } = divergence;
+  return `parts ${parts.map(String).join("/")}, round ${round}, server ${sid}: ${deeds.map(formatAction).join(" / ")}`;
 }
 
-function part(cluster: Cluster, changes: string): string {
+function describeFirstDifference(cluster: Cluster, changes: string): string {
   const [one, other] = [run(cluster).explanation, run(applyChanges(cluster, parseChanges(changes))).explanation];
-  return told(findFirstDivergence(one, other));
+  return formatDivergence(findFirstDivergence(one, other));
 }
 
 test.each([
@@ -63,20 +63,22 @@ test.each([
   // With S2 down, the changed scenario has no step that starts S2.
   ["five-server-cold-start", "2.down", "parts 2/null, round 1, server 2: votes 2 / down"],
 ])("%s with the change %s first differs at: %s", (name, changes, where) => {
-  expect(part(scenario(name), changes)).toBe(where);
+  expect(describeFirstDifference(scenario(name), changes)).toBe(where);
 });
 
 test("two runs can have the same votes but different decisions", async () => {
   const servers = [1, 2, 3].map((sid) => ({ sid, group: 1 }));
   const cluster = await read(JSON.stringify({ servers, steps: [{ start: [1, 2] }] }), "cluster.json");
   // A weight of 2 out of 3 is a quorum, but 2 out of 7 is not.
-  expect(part(cluster, "3.weight=5")).toBe("parts 1/1, round null, server 1: settles on 2 / nothing after 2");
+  expect(describeFirstDifference(cluster, "3.weight=5")).toBe(
+    "parts 1/1, round null, server 1: settles on 2 / nothing after 2",
+  );
 });
 
 test("two runs can differ only in their final leader", () => {
   const { explanation } = run(scenario("five-server-restart"));
   const other = { ...explanation, answer: { kind: "in-office" as const, leader: 1, events: [] } };
-  expect(told(findFirstDivergence(explanation, other))).toBe("leader 2 / 1");
+  expect(formatDivergence(findFirstDivergence(explanation, other))).toBe("leader 2 / 1");
 });
 
 test("a run does not differ from itself, and swapping two runs mirrors the result", property, () => {

@@ -3,7 +3,7 @@ import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { run } from "../../cli/fake-io.ts";
-import { cfg, heard, logOf, type Said } from "../../diagnose/support/log-builder.ts";
+import { cfg, type LogEntry, logOf, notificationEntry } from "../../diagnose/support/log-builder.ts";
 
 const logs = join(import.meta.dirname, "../../../fixtures/logs");
 
@@ -16,7 +16,7 @@ async function traceOf(folder: string, sids: readonly number[], ...options: stri
   return out;
 }
 
-async function told(trace: string, language = "en", command = "explain"): Promise<string> {
+async function renderTrace(trace: string, language = "en", command = "explain"): Promise<string> {
   const whole = command === "explain" ? "--full" : "--messages";
   const { out } = await run([command, "-", whole, "--lang", language], { stdin: trace });
   return language === "en" ? out.replace(/\s+/g, " ") : out.replace(/\s+/g, "");
@@ -26,8 +26,8 @@ describe("if the new leader's log is missing", async () => {
   const trace = await traceOf("leader-crash", [1, 2, 3, 4]);
 
   test("the explanation still gives the same votes and reasons", async () => {
-    const whole = await told(await traceOf("leader-crash", []));
-    const part = await told(trace);
+    const whole = await renderTrace(await traceOf("leader-crash", []));
+    const part = await renderTrace(trace);
     const answer = /S5 leads: S1, S2, S4 and S5 vote for it[^.]*\./.exec(whole)?.[0] ?? "none";
     expect(part).toContain(answer);
     const reasons = "S1 lower zxid (0:0 < 1:0) S2 lower zxid (0:0 < 1:0) S3 down";
@@ -37,13 +37,13 @@ describe("if the new leader's log is missing", async () => {
 });
 
 test("a server that is elected in the trace is not described as the initial leader", async () => {
-  expect(await told(await traceOf("id-not-in-list", []))).toContain("S3 leads: S2 and S3 vote for it.");
+  expect(await renderTrace(await traceOf("id-not-in-list", []))).toContain("S3 leads: S2 and S3 vote for it.");
   const trace = await traceOf("leader-port-blocked", [], "--election", "2");
-  expect(await told(trace)).not.toContain("no new leader was elected");
+  expect(await renderTrace(trace)).not.toContain("no new leader was elected");
 });
 
 test("overlapping elections are described in chronological order, and an epoch only after its decision", async () => {
-  const text = await told(await traceOf("one-way", []));
+  const text = await renderTrace(await traceOf("one-way", []));
   expect(text.match(/Epoch 1 begins/g)).toHaveLength(1);
   expect(text).not.toContain("then to (3, 0)");
   expect(text).not.toContain("then again");
@@ -57,7 +57,7 @@ test.each([
   ["zh-CN", "同样的经过又重复了5次，直到2026-11-2217:14:59,932。"],
   ["zh-TW", "同樣的經過又重複了5次，直到2026-11-2217:14:59,932。"],
 ])("repeated parts are summarized: %s", async (language, words) => {
-  expect(await told(await traceOf("wiped-majority", []), language)).toContain(words);
+  expect(await renderTrace(await traceOf("wiped-majority", []), language)).toContain(words);
 });
 
 test.each([
@@ -65,7 +65,7 @@ test.each([
   ["zh-CN", "按这里已知的成员，尚未过半"],
   ["zh-TW", "按這裡已知的成員，尚未過半"],
 ])("a decision whose supporters are not a quorum of the known members is flagged: %s", async (language, words) => {
-  expect(await told(await traceOf("members-disagree", []), language)).toContain(words);
+  expect(await renderTrace(await traceOf("members-disagree", []), language)).toContain(words);
 });
 
 test("a stray message before the trace causes a single error", async () => {
@@ -75,7 +75,7 @@ test("a stray message before the trace causes a single error", async () => {
 });
 
 test("the election epoch of a log is named as logs print it", async () => {
-  const text = await told(await traceOf("one-way", []), "en", "table");
+  const text = await renderTrace(await traceOf("one-way", []), "en", "table");
   expect(text).toContain("Election epoch 1 (n.round in logs; 选举轮次) · LOOKING: S1 and S3");
 });
 
@@ -164,8 +164,14 @@ test("pasted notifications are read as the log of the server whose vote comes fi
 });
 
 describe("a majority that agrees but has not decided", () => {
-  const log = (...later: Said[]) =>
-    logOf(3, [0, "New election. My id = 3, proposed zxid=0x0"], heard(0.1, 3), heard(0.2, 1, "LOOKING", 3), ...later);
+  const log = (...later: LogEntry[]) =>
+    logOf(
+      3,
+      [0, "New election. My id = 3, proposed zxid=0x0"],
+      notificationEntry(0.1, 3),
+      notificationEntry(0.2, 1, "LOOKING", 3),
+      ...later,
+    );
 
   test.each([
     [

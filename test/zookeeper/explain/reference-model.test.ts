@@ -7,12 +7,12 @@ import { property, runs } from "../../property-runs.ts";
 import { runOf } from "../simulation/arbitrary.ts";
 import { linesOf } from "./build-trace.ts";
 import { isQuorum } from "./checker/quorums.ts";
-import { Reading, supportersOf } from "./checker/reference-model.ts";
+import { ReferenceModel, supportersOf } from "./checker/reference-model.ts";
 
 test("the reference model's states, votes, tallies and decisions match the trace", property, () => {
   fc.assert(
     fc.property(runOf(), ({ cluster }) => {
-      const reading = new Reading(linesOf(cluster));
+      const reading = new ReferenceModel(linesOf(cluster));
       for (const { line, event } of reading.events) {
         if (!("sid" in event)) continue;
         const before = reading.server(event.sid, line - 1);

@@ -10,28 +10,28 @@ import { property, runs } from "../../property-runs.ts";
 import { zookeeperScenarios } from "../../scenario/zookeeper-scenarios.ts";
 import { runOf } from "../simulation/arbitrary.ts";
 import { linesOf } from "./build-trace.ts";
-import { explain, wrongIn } from "./checker/check-explanation.ts";
+import { explain, findFalseClaims } from "./checker/check-explanation.ts";
 
 const builtins = zookeeperScenarios.map(({ name }) => ({ name, lines: linesOf(builtin(name) as Cluster) }));
 
 /** Returns all trace lines that the claims of an explanation cite. */
-function leansOn({ answer, parts, others }: Explanation): number[] {
+function listCitedLines({ answer, parts, others }: Explanation): number[] {
   const claims = [answer, ...others, ...parts.flatMap(({ facts, step }) => [...facts, ...(step ? [step] : [])])];
   return claims.flatMap(({ events }) => events);
 }
 
-function checkCut(lines: readonly TraceLine[]): void {
+function checkTruncated(lines: readonly TraceLine[]): void {
   const explanation = explain(lines);
   expect(explanation.unknown).toContainEqual({ kind: "cut", line: lines.length });
-  expect(Math.max(1, ...leansOn(explanation))).toBeLessThanOrEqual(lines.length);
-  expect({ cut: lines.length, wrong: wrongIn(explanation, lines) }).toEqual({ cut: lines.length, wrong: [] });
+  expect(Math.max(1, ...listCitedLines(explanation))).toBeLessThanOrEqual(lines.length);
+  expect({ cut: lines.length, wrong: findFalseClaims(explanation, lines) }).toEqual({ cut: lines.length, wrong: [] });
 }
 
 /**
  * Returns positions at which to truncate a trace: for each pair of consecutive event types, its first or last
  * occurrence.
  */
-function seams(lines: readonly TraceLine[], time: "first" | "last"): number[] {
+function findTruncationPoints(lines: readonly TraceLine[], time: "first" | "last"): number[] {
   const between = (end: number) => `${lines[end - 1]?.type} ${lines[end]?.type}`;
   const ends = Array.from({ length: lines.length - 1 }, (_, at) => at + 1);
   // A Map keeps the last value for a repeated key, so reverse the list to get the first occurrences.
@@ -42,14 +42,14 @@ describe("the explanation of a truncated trace is true", () => {
   // Alternate between truncating at the first and at the last occurrence, from one scenario to the next.
   test.each(builtins)("if $name is cut between any two kinds of event", ({ name, lines }) => {
     const time = builtins.findIndex((one) => one.name === name) % 2 === 0 ? "first" : "last";
-    for (const end of seams(lines, time)) checkCut(lines.slice(0, end));
+    for (const end of findTruncationPoints(lines, time)) checkTruncated(lines.slice(0, end));
   });
 
   test("if any simulation is cut at any point", property, () => {
     fc.assert(
       fc.property(runOf(), fc.nat(), ({ cluster }, cut) => {
         const lines = linesOf(cluster);
-        checkCut(lines.slice(0, 1 + (cut % (lines.length - 1))));
+        checkTruncated(lines.slice(0, 1 + (cut % (lines.length - 1))));
       }),
       runs(150),
     );
@@ -59,7 +59,7 @@ describe("the explanation of a truncated trace is true", () => {
 /**
  * Ways in which a trace made from logs may be incomplete. Each is a filter that returns true for the events to keep.
  */
-const ways: Record<string, (event: TraceEvent, sid: number) => boolean> = {
+const eventFilters: Record<string, (event: TraceEvent, sid: number) => boolean> = {
   "no sends": ({ type }) => type !== "send",
   "no tallies": ({ type }) => type !== "tally",
   "no receives": ({ type }) => type !== "receive",
@@ -73,7 +73,7 @@ const ways: Record<string, (event: TraceEvent, sid: number) => boolean> = {
   "only received notifications": ({ type }) => type === "receive",
 };
 
-function without(
+function filterEvents(
   lines: readonly TraceLine[],
   source: Header["source"],
   keeps: (event: TraceEvent) => boolean,
@@ -84,17 +84,17 @@ function without(
 }
 
 /** Returns the sids that an event is about: its own server and, for a follower's Zab event, also the leader. */
-function namesOf(event: TraceEvent): number[] {
+function sidsOf(event: TraceEvent): number[] {
   if (event.type === "phase") return [event.sid, event.detail.leader];
   if (event.type === "epoch" || event.type === "logged") return [event.sid, event.leader];
   return "sid" in event ? [event.sid] : [];
 }
 
 /** Checks the explanation of an incomplete trace: no entry may cite an event that contradicts it. */
-function checkThere(lines: readonly TraceLine[]): void {
+function checkIncomplete(lines: readonly TraceLine[]): void {
   const explanation = explain(lines);
   const { servers, answer, others } = explanation;
-  for (const line of leansOn(explanation)) expect(lines[line - 1]?.type ?? "trace").not.toBe("trace");
+  for (const line of listCitedLines(explanation)) expect(lines[line - 1]?.type ?? "trace").not.toBe("trace");
   const leader = answer.kind === "none" ? undefined : answer.leader;
   expect(others.map(({ sid }) => sid)).toEqual(servers.map(({ sid }) => sid).filter((sid) => sid !== leader));
   const wrong = explanation.parts.flatMap(({ facts }) =>
@@ -102,7 +102,7 @@ function checkThere(lines: readonly TraceLine[]): void {
       const events = fact.events.map((line) => lines[line - 1] as TraceEvent);
       const sid = "sid" in fact ? fact.sid : undefined;
       // An entry about a server must cite at least one event of that server.
-      const own = sid === undefined || events.some((event) => namesOf(event).includes(sid));
+      const own = sid === undefined || events.some((event) => sidsOf(event).includes(sid));
       const from = "from" in fact && typeof fact.from === "number" ? fact.from : undefined;
       const isFrom = (event: TraceEvent) => "from" in event && event.from === from;
       const heard = from === undefined || events.some(isFrom);
@@ -123,38 +123,42 @@ function checkThere(lines: readonly TraceLine[]): void {
 /** Checks that the votes in an explanation entry are those that its cited events received or cast. */
 function checkVotes(fact: Fact, lines: readonly TraceLine[]): void {
   const events = fact.events.map((line) => lines[line - 1]);
-  const heard = events.flatMap((event) => (event?.type === "receive" ? [event.vote] : []));
+  const received = events.flatMap((event) => (event?.type === "receive" ? [event.vote] : []));
   const cast = events.flatMap((event) => (event?.type === "vote" ? [event.vote] : []));
   switch (fact.kind) {
     case "initial-vote":
       expect({ fact, cast }).toEqual({ fact, cast: [fact.vote] });
       break;
     case "vote-changed":
-      if (fact.from !== null) expect({ fact, heard }).toEqual({ fact, heard: [fact.vote] });
+      if (fact.from !== null) expect({ fact, heard: received }).toEqual({ fact, heard: [fact.vote] });
       if (cast.length > 0) expect({ fact, cast }).toEqual({ fact, cast: [fact.vote] });
       break;
     case "election-joined":
-      expect({ fact, heard, cast }).toEqual({ fact, heard: [fact.received], cast: fact.vote ? [fact.vote] : [] });
+      expect({ fact, heard: received, cast }).toEqual({
+        fact,
+        heard: [fact.received],
+        cast: fact.vote ? [fact.vote] : [],
+      });
       break;
     case "wait-broken":
-      if (fact.from !== null) expect({ fact, heard }).toEqual({ fact, heard: [fact.better] });
+      if (fact.from !== null) expect({ fact, heard: received }).toEqual({ fact, heard: [fact.better] });
       break;
     case "vote-lost":
     case "agreed":
     case "older-election":
-      expect({ fact, heard }).toEqual({ fact, heard: [fact.vote] });
+      expect({ fact, heard: received }).toEqual({ fact, heard: [fact.vote] });
       break;
   }
 }
 
 /** Returns the line numbers of the trace's votes that no entry of the explanation cites. */
-function untoldVotes(lines: readonly TraceLine[]): number[] {
-  const told = new Set(explain(lines).parts.flatMap(({ facts }) => facts.flatMap(({ events }) => events)));
-  return lines.flatMap((line, at) => (line.type === "vote" && !told.has(at + 1) ? [at + 1] : []));
+function findUncitedVotes(lines: readonly TraceLine[]): number[] {
+  const cited = new Set(explain(lines).parts.flatMap(({ facts }) => facts.flatMap(({ events }) => events)));
+  return lines.flatMap((line, at) => (line.type === "vote" && !cited.has(at + 1) ? [at + 1] : []));
 }
 
 describe("the explanation of a trace with missing events", () => {
-  for (const [way, keeps] of Object.entries(ways)) {
+  for (const [way, keeps] of Object.entries(eventFilters)) {
     test(`claims nothing unsupported if the trace has ${way}`, property, () => {
       fc.assert(
         fc.property(
@@ -163,7 +167,7 @@ describe("the explanation of a trace with missing events", () => {
           fc.constantFrom<Header["source"][]>("log", "simulation"),
           ({ cluster }, pick, source) => {
             const sid = cluster.servers[pick % cluster.servers.length]?.sid ?? -1;
-            checkThere(without(linesOf(cluster), source, (event) => keeps(event, sid)));
+            checkIncomplete(filterEvents(linesOf(cluster), source, (event) => keeps(event, sid)));
           },
         ),
         runs(20),
@@ -174,7 +178,7 @@ describe("the explanation of a trace with missing events", () => {
   test("claims nothing unsupported if random events are missing", property, () => {
     fc.assert(
       fc.property(runOf(), fc.infiniteStream(fc.nat(9)), ({ cluster }, chance) => {
-        checkThere(without(linesOf(cluster), "log", () => (chance.next().value ?? 0) > 0));
+        checkIncomplete(filterEvents(linesOf(cluster), "log", () => (chance.next().value ?? 0) > 0));
       }),
       runs(50),
     );
@@ -183,12 +187,12 @@ describe("the explanation of a trace with missing events", () => {
   test("covers every vote, even if the notification that caused it is missing", property, () => {
     fc.assert(
       fc.property(runOf(), fc.infiniteStream(fc.boolean()), ({ cluster }, chance) => {
-        const lines = without(
+        const lines = filterEvents(
           linesOf(cluster),
           "log",
           ({ type }) => type !== "receive" || chance.next().value === true,
         );
-        expect(untoldVotes(lines)).toEqual([]);
+        expect(findUncitedVotes(lines)).toEqual([]);
       }),
       runs(50),
     );
@@ -201,11 +205,11 @@ describe("the explanation of a trace with missing events", () => {
       const heard = lines.flatMap((line) => (line.type === "receive" ? [line.sid] : []));
       const sids = [...new Set(heard)];
       for (const sid of sids) {
-        const { unknown } = explain(without(lines, "log", (event) => !("sid" in event) || event.sid !== sid));
+        const { unknown } = explain(filterEvents(lines, "log", (event) => !("sid" in event) || event.sid !== sid));
         const silent = unknown.flatMap((one) => (one.kind === "silent" ? one.sids : []));
         expect({ sid, silent: silent.includes(sid) }).toEqual({ sid, silent: true });
       }
-      const { unknown } = explain(without(lines, "log", ({ type }) => type !== "send"));
+      const { unknown } = explain(filterEvents(lines, "log", ({ type }) => type !== "send"));
       const fromOthers = lines.some((line) => line.type === "receive" && line.from !== line.sid);
       expect(unknown.some(({ kind }) => kind === "no-sends")).toBe(fromOthers);
     }

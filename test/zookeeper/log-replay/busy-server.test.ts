@@ -1,14 +1,14 @@
 // On a busy machine, the thread that runs the election lags behind the thread that logs the notifications.
 import { expect, test } from "vitest";
-import { traced } from "./support/trace-logs.ts";
+import { traceLogs } from "./support/trace-logs.ts";
 
 const config = [1, 2, 3, 4, 5].map((sid) => `server.${sid}=zoo${sid}:2888:3888\n`).join("");
 
 /** A notification: its sender, the sender's state, the proposed leader, and that leader's peerEpoch. */
-type Heard = readonly [from: number, state: string, leader: number, peerEpoch: number];
+type LoggedNotification = readonly [from: number, state: string, leader: number, peerEpoch: number];
 
 /** A log line: a notification, a message, or a number of ms that pass. */
-type Line = Heard | string | number;
+type Line = LoggedNotification | string | number;
 
 /** Replays the log of S5, which starts with an old epoch, logs the lines, and then follows. */
 function replay(lines: readonly Line[]) {
@@ -24,19 +24,19 @@ function replay(lines: readonly Line[]) {
     ms += typeof line === "number" ? line : 1;
     if (typeof line === "number") continue;
     const at = new Date(ms).toISOString().slice(11, 23).replace(".", ",");
-    log += `2026-12-26 ${at} [myid:5] - INFO  [main:Peer@1] - ${typeof line === "string" ? line : formatHeard(line)}\n`;
+    log += `2026-12-26 ${at} [myid:5] - INFO  [main:Peer@1] - ${typeof line === "string" ? line : formatNotification(line)}\n`;
   }
-  return traced({ "zookeeper-5.log": log }, { config });
+  return traceLogs({ "zookeeper-5.log": log }, { config });
 }
 
-function formatHeard([from, state, leader, peerEpoch]: Heard): string {
+function formatNotification([from, state, leader, peerEpoch]: LoggedNotification): string {
   const vote = `n.leader:${leader}, n.round:0x1, n.peerEpoch:0x${peerEpoch}, n.zxid:0x8`;
   return `Notification: my state:LOOKING; n.sid:${from}, n.state:${state}, ${vote}, message format version:0x2, n.config version:0x0`;
 }
 
 // A real 3.8.0 server on a busy machine logged this order. Three old votes start finalizeWait, and the report of S2
 // ends it.
-const beforeVoteOfS4: Heard[] = [
+const beforeVoteOfS4: LoggedNotification[] = [
   [3, "LOOKING", 3, 2],
   [1, "LOOKING", 3, 2],
   [2, "LOOKING", 3, 2],
@@ -44,8 +44,8 @@ const beforeVoteOfS4: Heard[] = [
   [3, "LEADING", 3, 3],
   [1, "FOLLOWING", 3, 3],
 ];
-const voteOfS4: Heard = [4, "LOOKING", 4, 2];
-const ownVoteFor = (leader: number): Heard => [5, "LOOKING", leader, 2];
+const voteOfS4: LoggedNotification = [4, "LOOKING", 4, 2];
+const ownVoteFor = (leader: number): LoggedNotification => [5, "LOOKING", leader, 2];
 
 test("a notification that ends finalizeWait can be handled after later ones, because it is queued again", async () => {
   const { divergences, events } = await replay([...beforeVoteOfS4, voteOfS4, ownVoteFor(3), ownVoteFor(4)]);

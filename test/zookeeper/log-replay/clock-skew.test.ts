@@ -1,29 +1,31 @@
 /** Tests that wrong server clocks are detected and reported, and do not change the elections that are found. */
 import { describe, expect, test } from "vitest";
 import type { TraceEvent } from "../../../src/trace/format/events.ts";
-import { configOf, type Logs, logsOf, recorded, type Traced, traced } from "./support/trace-logs.ts";
+import { configOf, type Logs, logsOf, recorded, type TracedLogs, traceLogs } from "./support/trace-logs.ts";
 
 const second = 1000;
 const hour = 3600 * second;
 const stamp = /^\d{4}-\d\d-\d\d \d\d:\d\d:\d\d,\d{3}/;
 
 /** Returns a log whose timestamps are `ms` later, from line `from` onwards. */
-function ahead(text: string, ms: number, from = 1): string {
+function shiftTimestamps(text: string, ms: number, from = 1): string {
   const lines = text.split("\n");
-  return lines.map((line, index) => (index + 1 < from ? line : line.replace(stamp, (at) => later(at, ms)))).join("\n");
+  return lines
+    .map((line, index) => (index + 1 < from ? line : line.replace(stamp, (at) => shiftTimestamp(at, ms))))
+    .join("\n");
 }
 
-function later(at: string, ms: number): string {
+function shiftTimestamp(at: string, ms: number): string {
   const shifted = new Date(Date.parse(`${at.replace(" ", "T").replace(",", ".")}Z`) + ms);
   return shifted.toISOString().replace("T", " ").replace(".", ",").slice(0, 23);
 }
 
-function shifted(logs: Logs, file: string, ms: number): Logs {
-  return { ...logs, [file]: ahead(logs[file] ?? "", ms) };
+function shiftOneLog(logs: Logs, file: string, ms: number): Logs {
+  return { ...logs, [file]: shiftTimestamps(logs[file] ?? "", ms) };
 }
 
 /** Returns the participants and the outcome of each election, without times. */
-function outcomes({ elections }: Traced) {
+function outcomes({ elections }: TracedLogs) {
   return elections.map(({ looking, outcome, electionEpoch }) => {
     return { looking: looking.map(({ sid }) => sid).sort(), outcome, electionEpoch };
   });
@@ -33,7 +35,7 @@ function outcomes({ elections }: Traced) {
  * Returns the notifications that the trace shows as received before their sender cast the vote, although the sender's
  * log has that vote.
  */
-function uncaused({ events }: Traced): TraceEvent[] {
+function findVotesReceivedBeforeCast({ events }: TracedLogs): TraceEvent[] {
   const cast = new Map<string, number>();
   const key = (sid: number, { electionEpoch, vote }: Extract<TraceEvent, { type: "vote" | "receive" }>) =>
     `${sid} ${electionEpoch} ${vote.leader} ${vote.zxid} ${vote.peerEpoch}`;
@@ -48,14 +50,14 @@ function uncaused({ events }: Traced): TraceEvent[] {
 
 describe.each(["rejoin-established", "article-8-8-8-7-7", "leader-crash"])("%s", async (name) => {
   const [logs, config] = [logsOf(name), configOf(name)];
-  const original = await traced(logs, { config });
-  test("no vote is received before it is cast", () => expect(uncaused(original)).toEqual([]));
+  const original = await traceLogs(logs, { config });
+  test("no vote is received before it is cast", () => expect(findVotesReceivedBeforeCast(original)).toEqual([]));
   const files = Object.keys(logs);
   const amounts = [150, 700, -700, -5 * second, 3 * hour, -24 * hour];
 
   test.each(amounts)("one clock that is %i ms off is corrected", async (ms) => {
     for (const [index, file] of files.entries()) {
-      const trace = await traced(shifted(logs, file, ms), { config });
+      const trace = await traceLogs(shiftOneLog(logs, file, ms), { config });
       expect(outcomes(trace)).toEqual(outcomes(original));
       expect(trace.result.servers.map(({ state, leader }) => ({ state, leader }))).toEqual(
         original.result.servers.map(({ state, leader }) => ({ state, leader })),
@@ -79,7 +81,10 @@ describe.each(["rejoin-established", "article-8-8-8-7-7", "leader-crash"])("%s",
       for (const file of files) {
         const length = (logs[file] ?? "").split("\n").length;
         for (const from of [Math.floor(length / 3), Math.floor((2 * length) / 3)]) {
-          const trace = await traced({ ...logs, [file]: ahead(logs[file] ?? "", -hour, from) }, { config });
+          const trace = await traceLogs(
+            { ...logs, [file]: shiftTimestamps(logs[file] ?? "", -hour, from) },
+            { config },
+          );
           expect(outcomes(trace)).toEqual(outcomes(original));
           expect(trace.divergences).toEqual([]);
           expect(trace.warnings).toMatchObject([{ file, kind: "clock-backwards" }]);
@@ -90,13 +95,13 @@ describe.each(["rejoin-established", "article-8-8-8-7-7", "leader-crash"])("%s",
 });
 
 test.each(recorded)("%s: skew is reported only for clocks that are wrong", async (name) => {
-  const { header } = await traced(logsOf(name), { config: configOf(name) });
+  const { header } = await traceLogs(logsOf(name), { config: configOf(name) });
   const skewed: Record<string, number[]> = { "skewed-clocks": [2, 3], "time-zones": [2, 3] };
   expect(Object.keys(header.logs?.skew ?? {}).map(Number)).toEqual(skewed[name] ?? []);
 });
 
 test("the skew is measured in a recording with deliberately wrong clocks", async () => {
-  const { header, elections } = await traced(logsOf("skewed-clocks"));
+  const { header, elections } = await traceLogs(logsOf("skewed-clocks"));
   const { 2: behind = 0, 3: before = 0 } = header.logs?.skew ?? {};
   expect(Math.abs(behind + 120 * second)).toBeLessThan(150);
   expect(Math.abs(before - 60 * second)).toBeLessThan(150);
@@ -115,9 +120,9 @@ test("daily restarts with identical votes are not mistaken for a skew of one day
     const starts = text.split(/^(?=.*Reading configuration from)/m).filter(Boolean);
     // Repeat the log of the first start on three days. Each day begins with the same data, as if nothing had been
     // written in between.
-    return [file, [0, 1, 2].map((day) => ahead(starts[0] ?? "", day * 24 * hour)).join("")];
+    return [file, [0, 1, 2].map((day) => shiftTimestamps(starts[0] ?? "", day * 24 * hour)).join("")];
   });
-  const { header, elections, divergences } = await traced(Object.fromEntries(days));
+  const { header, elections, divergences } = await traceLogs(Object.fromEntries(days));
   expect(header.logs?.skew).toBeUndefined();
   expect(divergences).toEqual([]);
   const aDay = [
@@ -132,7 +137,7 @@ test("a server on a new host that votes like its unlogged predecessor causes no 
     `2026-11-22 10:00:${String(at).padStart(2, "0")},000 [myid:${sid}] - INFO  [main:FastLeaderElection@1] - Notification: my state:LOOKING; n.sid:${from}, n.state:LOOKING, n.leader:${from}, n.round:0x1, n.peerEpoch:0x0, n.zxid:0x0, message format version:0x2, n.config version:0x0\n`;
   const old = hears(2, 1, 1).repeat(3);
   const logs = { "zk1.log": hears(1, 20, 1), "zk2.log": `${hears(2, 1, 2)}${old}${hears(2, 20, 1)}` };
-  expect((await traced(logs)).header.logs?.skew).toBeUndefined();
+  expect((await traceLogs(logs)).header.logs?.skew).toBeUndefined();
   const late = { ...logs, "zk2.log": `${hears(2, 1, 2)}${old}` };
-  expect((await traced(late)).header.logs?.skew).toBeDefined();
+  expect((await traceLogs(late)).header.logs?.skew).toBeDefined();
 });

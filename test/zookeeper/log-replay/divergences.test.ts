@@ -2,22 +2,22 @@
  * Tests that a log line that contradicts the election protocol is reported, with what was found and what was expected.
  */
 import { describe, expect, test } from "vitest";
-import { configOf, type Logs, logsOf, traced } from "./support/trace-logs.ts";
+import { configOf, type Logs, logsOf, traceLogs } from "./support/trace-logs.ts";
 
 const name = "article-8-8-8-7-7";
 const config = configOf(name);
-const untouched = logsOf(name);
+const originalLogs = logsOf(name);
 
 /** Returns the logs with the given lines of one file changed. A line is removed if `change` returns null. */
-function changed(file: string, lines: readonly number[], change: (line: string) => string | null): Logs {
-  const all = (untouched[file] ?? "")
+function changeLines(file: string, lines: readonly number[], change: (line: string) => string | null): Logs {
+  const all = (originalLogs[file] ?? "")
     .split("\n")
     .map((line, index) => (lines.includes(index + 1) ? change(line) : line));
-  return { ...untouched, [file]: all.filter((line) => line !== null).join("\n") };
+  return { ...originalLogs, [file]: all.filter((line) => line !== null).join("\n") };
 }
 
-async function places(logs: Logs) {
-  const { divergences } = await traced(logs, { config });
+async function findDivergences(logs: Logs) {
+  const { divergences } = await traceLogs(logs, { config });
   return divergences.map(({ sid, record, expected, found }) => ({
     sid,
     place: `${record.file}:${record.line}`,
@@ -31,12 +31,14 @@ const vote = (leader: number, counter: number, electionEpoch = 1) => {
 };
 
 test("unchanged logs have no divergence", async () => {
-  expect(await places(untouched)).toEqual([]);
+  expect(await findDivergences(originalLogs)).toEqual([]);
 });
 
 describe("a single change is reported at its line", () => {
   test("a changed own vote is reported", async () => {
-    const found = await places(changed("zookeeper-4.log", [107], (line) => line.replace("n.leader:1", "n.leader:5")));
+    const found = await findDivergences(
+      changeLines("zookeeper-4.log", [107], (line) => line.replace("n.leader:1", "n.leader:5")),
+    );
     const place = "zookeeper-4.log:107";
     expect(found[0]).toEqual({ sid: 4, place, expected: vote(1, 8), found: vote(5, 8) });
     expect(found.filter((one) => one.place === place).length).toBe(1);
@@ -44,7 +46,7 @@ describe("a single change is reported at its line", () => {
 
   test("LEADING instead of FOLLOWING is reported", async () => {
     const leads = (line: string) => line.replace("following", "leading").replace("FOLLOWING", "LEADING");
-    expect(await places(changed("zookeeper-1.log", [203, 204], leads))).toEqual([
+    expect(await findDivergences(changeLines("zookeeper-1.log", [203, 204], leads))).toEqual([
       {
         sid: 1,
         place: "zookeeper-1.log:203",
@@ -56,7 +58,7 @@ describe("a single change is reported at its line", () => {
 
   test("FOLLOWING instead of LEADING is reported", async () => {
     const follows = (line: string) => line.replace("leading", "following").replace("LEADING", "FOLLOWING");
-    expect(await places(changed("zookeeper-2.log", [123, 124], follows))).toEqual([
+    expect(await findDivergences(changeLines("zookeeper-2.log", [123, 124], follows))).toEqual([
       {
         sid: 2,
         place: "zookeeper-2.log:123",
@@ -69,7 +71,7 @@ describe("a single change is reported at its line", () => {
   test("a missing notification is reported", async () => {
     // Server 1 learns of the vote for server 2 only in line 172. With that line removed, its vote for server 2 (now on
     // line 172) has no cause.
-    const found = await places(changed("zookeeper-1.log", [172], () => null));
+    const found = await findDivergences(changeLines("zookeeper-1.log", [172], () => null));
     const place = "zookeeper-1.log:172";
     expect(found[0]).toEqual({ sid: 1, place, expected: { kind: "none" }, found: vote(2, 8) });
     expect(found.filter((one) => one.place === place).length).toBe(1);
@@ -79,14 +81,14 @@ describe("a single change is reported at its line", () => {
 
   test("a changed initial zxid is reported", async () => {
     const later = (line: string) => line.replace("zxid=0x100000008", "zxid=0x100000009");
-    const found = await places(changed("zookeeper-2.log", [89], later));
+    const found = await findDivergences(changeLines("zookeeper-2.log", [89], later));
     expect(found[0]).toEqual({ sid: 2, place: "zookeeper-2.log:90", expected: vote(2, 9), found: vote(2, 8) });
     expect(found.length).toBe(1);
   });
 
   test("a decision before a quorum is reported", async () => {
     // Remove the three votes received from server 4, one of which completes the quorum.
-    const found = await places(changed("zookeeper-2.log", [120, 121, 122], () => null));
+    const found = await findDivergences(changeLines("zookeeper-2.log", [120, 121, 122], () => null));
     expect(found).toEqual([
       {
         sid: 2,
@@ -101,7 +103,7 @@ describe("a single change is reported at its line", () => {
     ["the first of several lines about a state", "zookeeper-1.log", [203]],
     ["the line LOOKING", "zookeeper-2.log", [88]],
   ])("removing a redundant line is not reported: %s", async (_, file, lines) => {
-    expect(await places(changed(file, lines, () => null))).toEqual([]);
+    expect(await findDivergences(changeLines(file, lines, () => null))).toEqual([]);
   });
 });
 
@@ -121,7 +123,7 @@ test.each([
     for (const index of new Set([votes[0], votes[votes.length >> 1], votes.at(-1)])) {
       if (index === undefined) continue;
       const other = lines[index]?.replace(/n\.zxid:0x\w+/, "n.zxid:0x7777") ?? "";
-      const { divergences } = await traced({ ...logs, [file]: lines.with(index, other).join("\n") }, { config });
+      const { divergences } = await traceLogs({ ...logs, [file]: lines.with(index, other).join("\n") }, { config });
       const named = divergences.filter(({ record }) => record.file === file && record.line === index + 1);
       expect(named).toMatchObject([{ sid: Number(sid), found: { kind: "vote", vote: { zxid: 0x7777n } } }]);
       tried++;

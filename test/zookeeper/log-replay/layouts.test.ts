@@ -11,20 +11,20 @@ import { describe, expect, test } from "vitest";
 import type { TraceLine } from "../../../src/trace/format/events.ts";
 import { runIn } from "../../cli/fake-io.ts";
 import {
-  inTurn,
-  interleaved,
-  type Logged,
+  formatLog,
+  interleaveLogs,
   layouts,
-  logged,
+  parseRecordedLog,
+  pickCyclically,
   prefixes,
+  type RecordedEntry,
   versions,
-  written,
 } from "../../logs/support/layouts.ts";
 import { recordings } from "../../logs/support/recordings.ts";
-import { type Logs, logsOf, type Traced, traced } from "./support/trace-logs.ts";
+import { type Logs, logsOf, type TracedLogs, traceLogs } from "./support/trace-logs.ts";
 
-type Layout = (line: Logged) => string;
-type Prefix = (line: Logged, sid: string) => string;
+type Layout = (line: RecordedEntry) => string;
+type Prefix = (line: RecordedEntry, sid: string) => string;
 
 const layoutOf = (name: string) => layouts[name] as Layout;
 const sidOf = (file: string) => /\d+/.exec(file)?.[0] as string;
@@ -32,7 +32,7 @@ const sidOf = (file: string) => /\d+/.exec(file)?.[0] as string;
 /**
  * Returns a trace's lines without the fields that depend on the log layout, such as line numbers and timestamp texts.
  */
-function told({ lines }: Traced) {
+function stripLayoutFields({ lines }: TracedLogs) {
   return lines.map((line) => (line.type === "trace" ? { ...line, logs: line.logs?.skew } : withoutPlace(line)));
 }
 
@@ -45,56 +45,56 @@ function withoutPlace(line: TraceLine): object {
  * Returns each server's events as a separate list, because events of different servers in the same ms may come in
  * either order.
  */
-function byServer(trace: Traced) {
+function byServer(trace: TracedLogs) {
   return trace.header.cluster.servers.map(({ sid }) =>
     trace.events.filter((event) => "sid" in event && event.sid === sid).map(withoutPlace),
   );
 }
 
-function rewritten(logs: Logs, rewrite: (text: string, sid: string) => string): Logs {
+function rewriteLogs(logs: Logs, rewrite: (text: string, sid: string) => string): Logs {
   return Object.fromEntries(Object.entries(logs).map(([file, text]) => [file, rewrite(text, sidOf(file))]));
 }
 
 /** The log layouts with which each line prefix is tested. */
-const prefixed = ["Apache's", "Debian's", "Confluent's", "Strimzi's"];
-const inOrder = (names: readonly string[]) => names.map((name, at) => [name, at] as const);
+const layoutsForPrefixes = ["Apache's", "Debian's", "Confluent's", "Strimzi's"];
+const withIndexes = (names: readonly string[]) => names.map((name, at) => [name, at] as const);
 
 // test/logs/layout/known-log-layouts.test.ts shows that every combination of layout, version and prefix gives the same records.
 // So here each recording is tested once per layout and once per prefix, with a different version or layout each time.
 describe.each(recordings.map((recording, turn) => ({ ...recording, turn })))("$name", async ({ name, turn }) => {
   const logs = logsOf(name);
-  const original = await traced(logs);
-  const expected = told(original);
+  const original = await traceLogs(logs);
+  const expected = stripLayoutFields(original);
 
-  test.each(inOrder(Object.keys(layouts)))("the result is the same in the layout: %s", async (layout, at) => {
-    const version = inTurn(versions, at + turn);
-    const trace = await traced(
-      rewritten(logs, (text) => written(logged(text).map(version), layoutOf(layout), () => "")),
+  test.each(withIndexes(Object.keys(layouts)))("the result is the same in the layout: %s", async (layout, at) => {
+    const version = pickCyclically(versions, at + turn);
+    const trace = await traceLogs(
+      rewriteLogs(logs, (text) => formatLog(parseRecordedLog(text).map(version), layoutOf(layout), () => "")),
     );
-    expect(told(trace)).toEqual(expected);
+    expect(stripLayoutFields(trace)).toEqual(expected);
     const times = trace.events.map(({ at = "" }) => at.replace("T", " ").replace(".", ",").slice(0, 23));
     // Compare only the part of each timestamp that this log layout shows.
     const shown = layout === "without the year" ? 5 : 0;
     expect(times).toEqual(original.events.map(({ at = "" }) => at.slice(shown)));
   });
 
-  test.each(inOrder(Object.keys(prefixes)))("the result is the same after the prefix: %s", async (name, at) => {
-    const [prefix, layout] = [prefixes[name] as Prefix, layoutOf(inTurn(prefixed, at + turn))];
-    const trace = await traced(
-      rewritten(logs, (text, sid) => written(logged(text), layout, (line) => prefix(line, sid))),
+  test.each(withIndexes(Object.keys(prefixes)))("the result is the same after the prefix: %s", async (name, at) => {
+    const [prefix, layout] = [prefixes[name] as Prefix, layoutOf(pickCyclically(layoutsForPrefixes, at + turn))];
+    const trace = await traceLogs(
+      rewriteLogs(logs, (text, sid) => formatLog(parseRecordedLog(text), layout, (line) => prefix(line, sid))),
     );
-    expect(told(trace)).toEqual(expected);
+    expect(stripLayoutFields(trace)).toEqual(expected);
   });
 
   // Select the line prefixes that include a host or container name, which is the only way to tell apart two servers
   // with the same id.
   const named = Object.keys(prefixes).filter((prefix) => /compose|prefix|syslog|journald/.test(prefix));
   test.each(
-    inOrder(name === "duplicate-myid" ? named : Object.keys(prefixes)),
+    withIndexes(name === "duplicate-myid" ? named : Object.keys(prefixes)),
   )("the result is the same with all servers in one stream, after the prefix: %s", async (prefix, at) => {
-    const all = Object.entries(logs).map(([file, text]) => ({ sid: sidOf(file), lines: logged(text) }));
-    const layout = layoutOf(named.includes(prefix) ? inTurn(prefixed, at + turn) : "Apache's");
-    const trace = await traced({ "-": interleaved(all, layout, prefixes[prefix] as Prefix) });
+    const all = Object.entries(logs).map(([file, text]) => ({ sid: sidOf(file), lines: parseRecordedLog(text) }));
+    const layout = layoutOf(named.includes(prefix) ? pickCyclically(layoutsForPrefixes, at + turn) : "Apache's");
+    const trace = await traceLogs({ "-": interleaveLogs(all, layout, prefixes[prefix] as Prefix) });
     expect(byServer(trace)).toEqual(byServer(original));
     expect({ ...trace.header, logs: [] }).toEqual({ ...original.header, logs: [] });
     expect(trace.result).toEqual(original.result);
@@ -113,7 +113,7 @@ describe.each(recordings.map((recording, turn) => ({ ...recording, turn })))("$n
         ];
       });
       for (const files of [parts.flat(), parts.flat().reverse()]) {
-        const trace = await traced(Object.fromEntries(files));
+        const trace = await traceLogs(Object.fromEntries(files));
         expect(byServer(trace)).toEqual(byServer(original));
         expect(trace.result).toEqual(original.result);
       }

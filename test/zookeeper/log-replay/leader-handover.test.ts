@@ -3,7 +3,7 @@ import { run } from "../../cli/fake-io.ts";
 
 const line = (sid: number, at: string, message: string) =>
   `2026-11-22 09:00:${at} [myid:${sid}] - INFO  [QuorumPeer[myid=${sid}](plain=0.0.0.0:2181)(secure=disabled):QuorumPeer@1] - ${message}\n`;
-const heard = (from: number, leader: number) =>
+const formatNotification = (from: number, leader: number) =>
   `Notification: my state:LOOKING; n.sid:${from}, n.state:LOOKING, n.leader:${leader}, n.round:0x1, n.peerEpoch:0x0, n.zxid:0x0, message format version:0x2, n.config version:0x0`;
 
 /**
@@ -14,9 +14,11 @@ function logOf(sid: 1 | 2 | 3): string {
   const other = sid === 1 ? 2 : 1;
   return [
     line(sid, "00,100", `New election. My id = ${sid}, proposed zxid=0x0`),
-    line(sid, "00,110", heard(sid, sid)),
-    ...(sid === 3 ? [] : [line(sid, "00,400", heard(3, 3)), line(sid, "00,410", heard(sid, 3))]),
-    line(sid, "00,420", heard(other, 3)),
+    line(sid, "00,110", formatNotification(sid, sid)),
+    ...(sid === 3
+      ? []
+      : [line(sid, "00,400", formatNotification(3, 3)), line(sid, "00,410", formatNotification(sid, 3))]),
+    line(sid, "00,420", formatNotification(other, 3)),
     line(sid, "00,700", sid === 3 ? "LEADING" : "FOLLOWING"),
     line(sid, "30,000", sid === 3 ? "Shutdown called. For the reason Forcing shutdown" : "shutdown Follower"),
     line(sid, "30,020", sid === 2 ? "LEADING" : "FOLLOWING"),
@@ -56,7 +58,7 @@ describe("the leader is taken from the servers' own logs", () => {
   test("a follower's own vote counts even if its line is missing", async () => {
     const log =
       line(1, "00,100", "New election. My id = 1, proposed zxid=0x0") +
-      line(1, "00,200", heard(3, 3)) +
+      line(1, "00,200", formatNotification(3, 3)) +
       line(1, "00,500", "FOLLOWING");
     const [election] = JSON.parse(await trace({ "a.log": log }, "--list", "--json")) as { outcome: Event }[];
     expect(election?.outcome).toEqual({ kind: "elected", leader: 3, supporters: [1, 3] });

@@ -6,20 +6,20 @@ import { expect, test } from "vitest";
 import { tallyElections } from "../../../src/app/logs/extract-elections-from-logs.ts";
 import { openLogs } from "../../../src/app/logs/open-and-identify-logs.ts";
 import type { ElectionSummary } from "../../../src/logs/model/election-summary.ts";
-import { interleaved, layouts, logged } from "../../logs/support/layouts.ts";
-import { logsOf, traced } from "./support/trace-logs.ts";
+import { interleaveLogs, layouts, parseRecordedLog } from "../../logs/support/layouts.ts";
+import { logsOf, traceLogs } from "./support/trace-logs.ts";
 
 const servers = Object.entries(logsOf("rejoin-established")).map(([file, text]) => ({
   sid: file.replace(/\D/g, ""),
-  lines: logged(text),
+  lines: parseRecordedLog(text),
 }));
-const day = interleaved(servers, layouts["Apache's"] ?? String, (_, sid) => `zoo${sid}-1  | `);
+const day = interleaveLogs(servers, layouts["Apache's"] ?? String, (_, sid) => `zoo${sid}-1  | `);
 
-function yearly(log: string, times: number): string {
+function repeatYearly(log: string, times: number): string {
   return Array.from({ length: times }, (_, year) => log.replaceAll("2026-", `${2026 + year}-`)).join("");
 }
 
-function told({ looking, outcome, electionEpoch, withoutServiceMs }: ElectionSummary): string {
+function formatElection({ looking, outcome, electionEpoch, withoutServiceMs }: ElectionSummary): string {
   return JSON.stringify([looking, outcome, electionEpoch, withoutServiceMs]);
 }
 
@@ -32,8 +32,8 @@ test.each([
   ],
 ])("a log repeated many times gives the same elections as one repeated three times: %s", async (_, log, times) => {
   const ways = async (count: number) => {
-    const { elections, divergences } = await traced({ "all.log": yearly(log, count) });
-    return { ways: new Set(elections.map(told)), divergences };
+    const { elections, divergences } = await traceLogs({ "all.log": repeatYearly(log, count) });
+    return { ways: new Set(elections.map(formatElection)), divergences };
   };
   expect(await ways(times)).toEqual(await ways(3));
 });
@@ -46,5 +46,5 @@ test("a server whose first line follows a pause gets one election, with no extra
   const logs = await openLogs([{ file: "-", chunks: chunks() }], { members: [], timing: {}, zone: 0 }, { warn() {} });
   const looking = (all: readonly ElectionSummary[]) => all.map((one) => one.looking.map(({ sid }) => sid));
   const { elections } = await tallyElections(logs, null);
-  expect(looking(elections)).toEqual(looking((await traced({ "all.log": day })).elections));
+  expect(looking(elections)).toEqual(looking((await traceLogs({ "all.log": day })).elections));
 });

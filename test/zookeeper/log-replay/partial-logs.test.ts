@@ -1,9 +1,9 @@
 /** Tests traces made from only some servers' logs. Events of servers without a log must be marked as inferred. */
 import { describe, expect, test } from "vitest";
 import { ndjson, read } from "../../trace/helpers.ts";
-import { configOf, type Logs, logsOf, recorded, type Traced, traced } from "./support/trace-logs.ts";
+import { configOf, type Logs, logsOf, recorded, type TracedLogs, traceLogs } from "./support/trace-logs.ts";
 
-function subsets(logs: Logs): [string, Logs][] {
+function listLogSubsets(logs: Logs): [string, Logs][] {
   const files = Object.entries(logs);
   const alone = files.map((one) => [`only ${one[0]}`, Object.fromEntries([one])] as [string, Logs]);
   const others = files.map(
@@ -16,7 +16,7 @@ function subsets(logs: Logs): [string, Logs][] {
  * Returns the wrongly marked events: those of servers without a log that are not marked as inferred, and those of
  * servers with a log that are.
  */
-function mismarked({ events }: Traced, logged: ReadonlySet<number>) {
+function findMismarkedEvents({ events }: TracedLogs, logged: ReadonlySet<number>) {
   return events.filter((event) => {
     if (!("sid" in event)) return false;
     // Ignore crashes, which are always deduced from other servers' logs, whether or not the crashed server has a log.
@@ -29,9 +29,9 @@ describe.each(recorded)("%s", async (name) => {
   const [logs, config] = [logsOf(name), configOf(name)];
 
   test.each(
-    subsets(logs),
+    listLogSubsets(logs),
   )("the trace is valid, has every notification and marks inferred events: %s", async (_, some) => {
-    const trace = await traced(some, { config });
+    const trace = await traceLogs(some, { config });
     expect(await read(ndjson(trace.lines))).toEqual(trace.lines);
     const logged = Object.values(some).flatMap((text) => text.match(/(?<!Sending )Notification: \S/g) ?? []);
     expect(trace.events.filter(({ type }) => type === "receive").length).toBe(logged.length);
@@ -40,7 +40,7 @@ describe.each(recorded)("%s", async (name) => {
     );
     // Rolled log files may lack the "My id" line, so take the sids from the file names.
     const named = name === "apache-conf" ? Object.keys(some).map((file) => Number(/\d+/.exec(file)?.[0])) : [];
-    expect(mismarked(trace, new Set([...sids, ...named]))).toEqual([]);
+    expect(findMismarkedEvents(trace, new Set([...sids, ...named]))).toEqual([]);
   });
 });
 
@@ -50,7 +50,10 @@ test.each([
   "zookeeper-4.log",
 ])("%s shows the leader without the other servers' logs", async (file) => {
   const name = "rejoin-established";
-  const { result, elections, header } = await traced({ [file]: logsOf(name)[file] ?? "" }, { config: configOf(name) });
+  const { result, elections, header } = await traceLogs(
+    { [file]: logsOf(name)[file] ?? "" },
+    { config: configOf(name) },
+  );
   expect(result.servers.find(({ sid }) => `zookeeper-${sid}.log` === file)).toMatchObject({
     state: "FOLLOWING",
     leader: 5,
@@ -71,7 +74,7 @@ describe("with only the bare state lines", () => {
           .join("\n"),
       ]),
     );
-  const leaderOf = ({ elections }: Traced) => {
+  const leaderOf = ({ elections }: TracedLogs) => {
     const outcome = elections.at(-1)?.outcome;
     return outcome && "leader" in outcome ? outcome.leader : undefined;
   };
@@ -83,7 +86,10 @@ describe("with only the bare state lines", () => {
     "3.4.0-once5-leader-killed",
   ])("%s has the same final leader as with complete logs", async (name) => {
     const config = configOf(name);
-    const [whole, states] = [await traced(logsOf(name), { config }), await traced(statesOf(logsOf(name)), { config })];
+    const [whole, states] = [
+      await traceLogs(logsOf(name), { config }),
+      await traceLogs(statesOf(logsOf(name)), { config }),
+    ];
     expect(leaderOf(states)).toBe(leaderOf(whole));
     expect(leaderOf(states)).toBeGreaterThan(0);
     expect(states.events.filter(({ type }) => type === "vote")).toEqual([]);

@@ -6,7 +6,7 @@ import { describe, expect, test } from "vitest";
 import type { MembersEvent, TraceServer } from "../../../src/trace/format/events.ts";
 import { run, runIn } from "../../cli/fake-io.ts";
 import { logsFolder } from "../../logs/support/recordings.ts";
-import { logsOf, traced } from "./support/trace-logs.ts";
+import { logsOf, traceLogs } from "./support/trace-logs.ts";
 
 const votersIn = (servers: readonly TraceServer[]) => servers.filter(({ role }) => role === "participant");
 const sidsOf = (servers: readonly { readonly sid: number }[]) => servers.map(({ sid }) => sid);
@@ -15,7 +15,7 @@ describe("a removed server", () => {
   const logs = logsOf("removed-member");
 
   test("votes until the line that removes it, and does not count afterwards", async () => {
-    const { header, events, result } = await traced(logs);
+    const { header, events, result } = await traceLogs(logs);
     expect(sidsOf(votersIn(header.cluster.servers))).toEqual([1, 2, 3]);
     const changes = events.filter((event): event is MembersEvent => event.type === "members");
     expect(changes).toMatchObject([{ voters: [1, 2], log: "zookeeper-2.log:168" }]);
@@ -24,13 +24,13 @@ describe("a removed server", () => {
   });
 
   test("is down once its leader loses it, because no other server dials it", async () => {
-    const { events, result } = await traced(logs);
+    const { events, result } = await traceLogs(logs);
     expect(result.servers.map(({ state }) => state)).toEqual(["LOOKING", "DOWN", "DOWN"]);
     const end = events.find((event) => event.type === "state" && event.sid === 3 && event.to === "DOWN");
     expect(end).toMatchObject({ reason: "crash", log: "zookeeper-2.log:201" });
     // If server 3's own log continues, it has not crashed but is only unreachable.
     const later = "2026-12-24 04:31:00,000 [myid:3] - INFO  [QuorumPeer[myid=3]:QuorumPeer@1537] - FOLLOWING\n";
-    const going = await traced({ ...logs, "zookeeper-3.log": logs["zookeeper-3.log"] + later });
+    const going = await traceLogs({ ...logs, "zookeeper-3.log": logs["zookeeper-3.log"] + later });
     expect(going.result.servers.at(-1)).toMatchObject({ sid: 3, state: "FOLLOWING", member: false });
   });
 
@@ -72,7 +72,7 @@ describe("servers that join and take over", () => {
   const logs = logsOf("left-behind");
 
   test("new servers vote from the time they are added", async () => {
-    const { header, events, divergences } = await traced(logs);
+    const { header, events, divergences } = await traceLogs(logs);
     expect(header.cluster.servers.map(({ role, member = true }) => [role, member])).toEqual([
       ...[1, 2, 3].map(() => ["participant", true]),
       ...[4, 5].map(() => ["observer", false]),
@@ -87,7 +87,7 @@ describe("servers that join and take over", () => {
   });
 
   test("new servers form a quorum without those that left", async () => {
-    const { result } = await traced(logs);
+    const { result } = await traceLogs(logs);
     expect(result.leader).toBe(4);
     expect(result.servers.map(({ state }) => state)).toEqual(["DOWN", "DOWN", "LOOKING", "LEADING", "FOLLOWING"]);
   });

@@ -6,7 +6,7 @@ import { describe, expect, test } from "vitest";
 import type { ReceiveEvent, TraceEvent, Vote } from "../../../src/trace/format/events.ts";
 import { hexZxid } from "../../../src/zxid.ts";
 import { ndjson, read } from "../../trace/helpers.ts";
-import { configOf, isObserved, lineAt, logsOf, recorded, textOf, traced } from "./support/trace-logs.ts";
+import { configOf, isObserved, lineAt, logsOf, recorded, textOf, traceLogs } from "./support/trace-logs.ts";
 
 /**
  * The log lines that are expected to contradict the protocol, in recordings whose servers have different
@@ -24,7 +24,7 @@ const modes: Record<string, string> = { leader: "LEADING", follower: "FOLLOWING"
 
 describe.each(recorded)("%s", async (name) => {
   const logs = logsOf(name);
-  const { lines, events, result, divergences, header } = await traced(logs, { config: configOf(name) });
+  const { lines, events, result, divergences, header } = await traceLogs(logs, { config: configOf(name) });
 
   test("every notification is received", () => {
     const logged = Object.values(logs).flatMap((text) => text.match(/(?<!Sending )Notification: \S/g) ?? []);
@@ -72,18 +72,21 @@ describe.each(recorded)("%s", async (name) => {
   test("every event cites a log line that supports it", () => {
     const mistaken = events.filter((event) => {
       const line = lineAt(logs, event.log);
-      return !line.includes(event.at ?? "?") || !says(line, event);
+      return !line.includes(event.at ?? "?") || !lineMatchesEvent(line, event);
     });
     expect(mistaken.map((event) => ({ ...event, line: lineAt(logs, event.log) }))).toEqual([]);
   });
 });
 
 /** Whether a log line matches the trace event that cites it. An inferred event cites a line of another server's log. */
-function says(line: string, event: TraceEvent): boolean {
+function lineMatchesEvent(line: string, event: TraceEvent): boolean {
   switch (event.type) {
     case "receive":
-      if (line.includes("(n.sid)")) return saysAsBefore(line, event);
-      return parts(event.vote, event.electionEpoch).every((part) => line.includes(part)) && line.includes(heard(event));
+      if (line.includes("(n.sid)")) return oldFormatLineMatchesEvent(line, event);
+      return (
+        formatVoteFields(event.vote, event.electionEpoch).every((part) => line.includes(part)) &&
+        line.includes(formatSender(event))
+      );
     case "send":
       return line.includes(`Sending Notification: ${event.vote.leader} `) && line.includes(`${event.to} (recipient)`);
     case "timeout":
@@ -94,7 +97,7 @@ function says(line: string, event: TraceEvent): boolean {
         ? /New election|Notification: /.test(line)
         : /Notification: (?:my state|.*\(my state\))/.test(line);
     case "state":
-      return event.inferred ? true : stateLine(event.to).test(line);
+      return event.inferred ? true : stateLinePattern(event.to).test(line);
     default:
       return true;
   }
@@ -104,7 +107,7 @@ function says(line: string, event: TraceEvent): boolean {
  * Whether a notification line in the format of ZooKeeper 3.4 and 3.5 matches a `receive` event. Version 3.4.0 logs
  * decimal numbers.
  */
-function saysAsBefore(line: string, { from, state, electionEpoch, vote }: ReceiveEvent): boolean {
+function oldFormatLineMatchesEvent(line: string, { from, state, electionEpoch, vote }: ReceiveEvent): boolean {
   const numbers = [...line.matchAll(/(-?\w+) \(n\.(\w+)\)/g)].map(([, value = "", name = ""]) => [name, value]);
   const { leader, zxid, round, state: theirs, sid } = Object.fromEntries(numbers) as Record<string, string>;
   return (
@@ -114,9 +117,9 @@ function saysAsBefore(line: string, { from, state, electionEpoch, vote }: Receiv
   );
 }
 
-const heard = ({ from, state }: { from: number; state: string }) => `n.sid:${from}, n.state:${state}, `;
+const formatSender = ({ from, state }: { from: number; state: string }) => `n.sid:${from}, n.state:${state}, `;
 
-function parts({ leader, zxid, peerEpoch }: Vote, electionEpoch: number): string[] {
+function formatVoteFields({ leader, zxid, peerEpoch }: Vote, electionEpoch: number): string[] {
   const round = hexZxid(BigInt.asUintN(64, BigInt(electionEpoch)));
   const elected = leader ?? "-9223372036854775808";
   return [
@@ -125,7 +128,7 @@ function parts({ leader, zxid, peerEpoch }: Vote, electionEpoch: number): string
   ];
 }
 
-function stateLine(to: string): RegExp {
+function stateLinePattern(to: string): RegExp {
   if (to === "LOOKING") return /New election. My id/;
   if (to === "DOWN") return /./;
   // Also accept a notification line, which shows the state that a server already had when others heard from it.

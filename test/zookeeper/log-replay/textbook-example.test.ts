@@ -8,11 +8,11 @@ import { builtin } from "../../../src/app/protocols/parse-scenario-for-any-proto
 import type { Cluster } from "../../../src/scenario/model/cluster.ts";
 import type { TraceEvent, TraceLine } from "../../../src/trace/format/events.ts";
 import { linesOf } from "../explain/build-trace.ts";
-import { explain, wrongIn } from "../explain/checker/check-explanation.ts";
-import { configOf, logsOf, traced } from "./support/trace-logs.ts";
+import { explain, findFalseClaims } from "../explain/checker/check-explanation.ts";
+import { configOf, logsOf, traceLogs } from "./support/trace-logs.ts";
 
 const name = "article-8-8-8-7-7";
-const real = (await traced(logsOf(name), { config: configOf(name) })).lines;
+const real = (await traceLogs(logsOf(name), { config: configOf(name) })).lines;
 const simulated = linesOf(builtin("five-server-restart") as Cluster);
 
 /** Returns the votes that a server cast, each as (sid, zxid counter) with the rule that caused it. */
@@ -64,6 +64,6 @@ describe("the explanation of the recording", () => {
   test("the explanation has no false statement", () => {
     // Ignore complaints about unmentioned Zab phases. Those before broadcast appear only in the trace from logs, and
     // are not part of the explanation.
-    expect(wrongIn(log, real).filter((wrong) => !/^complete: phase/.test(wrong))).toEqual([]);
+    expect(findFalseClaims(log, real).filter((wrong) => !/^complete: phase/.test(wrong))).toEqual([]);
   });
 });

@@ -2,10 +2,10 @@
  * Tests a transaction log that is truncated while a snapshot still contains the removed transactions (ZOOKEEPER-1549).
  */
 import { expect, test } from "vitest";
-import { traced } from "./support/trace-logs.ts";
+import { traceLogs } from "./support/trace-logs.ts";
 
 /** Builds the log of a follower whose leader has all transactions up to 1:5. */
-function logWith(loaded: string): string {
+function buildFollowerLog(loaded: string): string {
   const notification = (from: number, state: string) =>
     `Notification: my state:LOOKING; n.sid:${from}, n.state:${state}, n.leader:2, n.round:0x2, n.peerEpoch:0x2, n.zxid:0x100000005, message format version:0x2, n.config version:0x0`;
   const messages = [
@@ -27,19 +27,19 @@ function logWith(loaded: string): string {
   return `${lines.join("\n")}\n`;
 }
 
-async function servesWith(loaded: string) {
-  const { events } = await traced({ "zookeeper-3.log": logWith(loaded) });
+async function findBroadcastDetail(loaded: string) {
+  const { events } = await traceLogs({ "zookeeper-3.log": buildFollowerLog(loaded) });
   const [serves] = events.flatMap((event) => (event.type === "phase" && event.phase === "broadcast" ? [event] : []));
   return serves?.detail;
 }
 
 test("snapshot transactions beyond the truncation point stay in the data tree", async () => {
-  expect(await servesWith("0x100000006")).toMatchObject({
+  expect(await findBroadcastDetail("0x100000006")).toMatchObject({
     zxid: 0x1_0000_0005n,
     inTree: [[0x1_0000_0006n, 0x1_0000_0006n]],
   });
 });
 
 test("nothing stays in the data tree if the snapshot ends before the truncation point", async () => {
-  expect(await servesWith("0x100000005")).not.toHaveProperty("inTree");
+  expect(await findBroadcastDetail("0x100000005")).not.toHaveProperty("inTree");
 });

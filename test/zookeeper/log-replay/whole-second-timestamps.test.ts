@@ -4,7 +4,7 @@
  */
 import { describe, expect, test } from "vitest";
 import type { ElectionSummary } from "../../../src/logs/model/election-summary.ts";
-import { configOf, type Logs, logsOf, recorded, traced } from "./support/trace-logs.ts";
+import { configOf, type Logs, logsOf, recorded, traceLogs } from "./support/trace-logs.ts";
 
 const inSeconds = (logs: Logs): Logs =>
   Object.fromEntries(
@@ -15,20 +15,20 @@ const inSeconds = (logs: Logs): Logs =>
  * Recordings in which servers join or leave within the same second as an election, so that only milliseconds could show
  * the order.
  */
-const close: ReadonlySet<string> = new Set(["five-strimzi", "hierarchical", "restored-copy"]);
+const needMilliseconds: ReadonlySet<string> = new Set(["five-strimzi", "hierarchical", "restored-copy"]);
 
-function told({ outcome, looking }: ElectionSummary): string {
+function describeElection({ outcome, looking }: ElectionSummary): string {
   const { kind } = outcome;
   return `${kind} ${"leader" in outcome ? outcome.leader : ""}, LOOKING: ${looking.map(({ sid }) => sid).sort()}`;
 }
 
 describe.each(recorded)("%s", (name) => {
   test("whole-second timestamps give the same elections", async () => {
-    const elections = async (logs: Logs) => (await traced(logs, { config: configOf(name) })).elections;
+    const elections = async (logs: Logs) => (await traceLogs(logs, { config: configOf(name) })).elections;
     const [exact, coarse] = [await elections(logsOf(name)), await elections(inSeconds(logsOf(name)))];
     const leaders = (all: readonly ElectionSummary[]) =>
       all.flatMap(({ outcome }) => (outcome.kind === "elected" ? [outcome.leader] : []));
     expect(leaders(coarse)).toEqual(leaders(exact));
-    if (!close.has(name)) expect(coarse.map(told)).toEqual(exact.map(told));
+    if (!needMilliseconds.has(name)) expect(coarse.map(describeElection)).toEqual(exact.map(describeElection));
   });
 });

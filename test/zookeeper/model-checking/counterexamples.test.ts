@@ -12,7 +12,7 @@ import { GapFinder } from "../../../src/trace/read/detect-missing-lines.ts";
 import type { Counterexample } from "../../../src/zookeeper/model-checking/counterexample.ts";
 import { property, runs } from "../../property-runs.ts";
 import { zookeeperScenarios } from "../../scenario/zookeeper-scenarios.ts";
-import { explain, wrongIn } from "../explain/checker/check-explanation.ts";
+import { explain, findFalseClaims } from "../explain/checker/check-explanation.ts";
 import { findElectionTableFaults } from "../referee/board.ts";
 import { checkCaptions } from "../referee/check-captions.ts";
 import { captionsOf, explainLines, findExplanationFaults } from "../referee/explanation.ts";
@@ -46,7 +46,7 @@ function findTimingFaults(lines: readonly TraceLine[]): string[] {
   return faults;
 }
 
-async function expectTrue({ property: name, trace }: Counterexample): Promise<TraceLine[]> {
+async function expectValidCounterexample({ property: name, trace }: Counterexample): Promise<TraceLine[]> {
   const text = traceText(trace);
   const lines: TraceLine[] = [];
   const gaps = new GapFinder();
@@ -59,7 +59,7 @@ async function expectTrue({ property: name, trace }: Counterexample): Promise<Tr
     ...findElectionTableFaults(lines),
     ...findExplanationFaults(explainLines(lines)),
     ...checkCaptions(captionsOf(lines), lines),
-    ...wrongIn(explain(lines), lines),
+    ...findFalseClaims(explain(lines), lines),
   ]).toEqual([]);
   return lines;
 }
@@ -83,13 +83,13 @@ test.each<[Scenario, CheckOptions]>([
 ])("the counterexamples of %j with %j are true and possible", property, async (scenario, options) => {
   const { violations } = check(scenario, options);
   expect(violations.map((violation) => violation.property)).toEqual(["agreement", "one-leader"]);
-  for (const violation of violations) expect(findTimingFaults(await expectTrue(violation))).toEqual([]);
+  for (const violation of violations) expect(findTimingFaults(await expectValidCounterexample(violation))).toEqual([]);
 });
 
 test("the counterexamples that random walks find in the built-in scenarios are true", property, async () => {
   const found = zookeeperScenarios.flatMap(({ name }) => check(name, { walks: 100, faults }).violations);
   expect(found.length).toBeGreaterThan(10);
-  for (const violation of found) await expectTrue(violation);
+  for (const violation of found) await expectValidCounterexample(violation);
 });
 
 test("the counterexamples of random scenarios are true", property, async () => {
@@ -103,7 +103,7 @@ test("the counterexamples of random scenarios are true", property, async () => {
         if (!(error instanceof InputError && error.faults[0]?.fault[0] === "nothingToCheck")) throw error;
       }
       found += violations.length;
-      for (const violation of violations) await expectTrue(violation);
+      for (const violation of violations) await expectValidCounterexample(violation);
     }),
     { ...runs(100), seed: 1, endOnFailure: true },
   );

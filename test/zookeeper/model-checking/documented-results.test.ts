@@ -10,13 +10,13 @@ import { property } from "../../property-runs.ts";
 
 const root = join(import.meta.dirname, "../../..");
 const page = readFileSync(join(root, "docs/check.md"), "utf8");
-const printed = async (line: string) => JSON.parse((await run(line.split(" "))).out);
+const runAndParseJson = async (line: string) => JSON.parse((await run(line.split(" "))).out);
 
 // The rows for four and five servers take too long.
 const rows = Array.from(page.matchAll(/^\| 3 \| `(.*)` \| (.*) \| (.*) \| (.*) \|$/gm), (match) => match.slice(1));
 
 test.each(rows)("three servers with %s have %s states", async (flags, states, ...verdicts) => {
-  const result: ReturnType<typeof check> = await printed(`check ${flags} --json`);
+  const result: ReturnType<typeof check> = await runAndParseJson(`check ${flags} --json`);
   const verdictOf = (name: string) => {
     const violation = result.violations.find((one) => one.property === name);
     return violation ? `fails in ${violation.steps} steps` : "holds";
@@ -58,7 +58,7 @@ describe.skipIf(!hasTools)("two shards under GNU parallel", () => {
   });
 
   test("combine to the result of one comparison with all the runs", { timeout: 120_000 }, async () => {
-    const whole = await printed("compare five-server-restart --latency 1-20 --runs 200 --seed 1 --json");
+    const whole = await runAndParseJson("compare five-server-restart --latency 1-20 --runs 200 --seed 1 --json");
     const combined = runRecipe("compare");
     expect(combined).toHaveLength(whole.rows.length);
     for (const { protocol, runs } of whole.rows) {

@@ -6,11 +6,11 @@ import type { ElectionTableCell } from "../../../src/render/election-table/table
 import { run } from "../../cli/fake-io.ts";
 import { property, runs } from "../../property-runs.ts";
 import { linesOf } from "../explain/build-trace.ts";
-import { recorded, traced } from "../log-replay/support/trace-logs.ts";
+import { recorded, traceLogs } from "../log-replay/support/trace-logs.ts";
 import { runOf } from "../simulation/arbitrary.ts";
 import { claimsOf, findElectionTableFaults, toTrace } from "./board.ts";
 import { type ElectionTableClaims, findFalseElectionTableClaims, type RawTrace } from "./check-board.ts";
-import { cutsOf, randomScenario, seeds, simulateScenario } from "./runs.ts";
+import { listShortenedVersions, randomScenario, seeds, simulateScenario } from "./runs.ts";
 
 test("the election table of a random run matches its trace", async () => {
   const faults: string[] = [];
@@ -35,8 +35,10 @@ test.each(
   recorded,
 )("the election table matches the trace of the recording %s and of its shortened versions", async (recording) => {
   const faults: string[] = [];
-  for (const { name, logs, config } of cutsOf(recording)) {
-    faults.push(...findElectionTableFaults((await traced(logs, { config })).lines).map((fault) => `${name}: ${fault}`));
+  for (const { name, logs, config } of listShortenedVersions(recording)) {
+    faults.push(
+      ...findElectionTableFaults((await traceLogs(logs, { config })).lines).map((fault) => `${name}: ${fault}`),
+    );
   }
   expect(faults.slice(0, 5)).toEqual([]);
 });
@@ -57,7 +59,9 @@ describe("the referee detects a fault injected into a correct election table", a
   const twoChanges = await simulate(
     "--servers 5 --zxid 8,8,8,7,7 --epoch 1 --leader 3 --fail 3 --latency 1-20 --seed 2",
   );
-  const cuts = await Promise.all(cutsOf("leader-crash").map(({ logs, config }) => traced(logs, { config })));
+  const cuts = await Promise.all(
+    listShortenedVersions("leader-crash").map(({ logs, config }) => traceLogs(logs, { config })),
+  );
   const startsLate = ({ events, result }: RawTrace) =>
     result.leader !== null &&
     events.some((event) => event.type === "state" && event.from === "DOWN" && event.reason === "heard");

@@ -8,10 +8,10 @@ import type { Cluster } from "../../../src/scenario/model/cluster.ts";
 import type { TraceLine } from "../../../src/trace/format/events.ts";
 import { zookeeperScenarios } from "../../scenario/zookeeper-scenarios.ts";
 import { linesOf } from "../explain/build-trace.ts";
-import { recorded, traced } from "../log-replay/support/trace-logs.ts";
+import { recorded, traceLogs } from "../log-replay/support/trace-logs.ts";
 import { checkCaptions } from "./check-captions.ts";
 import { captionsOf, explainLines, findExplanationFaults } from "./explanation.ts";
-import { cutsOf, randomScenario, seeds, simulateScenario } from "./runs.ts";
+import { listShortenedVersions, randomScenario, seeds, simulateScenario } from "./runs.ts";
 
 function findFaults(name: string, lines: readonly TraceLine[]): string[] {
   const faults = [...findExplanationFaults(explainLines(lines)), ...checkCaptions(captionsOf(lines), lines)];
@@ -32,7 +32,7 @@ test.each(
   recorded,
 )("the explanations and captions of the recording %s and its shortened versions are true", async (recording) => {
   const faults: string[] = [];
-  for (const { name, logs, config } of cutsOf(recording))
-    faults.push(...findFaults(name, (await traced(logs, { config })).lines));
+  for (const { name, logs, config } of listShortenedVersions(recording))
+    faults.push(...findFaults(name, (await traceLogs(logs, { config })).lines));
   expect(faults).toEqual([]);
 });

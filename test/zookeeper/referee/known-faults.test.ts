@@ -12,7 +12,7 @@ import type { StepStatement } from "../../../src/zookeeper/short-explanation/mai
 import { argumentsOf, run } from "../../cli/fake-io.ts";
 import { read } from "../../trace/helpers.ts";
 import { linesOf } from "../explain/build-trace.ts";
-import { configOf, logsOf, traced } from "../log-replay/support/trace-logs.ts";
+import { configOf, logsOf, traceLogs } from "../log-replay/support/trace-logs.ts";
 import { checkCaptions } from "./check-captions.ts";
 import { captionsOf, type Explained, explainLines, findExplanationFaults } from "./explanation.ts";
 
@@ -125,7 +125,7 @@ test("the referee catches this fault: a server whose log starts later is called 
     return text.slice(text.lastIndexOf("\n", text.lastIndexOf("Peer state changed: leading")) + 1);
   };
   const cut = { ...logs, "zookeeper-5.log": tail("zookeeper-5.log") };
-  const { lines } = await traced(cut, { config: configOf("leader-crash") });
+  const { lines } = await traceLogs(cut, { config: configOf("leader-crash") });
   const notLeading = ({ steps }: Explained) => ({
     steps: steps.map((one) =>
       one.kind === "follows" && one.leader === 5 ? { ...one, leaderState: "DOWN" as const } : one,
@@ -139,6 +139,6 @@ test("the referee catches this fault: a server whose log starts later is called 
 });
 
 test("the referee catches this fault: logs with two leaders are explained with one", async () => {
-  const { lines } = await traced(logsOf("deposed-leader"), { config: configOf("deposed-leader") });
+  const { lines } = await traceLogs(logsOf("deposed-leader"), { config: configOf("deposed-leader") });
   expect(judge(lines, withoutTwoLeaders)).toContain("omitted from the answer: two servers were LEADING together");
 });

@@ -80,7 +80,7 @@ export interface LogSet {
 }
 
 /** Returns a recording, its last 200 lines, and three versions in which some logs lack their start. */
-export function cutsOf(name: string): LogSet[] {
+export function listShortenedVersions(name: string): LogSet[] {
   const [whole, config] = [logsOf(name), configOf(name)];
   const draw = createRandom(recorded.indexOf(name) + 1);
   const cut = (label: string, dropped: (lines: number, file: number) => number): LogSet => {

@@ -5,7 +5,7 @@
 import { expect, test } from "vitest";
 import { run } from "../../cli/fake-io.ts";
 import { recorded } from "../log-replay/support/trace-logs.ts";
-import { cutsOf, type LogSet } from "./runs.ts";
+import { type LogSet, listShortenedVersions } from "./runs.ts";
 
 /** A leader's sid, or what a command says if it names no leader with a quorum. */
 type Verdict = number | "none" | "unknown";
@@ -50,7 +50,7 @@ test.each(
   recorded,
 )("all commands name the same leader in %s and its shortened versions, or say that it is unknown", async (recording) => {
   const disagreements: string[] = [];
-  for (const cut of cutsOf(recording)) {
+  for (const cut of listShortenedVersions(recording)) {
     const verdicts = await collectVerdicts(cut);
     const definite = new Set(Object.values(verdicts).filter((verdict) => verdict !== "unknown"));
     if (definite.size > 1) disagreements.push(`${cut.name}: ${JSON.stringify(verdicts)}`);
@@ -59,7 +59,7 @@ test.each(
 });
 
 test("all commands name the leader in the last 200 lines of each log", async () => {
-  const tails = cutsOf("leader-crash").filter(({ name }) => name.endsWith("last 200 lines"));
+  const tails = listShortenedVersions("leader-crash").filter(({ name }) => name.endsWith("last 200 lines"));
   const verdicts = await Promise.all(tails.map(collectVerdicts));
   expect(verdicts).toEqual([{ table: 5, explain: 5, diagnose: 5, json: 5, list: 5 }]);
 });

@@ -3,9 +3,9 @@ import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import type { TraceLine } from "../../../src/trace/format/events.ts";
 import { type ServerSituation, timelineOf } from "../../../src/zookeeper/timeline/build-election-timeline.ts";
-import { recorded, traced } from "../log-replay/support/trace-logs.ts";
+import { recorded, traceLogs } from "../log-replay/support/trace-logs.ts";
 import { isSameVote, RawTrace } from "./raw-trace.ts";
-import { cutsOf, randomScenario, seeds, simulateScenario, viewOfLines } from "./runs.ts";
+import { listShortenedVersions, randomScenario, seeds, simulateScenario, viewOfLines } from "./runs.ts";
 
 function isTrue(now: ServerSituation, sid: number, line: number, raw: RawTrace): boolean {
   const state = raw.stateAt(sid, line);
@@ -67,8 +67,8 @@ test("the timeline agrees with the raw events of random runs", async () => {
 test.each(
   recorded,
 )("the timeline agrees with the raw events of the recording %s and its shortened versions", async (recording) => {
-  for (const { name, logs, config } of cutsOf(recording)) {
-    const { lines } = await traced(logs, { config });
+  for (const { name, logs, config } of listShortenedVersions(recording)) {
+    const { lines } = await traceLogs(logs, { config });
     expect({ name, faults: findFaults(lines) }).toEqual({ name, faults: [] });
   }
 });

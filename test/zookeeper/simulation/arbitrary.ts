@@ -66,7 +66,7 @@ const timing: fc.Arbitrary<Timing> = fc.record({
 });
 
 const ms = fc.oneof(fc.nat(30), fc.nat(500), fc.constantFrom(1000, 12_000));
-const wish = fc.record({
+const stepRequest = fc.record({
   kind: fc.nat(8),
   picks: fc.array(fc.boolean(), { minLength: maxServers, maxLength: maxServers }),
   ms,
@@ -81,27 +81,27 @@ export interface Run {
   readonly conditions: ReadonlyMap<number, Condition>;
 }
 
-export interface Kind {
+export interface RunOptions {
   /** A filter for the scenario steps that may be generated. By default, all are allowed. */
   readonly allows?: (step: Step) => boolean;
   readonly maxSteps?: number;
   readonly loss?: false;
 }
 
-export function runOf({ allows = () => true, maxSteps = 10, loss }: Kind = {}): fc.Arbitrary<Run> {
+export function runOf({ allows = () => true, maxSteps = 10, loss }: RunOptions = {}): fc.Arbitrary<Run> {
   const parts = {
     servers,
     inOffice: fc.constantFrom(false, true),
     until: fc.constantFrom<Cluster["until"][]>("established", "established", "elected"),
     atOnce: fc.constantFrom(true, true, false),
-    wishes: fc.array(wish, { minLength: Math.min(3, maxSteps), maxLength: maxSteps, size: "max" }),
+    wishes: fc.array(stepRequest, { minLength: Math.min(3, maxSteps), maxLength: maxSteps, size: "max" }),
     network,
     timing: fc.oneof(fc.constant(defaultTiming), timing),
   };
   return fc.record(parts).map(({ servers: any, inOffice, until, atOnce, wishes, network, timing }): Run => {
-    const startables = until === "elected" ? any : any.map(startable);
-    const leader = inOffice ? officer(startables) : null;
-    const servers = until === "elected" ? startables : followersOf(leader, startables);
+    const startables = until === "elected" ? any : any.map(makeStartable);
+    const leader = inOffice ? pickInitialLeader(startables) : null;
+    const servers = until === "elected" ? startables : raiseEpochsToLeader(leader, startables);
     const absent = new Map(servers.map(({ sid }): [number, Condition] => [sid, leader === null ? "absent" : "up"]));
     const begin: Step[] =
       leader === null && atOnce ? [{ action: { kind: "start", sids: servers.map(({ sid }) => sid) } }] : [];
@@ -109,7 +109,7 @@ export function runOf({ allows = () => true, maxSteps = 10, loss }: Kind = {}): 
     const conditions = new Map(absent);
     const allowed = wishes.flatMap((one) => {
       const trial = new Map(conditions);
-      const made = possibleSteps(trial, [one]).map((step) => split(step, servers));
+      const made = possibleSteps(trial, [one]).map((step) => completePartition(step, servers));
       if (!made.every(allows)) return [];
       for (const [sid, condition] of trial) conditions.set(sid, condition);
       return made;
@@ -134,7 +134,7 @@ export function runOf({ allows = () => true, maxSteps = 10, loss }: Kind = {}): 
  * Raises all servers' epochs to at least the initial leader's, because its followers have written that epoch
  * (Learner.syncWithLeader, NEWLEADER).
  */
-export function followersOf(leader: number | null, servers: readonly Server[]): Server[] {
+export function raiseEpochsToLeader(leader: number | null, servers: readonly Server[]): Server[] {
   const least = servers.find(({ sid }) => sid === leader)?.epoch ?? 0;
   const atLeast = (epoch: number) => Math.max(epoch, least);
   return servers.map((one) => ({ ...one, epoch: atLeast(one.epoch), acceptedEpoch: atLeast(one.acceptedEpoch) }));
@@ -144,7 +144,7 @@ export function followersOf(leader: number | null, servers: readonly Server[]): 
  * Raises a server's epochs to at least the epoch of its zxid, because ZooKeeper refuses to start otherwise
  * (QuorumPeer.loadDataBase).
  */
-export function startable(server: Server): Server {
+export function makeStartable(server: Server): Server {
   const epoch = Math.max(server.epoch, Number(server.zxid >> 32n));
   return { ...server, epoch, acceptedEpoch: Math.max(server.acceptedEpoch, epoch) };
 }
@@ -152,14 +152,14 @@ export function startable(server: Server): Server {
 /**
  * Returns the sid of a server that can be the initial leader, or null if even all servers together are not a quorum.
  */
-function officer(list: readonly Server[]): number | null {
+function pickInitialLeader(list: readonly Server[]): number | null {
   const verifier = verifierOf(list);
   if (!verifier.containsQuorum(list.map(({ sid }) => sid))) return null;
   return list.find(({ role, weight }) => role === "participant" && weight !== 0)?.sid ?? null;
 }
 
 /** Completes a `partition` step so that every server is on one of its two sides. */
-function split(step: Step, list: readonly Server[]): Step {
+function completePartition(step: Step, list: readonly Server[]): Step {
   if (step.action.kind !== "partition") return step;
   const [side = []] = step.action.groups;
   const rest = list.map(({ sid }) => sid).filter((sid) => !side.includes(sid));

@@ -6,7 +6,7 @@ import type { DecideEvent } from "../../../src/trace/format/events.ts";
 import { simulate } from "../../../src/zookeeper/simulation/simulate.ts";
 import { property, runs } from "../../property-runs.ts";
 import type { Condition } from "../../scenario/arbitrary.ts";
-import { followersOf, type Run, runOf, startable, verifierOf } from "./arbitrary.ts";
+import { makeStartable, type Run, raiseEpochsToLeader, runOf, verifierOf } from "./arbitrary.ts";
 
 /** Generates a random run together with a random order of its servers. */
 const shuffled = runOf().chain((run) =>
@@ -14,7 +14,7 @@ const shuffled = runOf().chain((run) =>
 );
 
 /** Picks servers from `list` in order, skipping each one that would complete a quorum. */
-function tooFew(list: readonly Server[], all: readonly Server[]): Server[] {
+function pickLessThanQuorum(list: readonly Server[], all: readonly Server[]): Server[] {
   const verifier = verifierOf(all);
   const few: Server[] = [];
   for (const server of list) {
@@ -24,7 +24,7 @@ function tooFew(list: readonly Server[], all: readonly Server[]): Server[] {
 }
 
 /** Restricts scenario steps to the servers in `allowed`. */
-function only(steps: readonly Step[], allowed: ReadonlySet<number>): Step[] {
+function restrictSteps(steps: readonly Step[], allowed: ReadonlySet<number>): Step[] {
   return steps.flatMap((step): Step[] => {
     const { action } = step;
     if (!("sids" in action)) return [step];
@@ -37,7 +37,7 @@ function only(steps: readonly Step[], allowed: ReadonlySet<number>): Step[] {
  * Returns scenario steps that end all failures. Afterwards the network is healed, and exactly the servers in `sids` are
  * up.
  */
-function recovery(conditions: ReadonlyMap<number, Condition>, sids: ReadonlySet<number>): Step[] {
+function buildRecoverySteps(conditions: ReadonlyMap<number, Condition>, sids: ReadonlySet<number>): Step[] {
   const such = (...wanted: Condition[]) => [...conditions].filter(([, it]) => wanted.includes(it)).map(([sid]) => sid);
   const up = (...wanted: Condition[]) => such(...wanted).filter((sid) => sids.has(sid));
   const steps: Step["action"][] = [
@@ -54,13 +54,13 @@ function recovery(conditions: ReadonlyMap<number, Condition>, sids: ReadonlySet<
  * Extends a run with scenario steps after which exactly the given servers are up, and lets its elections run to their
  * end.
  */
-function recovered({ cluster, conditions }: Run, up: readonly Server[]): Cluster {
-  const steps = recovery(conditions, new Set(up.map(({ sid }) => sid)));
+function addRecoverySteps({ cluster, conditions }: Run, up: readonly Server[]): Cluster {
+  const steps = buildRecoverySteps(conditions, new Set(up.map(({ sid }) => sid)));
   const started = [...cluster.steps, ...steps].flatMap(({ action }) => (action.kind === "start" ? action.sids : []));
   const late = new Set(cluster.leader === null ? [] : started);
   return {
     ...cluster,
-    servers: followersOf(cluster.leader, cluster.servers.map(startable)),
+    servers: raiseEpochsToLeader(cluster.leader, cluster.servers.map(makeStartable)),
     until: "established",
     leader: late.size > 0 ? null : cluster.leader,
     steps: [...cluster.steps, ...steps],
@@ -71,8 +71,8 @@ test("too few participants for a quorum never decide on a leader", property, () 
   let most = 0;
   fc.assert(
     fc.property(shuffled, ({ run: { cluster }, order }) => {
-      const few = tooFew(order, cluster.servers);
-      const steps = only(cluster.steps, new Set(few.map(({ sid }) => sid)));
+      const few = pickLessThanQuorum(order, cluster.servers);
+      const steps = restrictSteps(cluster.steps, new Set(few.map(({ sid }) => sid)));
       fc.pre(steps.some(({ action }) => action.kind === "start"));
       most = Math.max(most, few.length);
       const decisions: DecideEvent[] = [];
@@ -93,7 +93,7 @@ test("servers that are cut off from every quorum never decide on a leader", prop
     fc.property(shuffled, ({ run: { cluster }, order }) => {
       const groups: number[][] = [];
       for (let left = [...order]; left.length > 0; ) {
-        const few = tooFew(left, cluster.servers);
+        const few = pickLessThanQuorum(left, cluster.servers);
         groups.push((few.length > 0 ? few : left.slice(0, 0)).map(({ sid }) => sid));
         left = few.length > 0 ? left.filter((server) => !few.includes(server)) : [];
       }
@@ -115,7 +115,7 @@ test("after the last fault, the running servers agree on one leader if they form
   fc.assert(
     fc.property(shuffled, fc.nat(3), ({ run, order }, down) => {
       const up = order.slice(Math.min(down, order.length - 1));
-      const result = simulate(recovered(run, up));
+      const result = simulate(addRecoverySteps(run, up));
       const sids = new Set(up.map(({ sid }) => sid));
       const states = result.servers.filter(({ sid }) => sids.has(sid));
       if (!verifierOf(run.cluster.servers).containsQuorum(sids)) {

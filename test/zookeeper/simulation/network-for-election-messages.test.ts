@@ -5,7 +5,7 @@
 import { describe, expect, test } from "vitest";
 import type { Notification } from "../../../src/zookeeper/election/vote-notification.ts";
 import { Network } from "../../../src/zookeeper/simulation/network-for-election-messages.ts";
-import { simulated } from "./run-scenario.ts";
+import { runScenario } from "./run-scenario.ts";
 
 const steady = { latency: { min: 1, max: 1 }, loss: 0, seed: 1 };
 
@@ -176,8 +176,8 @@ describe("notifications in flight", () => {
 });
 
 test("a server that starts late first receives the old votes of the decided servers, then their replies", async () => {
-  const told = await simulated({ servers: 3, steps: [{ start: [1] }, { start: [2] }, { start: [3] }] });
-  const heard = told.of("receive", ({ sid, from }) => sid === 3 && from !== 3);
+  const reported = await runScenario({ servers: 3, steps: [{ start: [1] }, { start: [2] }, { start: [3] }] });
+  const heard = reported.of("receive", ({ sid, from }) => sid === 3 && from !== 3);
   expect(heard.map(({ from, state, vote }) => `${from} ${state} ${vote.leader} ${vote.peerEpoch}`)).toEqual([
     "1 LOOKING 2 0",
     "2 LOOKING 2 0",
@@ -187,7 +187,7 @@ test("a server that starts late first receives the old votes of the decided serv
 });
 
 test("a lone server's vote reaches the next server as soon as that one starts", async () => {
-  const told = await simulated({ servers: 3, steps: [{ start: [1] }, { start: [2] }] });
-  const [first] = told.of("receive", ({ sid, from }) => sid === 2 && from === 1);
-  expect(first).toMatchObject({ t: told.began(1) + 1, vote: { leader: 1 } });
+  const reported = await runScenario({ servers: 3, steps: [{ start: [1] }, { start: [2] }] });
+  const [first] = reported.of("receive", ({ sid, from }) => sid === 2 && from === 1);
+  expect(first).toMatchObject({ t: reported.began(1) + 1, vote: { leader: 1 } });
 });

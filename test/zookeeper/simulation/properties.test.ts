@@ -4,7 +4,7 @@ import { expect, test } from "vitest";
 import type { TraceEvent } from "../../../src/trace/format/events.ts";
 import { simulate } from "../../../src/zookeeper/simulation/simulate.ts";
 import { property, runs } from "../../property-runs.ts";
-import { text } from "../election/step-results.ts";
+import { stringifySorted } from "../election/step-results.ts";
 import { runOf } from "./arbitrary.ts";
 import { DeliveryCheck } from "./checks/delivery.ts";
 import { OutcomeCheck } from "./checks/outcome.ts";
@@ -53,7 +53,7 @@ test("the result matches the events, and is the same without an event listener",
       const check = new OutcomeCheck(cluster);
       const result = simulate(cluster, (event) => check.add(event));
       check.finish(result);
-      expect(text(simulate(cluster))).toBe(text(result));
+      expect(stringifySorted(simulate(cluster))).toBe(stringifySorted(result));
     }),
     runs(100),
   );

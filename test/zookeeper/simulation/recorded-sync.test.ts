@@ -6,21 +6,21 @@ import { describe, expect, test } from "vitest";
 import type { ResultEvent, TraceLine } from "../../../src/trace/format/events.ts";
 import { hexZxid } from "../../../src/zxid.ts";
 import { linesOf } from "../../trace/helpers.ts";
-import { configOf, logsOf, textOf, traced } from "../log-replay/support/trace-logs.ts";
+import { configOf, logsOf, textOf, traceLogs } from "../log-replay/support/trace-logs.ts";
 
 const start = { start: [1, 2, 3] };
 /** Scenario steps in which server 3 leads, proposes writes that reach no other server, and is then cut off. */
 const deposed = [start, { write: 4 }, { write: { n: 2, reach: [3] } }, { partition: [[3], [1, 2]] }];
 /** Returns scenario steps in which server 1 is down while the given number of transactions are written. */
-const away = (zxids: number) => [{ fail: [1] }, { write: zxids }, { restart: [1] }];
+const stepsWhileDown = (zxids: number) => [{ fail: [1] }, { write: zxids }, { restart: [1] }];
 
 /** For each recording, the scenario steps that reproduce what was done to the real servers. */
-const stories: Readonly<Record<string, readonly object[]>> = {
+const stepsByRecording: Readonly<Record<string, readonly object[]>> = {
   "deposed-leader": [...deposed, { heal: true }],
   "deposed-leader-late": [...deposed, { write: 3 }, { heal: true }],
   "deposed-leader-killed": [start, { write: 4 }, { write: { n: 2, reach: [3] } }, { fail: [3] }, { restart: [3] }],
   "lagging-follower": [
-    ...[start, { write: 4 }, ...away(3), ...away(500), ...away(501)],
+    ...[start, { write: 4 }, ...stepsWhileDown(3), ...stepsWhileDown(500), ...stepsWhileDown(501)],
     ...[{ fail: [1] }, { write: 3 }, { fail: [2, 3] }, { restart: [2, 3] }, { write: 501 }, { restart: [1] }],
   ],
   "restarted-ensemble": [
@@ -33,13 +33,13 @@ const stories: Readonly<Record<string, readonly object[]>> = {
 
 const timing = { tickTime: 500, initLimit: 10, syncLimit: 4 };
 
-describe.each(Object.entries(stories))("%s", async (name, steps) => {
-  const { lines: recorded } = await traced(logsOf(name), { config: configOf(name) });
+describe.each(Object.entries(stepsByRecording))("%s", async (name, steps) => {
+  const { lines: recorded } = await traceLogs(logsOf(name), { config: configOf(name) });
   const simulated = await linesOf({ servers: 3, timing, steps });
 
   test.each([1, 2, 3])("server %i goes through the recorded phases", (sid) => {
     const real = historyOf(sid, recorded);
-    expect(asFarAs(real, historyOf(sid, simulated))).toEqual(real);
+    expect(keepRecordedFields(real, historyOf(sid, simulated))).toEqual(real);
   });
 
   test("the last zxids match the recording", () => {
@@ -77,8 +77,8 @@ function historyOf(sid: number, lines: readonly TraceLine[]): Entry[] {
 }
 
 /** Reduces each simulated entry to the fields that the corresponding entry from the real log has. */
-function asFarAs(real: readonly Entry[], told: readonly Entry[]): Entry[] {
-  return told.map((entry, at) =>
+function keepRecordedFields(real: readonly Entry[], simulated: readonly Entry[]): Entry[] {
+  return simulated.map((entry, at) =>
     Object.fromEntries(Object.entries(entry).filter(([key]) => key in (real[at] ?? entry))),
   );
 }

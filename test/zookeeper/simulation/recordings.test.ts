@@ -7,21 +7,21 @@ import { builtinDescription } from "../../../src/scenario/importers/builtin-scen
 import type { ResultEvent, TraceLine } from "../../../src/trace/format/events.ts";
 import { hexZxid } from "../../../src/zxid.ts";
 import { linesOf } from "../../trace/helpers.ts";
-import { configOf, logsOf, textOf, traced } from "../log-replay/support/trace-logs.ts";
-import { stories } from "./recorded/scenarios.ts";
-import { asFarAsRecorded, staysOf } from "./recorded/server-phases.ts";
+import { configOf, logsOf, textOf, traceLogs } from "../log-replay/support/trace-logs.ts";
+import { recordedScenarios } from "./recorded/scenarios.ts";
+import { keepRecordedFields, splitIntoPeriods } from "./recorded/server-phases.ts";
 
 const builtIn = { of: ["leader-crash"], cluster: builtinDescription("late-joiners-win")?.data as object };
 
-for (const { of, cluster } of [...stories, builtIn]) {
+for (const { of, cluster } of [...recordedScenarios, builtIn]) {
   describe.each(of)("%s", async (name) => {
-    const { lines: recorded } = await traced(logsOf(name), { config: configOf(name) });
+    const { lines: recorded } = await traceLogs(logsOf(name), { config: configOf(name) });
     const simulated = await linesOf(cluster);
 
     test("every server goes through the recorded phases", () => {
-      const [told, seen] = [staysOf(simulated), staysOf(recorded)];
+      const [told, seen] = [splitIntoPeriods(simulated), splitIntoPeriods(recorded)];
       for (const [sid, expected] of seen) {
-        expect({ sid, stays: asFarAsRecorded(told.get(sid) ?? [], expected) }).toEqual({ sid, stays: expected });
+        expect({ sid, stays: keepRecordedFields(told.get(sid) ?? [], expected) }).toEqual({ sid, stays: expected });
       }
     });
 

@@ -6,7 +6,7 @@ import { simulate } from "../../../src/zookeeper/simulation/simulate.ts";
 type Of<T extends TraceEvent["type"]> = Extract<TraceEvent, { type: T }>;
 
 /** The events and the result of a simulation, with helpers for querying them. */
-export class Told {
+export class SimulationRun {
   readonly events: readonly TraceEvent[];
   readonly result: ResultEvent;
 
@@ -45,9 +45,9 @@ export class Told {
  *
  * @param description the contents of a scenario file; `servers` may be a number
  */
-export async function simulated(description: object): Promise<Told> {
+export async function runScenario(description: object): Promise<SimulationRun> {
   const cluster = await readScenario(JSON.stringify(description), "cluster.json");
   const events: TraceEvent[] = [];
   const result = simulate(cluster, (event) => events.push(event));
-  return new Told(events, result);
+  return new SimulationRun(events, result);
 }

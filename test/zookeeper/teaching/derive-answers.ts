@@ -3,16 +3,16 @@
 import type { PhaseEvent, TraceEvent } from "../../../src/trace/format/events.ts";
 import type { Question } from "../../../src/zookeeper/teaching/quiz-questions/question-types.ts";
 import { isQuorum, supportOf } from "../explain/checker/quorums.ts";
-import type { Reading } from "../explain/checker/reference-model.ts";
+import type { ReferenceModel } from "../explain/checker/reference-model.ts";
 
-function eventAt<T extends TraceEvent["type"]>(reading: Reading, line: number | undefined, type: T) {
+function eventAt<T extends TraceEvent["type"]>(reading: ReferenceModel, line: number | undefined, type: T) {
   const event = reading.eventAt(line ?? 0);
   if (event?.type !== type) throw new Error(`line ${line} has ${event?.type}, not ${type}`);
   return event as Extract<TraceEvent, { type: T }>;
 }
 
 /** Returns the right answer to a question, in the same form as the values of its choices. */
-export function derived(question: Question, reading: Reading): unknown {
+export function deriveAnswer(question: Question, reading: ReferenceModel): unknown {
   const last = question.lines.at(-1) ?? 0;
   switch (question.kind) {
     case "vote":
@@ -34,7 +34,7 @@ export function derived(question: Question, reading: Reading): unknown {
     case "clock":
       return reading.server(question.sid, last).clock;
     case "data":
-      return fateOf(eventAt(reading, last, "phase").detail);
+      return classifySyncOutcome(eventAt(reading, last, "phase").detail);
     case "last-write": {
       // A leader is elected by a vote with its own last zxid.
       const decisions = reading.events.filter(({ line, event }) => {
@@ -54,7 +54,7 @@ export function derived(question: Question, reading: Reading): unknown {
 /**
  * Returns the LEADING server that forms a quorum with its followers after a line, or null. Paused servers do not count.
  */
-function leaderAt(reading: Reading, line: number): number | null {
+function leaderAt(reading: ReferenceModel, line: number): number | null {
   const servers = [...reading.after(line).values()];
   const paused = reading.world(line).paused;
   const leaders = servers.filter(({ sid, state }) => {
@@ -70,7 +70,7 @@ function leaderAt(reading: Reading, line: number): number | null {
  * Returns the acceptedEpoch of each server in `heard` before a line: the last one it wrote, or else the one in the
  * header.
  */
-function acceptedBefore(reading: Reading, line: number, heard: readonly { sid: number }[]): number[] {
+function acceptedBefore(reading: ReferenceModel, line: number, heard: readonly { sid: number }[]): number[] {
   return heard.map(({ sid }) => {
     const server = reading.cluster.servers.find((one) => one.sid === sid);
     const written = reading.events.flatMap(({ line: at, event }) => {
@@ -83,7 +83,7 @@ function acceptedBefore(reading: Reading, line: number, heard: readonly { sid: n
   });
 }
 
-function fateOf({ mode, discarded, received }: PhaseEvent["detail"]): string {
+function classifySyncOutcome({ mode, discarded, received }: PhaseEvent["detail"]): string {
   if (mode === "SNAP") return "copies";
   if (discarded && discarded.length > 0) return "drops";
   return received && received.length > 0 ? "gets" : "keeps";

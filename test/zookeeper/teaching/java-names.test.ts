@@ -36,7 +36,7 @@ test("every Java name in the source tour and the glossary exists in ZooKeeper", 
 /** Matches `Class.member` in messages and comments. Only the classes in members.txt are checked. */
 const qualified = /\b((?:[A-Z]\w*\.)*[A-Z]\w*)\.([a-z]\w*)\b/g;
 /** Names that are allowed after any class name: the methods of `Thread`, and file extensions. */
-const always = new Set(["start", "join", "java", "class", "ts"]);
+const alwaysAllowed = new Set(["start", "join", "java", "class", "ts"]);
 
 test("every Class.member named in src/zookeeper exists in ZooKeeper", () => {
   const folder = join(root, "src/zookeeper");
@@ -44,7 +44,8 @@ test("every Class.member named in src/zookeeper exists in ZooKeeper", () => {
   const unknown = files.flatMap((file) =>
     [...readFileSync(join(folder, file), "utf8").matchAll(qualified)]
       .filter(
-        ([, name = "", member = ""]) => members.has(name) && !members.get(name)?.has(member) && !always.has(member),
+        ([, name = "", member = ""]) =>
+          members.has(name) && !members.get(name)?.has(member) && !alwaysAllowed.has(member),
       )
       .map(([name]) => `${file}: ${name}`),
   );

@@ -20,25 +20,25 @@ import {
 } from "../../../src/zookeeper/teaching/quiz-questions/question-types.ts";
 import { runIn } from "../../cli/fake-io.ts";
 import { property, runs } from "../../property-runs.ts";
-import { held, participants } from "../explain/checker/quorums.ts";
-import { Reading } from "../explain/checker/reference-model.ts";
+import { compareReceivedVote, participants } from "../explain/checker/quorums.ts";
+import { ReferenceModel } from "../explain/checker/reference-model.ts";
 import { runOf } from "../simulation/arbitrary.ts";
-import { derived } from "./derive-answers.ts";
+import { deriveAnswer } from "./derive-answers.ts";
 
-function run(cluster: Cluster): { questions: Question[]; reading: Reading } {
+function run(cluster: Cluster): { questions: Question[]; reading: ReferenceModel } {
   const events: TraceEvent[] = [];
   const result = simulate(cluster, (event) => events.push(event));
   const header = traceHeader(cluster);
   const view = new TraceView({ header, events, result });
-  return { questions: buildQuestions(view), reading: new Reading([header, ...events, result]) };
+  return { questions: buildQuestions(view), reading: new ReferenceModel([header, ...events, result]) };
 }
 
 /** Returns one message for each error in the quiz questions of an election. */
-function wrongIn({ questions, reading }: ReturnType<typeof run>): string[] {
+function findQuestionErrors({ questions, reading }: ReturnType<typeof run>): string[] {
   return questions.flatMap((question) => {
     const { kind, choices, before, lines } = question;
     const right = choices.filter(({ mistake }) => mistake === undefined);
-    const expected = derived(question, reading);
+    const expected = deriveAnswer(question, reading);
     const texts = choices.map(({ value }) => text(value));
     const answers = right.map(({ value }) => text(value));
     const wrong = [
@@ -50,7 +50,7 @@ function wrongIn({ questions, reading }: ReturnType<typeof run>): string[] {
         ? []
         : ["the election table shows the answer"]),
     ];
-    if (question.kind === "leader") wrong.push(...wrongAbout(question, reading));
+    if (question.kind === "leader") wrong.push(...findLeaderQuestionErrors(question, reading));
     if (question.kind === "needed") {
       const up = participants(reading.cluster).filter(({ sid }) => {
         return reading.server(sid, before + 1).state !== "DOWN" && !reading.world(before + 1).paused.has(sid);
@@ -65,7 +65,10 @@ function wrongIn({ questions, reading }: ReturnType<typeof run>): string[] {
  * Checks a leader question's list of servers that could have won if their votes had arrived in time. Returns the
  * errors.
  */
-function wrongAbout({ choices, before, leads, unheard }: LeaderQuestion, reading: Reading): string[] {
+function findLeaderQuestionErrors(
+  { choices, before, leads, unheard }: LeaderQuestion,
+  reading: ReferenceModel,
+): string[] {
   const leader = choices.find(({ mistake }) => mistake === undefined)?.value ?? null;
   if (leader === null || leader === leads) return [];
   const own = (sid: number) => {
@@ -76,7 +79,7 @@ function wrongAbout({ choices, before, leads, unheard }: LeaderQuestion, reading
   if ((elected === null) !== (unheard === undefined)) return [`whether ${leader} looks for a leader`];
   const better = participants(reading.cluster).filter(({ sid }) => {
     const vote = own(sid);
-    return vote && elected && held(reading.cluster, vote, elected).wins;
+    return vote && elected && compareReceivedVote(reading.cluster, vote, elected).wins;
   });
   const sids = better.map(({ sid }) => sid).join();
   return sids === (unheard ?? []).join() ? [] : [`${sids} had a better vote, not ${unheard}`];
@@ -90,7 +93,7 @@ test("the quiz answers for 1,000 random elections match independently derived an
     fc.property(fc.nat(2 ** 32 - 1), (seed) => {
       const ran = run(normalize(applyFlags(undefined, generateRandomElection(seed))));
       for (const { kind } of ran.questions) kinds.add(kind);
-      expect(wrongIn(ran)).toEqual([]);
+      expect(findQuestionErrors(ran)).toEqual([]);
       expect(ran.questions.length).toBeGreaterThan(0);
     }),
     { numRuns: 1000 },
@@ -101,7 +104,7 @@ test("the quiz answers for 1,000 random elections match independently derived an
 test("the quiz answers are right for any run, including server and network faults", property, () => {
   fc.assert(
     fc.property(runOf(), ({ cluster }) => {
-      expect(wrongIn(run(cluster))).toEqual([]);
+      expect(findQuestionErrors(run(cluster))).toEqual([]);
     }),
     runs(400),
   );
@@ -115,7 +118,7 @@ const scenarios = builtinScenarios().flatMap(({ name }) => {
 describe.each(scenarios)("$name", ({ cluster }) => {
   test("has at least two questions, and their answers are right", () => {
     const ran = run(cluster);
-    expect(wrongIn(ran)).toEqual([]);
+    expect(findQuestionErrors(ran)).toEqual([]);
     expect(selectQuestions(ran.questions, 6).length).toBeGreaterThanOrEqual(2);
   });
 });
@@ -132,7 +135,7 @@ test("the quiz answers are right for the last election in real logs", async () =
       if (header === undefined) return 0;
       const view = new TraceView({ header, events: rest.slice(0, -1), result: rest.at(-1) as unknown as ResultEvent });
       const questions = buildQuestions(view);
-      expect(wrongIn({ questions, reading: new Reading(lines) }), name).toEqual([]);
+      expect(findQuestionErrors({ questions, reading: new ReferenceModel(lines) }), name).toEqual([]);
       return questions.length;
     }),
   );

@@ -32,8 +32,8 @@ function traceOf(lines: readonly TraceLine[]): Trace {
 
 test("a single step is described as if the scenario ended with it", property, () => {
   const toldOf = (cluster: Cluster, step: number) => {
-    const told = { words: en, signs: symbolsFor(false), title: "The whole story", step };
-    return renderElectionTable(new TraceView(traceOf(linesOf(cluster))), told).filter(
+    const reported = { words: en, signs: symbolsFor(false), title: "The whole story", step };
+    return renderElectionTable(new TraceView(traceOf(linesOf(cluster))), reported).filter(
       ({ kind }) => kind !== "election-table",
     );
   };
@@ -51,17 +51,17 @@ test("a single step is described as if the scenario ended with it", property, ()
 });
 
 test("a single step omits the title and the writes and outages of other steps, in every format", async () => {
-  const first = await shown("simulate deposed-leader --step 1");
+  const first = await runCommand("simulate deposed-leader --step 1");
   expect(first).toContain("2 writes, on S3 alone: S3 stays the leader.");
   expect(first).not.toMatch(/deletes|could not write|S5 becomes/);
-  expect(await shown("simulate empty-disks --step 1")).toContain("Clients cannot write now.");
+  expect(await runCommand("simulate empty-disks --step 1")).toContain("Clients cannot write now.");
   for (const format of ["svg", "mermaid", "markdown"]) {
-    expect(await shown(`simulate deposed-leader --step 1 -f ${format}`)).not.toMatch(/and returns|deletes/);
+    expect(await runCommand(`simulate deposed-leader --step 1 -f ${format}`)).not.toMatch(/and returns|deletes/);
   }
-  expect(await shown("simulate deposed-leader --step 1 -f svg")).toContain(
+  expect(await runCommand("simulate deposed-leader --step 1 -f svg")).toContain(
     "zk-elect simulate deposed-leader --step 1<",
   );
-  expect(await shown("simulate raft-stale-leader --step 2")).toMatch(/^1 write: (?!.*1,300 ms)/s);
+  expect(await runCommand("simulate raft-stale-leader --step 2")).toMatch(/^1 write: (?!.*1,300 ms)/s);
 });
 
 describe("a built-in scenario fits the screen", () => {
@@ -88,25 +88,28 @@ test("the election table names a server that was already LOOKING when others joi
   expect(out.replace(/\s+/g, " ")).toContain("S1 was already in election 3, so S2 and S3 voted again in election 3.");
 });
 
-async function shown(words: string, files: Record<string, string> = {}): Promise<string> {
-  const { out } = await run([...words.split(" ")], { files });
+async function runCommand(commandLine: string, files: Record<string, string> = {}): Promise<string> {
+  const { out } = await run([...commandLine.split(" ")], { files });
   return out;
 }
 
 test("each side of a split network has its own count, and the highest comes first", async () => {
   const split = "simulate --servers 5 --leader 5 --partition";
-  expect(await shown(`${split} 1,2,3/4,5`)).toContain("S3: 3 ✔, S5: 2");
-  expect(await shown(`${split} 4,5/1,2,3`)).toContain("S3: 3 ✔, S5: 2");
-  expect(await shown(`${split} 1,2,3/4,5 --lang zh`)).toContain("S3: 3 过半");
-  expect(await shown(`${split} 1,2/4,5/3`)).toContain("S2: 2");
+  expect(await runCommand(`${split} 1,2,3/4,5`)).toContain("S3: 3 ✔, S5: 2");
+  expect(await runCommand(`${split} 4,5/1,2,3`)).toContain("S3: 3 ✔, S5: 2");
+  expect(await runCommand(`${split} 1,2,3/4,5 --lang zh`)).toContain("S3: 3 过半");
+  expect(await runCommand(`${split} 1,2/4,5/3`)).toContain("S2: 2");
 });
 
 test("the legend uses the winner's vote, and the election table explains why a better vote lost", async () => {
-  const split = await shown("simulate partition");
+  const split = await runCommand("simulate partition");
   expect(split).toContain("(5, 8) is a vote for S5");
   expect(split).toContain("Why not S2, whose zxid is higher? It was cut off");
   const servers = [1, 2, 3].map((sid) => `{ sid: ${sid}, group: 1, weight: ${sid === 3 ? 0 : 1} }`);
-  const weights = (await shown("simulate my.yaml", { "my.yaml": `{ servers: [${servers}] }` })).replace(/\s+/g, " ");
+  const weights = (await runCommand("simulate my.yaml", { "my.yaml": `{ servers: [${servers}] }` })).replace(
+    /\s+/g,
+    " ",
+  );
   expect(weights).toContain("(2, 0) is a vote for S2");
   expect(weights).toContain("1 group (S1 S2), and S3 with weight 0");
   expect(weights).toContain("Why not S3, whose sid is higher? Its weight is 0");
@@ -114,57 +117,57 @@ test("the legend uses the winner's vote, and the election table explains why a b
 
 test("if nothing was written, no write is called newer, and the output says which server would win after a write", async () => {
   for (const command of ["simulate", "explain"]) {
-    const text = (await shown(`${command} --servers 5 --start 5,4,3,2,1 --fail 5`)).replace(/\s+/g, " ");
+    const text = (await runCommand(`${command} --servers 5 --start 5,4,3,2,1 --fail 5`)).replace(/\s+/g, " ");
     expect(text).not.toMatch(/(had|has) the newest|: newer/);
     expect(text).toContain("all zxids would be equal, and S4 would win because its sid is higher");
   }
 });
 
 test("a scenario with a leader and no steps shows the leader, and suggests how to cause an election", async () => {
-  expect(await shown("simulate --servers 5 --leader 3")).toMatch(/at first +FOLLOWING +FOLLOWING +LEADING/);
-  expect(await shown("explain --servers 5 --leader 3")).toContain("--fail 3");
-  expect(await shown("quiz --servers 5 --leader 3")).toContain("no election to ask about");
+  expect(await runCommand("simulate --servers 5 --leader 3")).toMatch(/at first +FOLLOWING +FOLLOWING +LEADING/);
+  expect(await runCommand("explain --servers 5 --leader 3")).toContain("--fail 3");
+  expect(await runCommand("quiz --servers 5 --leader 3")).toContain("no election to ask about");
 });
 
 test("the election table shows the deciding epochs even if its columns are narrow", async () => {
-  expect(await shown("simulate --servers 5 --zxid 8,8,8,7,7 --epoch 1,1,1,2,2")).toContain("(5,7,e2)");
-  const short = await shown("simulate --servers 7 --zxid 8,8,8,7,7,7,7 --epoch 1,1,1,2,2,2,2");
+  expect(await runCommand("simulate --servers 5 --zxid 8,8,8,7,7 --epoch 1,1,1,2,2")).toContain("(5,7,e2)");
+  const short = await runCommand("simulate --servers 7 --zxid 8,8,8,7,7,7,7 --epoch 1,1,1,2,2,2,2");
   expect(short).toMatch(/epoch +1 +1 +1 +2 +2 +2 +2\n/);
   expect(short).toContain('"S7" means a vote for S7');
 });
 
 test.each([7, 8, 9])("%i servers that start one by one fit in one election table", async (count) => {
   const sids = Array.from({ length: count }, (_, at) => at + 1);
-  const text = await shown(`simulate --servers ${count} --start ${sids}`);
+  const text = await runCommand(`simulate --servers ${count} --start ${sids}`);
   expect(text.match(/ votes$/gm)).toHaveLength(1);
   expect(text.split("\n").filter((line) => line.length > 80)).toEqual([]);
 });
 
 test("no leader is said to have served in epoch 0", async () => {
   const led = "simulate --servers 5 --leader 3 --zxid 8 --fail 3";
-  const text = await shown(`${led} --write 2`);
+  const text = await runCommand(`${led} --write 2`);
   expect(text).toContain("0:8 is write 8. The number before the colon rises with each new leader.");
   expect(text).not.toContain("epoch 0");
-  expect(await shown(`${led} --write 2 --lang zh`)).not.toContain("epoch 0");
-  expect(await shown(`${led} --phases`)).toContain("epoch 1, because the scenario gives no epoch");
+  expect(await runCommand(`${led} --write 2 --lang zh`)).not.toContain("epoch 0");
+  expect(await runCommand(`${led} --phases`)).toContain("epoch 1, because the scenario gives no epoch");
   // Servers that have never had a leader have acceptedEpoch 0, so here the 0 is shown.
-  expect(await shown("simulate --servers 3 --phases")).toContain("the quorum (S1,S3) had accepted up to epoch 0");
+  expect(await runCommand("simulate --servers 3 --phases")).toContain("the quorum (S1,S3) had accepted up to epoch 0");
 });
 
 test("Chinese text uses the plural for several writes", async () => {
-  const text = (await shown("simulate --servers 3 --zxid 5,5,9 --start 1,2,3 --lang zh")).replace(/\s+/g, "");
+  const text = (await runCommand("simulate --servers 3 --zxid 5,5,9 --start 1,2,3 --lang zh")).replace(/\s+/g, "");
   expect(text).toContain("删除zxid为6到9的事务：其他服务器都没有这些事务");
 });
 
 test("narrow columns do not break the words of a row label", async () => {
-  const text = await shown(
+  const text = await runCommand(
     "simulate --servers 9 --zxid 8,8,8,7,7,7,6,6,6 --start 1+2+3+4+5+6+7+8+9 --fail 9 --lang zh",
   );
   expect(text).toContain("第 2 轮交换");
 });
 
 test("the step in which a server returns explains why it does not lead", async () => {
-  const text = async (words: string) => (await shown(words)).replace(/\s+/g, " ");
+  const text = async (words: string) => (await runCommand(words)).replace(/\s+/g, " ");
   const again = "simulate --servers 3 --leader 1 --fail 1 --restart 1";
   expect(await text(again)).toContain("Why does S1 not lead again? It came back after S3 was elected");
   expect(await text(`${again} --step 1`)).not.toContain("Why does");
@@ -181,16 +184,16 @@ test("the step in which a server returns explains why it does not lead", async (
 
 test("two LEADING servers are reported in every language, and a leader that does not serve is in parentheses", async () => {
   const command = "simulate --servers 3 --latency 1-600 --seed 53";
-  const text = await shown(command);
+  const text = await runCommand(command);
   expect(text).toMatch(/S3 is elected +\(1, 0\) +\(LEADING\) +\(LEADING\)/);
   expect(text).toContain("S2 and S3 were LEADING at the same time for 19.6 s.");
-  expect(await shown(`${command} -f svg`)).toContain("S2 and S3 were LEADING at the same time");
-  expect(await shown(`${command} --lang zh-CN`)).toContain("S2、S3 曾同时处于 LEADING 状态");
-  expect(await shown(`${command} --lang zh-TW`)).toContain("S2、S3 曾同時處於 LEADING 狀態");
+  expect(await runCommand(`${command} -f svg`)).toContain("S2 and S3 were LEADING at the same time");
+  expect(await runCommand(`${command} --lang zh-CN`)).toContain("S2、S3 曾同时处于 LEADING 状态");
+  expect(await runCommand(`${command} --lang zh-TW`)).toContain("S2、S3 曾同時處於 LEADING 狀態");
 });
 
 test("a lost write is not blamed on a crash that the scenario does not have", async () => {
-  const text = await shown("simulate --servers 5 --zxid 8,8,8,7,7 --epoch 1,1,1,2,1 --leader 3 --fail 3,5");
+  const text = await runCommand("simulate --servers 5 --zxid 8,8,8,7,7 --epoch 1,1,1,2,1 --leader 3 --fail 3,5");
   expect(text.replace(/\s+/g, " ")).toMatch(/Write 8 is lost.* before it saves the data\. The bug is ZOOKEEPER-4643/);
   expect(text).not.toContain("crashed");
 });

@@ -4,7 +4,7 @@ import { run, runIn } from "../../cli/fake-io.ts";
 const root = new URL("../../..", import.meta.url).pathname;
 const inOneLine = (text: string) => text.replace(/\s+/g, " ");
 
-const simulated = async (steps: string, ...more: string[]) => {
+const runSimulate = async (steps: string, ...more: string[]) => {
   const files = { "c.yaml": `{ servers: 5, leader: 5, steps: ${steps} }` };
   const { out } = await run(["simulate", "c.yaml", ...more], { files });
   return out;
@@ -13,10 +13,10 @@ const simulated = async (steps: string, ...more: string[]) => {
 /**
  * Returns what the election table and the explanation of a trace say about the time in which clients could not write.
  */
-async function told(trace: string, ...more: string[]): Promise<[string | undefined, string[]]> {
+async function findOutageSentences(trace: string, ...more: string[]): Promise<[string | undefined, string[]]> {
   const { out: electionTable } = await run(["table", ...more], { stdin: trace });
-  const { out: story } = await run(["explain", ...more], { stdin: trace });
-  const service = [...inOneLine(story).matchAll(/Clients could not write.*?\./g)].map(([text]) => text);
+  const { out: explanation } = await run(["explain", ...more], { stdin: trace });
+  const service = [...inOneLine(explanation).matchAll(/Clients could not write.*?\./g)].map(([text]) => text);
   return [
     inOneLine(electionTable)
       .match(/(Clients could not|From then on clients) .*?\./)?.[0]
@@ -26,7 +26,7 @@ async function told(trace: string, ...more: string[]): Promise<[string | undefin
 }
 
 test("an outage caused by a pause is broken down, including the detection timeout", async () => {
-  expect(await told(await simulated("[{ pause: [5] }]", "--json"))).toEqual([
+  expect(await findOutageSentences(await runSimulate("[{ pause: [5] }]", "--json"))).toEqual([
     "Clients could not write for 10,207 ms.",
     [
       "Clients could not write for 10,207 ms: 10,000 ms until the failure was noticed (syncLimit 5 × tickTime 2000), 2 ms voting, 200 ms waiting for a better vote, 5 ms until S4 served clients.",
@@ -35,7 +35,7 @@ test("an outage caused by a pause is broken down, including the detection timeou
 });
 
 test("several outages are listed in the explanation and summarised in the election table", async () => {
-  expect(await told(await simulated("[{ fail: [5] }, { fail: [4] }]", "--json"))).toEqual([
+  expect(await findOutageSentences(await runSimulate("[{ fail: [5] }, { fail: [4] }]", "--json"))).toEqual([
     "Clients could not write for 207 ms, 2 times.",
     [4, 3].map(
       (leader) =>
@@ -45,18 +45,18 @@ test("several outages are listed in the explanation and summarised in the electi
 });
 
 test("an outage that ends without an election is reported", async () => {
-  const trace = await simulated("[{ pause: [1, 2, 3], for: 500 }, { resume: [3] }]", "--json");
-  expect(await told(trace)).toEqual([
+  const trace = await runSimulate("[{ pause: [1, 2, 3], for: 500 }, { resume: [3] }]", "--json");
+  expect(await findOutageSentences(trace)).toEqual([
     "Clients could not write for 500 ms.",
     ["Clients could not write for 500 ms: 500 ms until enough servers were back."],
   ]);
 });
 
 test("no duration is given for an outage whose end is not in the trace", async () => {
-  const whole = await simulated("[{ fail: [5] }]", "--json");
+  const whole = await runSimulate("[{ fail: [5] }]", "--json");
   const cut = whole.slice(0, whole.indexOf('{"type":"decide"'));
-  expect(await told(cut)).toEqual([undefined, []]);
-  expect(await told(await simulated("[{ fail: [3, 4, 5] }]", "--json"))).toEqual([
+  expect(await findOutageSentences(cut)).toEqual([undefined, []]);
+  expect(await findOutageSentences(await runSimulate("[{ fail: [3, 4, 5] }]", "--json"))).toEqual([
     "From then on clients cannot write.",
     [],
   ]);
@@ -73,7 +73,7 @@ test.each([
   ["slow-snapshot", undefined],
 ])("the outage in the real logs %s is reported as far as they show it", async (name, text) => {
   const { out } = await runIn(root, ["trace", `fixtures/logs/${name}`, "--json"]);
-  const [electionTable, story] = await told(out);
+  const [electionTable, story] = await findOutageSentences(out);
   expect(story).toEqual(text === undefined ? [] : [`Clients could not write ${text}`]);
   expect(electionTable).toEqual(text === undefined ? undefined : `Clients could not write ${text.replace(/:.*/, "")}.`);
 });

@@ -2,8 +2,8 @@
 import { expect, test } from "vitest";
 import { run } from "../../cli/fake-io.ts";
 
-async function said(command: string, words: string, files: Record<string, string> = {}): Promise<string> {
-  const { out } = await run([command, ...words.split(" ")], { files });
+async function runCommand(command: string, flags: string, files: Record<string, string> = {}): Promise<string> {
+  const { out } = await run([command, ...flags.split(" ")], { files });
   return out.replace(/\s+/g, " ");
 }
 
@@ -27,13 +27,13 @@ test.each([
     "S1 and S2 the writes that they were missing (zxid 2:1 to 2:8)",
   ],
 ])("zxids are shown with their epoch if their counters are ambiguous: %s", async (_, flags, words) => {
-  expect(await said("simulate", flags)).toContain(words);
-  expect(await said("explain", flags)).toContain(words);
+  expect(await runCommand("simulate", flags)).toContain(words);
+  expect(await runCommand("explain", flags)).toContain(words);
 });
 
 test("a follower of a server that died before leading becomes LOOKING again only if that server stays down", async () => {
   const after = (steps: string) =>
-    said("explain", "c.yaml", { "c.yaml": `{ servers: 3, leader: 1, steps: ${steps} }` });
+    runCommand("explain", "c.yaml", { "c.yaml": `{ servers: 3, leader: 1, steps: ${steps} }` });
   const isBackInTime = "[{ fail: [1], for: 100 }, { fail: [3], for: 200 }, { restart: [1, 3] }]";
   expect(await after(isBackInTime)).toContain(
     "S2 counts a quorum for S3 and becomes FOLLOWING, but S3 is down. step 3",
@@ -48,22 +48,22 @@ test.each([
   // S2 is on both sides of the partition, so it receives the votes of both.
   ["--servers 5 --leader 1 --partition 1,2/2,3,4,5", "S1-S4 same zxid, lower sid"],
 ])("a server loses by its vote only if the others could receive that vote: %s", async (flags, words) => {
-  expect(await said("explain", flags)).toContain(words);
+  expect(await runCommand("explain", flags)).toContain(words);
 });
 
 test("all servers that lacked writes are named, in one sentence even if they lacked different writes", async () => {
   const flags = "--servers 5 --zxid 9,5,6,7,8";
   const words = "S1 sent S2-S5 the writes that they were missing (at most 4 per server).";
-  expect(await said("simulate", flags)).toContain(words);
-  expect(await said("explain", flags)).toContain(words);
-  expect(await said("explain", `${flags} --lang zh-CN`)).toContain("S2-S5 最多缺少 4 个事务");
+  expect(await runCommand("simulate", flags)).toContain(words);
+  expect(await runCommand("explain", flags)).toContain(words);
+  expect(await runCommand("explain", `${flags} --lang zh-CN`)).toContain("S2-S5 最多缺少 4 个事务");
 });
 
 test("the legend's example vote appears in a cell of the election table", async () => {
   const members = [1, 2, 3, 4, 5, 6, 7, 8, 9].map((sid) => `server.${sid}=zk${sid}:2888:3888`);
   const groups = ["group.1=1:2:3", "group.2=4:5:6", "group.3=7:8:9", "weight.9=0"];
   const flags = "zoo.cfg --zxid 8 --leader 8 --fail 1,2,4,8";
-  const text = await said("simulate", flags, { "zoo.cfg": [...members, ...groups].join("\n") });
+  const text = await runCommand("simulate", flags, { "zoo.cfg": [...members, ...groups].join("\n") });
   expect(text).toContain("(7, 8) is a vote for S7");
   expect(text).toMatch(/\*\(7, ?8\)/);
 });

@@ -11,13 +11,13 @@ import { linesOf } from "../explain/build-trace.ts";
 import { runOf } from "../simulation/arbitrary.ts";
 
 /** Runs `explain` on a trace and returns its output as one line. */
-async function explained(lines: readonly TraceLine[], ...options: string[]): Promise<string> {
+async function explainTrace(lines: readonly TraceLine[], ...options: string[]): Promise<string> {
   const { out, err } = await run(["explain", "-", ...options], { stdin: lines.map(encodeLine).join("") });
   return `${err}${out}`.replace(/\s+/g, " ");
 }
 
-const told = async (description: object, ...options: string[]) =>
-  explained(linesOf(await readScenario(JSON.stringify(description), "test")), ...options);
+const explainScenario = async (description: object, ...options: string[]) =>
+  explainTrace(linesOf(await readScenario(JSON.stringify(description), "test")), ...options);
 
 describe("the short explanation of any simulation", () => {
   test("names the final leader, and only servers that voted for it as its voters", property, async () => {
@@ -25,7 +25,7 @@ describe("the short explanation of any simulation", () => {
       fc.asyncProperty(runOf(), async ({ cluster }) => {
         const lines = linesOf(cluster);
         const { leader } = lines.at(-1) as ResultEvent;
-        const text = await explained(lines);
+        const text = await explainTrace(lines);
         expect(text).not.toMatch(/undefined|NaN|null|\[object/);
         if (leader === null)
           expect(text).toMatch(/^(S[^.]* at the same time when the trace ends. )?There is no leader/);
@@ -43,29 +43,29 @@ describe("the short explanation of any simulation", () => {
 
 test("a better vote that arrives during the wait for a decision is reported", async () => {
   const servers = [8, 8, 9].map((zxid, at) => ({ sid: at + 1, zxid }));
-  const text = await told({ servers, steps: [{ start: [1, 2], for: 100 }, { start: [3] }] });
+  const text = await explainScenario({ servers, steps: [{ start: [1, 2], for: 100 }, { start: [3] }] });
   expect(text).toMatch(/S\d counts a quorum for S2\. But \d+ ms later, before S\d decides, a better vote arrives/);
 });
 
 test("a server with a newer epoch than the leader's is reported once as unable to follow", async () => {
   const servers = ["1:1", "1:1", "2:1"].map((zxid, at) => ({ sid: at + 1, zxid }));
-  const text = await told({ servers, leader: 1, steps: [{ fail: [3] }, { restart: [3] }, { wait: 100 }] });
+  const text = await explainScenario({ servers, leader: 1, steps: [{ fail: [3] }, { restart: [3] }, { wait: 100 }] });
   expect(text.match(/S3 has a newer epoch or newer data than S1\. So S3 cannot follow S1/g)).toHaveLength(1);
   expect(text).not.toContain("not a quorum");
 });
 
 test("the explanation says why a briefly paused leader was not replaced", async () => {
-  const text = await told({ servers: 5, leader: 5, steps: [{ pause: [5], for: 5000 }, { resume: [5] }] });
+  const text = await explainScenario({ servers: 5, leader: 5, steps: [{ pause: [5], for: 5000 }, { resume: [5] }] });
   expect(text).toContain("Followers start an election only after 10,000 ms of silence (syncLimit 5 × tickTime 2000)");
 });
 
 test("a single server that elects itself is described in the singular", async () => {
-  const text = await told({ servers: 1 });
+  const text = await explainScenario({ servers: 1 });
   expect(text).toContain("S1 starts. It votes for itself: (1, 0). There is only one voter, so one vote is a quorum.");
 });
 
 test("an even split has no leader, and no server is said to lose by its vote", async () => {
-  const text = await told({
+  const text = await explainScenario({
     servers: 4,
     leader: 4,
     steps: [
@@ -83,20 +83,20 @@ test("an even split has no leader, and no server is said to lose by its vote", a
 });
 
 test("a server that was down and is back is not called down", async () => {
-  const text = await told({ servers: 3, leader: 3, steps: [{ fail: [3] }, { restart: [3] }] });
+  const text = await explainScenario({ servers: 3, leader: 3, steps: [{ fail: [3] }, { restart: [3] }] });
   expect(text).toContain("S3 down during the election, and came back later");
 });
 
 test("late servers with different advantages get separate reasons", async () => {
   const servers = [8, 8, 8, 9, 8].map((zxid, at) => ({ sid: at + 1, zxid }));
-  const text = await told({ servers, steps: [1, 2, 3, 4, 5].map((sid) => ({ start: [sid] })) });
+  const text = await explainScenario({ servers, steps: [1, 2, 3, 4, 5].map((sid) => ({ start: [sid] })) });
   expect(text).toContain("S4 higher zxid (9 > 8), but too late for the election");
   expect(text).toContain("S5 same zxid, higher sid (5 > 3), but too late for the election");
 });
 
 test("the explanation of a truncated trace says that it is truncated", async () => {
   const lines = linesOf(await readScenario("servers: 5", "test"));
-  const text = await explained(lines.slice(0, 40));
+  const text = await explainTrace(lines.slice(0, 40));
   expect(text).toMatch(/^The trace is incomplete, and there is no leader when the trace ends\./);
   expect(text).toContain("The trace is cut off after line 40, so this explanation stops there.");
   expect(text).not.toContain("Why");
@@ -108,7 +108,7 @@ test("a shortened list leaves out votes, but keeps every elected leader", async 
   const lines = linesOf(
     await readScenario(JSON.stringify({ servers: 5, network, steps: [...steps, ...steps.slice(1)] }), "test"),
   );
-  const text = await explained(lines);
+  const text = await explainTrace(lines);
   const leaders = lines.filter((line) => line.type === "state" && line.to === "LEADING");
   expect(text).toMatch(/items are not shown/);
   expect(text.match(/becomes LEADING/g)).toHaveLength(leaders.length);
@@ -133,6 +133,11 @@ describe("the short explanation of a built-in scenario fits the screen", () => {
 
 test("the time that a leader waits for followers who gave up does not count as voting", async () => {
   const servers = [8, 9, 9, 7, 8].map((zxid, at) => ({ sid: at + 1, zxid }));
-  const text = await told({ servers, leader: 2, network: { latency: [1, 600], seed: 17 }, steps: [{ fail: [2] }] });
+  const text = await explainScenario({
+    servers,
+    leader: 2,
+    network: { latency: [1, 600], seed: 17 },
+    steps: [{ fail: [2] }],
+  });
   expect(text).toMatch(/ms: 20,9\d\d [a-z ]+ leader that never served clients, \d+ ms voting/);
 });

@@ -9,18 +9,18 @@ import { run } from "../../cli/fake-io.ts";
 
 const logs = join(import.meta.dirname, "../../../fixtures/logs");
 
-async function toldOf(trace: string): Promise<string> {
-  const [electionTable, words] = [
+async function renderTableAndExplanation(trace: string): Promise<string> {
+  const [electionTable, explanation] = [
     await run(["table", "-"], { stdin: trace }),
     await run(["explain", "-"], { stdin: trace }),
   ];
-  return `${electionTable.out} ${words.out}`.replace(/\s+/g, " ");
+  return `${electionTable.out} ${explanation.out}`.replace(/\s+/g, " ");
 }
 
-async function fixture(folder: string, ...options: string[]): Promise<string> {
+async function renderRecording(folder: string, ...options: string[]): Promise<string> {
   const names = readdirSync(join(logs, folder)).filter((name) => name.endsWith(".log"));
   const files = Object.fromEntries(names.map((name) => [name, readFileSync(join(logs, folder, name), "utf8")]));
-  return toldOf((await run(["trace", ...names, ...options, "--json"], { files })).out);
+  return renderTableAndExplanation((await run(["trace", ...names, ...options, "--json"], { files })).out);
 }
 
 test.each([
@@ -34,8 +34,8 @@ test.each([
   ["leader-crash", "Leader S3 goes down: S5 becomes the leader.", "Leader S3 goes down.", "S3 down"],
   ["removed-member", "Leader S2 goes down: there is no leader.", "S2 down"],
 ])("the cause of the election and the absent servers are reported for %s", async (folder, ...texts) => {
-  const told = await fixture(folder);
-  for (const text of texts) expect(told).toContain(text);
+  const output = await renderRecording(folder);
+  for (const text of texts) expect(output).toContain(text);
 });
 
 const vote = { leader: 3, zxid: "0x100000002", peerEpoch: 1 };
@@ -65,11 +65,11 @@ function frozenMajority(...later: readonly object[]): string {
 }
 
 test("followers that never react to the loss of their leader are described as silent", async () => {
-  const told = await toldOf(frozenMajority());
-  expect(told).toContain("Leader S3 loses its majority: there is no leader.");
-  expect(told).toContain("S1 and S2 are frozen or cut off");
-  expect(told).toContain("1 of 3 votes is not a quorum");
-  expect(told).toContain("S1, S2 silent: the other servers received nothing from them");
+  const output = await renderTableAndExplanation(frozenMajority());
+  expect(output).toContain("Leader S3 loses its majority: there is no leader.");
+  expect(output).toContain("S1 and S2 are frozen or cut off");
+  expect(output).toContain("1 of 3 votes is not a quorum");
+  expect(output).toContain("S1, S2 silent: the other servers received nothing from them");
 });
 
 test("a server that votes seconds later gets its own row, and the delay does not count as voting time", async () => {
@@ -86,19 +86,19 @@ test("a server that votes seconds later gets its own row, and the delay does not
     { type: "state", ...ofServer(3, 4220), from: "LOOKING", to: "LEADING", reason: "elected" },
     { type: "phase", t: 4300, sid: 3, phase: "broadcast", detail: { leader: 3, epoch: 2 } },
   );
-  const told = await toldOf(trace);
-  expect(told).toMatch(
+  const output = await renderTableAndExplanation(trace);
+  expect(output).toMatch(
     /silent silent \(3, 2\) S3: 1 .*\(1, 2\) silent \(3, 2\) 1 each .*\*\(3, 2\) silent \(3, 2\) S3: 2/,
   );
-  expect(told).toContain(
+  expect(output).toContain(
     "4,000 ms until enough servers were back, 20 ms voting, 200 ms waiting for a better vote, 80 ms until S3 served clients",
   );
 });
 
 test("servers that start one after another get one row each", async () => {
-  const told = await fixture("cold-start-sequential");
-  expect(told).toMatch(/\(1, 0\) off off off off S1: 1 .*\(1, 0\) \(2, 0\) off off off 1 each /);
-  expect(told).toMatch(/\(2, 0\) \(2, 0\) \(3, 0\) off off S2: 2, S3: 1 /);
+  const output = await renderRecording("cold-start-sequential");
+  expect(output).toMatch(/\(1, 0\) off off off off S1: 1 .*\(1, 0\) \(2, 0\) off off off 1 each /);
+  expect(output).toMatch(/\(2, 0\) \(2, 0\) \(3, 0\) off off S2: 2, S3: 1 /);
 });
 
 test("a follower that becomes LOOKING at once is not described as frozen", async () => {
@@ -111,13 +111,13 @@ test("a follower that becomes LOOKING at once is not described as frozen", async
     to: "LOOKING",
     reason: "leader-lost",
   };
-  expect(await toldOf(frozenMajority(looks))).toContain("S1 is frozen or cut off");
+  expect(await renderTableAndExplanation(frozenMajority(looks))).toContain("S1 is frozen or cut off");
 });
 
 test("a part of the logs without an election shows the existing leader, and no server as down", async () => {
-  const told = await fixture("follower-restarts", "--election", "3");
-  expect(told).toContain("S3 is already the leader when this part of the logs starts");
-  expect(told).not.toMatch(/S2 down/);
+  const output = await renderRecording("follower-restarts", "--election", "3");
+  expect(output).toContain("S3 is already the leader when this part of the logs starts");
+  expect(output).not.toMatch(/S2 down/);
 });
 
 test("a second LEADING server at the start of a part of the logs is shown as silent", async () => {
@@ -125,5 +125,5 @@ test("a second LEADING server at the start of a part of the logs is shown as sil
     .replace('"leader":3', '"leader":2')
     .replace(/("sid":2,.*?)"FOLLOWING"/, '$1"LEADING"');
   const [header = "", , , , result = ""] = leaders.split("\n");
-  expect(await toldOf(`${header}\n${result}\n`)).toContain("at first FOLLOWING LEADING silent");
+  expect(await renderTableAndExplanation(`${header}\n${result}\n`)).toContain("at first FOLLOWING LEADING silent");
 });

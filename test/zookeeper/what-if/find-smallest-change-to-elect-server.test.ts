@@ -11,7 +11,7 @@ import { property, runs } from "../../property-runs.ts";
 import { read } from "../../scenario/helpers.ts";
 import { zookeeperScenarios } from "../../scenario/zookeeper-scenarios.ts";
 import { runOf } from "../simulation/arbitrary.ts";
-import { again, scenario } from "./run.ts";
+import { makeRerunnable, scenario } from "./run.ts";
 
 const names = zookeeperScenarios.map(({ name }) => name);
 
@@ -21,8 +21,8 @@ function leaderWith(cluster: Cluster, text: string): number | null {
 }
 
 /** Formats the smallest change and the results of the smaller attempts, or the reason why there is none. */
-function smallest(cluster: Cluster, sid: number): string {
-  const found = findSmallestChange(again(cluster), sid);
+function describeSmallestChange(cluster: Cluster, sid: number): string {
+  const found = findSmallestChange(makeRerunnable(cluster), sid);
   if (found.kind === "none") return found.text === "" ? found.reason : `${found.reason} (${found.text})`;
   const less = found.attempts.map(({ text, leader }) => `[${text}] ${leader ?? "nobody"}`);
   return `${found.text}: not ${less.join(", ")}`;
@@ -30,7 +30,7 @@ function smallest(cluster: Cluster, sid: number): string {
 
 /** Checks the smallest change for a server, and each smaller attempt, by simulating them. */
 function check(cluster: Cluster, sid: number): void {
-  const found = findSmallestChange(again(cluster), sid);
+  const found = findSmallestChange(makeRerunnable(cluster), sid);
   if (found.kind === "none") return;
   expect(leaderWith(cluster, found.text), found.text).toBe(sid);
   expect(found.after.result.leader).toBe(sid);
@@ -44,23 +44,23 @@ function check(cluster: Cluster, sid: number): void {
 }
 
 /** Scenarios in which a server is cut off or no side has a majority, so a higher zxid or epoch cannot help it. */
-const unheard = ["late-vote", "partition", "paused-leader", "split-in-half", "too-early"];
+const cutOffScenarios = ["late-vote", "partition", "paused-leader", "split-in-half", "too-early"];
 
-test.each(unheard)("in %s, some server has no winning change", (name) => {
+test.each(cutOffScenarios)("in %s, some server has no winning change", (name) => {
   const cluster = scenario(name);
   const { leader } = simulate(cluster);
-  const apart = cluster.servers.filter(({ sid }) => findSmallestChange(again(cluster), sid).kind === "none");
+  const apart = cluster.servers.filter(({ sid }) => findSmallestChange(makeRerunnable(cluster), sid).kind === "none");
   expect(apart.length).toBeGreaterThan(0);
   expect(apart.map(({ sid }) => sid)).not.toContain(leader);
 });
 
-describe.each(names.filter((name) => !unheard.includes(name)))("in %s", (name) => {
+describe.each(names.filter((name) => !cutOffScenarios.includes(name)))("in %s", (name) => {
   const cluster = scenario(name);
   const { leader } = simulate(cluster);
   test.each(
     cluster.servers.filter(({ sid }) => sid !== leader).map(({ sid }) => sid),
   )("server %i wins with the smallest change, and not with less", (sid) => {
-    expect(findSmallestChange(again(cluster), sid).kind).toBe("found");
+    expect(findSmallestChange(makeRerunnable(cluster), sid).kind).toBe("found");
     check(cluster, sid);
   });
 });
@@ -92,11 +92,11 @@ test.each([
   ["no-quorum", 2, "2.zxid=1 3.up: not [3.up] 3, [2.zxid=1] nobody"],
   ["no-quorum", 5, "5.up: not [] nobody"],
 ])("in %s, the smallest change for server %i is %s", (name, sid, expected) => {
-  expect(smallest(scenario(name), sid)).toBe(expected);
+  expect(describeSmallestChange(scenario(name), sid)).toBe(expected);
 });
 
 async function smallestFor(description: object, sid: number): Promise<string> {
-  return smallest(await read(JSON.stringify(description), "cluster.json"), sid);
+  return describeSmallestChange(await read(JSON.stringify(description), "cluster.json"), sid);
 }
 
 test("the winner's epoch is enough for a server whose zxid is then the better one", async () => {

@@ -25,6 +25,6 @@ export function run(cluster: Cluster): ExplainedRun {
 }
 
 /** Runs a cluster once, and returns it in the form that the what-if search needs. */
-export function again(cluster: Cluster): RerunnableScenario {
+export function makeRerunnable(cluster: Cluster): RerunnableScenario {
   return { cluster, before: run(cluster), change: applyChanges, run };
 }

@@ -22,7 +22,7 @@ export function logText(log: TransactionLog): string {
   return log.map(({ first, last }) => `${zxidText(first)}${last > first ? `-${zxidText(last)}` : ""}`).join(" ");
 }
 
-interface Given {
+interface DiskOptions {
   readonly epoch?: number;
   readonly accepted?: number;
   /** ZooKeeper's commitLogCount setting: how many committed transactions stay in memory. Defaults to 500. */
@@ -33,7 +33,7 @@ interface Given {
 }
 
 /** Returns the data of a server that has just started with the given transaction log on its disk. */
-export function disk(text: string, given: Given = {}): History {
+export function disk(text: string, given: DiskOptions = {}): History {
   const { snapshot = "0:0", epoch = 1, accepted = epoch, count = 500, files = [] } = given;
   const onDisk = {
     acceptedEpoch: accepted,
@@ -55,12 +55,12 @@ export function majority(size: number): QuorumVerifier {
  * Formats Zab effects as text. It omits the `reached` effects, which mark possible crash points and are tested with
  * whole ensembles.
  */
-export function toldOf(effects: readonly ZabEffect[]): string[] {
-  return effects.filter(({ kind }) => kind !== "reached").map(told);
+export function formatEffects(effects: readonly ZabEffect[]): string[] {
+  return effects.filter(({ kind }) => kind !== "reached").map(formatEffect);
 }
 
 /** Formats a Zab effect as text, for example `2: LEADERINFO 2` or `serves 2`. */
-function told(effect: ZabEffect): string {
+function formatEffect(effect: ZabEffect): string {
   switch (effect.kind) {
     case "send":
       return `${effect.to}: ${packetText(effect.packet)}`;
@@ -111,19 +111,19 @@ function packetText(packet: Packet): string {
 }
 
 /** A test harness for a Zab leader. It keeps the leader's state and returns the effects of each input as text. */
-export class Leading {
+export class LeaderHarness {
   state: LeaderState;
   readonly begun: string[];
 
   constructor({ state, effects }: { state: LeaderState; effects: readonly ZabEffect[] }) {
     this.state = state;
-    this.begun = toldOf(effects);
+    this.begun = formatEffects(effects);
   }
 
   input(input: LeaderInput): string[] {
     const { state, effects } = stepLeader(this.state, input);
     this.state = state;
-    return toldOf(effects);
+    return formatEffects(effects);
   }
 
   comes(from: number, acceptedEpoch: number, votes = true): string[] {
@@ -144,7 +144,7 @@ export class Leading {
 }
 
 /** A test harness for a Zab learner. It keeps the learner's state and returns the effects of each input as text. */
-export class Learning {
+export class LearnerHarness {
   state: LearnerState;
 
   constructor(state: LearnerState) {
@@ -154,6 +154,6 @@ export class Learning {
   hears(packet: Packet): string[] {
     const { state, effects } = stepLearner(this.state, packet);
     this.state = state;
-    return toldOf(effects);
+    return formatEffects(effects);
   }
 }

@@ -7,23 +7,23 @@ import {
   startFollowing,
 } from "../../../src/zookeeper/zab/follower-and-observer.ts";
 import { z, zxidText } from "../../trace/zab-events.ts";
-import { disk, Learning, logOf, logText } from "./builders.ts";
+import { disk, LearnerHarness, logOf, logText } from "./builders.ts";
 
 /** The order in which a learner writes its epoch and its transactions at NEWLEADER, which differs between releases. */
-const first: SyncOrder = { epochFirst: true, logsOpen: true };
-const second: SyncOrder = { epochFirst: false, logsOpen: true };
-const latest: SyncOrder = { epochFirst: false, logsOpen: false };
+const first: SyncOrder = { epochFirst: true, logsUncommittedEarly: true };
+const second: SyncOrder = { epochFirst: false, logsUncommittedEarly: true };
+const latest: SyncOrder = { epochFirst: false, logsUncommittedEarly: false };
 
 /** Returns a learner that has the transactions 1:1-1:8 and follows leader 9. */
 function learner({
   votes = true,
   order = latest,
   ...more
-}: NonNullable<Parameters<typeof disk>[1]> & { votes?: boolean; order?: SyncOrder } = {}): Learning {
-  return new Learning(startFollowing(9, votes, disk("1:1-1:8", more), 500, order));
+}: NonNullable<Parameters<typeof disk>[1]> & { votes?: boolean; order?: SyncOrder } = {}): LearnerHarness {
+  return new LearnerHarness(startFollowing(9, votes, disk("1:1-1:8", more), 500, order));
 }
 
-function syncing(more?: Parameters<typeof learner>[0]): Learning {
+function syncing(more?: Parameters<typeof learner>[0]): LearnerHarness {
   const one = learner(more);
   one.hears({ kind: "LEADERINFO", epoch: 2 });
   return one;
@@ -105,8 +105,8 @@ describe("a TRUNC", () => {
 describe("a SNAP", () => {
   test("a SNAP includes transactions that are only in the leader's data tree", () => {
     const one = syncing();
-    const told = one.hears(snap("2:0", "1:1-1:7", "1:9"));
-    expect(told).toEqual(["SNAP too-far 1:8>2:0 -[1:8] +[] in the tree [1:9]"]);
+    const reported = one.hears(snap("2:0", "1:1-1:7", "1:9"));
+    expect(reported).toEqual(["SNAP too-far 1:8>2:0 -[1:8] +[] in the tree [1:9]"]);
     one.hears(newLeader);
     expect(logText(one.state.history.treeOnly)).toBe("1:9");
   });
@@ -177,7 +177,7 @@ describe("proposals that arrive before UPTODATE", () => {
 });
 
 describe("in broadcast", () => {
-  function serving(votes = true): Learning {
+  function serving(votes = true): LearnerHarness {
     const one = syncing({ votes });
     for (const packet of [diff("1:8", ""), newLeader, upToDate]) one.hears(packet);
     return one;

@@ -3,19 +3,19 @@ import { describe, expect, test } from "vitest";
 import { initialLeader, startLeading } from "../../../src/zookeeper/zab/leader.ts";
 import { makeZxid } from "../../../src/zxid.ts";
 import { z, zxidText } from "../../trace/zab-events.ts";
-import { disk, Leading, logText, majority } from "./builders.ts";
+import { disk, LeaderHarness, logText, majority } from "./builders.ts";
 
 /**
  * Returns server 1 as the new leader of `size` servers. By default, it has the transactions 1:1-1:8 and has served in
  * epoch 1.
  */
-function leading(size: number, log = "1:1-1:8", more: Parameters<typeof disk>[1] = {}): Leading {
-  return new Leading(startLeading(1, majority(size), disk(log, more), more?.count ?? 500));
+function createLeader(size: number, log = "1:1-1:8", more: Parameters<typeof disk>[1] = {}): LeaderHarness {
+  return new LeaderHarness(startLeading(1, majority(size), disk(log, more), more?.count ?? 500));
 }
 
 /** Returns server 1 as the leader of three servers, serving in epoch 2 with server 2 as its follower. */
-function inOffice(): Leading {
-  const leader = leading(3);
+function createServingLeader(): LeaderHarness {
+  const leader = createLeader(3);
   leader.comes(2, 1);
   leader.acksEpoch(2, 1, "1:8");
   leader.acks(2, "2:0");
@@ -24,7 +24,7 @@ function inOffice(): Leading {
 
 describe("getEpochToPropose", () => {
   test("the leader writes the quorum's highest accepted epoch plus one and sends it to all waiting learners", () => {
-    const leader = leading(5);
+    const leader = createLeader(5);
     expect(leader.begun).toEqual([]);
     expect(leader.comes(2, 4)).toEqual([]);
     expect(leader.comes(3, 2)).toEqual(["acceptedEpoch 1>5 of 1:1 2:4 3:2", "2: LEADERINFO 5", "3: LEADERINFO 5"]);
@@ -32,29 +32,34 @@ describe("getEpochToPropose", () => {
   });
 
   test("an observer does not count towards the quorum, but its epoch is considered", () => {
-    const leader = leading(3);
+    const leader = createLeader(3);
     expect(leader.comes(9, 6, false)).toEqual([]);
     expect(leader.comes(2, 1)).toEqual(["acceptedEpoch 1>7 of 1:1 2:1 9:6", "9: LEADERINFO 7", "2: LEADERINFO 7"]);
   });
 
   test("a learner with a higher accepted epoch does not change an epoch that is already chosen", () => {
-    const leader = leading(3);
+    const leader = createLeader(3);
     leader.comes(2, 1);
     expect(leader.comes(3, 9)).toEqual(["3: LEADERINFO 2"]);
   });
 
   test("a leader that is a quorum by itself does not wait", () => {
-    expect(leading(1).begun).toEqual(["acceptedEpoch 1>2 of 1:1", "currentEpoch 1>2", "synchronizes 2", "serves 2"]);
+    expect(createLeader(1).begun).toEqual([
+      "acceptedEpoch 1>2 of 1:1",
+      "currentEpoch 1>2",
+      "synchronizes 2",
+      "serves 2",
+    ]);
   });
 
   test("a new leader takes a snapshot of all its data", () => {
-    expect(zxidText(leading(3).state.history.snapshot)).toBe("1:8");
+    expect(zxidText(createLeader(3).state.history.snapshot)).toBe("1:8");
   });
 });
 
 describe("waitForEpochAck", () => {
   test("with a quorum, the leader writes currentEpoch and synchronizes the learners that have acknowledged", () => {
-    const leader = leading(5);
+    const leader = createLeader(5);
     leader.comes(2, 1);
     leader.comes(3, 1);
     expect(leader.acksEpoch(2, 1, "1:7")).toEqual([]);
@@ -69,7 +74,7 @@ describe("waitForEpochAck", () => {
   });
 
   test("an ACKEPOCH of -1 does not count, but that follower is synchronized with the others", () => {
-    const leader = leading(3);
+    const leader = createLeader(3);
     leader.comes(2, 1);
     leader.comes(3, 1);
     expect(leader.acksEpoch(2, null, "1:8")).toEqual([]);
@@ -82,7 +87,7 @@ describe("waitForEpochAck", () => {
   });
 
   test("an observer's acknowledgement does not count", () => {
-    const leader = leading(3);
+    const leader = createLeader(3);
     leader.comes(9, 1, false);
     leader.comes(2, 1);
     expect(leader.acksEpoch(9, 1, "1:8")).toEqual([]);
@@ -95,7 +100,7 @@ describe("waitForEpochAck", () => {
     ["accepts a follower with an earlier epoch, whatever its zxid", 0, "1:9", false],
     ["accepts a follower with the same epoch and zxid", 1, "1:8", false],
   ])("the leader %s", (_, currentEpoch, zxid, isAhead) => {
-    const leader = leading(5);
+    const leader = createLeader(5);
     leader.comes(2, 1);
     leader.comes(3, 1);
     expect(leader.acksEpoch(2, currentEpoch, zxid)).toEqual(isAhead ? ["refuse 2"] : []);
@@ -103,7 +108,7 @@ describe("waitForEpochAck", () => {
   });
 
   test("after the epoch is accepted, a follower that is ahead is truncated instead of refused", () => {
-    const leader = leading(3);
+    const leader = createLeader(3);
     leader.comes(2, 1);
     leader.acksEpoch(2, 1, "1:8");
     leader.comes(3, 1);
@@ -113,7 +118,7 @@ describe("waitForEpochAck", () => {
 
 describe("waitForNewLeaderAck", () => {
   test("with a quorum the leader serves from epoch:0, with all of its history committed", () => {
-    const leader = leading(5);
+    const leader = createLeader(5);
     for (const sid of [2, 3]) leader.comes(sid, 1);
     for (const sid of [2, 3]) leader.acksEpoch(sid, 1, "1:8");
     expect(leader.acks(2, "2:0")).toEqual([]);
@@ -124,7 +129,7 @@ describe("waitForNewLeaderAck", () => {
   });
 
   test("an observer also gets UPTODATE, but does not count towards the quorum", () => {
-    const leader = leading(3);
+    const leader = createLeader(3);
     leader.comes(9, 1, false);
     leader.comes(2, 1);
     leader.acksEpoch(9, 1, "0:0");
@@ -134,7 +139,7 @@ describe("waitForNewLeaderAck", () => {
   });
 
   test("a late learner gets UPTODATE once, as soon as it acknowledges", () => {
-    const leader = inOffice();
+    const leader = createServingLeader();
     leader.comes(3, 0);
     expect(leader.acksEpoch(3, 0, "1:8")).toEqual(["3: DIFF 1:8 []", "3: NEWLEADER 2"]);
     expect(leader.acks(3, "2:0")).toEqual(["3: UPTODATE"]);
@@ -144,14 +149,14 @@ describe("waitForNewLeaderAck", () => {
 
 describe("propose and tryToCommit", () => {
   test("the first transaction of an epoch has counter 1; it commits when a quorum has it", () => {
-    const leader = inOffice();
+    const leader = createServingLeader();
     expect(leader.write(2)).toEqual(["proposed 2 2:2", "2: PROPOSAL 2:1-2:2"]);
     expect(leader.acks(2, "2:2")).toEqual(["committed 2 2:2", "2: COMMIT 2:2"]);
     expect(logText(leader.state.history.committedLog)).toBe("1:1-1:8 2:1-2:2");
   });
 
   test("an acknowledgement covers all earlier proposals, and an older one changes nothing", () => {
-    const leader = leading(5);
+    const leader = createLeader(5);
     for (const sid of [2, 3, 4]) leader.comes(sid, 1);
     for (const sid of [2, 3, 4]) leader.acksEpoch(sid, 1, "1:8");
     for (const sid of [2, 3, 4]) leader.acks(sid, "2:0");
@@ -166,7 +171,7 @@ describe("propose and tryToCommit", () => {
   });
 
   test("an observer receives a transaction only after it is committed", () => {
-    const leader = leading(3);
+    const leader = createLeader(3);
     leader.comes(9, 1, false);
     leader.comes(2, 1);
     leader.acksEpoch(9, 1, "1:8");
@@ -179,17 +184,17 @@ describe("propose and tryToCommit", () => {
   });
 
   test("a leader that is the only voter commits at once", () => {
-    expect(leading(1).write(2)).toEqual(["proposed 2 2:2", "committed 2 2:2"]);
+    expect(createLeader(1).write(2)).toEqual(["proposed 2 2:2", "committed 2 2:2"]);
   });
 
   test("a leader that is not serving yet cannot propose", () => {
-    expect(() => leading(3).write(1)).toThrow("does not serve");
+    expect(() => createLeader(3).write(1)).toThrow("does not serve");
   });
 });
 
 describe("startForwarding", () => {
   test("uncommitted proposals are sent to a follower before NEWLEADER, but not to an observer", () => {
-    const leader = inOffice();
+    const leader = createServingLeader();
     leader.write(2);
     leader.comes(3, 1);
     expect(leader.acksEpoch(3, 1, "1:8")).toEqual(["3: DIFF 1:8 []", "3: PROPOSAL 2:1-2:2", "3: NEWLEADER 2"]);
@@ -198,7 +203,7 @@ describe("startForwarding", () => {
   });
 
   test("a synchronizing follower receives new proposals after its earlier packets", () => {
-    const leader = inOffice();
+    const leader = createServingLeader();
     leader.comes(3, 1);
     leader.acksEpoch(3, 1, "1:8");
     expect(leader.write(1)).toEqual(["proposed 1 2:1", "2: PROPOSAL 2:1", "3: PROPOSAL 2:1"]);
@@ -206,13 +211,13 @@ describe("startForwarding", () => {
   });
 
   test("a learner that has only connected receives no proposals", () => {
-    const leader = inOffice();
+    const leader = createServingLeader();
     leader.comes(3, 1);
     expect(leader.write(1)).toEqual(["proposed 1 2:1", "2: PROPOSAL 2:1"]);
   });
 
   test("transactions committed in the meantime are included in the DIFF", () => {
-    const leader = inOffice();
+    const leader = createServingLeader();
     leader.write(2);
     leader.acks(2, "2:1");
     leader.comes(3, 1);
@@ -225,7 +230,10 @@ describe("zxid rollover", () => {
     const last = makeZxid(2) + 0xffff_fffcn;
     const history = { ...disk("", { snapshot: "2:0", epoch: 2 }), zxid: last, processed: last };
     const followers = new Map([[2, { zxid: last, votes: true }]]);
-    const leader = new Leading({ state: initialLeader(1, majority(3), history, 500, followers, last), effects: [] });
+    const leader = new LeaderHarness({
+      state: initialLeader(1, majority(3), history, 500, followers, last),
+      effects: [],
+    });
     expect(leader.write(3)).toEqual([
       "proposed 2 2:4294967294",
       "2: PROPOSAL 2:4294967293-2:4294967294",
@@ -245,6 +253,6 @@ test("by default, an initial leader has committed the transactions that a quorum
   expect(zxidText(state.committed)).toBe("1:6");
   expect(zxidText(initialLeader(1, majority(3), history, 500, followers, z("1:8")).committed)).toBe("1:8");
   // The transactions that the followers lack are sent with the next proposal.
-  const leader = new Leading({ state, effects: [] });
+  const leader = new LeaderHarness({ state, effects: [] });
   expect(leader.write(1)).toEqual(["proposed 1 1:9", "2: PROPOSAL 1:7-1:9", "3: PROPOSAL 1:5-1:9"]);
 });

@@ -61,8 +61,8 @@ const serverMarker =
 /** Returns whether a text is the log of a ZooKeeper server, even if it shows no election. */
 export function isServerLog(text: string): boolean {
   // zkCli.sh logs `[myid:` too, so check for messages that only a client logs.
-  const isOther = clientMarker.test(text) || /Client environment:|Initiating client connection/.test(text);
-  return serverMarker.test(text) || (/\[myid[:=]/.test(text) && !isOther);
+  const hasClientLines = clientMarker.test(text) || /Client environment:|Initiating client connection/.test(text);
+  return serverMarker.test(text) || (/\[myid[:=]/.test(text) && !hasClientLines);
 }
 
 /** Returns whether a text contains lines that a server logged. */
@@ -102,9 +102,9 @@ export function keepClientLines(text: string): string {
 export function readClientLog(file: string, text: string, isWhole: boolean): ClientLog | undefined {
   const lines = splitLines(translateOsMessages(text));
   if (!lines.some(isClientLine)) return undefined;
-  const isForeign = (line: string) => !clientMarker.test(line) && connectFailedPattern.test(line);
+  const isFromOtherProgram = (line: string) => !clientMarker.test(line) && connectFailedPattern.test(line);
   // A proxy logs the client's address first and the server's address last, so use the last address of such a line.
-  const parseServer = (line: string) => (isForeign(line) ? anyServer : server).exec(line)?.[1];
+  const parseServer = (line: string) => (isFromOtherProgram(line) ? anyServer : server).exec(line)?.[1];
   const servers = new Set(lines.flatMap((line) => parseServer(line) ?? []));
   const pause = findLongestPause(lines);
   const { trouble, at } = pause ? { trouble: "paused" as const, at: pause.at } : findTrouble(lines);

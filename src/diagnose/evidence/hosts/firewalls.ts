@@ -66,8 +66,8 @@ function keepLatest(found: readonly Firewall[]): Firewall[] {
     const later = found.slice(at + 1).filter(({ host, by }) => host === one.host && by === one.by);
     // If the user switched a firewall off, report it as it was before, because it may have caused the fault.
     if (!one.isOn && one.wasStopped && found.some(({ host, isOn }) => host === one.host && isOn)) return false;
-    return !later.some(({ isOn, wasStopped, isPortOpen: laterAdmits }) =>
-      isOn ? laterAdmits !== unknown || one.isPortOpen === unknown : !wasStopped,
+    return !later.some(({ isOn, wasStopped, isPortOpen: laterIsPortOpen }) =>
+      isOn ? laterIsPortOpen !== unknown || one.isPortOpen === unknown : !wasStopped,
     );
   });
 }
@@ -141,13 +141,13 @@ function parseFirewalldZone(
       zoneLines.findIndex((line) => /^\s+ports:/.test(line)),
     );
   const evidence = document.evidenceAt(shown);
-  const lets = (port: number) => {
+  const isPortOpen = (port: number) => {
     if (isOpen || listed(port)) return true;
     return rules.some((rule) => !/\bport=/.test(rule) || rule.includes(`"${port}"`)) || /\S/.test(settingOf("sources"))
       ? undefined
       : false;
   };
-  return { ...on("firewalld", lets), evidence };
+  return { ...on("firewalld", isPortOpen), evidence };
 }
 
 const maxRowLength = 300;
@@ -210,10 +210,10 @@ function parseIptablesChains(
     if (found?.rule) chainOf(found.chain ?? current).rules.push(found.rule);
     else if (document.targetAt(at + offset)) break;
   }
-  const isBare = [...chains.values()].every(
+  const acceptsEverything = [...chains.values()].every(
     ({ rules, policy }) => rules.length === 0 && (policy ?? "ACCEPT") === "ACCEPT",
   );
   // Chains that firewalld manages must be changed with firewall-cmd.
   const by = chains.has("INPUT_ZONES") ? "firewalld" : "iptables";
-  return isBare ? off("iptables") : on(by, (port) => allowsPort(port, chains));
+  return acceptsEverything ? off("iptables") : on(by, (port) => allowsPort(port, chains));
 }

@@ -80,12 +80,12 @@ function numbersIn(line: string): readonly string[] {
  * process ids (all numbers in the output).
  */
 function findPortLookup(line: string, above: readonly string[]): { port: number | null; holders: readonly string[] } {
-  const asked = portLookup.exec(line)?.[1];
+  const portInCommand = portLookup.exec(line)?.[1];
   const from = above.findLastIndex((one) => {
     const port = portLookup.exec(one)?.[1];
-    return port !== undefined && (asked ?? port) === port;
+    return port !== undefined && (portInCommand ?? port) === port;
   });
-  const port = asked ?? portLookup.exec(above[from] ?? "")?.[1];
+  const port = portInCommand ?? portLookup.exec(above[from] ?? "")?.[1];
   return {
     port: port === undefined ? null : Number(port),
     holders: from < 0 ? [] : above.slice(from + 1).flatMap(numbersIn),

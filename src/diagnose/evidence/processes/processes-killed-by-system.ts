@@ -171,7 +171,7 @@ export function readSystemKills(document: Document): SystemKill[] {
   const restarts = new Map<string, number>();
   let current: WorkloadName = noWorkload;
   let unit = "zookeeper";
-  const said = new Map<string, Evidence>();
+  const lastOutputLines = new Map<string, Evidence>();
   const codes = new Map<string, ExitCode>();
   const isFromZero = areDeploymentsZeroBased(document.text);
   const listed = readPodLists(document);
@@ -188,7 +188,7 @@ export function readSystemKills(document: Document): SystemKill[] {
     const line = raw.replace(podRowPrefix, "");
     const evidence = document.evidenceAt(at);
     const container = containerOutput.exec(line)?.[1];
-    if (container !== undefined) said.set(container, evidence);
+    if (container !== undefined) lastOutputLines.set(container, evidence);
     if (serverLogLine.test(line)) continue;
     unit = unitHeading.exec(line.trim())?.[1] ?? unit;
     if (/^\s*Active: /.test(line) && !/zoo|zk|exhibitor/i.test(unit)) continue;
@@ -220,7 +220,7 @@ export function readSystemKills(document: Document): SystemKill[] {
     const service = systemdLine.test(line) && { unit: /([\w@.-]+)\.service\b/.exec(line)?.[1] ?? unit };
     const known = pod ?? kills.get(key)?.pod ?? [...listed.values()].find((one) => one.name === name);
     const found = { by, sid, name, restarts: null, code: null, ...service };
-    kills.set(key, { ...found, evidence, rank, said: said.get(name), pod: known });
+    kills.set(key, { ...found, evidence, rank, said: lastOutputLines.get(name), pod: known });
   }
   return [...kills].map(([key, { rank, ...kill }]) => {
     const place = kill.by === "emulated" ? kill.name : key;

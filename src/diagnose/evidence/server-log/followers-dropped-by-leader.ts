@@ -36,12 +36,12 @@ export class DroppedFollowers {
 
   #recordDrop(address: string): void {
     const host = ipOf(address);
-    const open = this.#pendingError;
+    const pendingError = this.#pendingError;
     this.#pendingError = undefined;
-    if (!open || host === "" || (this.#hosts.size >= maxHosts && !this.#hosts.has(host))) return;
+    if (!pendingError || host === "" || (this.#hosts.size >= maxHosts && !this.#hosts.has(host))) return;
     const before = this.#hosts.get(host);
-    const seen = countOccurrence(before && { ...before }, evidenceOf(open.record));
-    this.#hosts.set(host, { ...seen, hasTimedOut: open.isSilent || before?.hasTimedOut === true, address });
+    const seen = countOccurrence(before && { ...before }, evidenceOf(pendingError.record));
+    this.#hosts.set(host, { ...seen, hasTimedOut: pendingError.isSilent || before?.hasTimedOut === true, address });
   }
 
   /** Returns the address of the last dropped connection from a host. */
@@ -61,9 +61,11 @@ export class DroppedFollowers {
     const all = [...this.#hosts];
     const isNear = (one: DroppedFollower, other: DroppedFollower) =>
       Math.abs((one.first.ms ?? 0) - (other.first.ms ?? 0)) <= togetherMs;
-    const isOften = all.some(([, { count, hasTimedOut }]) => count > 2 && !hasTimedOut);
+    const hasFrequentDisconnects = all.some(([, { count, hasTimedOut }]) => count > 2 && !hasTimedOut);
     return new Map(
-      isOften ? [] : all.filter(([host, one]) => all.some(([at, other]) => at !== host && isNear(one, other))),
+      hasFrequentDisconnects
+        ? []
+        : all.filter(([host, one]) => all.some(([at, other]) => at !== host && isNear(one, other))),
     );
   }
 }

@@ -157,7 +157,7 @@ export class RoleTracker {
   /** The peer that reported itself as LEADING while this server was LOOKING. */
   #selfDeclaredLeader: number | null = null;
   /** The election round of the peer that reported itself as LEADING. */
-  #round = 0;
+  #selfDeclaredLeaderRound = 0;
   #hasPhases = false;
   /**
    * Whether the log has state lines such as "FOLLOWING". A log at level WARN, or one that starts after the election,
@@ -172,7 +172,7 @@ export class RoleTracker {
   /** The followers that have acknowledged their synchronization since this server was elected. */
   readonly synchronised = new Set<number>();
   /** The log lines of each follower's most recent connections to this leader, by server id. */
-  readonly #connects = new Map<number, Evidence[]>();
+  readonly #recentConnections = new Map<number, Evidence[]>();
   /** The peer and the time of the last election connection that broke. */
   #broken: { readonly to: number; readonly ms: number } | undefined;
   /** When this leader last dropped a follower for acknowledging a write too slowly, in ms since 1970. */
@@ -185,7 +185,7 @@ export class RoleTracker {
    * The log line in which this follower rejected the leader's data because some transactions were missing. Cleared when
    * the follower disconnects.
    */
-  #gap: Evidence | undefined;
+  #missingTransactionsLine: Evidence | undefined;
   /** The last vote of each LOOKING peer. */
   readonly #votes = new Map<number, LoggedVote>();
   /**
@@ -250,7 +250,7 @@ export class RoleTracker {
         else if (entry.state !== "LOOKING") this.#reportedLeader = entry.vote.leader;
         if (entry.state === "LEADING" && entry.myState === "LOOKING") {
           this.#selfDeclaredLeader = entry.from;
-          this.#round = entry.vote.electionEpoch;
+          this.#selfDeclaredLeaderRound = entry.vote.electionEpoch;
         }
         if (entry.state === "LOOKING") this.#recordVote(entry);
         break;
@@ -270,7 +270,7 @@ export class RoleTracker {
           this.briefFollows = undefined;
         }
         // Check the size first, because clearing an empty collection is as slow as creating a new one.
-        for (const all of [this.#connects, this.connectedFollowers, this.departed, this.synchronised])
+        for (const all of [this.#recentConnections, this.connectedFollowers, this.departed, this.synchronised])
           if (all.size > 0) all.clear();
         break;
       case "learner":
@@ -340,12 +340,12 @@ export class RoleTracker {
   }
 
   #recordConnect(sid: number, evidence: Evidence): void {
-    if (this.#connects.size >= maxFollowers && !this.#connects.has(sid)) return;
-    const before = this.#connects.get(sid) ?? [];
+    if (this.#recentConnections.size >= maxFollowers && !this.#recentConnections.has(sid)) return;
+    const before = this.#recentConnections.get(sid) ?? [];
     // A leader logs two lines for each new connection, so skip the second line.
     if ((evidence.ms ?? 0) - (before.at(-1)?.ms ?? Number.NEGATIVE_INFINITY) < sameEventMs) return;
     const last = [...before, evidence].slice(-minReconnects);
-    this.#connects.set(sid, last);
+    this.#recentConnections.set(sid, last);
     const known = this.reconnectingFollowers.get(sid);
     if (known) this.reconnectingFollowers.set(sid, countOccurrence(known, evidence));
     else if (last.length === minReconnects && (evidence.ms ?? 0) - (last[0]?.ms ?? 0) < connectWindowMs) {
@@ -417,9 +417,9 @@ export class RoleTracker {
     if (reason.includes("changes proposed in reconfig")) return;
     if (period && (evidence.ms ?? 0) - period.fromMs > longSyncMs)
       [period.isSynchronised, period.isLoadingSnapshot] = [true, false];
-    const gap = this.#gap;
+    const gap = this.#missingTransactionsLine;
     const cause = gap ? "gap" : classifyFollowError(reason);
-    this.#gap = undefined;
+    this.#missingTransactionsLine = undefined;
     const { leader } = this;
     // Assume that the leader is gone after a read timeout, a closed connection, or an error message without details.
     const isGone =
@@ -438,10 +438,10 @@ export class RoleTracker {
       const shown = gap ?? evidence;
       const seen = countOccurrence(before?.seen, shown);
       // The diagnosis names the latest leader, so quote a log line about that leader and not about an earlier one.
-      const isOther = before !== undefined && leaderHostOf(before.reason) !== leaderHostOf(reason);
+      const hasLeaderChanged = before !== undefined && leaderHostOf(before.reason) !== leaderHostOf(reason);
       const leaders = new Set([...(before?.leaders ?? []), ...(leader === null ? [] : [leader])]);
       this.failedFollows.set(cause, {
-        seen: isOther ? { ...seen, first: shown } : seen,
+        seen: hasLeaderChanged ? { ...seen, first: shown } : seen,
         reason,
         leader,
         leaders,
@@ -455,7 +455,7 @@ export class RoleTracker {
   }
 
   #recordBriefFollow(period: RolePeriod, reason: string, evidence: Evidence): void {
-    const [leader, round, before] = [this.#selfDeclaredLeader, this.#round, this.briefFollows];
+    const [leader, round, before] = [this.#selfDeclaredLeader, this.#selfDeclaredLeaderRound, this.briefFollows];
     const isNear = (evidence.ms ?? 0) - (before?.seen.last.ms ?? 0) < maxBriefFollowGapMs;
     const isSame = before !== undefined && isNear && before.leader === leader && before.round === round;
     if (leader === null || !isBrief(period, evidence)) this.briefFollows = undefined;
@@ -482,7 +482,7 @@ export class RoleTracker {
     if (signature === "synchronised" && this.synchronised.size < maxFollowers)
       this.synchronised.add(Number(args["id"]));
     if (signature === "learner-broken" || signature === "peer-exception") this.#recordDiskError(cause, evidence);
-    if (signature === "sync-gap") this.#gap = evidence;
+    if (signature === "sync-gap") this.#missingTransactionsLine = evidence;
     else if (signature === "half-quorum") {
       this.#startTerm((args["sids"] ?? "").split(",").map(Number), evidence);
     } else if (signature === "leader-refused") {
@@ -534,7 +534,7 @@ export class RoleTracker {
 
   /** Returns whether a follower was still copying the leader's data at the time `ms`. */
   #isLoading(follower: number, { ms }: Evidence): boolean {
-    const came = this.#connects.get(follower)?.at(-1)?.ms ?? Number.NEGATIVE_INFINITY;
+    const came = this.#recentConnections.get(follower)?.at(-1)?.ms ?? Number.NEGATIVE_INFINITY;
     return !this.synchronised.has(follower) && (ms ?? 0) - came < maxSyncMs;
   }
 

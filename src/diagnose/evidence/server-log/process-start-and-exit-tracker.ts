@@ -9,12 +9,12 @@ export interface ProcessEnd {
   seen: Occurrence;
   /** The type of the last error before the exit, such as "out-of-memory", or "" if none was logged. */
   readonly signature: string;
-  readonly said: Evidence | null;
+  readonly errorLine: Evidence | null;
   /** The innermost exception of the last error, or null if there is none. */
   readonly reason: string | null;
   code: number | null;
   /** Whether the server later ran without this problem. */
-  isHealed: boolean;
+  isResolved: boolean;
   /** Whether the error ended only a thread, and the server rejoined a quorum without a restart. */
   isSurvived?: boolean;
 }
@@ -31,12 +31,12 @@ const maxRestartGapMs = 3_600_000;
 /**
  * An error that is logged again within this many ms counts only once, because several threads may log the same failure.
  */
-const relatedErrorMs = 30_000;
+const duplicateErrorWindowMs = 30_000;
 
 const maxOverlappingStarts = 10;
 
 /** The log timestamps of different threads in one process may be out of order by up to this many ms. */
-const overlapMs = 1000;
+const maxOutOfOrderMs = 1000;
 
 /** The types of log message that mean that the server process, or one of its threads, has died. */
 const fatalSignatures: ReadonlySet<string> = new Set([
@@ -52,7 +52,7 @@ const preElectionErrors: ReadonlySet<string> = new Set(["invalid-config", "not-i
 const launchErrors: ReadonlySet<string> = new Set(["no-jvm", "script-failed"]);
 
 /** The names of the log messages that only a running server writes. */
-const runningSigns: ReadonlySet<string> = new Set([
+const runningServerMessages: ReadonlySet<string> = new Set([
   ...["start", "state", "look", "notification", "phase", "timeout", "stand-alone", "listens", "begins"],
 ]);
 
@@ -62,7 +62,7 @@ const maxEntries = 100;
 /** A fatal error that a server has logged, while no exit has followed yet. */
 interface PendingError {
   readonly signature: string;
-  readonly said: Evidence;
+  readonly errorLine: Evidence;
   reason: string | null;
   /** Later repetitions of the error, which show that the process was still running. */
   repeats?: Occurrence;
@@ -93,14 +93,14 @@ export class ProcessTracker {
   /** When the last process ended, in ms since 1970. */
   #exitMs = Number.NEGATIVE_INFINITY;
   /** Whether the server logged an error that explains its last exit. */
-  #isExplained = false;
+  #isLastExitExplained = false;
   #pending: PendingError | undefined;
   /** A warning that is not fatal itself, but explains a later "Invalid config". */
-  #hint: PendingError | undefined;
+  #configWarning: PendingError | undefined;
   #hasRun = false;
   /** Whether the log contains "Starting quorum peer". That message is missing if the log level is WARN. */
   #hasStartLines = false;
-  #series: readonly ProcessStart[] = [];
+  #currentRestartLoop: readonly ProcessStart[] = [];
   #isLeader = false;
 
   constructor({ sid, stream }: LogRecord) {
@@ -110,8 +110,8 @@ export class ProcessTracker {
 
   add(record: LogRecord): void {
     const { entry } = record;
-    const isRunning = runningSigns.has(entry.kind === "failure" ? entry.signature : entry.kind);
-    if (entry.kind === "look") this.#markStartupHealed();
+    const isRunning = runningServerMessages.has(entry.kind === "failure" ? entry.signature : entry.kind);
+    if (entry.kind === "look") this.#markStartupErrorsResolved();
     if (isRunning && this.#pending?.signature === "script-failed") this.#pending = undefined;
     switch (entry.kind) {
       case "start":
@@ -126,7 +126,7 @@ export class ProcessTracker {
         if (entry.phase === "broadcast") this.#recordServing();
         break;
       case "sync":
-        this.#markAllHealed();
+        this.#markAllErrorsResolved();
         break;
       case "quorum":
         this.#recordServing();
@@ -138,7 +138,7 @@ export class ProcessTracker {
         this.#recordFailure(entry.signature, record);
         break;
     }
-    this.#hasRun ||= runningSigns.has(entry.kind);
+    this.#hasRun ||= runningServerMessages.has(entry.kind);
     this.#latestMs = Math.max(this.#latestMs, record.ms);
   }
 
@@ -146,13 +146,13 @@ export class ProcessTracker {
    * Call this at the end of the log. If the server logged a fatal error but no exit, records that error as its exit.
    */
   finish(): void {
-    if (this.#pending) this.#recordEnd(null, this.#pending.said);
+    if (this.#pending) this.#recordEnd(null, this.#pending.errorLine);
   }
 
   /** Marks earlier startup errors as fixed, because a server that starts an election has accepted its configuration. */
-  #markStartupHealed(): void {
+  #markStartupErrorsResolved(): void {
     if (this.#pending) return;
-    for (const end of this.ends.values()) end.isHealed ||= preElectionErrors.has(end.signature);
+    for (const end of this.ends.values()) end.isResolved ||= preElectionErrors.has(end.signature);
   }
 
   /** Called when the server leads or follows successfully. Marks its earlier errors as resolved. */
@@ -161,24 +161,24 @@ export class ProcessTracker {
     // Restarting a thread does not fix a disk error or a lack of memory, so the server has not recovered from those.
     const isLasting = classifyDiskError(pending?.reason ?? "") || /OutOfMemoryError/.test(pending?.reason ?? "");
     if (pending?.signature === "cannot-go-on" && pending.hasNewRole && !isLasting) {
-      const end = this.#recordEnd(null, pending.said);
+      const end = this.#recordEnd(null, pending.errorLine);
       if (end) end.isSurvived = true;
       this.hasExited = false;
     }
-    this.#markAllHealed();
+    this.#markAllErrorsResolved();
   }
 
-  #markAllHealed(): void {
-    if (!this.#pending) for (const end of this.ends.values()) end.isHealed = true;
+  #markAllErrorsResolved(): void {
+    if (!this.#pending) for (const end of this.ends.values()) end.isResolved = true;
   }
 
   #recordStart(evidence: Evidence): void {
-    if (this.#pending) this.#recordEnd(null, this.#pending.said);
+    if (this.#pending) this.#recordEnd(null, this.#pending.errorLine);
     const ms = evidence.ms ?? 0;
-    if (this.#start && ms > (this.#start.ms ?? 0) && ms < this.#latestMs - overlapMs) {
-      const together = this.#latestMs - ms;
+    if (this.#start && ms > (this.#start.ms ?? 0) && ms < this.#latestMs - maxOutOfOrderMs) {
+      const overlapDurationMs = this.#latestMs - ms;
       this.shortestOverlapMs =
-        this.overlappingStarts.length === 0 ? together : Math.min(this.shortestOverlapMs, together);
+        this.overlappingStarts.length === 0 ? overlapDurationMs : Math.min(this.shortestOverlapMs, overlapDurationMs);
       if (this.overlappingStarts.length < maxOverlappingStarts)
         this.overlappingStarts = [
           ...(this.overlappingStarts.length === 0 ? [this.#start] : this.overlappingStarts),
@@ -186,12 +186,15 @@ export class ProcessTracker {
         ];
     }
     this.#start = evidence;
-    const isSilent = !this.hasExited && this.#hasRun;
-    const before = this.#series.at(-1)?.evidence.ms ?? Number.NEGATIVE_INFINITY;
-    const isNext = isSilent && (evidence.ms ?? 0) - before <= maxRestartGapMs;
-    const start = { evidence, wasLeader: isNext && this.#isLeader };
-    this.#series = isNext && this.#series.length < maxEntries ? [...this.#series, start] : [start];
-    if (this.#series.length > this.restarts.length) this.restarts = this.#series;
+    const hasNoLoggedExit = !this.hasExited && this.#hasRun;
+    const before = this.#currentRestartLoop.at(-1)?.evidence.ms ?? Number.NEGATIVE_INFINITY;
+    const continuesRestartLoop = hasNoLoggedExit && (evidence.ms ?? 0) - before <= maxRestartGapMs;
+    const start = { evidence, wasLeader: continuesRestartLoop && this.#isLeader };
+    this.#currentRestartLoop =
+      continuesRestartLoop && this.#currentRestartLoop.length < maxEntries
+        ? [...this.#currentRestartLoop, start]
+        : [start];
+    if (this.#currentRestartLoop.length > this.restarts.length) this.restarts = this.#currentRestartLoop;
     this.hasExited = false;
     this.#isLeader = false;
   }
@@ -201,12 +204,12 @@ export class ProcessTracker {
     // error first.
     if (code !== null && code !== 0) this.#recordEnd(code, evidence);
     else if (this.#pending) this.#recordEnd(null, evidence);
-    else if (!this.hasExited) this.#isExplained = false;
+    else if (!this.hasExited) this.#isLastExitExplained = false;
     this.#pending = undefined;
-    this.#markOver(evidence);
+    this.#markExited(evidence);
   }
 
-  #markOver({ ms }: Evidence): void {
+  #markExited({ ms }: Evidence): void {
     this.hasExited = true;
     this.#exitMs = ms ?? this.#latestMs;
   }
@@ -218,7 +221,8 @@ export class ProcessTracker {
       this.#hasRun = true;
     }
     if (signature === "up-to-date" && this.#pending) this.#recordServing();
-    if (signature === "config-hint") this.#hint = { signature, said: evidenceOf(record), reason: args["text"] ?? null };
+    if (signature === "config-hint")
+      this.#configWarning = { signature, errorLine: evidenceOf(record), reason: args["text"] ?? null };
     if (
       signature === "caused-by" &&
       !this.#pending &&
@@ -226,9 +230,9 @@ export class ProcessTracker {
       /ConfigException: /.test(args["cause"] ?? "")
     ) {
       // An embedded server logs a configuration exception without a preceding "Invalid config" line.
-      this.#pending = { signature: "invalid-config", said: evidenceOf(record), reason: args["cause"] ?? null };
-    } else if (signature === "caused-by" && this.#hint && informativeReason(args["cause"] ?? null) === null) {
-      // Ignore this "Caused by" line, because the earlier warning in `#hint` explains the error better.
+      this.#pending = { signature: "invalid-config", errorLine: evidenceOf(record), reason: args["cause"] ?? null };
+    } else if (signature === "caused-by" && this.#configWarning && informativeReason(args["cause"] ?? null) === null) {
+      // Ignore this "Caused by" line, because the earlier warning in `#configWarning` explains the error better.
     } else if (signature === "caused-by") {
       // Use the "Caused by" line as the reason. But if Java could not start, Java's own message is clearer than
       // ClassNotFoundException.
@@ -237,17 +241,19 @@ export class ProcessTracker {
     } else if (
       fatalSignatures.has(signature) &&
       (!this.hasExited ||
-        record.ms - this.#exitMs > overlapMs ||
-        (!this.#isExplained && isMainThreadError(args["text"])))
+        record.ms - this.#exitMs > maxOutOfOrderMs ||
+        (!this.#isLastExitExplained && isMainThreadError(args["text"])))
     ) {
-      const own = parseException(args["text"] ?? "", signature);
-      const thrown = launchErrors.has(signature) ? own : (record.cause ?? own);
-      const hint = signature === "invalid-config" && informativeReason(thrown) === null ? this.#hint : undefined;
+      const exceptionInMessage = parseException(args["text"] ?? "", signature);
+      const thrown = launchErrors.has(signature) ? exceptionInMessage : (record.cause ?? exceptionInMessage);
+      const hint =
+        signature === "invalid-config" && informativeReason(thrown) === null ? this.#configWarning : undefined;
       const reason = hint?.reason ?? thrown;
       const before = reason === null ? this.#pending : undefined;
-      const isNamed = signature === "invalid-config" && before?.reason && !genericError.test(before.reason);
+      const hasEarlierSpecificReason =
+        signature === "invalid-config" && before?.reason && !genericError.test(before.reason);
       // If an earlier line explains the error, quote that line instead.
-      const shown = (hint ?? (isNamed ? before : undefined))?.said ?? evidenceOf(record);
+      const quotedLine = (hint ?? (hasEarlierSpecificReason ? before : undefined))?.errorLine ?? evidenceOf(record);
       // If an OutOfMemoryError follows another fatal error, treat it as the reason for that error.
       if (signature === "out-of-memory" && this.#pending) this.#pending.reason = reason;
       // The start script could not write a file. Ignore later errors, because they only result from that failure.
@@ -259,35 +265,38 @@ export class ProcessTracker {
         !this.#pending ||
         (reason === null ? signature !== this.#pending.signature : reason !== this.#pending.reason)
       )
-        this.#pending = { signature, said: shown, reason: reason ?? before?.reason ?? null };
-      else if (record.ms - ((this.#pending.repeats?.last ?? this.#pending.said).ms ?? record.ms) > relatedErrorMs)
-        this.#pending.repeats = countOccurrence(this.#pending.repeats, shown);
+        this.#pending = { signature, errorLine: quotedLine, reason: reason ?? before?.reason ?? null };
+      else if (
+        record.ms - ((this.#pending.repeats?.last ?? this.#pending.errorLine).ms ?? record.ms) >
+        duplicateErrorWindowMs
+      )
+        this.#pending.repeats = countOccurrence(this.#pending.repeats, quotedLine);
     }
   }
 
   #recordEnd(code: number | null, evidence: Evidence): ProcessEnd | undefined {
-    const { signature = "", said = null, reason = null, repeats } = this.#pending ?? {};
+    const { signature = "", errorLine = null, reason = null, repeats } = this.#pending ?? {};
     // Remove zxids from the key, so that repeats of one error are counted together.
-    const key = JSON.stringify([signature, (reason ?? said?.text)?.replace(/0x[0-9a-f]+/g, "0x")]);
+    const key = JSON.stringify([signature, (reason ?? errorLine?.text)?.replace(/0x[0-9a-f]+/g, "0x")]);
     const known = this.ends.get(key);
     this.#pending = undefined;
-    this.#hint = undefined;
-    this.#isExplained = said !== null;
-    this.#markOver(evidence);
-    const seen = countOccurrence(known?.seen, said ?? evidence);
+    this.#configWarning = undefined;
+    this.#isLastExitExplained = errorLine !== null;
+    this.#markExited(evidence);
+    const seen = countOccurrence(known?.seen, errorLine ?? evidence);
     if (repeats) [seen.last, seen.count] = [repeats.last, seen.count + repeats.count];
     if (known) {
       known.code ??= code;
-      known.isHealed = false;
+      known.isResolved = false;
       known.isSurvived = false;
     } else if (this.ends.size < maxEntries) {
       this.ends.set(key, {
         seen,
         signature,
-        said,
+        errorLine,
         reason,
         code,
-        isHealed: false,
+        isResolved: false,
       });
     }
     return this.ends.get(key);
@@ -310,11 +319,11 @@ function informativeReason(reason: string | null): string | null {
 }
 
 /** The names of the error messages whose own text gives the reason, so that no stack trace is needed. */
-const selfExplanatory: ReadonlySet<string> = new Set(["out-of-memory", "no-jvm", "jvm-crashed", "script-failed"]);
+const selfExplanatoryErrors: ReadonlySet<string> = new Set(["out-of-memory", "no-jvm", "jvm-crashed", "script-failed"]);
 
 /** Returns the Java exception in a log message. Also handles a stack trace that was pasted without its line breaks. */
 function parseException(text: string, signature: string): string | null {
-  if (selfExplanatory.has(signature))
+  if (selfExplanatoryErrors.has(signature))
     return text.replace(/^(?:Error: |# |keytool error: |ERROR +==> |Exception in thread "[^"]*" )/, "");
   return (
     /((?:[a-z_]\w*\.)+(?:[A-Z][\w$]*)?(?:Exception|Error)\b.*?)(?= ?\bat (?:[a-z_]\w*\.)+|(?<=[.)])at (?:[a-z_]\w*\.)+|$)/.exec(

@@ -23,14 +23,14 @@ import { TlsTracker } from "./tls-failure-tracker.ts";
 import { UptimeTracker } from "./uptime-tracker.ts";
 
 /** The failed attempts to connect to a peer since this server last heard from it. */
-export interface Unreachable {
+export interface FailedConnections {
   seen: Occurrence;
   cause: ConnectCause | "unresolved" | "tls";
   address: string;
 }
 
 /** When this server first and last heard from a peer, in ms since 1970. `first` is reset when the peer restarts. */
-interface Heard {
+interface PeerContact {
   readonly first: number;
   readonly last: number;
   /** The last election round in which the peer voted. */
@@ -126,12 +126,12 @@ export class ServerLog {
   peersWithLeader: LookingPeriod["peersWithLeader"] = new Map();
   /** When the server last established a client session, in ms since 1970. */
   lastSessionMs = Number.NEGATIVE_INFINITY;
-  readonly heard = new Map<number, Heard>();
+  readonly heard = new Map<number, PeerContact>();
   /** The election address of the server and of its peers, as `host:port`, by id. */
   readonly hosts = new Map<number, string>();
-  readonly unreachable = new Map<number, Unreachable>();
+  readonly unreachable = new Map<number, FailedConnections>();
   /** When the server last received a vote whose sender is cut off in the log, in ms since 1970. */
-  heardUnknownMs = Number.NEGATIVE_INFINITY;
+  lastUnknownSenderMs = Number.NEGATIVE_INFINITY;
   /** The address of the last failed connection attempt to each peer. */
   readonly lastFailedAddresses = new Map<number, { readonly address: string; readonly evidence: Evidence }>();
   /** For each peer, how often the connection broke since this server last heard from the peer. */
@@ -141,16 +141,16 @@ export class ServerLog {
   readonly tls = new TlsTracker();
   readonly uptime = new UptimeTracker();
   /** The number of recognized log entries. */
-  records = 0;
+  recordCount = 0;
   readonly lines = new Set<string>();
   readonly #peers = new Set<number>();
-  readonly #dialledPeers = new ContactedPeerTracker();
+  readonly #contactedPeers = new ContactedPeerTracker();
   /** For each peer, the election connections that this server closed while its own state was still unknown. */
   readonly #dropped = new Map<number, Occurrence>();
   /** A new state of the server that so far appears only in "Notification" lines. `ms` is when it first appeared. */
-  #inferred: { readonly state: PeerState; readonly ms: number } | undefined;
+  #inferredState: { readonly state: PeerState; readonly ms: number } | undefined;
   /** Whether the log has lines that contain only a state, such as "LOOKING". */
-  #hasStates = false;
+  #hasStateLines = false;
   /** Whether the server has logged LOOKING, but not yet "New election". */
   #hasLoggedLooking = false;
 
@@ -162,7 +162,7 @@ export class ServerLog {
     if (isContinued) {
       this.state = before.state;
       this.observes = before.observes;
-      this.#hasStates = before.#hasStates;
+      this.#hasStateLines = before.#hasStateLines;
       this.looking = before.looking;
       this.reportedLeader = before.reportedLeader;
       before.looking = undefined;
@@ -174,26 +174,26 @@ export class ServerLog {
   }
 
   /** Adds the information from the last lines of the log, such as the last errors. */
-  addTailSummary(signs: TailSummary): void {
-    const { ms, isGrepOutput, lastStartMs } = signs;
-    this.isStarting = signs.isStarting;
-    this.lastSessionMs = signs.lastSessionMs;
-    this.hasElectionStart ||= signs.hasStartBanner;
-    this.name = signs.name;
+  addTailSummary(tailSummary: TailSummary): void {
+    const { ms, isGrepOutput, lastStartMs } = tailSummary;
+    this.isStarting = tailSummary.isStarting;
+    this.lastSessionMs = tailSummary.lastSessionMs;
+    this.hasElectionStart ||= tailSummary.hasStartBanner;
+    this.name = tailSummary.name;
     // If the log was rotated, its last file may be short although the whole log is long.
-    const isRolled = this.first.file !== this.last.file;
-    this.length = isRolled ? undefined : signs.length;
+    const isRotated = this.first.file !== this.last.file;
+    this.length = isRotated ? undefined : tailSummary.length;
     this.until = Math.max(this.until, ms);
-    this.hasInfoLines = signs.hasInfoLines || this.logsState;
-    this.lastErrors = signs.lastErrors;
-    this.errors = signs.errors;
+    this.hasInfoLines = tailSummary.hasInfoLines || this.logsState;
+    this.lastErrors = tailSummary.lastErrors;
+    this.errors = tailSummary.errors;
     // The log ends before the server logs its new state, such as "FOLLOWING". Take the state from the last
     // "Notification" lines.
-    if (this.#inferred && this.#inferred.state !== "LOOKING") this.#stopLooking(this.#inferred.state);
+    if (this.#inferredState && this.#inferredState.state !== "LOOKING") this.#stopLooking(this.#inferredState.state);
     const said = [this.start?.ms, this.looking?.since.ms, this.leaderFoundMs];
     if (this.state && said.every((at) => lastStartMs > (at ?? Number.NEGATIVE_INFINITY)))
       this.#recordRestart(lastStartMs);
-    this.isGrepOutput = isGrepOutput && !isRolled;
+    this.isGrepOutput = isGrepOutput && !isRotated;
   }
 
   /**
@@ -222,15 +222,15 @@ export class ServerLog {
     if (entry.kind === "left" && record.cause === undefined && entry.reason.startsWith("Exception when ")) {
       this.lacksCause = true;
     }
-    this.#keep(evidence);
+    this.#rememberLine(evidence);
     this.#inferState(record, evidence);
     this.#detectGaps(record);
     this.#trackState(entry, evidence);
     this.#trackConnections(record, evidence);
-    this.#dialledPeers.add(entry);
-    if (this.looking && !this.#inferred) this.looking.until = record.ms;
+    this.#contactedPeers.add(entry);
+    if (this.looking && !this.#inferredState) this.looking.until = record.ms;
     this.roles.add(record, evidence);
-    this.stalls.note(record);
+    this.stalls.add(record);
     this.tls.add(record, evidence);
   }
 
@@ -244,7 +244,7 @@ export class ServerLog {
    * ensemble.
    */
   get uncontactedPeers(): readonly number[] {
-    return this.looking ? this.#dialledPeers.findUncontacted(this.#peers, lookingDurationMs(this.looking)) : [];
+    return this.looking ? this.#contactedPeers.findUncontacted(this.#peers, lookingDurationMs(this.looking)) : [];
   }
 
   /**
@@ -252,12 +252,12 @@ export class ServerLog {
    * connection between the two since the last reconfiguration.
    */
   wouldNoticeExit(sid: number): boolean {
-    return this.#dialledPeers.isConnectedTo(sid);
+    return this.#contactedPeers.isConnectedTo(sid);
   }
 
   /** Counts a log entry, and stores the first `maxLines` entries so that a copy of this log can be detected. */
-  #keep({ at, text }: Evidence): void {
-    this.records++;
+  #rememberLine({ at, text }: Evidence): void {
+    this.recordCount++;
     if (this.lines.size < maxLines) this.lines.add(`${at} ${text}`);
   }
 
@@ -266,16 +266,16 @@ export class ServerLog {
    * confirms it soon, the log is marked as incomplete.
    */
   #inferState({ entry, ms }: LogRecord, evidence: Evidence): void {
-    const inferred = this.#inferred;
+    const inferred = this.#inferredState;
     if (inferred && ms - inferred.ms > stateLineDelayMs) {
       this.hasGaps = true;
       if (inferred.state === "LOOKING") this.#startLooking(evidence);
       else this.#stopLooking(inferred.state);
-      this.#inferred = undefined;
+      this.#inferredState = undefined;
     }
     if (entry.kind !== "notification") return;
     const isLogged = this.state === undefined || entry.myState === this.state;
-    this.#inferred = isLogged ? undefined : (this.#inferred ?? { state: entry.myState, ms });
+    this.#inferredState = isLogged ? undefined : (this.#inferredState ?? { state: entry.myState, ms });
   }
 
   /**
@@ -283,9 +283,9 @@ export class ServerLog {
    * during an election.
    */
   #detectGaps({ entry, ms }: LogRecord): void {
-    if (entry.kind === "look" && entry.zxid !== null && !this.#hasLoggedLooking && this.records > 1)
+    if (entry.kind === "look" && entry.zxid !== null && !this.#hasLoggedLooking && this.recordCount > 1)
       this.hasGaps = true;
-    if ((entry.kind === "notification" || entry.kind === "state") && this.looking?.heard.size) {
+    if ((entry.kind === "notification" || entry.kind === "state") && this.looking?.firstVoteMs.size) {
       const { until, longestWaitMs, timeouts } = this.looking;
       // Estimate the server's current notification timeout, which is twice the last expired one. If that is unknown,
       // use the maximum timeout.
@@ -324,11 +324,11 @@ export class ServerLog {
         break;
       case "phase":
         // If the log has no lines such as "FOLLOWING", take the state from the "Peer state changed" lines.
-        if (!this.#hasStates && this.state !== entry.state) this.#changeState(entry.state, evidence);
+        if (!this.#hasStateLines && this.state !== entry.state) this.#changeState(entry.state, evidence);
         break;
       case "state":
-        this.#hasStates = true;
-        this.#inferred = undefined;
+        this.#hasStateLines = true;
+        this.#inferredState = undefined;
         this.#changeState(entry.state, evidence);
         break;
       case "left":
@@ -361,11 +361,11 @@ export class ServerLog {
     this.looking ??= {
       since: evidence,
       until: evidence.ms ?? 0,
-      heard: new Map(),
+      firstVoteMs: new Map(),
       lastContactMs: new Map(),
       longestSilences: new Map(),
-      dropped: new Map(isFirst ? this.#dropped : []),
-      lost: new Map(before.map(([peer, seen]) => [peer, { ...seen }])),
+      droppedConnections: new Map(isFirst ? this.#dropped : []),
+      brokenConnections: new Map(before.map(([peer, seen]) => [peer, { ...seen }])),
       longestWaitMs: 0,
       timeouts: undefined,
       hasUnknownSender: false,
@@ -395,7 +395,7 @@ export class ServerLog {
           this.votedEpoch = entry.vote.peerEpoch;
           if (this.looking) recordVoteSent(this.looking, ms);
         }
-        if (!this.#isPeer(entry.from)) break;
+        if (!this.#registerPeer(entry.from)) break;
         this.#recordMessage(entry.from, ms, entry);
         if (this.looking && entry.state !== "LOOKING") {
           this.reportedLeader = entry.vote.leader ?? undefined;
@@ -405,19 +405,19 @@ export class ServerLog {
         break;
       case "learner":
         this.#inferLeading();
-        if (this.#isPeer(entry.sid)) this.#recordMessage(entry.sid, ms);
+        if (this.#registerPeer(entry.sid)) this.#recordMessage(entry.sid, ms);
         break;
       case "unreachable":
-        if (this.#isPeer(entry.to)) this.#recordFailedConnection(entry.to, entry.address, cause, evidence);
+        if (this.#registerPeer(entry.to)) this.#recordFailedConnection(entry.to, entry.address, cause, evidence);
         break;
       case "broken":
         if (entry.to === this.sid || (this.broken.size >= maxPeers && !this.broken.has(entry.to))) break;
         // A peer with a lower id must be a member, because this server connected to it. A higher id proves nothing: any
         // program can connect and claim such an id (QuorumCnxManager.handleConnection).
-        if (entry.to >= 0 && entry.to < this.sid) this.#isPeer(entry.to);
+        if (entry.to >= 0 && entry.to < this.sid) this.#registerPeer(entry.to);
         // "Socket closed" is not a failure. The server closed the connection itself, to reconnect or to reconfigure.
         if (/Socket (?:is )?closed/.test(cause)) break;
-        for (const all of [this.broken, this.looking?.lost])
+        for (const all of [this.broken, this.looking?.brokenConnections])
           all?.set(entry.to, countOccurrence(all.get(entry.to), evidence));
         break;
       case "timeout":
@@ -438,7 +438,7 @@ export class ServerLog {
         }
         if (entry.signature === "half-notification")
           this.#recordTruncatedVote(entry.args["named"] ?? entry.args["listed"], ms);
-        if (entry.signature === "no-secure-channel" && this.#isPeer(Number(entry.args["to"]))) {
+        if (entry.signature === "no-secure-channel" && this.#registerPeer(Number(entry.args["to"]))) {
           this.#recordFailedConnection(
             Number(entry.args["to"]),
             entry.args["address"] ?? "",
@@ -449,7 +449,7 @@ export class ServerLog {
         if (entry.signature === "smaller-id")
           this.#recordDroppedConnection(Number(entry.args["sid"] ?? entry.args["to"]), evidence);
         if (entry.signature === "learner-broken" || entry.signature === "learner-closed") this.#inferLeading();
-        if (entry.signature === "synchronised" && this.#isPeer(Number(entry.args["id"]))) {
+        if (entry.signature === "synchronised" && this.#registerPeer(Number(entry.args["id"]))) {
           this.#recordMessage(Number(entry.args["id"]), ms);
         }
         if (entry.signature === "listens") this.#recordAddress(this.sid, entry.args["address"] ?? "");
@@ -459,9 +459,9 @@ export class ServerLog {
 
   /** Records a received vote whose log line is cut off. `from` is undefined if the sender's id was cut off too. */
   #recordTruncatedVote(from: string | undefined, ms: number): void {
-    if (from !== undefined && this.#isPeer(Number(from))) this.#recordMessage(Number(from), ms);
+    if (from !== undefined && this.#registerPeer(Number(from))) this.#recordMessage(Number(from), ms);
     if (from !== undefined) return;
-    this.heardUnknownMs = ms;
+    this.lastUnknownSenderMs = ms;
     if (this.looking) this.looking.hasUnknownSender = true;
   }
 
@@ -474,7 +474,7 @@ export class ServerLog {
    * Returns whether `sid` belongs to another server, and adds it to the known peers. Returns false for a new id once
    * `maxPeers` is reached.
    */
-  #isPeer(sid: number): boolean {
+  #registerPeer(sid: number): boolean {
     if (sid === this.sid || (this.#peers.size >= maxPeers && !this.#peers.has(sid))) return false;
     this.#peers.add(sid);
     return true;
@@ -490,13 +490,13 @@ export class ServerLog {
 
   /** Records the address of a server, unless it is 0.0.0.0 or [::]. */
   #recordAddress(sid: number, address: string): void {
-    const place = stripResolvedIp(address);
-    if (place !== "" && !isWildcard(stripPort(place))) this.hosts.set(sid, place);
+    const hostAndPort = stripResolvedIp(address);
+    if (hostAndPort !== "" && !isWildcard(stripPort(hostAndPort))) this.hosts.set(sid, hostAndPort);
   }
 
   #recordDroppedConnection(peer: number, evidence: Evidence): void {
-    if (!this.#isPeer(peer)) return;
-    const dropped = this.looking?.dropped ?? (this.state === undefined ? this.#dropped : undefined);
+    if (!this.#registerPeer(peer)) return;
+    const dropped = this.looking?.droppedConnections ?? (this.state === undefined ? this.#dropped : undefined);
     dropped?.set(peer, countOccurrence(dropped.get(peer), evidence));
   }
 

@@ -3,7 +3,7 @@ import type { LogRecord } from "../../../logs/model/log-record-types.ts";
 import type { Evidence } from "../../model/finding.ts";
 import { evidenceOf } from "../../model/repeated-log-message.ts";
 
-const pairMs = 1000;
+const duplicateLineWindowMs = 1000;
 
 /** The kinds of log entry that show that a server is active again after it stopped leading or following. */
 const activityKinds: ReadonlySet<string> = new Set([
@@ -29,9 +29,9 @@ export class StallTracker {
   slowestDataAccess: Stall | undefined;
   /** The server's slowest shutdown of its leader or follower role, measured until the next election starts. */
   slowestShutdown: Stall | undefined;
-  #left: Evidence | undefined;
+  #roleEndLine: Evidence | undefined;
 
-  note(record: LogRecord): void {
+  add(record: LogRecord): void {
     const { entry, ms } = record;
     const isSlow = entry.kind === "failure" && entry.signature === "slow-data";
     const tookMs = entry.kind === "loaded" ? entry.tookMs : isSlow ? Number(entry.args["ms"]) : undefined;
@@ -40,13 +40,18 @@ export class StallTracker {
       this.slowestDataAccess = longer(this.slowestDataAccess, { from: to, to, ms: tookMs });
     }
     // A server logs two lines when it stops leading or following. Measure from the first line.
-    if (entry.kind === "left" && !(ms - (this.#left?.ms ?? 0) < pairMs)) this.#left = evidenceOf(record);
-    const isBack = entry.kind === "look" || (entry.kind === "state" && entry.state === "LOOKING") || isSlow;
-    if (this.#left && isBack) {
+    if (entry.kind === "left" && !(ms - (this.#roleEndLine?.ms ?? 0) < duplicateLineWindowMs))
+      this.#roleEndLine = evidenceOf(record);
+    const endsShutdown = entry.kind === "look" || (entry.kind === "state" && entry.state === "LOOKING") || isSlow;
+    if (this.#roleEndLine && endsShutdown) {
       const to = evidenceOf(record);
-      this.slowestShutdown = longer(this.slowestShutdown, { from: this.#left, to, ms: ms - (this.#left.ms ?? ms) });
+      this.slowestShutdown = longer(this.slowestShutdown, {
+        from: this.#roleEndLine,
+        to,
+        ms: ms - (this.#roleEndLine.ms ?? ms),
+      });
     }
-    if (isBack || activityKinds.has(entry.kind)) this.#left = undefined;
+    if (endsShutdown || activityKinds.has(entry.kind)) this.#roleEndLine = undefined;
   }
 }
 

@@ -21,7 +21,7 @@ const maxErrors = 200;
 
 /** An error near the end of a log. `reason` is the innermost exception in its stack trace. */
 export interface LastError {
-  readonly said: Evidence;
+  readonly errorLine: Evidence;
   readonly reason: string | null;
   /** Whether the error comes from ZooKeeper rather than from another program that writes to the same log. */
   readonly isFromZooKeeper: boolean;
@@ -186,37 +186,37 @@ export async function summarizeTail<K extends KnownLog>(
     }
   }
   return logs.flatMap((log) => {
-    const own = logs.length === 1 ? tailLines : tailLines.filter(({ sid }) => sid === log.sid);
+    const serverLines = logs.length === 1 ? tailLines : tailLines.filter(({ sid }) => sid === log.sid);
     // No line has a log level, which happens when the user copied only the messages.
-    if (own.length === 0)
+    if (serverLines.length === 0)
       return isWhole && logs.length === 1 ? [{ log, signs: summarizeBareMessages(log.last, lines) }] : [];
     const offset = isWhole ? 0 : findLineOffset(log.last, lines);
     // Find the line `log.last` again. Its time may have been corrected for clock skew, and the other lines need the
     // same correction.
-    const known = own.findLast(({ line, at }) => at === log.last.at && line + (offset ?? 0) === log.last.line);
-    const aheadMs = known ? known.ms - (log.last.ms ?? known.ms) : 0;
-    const ms = own.reduce((latest, one) => Math.max(latest, one.ms), Number.NEGATIVE_INFINITY) - aheadMs;
+    const known = serverLines.findLast(({ line, at }) => at === log.last.at && line + (offset ?? 0) === log.last.line);
+    const clockSkewMs = known ? known.ms - (log.last.ms ?? known.ms) : 0;
+    const ms = serverLines.reduce((latest, one) => Math.max(latest, one.ms), Number.NEGATIVE_INFINITY) - clockSkewMs;
     const lastMs = (pattern: RegExp) =>
-      (own.findLast((one) => pattern.test(one.text))?.ms ?? Number.NEGATIVE_INFINITY) - aheadMs;
-    const hasInfoLines = own.some((one) => /\b(?:INFO|DEBUG|TRACE)\b/.test(headOf(one, lines)));
-    const all = offset === undefined ? [] : own.filter((one) => isError(one, lines));
+      (serverLines.findLast((one) => pattern.test(one.text))?.ms ?? Number.NEGATIVE_INFINITY) - clockSkewMs;
+    const hasInfoLines = serverLines.some((one) => /\b(?:INFO|DEBUG|TRACE)\b/.test(textBeforeMessage(one, lines)));
+    const errorLines = offset === undefined ? [] : serverLines.filter((one) => isError(one, lines));
     const read = (errors: readonly TailLine[]) =>
-      errors.map((error) => readError(file, error, offset ?? 0, lines, aheadMs));
+      errors.map((error) => readError(file, error, offset ?? 0, lines, clockSkewMs));
     return [
       {
         log,
         signs: {
           ms,
           hasInfoLines,
-          isStarting: /^Server environment:/.test(own.at(-1)?.text ?? ""),
+          isStarting: /^Server environment:/.test(serverLines.at(-1)?.text ?? ""),
           lastStartMs: lastMs(startMessage),
-          lastErrors: read(lastBurst(all)),
-          errors: read(all.slice(-maxErrors)),
-          name: nameOf(log.last, offset, lines),
-          length: isWhole ? lengthOf(logs.length, lines, own) : undefined,
+          lastErrors: read(lastBurst(errorLines)),
+          errors: read(errorLines.slice(-maxErrors)),
+          name: containerNameOf(log.last, offset, lines),
+          length: isWhole ? countLogLines(logs.length, lines, serverLines) : undefined,
           lastSessionMs: lastMs(sessionEstablished),
-          hasStartBanner: isWhole && hasStartBannerAbove(own[0]?.line ?? 0, lines),
-          isGrepOutput: haveCommonWord(own.map((one) => one.text)),
+          hasStartBanner: isWhole && hasStartBannerAbove(serverLines[0]?.line ?? 0, lines),
+          isGrepOutput: haveCommonWord(serverLines.map((one) => one.text)),
         },
       },
     ];
@@ -225,13 +225,13 @@ export async function summarizeTail<K extends KnownLog>(
 
 /** Returns the last group of errors that were logged close together, at most `burstGapMs` apart. */
 function lastBurst(errors: readonly TailLine[]): readonly TailLine[] {
-  const isBegin = ({ ms }: TailLine, at: number) => at === 0 || ms - (errors[at - 1]?.ms ?? ms) > burstGapMs;
-  const begin = errors.findLastIndex(isBegin);
+  const startsBurst = ({ ms }: TailLine, at: number) => at === 0 || ms - (errors[at - 1]?.ms ?? ms) > burstGapMs;
+  const begin = errors.findLastIndex(startsBurst);
   return begin < 0 ? [] : errors.slice(Math.max(begin, errors.length - maxBurstErrors));
 }
 
 function summarizeBareMessages({ ms }: Evidence, lines: readonly string[]): TailSummary {
-  const length = lengthOf(1, lines, []);
+  const length = countLogLines(1, lines, []);
   return {
     ms: ms ?? Number.NEGATIVE_INFINITY,
     hasInfoLines: false,
@@ -255,7 +255,7 @@ function haveCommonWord([first = "", ...others]: readonly string[]): boolean {
 }
 
 /** Returns the pod or container name from a line prefix such as "zoo1  | ". */
-function nameOf({ line }: Evidence, offset: number | undefined, lines: readonly string[]): string | undefined {
+function containerNameOf({ line }: Evidence, offset: number | undefined, lines: readonly string[]): string | undefined {
   const whole = offset === undefined ? "" : (lines[line - offset - 1] ?? "");
   const [, pod, container] = /^(?:\[pod\/([\w.-]+)\/|([\w.-]+) +\|)/.exec(whole) ?? [];
   return pod ?? container;
@@ -265,12 +265,12 @@ function nameOf({ line }: Evidence, offset: number | undefined, lines: readonly 
  * Returns the number of lines that a server logged. If several servers share the file, it counts only lines with a log
  * level.
  */
-function lengthOf(servers: number, lines: readonly string[], own: readonly TailLine[]): number {
+function countLogLines(servers: number, lines: readonly string[], own: readonly TailLine[]): number {
   return servers === 1 ? lines.filter((line) => line !== "").length : own.length;
 }
 
 /** Returns the part of a log line before the message, which includes the log level. */
-function headOf({ line, text }: TailLine, lines: readonly string[]): string {
+function textBeforeMessage({ line, text }: TailLine, lines: readonly string[]): string {
   const whole = lines[line - 1] ?? "";
   const at = text === "" ? -1 : whole.indexOf(text);
   return at < 0 ? whole.slice(0, 200) : whole.slice(0, at);
@@ -278,7 +278,7 @@ function headOf({ line, text }: TailLine, lines: readonly string[]): string {
 
 /** Returns whether a line is an error. Excludes "Exiting JVM", which gives no reason. */
 function isError(one: TailLine, lines: readonly string[]): boolean {
-  return /\b(?:ERROR|FATAL)\b/.test(headOf(one, lines)) && !/^Exiting JVM with code/.test(one.text);
+  return /\b(?:ERROR|FATAL)\b/.test(textBeforeMessage(one, lines)) && !/^Exiting JVM with code/.test(one.text);
 }
 
 function readError(
@@ -286,7 +286,7 @@ function readError(
   { line, at, ms, text }: TailLine,
   offset: number,
   lines: readonly string[],
-  aheadMs: number,
+  clockSkewMs: number,
 ): LastError {
   let reason: string | null = null;
   for (const below of lines.slice(line, line + 100)) {
@@ -297,7 +297,7 @@ function readError(
       )?.[1] ?? reason;
   }
   return {
-    said: { file, line: line + offset, at, ms: ms - aheadMs, text },
+    errorLine: { file, line: line + offset, at, ms: ms - clockSkewMs, text },
     reason,
     isFromZooKeeper: isZooKeeperLine(lines[line - 1] ?? ""),
   };

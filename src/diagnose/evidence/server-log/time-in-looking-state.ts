@@ -8,7 +8,7 @@ export interface LookingPeriod {
   /** The time of the last line of the period, in ms since 1970. */
   until: number;
   /** When the first vote of each peer arrived, in ms since 1970. */
-  readonly heard: Map<number, number>;
+  readonly firstVoteMs: Map<number, number>;
   /** For each peer, the time of the last vote received or the last failed connection, in ms since 1970. */
   readonly lastContactMs: Map<number, number>;
   /** For each peer, the longest time that this server waited before a vote from the peer arrived. */
@@ -17,9 +17,9 @@ export interface LookingPeriod {
    * For each peer, the connections that this server closed on purpose. ZooKeeper closes a connection to a peer with a
    * higher id, and waits for that peer to connect back.
    */
-  readonly dropped: Map<number, Occurrence>;
+  readonly droppedConnections: Map<number, Occurrence>;
   /** Peers whose connection broke. */
-  readonly lost: Map<number, Occurrence>;
+  readonly brokenConnections: Map<number, Occurrence>;
   longestWaitMs: number;
   timeouts: Occurrence | undefined;
   /** Whether the log line of a received vote is cut off, so that the sender is unknown. */
@@ -63,6 +63,6 @@ export function recordVoteSent(looking: LookingPeriod, ms: number): void {
 
 export function recordVoteReceived(looking: LookingPeriod, peer: number, ms: number): void {
   looking.longestSilences.set(peer, longestSilence(looking, peer, ms));
-  if (!looking.heard.has(peer)) looking.heard.set(peer, ms);
+  if (!looking.firstVoteMs.has(peer)) looking.firstVoteMs.set(peer, ms);
   looking.lastContactMs.set(peer, ms);
 }

@@ -5,7 +5,7 @@ import { memoize } from "../../../logs/model/memoize.ts";
 import type { Evidence } from "../../model/finding.ts";
 import { countOccurrence, type Occurrence } from "../../model/repeated-log-message.ts";
 
-export interface Handshake {
+export interface FailedHandshake {
   /** The peer, or null for an incoming connection from an unknown sender. */
   readonly peer: number | null;
   readonly address: string;
@@ -27,18 +27,18 @@ const clientSignatures: ReadonlySet<string> = new Set(["netty-exception", "clien
 const mentionsTls = memoize((text) => /SSL|[Cc]ertificate|PKIX/.test(text));
 
 export class TlsTracker {
-  readonly #all = new Map<string, Handshake>();
+  readonly #peerFailures = new Map<string, FailedHandshake>();
   /** Failures with clients, keyed by the text of the exception, because the log does not identify the client. */
-  readonly #clients = new Map<string, Handshake>();
+  readonly #clientFailures = new Map<string, FailedHandshake>();
   /** The most recent failed handshake. Any "Caused by" lines that follow in the log are added to it. */
-  #last: Handshake | undefined;
+  #last: FailedHandshake | undefined;
 
-  get all(): readonly Handshake[] {
-    return [...this.#all.values()];
+  get all(): readonly FailedHandshake[] {
+    return [...this.#peerFailures.values()];
   }
 
-  get clients(): readonly Handshake[] {
-    return [...this.#clients.values()];
+  get clients(): readonly FailedHandshake[] {
+    return [...this.#clientFailures.values()];
   }
 
   add({ entry, cause = "" }: LogRecord, evidence: Evidence): void {
@@ -48,15 +48,17 @@ export class TlsTracker {
     }
     this.#last = undefined;
     // Forget earlier failures at a restart, because the new process may have another certificate.
-    if (entry.kind === "start") this.#all.clear();
+    if (entry.kind === "start") this.#peerFailures.clear();
     if (entry.kind !== "unreachable" && entry.kind !== "broken" && entry.kind !== "failure") return;
     // The TLS exception may be part of the log message instead of a separate line.
-    const said = entry.kind === "failure" ? entry.args["text"] : entry.kind === "unreachable" ? entry.address : "";
-    if (!mentionsTls(cause) && !mentionsTls(said ?? "")) return;
+    const messageText =
+      entry.kind === "failure" ? entry.args["text"] : entry.kind === "unreachable" ? entry.address : "";
+    if (!mentionsTls(cause) && !mentionsTls(messageText ?? "")) return;
     const { text } = evidence;
     if (entry.kind === "unreachable") this.#recordFailure(entry.to, entry.address, text, evidence);
     else if (entry.kind === "broken") this.#recordFailure(entry.to, "", text, evidence);
-    else if (clientSignatures.has(entry.signature)) this.#recordFailure(null, "", text, evidence, this.#clients, text);
+    else if (clientSignatures.has(entry.signature))
+      this.#recordFailure(null, "", text, evidence, this.#clientFailures, text);
     else if (entry.signature === "challenge") this.#recordFailure(null, "", text, evidence);
     else if (entry.signature === "no-secure-channel")
       this.#recordFailure(Number(entry.args["to"]), entry.args["address"] ?? "", text, evidence);
@@ -67,7 +69,7 @@ export class TlsTracker {
    * works.
    */
   clearPeer(peer: number): void {
-    if (this.#all.size > 0) this.#all.delete(String(peer));
+    if (this.#peerFailures.size > 0) this.#peerFailures.delete(String(peer));
   }
 
   #recordFailure(
@@ -75,7 +77,7 @@ export class TlsTracker {
     address: string,
     exceptionText: string,
     evidence: Evidence,
-    all = this.#all,
+    all = this.#peerFailures,
     key = String(peer),
   ): void {
     const known = all.get(key);

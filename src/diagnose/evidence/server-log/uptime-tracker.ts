@@ -20,30 +20,30 @@ export class UptimeTracker {
   #pauseBeforeLooking: TimeSpan | undefined;
 
   add({ entry, ms }: LogRecord): void {
-    const before = { from: this.#lastMs, to: ms };
+    const pause = { from: this.#lastMs, to: ms };
     if (entry.kind === "start") {
       // A restart that was inferred from votes is noticed late. In that case, the downtime is the pause before the last
       // "LOOKING" line.
-      const away = entry.isInferred ? (this.#pauseBeforeLooking ?? before) : before;
-      if (away.to > away.from && this.#downtimes.length < maxDowntimes) this.#downtimes.push(away);
+      const downtime = entry.isInferred ? (this.#pauseBeforeLooking ?? pause) : pause;
+      if (downtime.to > downtime.from && this.#downtimes.length < maxDowntimes) this.#downtimes.push(downtime);
     }
     if (entry.kind === "state" || entry.kind === "start") {
-      this.#pauseBeforeLooking = entry.kind === "state" && entry.state === "LOOKING" ? before : undefined;
+      this.#pauseBeforeLooking = entry.kind === "state" && entry.state === "LOOKING" ? pause : undefined;
     }
     this.#lastMs = ms;
   }
 
   /** Returns the parts of a time span in which the server was running. */
   uptimeWithin({ from, to }: TimeSpan): TimeSpan[] {
-    let left = to > from ? [{ from, to }] : [];
-    for (const away of this.#downtimes) {
-      left = left
+    let uptimes = to > from ? [{ from, to }] : [];
+    for (const downtime of this.#downtimes) {
+      uptimes = uptimes
         .flatMap((one) => [
-          { from: one.from, to: Math.min(one.to, away.from) },
-          { from: Math.max(one.from, away.to), to: one.to },
+          { from: one.from, to: Math.min(one.to, downtime.from) },
+          { from: Math.max(one.from, downtime.to), to: one.to },
         ])
         .filter((one) => one.to > one.from);
     }
-    return left;
+    return uptimes;
   }
 }

@@ -20,12 +20,12 @@ export interface DataLoss {
 }
 
 /**
- * Transactions that a server deleted from its transaction log, but still has in a snapshot. `cut` is the last zxid that
+ * Transactions that a server deleted from its transaction log, but still has in a snapshot. `truncatedTo` is the last zxid that
  * the log kept.
  */
 export interface TruncationRemnant {
   readonly snapshot: LoggedZxid;
-  readonly cut: LoggedZxid;
+  readonly truncatedTo: LoggedZxid;
 }
 
 /** Data that a server lost when it copied the data of a leader. */
@@ -35,11 +35,11 @@ export interface OverwrittenData {
   /** The leader's zxid, and the log line in which this server takes over the leader's data. */
   readonly leaderZxid: LoggedZxid;
   /** Whether the server truncated its transaction log. */
-  readonly isCut: boolean;
+  readonly wasTruncated: boolean;
 }
 
 /** Maximum number of candidates that are tracked, which limits the memory used for a damaged log. */
-const maxLeaders = 1000;
+const maxCandidates = 1000;
 
 /** Tracks which data one server holds, from the zxids in its log. */
 export class ZxidTracker {
@@ -60,8 +60,8 @@ export class ZxidTracker {
   /** For each server that was proposed as leader, the zxid in the latest vote for it. */
   readonly candidateZxids = new Map<number, bigint>();
   /** The vote that the current leader sent to this server while this server was LOOKING. */
-  #leading: LoggedVote | undefined;
-  #before: LoggedZxid | undefined;
+  #leaderVote: LoggedVote | undefined;
+  #zxidBeforeRestart: LoggedZxid | undefined;
   #isRestarted = false;
   /** The server's newest snapshot. */
   #snapshot: LoggedZxid | undefined;
@@ -85,7 +85,7 @@ export class ZxidTracker {
         this.#recordZxid({ zxid: entry.zxid, evidence });
         break;
       case "look":
-        this.#leading = undefined;
+        this.#leaderVote = undefined;
         if (entry.zxid !== null) this.#recordZxid({ zxid: entry.zxid, evidence });
         break;
       case "failure":
@@ -108,39 +108,41 @@ export class ZxidTracker {
 
   /** Detects that this server loses data by syncing with a leader whose database is empty or from an older epoch. */
   #detectOverwrite({ mode, zxid }: Extract<Entry, { kind: "sync" }>, evidence: Evidence): void {
-    const [had, elected] = [this.lastZxid, this.#leading];
-    if (mode === "DIFF" || !had || counterOf(had.zxid) === 0 || !elected || elected.leader === null) return;
-    const given = {
-      lostZxid: had,
-      leader: elected.leader,
-      leaderZxid: { zxid: elected.zxid, evidence },
-      isCut: mode === "TRUNC",
+    const [ownZxid, leaderVote] = [this.lastZxid, this.#leaderVote];
+    if (mode === "DIFF" || !ownZxid || counterOf(ownZxid.zxid) === 0 || !leaderVote || leaderVote.leader === null)
+      return;
+    const overwritten = {
+      lostZxid: ownZxid,
+      leader: leaderVote.leader,
+      leaderZxid: { zxid: leaderVote.zxid, evidence },
+      wasTruncated: mode === "TRUNC",
     };
     // The server can lose only data that is older than this leader's election. Any newer data came from the leader
     // itself.
-    const isOlder = epochOf(had.zxid) <= elected.peerEpoch || (zxid !== null && epochOf(had.zxid) < epochOf(zxid));
-    if (elected.zxid === 0n && isOlder) this.lostToEmptyLeader ??= given;
-    else if (zxid !== null && epochOf(zxid) < epochOf(had.zxid)) this.lostToOlderLeader ??= given;
+    const isOlder =
+      epochOf(ownZxid.zxid) <= leaderVote.peerEpoch || (zxid !== null && epochOf(ownZxid.zxid) < epochOf(zxid));
+    if (leaderVote.zxid === 0n && isOlder) this.lostToEmptyLeader ??= overwritten;
+    else if (zxid !== null && epochOf(zxid) < epochOf(ownZxid.zxid)) this.lostToOlderLeader ??= overwritten;
   }
 
-  #recordTruncation(cut: LoggedZxid): void {
-    this.#truncatedTo = cut;
-    if (this.#snapshot && this.#snapshot.zxid > cut.zxid) this.#recordRemnant(this.#snapshot);
+  #recordTruncation(truncationPoint: LoggedZxid): void {
+    this.#truncatedTo = truncationPoint;
+    if (this.#snapshot && this.#snapshot.zxid > truncationPoint.zxid) this.#recordRemnant(this.#snapshot);
   }
 
   #recordRemnant(snapshot: LoggedZxid): void {
-    if (this.#truncatedTo) this.remnant ??= { snapshot, cut: this.#truncatedTo };
+    if (this.#truncatedTo) this.remnant ??= { snapshot, truncatedTo: this.#truncatedTo };
   }
 
   #recordZxid(afterRestart: LoggedZxid): void {
-    const beforeRestart = this.#before;
+    const beforeRestart = this.#zxidBeforeRestart;
     if (beforeRestart && this.#isRestarted && afterRestart.zxid < beforeRestart.zxid)
       this.loss ??= { beforeRestart, afterRestart, isPermanent: false };
     this.lastZxid = afterRestart;
     this.#isRestarted = false;
     // Ignore a zxid with counter 0. It only marks a new epoch (Leader.startZkServer), and has no transaction that could
     // be lost.
-    if (!this.loss && counterOf(afterRestart.zxid) !== 0) this.#before = afterRestart;
+    if (!this.loss && counterOf(afterRestart.zxid) !== 0) this.#zxidBeforeRestart = afterRestart;
   }
 
   /**
@@ -150,18 +152,19 @@ export class ZxidTracker {
   #recordSync({ mode, zxid }: Extract<Entry, { kind: "sync" }>): void {
     const { loss } = this;
     if (!loss) {
-      if (mode !== "DIFF" && this.#before && (zxid ?? 0n) < this.#before.zxid) this.#before = undefined;
+      if (mode !== "DIFF" && this.#zxidBeforeRestart && (zxid ?? 0n) < this.#zxidBeforeRestart.zxid)
+        this.#zxidBeforeRestart = undefined;
     } else if (zxid !== null && !loss.isPermanent) {
       loss.isPermanent = zxid < loss.beforeRestart.zxid;
       if (loss.isPermanent) return;
       this.loss = undefined;
-      this.#before = undefined;
+      this.#zxidBeforeRestart = undefined;
     }
   }
 
   #recordVote({ vote, state, myState }: Extract<Entry, { kind: "notification" }>): void {
-    if (state === "LEADING" && myState === "LOOKING") this.#leading = vote;
-    if (vote.leader === null || (this.candidateZxids.size >= maxLeaders && !this.candidateZxids.has(vote.leader)))
+    if (state === "LEADING" && myState === "LOOKING") this.#leaderVote = vote;
+    if (vote.leader === null || (this.candidateZxids.size >= maxCandidates && !this.candidateZxids.has(vote.leader)))
       return;
     this.candidateZxids.set(vote.leader, vote.zxid);
   }

@@ -31,9 +31,9 @@ export function selectLatestResponses(answers: readonly StatusResponse[]): Statu
  * Returns whether a "Mode: leader" response is outdated, because another server later changed from follower to leader.
  */
 function isDeposed(answer: StatusResponse, at: number, answers: readonly StatusResponse[]): boolean {
-  return answers.slice(at).some((later, further) => {
+  return answers.slice(at).some((later, offset) => {
     if (later.mode !== "leader" || isSameServer(later, answer) || !isIdentified(later)) return false;
-    const before = answers.slice(0, at + further);
+    const before = answers.slice(0, at + offset);
     return before.some((one) => one.mode === "follower" && isSameServer(one, later));
   });
 }
@@ -80,8 +80,9 @@ function dropOutdated(answers: readonly StatusResponse[]): StatusResponse[] {
  * Labels a response from a host that runs several servers. Takes the server id from the zoo.cfg path, and adds the port
  * to the host name.
  */
-function identifyOnSharedHost(answer: StatusResponse, place: string): StatusResponse {
+function identifyOnSharedHost(answer: StatusResponse, configOrPort: string): StatusResponse {
   const sid = sidFromName(answer.config, false);
-  const host = answer.host === "" || place === "" ? answer.host : `${answer.host}:${answer.port ?? place}`;
+  const host =
+    answer.host === "" || configOrPort === "" ? answer.host : `${answer.host}:${answer.port ?? configOrPort}`;
   return { ...answer, sid, host };
 }

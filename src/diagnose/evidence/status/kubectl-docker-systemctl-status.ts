@@ -10,7 +10,7 @@ import { emptyStatusDetails, type StatusResponse } from "./status-response-type.
 /** Matches the age of a pod that is less than two minutes old, and so is not expected to be ready yet. */
 const startupAge = /^(?:\d+s|1m(?:\d+s)?)$/;
 /** A pod that is still not ready after this many restarts is in a crash loop. `processes-killed-by-system.ts` reports such pods. */
-const manyRestarts = 5;
+const crashLoopRestarts = 5;
 /** Matches the first line of `systemctl status`. */
 const unitHeading = /^\W*([\w@.-]+)\.service - /;
 const activeLine = /^\s*Active: active \(running\)/;
@@ -49,7 +49,7 @@ function serviceOf(name: string): Process | undefined {
 
 function podOf({ name, sid, isServer, state, restarts, age, ...row }: PodRow): Process | undefined {
   const isReady = row.isReady || startupAge.test(age);
-  const isSteady = isReady || restarts < manyRestarts;
+  const isSteady = isReady || restarts < crashLoopRestarts;
   return isServer && state === "Running" && isSteady ? { host: name, sid, isReady } : undefined;
 }
 

@@ -36,11 +36,11 @@ const toolMessages: readonly (readonly [StatusMode, RegExp])[] = [
   ],
 ];
 
-const isPlain = /^[\t -~]*$/;
+const asciiOnly = /^[\t -~]*$/;
 
 function parseMode(line: string): StatusMode | undefined {
   // A response that a user retyped may contain full-width (Chinese) punctuation, so normalize it.
-  const normalized = (isPlain.test(line) ? line : translateOsMessages(line.normalize("NFKC"))).trimStart();
+  const normalized = (asciiOnly.test(line) ? line : translateOsMessages(line.normalize("NFKC"))).trimStart();
   return parseServerMode(normalized) ?? toolMessages.find(([, pattern]) => pattern.test(normalized))?.[0];
 }
 
@@ -82,33 +82,36 @@ export function readStatusResponses(document: Document): StatusResponse[] {
   const statuses = readStatusList(document.text);
   if (statuses.length > 0) return statuses.map((status) => toListedResponse(document, status));
   const blocks: ResponseBuilder[] = [];
-  let asked: CommandTarget = { host: "", isPod: false };
+  let target: CommandTarget = { host: "", isPod: false };
   let port: number | undefined;
   let config = "";
   let block: ResponseBuilder | undefined;
-  let above = "";
-  const place = new ServerSection();
+  let previousLine = "";
+  const section = new ServerSection();
   const { lines } = document;
-  const looped = assignLoopHosts(lines, (line) => parseMode(line) !== undefined);
+  const loopHostByLine = assignLoopHosts(lines, (line) => parseMode(line) !== undefined);
   for (const [at, whole] of lines.entries()) {
-    const { host: shown, text: line } = splitHostPrefix(whole);
-    const host = shown ?? looped.get(at);
+    const { host: prefixHost, text: line } = splitHostPrefix(whole);
+    const host = prefixHost ?? loopHostByLine.get(at);
     const mode = parseMode(line);
     // A line below a row of dashes may be a heading with a host name, so parse the two lines together.
-    const here = mode === undefined ? commandTarget(/^[-=]{3,}$/.test(above) ? `${above} ${line}` : line) : undefined;
-    above = line;
-    const next = host === undefined ? here : host === asked.host ? undefined : { host, isPod: false };
-    if (next) [asked, port, config] = [next, undefined, ""];
+    const targetInLine =
+      mode === undefined
+        ? commandTarget(/^[-=]{3,}$/.test(previousLine) ? `${previousLine} ${line}` : line)
+        : undefined;
+    previousLine = line;
+    const next = host === undefined ? targetInLine : host === target.host ? undefined : { host, isPod: false };
+    if (next) [target, port, config] = [next, undefined, ""];
     port = commandPort(line) ?? port;
     config = /^Using config: (\S+)/.exec(line)?.[1] ?? config;
-    place.note(asked.host, config, at + 1);
+    section.note(target.host, config, at + 1);
     if (next || responseStart.test(line) || (mode && block?.mode)) block = undefined;
     if (!block) {
-      block = new ResponseBuilder(asked);
+      block = new ResponseBuilder(target);
       blocks.push(block);
     }
     if (mode) block.config = config;
-    block.add(line, mode, port, place.since, document.evidenceAt(at));
+    block.add(line, mode, port, section.since, document.evidenceAt(at));
   }
   const answers = [
     ...blocks.flatMap((one) => one.answer ?? []),
@@ -166,13 +169,13 @@ class ResponseBuilder {
   config = "";
   #port: number | undefined;
   #since = 1;
-  readonly #asked: CommandTarget;
+  readonly #target: CommandTarget;
   #evidence: Evidence | undefined;
   #nodes: StatusResponse["nodes"] = null;
   readonly #fields: StatusFields = {};
 
   constructor(asked: CommandTarget) {
-    this.#asked = asked;
+    this.#target = asked;
   }
 
   add(line: string, mode: StatusMode | undefined, port: number | undefined, since: number, evidence: Evidence): void {
@@ -183,7 +186,7 @@ class ResponseBuilder {
   }
 
   get answer(): StatusResponse | undefined {
-    const { host, isPod } = this.#asked;
+    const { host, isPod } = this.#target;
     if (!this.mode || !this.#evidence) return undefined;
     const { zxid, synced, voters, leader, refusedCommand } = this.#fields;
     return {
@@ -211,17 +214,17 @@ export function assignResponsesToServers(
   logs: readonly ServerLog[] = [],
 ): StatusResponse[] {
   const servers = configs.flatMap((config) => [...config.servers.values()]);
-  const places = [
+  const knownHosts = [
     ...servers.flatMap(({ id, endpoints }) => endpoints.map(({ host }) => ({ id, host }))),
     ...logs.flatMap(({ hosts }) => Array.from(hosts, ([id, place]) => ({ id, host: stripPort(place) }))),
   ];
   /**
    * Returns the id of the server that runs on `host`. A short name such as zk-0 also matches zk-0.zk-hs.default.svc.
    */
-  const listedAt = (host: string) =>
+  const sidOfHost = (host: string) =>
     host === ""
       ? undefined
-      : (places.find((one) => one.host === host) ?? places.find((one) => one.host.startsWith(`${host}.`)))?.id;
+      : (knownHosts.find((one) => one.host === host) ?? knownHosts.find((one) => one.host.startsWith(`${host}.`)))?.id;
   const isFromZero = areNamesZeroBased(answers.map(({ evidence }) => evidence.file));
   // Detect whether host names count from 0, so that zk-0 is server 1. Either a host is numbered 0, or a file such as
   // zk-1.log was written by server 2.
@@ -233,9 +236,9 @@ export function assignResponsesToServers(
     // If host names count from 0, add 1 to an id that was copied from a host name. Ids from `kubectl get pods` already
     // include that 1.
     const isSidFromHostName = sid !== undefined && sid === sidFromName(host, false);
-    const asked = host === "" ? hostInName(evidence.file, new Set(places.map((one) => one.host))) : host;
-    const own = sid === undefined ? undefined : sid + (areHostsZeroBased && isSidFromHostName ? 1 : 0);
-    return { ...answer, sid: listedAt(asked) ?? own ?? sidFromName(evidence.file, isFromZero) };
+    const queriedHost = host === "" ? hostInName(evidence.file, new Set(knownHosts.map((one) => one.host))) : host;
+    const guessedSid = sid === undefined ? undefined : sid + (areHostsZeroBased && isSidFromHostName ? 1 : 0);
+    return { ...answer, sid: sidOfHost(queriedHost) ?? guessedSid ?? sidFromName(evidence.file, isFromZero) };
   });
 }
 

@@ -20,7 +20,7 @@ export interface StatusResponse {
   readonly config: string;
   readonly mode: StatusMode;
   /** Present for a leader with `leaderServes=no`. Such a leader reports "not serving" although it is healthy. */
-  readonly isMute?: true;
+  readonly isNonServingLeader?: true;
   readonly zxid: string | null;
   /** The number of znodes, and the line that shows it. */
   readonly nodes: { readonly count: number; readonly evidence: Evidence } | null;

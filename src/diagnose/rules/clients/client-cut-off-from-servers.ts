@@ -1,5 +1,5 @@
 import {
-  findUnusedPorts,
+  findCorrectClientPorts,
   isCutOffFromHealthyServers,
   loggedClientPorts,
 } from "../../analysis/clients-unable-to-connect.ts";
@@ -20,7 +20,7 @@ export const clientCutOffRule: Rule<"client-cut-off"> = {
       .filter((client) => isCutOffFromHealthyServers(client, facts, reported))
       .map((client) => {
         const { trouble, servers, evidence } = client;
-        const listens = findUnusedPorts(client, loggedClientPorts(facts));
+        const listens = findCorrectClientPorts(client, loggedClientPorts(facts));
         return findingFromFiles("error", [], evidence, { kind: "client-cut-off", trouble, servers, listens });
       }),
 };

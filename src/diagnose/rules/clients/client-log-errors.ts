@@ -57,10 +57,10 @@ function findClientErrors({ clients, expired }: Facts): FindingOf<"client-log">[
     const evidence = [...group.map((one) => one.evidence), ...(expiredSession ? [expiredSession.evidence] : [])];
     const [{ trouble, speaks, hadSession }] = group;
     // Report an error only if the client's log shows the cause. "No answer from the server" is not a cause.
-    const isKnown = isClientFault(trouble);
-    const severity = isKnown ? "error" : expiredSession ? "warning" : "note";
+    const isCauseKnown = isClientFault(trouble);
+    const severity = isCauseKnown ? "error" : expiredSession ? "warning" : "note";
     const durations = {
-      ...(expiredSession && !isKnown && { expiredMs: expiredSession.timeoutMs }),
+      ...(expiredSession && !isCauseKnown && { expiredMs: expiredSession.timeoutMs }),
       ...(trouble === "paused" && { pausedMs: Math.max(...group.map(({ pausedMs }) => pausedMs ?? 0)) }),
     };
     return findingFromFiles(severity, [], evidence, {
@@ -79,11 +79,11 @@ function findClientErrors({ clients, expired }: Facts): FindingOf<"client-log">[
  * the real problem: the servers are unreachable.
  */
 function withoutProxied(clients: readonly ClientLog[]): readonly ClientLog[] {
-  const isBehind = ({ trouble, servers }: ClientLog) =>
+  const usesLocalProxy = ({ trouble, servers }: ClientLog) =>
     /^(?:silent|closed)$/.test(trouble) && servers.length > 0 && servers.every(isOwnHost);
   const isProxy = ({ trouble, servers }: ClientLog) =>
     /^(?:refused|unreached|unresolved)$/.test(trouble) && servers.some((one) => !isOwnHost(one));
-  return clients.some(isProxy) ? clients.filter((one) => !isBehind(one)) : clients;
+  return clients.some(isProxy) ? clients.filter((one) => !usesLocalProxy(one)) : clients;
 }
 
 function isLoginError({ what }: FindingOf<"mishap">): boolean {

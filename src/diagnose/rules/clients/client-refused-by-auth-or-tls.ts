@@ -3,7 +3,7 @@ import { groupBy } from "../../../trace/query/group-array-by-key.ts";
 import type { Rule } from "../../engine/rule-interface.ts";
 import { type Facts, findingFromLogs } from "../../ensemble-state/ensemble-state.ts";
 import { isFragment } from "../../evidence/server-log/detect-partial-log.ts";
-import type { Handshake } from "../../evidence/server-log/tls-failure-tracker.ts";
+import type { FailedHandshake } from "../../evidence/server-log/tls-failure-tracker.ts";
 import type { Evidence } from "../../model/finding.ts";
 import type { FindingOf } from "../../model/finding-accessors.ts";
 import type { ClientTls } from "../../model/finding-types/connection-problems.ts";
@@ -64,7 +64,7 @@ function findFailedHandshakes(facts: Facts): FindingOf<"client-refused">[] {
   ];
 }
 
-function describeHandshake({ exceptionText, seen, reason }: Handshake): ClientTls {
+function describeHandshake({ exceptionText, seen, reason }: FailedHandshake): ClientTls {
   // If the server logs a TLS "fatal alert", the client has rejected the server's certificate.
   const by = /fatal alert/i.test(exceptionText) ? "client" : "server";
   return {

@@ -4,7 +4,7 @@ import { list, padWithinChinese, servers } from "../../../locales/zh-CN/grammar.
 import type { ClientTls } from "../../model/finding-types/connection-problems.ts";
 import { numberSteps } from "../../shared-messages/language-independent/data-recovery-steps.ts";
 import type { Messages } from "../../shared-messages/message-catalog-type.ts";
-import { all, duration, protocolNames } from "../../shared-messages/zh-CN/common-phrases.ts";
+import { allServerNames, duration, protocolNames } from "../../shared-messages/zh-CN/common-phrases.ts";
 import {
   joinServers,
   nameServers,
@@ -77,9 +77,9 @@ export const messages: Messages<
   "client-ahead": {
     what: ({ sids, seen, own, begun, alone, fresh }) =>
       fresh
-        ? `${all(sids)}启动时没有数据，而有客户端还记得旧的数据：它们见过 zxid ${seen}，而服务器只到 ${own}。`
+        ? `${allServerNames(sids)}启动时没有数据，而有客户端还记得旧的数据：它们见过 zxid ${seen}，而服务器只到 ${own}。`
         : begun
-          ? `${all(sids)}拒绝客户端，因为它们见过新 epoch 的起点：zxid ${seen}，而服务器只到 ${own}。新的 Leader 已经开始了这个 epoch。`
+          ? `${allServerNames(sids)}拒绝客户端，因为它们见过新 epoch 的起点：zxid ${seen}，而服务器只到 ${own}。新的 Leader 已经开始了这个 epoch。`
           : alone
             ? `${servers(sids)} 以单机模式运行，数据与客户端原来所连的服务器不同：它们见过 zxid ${seen}，而服务器只到 ${own}。`
             : `连到 ${servers(sids)} 的客户端见过较新的数据：zxid ${seen}，而服务器只到 ${own}。`,

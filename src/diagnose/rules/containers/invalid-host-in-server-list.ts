@@ -81,9 +81,9 @@ function findUnknownHosts(config: ConfigFile, { myids, configs }: Facts): WrongH
   const { neighbours } = config;
   if (!neighbours) return [];
   const known = neighbours === "untold" ? [] : neighbours;
-  const here = configs.filter((one) => one.origin === config.origin);
+  const configsInSameFile = configs.filter((one) => one.origin === config.origin);
   // If this file defines fewer containers than there are servers, an unknown host may be a container in another file.
-  const areNamesUnknown = neighbours === "untold" || here.length < config.servers.size;
+  const areNamesUnknown = neighbours === "untold" || configsInSameFile.length < config.servers.size;
   const owner = findConfigOwner(config, myids, configs);
   // Accept IP addresses, qualified names and variables, because they cannot be checked against the container names.
   const isKnown = (host: string) => areNamesUnknown || known.includes(host) || /[.:$]/.test(host);
@@ -113,15 +113,17 @@ function findIsolatedContainers({ configs, myids }: Facts): FindingOf<"no-such-h
       ? [{ ...container, hosts, owner: findConfigOwner(config, myids, configs) }]
       : [];
   });
-  const [side] = groupBy(affected, ({ hosts }) => String(hosts)).sort(([a], [b]) => b.hosts.length - a.hosts.length);
-  if (!side) return [];
-  const ids = sortUnique(side.flatMap(({ owner }) => owner ?? []));
-  const evidence = side.map((one) => one.evidence);
-  const isolated = side.map(({ name }) => name);
+  const [isolatedGroup] = groupBy(affected, ({ hosts }) => String(hosts)).sort(
+    ([a], [b]) => b.hosts.length - a.hosts.length,
+  );
+  if (!isolatedGroup) return [];
+  const ids = sortUnique(isolatedGroup.flatMap(({ owner }) => owner ?? []));
+  const evidence = isolatedGroup.map((one) => one.evidence);
+  const isolated = isolatedGroup.map(({ name }) => name);
   const detail = {
     kind: "no-such-host",
     ids,
-    hosts: side[0].hosts,
+    hosts: isolatedGroup[0].hosts,
     self: false,
     contained: true,
     known: [],

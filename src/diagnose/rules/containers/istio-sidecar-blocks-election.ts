@@ -51,13 +51,22 @@ export const sidecarRule: Rule<"sidecar"> = {
 function findSidecars(facts: Facts): FindingOf<"sidecar">[] {
   const { answers, configs, logs, objects } = facts;
   const texts = objects.map(({ file, lines }) => ({ file, text: lines.join("\n") }));
-  const isOpen = texts.some(({ text }) => bypassesSidecar(text));
+  const isBypassed = texts.some(({ text }) => bypassesSidecar(text));
   const seen = [...texts.flatMap(({ file, text }) => readSidecars(new Document(file, text))), ...facts.sidecars];
-  const lists = configs.filter(({ servers }) => servers.size > 1);
-  const isSet = lists.some(({ settings }) => settings.get("quorumListenOnAllIPs")?.value === "true");
+  const ensembleConfigs = configs.filter(({ servers }) => servers.size > 1);
+  const listensOnAllIps = ensembleConfigs.some(
+    ({ settings }) => settings.get("quorumListenOnAllIPs")?.value === "true",
+  );
   const isLeaderless =
     answers.some(({ mode }) => mode === "not-serving" || mode === "unready") || logs.some(({ looking }) => looking);
-  if (seen.length === 0 || lists.length === 0 || isOpen || isSet || !isLeaderless || determineLeadership(facts).isSeen)
+  if (
+    seen.length === 0 ||
+    ensembleConfigs.length === 0 ||
+    isBypassed ||
+    listensOnAllIps ||
+    !isLeaderless ||
+    determineLeadership(facts).isSeen
+  )
     return [];
   const distinct = [...new Map(seen.map((one) => [`${one.file}:${one.line}`, one])).values()];
   return [findingFromFiles("error", [], distinct, { kind: "sidecar" })];

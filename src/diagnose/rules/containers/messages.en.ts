@@ -2,8 +2,8 @@
 
 import { list, plural, pluralForm, servers } from "../../../locales/en/grammar.ts";
 import { Servers, serversAndHosts, verb, withQuorumState } from "../../shared-messages/en/common-phrases.ts";
-import { copiesOf, oneByOne } from "../../shared-messages/en/container-replica-phrases.ts";
-import { joinIfUsed, oneAtATime } from "../../shared-messages/en/data-recovery-procedures.ts";
+import { copiesOf, uniqueReplicaIdsFix } from "../../shared-messages/en/container-replica-phrases.ts";
+import { addStepsForExistingData, oneAtATime } from "../../shared-messages/en/data-recovery-procedures.ts";
 import { numberSteps } from "../../shared-messages/language-independent/data-recovery-steps.ts";
 import {
   formatCorrectedServerList,
@@ -51,7 +51,7 @@ export const messages: Messages<
         return `Remove the semicolon and the client port from each entry of ${name}.`;
       const correction = `Write the list in this format on all containers: ${formatCorrectedServerList(finding)}.`;
       return problem === "bare-addresses"
-        ? joinIfUsed(`${correction} For ZooKeeper 3.4, leave out ";2181".`)
+        ? addStepsForExistingData(`${correction} For ZooKeeper 3.4, leave out ";2181".`)
         : correction;
     },
   },
@@ -85,12 +85,14 @@ export const messages: Messages<
     fix: ({ name, wanted, servers, isRequired }) => {
       if (isRequired) return `Rename ${name} to ${wanted}.`;
       if (servers)
-        return joinIfUsed(
+        return addStepsForExistingData(
           `Set ${wanted}="${formatImageServerList(servers.id, servers.places)}" on all containers. Each container keeps its own id.`,
         );
       return wanted.endsWith("_ID")
         ? `Rename ${name} to ${wanted}. If a volume already has a myid file, correct that file too, because the image does not overwrite it.`
-        : joinIfUsed(`Replace ${name} with ${wanted}. Write the server list in the format that this image expects.`);
+        : addStepsForExistingData(
+            `Replace ${name} with ${wanted}. Write the server list in the format that this image expects.`,
+          );
     },
   },
   "no-server-list": {
@@ -103,9 +105,9 @@ export const messages: Messages<
         ? "Each server runs standalone with its own data, so a client sees different data depending on which server it reaches."
         : "Each server runs standalone with its own data.",
     fix: ({ hosts, id, list: variable, scaled }) =>
-      joinIfUsed(
+      addStepsForExistingData(
         scaled
-          ? `${oneByOne(scaled, { id, list: variable })} For testing, one replica is enough.`
+          ? `${uniqueReplicaIdsFix(scaled, { id, list: variable })} For testing, one replica is enough.`
           : id === ""
             ? `This image can only run a standalone server. Use an image that supports ensembles, such as zookeeper:3.9. Give each container its own ZOO_MY_ID, and give all containers the same ZOO_SERVERS: ${formatImageServerList("ZOO_MY_ID", hosts)}. For testing, one server is enough.`
             : `Give each container its own ${id} (1, 2, …), and give all containers the same ${variable}: ${formatImageServerList(id, hosts)}. For testing, one server is enough.`,

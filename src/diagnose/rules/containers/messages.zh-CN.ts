@@ -8,8 +8,8 @@ import {
 } from "../../shared-messages/language-independent/format-container-settings.ts";
 import type { Messages } from "../../shared-messages/message-catalog-type.ts";
 import { serversAndHosts, withQuorumState } from "../../shared-messages/zh-CN/common-phrases.ts";
-import { copiesOf, oneByOne } from "../../shared-messages/zh-CN/container-replica-phrases.ts";
-import { joinIfUsed, oneAtATime } from "../../shared-messages/zh-CN/data-recovery-procedures.ts";
+import { copiesOf, uniqueReplicaIdsFix } from "../../shared-messages/zh-CN/container-replica-phrases.ts";
+import { addStepsForExistingData, oneAtATime } from "../../shared-messages/zh-CN/data-recovery-procedures.ts";
 
 export const messages: Messages<
   | "bad-variable"
@@ -48,7 +48,9 @@ export const messages: Messages<
       if (problem === "no-id") return `把每个容器的 ${name} 设为该容器在服务器列表中的序号（从 1 开始）。`;
       if (problem === "client-port-suffix") return `删除 ${name} 每一项中的分号和客户端端口。`;
       const correction = `在所有容器上按以下格式写列表：${formatCorrectedServerList(finding)}。`;
-      return problem === "bare-addresses" ? joinIfUsed(`${correction}ZooKeeper 3.4 要去掉“;2181”。`) : correction;
+      return problem === "bare-addresses"
+        ? addStepsForExistingData(`${correction}ZooKeeper 3.4 要去掉“;2181”。`)
+        : correction;
     },
   },
   "hasty-update": {
@@ -82,12 +84,12 @@ export const messages: Messages<
     fix: ({ name, wanted, servers, isRequired }) => {
       if (isRequired) return `把 ${name} 改为 ${wanted}。`;
       if (servers)
-        return joinIfUsed(
+        return addStepsForExistingData(
           `在每台上都设置 ${wanted}="${formatImageServerList(servers.id, servers.places)}"，各台的 ID 保持不变。`,
         );
       return wanted.endsWith("_ID")
         ? `把 ${name} 改为 ${wanted}。如果存储卷中已有 myid 文件，也要一并改正，因为镜像不会覆盖该文件。`
-        : joinIfUsed(`把 ${name} 改为 ${wanted}，并使用该镜像的列表格式。`);
+        : addStepsForExistingData(`把 ${name} 改为 ${wanted}，并使用该镜像的列表格式。`);
     },
   },
   "no-server-list": {
@@ -100,9 +102,9 @@ export const messages: Messages<
         ? "各服务器以单机模式运行，数据互不同步，客户端连到不同的服务器会看到不同的数据。"
         : "各服务器以单机模式运行，数据互不同步。",
     fix: ({ hosts, id, list: variable, scaled }) =>
-      joinIfUsed(
+      addStepsForExistingData(
         scaled
-          ? `${oneByOne(scaled, { id, list: variable })}如果只是试用，一台就够了。`
+          ? `${uniqueReplicaIdsFix(scaled, { id, list: variable })}如果只是试用，一台就够了。`
           : id === ""
             ? `这个镜像只能单机运行。换用支持集群的镜像，例如 zookeeper:3.9，为每个容器设置各自的 ZOO_MY_ID，并都设置 ZOO_SERVERS：${formatImageServerList("ZOO_MY_ID", hosts)}。如果只是试用，一台就够了。`
             : `为每个容器设置各自的 ${id}（1、2……），并都设置相同的 ${variable}：${formatImageServerList(id, hosts)}。如果只是试用，一台就够了。`,

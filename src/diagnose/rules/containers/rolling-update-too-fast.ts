@@ -17,9 +17,9 @@ export const hastyUpdateRule: Rule<"hasty-update"> = {
 /** Reports a rolling update that stopped servers too quickly, if the input shows that the ensemble has no leader. */
 function findHastyUpdate(facts: Facts): FindingOf<"hasty-update">[] {
   const last = facts.hastyUpdates.at(-1);
-  const isHarmed =
+  const isLeaderless =
     facts.logs.some(({ looking }) => looking) || facts.answers.some(({ mode }) => mode === "not-serving");
-  if (!last || !isHarmed || determineLeadership(facts).isSeen) return [];
+  if (!last || !isLeaderless || determineLeadership(facts).isSeen) return [];
   const { started, ended, age } = last;
   const sids = sortUnique(new Set([started.sid, ended.sid].flatMap((sid) => sid ?? [])));
   const evidence = facts.hastyUpdates.map((one) => one.evidence);

@@ -51,19 +51,20 @@ function findInContainerLists(facts: Facts): FindingOf<"unpublished">[] {
  */
 function findInDeploymentFiles({ configs, myids }: Facts): FindingOf<"unpublished">[] {
   const bound = findHostAddressBindings({ configs, myids });
-  const isBound = (id: number) => bound.some(({ sid }) => sid === id);
+  const bindsHostAddress = (id: number) => bound.some(({ sid }) => sid === id);
   const closed = configs.flatMap((config) => {
     const { published } = config;
     const owner = findConfigOwner(config, myids, configs);
     const own = owner === undefined ? undefined : config.servers.get(owner);
     const others = [...config.servers.values()].filter(({ id }) => id !== owner);
-    const isApart =
+    const arePeersRemote =
       others.length > 0 && others.every(({ endpoints }) => endpoints.every(({ host }) => isRemoteHost(host)));
-    if (!published || !own || !isApart) return [];
+    if (!published || !own || !arePeersRemote) return [];
     const ports = own.endpoints.flatMap(({ quorumPort, electionPort }) => [quorumPort, electionPort]);
     // A container that tries to listen on its host's address gets a `cannot-bind` finding. Count its forwarded ports as
     // open, to avoid a second finding.
-    const isOpen = (port: number) => published.includes(port) || (isBound(own.id) && config.forwarded?.has(port));
+    const isOpen = (port: number) =>
+      published.includes(port) || (bindsHostAddress(own.id) && config.forwarded?.has(port));
     const missing = sortUnique(new Set(ports.filter((port) => !isOpen(port))));
     return missing.length === 0 ? [] : [{ sid: own.id, missing, evidence: own.evidence }];
   });

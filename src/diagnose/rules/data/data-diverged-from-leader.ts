@@ -24,10 +24,19 @@ export const divergedRule: Rule<"diverged"> = {
 function findUntruncatedData({ data }: Facts): FindingOf<"diverged">[] {
   return [...data].flatMap(([sid, { remnant }]): FindingOf<"diverged">[] => {
     if (!remnant) return [];
-    const { snapshot, cut } = remnant;
-    const detail = { kind: "diverged", snapshot: hexZxid(snapshot.zxid), truncated: hexZxid(cut.zxid) } as const;
+    const { snapshot, truncatedTo } = remnant;
+    const detail = {
+      kind: "diverged",
+      snapshot: hexZxid(snapshot.zxid),
+      truncated: hexZxid(truncatedTo.zxid),
+    } as const;
     return [
-      findingFromLogs("error", [sid], [singleOccurrence(snapshot.evidence), singleOccurrence(cut.evidence)], detail),
+      findingFromLogs(
+        "error",
+        [sid],
+        [singleOccurrence(snapshot.evidence), singleOccurrence(truncatedTo.evidence)],
+        detail,
+      ),
     ];
   });
 }

@@ -6,7 +6,7 @@ import { type Facts, findingFromLogs, singleOccurrence } from "../../ensemble-st
 import { ensembleKeyOf } from "../../ensemble-state/group-logs-by-ensemble.ts";
 import type { DataLoss, LoggedZxid } from "../../evidence/server-log/zxid-tracker.ts";
 import type { FindingOf } from "../../model/finding-accessors.ts";
-import { differInEnsemble } from "../../parse/assign-files-to-ensembles-by-name.ts";
+import { namesSuggestDifferentEnsembles } from "../../parse/assign-files-to-ensembles-by-name.ts";
 
 export const dataLostRule: Rule<"data-lost"> = {
   kind: "data-lost",
@@ -31,7 +31,7 @@ function findLostData(facts: Facts): FindingOf<"data-lost">[] {
   const fileOf = ({ evidence: { file } }: LoggedZxid) => originals.get(file) ?? file;
   const isSameEnsemble = (sid: number, { beforeRestart, afterRestart }: DataLoss) => {
     const [before, after] = [fileOf(beforeRestart), fileOf(afterRestart)];
-    return ensembleKeyOf(before) === ensembleKeyOf(after) && !differInEnsemble(before, after, sid);
+    return ensembleKeyOf(before) === ensembleKeyOf(after) && !namesSuggestDifferentEnsembles(before, after, sid);
   };
   const losses = [...data].flatMap(([sid, { loss }]) =>
     loss && isSameEnsemble(sid, loss) && !duplicateSids.has(sid) ? [{ sid, ...loss }] : [],

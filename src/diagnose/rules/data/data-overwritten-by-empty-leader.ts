@@ -26,8 +26,8 @@ function findOverwrittenData({ data, logs }: Facts): FindingOf<"overwritten">[] 
     const one =
       lostToEmptyLeader ?? (lostToOlderLeader && reusesEpoch(lostToOlderLeader, logs) ? lostToOlderLeader : undefined);
     if (!one) return [];
-    const { lostZxid, leader, leaderZxid, isCut } = one;
-    const detail = { had: hexZxid(lostZxid.zxid), leader, taken: hexZxid(leaderZxid.zxid), isCut };
+    const { lostZxid, leader, leaderZxid, wasTruncated } = one;
+    const detail = { had: hexZxid(lostZxid.zxid), leader, taken: hexZxid(leaderZxid.zxid), isCut: wasTruncated };
     return [
       findingFromLogs("error", [sid], [singleOccurrence(lostZxid.evidence), singleOccurrence(leaderZxid.evidence)], {
         kind: "overwritten",

@@ -2,7 +2,7 @@
 
 import { list, servers } from "../../../locales/zh-CN/grammar.ts";
 import type { Messages } from "../../shared-messages/message-catalog-type.ts";
-import { of } from "../../shared-messages/zh-CN/common-phrases.ts";
+import { firstServerName } from "../../shared-messages/zh-CN/common-phrases.ts";
 import {
   electNewestData,
   nameServers,
@@ -53,7 +53,7 @@ export const messages: Messages<
     },
   },
   digest: {
-    what: ({ sids }) => `${of(sids)}在执行同样的事务之后，数据与 Leader 不同：两者的摘要不一致。`,
+    what: ({ sids }) => `${firstServerName(sids)}在执行同样的事务之后，数据与 Leader 不同：两者的摘要不一致。`,
     effect: () => spreadsIfLeader,
     fix: ({ sids }) => resyncFromLeader(sids),
   },
@@ -70,7 +70,7 @@ export const messages: Messages<
   },
   overwritten: {
     what: ({ sids, had, leader, taken }) =>
-      `${of(sids)}用 Leader S${leader} 的数据替换了自己的（zxid ${had}），而那个 Leader 当选时${taken === "0x0" ? "没有任何数据" : `只有较旧的数据（${taken}）`}。`,
+      `${firstServerName(sids)}用 Leader S${leader} 的数据替换了自己的（zxid ${had}），而那个 Leader 当选时${taken === "0x0" ? "没有任何数据" : `只有较旧的数据（${taken}）`}。`,
     effect: ({ taken }) =>
       taken === "0x0"
         ? "集群丢失了之前的所有写入。"

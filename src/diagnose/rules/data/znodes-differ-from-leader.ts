@@ -15,7 +15,7 @@ export const znodesDifferRule: Rule<"znodes-differ"> = {
 };
 
 /** The number of znodes that a server reported, and its zxid at that moment. */
-interface Count extends Pick<StatusResponse, "sid" | "host" | "mode"> {
+interface ZnodeCount extends Pick<StatusResponse, "sid" | "host" | "mode"> {
   readonly zxid: string;
   readonly nodes: NonNullable<StatusResponse["nodes"]>;
 }
@@ -23,17 +23,17 @@ interface Count extends Pick<StatusResponse, "sid" | "host" | "mode"> {
 const memberModes: ReadonlySet<StatusMode> = new Set<StatusMode>(["leader", "follower", "observer"]);
 
 function compareZnodeCounts({ answers }: Facts): FindingOf<"znodes-differ">[] {
-  const counts = answers.flatMap(({ sid, host, mode, zxid, nodes }): Count[] =>
+  const counts = answers.flatMap(({ sid, host, mode, zxid, nodes }): ZnodeCount[] =>
     nodes && zxid !== null && memberModes.has(mode) ? [{ sid, host, mode, zxid, nodes }] : [],
   );
   return groupBy(counts, ({ zxid }) => zxid).flatMap((group) => {
     const usual = referenceCount(group);
-    const odd = group.filter(({ nodes }) => nodes.count !== usual.nodes.count);
-    return groupBy(odd, countOf).map((alike) => {
-      const [{ nodes, zxid }] = alike;
-      const sids = sidsOf(alike.flatMap(({ sid }) => (sid === undefined ? [] : [{ sid }])));
-      const hosts = alike.flatMap(({ sid, host }) => (sid === undefined && host !== "" ? [host] : []));
-      const evidence = [...alike, usual].map((one) => one.nodes.evidence);
+    const differing = group.filter(({ nodes }) => nodes.count !== usual.nodes.count);
+    return groupBy(differing, countOf).map((sameCount) => {
+      const [{ nodes, zxid }] = sameCount;
+      const sids = sidsOf(sameCount.flatMap(({ sid }) => (sid === undefined ? [] : [{ sid }])));
+      const hosts = sameCount.flatMap(({ sid, host }) => (sid === undefined && host !== "" ? [host] : []));
+      const evidence = [...sameCount, usual].map((one) => one.nodes.evidence);
       const detail = { kind: "znodes-differ", hosts, nodes: nodes.count, usual: usual.nodes.count, zxid } as const;
       return findingFromFiles("error", sids, evidence, detail);
     });
@@ -41,11 +41,11 @@ function compareZnodeCounts({ answers }: Facts): FindingOf<"znodes-differ">[] {
 }
 
 /** Returns the znode count that is assumed to be correct: the leader's count, or else the most common count. */
-function referenceCount(group: readonly [Count, ...Count[]]): Count {
+function referenceCount(group: readonly [ZnodeCount, ...ZnodeCount[]]): ZnodeCount {
   const alike = groupBy(group, countOf).toSorted((a, b) => b.length - a.length);
   return group.find(({ mode }) => mode === "leader") ?? alike[0]?.[0] ?? group[0];
 }
 
-function countOf({ nodes }: Count): string {
+function countOf({ nodes }: ZnodeCount): string {
   return String(nodes.count);
 }

@@ -8,10 +8,10 @@ import { numberSteps } from "../../shared-messages/language-independent/data-rec
 import type { Messages } from "../../shared-messages/message-catalog-type.ts";
 import {
   duration,
+  firstServerName,
   leaderName,
   noFirewallHint,
   noRouteHint,
-  of,
   pingHint,
   reasonSuffix,
   reconnectFix,
@@ -57,15 +57,15 @@ const addVotersFix = ({ sids, isStatic }: { readonly sids: readonly number[]; re
 export const messages: Messages<"left-out" | "no-quorum" | "repeated-elections" | "two-leaders"> = {
   "left-out": {
     what: ({ sids, leader, ms, why }) => {
-      const looks = `${of(sids)}寻找 Leader 已有 ${duration(ms)}`;
+      const looks = `${firstServerName(sids)}寻找 Leader 已有 ${duration(ms)}`;
       const led = leader === null ? "而别的服务器已有 Leader" : `而 S${leader} 正是 Leader`;
       switch (why?.is) {
         case "few":
           return `${looks}：S${leader} 已当选，但${why.followers.length === 0 ? "没有服务器" : `只有 ${servers(why.followers)} `}跟随它，没有过半。`;
         case "leads":
-          return `${of(sids)}自认为是 Leader 已有 ${duration(ms)}，却没有服务器跟随它：${leader === null ? "过半的服务器另有 Leader" : `过半的服务器跟随 S${leader}`}。`;
+          return `${firstServerName(sids)}自认为是 Leader 已有 ${duration(ms)}，却没有服务器跟随它：${leader === null ? "过半的服务器另有 Leader" : `过半的服务器跟随 S${leader}`}。`;
         case "old-list":
-          return `${looks}，${led}。${of(sids)}仍在连接已经移除的 ${servers(why.removed)}。`;
+          return `${looks}，${led}。${firstServerName(sids)}仍在连接已经移除的 ${servers(why.removed)}。`;
         case "rounds":
           return `${looks}，${led}。其他服务器回复的选举轮次不同（${list(why.rounds.map(({ sid, round }) => `S${sid} 是 ${round}`))}），这些选票无法合计为过半。`;
         default:
@@ -153,7 +153,7 @@ export const messages: Messages<"left-out" | "no-quorum" | "repeated-elections" 
           ? `在 ${servers(sids)} 中再启动 ${short} 台。`
           : `启动 ${servers(sids)}。`;
       return away.every(({ why }) => why === "local")
-        ? `${start}${of(looking)}在本机上连接 ${servers(sids)}。如果 ${servers(sids)} 应当在别的主机上运行，启动转发这些端口的程序（sidecar、stunnel），或在 server 行中写上实际的地址。`
+        ? `${start}${firstServerName(looking)}在本机上连接 ${servers(sids)}。如果 ${servers(sids)} 应当在别的主机上运行，启动转发这些端口的程序（sidecar、stunnel），或在 server 行中写上实际的地址。`
         : `${start}${voteless ? addVotersFix(voteless) : ""}`;
     },
   },

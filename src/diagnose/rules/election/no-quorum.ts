@@ -151,14 +151,14 @@ function isStalledByPeer(one: Finding): one is FindingOf<"no-quorum"> {
  * Returns whether `other` is an election delayed by connection timeouts, and the finding `one` is a symptom of that.
  */
 function isCausedByStalledPeer(one: Finding, other: Finding): boolean {
-  const isSeen =
+  const isTypicalSymptom =
     one.kind === "never-synchronised" ||
     (one.kind === "one-way" &&
       one.silentMs !== null &&
       isStalledByPeer(other) &&
       one.peers.every((peer) => other.looking.includes(peer))) ||
     (one.kind === "cannot-follow" && /refused/i.test(`${one.reason}`));
-  return isSeen && isStalledByPeer(other) && one.sids.every((sid) => other.looking.includes(sid));
+  return isTypicalSymptom && isStalledByPeer(other) && one.sids.every((sid) => other.looking.includes(sid));
 }
 
 /** Returns whether a finding shows a server that is not a voter in its own server list. */

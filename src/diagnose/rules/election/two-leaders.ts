@@ -1,5 +1,5 @@
 import { sidsOf, sortUnique } from "../../../trace/cluster/sort-server-ids.ts";
-import { hasSecondMemberList } from "../../analysis/does-one-finding-cause-another.ts";
+import { explainsTwoLeaders } from "../../analysis/does-one-finding-cause-another.ts";
 import {
   findingFromResponses,
   respondingSids,
@@ -8,7 +8,7 @@ import {
 } from "../../analysis/interpret-status-responses.ts";
 import type { Rule } from "../../engine/rule-interface.ts";
 import { type Facts, findingFromLogs, singleOccurrence } from "../../ensemble-state/ensemble-state.ts";
-import { isDeposed } from "../../ensemble-state/final-leader-and-followers.ts";
+import { isReplacedAsLeader } from "../../ensemble-state/final-leader-and-followers.ts";
 import type { LeaderTerm } from "../../evidence/server-log/leader-follower-role-tracker.ts";
 import type { ServerLog } from "../../evidence/server-log/server-log-summary.ts";
 import type { Finding } from "../../model/finding.ts";
@@ -49,7 +49,7 @@ function addSecondMemberList(
   explained: readonly Finding[],
   { configs }: Facts,
 ): FindingOf<"two-leaders"> {
-  const differences = ofKind("members-differ", explained).filter((one) => hasSecondMemberList(one, finding));
+  const differences = ofKind("members-differ", explained).filter((one) => explainsTwoLeaders(one, finding));
   if (differences.length === 0) return finding;
   const files = [...new Set(differences.flatMap((one) => one.files))];
   // A leader has the wrong server list only if fewer than half of the configurations agree with it. On a tie, either
@@ -71,7 +71,7 @@ interface Leading extends LeaderTerm {
 function findTwoLeadersByLogs({ logs }: Facts): FindingOf<"two-leaders">[] {
   const leading = logs.flatMap((log): Leading[] => {
     const term = log.roles.terms.at(-1);
-    const leads = term && term.to === undefined && !log.exit && !isDeposed(log, logs);
+    const leads = term && term.to === undefined && !log.exit && !isReplacedAsLeader(log, logs);
     return leads && isKnownSid(log.sid) ? [{ ...term, log }] : [];
   });
   const rivals = leading.filter((one) =>

@@ -47,11 +47,11 @@ function findNonOverlappingLogs({ logs }: Pick<Facts, "logs">): ServerLog[] {
   const dated = logs.filter(
     ({ sid, first, hasInfoLines }) => isKnownSid(sid) && hasInfoLines && (first.ms ?? 0) > firstDatedMs,
   );
-  const together = groupByPeriod(dated);
+  const periods = groupByPeriod(dated);
   const last = groupBy(dated, ({ sid }) => String(sid)).map((group) => group.at(-1) ?? group[0]);
-  const meet = (a: number, b: number) =>
-    together.some((some) => [a, b].every((sid) => some.some((log) => log.sid === sid)));
-  return last.some((one) => last.some((other) => !meet(one.sid, other.sid))) ? last : [];
+  const sharePeriod = (a: number, b: number) =>
+    periods.some((some) => [a, b].every((sid) => some.some((log) => log.sid === sid)));
+  return last.some((one) => last.some((other) => !sharePeriod(one.sid, other.sid))) ? last : [];
 }
 
 function findSeparatePeriods(facts: Facts): FindingOf<"other-times">[] {

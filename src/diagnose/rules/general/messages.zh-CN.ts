@@ -3,7 +3,7 @@
 import { list, servers } from "../../../locales/zh-CN/grammar.ts";
 import type { RecoverableError } from "../../model/finding-types/process-problems.ts";
 import type { Messages } from "../../shared-messages/message-catalog-type.ts";
-import { all, of } from "../../shared-messages/zh-CN/common-phrases.ts";
+import { allServerNames, firstServerName } from "../../shared-messages/zh-CN/common-phrases.ts";
 import {
   nameServers,
   oneAtATime,
@@ -162,7 +162,7 @@ export const messages: Messages<"harmless" | "log-copy" | "mishap" | "other-time
         expiry: "有客户端的会话过期了：在那么长的时间里没有收到它的消息。",
         command: "有程序连接后没有建立会话。健康检查（ruok、srvr 或端口检查）通常如此。",
         early: "有些服务器连不上，很可能是当时还没有启动。每台服务器一启动就会连接所有其他服务器。",
-        admin: `${all(sids)}没有 AdminServer：它没能启动，通常是端口已被占用。`,
+        admin: `${allServerNames(sids)}没有 AdminServer：它没能启动，通常是端口已被占用。`,
       })[what],
     effect: ({ what }) =>
       what === "expiry"
@@ -191,7 +191,7 @@ export const messages: Messages<"harmless" | "log-copy" | "mishap" | "other-time
   },
   mishap: {
     what: ({ sids, what, about, reason }) =>
-      `${mishaps[what].what(of(sids), about)}${reason === null ? "" : `：${reason}`}。`,
+      `${mishaps[what].what(firstServerName(sids), about)}${reason === null ? "" : `：${reason}`}。`,
     effect: ({ what }) => mishaps[what].effect,
     fix: ({ what, sids }) => {
       const { fix } = mishaps[what];
@@ -205,7 +205,7 @@ export const messages: Messages<"harmless" | "log-copy" | "mishap" | "other-time
     fix: () => "请给出所有服务器在同一时间段的日志。",
   },
   "unknown-error": {
-    what: ({ sids, said, reason }) => `${of(sids)}记录了一个本工具不认识的错误：${reason ?? said}。`,
+    what: ({ sids, said, reason }) => `${firstServerName(sids)}记录了一个本工具不认识的错误：${reason ?? said}。`,
     effect: ({ serves }) =>
       serves ? "该服务器仍在运行，但引发该错误的操作可能已经失败。" : "日志中看不到 Leader，原因可能就是这个错误。",
     fix: () => "查看那一行下面的堆栈，并搜索该错误的文本。",

@@ -30,7 +30,7 @@ export const mishapRule: Rule<"mishap"> = {
 };
 
 /** Errors that are downgraded to a note if the server leads or follows at the end of its log. */
-const startupErrors: ReadonlySet<RecoverableError> = new Set([
+const errorsResolvedByServing: ReadonlySet<RecoverableError> = new Set([
   ...(["log-damaged", "snapshot-damaged", "init-short", "syncs-limited", "members-stale", "vote-unread"] as const),
 ]);
 
@@ -56,18 +56,18 @@ const minReconnects = 5;
 
 /** Reports old clients that may misread the responses of the server's ZooKeeper version. */
 function findOutdatedClients({ tallies }: Facts): FindingOf<"mishap">[] {
-  const odd = tallies.of("odd-answers");
-  const old = tallies.of("old-client").filter(({ stream }) => odd.some((one) => one.stream === stream));
-  const isAgain = ({ first, last, count }: FailureCount) =>
+  const affectedReleases = tallies.of("odd-answers");
+  const old = tallies.of("old-client").filter(({ stream }) => affectedReleases.some((one) => one.stream === stream));
+  const isReconnectLoop = ({ first, last, count }: FailureCount) =>
     count >= minReconnects && ((last.ms ?? 0) - (first.ms ?? 0)) / (count - 1) < reconnectLoopMs;
-  const again = old.filter(isAgain);
-  const reported = again.length > 0 ? again : old;
+  const reconnecting = old.filter(isReconnectLoop);
+  const reported = reconnecting.length > 0 ? reconnecting : old;
   const about = [...new Set(reported.map(({ args }) => args["client"]))].join(", ");
   const detail = { kind: "mishap", what: "answer-misread", about, reason: null } as const;
-  const severity = again.length > 0 ? "warning" : "note";
+  const severity = reconnecting.length > 0 ? "warning" : "note";
   return reported.length === 0
     ? []
-    : [findingFromLogs(severity, sidsOf(reported), [...reported, ...odd.slice(0, 1)], detail)];
+    : [findingFromLogs(severity, sidsOf(reported), [...reported, ...affectedReleases.slice(0, 1)], detail)];
 }
 
 function findUnreadSettings({ lostSettings }: Facts): FindingOf<"mishap">[] {
@@ -85,7 +85,7 @@ function findLoggedErrors({ tallies, logs }: Facts): FindingOf<"mishap">[] {
     const what = recoverableErrorNames.find((name) => name === signature) ?? "log-damaged";
     const about = args["user"] ?? args["named"] ?? args["path"] ?? args["file"] ?? args["from"] ?? "";
     const reason = innermostCause(group[0], logs) ?? (cause.includes(": ") ? cause : null);
-    const isOver = startupErrors.has(what) && group.every(({ stream }) => serves(stream));
+    const isOver = errorsResolvedByServing.has(what) && group.every(({ stream }) => serves(stream));
     const detail = { kind: "mishap", what, about, reason: reason && exceptionMessageOf(reason) } as const;
     return findingFromLogs(isOver || isNote(what, group) ? "note" : "warning", sidsOf(group), group, detail);
   });
@@ -97,7 +97,7 @@ function findLoggedErrors({ tallies, logs }: Facts): FindingOf<"mishap">[] {
  */
 function innermostCause({ stream, first }: FailureCount, logs: Facts["logs"]): string | null {
   const own = logs.find((log) => log.stream === stream);
-  return own?.errors.find(({ said }) => said.line === first.line)?.reason ?? null;
+  return own?.errors.find(({ errorLine }) => errorLine.line === first.line)?.reason ?? null;
 }
 
 /**

@@ -61,18 +61,20 @@ function findFinalErrors({ logs, tallies }: Facts): FindingOf<"unknown-error">[]
   if (tallies.of("stand-alone").length > 0) return [];
   const last = logs.flatMap(({ sid, lastErrors, roles }) => {
     // Skip failed connections to a leader, which the `cannot-follow` rule handles.
-    const isCounted = ({ said }: LastError) =>
+    const isFailedLeaderConnection = ({ errorLine }: LastError) =>
       (roles.failedFollows.size > 0 || roles.failedLeaderConnections !== undefined) &&
-      said.text.startsWith("Failed connect to ");
-    const first = roles.isSynchronised ? undefined : lastErrors.find((error) => isUnknown(error) && !isCounted(error));
+      errorLine.text.startsWith("Failed connect to ");
+    const first = roles.isSynchronised
+      ? undefined
+      : lastErrors.find((error) => isUnknown(error) && !isFailedLeaderConnection(error));
     return first ? [{ sid, ...first }] : [];
   });
-  return groupBy(last, ({ said, reason }) => `${said.text} ${reason}`).map((group) => {
-    const [{ said, reason }] = group;
-    const seen = group.map((one) => singleOccurrence(one.said));
+  return groupBy(last, ({ errorLine, reason }) => `${errorLine.text} ${reason}`).map((group) => {
+    const [{ errorLine, reason }] = group;
+    const seen = group.map((one) => singleOccurrence(one.errorLine));
     return findingFromLogs("warning", sidsOf(group), seen, {
       kind: "unknown-error",
-      said: said.text,
+      said: errorLine.text,
       reason: reason && exceptionMessageOf(reason),
     });
   });
@@ -88,40 +90,40 @@ const maxPerServer = 3;
 function findErrorsWhileServing({ logs, tallies }: Facts): FindingOf<"unknown-error">[] {
   const seen = logs.flatMap(({ sid, stream, start, errors, state, looking, leaderFoundMs, exit }) => {
     if (state === undefined || looking || exit) return [];
-    const late = errors.filter((one) => (one.said.ms ?? 0) >= leaderFoundMs);
-    const isKnown = (line: number) => late.some(({ said }) => said.line === line);
+    const sinceElection = errors.filter((one) => (one.errorLine.ms ?? 0) >= leaderFoundMs);
+    const isKnown = (line: number) => sinceElection.some(({ errorLine }) => errorLine.line === line);
     // Also include errors from earlier in the log if they cause lasting damage. `errors` covers only the end of the
     // log.
     const lasting = tallies.of("lasting-error").flatMap(({ first, last, cause, stream: of }): LastError[] => {
       const isOver = (last.ms ?? 0) < (start?.ms ?? 0) || isKnown(first.line) || isKnown(last.line);
       return of !== stream || isOver
         ? []
-        : [{ said: first, reason: cause === "" ? null : cause, isFromZooKeeper: true }];
+        : [{ errorLine: first, reason: cause === "" ? null : cause, isFromZooKeeper: true }];
     });
-    const own = [...lasting, ...late];
+    const own = [...lasting, ...sinceElection];
     const unknown = own.filter(
-      (one) => isUnknown(one) && !harmlessWhileServing.some((known) => known.test(one.said.text)),
+      (one) => isUnknown(one) && !harmlessWhileServing.some((known) => known.test(one.errorLine.text)),
     );
     return groupBy(unknown, messageKey)
       .slice(0, maxPerServer)
       .flatMap((group) => group.map((one) => ({ sid, ...one })));
   });
   return groupBy(seen, messageKey).map((group) => {
-    const [{ said, reason }] = group;
+    const [{ errorLine, reason }] = group;
     const detail = {
       kind: "unknown-error",
-      said: said.text,
+      said: errorLine.text,
       reason: reason && exceptionMessageOf(reason),
       serves: true,
     } as const;
-    const lines = group.map((one) => singleOccurrence(one.said));
-    return findingFromLogs(requestErrors.test(said.text) ? "note" : "warning", sidsOf(group), lines, detail);
+    const lines = group.map((one) => singleOccurrence(one.errorLine));
+    return findingFromLogs(requestErrors.test(errorLine.text) ? "note" : "warning", sidsOf(group), lines, detail);
   });
 }
 
 /** Returns the error text with every number replaced by 0, so that repeats of one error compare as equal. */
-function messageKey({ said, reason }: LastError): string {
-  return `${said.text} ${reason}`.replace(/\d[\da-fx]*/g, "0");
+function messageKey({ errorLine, reason }: LastError): string {
+  return `${errorLine.text} ${reason}`.replace(/\d[\da-fx]*/g, "0");
 }
 
 /** Matches an error line up to the start of its message. */
@@ -130,17 +132,21 @@ const errorLevel = /^.{0,200}?\b(?:ERROR|FATAL|SEVERE)\b[\]:]?\s*(?:\[[^\]]*(?:\
 const exceptionLine = /^(?:Caused by: )?((?:[\w$]+\.)+[\w$]*(?:Exception|Error)\b.*)$/;
 
 /** Reports the first unknown error in each short log that has no election messages. */
-export function errorsInLogsWithoutElections(quiet: readonly LogTail[]): FindingOf<"unknown-error">[] {
-  return quiet.flatMap(({ file, tail, sid }): FindingOf<"unknown-error">[] => {
+export function errorsInLogsWithoutElections(logs: readonly LogTail[]): FindingOf<"unknown-error">[] {
+  return logs.flatMap(({ file, tail, sid }): FindingOf<"unknown-error">[] => {
     const lines = tail.isWhole ? tail.text.split("\n") : [];
     const errors = lines.flatMap((line, at) =>
       errorLevel.test(line) && isZooKeeperLine(line) ? [errorAt(at, lines, file)] : [],
     );
     const first = errors.find(isUnknown);
     if (!first) return [];
-    const { said, reason } = first;
-    const detail = { kind: "unknown-error", said: said.text, reason: reason && exceptionMessageOf(reason) } as const;
-    return [findingFromLogs("warning", sid === undefined ? [] : [sid], [singleOccurrence(said)], detail)];
+    const { errorLine, reason } = first;
+    const detail = {
+      kind: "unknown-error",
+      said: errorLine.text,
+      reason: reason && exceptionMessageOf(reason),
+    } as const;
+    return [findingFromLogs("warning", sid === undefined ? [] : [sid], [singleOccurrence(errorLine)], detail)];
   });
 }
 
@@ -149,13 +155,17 @@ function errorAt(at: number, lines: readonly string[], file: string): LastError 
   const next = lines.findIndex((line, below) => below > at && errorLevel.test(line));
   const below = lines.slice(at + 1, next < 0 ? at + 100 : next).flatMap((line) => exceptionLine.exec(line)?.[1] ?? []);
   const text = lines[at]?.replace(errorLevel, "").trim() ?? "";
-  return { said: evidenceAt(file, at, text), reason: below.at(-1) ?? null, isFromZooKeeper: true };
+  return { errorLine: evidenceAt(file, at, text), reason: below.at(-1) ?? null, isFromZooKeeper: true };
 }
 
-function isUnknown({ said, reason, isFromZooKeeper }: LastError): boolean {
+function isUnknown({ errorLine, reason, isFromZooKeeper }: LastError): boolean {
   if (!isFromZooKeeper) return false;
   if (classifyDiskError(reason ?? "")) return true;
-  if (unrelatedErrors.test(said.text) || harmlessErrors.test(said.text) || closingExceptions.test(reason ?? ""))
+  if (
+    unrelatedErrors.test(errorLine.text) ||
+    harmlessErrors.test(errorLine.text) ||
+    closingExceptions.test(reason ?? "")
+  )
     return false;
-  return !failurePatterns.some((one) => one !== persistentErrorPattern && one.parse(said.text, "") !== undefined);
+  return !failurePatterns.some((one) => one !== persistentErrorPattern && one.parse(errorLine.text, "") !== undefined);
 }

@@ -32,17 +32,17 @@ function findBadGreetings({ tallies, logs }: Facts): FindingOf<"bad-greeting">[]
   const rejected = tallies.of("turned-away").filter(({ stream }) => !sasl.has(stream));
   const isMany = rejected.reduce((sum, { count }) => sum + count, 0) >= minDropped;
   // Servers up to 3.4.5 mistake the protocol version for a server id (QuorumCnxManager.receiveConnection).
-  const old = tallies.of("unknown-sid").filter(({ args }) => protocolVersions.has(args["to"] ?? ""));
-  const all = [...tallies.of("bad-greeting"), ...old, ...(isMany ? rejected : [])];
+  const versionsReadAsSid = tallies.of("unknown-sid").filter(({ args }) => protocolVersions.has(args["to"] ?? ""));
+  const all = [...tallies.of("bad-greeting"), ...versionsReadAsSid, ...(isMany ? rejected : [])];
   const [first] = all;
   if (!first) return [];
   const version = first.args["version"] ?? /protocol version (\S+)/.exec(first.cause)?.[1] ?? null;
   const isAnyLooking = logs.some((log) => log.looking !== undefined);
   // -65535 is QuorumCnxManager.PROTOCOL_VERSION_V2, which servers with multiAddress.enabled send.
-  const newer = version === "-65535" ? "newer" : detectProtocol(version ?? "", 8);
+  const sender = version === "-65535" ? "newer" : detectProtocol(version ?? "", 8);
   // Up to 3.5.6, QuorumCnxManager.InitialMessage.parse splits an IPv6 address at its colons.
-  const isOfIpv6 = all.some(({ args }) => /:.*:/.test(args["address"] ?? ""));
-  const speaks = isOfIpv6 ? "ipv6" : old.length > 0 ? "much-newer" : (newer ?? null);
+  const hasIpv6Address = all.some(({ args }) => /:.*:/.test(args["address"] ?? ""));
+  const speaks = hasIpv6Address ? "ipv6" : versionsReadAsSid.length > 0 ? "much-newer" : (sender ?? null);
   return [
     findingFromLogs(isAnyLooking ? "error" : "warning", sidsOf(all), all, { kind: "bad-greeting", version, speaks }),
   ];

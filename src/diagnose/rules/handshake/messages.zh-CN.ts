@@ -5,10 +5,10 @@ import type { Certificate, TlsProblem } from "../../model/finding-types/connecti
 import { numberSteps } from "../../shared-messages/language-independent/data-recovery-steps.ts";
 import type { Messages } from "../../shared-messages/message-catalog-type.ts";
 import {
-  all,
+  allServerNames,
+  firstServerName,
   hearsOnlyItself,
   isMutual,
-  of,
   protocolNames,
   subject,
   withQuorumState,
@@ -123,7 +123,8 @@ export const messages: Messages<
     },
   },
   "fips-digest": {
-    what: ({ sids }) => `${all(sids)}无法向其他服务器认证：从 3.9 起默认开启 FIPS 模式，不允许使用 DIGEST-MD5。`,
+    what: ({ sids }) =>
+      `${allServerNames(sids)}无法向其他服务器认证：从 3.9 起默认开启 FIPS 模式，不允许使用 DIGEST-MD5。`,
     effect: ({ sids }) => `${subject(sids)}收不到选票。`,
     fix: ({ sids }) =>
       `用 -Dzookeeper.fips-mode=false 启动${nameServers(sids).trimEnd()}（写在 SERVER_JVMFLAGS 中），确认已加入集群后再升级下一台；或让所有服务器改用 Kerberos 或 TLS 认证。`,
@@ -145,7 +146,7 @@ export const messages: Messages<
   },
   "sasl-failed": {
     what: ({ sids, peers, reason }) =>
-      `${all(sids)}连到 ${servers(peers)} 时未通过 SASL 认证${reason === null ? "" : `：${reason}`}。`,
+      `${allServerNames(sids)}连到 ${servers(peers)} 时未通过 SASL 认证${reason === null ? "" : `：${reason}`}。`,
     effect: () => "连接被拒绝，这些服务器之间无法交换选票。",
     fix: ({ sids, reason }) =>
       /clock skew/i.test(reason ?? "")
@@ -154,7 +155,7 @@ export const messages: Messages<
   },
   "sasl-refused": {
     what: ({ sids, peer, addresses, principal, reason }) =>
-      `${all(sids)}拒绝${peer === null ? (addresses.length === 0 ? "一台服务器" : ` ${list(addresses)} `) : ` S${peer} `}的连接：${principal === null ? (reason === null ? "必须用 SASL 认证，而对方没有认证" : `对方未通过 SASL 认证（${reason}）`) : `对方以 ${principal} 认证，而 server 行中没有这个主机`}。`,
+      `${allServerNames(sids)}拒绝${peer === null ? (addresses.length === 0 ? "一台服务器" : ` ${list(addresses)} `) : ` S${peer} `}的连接：${principal === null ? (reason === null ? "必须用 SASL 认证，而对方没有认证" : `对方未通过 SASL 认证（${reason}）`) : `对方以 ${principal} 认证，而 server 行中没有这个主机`}。`,
     effect: ({ peer }) => `${peer === null ? "被拒绝的服务器" : `S${peer} `}收不到选票，无法加入集群。`,
     fix: ({ sids, peer, observes, principal, reason }) =>
       principal !== null
@@ -171,7 +172,7 @@ export const messages: Messages<
         ? certificateText.what(certificate, problem)
         : isMutual(sids, peers)
           ? `${servers(sids)} 之间无法建立 TLS 连接${tlsProblems[problem] ?? ""}。`
-          : `${of(sids)}${peers.length === 0 ? "拒绝 TLS 连接" : `无法与 ${servers(peers)} 建立 TLS 连接`}${tlsProblems[problem] ?? ""}。`,
+          : `${firstServerName(sids)}${peers.length === 0 ? "拒绝 TLS 连接" : `无法与 ${servers(peers)} 建立 TLS 连接`}${tlsProblems[problem] ?? ""}。`,
     effect: ({ sids, peers, standing, certificate }) =>
       certificate
         ? certificateText.effect(standing.without, standing)
@@ -195,12 +196,12 @@ export const messages: Messages<
     what: ({ with: secure, without }) =>
       secure.length === 0 || without.length === 0
         ? "有的服务器设置了 sslQuorum=true，有的没有。"
-        : `${all(secure)}要求服务器之间使用 TLS（sslQuorum=true），${all(without)}没有。`,
+        : `${allServerNames(secure)}要求服务器之间使用 TLS（sslQuorum=true），${allServerNames(without)}没有。`,
     effect: () => "使用 TLS 与不使用 TLS 的服务器之间无法通信。",
     fix: () => "让所有服务器的 sslQuorum 一致；要不停机切换，先在所有服务器上设置 portUnification=true。",
   },
   "too-long": {
-    what: ({ sids, length }) => `${all(sids)}收到 ${length} 字节的数据包，超过了 jute.maxbuffer。`,
+    what: ({ sids, length }) => `${allServerNames(sids)}收到 ${length} 字节的数据包，超过了 jute.maxbuffer。`,
     effect: () => "连接被断开：跟随者始终无法同步，或客户端可能失去会话。",
     fix: () =>
       numberSteps([

@@ -38,14 +38,14 @@ function findSaslRefusals(facts: Facts): FindingOf<"sasl-refused">[] {
   const failed = tallies.of("sasl-failed").filter((one) => isSaslError(one) && one.sid === misconfigured);
   if (failed.length > 1 && refusing.every((sid) => sid === misconfigured)) return [];
   // The rejected server is probably the one that is still LOOKING and has not logged any rejection itself.
-  const outside = logs.filter(({ sid, looking }) => looking !== undefined && !refusing.includes(sid));
-  const only = new Set(sidsOf(outside)).size === 1 ? (outside[0]?.sid ?? null) : null;
-  const peer = refusing.some((sid) => sid !== misconfigured) ? (misconfigured ?? only) : only;
+  const candidates = logs.filter(({ sid, looking }) => looking !== undefined && !refusing.includes(sid));
+  const onlyCandidate = new Set(sidsOf(candidates)).size === 1 ? (candidates[0]?.sid ?? null) : null;
+  const peer = refusing.some((sid) => sid !== misconfigured) ? (misconfigured ?? onlyCandidate) : onlyCandidate;
   const observes = peer !== null && members.has(peer) && !members.participants.includes(peer);
   const unlistedPrincipals = tallies.of("sasl-stranger");
   const principal = unlistedPrincipals[0]?.args["principal"] ?? null;
-  const tried = refused.map(({ cause }) => cause).find((cause) => /GSS|DIGEST-MD5/.test(cause));
-  const reason = tried === undefined ? null : (kerberosReason(tried) ?? exceptionMessageOf(tried));
+  const authError = refused.map(({ cause }) => cause).find((cause) => /GSS|DIGEST-MD5/.test(cause));
+  const reason = authError === undefined ? null : (kerberosReason(authError) ?? exceptionMessageOf(authError));
   const detail = { kind: "sasl-refused", peer, addresses: hosts, observes, principal, reason } as const;
   // Quote only the logs of the other servers, not the log of the rejected server.
   const refusalsByOthers = refused.filter(({ sid }) => sid !== peer);
@@ -61,11 +61,12 @@ function findMisconfiguredServer({ tallies, logs }: Facts): number | undefined {
     .of("sasl-failed")
     .filter(isSaslError)
     .map(({ sid, args }) => [sid, Number(args["to"])]);
-  const inAll = [...new Set(pairs.flat())].filter(
+  const inEveryFailure = [...new Set(pairs.flat())].filter(
     (sid) => isKnownSid(sid) && pairs.every((pair) => pair.includes(sid)),
   );
   const looking = sidsOf(logs.filter((log) => log.looking !== undefined));
-  const isLed = logs.some(({ sid, state }) => state !== undefined && state !== "LOOKING" && !looking.includes(sid));
-  const [first, ...others] = inAll.length > 1 || pairs.length === 0 ? (isLed ? looking : []) : inAll;
+  const hasLeader = logs.some(({ sid, state }) => state !== undefined && state !== "LOOKING" && !looking.includes(sid));
+  const [first, ...others] =
+    inEveryFailure.length > 1 || pairs.length === 0 ? (hasLeader ? looking : []) : inEveryFailure;
   return others.length === 0 ? first : undefined;
 }

@@ -65,17 +65,27 @@ export const tlsRule: Rule<"tls"> = {
 
 function findRejectedCertificates(facts: Facts): FindingOf<"tls">[] {
   const all = facts.logs.flatMap((log) => findCertificateRefusals(log).filter((one) => isOngoing(one, log, facts)));
-  const named = all.filter(({ problem }) => problem === "name");
+  const wrongHostName = all.filter(({ problem }) => problem === "name");
   // Also report certificates that have the wrong host name. The log message gives the host, but no server id.
   const unverified = facts.tallies.of("host-unverified").flatMap((tally): Refusal[] => {
-    if (named.some(({ loggedBy }) => loggedBy === tally.sid)) return [];
+    if (wrongHostName.some(({ loggedBy }) => loggedBy === tally.sid)) return [];
     // Since 3.9.4, a wrong host name in a client's certificate produces the same log message. Skip that case.
     const clients = facts.logs.flatMap(({ stream, tls }) => (stream === tally.stream ? tls.clients : []));
     if (clients.some(({ exceptionText }) => classifyTlsError(exceptionText) === "name")) return [];
     const { sid, args, cause } = tally;
     const address = args["host"] ?? "";
     return [
-      { problem: "name", of: null, by: sid, loggedBy: sid, to: null, address, said: cause, seen: tally, reasons: [] },
+      {
+        problem: "name",
+        certificateOwner: null,
+        rejectedBy: sid,
+        loggedBy: sid,
+        to: null,
+        address,
+        exceptionText: cause,
+        seen: tally,
+        reasons: [],
+      },
     ];
   });
   const known = addReasons([...all, ...unverified]);
@@ -86,8 +96,12 @@ function findRejectedCertificates(facts: Facts): FindingOf<"tls">[] {
  * Returns whether a rejected certificate is still a problem. If the peer is unknown, the problem is over once a later
  * vote has arrived from every peer.
  */
-function isOngoing({ by, of, seen }: Refusal, { sid, heard }: ServerLog, { members }: Facts): boolean {
-  if (by !== null && of !== null) return true;
+function isOngoing(
+  { rejectedBy, certificateOwner, seen }: Refusal,
+  { sid, heard }: ServerLog,
+  { members }: Facts,
+): boolean {
+  if (rejectedBy !== null && certificateOwner !== null) return true;
   const others = members.participants.filter((one) => one !== sid);
   return others.length === 0 || others.some((one) => (heard.get(one)?.last ?? 0) <= (seen.last.ms ?? 0));
 }
@@ -99,22 +113,25 @@ function isOngoing({ by, of, seen }: Refusal, { sid, heard }: ServerLog, { membe
 function addReasons(all: readonly Refusal[]): Refusal[] {
   const isReasonOf = (why: Refusal, one: Refusal) =>
     why.problem !== "refused" &&
-    (why.of === null || why.of === one.of) &&
-    (why.by === null || one.by === null || why.by === one.by || why.of !== null);
+    (why.certificateOwner === null || why.certificateOwner === one.certificateOwner) &&
+    (why.rejectedBy === null ||
+      one.rejectedBy === null ||
+      why.rejectedBy === one.rejectedBy ||
+      why.certificateOwner !== null);
   const reasonOf = (one: Refusal) => (one.problem === "refused" ? all.find((why) => isReasonOf(why, one)) : undefined);
   return all.map((one) => {
     const why = reasonOf(one);
-    if (why) return { ...one, problem: why.problem, said: why.said };
-    const refused = one.of === null ? all.find((other) => reasonOf(other) === one) : undefined;
-    return refused ? { ...one, of: refused.of } : one;
+    if (why) return { ...one, problem: why.problem, exceptionText: why.exceptionText };
+    const refused = one.certificateOwner === null ? all.find((other) => reasonOf(other) === one) : undefined;
+    return refused ? { ...one, certificateOwner: refused.certificateOwner } : one;
   });
 }
 
 function toTlsFinding(group: readonly [Refusal, ...Refusal[]], facts: Facts): FindingOf<"tls"> {
-  const calls = group.filter(({ to }) => to !== null);
-  const ordered = [...calls, ...group.filter(({ to }) => to === null)];
-  const sids = sortUnique(new Set((calls.length > 0 ? calls : group).map(({ loggedBy }) => loggedBy)));
-  const peers = sortUnique(new Set(calls.flatMap(({ to }) => to ?? [])));
+  const outgoing = group.filter(({ to }) => to !== null);
+  const ordered = [...outgoing, ...group.filter(({ to }) => to === null)];
+  const sids = sortUnique(new Set((outgoing.length > 0 ? outgoing : group).map(({ loggedBy }) => loggedBy)));
+  const peers = sortUnique(new Set(outgoing.flatMap(({ to }) => to ?? [])));
   const [{ problem, address }] = group;
   const certificate = summarizeCertificate(group);
   const standing = facts.members.standing(serversExcludedByCertificate(certificate));
@@ -126,15 +143,15 @@ function toTlsFinding(group: readonly [Refusal, ...Refusal[]], facts: Facts): Fi
 
 function summarizeCertificate(group: readonly Refusal[]): Certificate {
   const isKnown = (sid: number | null): sid is number => sid !== null && isKnownSid(sid);
-  const pairs = group.map(({ of, by }) => ({ of, by }));
+  const pairs = group.map(({ certificateOwner, rejectedBy }) => ({ of: certificateOwner, by: rejectedBy }));
   // If the same server takes part in every failed handshake, that server is probably the misconfigured one.
-  const inAll = sortUnique(new Set(pairs.flatMap(({ of, by }) => [of, by]).filter(isKnown))).filter((sid) =>
+  const inEveryFailure = sortUnique(new Set(pairs.flatMap(({ of, by }) => [of, by]).filter(isKnown))).filter((sid) =>
     pairs.every(({ of, by }) => of === sid || by === sid),
   );
-  const [suspect] = inAll.length === 1 && group[0]?.problem === "untrusted" ? inAll : [];
+  const [suspect] = inEveryFailure.length === 1 && group[0]?.problem === "untrusted" ? inEveryFailure : [];
   const reported =
     suspect !== undefined && pairs.some(({ of }) => of === suspect) ? pairs.filter(({ of }) => of === suspect) : pairs;
-  const times = group.map(({ said }) => parseValidityDate(said));
+  const times = group.map(({ exceptionText }) => parseValidityDate(exceptionText));
   return {
     of: sortUnique(new Set(reported.flatMap(({ of }) => of ?? []).filter(isKnown))),
     by: sortUnique(new Set(reported.flatMap(({ by }) => by ?? []).filter(isKnown))),
@@ -152,20 +169,21 @@ function serversExcludedByCertificate({ of, by, ends }: Certificate): readonly n
 /** Returns whether the finding `one` is only a symptom of the rejected certificate that `other` reports. */
 function isCausedByCertificate(one: Finding, other: FindingOf<"tls">): boolean {
   if (!other.certificate) return false;
-  const out = serversExcludedByCertificate(other.certificate);
-  const areOut = (sids: readonly number[]) => sids.length > 0 && sids.every((sid) => out.includes(sid));
+  const excluded = serversExcludedByCertificate(other.certificate);
+  const areExcluded = (sids: readonly number[]) => sids.length > 0 && sids.every((sid) => excluded.includes(sid));
   if (one.kind === "unreachable") {
     // "Connection refused" only means that the server with the certificate problem had not started yet. Treat it as a
     // symptom too.
-    if (one.cause === "refused") return areOut(one.peers);
-    return one.cause === "other" && (areOut(one.sids) || areOut(one.peers));
+    if (one.cause === "refused") return areExcluded(one.peers);
+    return one.cause === "other" && (areExcluded(one.sids) || areExcluded(one.peers));
   }
-  if (one.kind === "tls") return !one.certificate && one.problem === "other" && (areOut(one.sids) || areOut(one.peers));
-  if (one.kind === "cannot-follow") return one.cause === "tls" || (one.cause === "closed" && areOut(one.sids));
+  if (one.kind === "tls")
+    return !one.certificate && one.problem === "other" && (areExcluded(one.sids) || areExcluded(one.peers));
+  if (one.kind === "cannot-follow") return one.cause === "tls" || (one.cause === "closed" && areExcluded(one.sids));
   // The owner of the certificate may be unknown. Findings about the servers that reject it then count as symptoms.
   const { of, by } = other.certificate;
   if (of.length === 0 && one.sids.length > 0 && one.sids.every((sid) => by.includes(sid))) return true;
-  return areOut(one.sids) || ("peers" in one && areOut(one.peers));
+  return areExcluded(one.sids) || ("peers" in one && areExcluded(one.peers));
 }
 
 /** Reports failed TLS handshakes on incoming election connections. The log does not show which peer opened them. */

@@ -19,18 +19,22 @@ export const tlsDiffersRule: Rule<"tls-differs"> = {
  * `portUnification`.
  */
 function findMixedTls(facts: Facts): FindingOf<"tls-differs">[] {
-  const whole = facts.configs.filter(({ settings }) => settings.has("dataDir"));
+  const completeConfigs = facts.configs.filter(({ settings }) => settings.has("dataDir"));
   const isOn = ({ settings }: ConfigFile, key: string) => settings.get(key)?.value.toLowerCase() === "true";
-  const secure = whole.filter((config) => isOn(config, "sslQuorum"));
-  const plain = whole.filter((config) => !isOn(config, "sslQuorum"));
+  const secure = completeConfigs.filter((config) => isOn(config, "sslQuorum"));
+  const plain = completeConfigs.filter((config) => !isOn(config, "sslQuorum"));
   if (secure.length === 0 || plain.length === 0 || secure.every((config) => isOn(config, "portUnification"))) return [];
-  const of = (configs: readonly ConfigFile[]) =>
+  const sidsOfConfigs = (configs: readonly ConfigFile[]) =>
     ownersOf(
       configs.map(({ file }) => file),
       facts,
     );
   const evidence = secure.flatMap(({ settings }) => settings.get("sslQuorum")?.evidence ?? []);
   return [
-    findingFromFiles("error", of(secure), evidence, { kind: "tls-differs", with: of(secure), without: of(plain) }),
+    findingFromFiles("error", sidsOfConfigs(secure), evidence, {
+      kind: "tls-differs",
+      with: sidsOfConfigs(secure),
+      without: sidsOfConfigs(plain),
+    }),
   ];
 }

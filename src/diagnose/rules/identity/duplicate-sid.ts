@@ -1,6 +1,6 @@
 import { sidsOf, sortUnique } from "../../../trace/cluster/sort-server-ids.ts";
 import { groupBy } from "../../../trace/query/group-array-by-key.ts";
-import { containerSetup, findTwinsInOneLog } from "../../analysis/startup-failures.ts";
+import { containerSetup, findLogsWithTwoProcesses } from "../../analysis/startup-failures.ts";
 import type { Rule } from "../../engine/rule-interface.ts";
 import { findDuplicateServerLogs } from "../../ensemble-state/duplicate-logs.ts";
 import {
@@ -45,8 +45,8 @@ export const duplicateSidRule: Rule<"duplicate-sid"> = {
 
 function findDuplicateIds(facts: Facts): FindingOf<"duplicate-sid">[] {
   const { logs, tallies, myids, misnamed } = facts;
-  const sure = findDuplicateServerLogs(logs).filter(([{ sid }]) => !misnamed.has(sid));
-  const inLogs = groupBy(sure, ([{ sid }]) => String(sid)).map((pairs) => {
+  const confirmedPairs = findDuplicateServerLogs(logs).filter(([{ sid }]) => !misnamed.has(sid));
+  const inLogs = groupBy(confirmedPairs, ([{ sid }]) => String(sid)).map((pairs) => {
     const twins = [...new Set(pairs.flat())];
     const failed = tallies.of("cannot-listen").filter(({ stream }) => twins.some((log) => log.stream === stream));
     const starts = twins.map((log) => singleOccurrence(log.start ?? log.first));
@@ -64,7 +64,7 @@ function findDuplicateIds(facts: Facts): FindingOf<"duplicate-sid">[] {
       free: [],
     });
   });
-  const inOne = findTwinsInOneLog(facts).map(({ sid, stream, overlappingStarts }) => {
+  const inSharedLog = findLogsWithTwoProcesses(facts).map(({ sid, stream, overlappingStarts }) => {
     const failed = tallies.of("cannot-listen").filter((tally) => tally.stream === stream);
     const files = overlappingStarts.map(({ file, line }) => `${file}:${line}`);
     return findingFromLogs("error", [sid], [...overlappingStarts.map(singleOccurrence), ...failed], {
@@ -74,22 +74,23 @@ function findDuplicateIds(facts: Facts): FindingOf<"duplicate-sid">[] {
       free: [],
     });
   });
-  const known = new Set([...inLogs, ...inOne].flatMap(({ sids }) => sids));
+  const known = new Set([...inLogs, ...inSharedLog].flatMap(({ sids }) => sids));
   const duplicateMyids = groupBy(
-    myids.filter((one) => one.id !== undefined && !isOfContainer(one, myids)),
+    myids.filter((one) => one.id !== undefined && !belongsToContainer(one, myids)),
     ({ id }) => String(id),
   ).filter((group) => group.length > 1 && !known.has(group[0].id ?? -1));
   const inFiles = duplicateMyids.length === 0 ? [] : [toDuplicateFilesFinding(duplicateMyids.flat(), facts)];
   // A connection from the server's own id usually means a duplicate id. If connections are also dropped repeatedly, the
   // likely cause is 0.0.0.0 in a server line instead.
   const hasOtherExplanation =
-    known.size + inFiles.length > 0 || logs.some(({ longestLooking, looking }) => isDropped(longestLooking, looking));
-  const own = hasOtherExplanation ? [] : groupBy(tallies.of("own-id"), ({ sid }) => String(sid));
+    known.size + inFiles.length > 0 ||
+    logs.some(({ longestLooking, looking }) => hasRepeatedDrops(longestLooking, looking));
+  const ownIdConnections = hasOtherExplanation ? [] : groupBy(tallies.of("own-id"), ({ sid }) => String(sid));
   return [
     ...inLogs,
-    ...inOne,
+    ...inSharedLog,
     ...inFiles,
-    ...own.map((group) =>
+    ...ownIdConnections.map((group) =>
       findingFromLogs("error", sidsOf(group), group, { kind: "duplicate-sid", how: "connection", files: [], free: [] }),
     ),
   ];
@@ -99,7 +100,7 @@ function findDuplicateIds(facts: Facts): FindingOf<"duplicate-sid">[] {
  * Returns whether a pasted myid value belongs to a container that the same text defines. The two are then one server,
  * not a duplicate id.
  */
-function isOfContainer({ id, host, evidence }: MyidFile, all: readonly MyidFile[]): boolean {
+function belongsToContainer({ id, host, evidence }: MyidFile, all: readonly MyidFile[]): boolean {
   return host === "" && all.some((one) => one.setup && one.id === id && one.evidence.file === evidence.file);
 }
 
@@ -108,18 +109,19 @@ function toDuplicateFilesFinding(twins: readonly MyidFile[], facts: Facts): Find
   const ids = sortUnique(new Set(twins.flatMap(({ id }) => id ?? [])));
   const all = facts.myids.flatMap(({ id }) => id ?? []);
   const count = facts.myids.length;
-  const places = Array.from({ length: count }, (_, at) => at + 1);
-  const free = all.every((id) => id > 0 && id <= count) && count > 2 ? places.filter((id) => !all.includes(id)) : [];
+  const expectedIds = Array.from({ length: count }, (_, at) => at + 1);
+  const free =
+    all.every((id) => id > 0 && id <= count) && count > 2 ? expectedIds.filter((id) => !all.includes(id)) : [];
   const files = twins.map(({ file }) => file);
   const lines = twins.map(({ evidence }) => evidence);
   const [scaled, ...others] = new Set(twins.map((one) => one.scaled));
-  const isOne = scaled !== undefined && others.length === 0;
+  const isOneService = scaled !== undefined && others.length === 0;
   const detail = { kind: "duplicate-sid", how: "files", files, free, ...containerSetup(facts, ids) } as const;
-  return findingFromFiles("error", ids, lines, { ...detail, ...(isOne && { scaled }) });
+  return findingFromFiles("error", ids, lines, { ...detail, ...(isOneService && { scaled }) });
 }
 
-function isDropped(...stretches: ServerLog["longestLooking"][]): boolean {
-  return stretches.some((looking) => [...(looking?.dropped ?? [])].some(([, { count }]) => count >= 3));
+function hasRepeatedDrops(...periods: ServerLog["longestLooking"][]): boolean {
+  return periods.some((looking) => [...(looking?.droppedConnections ?? [])].some(([, { count }]) => count >= 3));
 }
 
 /** Returns whether a finding shows that several server lines have this id. */

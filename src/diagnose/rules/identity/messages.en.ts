@@ -2,7 +2,7 @@
 
 import { capitalize, list, pluralForm, servers, spellOutCount } from "../../../locales/en/grammar.ts";
 import { first, subject, verb } from "../../shared-messages/en/common-phrases.ts";
-import { copiesOf, oneByOne } from "../../shared-messages/en/container-replica-phrases.ts";
+import { copiesOf, uniqueReplicaIdsFix } from "../../shared-messages/en/container-replica-phrases.ts";
 import { moveDataDir, nameServers, oneAtATime, restart } from "../../shared-messages/en/data-recovery-procedures.ts";
 import { numberSteps } from "../../shared-messages/language-independent/data-recovery-steps.ts";
 import { shortenFileLabels } from "../../shared-messages/language-independent/format-addresses.ts";
@@ -57,7 +57,7 @@ export const messages: Messages<
     effect: ({ free }) =>
       `If several servers have the same id, only one of them can take part in elections.${free.length === 0 ? "" : ` No server has the ${pluralForm(free, "id", "ids")} ${list(free)}.`}`,
     fix: ({ how, setup, scaled }) => {
-      if (setup && scaled) return oneByOne(scaled, setup);
+      if (setup && scaled) return uniqueReplicaIdsFix(scaled, setup);
       if (setup)
         return `Give each container its own ${setup.id}. If the myid file in a volume still has the old id afterwards, correct that file too.`;
       if (how === "connection")

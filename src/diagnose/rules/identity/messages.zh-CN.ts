@@ -4,8 +4,8 @@ import { list, servers } from "../../../locales/zh-CN/grammar.ts";
 import { numberSteps } from "../../shared-messages/language-independent/data-recovery-steps.ts";
 import { shortenFileLabels } from "../../shared-messages/language-independent/format-addresses.ts";
 import type { Messages } from "../../shared-messages/message-catalog-type.ts";
-import { of, subject } from "../../shared-messages/zh-CN/common-phrases.ts";
-import { copiesOf, oneByOne } from "../../shared-messages/zh-CN/container-replica-phrases.ts";
+import { firstServerName, subject } from "../../shared-messages/zh-CN/common-phrases.ts";
+import { copiesOf, uniqueReplicaIdsFix } from "../../shared-messages/zh-CN/container-replica-phrases.ts";
 import { moveDataDir, nameServers, oneAtATime, restart } from "../../shared-messages/zh-CN/data-recovery-procedures.ts";
 
 /** Returns two steps that fix a container's id: apply `correction`, and then remove the old myid file. */
@@ -35,7 +35,7 @@ export const messages: Messages<
   | "not-in-list"
 > = {
   "addresses-exchanged": {
-    what: ({ sids, peers }) => `${of(sids)}把 ${servers(peers)} 的地址写反了。`,
+    what: ({ sids, peers }) => `${firstServerName(sids)}把 ${servers(peers)} 的地址写反了。`,
     effect: ({ sids }) =>
       `${subject(sids)}会把选票发给错误的服务器，并试图跟随不是 Leader 的服务器。其中一台可能因此找不到 Leader。`,
     fix: ({ sids, peers }) =>
@@ -46,7 +46,7 @@ export const messages: Messages<
   },
   "duplicate-sid": {
     what: ({ sids, how, files, scaled }) => {
-      if (how === "connection") return `${of(sids)}收到一台与自己 ID 相同的服务器的连接。`;
+      if (how === "connection") return `${firstServerName(sids)}收到一台与自己 ID 相同的服务器的连接。`;
       if (scaled) return `${copiesOf(scaled)}的 ID 都是 ${sids[0]}。`;
       return how === "logs"
         ? `有 ${files.length} 台服务器的 ID 都是 ${sids[0]}：${list(files)}。`
@@ -56,7 +56,7 @@ export const messages: Messages<
       `每个 ID 只有一台服务器能参加选举。${free.length === 0 ? "" : `没有服务器使用 ID ${list(free.map(String))}。`}`,
     fix: ({ how, setup, scaled }) =>
       setup && scaled
-        ? oneByOne(scaled, setup)
+        ? uniqueReplicaIdsFix(scaled, setup)
         : setup
           ? `为每个容器设置各自的 ${setup.id}。如果之后存储卷中的 myid 文件仍是旧的 ID，也要改正该文件。`
           : how === "connection"
@@ -104,7 +104,7 @@ export const messages: Messages<
       ]),
   },
   "myid-missing": {
-    what: ({ sids }) => `${of(sids)}没有 myid 文件。`,
+    what: ({ sids }) => `${firstServerName(sids)}没有 myid 文件。`,
     effect: () => "该服务器无法启动。",
     fix: ({ sids, cut, swept, variable }) =>
       variable

@@ -30,11 +30,11 @@ export const notInListRule: Rule<"not-in-list"> = {
 
 function findUnlistedIds(facts: Facts): FindingOf<"not-in-list">[] {
   const { tallies, members, myids, configs, logs } = facts;
-  const isChanged = configs.some((config) => isDynamic(config) && config.servers.size > 0);
+  const usesDynamicConfig = configs.some((config) => isDynamic(config) && config.servers.size > 0);
   const isRefused = tallies.of("reconfig-refused").length > 0;
   const kind = {
     kind: "not-in-list",
-    ...(isChanged && { dynamic: true as const }),
+    ...(usesDynamicConfig && { dynamic: true as const }),
     ...(isRefused && { refused: true as const }),
   } as const;
   // A server may log the "not in the peer list" error twice: as a message and in the fatal exception. Count it once.
@@ -83,6 +83,6 @@ function isServerLineMisread({ ids }: FindingOf<"not-in-list">, other: Finding):
     return other.free === undefined ? ids.length < other.times : ids.every((id) => id === other.free);
   if (other.kind === "members-differ")
     return (other.how === "missing" || other.how === "id") && ids.every((id) => other.ids.includes(id));
-  const isOfLine = other.kind === "misread-key" || other.kind === "bad-server-line";
-  return isOfLine && ids.every((id) => other.keys.includes(`server.${id}`));
+  const isAboutServerLine = other.kind === "misread-key" || other.kind === "bad-server-line";
+  return isAboutServerLine && ids.every((id) => other.keys.includes(`server.${id}`));
 }

@@ -43,7 +43,7 @@ export const addressesExchangedRule: Rule<"addresses-exchanged"> = {
 
 interface SocketAddress {
   readonly name: string;
-  readonly number: string;
+  readonly ip: string;
   readonly port: string;
 }
 
@@ -56,8 +56,8 @@ interface Listener extends SocketAddress {
  * Parses a logged address into its host name, IP address and port. If it lists several addresses, the first is used.
  */
 function parseSocketAddress(address: string): SocketAddress | undefined {
-  const [, name = "", number = "", port = ""] = ipSocketAddress.exec(address.split("|")[0] ?? "") ?? [];
-  return number === "" || isWildcard(number) ? undefined : { name, number, port };
+  const [, name = "", ip = "", port = ""] = ipSocketAddress.exec(address.split("|")[0] ?? "") ?? [];
+  return ip === "" || isWildcard(ip) ? undefined : { name, ip, port };
 }
 
 /**
@@ -66,7 +66,7 @@ function parseSocketAddress(address: string): SocketAddress | undefined {
  */
 function isSameAddress(one: SocketAddress, other: SocketAddress): boolean {
   if (one.name !== "" && other.name !== "" && one.name !== other.name) return false;
-  return one.number === other.number && one.port === other.port;
+  return one.ip === other.ip && one.port === other.port;
 }
 
 /** Reports servers that have two peers' addresses swapped, and so contact one peer at the address of the other. */
@@ -90,15 +90,15 @@ function findSwappedAddresses({ logs, tallies }: Facts): FindingOf<"addresses-ex
     const pairs = wrong.filter(({ peer, at }) => wrong.some((other) => other.peer === at.sid && other.at.sid === peer));
     // Suppose that peer A is contacted at the address of peer B, and A has no log. Count this as a swap only if B is
     // also contacted at a wrong address.
-    const isElsewhere = (at: Listener) => {
+    const isContactedAtWrongAddress = (at: Listener) => {
       const place = parseSocketAddress(lastFailedAddresses.get(at.sid)?.address ?? "");
       return place !== undefined && !isSameAddress(place, at);
     };
-    const halves = pairs.length > 0 ? pairs : wrong.filter(({ at, own }) => !own && isElsewhere(at));
-    const [first] = halves;
+    const swapped = pairs.length > 0 ? pairs : wrong.filter(({ at, own }) => !own && isContactedAtWrongAddress(at));
+    const [first] = swapped;
     if (!first) return [];
-    const peers = sortUnique(new Set(halves.flatMap(({ peer, at }) => [peer, at.sid])));
-    const lines = halves.flatMap(({ evidence, at }) => [singleOccurrence(evidence), singleOccurrence(at.seen.first)]);
+    const peers = sortUnique(new Set(swapped.flatMap(({ peer, at }) => [peer, at.sid])));
+    const lines = swapped.flatMap(({ evidence, at }) => [singleOccurrence(evidence), singleOccurrence(at.seen.first)]);
     return [findingFromLogs("error", [sid], lines, { kind: "addresses-exchanged", peers })];
   });
 }

@@ -33,19 +33,19 @@ function findUnreadIds(facts: Facts): FindingOf<"id-not-read">[] {
     if (!log || log.sid < 0 || log.sid === myid.id || logs.some(({ sid }) => sid === myid.id)) return [];
     const { id: file = -1, host = "", evidence } = myid;
     const written = myidTimes.length === 1 ? myidTimes[0] : undefined;
-    const isLater = written && isWrittenAfter(written, log);
+    const isChangedAfterStart = written && isWrittenAfter(written, log);
     const isListed = isHostOf(host, file, facts);
-    const [foreign] = facts.tallies
+    const [bindFailure] = facts.tallies
       .of("cannot-listen")
       .filter(({ stream, cause }) => stream === log.stream && classifyBindError(cause) === "foreign");
     // Look for signs that the myid file is right and the running server's id is wrong.
-    const isFileIdCorrect = isLater || isListed || foreign !== undefined;
-    const how = isLater === false ? "elsewhere" : isFileIdCorrect ? "changed" : "unknown";
+    const isFileIdCorrect = isChangedAfterStart || isListed || bindFailure !== undefined;
+    const how = isChangedAfterStart === false ? "elsewhere" : isFileIdCorrect ? "changed" : "unknown";
     const { isSeen, leader, following } = determineLeadership(facts);
     const serves = isSeen && (leader === log.sid || following.includes(log.sid));
     const severity = !serves && how !== "unknown" ? "error" : "note";
     const lines = [log.start ?? log.first, evidence, ...(written && how !== "unknown" ? [written] : [])];
-    const seen = [...(foreign ? [foreign] : []), ...lines.map(singleOccurrence)];
+    const seen = [...(bindFailure ? [bindFailure] : []), ...lines.map(singleOccurrence)];
     return [findingFromLogs(severity, [log.sid], seen, { kind: "id-not-read", host, file, how })];
   });
 }
@@ -89,7 +89,7 @@ function isWrittenAfter({ text }: Evidence, { start }: ServerLog): boolean | und
   const inYear = (one: number) =>
     findTimestamps(text.replace(/\b([A-Z][a-z]{2}) +(\d{1,2}) (\d\d:\d\d)(?!:)/, `$1 $2 $3:59 ${one}`))[0]?.stamp;
   const same = inYear(Number(year));
-  const isNext = same !== undefined && same.local - started.local > halfYearMs;
-  const stamp = isNext ? inYear(Number(year) - 1) : same;
+  const isFromPreviousYear = same !== undefined && same.local - started.local > halfYearMs;
+  const stamp = isFromPreviousYear ? inYear(Number(year) - 1) : same;
   return stamp && stamp.yearless === undefined ? stamp.local > started.local : undefined;
 }

@@ -34,10 +34,10 @@ function findMovedIds(facts: Facts): FindingOf<"ids-moved">[] {
   if (determineLeadership(facts).isSeen) return [];
   const foreign = tallies.of("cannot-listen").filter(({ cause }) => classifyBindError(cause) === "foreign");
   const places = [
-    ...new Map(myids.flatMap((one) => placesOf(one, facts).map((place) => [place.host, place]))).values(),
+    ...new Map(myids.flatMap((one) => hostsOfMyid(one, facts).map((place) => [place.host, place]))).values(),
   ];
   const moved = places.flatMap((place) => {
-    const wanted = idAt(place.host, facts) ?? (foreign.length > 0 ? idOfPod(place.host, places) : undefined);
+    const wanted = idOfHost(place.host, facts) ?? (foreign.length > 0 ? idOfPod(place.host, places) : undefined);
     return wanted === undefined || wanted === place.id ? [] : [{ ...place, wanted }];
   });
   // Skip duplicate ids and ids without a server line, because other rules report them.
@@ -67,12 +67,12 @@ function findInLogs(facts: Facts): FindingOf<"ids-moved">[] {
   const moved = latest.flatMap((tally) => {
     const { sid: id, stream, args, first } = tally;
     const host = args["host"] ?? "";
-    const wanted = idAt(host, facts) ?? idFromLoggedAddresses(host, facts);
+    const wanted = idOfHost(host, facts) ?? idFromLoggedAddresses(host, facts);
     // Skip a host name that several servers log, because they may all run on one machine.
     const isShared = latest.some((one) => one !== tally && one.args["host"] === host && one.sid !== id);
     const serves = logs.some((log) => log.stream === stream && log.roles.isSynchronised);
-    const isTwice = latest.some((one) => one !== tally && one.sid === id);
-    if (wanted === undefined || wanted === id || isShared || (serves && !isTwice)) return [];
+    const isIdDuplicated = latest.some((one) => one !== tally && one.sid === id);
+    if (wanted === undefined || wanted === id || isShared || (serves && !isIdDuplicated)) return [];
     return [{ host, id, wanted, seen: singleOccurrence(first) }];
   });
   if (moved.length === 0) return [];
@@ -83,10 +83,10 @@ function findInLogs(facts: Facts): FindingOf<"ids-moved">[] {
 }
 
 /** Determines which host a myid file is from, using the shell prompt or the folder names in its path. */
-function placesOf({ file, host = "", id, evidence }: MyidFile, facts: Facts): HostWithId[] {
+function hostsOfMyid({ file, host = "", id, evidence }: MyidFile, facts: Facts): HostWithId[] {
   if (id === undefined) return [];
   const hosts = host === "" ? file.split(/[/\\]/).slice(0, -1) : [host];
-  const known = hosts.filter((one) => host !== "" || idAt(one, facts) !== undefined).slice(-1);
+  const known = hosts.filter((one) => host !== "" || idOfHost(one, facts) !== undefined).slice(-1);
   return known.map((one) => ({ host: one, id, evidence }));
 }
 
@@ -94,7 +94,7 @@ function placesOf({ file, host = "", id, evidence }: MyidFile, facts: Facts): Ho
  * Returns the id in the server line for `host`, where `zk1` also matches `zk1.example.com`. Returns undefined if no id
  * or several ids match.
  */
-function idAt(host: string, { configs }: Facts): number | undefined {
+function idOfHost(host: string, { configs }: Facts): number | undefined {
   const lines = configs.flatMap(({ servers }) => [...servers.values()]);
   return idAmong(
     lines.flatMap(({ id, endpoints }) => endpoints.map((one) => ({ id, host: one.host }))),
@@ -123,8 +123,8 @@ function idAmong(all: readonly { readonly id: number; readonly host: string }[],
 function idOfPod(host: string, places: readonly HostWithId[]): number | undefined {
   const numbers = places.map((place) => numberOf(place.host));
   const ids = new Set(places.map(({ id }) => id));
-  const isAll = places.length > 1 && numbers.includes(0) && numbers.every((number) => ids.has(number + 1));
-  return isAll ? numberOf(host) + 1 : undefined;
+  const usesUsualIds = places.length > 1 && numbers.includes(0) && numbers.every((number) => ids.has(number + 1));
+  return usesUsualIds ? numberOf(host) + 1 : undefined;
 }
 
 function numberOf(pod: string): number {

@@ -2,7 +2,7 @@
 
 import { list, servers } from "../../../locales/zh-CN/grammar.ts";
 import type { Messages } from "../../shared-messages/message-catalog-type.ts";
-import { of, withQuorumState } from "../../shared-messages/zh-CN/common-phrases.ts";
+import { firstServerName, withQuorumState } from "../../shared-messages/zh-CN/common-phrases.ts";
 import { oneAtATime, restart } from "../../shared-messages/zh-CN/data-recovery-procedures.ts";
 
 const refusals = {
@@ -61,13 +61,13 @@ export const messages: Messages<
   "members-disagree": {
     what: ({ sids, stranger, how }) => {
       if (isRemoved(sids, stranger)) return `按 S${stranger} 自己的服务器列表，它没有投票权。`;
-      const told = {
+      const actionTexts = {
         sender: `收到 S${stranger} 的选票，却不认为它是有投票权的成员`,
         vote: `收到投给 S${stranger} 的选票，却不认为它是有投票权的成员`,
         target: `要发消息给 S${stranger}，却不认为它是集群的成员`,
         leader: `要跟随 S${stranger}，却不认为它是集群的成员`,
       };
-      return `${servers(sids)} ${told[how]}。`;
+      return `${servers(sids)} ${actionTexts[how]}。`;
     },
     effect: ({ sids, stranger }) =>
       isRemoved(sids, stranger)
@@ -80,7 +80,7 @@ export const messages: Messages<
   },
   "no-vote": {
     what: ({ sids, leader, observes }) =>
-      `${of(sids)}${observes ? "以观察者身份" : ""}跟随 S${leader}，但没有投票权：它不在成员列表中。`,
+      `${firstServerName(sids)}${observes ? "以观察者身份" : ""}跟随 S${leader}，但没有投票权：它不在成员列表中。`,
     effect: ({ sids }) => `S${sids[0]} 为客户端服务，但不参与选举，也不计入过半。`,
     fix: ({ sids, isStatic }) =>
       isStatic
@@ -88,7 +88,7 @@ export const messages: Messages<
         : `如果已经移除了 S${sids[0]}，就停止 S${sids[0]}；如果要让 S${sids[0]} 投票，在 zkCli.sh 中执行 reconfig -add。`,
   },
   "observer-counted": {
-    what: ({ sids, leader }) => `${of(sids)}是观察者，S${leader} 却把它当作有投票权的成员。`,
+    what: ({ sids, leader }) => `${firstServerName(sids)}是观察者，S${leader} 却把它当作有投票权的成员。`,
     effect: ({ sids }) => `写入所需的过半把 S${sids[0]} 也算在内，而观察者从不确认写入，所以集群能容忍的故障更少。`,
     fix: ({ sids }) =>
       `在所有服务器上，都在 server.${sids[0]} 行末尾加上 :observer，再逐台重启${oneAtATime}。如果要让 S${sids[0]} 投票，就去掉 S${sids[0]} 的 zoo.cfg 中的 :observer 和 peerType=observer。`,
@@ -112,7 +112,7 @@ export const messages: Messages<
   "reconfig-refused": {
     what: ({ why, joins, sids }) =>
       joins
-        ? `${of(sids)}无法启动：启动时要把它加入成员，这个请求被拒绝：${refusals[why]}。`
+        ? `${firstServerName(sids)}无法启动：启动时要把它加入成员，这个请求被拒绝：${refusals[why]}。`
         : `更改成员的请求被拒绝：${refusals[why]}。`,
     effect: ({ why, joins, waiting = [] }) =>
       joins

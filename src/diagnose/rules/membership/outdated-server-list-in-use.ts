@@ -56,14 +56,16 @@ interface Caller {
 
 function findServersContactingUnlistedPeers({ answers, configs, logs }: Facts): Caller[] {
   const listed = new Set(configs.flatMap(({ servers }) => (servers.size > 1 ? [...servers.keys()] : [])));
-  const isThere = (peer: number, ms: number) =>
+  const isRecentlyActive = (peer: number, ms: number) =>
     answers.some(({ sid }) => sid === peer) ||
     logs.some(({ sid, until, heard }) => (sid === peer ? until : (heard.get(peer)?.last ?? 0)) > ms - removedAfterMs);
   return logs.flatMap((log) => {
-    const called = [...log.unreachable].filter(
-      ([peer, { seen }]) => !listed.has(peer) && !isThere(peer, seen.last.ms ?? 0),
+    const unlistedPeers = [...log.unreachable].filter(
+      ([peer, { seen }]) => !listed.has(peer) && !isRecentlyActive(peer, seen.last.ms ?? 0),
     );
-    return listed.has(log.sid) && called.length > 0 ? [{ log, strangers: called.map(([peer]) => peer) }] : [];
+    return listed.has(log.sid) && unlistedPeers.length > 0
+      ? [{ log, strangers: unlistedPeers.map(([peer]) => peer) }]
+      : [];
   });
 }
 
@@ -71,7 +73,7 @@ function findServersContactingUnlistedPeers({ answers, configs, logs }: Facts): 
  * Returns whether the user gave this server's zoo.cfg, and the server runs 3.5 or later. Since 3.5, a server with a
  * correct zoo.cfg can still receive an outdated server list from a peer.
  */
-function hasReadConfig({ sid, isAtLeast36 }: ServerLog, { configs, myids }: Facts): boolean {
+function canReceiveListFromPeer({ sid, isAtLeast36 }: ServerLog, { configs, myids }: Facts): boolean {
   const lists = configs.filter(({ servers }) => servers.size > 1);
   const isOwn = lists.some(
     (config) => findConfigOwner(config, myids, configs) === sid || config.servers.size === lists.length,
@@ -88,7 +90,7 @@ function findOldLists(facts: Facts): FindingOf<"old-list">[] {
   const isLed =
     determineLeadership(facts).isSeen ||
     facts.logs.some(({ state, roles }) => state === "FOLLOWING" && roles.isSynchronised);
-  const reported = calling.filter(({ log }) => log.start !== undefined && hasReadConfig(log, facts));
+  const reported = calling.filter(({ log }) => log.start !== undefined && canReceiveListFromPeer(log, facts));
   return [
     { how: "unread", group: calling.filter(({ log }) => log.start === undefined) } as const,
     { how: isDynamic ? "dynamic" : "handed-on", group: reported } as const,

@@ -1,7 +1,7 @@
 import { sortUnique } from "../../../trace/cluster/sort-server-ids.ts";
 import { groupBy } from "../../../trace/query/group-array-by-key.ts";
 import { ownersOf } from "../../analysis/config-checks.ts";
-import { disagreeOnOwnAddress, hasSecondMemberList } from "../../analysis/does-one-finding-cause-another.ts";
+import { disagreeOnOwnAddress, explainsTwoLeaders } from "../../analysis/does-one-finding-cause-another.ts";
 import type { Rule } from "../../engine/rule-interface.ts";
 import { type Facts, findingFromFiles } from "../../ensemble-state/ensemble-state.ts";
 import {
@@ -32,7 +32,7 @@ export const membersDifferRule: Rule<"members-differ"> = {
     {
       kind: "two-leaders",
       because: "The two leaders are reported together with the lists that differ.",
-      when: (effect, cause) => hasSecondMemberList(effect, cause),
+      when: (effect, cause) => explainsTwoLeaders(effect, cause),
     },
     {
       kind: "bad-server-line",
@@ -92,12 +92,12 @@ function findDifferences(configs: readonly ConfigFile[], facts: Facts): FindingO
   return groupBy(all, ({ how, files }) => JSON.stringify([how, files])).map((group): FindingOf<"members-differ"> => {
     const [{ id, how, files, right, evidence }] = group;
     const isOne = group.length === 1 && right !== undefined;
-    const isOfPorts = group.every(({ ports }) => ports === true);
+    const onlyPortsDiffer = group.every(({ ports }) => ports === true);
     const detail = { kind: "members-differ", id, ids: group.map((one) => one.id), how, files } as const;
     return findingFromFiles("error", ownersOf(files, facts), evidence, {
       ...detail,
       ...(isOne && { right }),
-      ...(isOfPorts && { ports: true }),
+      ...(onlyPortsDiffer && { ports: true }),
     });
   });
 }
@@ -115,11 +115,13 @@ function findRenumbering(
     Array.from(config.servers.values(), (server) => ({ config, server, address: addressOf(server) })),
   );
   const places = groupBy(lines, ({ address }) => address);
-  const isOnce = places.every((place) => new Set(place.map(({ config }) => config)).size === place.length);
+  const areAddressesUnique = places.every((place) => new Set(place.map(({ config }) => config)).size === place.length);
   const moved = places.filter((place) => new Set(place.map(({ server }) => server.id)).size > 1);
   const known = new Set(moved.map(([{ address }]) => address));
-  const isAll = all.every(({ id }) => lines.every(({ server, address }) => server.id !== id || known.has(address)));
-  if (!isOnce || !isAll) return undefined;
+  const explainsAllDifferences = all.every(({ id }) =>
+    lines.every(({ server, address }) => server.id !== id || known.has(address)),
+  );
+  if (!areAddressesUnique || !explainsAllDifferences) return undefined;
   const idIn = (config: ConfigFile, [{ address }]: (typeof moved)[number]) =>
     lines.find((line) => line.config === config && line.address === address)?.server.id;
   const numbered = groupBy(configs, (config) => String(moved.map((place) => idIn(config, place))));
@@ -184,13 +186,14 @@ function findWrongAddress(
   const weightOf = (group: readonly Line[]) => group.length - (receivesNoVotes && hasOwn(group) ? 0.5 : 0);
   const [minority = [], ...others] = [...groups].sort((a, b) => weightOf(a) - weightOf(b));
   const majority = others.at(-1) ?? [];
-  const odd = describeMinority([minority, ...others]);
+  const wrongFiles = describeMinority([minority, ...others]);
   const hostsOf = ([line]: readonly Line[]) => line?.server.endpoints.map(({ host }) => host).join();
   const right = majority[0]?.server.evidence.text.trim();
   const isClear = others.length === 1 && weightOf(minority) < weightOf(majority);
   // Suggest no line if the server's own file names a different host than most files. The server may really have moved.
-  const isKnown = isClear && right !== undefined && (!hasOwn(minority) || hostsOf(minority) === hostsOf(majority));
-  return isKnown ? { ...odd, right } : odd;
+  const isRightLineKnown =
+    isClear && right !== undefined && (!hasOwn(minority) || hostsOf(minority) === hostsOf(majority));
+  return isRightLineKnown ? { ...wrongFiles, right } : wrongFiles;
 }
 
 /**

@@ -11,7 +11,7 @@ import {
   unidentifiedHosts,
 } from "../../ensemble-state/map-hosts-to-servers.ts";
 import type { Firewall } from "../../evidence/hosts/firewalls.ts";
-import type { Unreachable } from "../../evidence/server-log/server-log-summary.ts";
+import type { FailedConnections } from "../../evidence/server-log/server-log-summary.ts";
 import type { Evidence } from "../../model/finding.ts";
 import { type FindingOf, peersOf } from "../../model/finding-accessors.ts";
 
@@ -77,9 +77,9 @@ function checkFirewall(wall: Firewall, facts: Facts): Blocked | undefined {
   );
   const cannotReachLeader = facts.logs.flatMap(({ sid, roles }) => {
     const failed = roles.failedFollows.get("unreachable");
-    const isThere =
+    const isLeaderOnThisHost =
       sids.includes(failed?.leader ?? -1) || (wall.host !== "" && failed?.reason.includes(` ${wall.host}/`));
-    return failed && isThere ? [{ caller: sid, seen: failed.seen }] : [];
+    return failed && isLeaderOnThisHost ? [{ caller: sid, seen: failed.seen }] : [];
   });
   // If elections work but followers cannot reach the leader on this host, only the quorum port is blocked.
   if (cannotReachLeader.length > 0 && ports.length > 0 && !failing.some(({ peer }) => sids.includes(peer))) {
@@ -90,13 +90,17 @@ function checkFirewall(wall: Firewall, facts: Facts): Blocked | undefined {
   const failed = failing.filter(({ peer }) => (wall.host === "" ? true : sids.includes(peer)));
   // A firewall causes timeouts and "no route to host". "Connection refused" usually means that the firewall let the
   // connection through.
-  const looksBlocked = ({ cause }: Pick<Unreachable, "cause">) => cause === "timeout" || cause === "no-route";
+  const looksBlocked = ({ cause }: Pick<FailedConnections, "cause">) => cause === "timeout" || cause === "no-route";
   if (failed.some(looksBlocked) && (ports.length > 0 || isUnknown)) {
     const callers = new Set(failed.filter(looksBlocked).map(({ caller }) => caller));
-    const off = facts.machines.firewalls.filter(({ isOn }) => !isOn).flatMap(({ host }) => serversOnHost(host, facts));
-    const alike = failing.filter((one) => looksBlocked(one) && callers.has(one.caller) && !off.includes(one.peer));
+    const sidsWithoutFirewall = facts.machines.firewalls
+      .filter(({ isOn }) => !isOn)
+      .flatMap(({ host }) => serversOnHost(host, facts));
+    const blockedConnections = failing.filter(
+      (one) => looksBlocked(one) && callers.has(one.caller) && !sidsWithoutFirewall.includes(one.peer),
+    );
     const evidence = failed.filter(looksBlocked).map(({ seen }) => seen.first);
-    return { wall, sids, ports, callers: [...callers], peers: alike.map(({ peer }) => peer), evidence };
+    return { wall, sids, ports, callers: [...callers], peers: blockedConnections.map(({ peer }) => peer), evidence };
   }
   const isHeard = facts.logs.some(({ heard }) => sids.some((sid) => heard.has(sid)));
   if (ports.length === 0 || wall.wasStopped || isHeard || (failed.length > 0 && wall.by !== "iptables"))

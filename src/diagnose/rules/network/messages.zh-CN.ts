@@ -7,13 +7,13 @@ import { numberSteps } from "../../shared-messages/language-independent/data-rec
 import { isPodHost, loopbackOf } from "../../shared-messages/language-independent/format-addresses.ts";
 import type { Messages } from "../../shared-messages/message-catalog-type.ts";
 import {
-  all,
+  allServerNames,
   duration,
+  firstServerName,
   hearsOnlyItself,
   isMutual,
   noFirewallHint,
   noRouteHint,
-  of,
   openPortsFix,
   pingHint,
   reconnectFix,
@@ -38,7 +38,7 @@ const firewallsFor = (address: string) => (isPodHost(address) ? "NetworkPolicy" 
 function cannotReachText(sids: readonly number[], peers: readonly number[]): string {
   if (isMutual(sids, peers)) return `${servers(sids)} 互相连不上`;
   const others = peers.filter((peer) => peer !== sids[0]);
-  return `${of(sids)}连不上${others.length === 0 ? "一台服务器" : ` ${servers(others)}`}`;
+  return `${firstServerName(sids)}连不上${others.length === 0 ? "一台服务器" : ` ${servers(others)}`}`;
 }
 
 export const messages: Messages<
@@ -78,10 +78,10 @@ export const messages: Messages<
   loopback: {
     what: ({ sids, addresses, reached, unlisted }) =>
       reached
-        ? `${all(sids)}只在 ${list(addresses)} 上监听选举端口，而别的服务器连的是 ${list(reached)}。`
+        ? `${allServerNames(sids)}只在 ${list(addresses)} 上监听选举端口，而别的服务器连的是 ${list(reached)}。`
         : unlisted
           ? `某台机器自己的名字指向了别的机器连不到的地址：${list(addresses)}。`
-          : `${all(sids)}只在回环接口上监听选举端口：${list(addresses)}。`,
+          : `${allServerNames(sids)}只在回环接口上监听选举端口：${list(addresses)}。`,
     effect: ({ unlisted }) =>
       unlisted
         ? "如果 server 行中写的是这个名字，服务器很可能只监听该地址，收不到选票。"
@@ -114,7 +114,7 @@ export const messages: Messages<
       const time = silentMs === null ? "始终" : `有 ${padBeforeChinese(duration(silentMs))}`;
       if (mutual && peers.length > 1) return `S${sids[0]} 与 ${servers(peers)} 都在运行，却${time}收不到对方的消息。`;
       if (mutual) return `${servers(sids)} 都在运行，却${time}收不到对方的消息。`;
-      return `${of(sids)}${time}收不到 ${servers(peers)} 的消息，而 ${servers(peers)} 正在运行${isHeard ? `，并且收得到 S${sids[0]} 的消息` : ""}。`;
+      return `${firstServerName(sids)}${time}收不到 ${servers(peers)} 的消息，而 ${servers(peers)} 正在运行${isHeard ? `，并且收得到 S${sids[0]} 的消息` : ""}。`;
     },
     effect: ({ sids, peers, longestWaitMs }) =>
       `${servers([...sids, ...peers])} 之间的选票很可能丢失了${longestWaitMs > 0 ? `；重试间隔已经增加到 ${duration(longestWaitMs)}` : ""}。`,
@@ -219,10 +219,11 @@ export const messages: Messages<
   },
   "wildcard-address": {
     what: ({ sids, peers, proven }) => {
-      if (peers.length === 0) return `${sids.length === 0 ? of(sids) : `${servers(sids)} `}自己的选举地址是 0.0.0.0。`;
+      if (peers.length === 0)
+        return `${sids.length === 0 ? firstServerName(sids) : `${servers(sids)} `}自己的选举地址是 0.0.0.0。`;
       return proven
-        ? `${of(sids)}自己的地址是 0.0.0.0，所以 ${servers(peers)} 无法连回来。`
-        : `${of(sids)}反复断开到 ${servers(peers)} 的连接。这是正常的，因为应当由 ID 较大的服务器反向连接；但对方始终没有连回来。`;
+        ? `${firstServerName(sids)}自己的地址是 0.0.0.0，所以 ${servers(peers)} 无法连回来。`
+        : `${firstServerName(sids)}反复断开到 ${servers(peers)} 的连接。这是正常的，因为应当由 ID 较大的服务器反向连接；但对方始终没有连回来。`;
     },
     effect: ({ sids, peers }) =>
       peers.length === 0

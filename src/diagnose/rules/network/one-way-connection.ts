@@ -55,7 +55,7 @@ export const oneWayRule: Rule<"one-way"> = {
     {
       kind: "never-synchronised",
       because: "A server that leads or follows sends no votes unless it is asked.",
-      when: (effect, cause) => isDesertedLeader(effect, cause),
+      when: (effect, cause) => belongToAbandonedLeader(effect, cause),
     },
     {
       kind: "partition",
@@ -91,7 +91,7 @@ function isSlowFirstElection(finding: FindingOf<"one-way">, { logs }: Facts): bo
  * Returns whether `peers` are silent because they wrongly think that the election is over. This happens if a server
  * becomes the leader just as its voters switch to another candidate.
  */
-function isDesertedLeader({ peers }: FindingOf<"one-way">, other: Finding): boolean {
+function belongToAbandonedLeader({ peers }: FindingOf<"one-way">, other: Finding): boolean {
   if (other.kind !== "never-synchronised" || !other.deserted) return false;
   return peers.every((peer) => other.sids.includes(peer) || other.late.includes(peer));
 }

@@ -64,5 +64,7 @@ function closedAtOnce(log: ServerLog): [number, Occurrence][] {
   if (!looking) return [];
   // In a short log excerpt, report even one closed connection if the server has been LOOKING for a long time.
   const minCount = isFragment(log) && lookingDurationMs(looking) >= graceMs ? 1 : minClosed;
-  return [...looking.lost].filter(([peer, { count }]) => count >= minCount && !looking.heard.has(peer));
+  return [...looking.brokenConnections].filter(
+    ([peer, { count }]) => count >= minCount && !looking.firstVoteMs.has(peer),
+  );
 }

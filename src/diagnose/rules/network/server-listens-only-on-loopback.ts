@@ -12,7 +12,7 @@ import {
 import { determineLeadership } from "../../ensemble-state/final-leader-and-followers.ts";
 import { isHostServing, serversOnHost } from "../../ensemble-state/map-hosts-to-servers.ts";
 import { type ConfigServer, findConfigOwner } from "../../evidence/config/zoo-cfg.ts";
-import type { ServerLog, Unreachable } from "../../evidence/server-log/server-log-summary.ts";
+import type { FailedConnections, ServerLog } from "../../evidence/server-log/server-log-summary.ts";
 import { longerPeriod, lookingDurationMs } from "../../evidence/server-log/time-in-looking-state.ts";
 import type { FindingOf } from "../../model/finding-accessors.ts";
 import { isKnownSid, unknownSid } from "../../model/unknown-server-id.ts";
@@ -38,13 +38,16 @@ export const loopbackRule: Rule<"loopback"> = {
 /** Finds servers that listen only on a loopback address, although the ensemble seems to span several hosts. */
 function findInLogs({ tallies, logs }: Facts): FindingOf<"loopback">[] {
   const local = tallies.of("listens").filter(({ args }) => loopbackPattern.test(args["address"] ?? ""));
-  const isAway = ({ address, cause }: Unreachable) => cause !== "unresolved" && !loopbackPattern.test(address);
+  const isRemoteAddress = ({ address, cause }: FailedConnections) =>
+    cause !== "unresolved" && !loopbackPattern.test(address);
   const isElsewhere = (peer: number) =>
-    logs.some(({ unreachable }) => [...unreachable].some(([to, one]) => to === peer && isAway(one)));
+    logs.some(({ unreachable }) => [...unreachable].some(([to, one]) => to === peer && isRemoteAddress(one)));
   const reported = local.filter(({ sid }) => {
     const own = logs.filter((log) => log.sid === sid);
     const others = own.flatMap(({ unreachable }) => [...unreachable.values()]);
-    return isElsewhere(sid) || others.some(isAway) || (own.length === logs.length && own.some(hearsNobody));
+    return (
+      isElsewhere(sid) || others.some(isRemoteAddress) || (own.length === logs.length && own.some(receivesNoVotes))
+    );
   });
   if (reported.length === 0) return [];
   const addresses = [...new Set(reported.map(({ args }) => String(args["address"])))];
@@ -86,11 +89,11 @@ function findInEtcHosts(facts: Facts): FindingOf<"loopback">[] {
  */
 function seemsUnreachable(host: string, facts: Facts): boolean {
   const { logs, answers } = facts;
-  const isShut = logs.some(({ unreachable }) =>
+  const hasRefusedConnection = logs.some(({ unreachable }) =>
     [...unreachable.values()].some(({ cause, address }) => mayBeRefused(cause) && !loopbackPattern.test(address)),
   );
   return (
-    (isShut || answers.some(({ mode }) => mode === "not-serving")) &&
+    (hasRefusedConnection || answers.some(({ mode }) => mode === "not-serving")) &&
     !isHostServing(host, serversOnHost(host, facts), facts)
   );
 }
@@ -103,9 +106,9 @@ function findInServerLines(facts: Facts): FindingOf<"loopback">[] {
     const owner = findConfigOwner(config, myids, configs);
     const own = owner === undefined ? undefined : config.servers.get(owner);
     const others = [...config.servers.values()].filter(({ id }) => id !== owner);
-    const isHere = (one: ConfigServer) => one.endpoints.every(({ host }) => loopbackPattern.test(`${host}:`));
+    const isLoopback = (one: ConfigServer) => one.endpoints.every(({ host }) => loopbackPattern.test(`${host}:`));
     const isOpen = config.settings.get("quorumListenOnAllIPs")?.value === "true" || config.neighbours !== undefined;
-    if (!own || isOpen || others.length === 0 || !isHere(own) || others.some(isHere)) return [];
+    if (!own || isOpen || others.length === 0 || !isLoopback(own) || others.some(isLoopback)) return [];
     // Skip a server that leads or follows. The server with the highest id works even on loopback, because it opens all
     // connections itself.
     if (isSeen && (own.id === leader || following.includes(own.id))) return [];
@@ -125,8 +128,8 @@ function isAt(endpoints: readonly { readonly host: string }[], name: string): bo
 }
 
 /** Returns whether a server is LOOKING for a long time and receives no votes, although it logs no connection errors. */
-function hearsNobody({ sid, looking, longestLooking, unreachable }: ServerLog): boolean {
+function receivesNoVotes({ sid, looking, longestLooking, unreachable }: ServerLog): boolean {
   const long = longerPeriod(longestLooking, looking);
-  const isAlone = long !== undefined && [...long.heard.keys()].every((peer) => peer === sid);
+  const isAlone = long !== undefined && [...long.firstVoteMs.keys()].every((peer) => peer === sid);
   return isAlone && lookingDurationMs(long) >= graceMs && unreachable.size === 0;
 }

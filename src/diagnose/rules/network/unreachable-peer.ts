@@ -28,7 +28,7 @@ export const unreachableRule: Rule<"unreachable"> = {
   enrich: (finding, facts, all) => ({
     ...finding,
     ...firewallHints(finding.peers, facts),
-    ...missedCallbacks(finding, all),
+    ...findPeersNotConnectingBack(finding, all),
   }),
   causedBy: [
     {
@@ -98,7 +98,7 @@ export const unreachableRule: Rule<"unreachable"> = {
  * Lists the peers that never connect back to a server, probably because they still use its old IP address. Only the
  * first finding about a changed address gets this list.
  */
-function missedCallbacks(
+function findPeersNotConnectingBack(
   finding: FindingOf<"unreachable">,
   all: readonly Finding[],
 ): Partial<Pick<FindingOf<"unreachable">, "evidence" | "uncalled">> {
@@ -112,12 +112,12 @@ function missedCallbacks(
 
 function isUnreachableAcrossPartition(
   { sids, peers, first }: FindingOf<"unreachable">,
-  parted: FindingOf<"partition">,
+  partition: FindingOf<"partition">,
 ): boolean {
-  const own = parted.groups.find((group) => group.includes(sids[0] ?? -1));
-  const isAfter = (first?.ms ?? 0) >= (parted.first?.ms ?? 0);
+  const own = partition.groups.find((group) => group.includes(sids[0] ?? -1));
+  const isAfter = (first?.ms ?? 0) >= (partition.first?.ms ?? 0);
   return (
-    isAfter && own !== undefined && peers.every((peer) => !own.includes(peer) && parted.groups.flat().includes(peer))
+    isAfter && own !== undefined && peers.every((peer) => !own.includes(peer) && partition.groups.flat().includes(peer))
   );
 }
 
@@ -126,11 +126,11 @@ function isUnreachableAcrossPartition(
  * finding with more servers, or else the earlier one.
  */
 function coversSameConnections(one: FindingOf<"unreachable">, other: FindingOf<"unreachable">): boolean {
-  const isBack =
+  const isReverse =
     one.sids.every((sid) => other.peers.includes(sid)) && one.peers.every((peer) => other.sids.includes(peer));
   const isSmaller = one.sids.length < other.sids.length || (one.first?.ms ?? 0) > (other.first?.ms ?? 0);
   const isLarger = one.sids.length > other.sids.length;
-  return isBack && one.cause === other.cause && isSmaller && !isLarger;
+  return isReverse && one.cause === other.cause && isSmaller && !isLarger;
 }
 
 function isMissingFromMostConfigs(sid: number, other: Finding): boolean {

@@ -58,12 +58,12 @@ function undefinedHosts(findings: readonly Finding[]): string[] {
 
 /** Returns whether a host is a pod that was never created, because an earlier pod of its StatefulSet is not ready. */
 function waitsForPod(host: string, findings: readonly Finding[]): boolean {
-  const placed = (name: string) => /^(.+)-(\d{1,4})(?=[. ]|$)/.exec(name.split(".")[0] ?? "") ?? [];
-  const [, set, ordinal] = placed(host);
+  const parsePodName = (name: string) => /^(.+)-(\d{1,4})(?=[. ]|$)/.exec(name.split(".")[0] ?? "") ?? [];
+  const [, set, ordinal] = parsePodName(host);
   if (set === undefined) return false;
   return findings.some((one) => {
     if (one.kind !== "killed" || one.by === "probe") return false;
-    const [, other, before] = placed(one.pod ?? "");
+    const [, other, before] = parsePodName(one.pod ?? "");
     // If the finding names no pod, assume that server 1 runs in pod 0, server 2 in pod 1, and so on.
     if (other === undefined) return one.sids.some((sid) => sid - 1 <= Number(ordinal));
     return other === set && Number(before) <= Number(ordinal);

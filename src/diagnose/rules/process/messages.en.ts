@@ -21,7 +21,11 @@ import {
   verb,
   withQuorumState,
 } from "../../shared-messages/en/common-phrases.ts";
-import { joinIfUsed, nameServers, resyncFromLeader } from "../../shared-messages/en/data-recovery-procedures.ts";
+import {
+  addStepsForExistingData,
+  nameServers,
+  resyncFromLeader,
+} from "../../shared-messages/en/data-recovery-procedures.ts";
 import type { Messages } from "../../shared-messages/message-catalog-type.ts";
 
 const isUnstarted = (by: Killer): by is NotStartedCause => Object.hasOwn(notStartedReasons, by);
@@ -105,9 +109,9 @@ export const messages: Messages<
   killed: {
     what: ({ sids, by, restarts, severity, code }) => {
       // Say "and restarted 5 times", not "killed 5 times": some restarts may have had other causes.
-      const often = (restarts ?? 1) > 1 ? `, and restarted ${restarts} times` : "";
+      const restartsText = (restarts ?? 1) > 1 ? `, and restarted ${restarts} times` : "";
       if (by === "memory")
-        return `${Servers(sids)} ${verb(sids, "was", "were")} killed for using too much memory${often}.`;
+        return `${Servers(sids)} ${verb(sids, "was", "were")} killed for using too much memory${restartsText}.`;
       if (isUnstarted(by))
         return `${Servers(sids)} ${verb(sids, "was", "were")} never started: ${notStartedReasons[by](verb(sids, "its", "their"), sids.length > 1)}.`;
       if (by === "evicted")
@@ -115,13 +119,14 @@ export const messages: Messages<
       if (by === "node")
         return `${Servers(sids)} ${verb(sids, "is", "are")} on ${verb(sids, "a node that does", "nodes that do")} not answer.`;
       if (by === "stopped") return `${Servers(sids)} ${verb(sids, "was", "were")} stopped, and not started again.`;
-      if (by === "crashed") return `${Servers(sids)} crashed${often}. The fault is in the JVM, not in ZooKeeper.`;
+      if (by === "crashed")
+        return `${Servers(sids)} crashed${restartsText}. The fault is in the JVM, not in ZooKeeper.`;
       if (by === "emulated")
         return `${sids.length === 0 ? "An image" : `The image of ${servers(sids)}`} was built for a different CPU, and ${severity === "error" ? "crashed" : "runs"} under emulation.`;
       if (by === "uncalled")
         return `${Servers(sids)} ${verb(sids, "was", "were")} never started: the start command is missing or cannot be executed.`;
       if (by === "signal")
-        return `${Servers(sids)} ${verb(sids, "was", "were")} killed from outside (SIGKILL)${often}.`;
+        return `${Servers(sids)} ${verb(sids, "was", "were")} killed from outside (SIGKILL)${restartsText}.`;
       if (by === "itself")
         return `${Servers(sids)} ${verb(sids, "does", "do")} not keep running${restarts === null ? "" : `, and ${verb(sids, "was", "were")} restarted ${plural(restarts, "time")}`}${code === null ? "" : `. In ZooKeeper, exit code ${code} means ${exitCodeMeanings[code]}`}.`;
       return `${Servers(sids)} failed ${verb(sids, "its liveness probe, and was", "their liveness probes, and were")} restarted${timesText(restarts ?? 1)}.`;
@@ -276,7 +281,7 @@ export const messages: Messages<
     },
     fix: ({ by, problem }) => {
       if (problem === "nameless")
-        return joinIfUsed(
+        return addStepsForExistingData(
           `Start ${by} with --hostname NAME, using a name that the other hosts can resolve. Then correct the server list in ${by}.`,
         );
       return problem === "together"

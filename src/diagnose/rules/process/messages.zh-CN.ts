@@ -11,16 +11,20 @@ import type {
 import type { Messages } from "../../shared-messages/message-catalog-type.ts";
 import {
   abortFixes,
-  all,
+  allServerNames,
   duration,
-  of,
+  firstServerName,
   servedAfterRestart,
   serverLogLocations,
   serversAndHosts,
   timeOf,
   withQuorumState,
 } from "../../shared-messages/zh-CN/common-phrases.ts";
-import { joinIfUsed, nameServers, resyncFromLeader } from "../../shared-messages/zh-CN/data-recovery-procedures.ts";
+import {
+  addStepsForExistingData,
+  nameServers,
+  resyncFromLeader,
+} from "../../shared-messages/zh-CN/data-recovery-procedures.ts";
 
 /** Returns a message that says how many pods of the ensemble are ready, and whether the ensemble still serves clients. */
 function readyText({ namespace, ready, of: count }: PodEnsemble): string {
@@ -77,8 +81,8 @@ export const messages: Messages<
     what: ({ sids, code, said, reason, thread, count }) => {
       const why = reason ?? said;
       const suffix = why === null ? "" : `：${why}`;
-      if (thread) return `${of(sids)}有一个线程意外终止${suffix}。`;
-      return `${of(sids)}退出${count > 1 ? `了 ${count} 次` : "了"}${code === null ? "" : `，退出码 ${code}`}${suffix}。`;
+      if (thread) return `${firstServerName(sids)}有一个线程意外终止${suffix}。`;
+      return `${firstServerName(sids)}退出${count > 1 ? `了 ${count} 次` : "了"}${code === null ? "" : `，退出码 ${code}`}${suffix}。`;
     },
     effect: ({ thread, severity, said }) =>
       severity === "warning" && !thread
@@ -99,20 +103,20 @@ export const messages: Messages<
   },
   killed: {
     what: ({ sids, by, restarts, severity, code }) => {
-      const often = (restarts ?? 1) > 1 ? `，重启了 ${restarts} 次` : "";
-      if (by === "memory") return `${all(sids)}因占用内存过多被强制终止${often}。`;
-      if (isUnstarted(by)) return `${all(sids)}从未启动：${notStartedReasons[by]}。`;
-      if (by === "evicted") return `${all(sids)}被驱逐：所在节点的内存或磁盘不足。`;
-      if (by === "node") return `${all(sids)}所在的节点没有响应。`;
-      if (by === "stopped") return `${all(sids)}被停止后没有再启动。`;
-      if (by === "crashed") return `${all(sids)}崩溃${often}：出错的是 Java 本身，不是 ZooKeeper。`;
+      const restartsText = (restarts ?? 1) > 1 ? `，重启了 ${restarts} 次` : "";
+      if (by === "memory") return `${allServerNames(sids)}因占用内存过多被强制终止${restartsText}。`;
+      if (isUnstarted(by)) return `${allServerNames(sids)}从未启动：${notStartedReasons[by]}。`;
+      if (by === "evicted") return `${allServerNames(sids)}被驱逐：所在节点的内存或磁盘不足。`;
+      if (by === "node") return `${allServerNames(sids)}所在的节点没有响应。`;
+      if (by === "stopped") return `${allServerNames(sids)}被停止后没有再启动。`;
+      if (by === "crashed") return `${allServerNames(sids)}崩溃${restartsText}：出错的是 Java 本身，不是 ZooKeeper。`;
       if (by === "emulated")
         return `${sids.length === 0 ? "某个" : ` ${servers(sids)} 的`}镜像不是为所在机器的 CPU 构建的，只能模拟运行${severity === "error" ? "，并且崩溃了" : ""}。`.trim();
-      if (by === "uncalled") return `${all(sids)}从未启动：用来启动它的命令不存在，或无法执行。`;
-      if (by === "signal") return `${all(sids)}被外部强制终止（SIGKILL）${often}。`;
+      if (by === "uncalled") return `${allServerNames(sids)}从未启动：用来启动它的命令不存在，或无法执行。`;
+      if (by === "signal") return `${allServerNames(sids)}被外部强制终止（SIGKILL）${restartsText}。`;
       if (by === "itself")
-        return `${all(sids)}无法持续运行${restarts === null ? "" : `，已重新启动 ${restarts} 次`}${code === null ? "" : `；退出码 ${code} 在 ZooKeeper 中表示${exitCodeMeanings[code]}`}。`;
-      return `${all(sids)}没有通过存活探针，被重新启动${(restarts ?? 1) > 1 ? `了 ${restarts} 次` : ""}。`;
+        return `${allServerNames(sids)}无法持续运行${restarts === null ? "" : `，已重新启动 ${restarts} 次`}${code === null ? "" : `；退出码 ${code} 在 ZooKeeper 中表示${exitCodeMeanings[code]}`}。`;
+      return `${allServerNames(sids)}没有通过存活探针，被重新启动${(restarts ?? 1) > 1 ? `了 ${restarts} 次` : ""}。`;
     },
     effect: ({ by, restarts, severity, ensemble }) => {
       if (by === "emulated" && severity !== "error") return "该服务器运行得很慢，Java 还可能崩溃（退出码 139）。";
@@ -153,7 +157,7 @@ export const messages: Messages<
   },
   "killed-by-hand": {
     what: ({ sids, pid, port }) =>
-      `${all(sids)}被人为终止：${port === null ? "" : `占用端口 ${port} 的`}${pid === null ? "进程" : `进程 ${pid} `}就是 ZooKeeper 本身。`,
+      `${allServerNames(sids)}被人为终止：${port === null ? "" : `占用端口 ${port} 的`}${pid === null ? "进程" : `进程 ${pid} `}就是 ZooKeeper 本身。`,
     effect: () => "之后没有重新启动，客户端连不上。",
     fix: ({ port }) =>
       port === 8080
@@ -176,14 +180,14 @@ export const messages: Messages<
       "启动该服务器（zkServer.sh start）。如果一启动就退出，请同时提供日志（logs/zookeeper-*.out）。除非由 root 执行，jps 只列出自己用户的进程。",
   },
   "open-files": {
-    what: ({ sids }) => `${of(sids)}不能再打开文件或连接。`,
+    what: ({ sids }) => `${firstServerName(sids)}不能再打开文件或连接。`,
     effect: () => "该服务器不再接受客户端和其他服务器的连接，也可能退出。",
     fix: () =>
       "调大文件描述符上限（ulimit -n，systemd 的 LimitNOFILE），并查明哪些客户端打开了这么多连接：echo cons | nc HOST 2181。",
   },
   "out-of-memory": {
     what: ({ sids, reason, count }) =>
-      `${of(sids)}${/thread/i.test(reason) ? "无法再创建线程" : "内存不足"}${count > 1 ? `（${count} 次）` : ""}：${reason}。`,
+      `${firstServerName(sids)}${/thread/i.test(reason) ? "无法再创建线程" : "内存不足"}${count > 1 ? `（${count} 次）` : ""}：${reason}。`,
     effect: ({ severity }) =>
       severity === "warning" ? servedAfterRestart : "该服务器会退出，退出之前往往多次长时间停顿。",
     fix: ({ reason, heapVariable = "SERVER_JVMFLAGS 中的 -Xmx 或 ZK_SERVER_HEAP" }) =>
@@ -195,7 +199,7 @@ export const messages: Messages<
   },
   paused: {
     what: ({ sids, longestMs, count }) =>
-      `${of(sids)}的 JVM 或主机${count === 1 ? "停顿了" : "多次停顿，最长"} ${duration(longestMs)}。`,
+      `${firstServerName(sids)}的 JVM 或主机${count === 1 ? "停顿了" : "多次停顿，最长"} ${duration(longestMs)}。`,
     effect: () => "如果停顿超过 syncLimit 个 tick，Leader 和跟随者就会断开，会话也可能过期。",
     fix: () => "查看垃圾回收日志（堆太小、使用了交换空间），以及主机是否被暂停或过载。",
   },
@@ -241,7 +245,7 @@ export const messages: Messages<
     },
     fix: ({ by, problem }) => {
       if (problem === "nameless")
-        return joinIfUsed(`启动 ${by} 时用 --hostname 指定别的主机能解析的名字，再改正它的服务器列表。`);
+        return addStepsForExistingData(`启动 ${by} 时用 --hostname 指定别的主机能解析的名字，再改正它的服务器列表。`);
       return problem === "together"
         ? "要一台一台地重新启动：前一台回答 leader 或 follower 之后（echo srvr | nc HOST 2181），再重启下一台；修改配置会让所有服务器重新启动。"
         : `原因写在 ZooKeeper 自己的日志里，请同时提供：${serverLogLocations[by]}。`;

@@ -47,7 +47,7 @@ function checkSupervisorLogs({ supervised }: Facts): FindingOf<"supervised">[] {
     (one) => one.event === "list" && one.list.split(",").every((each) => localName.test(each)),
   );
   if (list) return [toFinding([list], { problem: "nameless", list: list.list })];
-  const logs = [...new Set(supervised.map(({ log }) => log))].map((log) => inOrder(supervised, log));
+  const logs = [...new Set(supervised.map(({ log }) => log))].map((log) => linesOldestFirst(supervised, log));
   const stops = logs.flatMap((log) => lastStop(log) ?? []);
   const gap = logs.length > 2 ? findQuorumGap(stops, logs.length) : undefined;
   if (gap) {
@@ -69,7 +69,7 @@ type Supervised = FindingOf<"supervised">;
  * Returns the lines of one supervisor log, oldest first. Exhibitor, a ZooKeeper supervisor, prints the newest line
  * first.
  */
-function inOrder(all: readonly SupervisorReport[], log: LineContext): SupervisorReport[] {
+function linesOldestFirst(all: readonly SupervisorReport[], log: LineContext): SupervisorReport[] {
   const own = all.filter((one) => one.log === log);
   const isReverse = (own[0]?.evidence.ms ?? 0) > (own.at(-1)?.evidence.ms ?? 0);
   return isReverse ? own.toReversed() : own;
@@ -93,11 +93,11 @@ function findQuorumGap(
   servers: number,
 ): readonly [SupervisorReport, SupervisorReport] | undefined {
   const msOf = ({ evidence }: SupervisorReport) => evidence.ms ?? 0;
-  const isLed = (ms: number) =>
+  const hasQuorumAt = (ms: number) =>
     stops.filter(({ stop, serves }) => msOf(stop) <= ms && ms < msOf(serves)).length * 2 < servers;
-  const from = sortByTime(stops.map(({ stop }) => stop)).find((one) => !isLed(msOf(one)));
+  const from = sortByTime(stops.map(({ stop }) => stop)).find((one) => !hasQuorumAt(msOf(one)));
   const back = sortByTime(stops.map(({ serves }) => serves)).find(
-    (one) => from && one.evidence.ms && msOf(one) > msOf(from) && isLed(msOf(one)),
+    (one) => from && one.evidence.ms && msOf(one) > msOf(from) && hasQuorumAt(msOf(one)),
   );
   return from && back && [from, back];
 }

@@ -63,7 +63,7 @@ const transientKillers: ReadonlySet<Killer> = new Set(["memory", "signal"]);
 function findKills(facts: Facts): FindingOf<"killed">[] {
   const { kills, logs, answers } = facts;
   const { isSeen } = determineLeadership(facts);
-  const isBack = ({ by, name }: SystemKill) =>
+  const isRunningAgain = ({ by, name }: SystemKill) =>
     transientKillers.has(by) && name !== "" && answers.some(({ host, mode }) => host === name && mode === "running");
   const reported = kills.map((kill) => {
     // If the "killed" message names no server, blame the server whose log is in the same file.
@@ -84,7 +84,7 @@ function findKills(facts: Facts): FindingOf<"killed">[] {
     const pod = podOf(kill);
     return pod?.ensemble ? `${pod.namespace}/${workloadOf(pod.name)}` : "";
   };
-  return groupBy(reported, (kill) => `${causeOf(kill)} ${isBack(kill)} ${placeOf(kill)}`).map((group) => {
+  return groupBy(reported, (kill) => `${causeOf(kill)} ${isRunningAgain(kill)} ${placeOf(kill)}`).map((group) => {
     const by = causeOf(group[0]);
     const restarts = Math.max(...group.map((kill) => kill.restarts ?? 0));
     const sids = sortUnique(new Set(group.flatMap(({ sid }) => sid ?? [])));
@@ -94,7 +94,7 @@ function findKills(facts: Facts): FindingOf<"killed">[] {
     const [code = null] = codes.size === 1 ? codes : [];
     // An image built for another CPU usually works under emulation, just slowly. Report only a note, unless Java
     // crashed.
-    const severity = by === "emulated" && !isCrashed ? "note" : isBack(group[0]) ? "warning" : "error";
+    const severity = by === "emulated" && !isCrashed ? "note" : isRunningAgain(group[0]) ? "warning" : "error";
     const [unit, ...others] = new Set(group.map((kill) => kill.unit));
     return findingFromFiles(severity, sids, evidence, {
       kind: "killed",

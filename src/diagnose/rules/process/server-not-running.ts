@@ -32,7 +32,7 @@ export const notRunningRule: Rule<"not-running"> = {
  * Returns whether the number of running servers is a usual ensemble size (3, 5, …). If so, other hosts may not be meant
  * to run ZooKeeper.
  */
-const isEnsemble = (running: number) => running >= 3 && running % 2 === 1;
+const isUsualEnsembleSize = (running: number) => running >= 3 && running % 2 === 1;
 
 function findHostsWithoutServer(facts: Facts): FindingOf<"not-running">[] {
   const { processes } = facts.machines;
@@ -43,7 +43,7 @@ function findHostsWithoutServer(facts: Facts): FindingOf<"not-running">[] {
   const isListed = facts.configs.some(({ servers }) => servers.size > 0) && !isOneHost(facts);
   const reported = absent.filter(({ host, sids }) => {
     if (isHostServing(host, sids, facts)) return false;
-    return isListed && host !== "" ? sids.length > 0 : !isEnsemble(running);
+    return isListed && host !== "" ? sids.length > 0 : !isUsualEnsembleSize(running);
   });
   if (reported.length === 0) return [];
   const sids = sortUnique(new Set(reported.flatMap((one) => one.sids)));

@@ -152,15 +152,15 @@ function wasDroppedByLeader(one: FindingOf<"cannot-follow">, other: FindingOf<"f
 }
 
 /**
- * Checks whether other servers resolve the leader's host name to a different IP address than `called`. Uses their logs
+ * Checks whether other servers resolve the leader's host name to a different IP address than `triedAddress`. Uses their logs
  * and /etc/hosts files.
  */
 function findAlternativeAddress(
-  called: string,
+  triedAddress: string,
   sids: readonly number[],
   facts: Facts,
 ): { readonly name: string; readonly address: string; readonly evidence: Evidence } | undefined {
-  const [, name, own] = resolvedIpv4Address.exec(called) ?? [];
+  const [, name, own] = resolvedIpv4Address.exec(triedAddress) ?? [];
   if (name === undefined) return undefined;
   const reported = facts.tallies
     .of("listens")
@@ -280,18 +280,19 @@ function leaderAddress(cause: FollowCause, reason: string, tried: string): strin
 }
 
 /** A newly elected leader may need up to this many ms to open its quorum port. */
-const openingMs = 2000;
+const maxPortOpeningMs = 2000;
 
 /** Returns the failed connections of a follower that is still trying to reach its leader when its log ends. */
 function findOngoingAttempts(log: ServerLog, logs: readonly ServerLog[]) {
   const { failedLeaderConnections, leader, isSynchronised } = log.roles;
   if (!failedLeaderConnections || failedLeaderConnections.count < 2) return [];
   const triedMs = (failedLeaderConnections.last.ms ?? 0) - (failedLeaderConnections.first.ms ?? 0);
-  const isTrying = (log.state === "FOLLOWING" || log.state === "OBSERVING") && !isSynchronised && triedMs >= openingMs;
+  const isTrying =
+    (log.state === "FOLLOWING" || log.state === "OBSERVING") && !isSynchronised && triedMs >= maxPortOpeningMs;
   // Connections may fail briefly while a new leader opens its port. Report such brief failures only if all logs are
   // short excerpts and none shows a leader.
   const isReportedFromExcerpt =
-    isFragment(log) && (triedMs >= openingMs || logs.every((one) => isFragment(one) && one.state !== "LEADING"));
+    isFragment(log) && (triedMs >= maxPortOpeningMs || logs.every((one) => isFragment(one) && one.state !== "LEADING"));
   if (!isReportedFromExcerpt && !(isTrying && log.until - (failedLeaderConnections.last.ms ?? 0) < partitionWindowMs))
     return [];
   const { reason, address } = failedLeaderConnections;

@@ -51,7 +51,7 @@ const neededText = ({ need, synced }: { readonly need: number; readonly synced: 
  * Returns the fix for servers whose epoch is higher than the leader's. The user must choose whose data to keep: theirs
  * or the leader's.
  */
-function chooseSide(sids: readonly number[]): string {
+function newerEpochFix(sids: readonly number[]): string {
   const name = nameServers(sids);
   const [only] = sids.length === 1 ? sids : [];
   const rebuild = rebuildFrom(
@@ -123,12 +123,12 @@ export const messages: Messages<
       if (cause === "other")
         return "Fix the problem that the exception names, and check what the leader logged at that time.";
       if (cause === "leader-older" && newer)
-        return `The data of ${nameServers(sids)} is newer than the data of ${leaderName(leader)}. ${chooseSide(sids)}`;
+        return `The data of ${nameServers(sids)} is newer than the data of ${leaderName(leader)}. ${newerEpochFix(sids)}`;
       if (cause === "unreachable" && wildcardAddress.test(address))
         return `${address} is a local address on ${servers(sids)}, not the leader's address. Put the real address in server.${leader ?? "N"} in zoo.cfg on all servers, including the leader. In ZooKeeper 3.5.0 to 3.5.7 and in 3.6.0, a server that has 0.0.0.0 in its own server line tells the other servers to connect to 0.0.0.0.`;
       if (cause === "unreachable")
         return `${address === "" ? "Open the leader's quorum port (2888 by default)" : `Allow ${servers(sids)} to connect to ${address} (firewall, security group)`}. Check that the leader's server line is the same on the leader and its followers. The leader's host name must also resolve to the same address on all these servers.`;
-      if (cause === "leader-older") return chooseSide(sids);
+      if (cause === "leader-older") return newerEpochFix(sids);
       return "If the snapshot is large, raise initLimit. Check the leader for a slow disk, a slow network and long GC pauses. To test whether large packets get through, run ping -M do -s 1472. If only small packets get through, correct the MTU of the network.";
     },
   },

@@ -4,7 +4,12 @@ import { list, servers } from "../../../locales/zh-CN/grammar.ts";
 import type { FollowCause } from "../../model/finding-types/replication-problems.ts";
 import { wildcardAddress } from "../../shared-messages/language-independent/format-addresses.ts";
 import type { Messages } from "../../shared-messages/message-catalog-type.ts";
-import { all, leaderName, of, reasonSuffix } from "../../shared-messages/zh-CN/common-phrases.ts";
+import {
+  allServerNames,
+  firstServerName,
+  leaderName,
+  reasonSuffix,
+} from "../../shared-messages/zh-CN/common-phrases.ts";
 import {
   nameServers,
   oneAtATime,
@@ -47,7 +52,7 @@ const neededText = ({ need, synced }: { readonly need: number; readonly synced: 
  * Returns the fix for servers whose epoch is higher than the leader's. The user must choose whose data to keep: theirs
  * or the leader's.
  */
-function chooseSide(sids: readonly number[]): string {
+function newerEpochFix(sids: readonly number[]): string {
   const name = nameServers(sids);
   const [only] = sids.length === 1 ? sids : [];
   const rebuild = rebuildFrom(only ?? `在${name}中选出数据最新的一台，下面称为源服务器。`);
@@ -72,7 +77,7 @@ export const messages: Messages<
   | "quorum-lost"
 > = {
   "cannot-commit": {
-    what: ({ sids }) => `${all(sids)}是 Leader，却不能提交任何写入：其配置指定了另一台服务器担任 Leader。`,
+    what: ({ sids }) => `${allServerNames(sids)}是 Leader，却不能提交任何写入：其配置指定了另一台服务器担任 Leader。`,
     effect: () => "客户端不能写入，也不能建立会话。",
     fix: ({ sids }) =>
       `等 ${servers(sids)} 自己的主机名能解析之后，重启 ${servers(sids)}；如果成员从不变化，设置 reconfigEnabled=false。`,
@@ -111,14 +116,14 @@ export const messages: Messages<
         return `输入中缺少该行下方的异常。请提供 ${servers(sids)} 的完整日志，以及 ${leaderName(leader)} 在同一时刻的日志。`;
       if (cause === "other") return "解决异常所指的问题；并查看 Leader 在同一时刻的日志。";
       if (cause === "leader-older" && newer)
-        return `${nameServers(sids).trimStart()}的数据比 ${leaderName(leader)} 的新。${chooseSide(sids)}`;
+        return `${nameServers(sids).trimStart()}的数据比 ${leaderName(leader)} 的新。${newerEpochFix(sids)}`;
       if (cause === "unreachable" && wildcardAddress.test(address))
         return `${address} 就是 ${servers(sids)} 自己：在所有服务器的 zoo.cfg 中，给 server.${leader ?? "N"} 写上真实地址。3.5.0 至 3.5.7 以及 3.6.0 的服务器，如果自己的 server 行写的是 0.0.0.0，会把它传给其他服务器：请升级到更新的版本，或在那里也写真实地址。`;
       if (cause === "unreachable")
         return address === ""
           ? "开放 Leader 的 quorum 端口（默认 2888），并核对双方的 server 行。"
           : `对 ${servers(sids)} 开放 ${address}（防火墙、安全组），并核对双方关于 Leader 的 server 行。`;
-      if (cause === "leader-older") return chooseSide(sids);
+      if (cause === "leader-older") return newerEpochFix(sids);
       return "快照很大时，调大 initLimit；检查 Leader 的磁盘、网络和长时间停顿（GC）。如果小包能通过而大包不能（ping -M do -s 1472），请改正 MTU。";
     },
   },
@@ -154,8 +159,8 @@ export const messages: Messages<
   "leader-lost": {
     what: ({ sids, leader, times, together }) =>
       together
-        ? `${all(sids)}失去 ${leaderName(leader)}，共 ${times} 次，每次都在同一时刻，所以很可能是 Leader 本身出了故障。`
-        : `${all(sids)}失去 ${leaderName(leader)}，共 ${times} 次。`,
+        ? `${allServerNames(sids)}失去 ${leaderName(leader)}，共 ${times} 次，每次都在同一时刻，所以很可能是 Leader 本身出了故障。`
+        : `${allServerNames(sids)}失去 ${leaderName(leader)}，共 ${times} 次。`,
     effect: () => "每次都要等新的选举结束才有服务。日志中只有警告：此后谁是 Leader，这些日志里没有。",
     fix: ({ leader, together }) =>
       `查明 ${leaderName(leader)} 在那些时刻为什么退出或重新启动；${together ? "请同时提供 Leader 的日志，包括上一个进程的（kubectl logs --previous POD，以及 kubectl describe pod）" : "把日志级别设为 INFO，才能看到选举"}。`,
@@ -173,8 +178,8 @@ export const messages: Messages<
   "never-synchronised": {
     what: ({ sids, synced, count, deserted, late }) =>
       deserted
-        ? `${of(sids)}当选，但${late.length === 0 ? "没有服务器" : `只有 ${servers(late)} `}跟随它：选举结束时 ${servers(deserted.by)} 改投了 S${deserted.to}。`
-        : `${of(sids)}当选${count === 1 ? "" : `了 ${count} 次`}，但在 initLimit 个 tick 内没有过半的服务器完成同步${reasonSuffix(syncedText(synced))}。`,
+        ? `${firstServerName(sids)}当选，但${late.length === 0 ? "没有服务器" : `只有 ${servers(late)} `}跟随它：选举结束时 ${servers(deserted.by)} 改投了 S${deserted.to}。`
+        : `${firstServerName(sids)}当选${count === 1 ? "" : `了 ${count} 次`}，但在 initLimit 个 tick 内没有过半的服务器完成同步${reasonSuffix(syncedText(synced))}。`,
     effect: (finding) =>
       finding.deserted
         ? `经过 initLimit 个 tick，S${finding.sids[0]} 才会退位，选举重新开始；在此之前没有服务${neededText(finding)}。`

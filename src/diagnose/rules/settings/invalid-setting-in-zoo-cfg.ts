@@ -215,12 +215,12 @@ function checkGroups({ groups, servers, weights, settings, isPartial, shown }: C
   if (settings.has("oraclePath") || isPartial || mayLackServers) return [];
   const members = groups.flatMap((group) => group.ids.map((id) => ({ id, ...group })));
   const repeated = members.find(({ id }, index) => members.findIndex((one) => one.id === id) < index);
-  const stranger = members.find(({ id }) => servers.get(id)?.role !== "participant" && !weights.has(id));
+  const nonVoter = members.find(({ id }) => servers.get(id)?.role !== "participant" && !weights.has(id));
   const refuse = (problem: RefusedProblem, member: typeof repeated): Refusal[] => {
     const evidence = members.filter(({ id }) => id === member?.id).map((one) => one.evidence);
     return member ? [{ problem, key: `group.${member.group}`, value: String(member.id), evidence }] : [];
   };
-  return [...refuse("group-twice", repeated), ...refuse("group-member", stranger)];
+  return [...refuse("group-twice", repeated), ...refuse("group-member", nonVoter)];
 }
 
 /** Reports a missing `dataDir` only for a file that looks complete otherwise. */

@@ -4,7 +4,7 @@ import { list, pluralForm, servers, spellOutCount } from "../../../locales/en/gr
 import { expandExponent } from "../../../locales/message-helpers/format-numbers.ts";
 import type { FindingOf } from "../../model/finding-accessors.ts";
 import { duration } from "../../shared-messages/en/common-phrases.ts";
-import { joinIfUsed } from "../../shared-messages/en/data-recovery-procedures.ts";
+import { addStepsForExistingData } from "../../shared-messages/en/data-recovery-procedures.ts";
 import type { Messages } from "../../shared-messages/message-catalog-type.ts";
 
 const usualValues: Readonly<Record<string, number>> = { tickTime: 2000, initLimit: 10, syncLimit: 5 };
@@ -114,7 +114,7 @@ export const messages: Messages<
         free !== undefined
           ? `On all servers, change the ${free > id ? "second" : "first"} of the duplicate lines to server.${free}. On the host that the changed line names, write ${free} into the myid file.`
           : `Give each server its own id (server.1, server.2${times > 2 ? ", server.3" : ""}, …), and use the same lines on all servers. Write each server's id into its myid file.`;
-      return alone ? joinIfUsed(correction) : correction;
+      return alone ? addStepsForExistingData(correction) : correction;
     },
   },
   "line-ends": {

@@ -5,7 +5,7 @@ import { list, servers } from "../../../locales/zh-CN/grammar.ts";
 import type { FindingOf } from "../../model/finding-accessors.ts";
 import type { Messages } from "../../shared-messages/message-catalog-type.ts";
 import { duration } from "../../shared-messages/zh-CN/common-phrases.ts";
-import { joinIfUsed } from "../../shared-messages/zh-CN/data-recovery-procedures.ts";
+import { addStepsForExistingData } from "../../shared-messages/zh-CN/data-recovery-procedures.ts";
 
 const usualValues: Readonly<Record<string, number>> = { tickTime: 2000, initLimit: 10, syncLimit: 5 };
 
@@ -111,7 +111,7 @@ export const messages: Messages<
         free !== undefined
           ? `把其中${free > id ? "第二" : "第一"}行改为 server.${free}，各台的配置保持一致，并在那台服务器的 myid 文件中写 ${free}。`
           : "每台服务器用自己的 ID（server.1、server.2……），各台的配置保持一致，并把这个数字写进该服务器的 myid 文件。";
-      return alone ? joinIfUsed(correction) : correction;
+      return alone ? addStepsForExistingData(correction) : correction;
     },
   },
   "line-ends": {

@@ -5,7 +5,7 @@ import type { Collision } from "../../analysis/does-one-finding-cause-another.ts
 import { findHostAddressBindings, type HostAddressBinding } from "../../analysis/host-ip-used-in-container.ts";
 import { classifyExits } from "../../analysis/process-exits.ts";
 import { sharesServer } from "../../analysis/root-causes-shared-by-rules.ts";
-import { containerSetup, findTwinsInOneLog } from "../../analysis/startup-failures.ts";
+import { containerSetup, findLogsWithTwoProcesses } from "../../analysis/startup-failures.ts";
 import type { Rule } from "../../engine/rule-interface.ts";
 import { findingsOf } from "../../ensemble-state/cache-results-shared-by-rules.ts";
 import { findDuplicateServerLogs } from "../../ensemble-state/duplicate-logs.ts";
@@ -86,7 +86,7 @@ function addPortOwner(
 function findListenerErrors(facts: Facts): FindingOf<"cannot-bind">[] {
   const { tallies, logs } = facts;
   const duplicateIdStreams = new Set(
-    [...findDuplicateServerLogs(logs).flat(), ...findTwinsInOneLog(facts)].map(({ stream }) => stream),
+    [...findDuplicateServerLogs(logs).flat(), ...findLogsWithTwoProcesses(facts)].map(({ stream }) => stream),
   );
   const all = tallies
     .of("cannot-listen", "listener-left", "cannot-bind")
@@ -177,11 +177,13 @@ function findBindRemedy(facts: Facts): Remedy | undefined {
   if (!setup || own.length === 0) return undefined;
   const { list, id } = setup;
   const wanted = Math.max(2, ...facts.configs.map(({ servers }) => servers.size));
-  const together = groupBy(
+  const containersInOneFile = groupBy(
     own.filter(({ network }) => network === "named"),
     ({ origin }) => origin,
   ).find((group) => group.length >= wanted);
-  return together ? { services: { names: together.map(({ name }) => name), list, id } } : { apart: { list } };
+  return containersInOneFile
+    ? { services: { names: containersInOneFile.map(({ name }) => name), list, id } }
+    : { apart: { list } };
 }
 
 function isPortAssignedTwice({ port, sids }: FindingOf<"cannot-bind">, { uses }: Collision): boolean {

@@ -15,7 +15,14 @@ import {
   hostsIn,
 } from "../../shared-messages/language-independent/format-container-settings.ts";
 import type { Messages } from "../../shared-messages/message-catalog-type.ts";
-import { abortFixes, all, of, portPurposes, subject, timeOf } from "../../shared-messages/zh-CN/common-phrases.ts";
+import {
+  abortFixes,
+  allServerNames,
+  firstServerName,
+  portPurposes,
+  subject,
+  timeOf,
+} from "../../shared-messages/zh-CN/common-phrases.ts";
 import {
   joinServers,
   nameServers,
@@ -41,9 +48,9 @@ function describeChange({ unread, listed, image }: StandAlone): string {
 
 const standAlone: Messages["stand-alone"] = {
   what: ({ sids, meant, hosts, unread, listed }) => {
-    if (!meant) return `${of(sids)}以单机模式运行。`;
+    if (!meant) return `${firstServerName(sids)}以单机模式运行。`;
     const all = [...sids.map((sid) => `S${sid}`), ...hosts];
-    const runs = `${all.length > 0 ? `${list(all)} ` : of(sids)}${all.length > 1 ? "各自" : ""}以单机模式运行`;
+    const runs = `${all.length > 0 ? `${list(all)} ` : firstServerName(sids)}${all.length > 1 ? "各自" : ""}以单机模式运行`;
     if (listed) return `${runs}，而客户端配置的地址是 ${list(listed)}。`;
     if (unread?.why === "elsewhere") return `${runs}：实际读取的是 ${unread.read}，server 行却在 ${unread.file} 中。`;
     if (unread?.why === "later") return `${runs}：启动时 ${unread.read} 中还没有 server 行。`;
@@ -107,7 +114,7 @@ export const messages: Messages<
   | "start-unfinished"
 > = {
   aborted: {
-    what: ({ sids, reason }) => `${of(sids)}启动失败：${reason}。`,
+    what: ({ sids, reason }) => `${firstServerName(sids)}启动失败：${reason}。`,
     effect: () => "该服务器没有运行。",
     fix: ({ problem, program, reason, unfit }) =>
       unfit
@@ -118,15 +125,15 @@ export const messages: Messages<
   },
   "cannot-bind": {
     what: ({ sids, port, address, why, holder, loner, swapped, serves }) => {
-      if (serves) return `${of(sids)}已经在运行，又启动了一次：客户端端口已被占用。`;
-      if (loner) return `${of(sids)}无法监听自己的客户端端口：该端口被一台单机服务器占用。`;
+      if (serves) return `${firstServerName(sids)}已经在运行，又启动了一次：客户端端口已被占用。`;
+      if (loner) return `${firstServerName(sids)}无法监听自己的客户端端口：该端口被一台单机服务器占用。`;
       if (swapped) return `${servers(sids)} 用了别的服务器的 ID：对应 server 行中的地址不是本机地址，无法监听。`;
       if (why === "foreign" && sids.length > 1)
         return `${servers(sids)} 无法监听自己的${padAfterChinese(portPurposes[port])}：server 行中的地址${address === "" ? "" : `（例如 ${address}）`}不是本机的。`;
       if (why === "unresolved")
-        return `${sids.length === 0 ? of(sids) : `${servers(sids)} `}打不开自己的${padAfterChinese(portPurposes[port])}：启动时自己的主机名无法解析。`;
+        return `${sids.length === 0 ? firstServerName(sids) : `${servers(sids)} `}打不开自己的${padAfterChinese(portPurposes[port])}：启动时自己的主机名无法解析。`;
       const where = address === "" ? "" : ` ${address}`;
-      const told = {
+      const reasonText = {
         "in-use": holder === undefined ? "：端口已被占用" : `：端口已被 ${holder} 占用`,
         foreign: "：这不是本机的地址",
         denied: "：没有权限",
@@ -135,7 +142,7 @@ export const messages: Messages<
       }[why];
       return why === "other" && port === "election" && sids.length > 1
         ? `${servers(sids)} 不再监听自己的${padAfterChinese(portPurposes[port])}，日志没有说明原因。`
-        : `${of(sids)}无法监听自己的${padAfterChinese(portPurposes[port])}${where}${told}。`;
+        : `${firstServerName(sids)}无法监听自己的${padAfterChinese(portPurposes[port])}${where}${reasonText}。`;
     },
     effect: ({ port, sids, serves }) => {
       if (serves) return "第二个进程退出，原来的进程不受影响。";
@@ -185,18 +192,18 @@ export const messages: Messages<
     },
   },
   "empty-dynamic": {
-    what: ({ sids, file }) => `${file} 是空的，而${padAfterChinese(of(sids))}的 server 行要从那里读取。`,
+    what: ({ sids, file }) => `${file} 是空的，而${padAfterChinese(firstServerName(sids))}的 server 行要从那里读取。`,
     effect: () => "服务器不知道有哪些成员，无法启动。",
     fix: ({ sids }) => `从正在提供服务的服务器复制动态配置文件，再启动${nameServers(sids).trimEnd()}。`,
   },
   "invalid-config": {
     what: ({ sids, reason, problem }) =>
-      `${of(sids)}的配置有误：${problem === "port" ? `其中有一个端口不是数字（${reason}）` : problem === "number" ? `应该写数字的地方写着 "${extractInvalidNumber(reason)}"` : reason}。`,
+      `${firstServerName(sids)}的配置有误：${problem === "port" ? `其中有一个端口不是数字（${reason}）` : problem === "number" ? `应该写数字的地方写着 "${extractInvalidNumber(reason)}"` : reason}。`,
     effect: () => "该服务器无法启动。",
     fix: ({ problem }) => settingFixes[problem],
   },
   "key-store": {
-    what: ({ sids, reason }) => `${of(sids)}无法使用自己的密钥库或信任库：${reason}。`,
+    what: ({ sids, reason }) => `${firstServerName(sids)}无法使用自己的密钥库或信任库：${reason}。`,
     effect: () => "该服务器无法建立 TLS 连接，因而无法启动，或无法与其他服务器通信。",
     fix: ({ reason }) =>
       /trustAnchors/.test(reason)
@@ -204,7 +211,7 @@ export const messages: Messages<
         : "检查 ssl.quorum.keyStore 和 ssl.quorum.trustStore（客户端用 ssl.keyStore）的路径、密码和类型，以及运行 ZooKeeper 的用户能否读取这些文件。",
   },
   "no-client-port": {
-    what: ({ sids }) => `${sids.length === 0 ? "" : all(sids)}没有设置客户端端口。`,
+    what: ({ sids }) => `${sids.length === 0 ? "" : allServerNames(sids)}没有设置客户端端口。`,
     effect: () => "服务器在运行，但客户端都连不上。",
     fix: () =>
       "在 zoo.cfg 中设置 clientPort=2181，或在每个 server 行末尾写上 ;2181（Docker 中是 ZOO_SERVERS 里的每台服务器）。",
@@ -227,7 +234,7 @@ export const messages: Messages<
   "stand-alone": standAlone,
   "start-unfinished": {
     what: ({ sids, since }) =>
-      `${all(sids)}很可能没有完成启动：日志显示在 ${timeOf(since)} 启动，但没有开始选举，而其他日志还在继续。`,
+      `${allServerNames(sids)}很可能没有完成启动：日志显示在 ${timeOf(since)} 启动，但没有开始选举，而其他日志还在继续。`,
     effect: () => "启动完成之前，该服务器不能投票。",
     fix: ({ sids }) =>
       `检查${nameServers(sids)}的进程是否还在。如果不在，到控制台输出中查找原因（zookeeper.out、docker logs、journalctl）。如果还在，服务器可能仍在加载数据，或在等待磁盘、DNS（jstack PID）。`,

@@ -37,17 +37,17 @@ function findMissingClientPorts({ logs, configs, tallies }: Facts): FindingOf<"n
     ["stand-alone", "no-plain-port", "no-secure-port"].every((one) => isIn(one, stream)) &&
     !isIn("client-port", stream) &&
     !isStarting;
-  const closed = logs.filter((log) => log.noClientPortLine !== undefined || isPortlessStandalone(log));
-  const bare = configs.filter((config) => isPortless(config, configs));
-  if (closed.length + bare.length === 0) return [];
-  const unset = tallies.of("no-plain-port").filter(({ stream }) => closed.some((log) => log.stream === stream));
+  const portlessLogs = logs.filter((log) => log.noClientPortLine !== undefined || isPortlessStandalone(log));
+  const portlessConfigs = configs.filter((config) => isPortless(config, configs));
+  if (portlessLogs.length + portlessConfigs.length === 0) return [];
+  const unset = tallies.of("no-plain-port").filter(({ stream }) => portlessLogs.some((log) => log.stream === stream));
   const seen =
     unset.length > 0
       ? unset
-      : closed.flatMap((log) => (log.noClientPortLine ? [singleOccurrence(log.noClientPortLine)] : []));
-  const sids = sidsOf(closed);
+      : portlessLogs.flatMap((log) => (log.noClientPortLine ? [singleOccurrence(log.noClientPortLine)] : []));
+  const sids = sidsOf(portlessLogs);
   if (seen.length > 0) return [findingFromLogs("error", sids, seen, { kind: "no-client-port" })];
-  const lines = bare.map(({ servers, firstSetting }) => [...servers.values()][0]?.evidence ?? firstSetting);
+  const lines = portlessConfigs.map(({ servers, firstSetting }) => [...servers.values()][0]?.evidence ?? firstSetting);
   return [findingFromFiles("error", sids, lines, { kind: "no-client-port" })];
 }
 

@@ -86,9 +86,11 @@ function findStandaloneByLogs(facts: Facts): FindingOf<"stand-alone">[] {
   // If the input has logs of other servers too, the given zoo.cfg may not belong to the standalone server.
   const isOnlyServer = logs.every(({ stream }) => streams.has(stream));
   const unread = read && given && isOnlyServer ? { unread: explainUnreadConfig(given, read) } : {};
-  const bare = configs.filter(({ servers, settings }) => servers.size === 0 && settings.has("dataDir"));
+  const configsWithoutServers = configs.filter(
+    ({ servers, settings }) => servers.size === 0 && settings.has("dataDir"),
+  );
   const unseen = [read?.evidence ?? [], [...(given?.servers.values() ?? [])][0]?.evidence ?? []].flat();
-  const lines = "unread" in unread ? unseen : bare.map(({ firstSetting }) => firstSetting);
+  const lines = "unread" in unread ? unseen : configsWithoutServers.map(({ firstSetting }) => firstSetting);
   const seen = [...standalone, ...[...lines, ...(isKnown ? [] : others)].map(singleOccurrence)];
   // A standalone server never logs its id. If its log also shows an election, the id may belong to another process, so
   // ignore the id.

@@ -39,7 +39,7 @@ export const messages: Messages<
     what: ({ answers }) => {
       const whoOf = ({ sid, host }: (typeof answers)[number]) => (sid === null ? host || "a server" : `S${sid}`);
       const alive = answers.filter(({ mode }) => mode === "alive").map(whoOf);
-      const told = answers
+      const roleTexts = answers
         .filter(({ mode }) => mode !== "alive")
         .map((answer) => {
           const { mode, zxid, leader, mute } = answer;
@@ -48,7 +48,7 @@ export const messages: Messages<
           return `${who} ${mode === "follower" && leader !== null ? `follows S${leader}` : (roles[mode] ?? mode)}${zxid === null ? "" : ` (zxid ${zxid})`}`;
         });
       const run = `${list(alive)} ${pluralForm(alive, "is", "are")} running (the reply is "imok"), but that reply does not show whether there is a leader`;
-      const parts = [...(told.length > 0 ? [list(told)] : []), ...(alive.length > 0 ? [run] : [])];
+      const parts = [...(roleTexts.length > 0 ? [list(roleTexts)] : []), ...(alive.length > 0 ? [run] : [])];
       return `According to the status output, ${parts.join("; ")}.`;
     },
     effect: () => "The status output shows only the state at the moment of the query.",

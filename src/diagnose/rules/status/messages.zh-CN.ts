@@ -7,7 +7,7 @@ import {
   helmWhitelistKey,
 } from "../../shared-messages/language-independent/format-container-settings.ts";
 import type { Messages } from "../../shared-messages/message-catalog-type.ts";
-import { all, noRouteHint, timeOf } from "../../shared-messages/zh-CN/common-phrases.ts";
+import { allServerNames, noRouteHint, timeOf } from "../../shared-messages/zh-CN/common-phrases.ts";
 import { nameServers, oneAtATime } from "../../shared-messages/zh-CN/data-recovery-procedures.ts";
 
 /** Returns the fix for a server whose own log does not say why it rejects clients. */
@@ -31,7 +31,7 @@ export const messages: Messages<
     what: ({ answers }) => {
       const whoOf = ({ sid, host }: (typeof answers)[number]) => (sid === null ? host || "某台服务器" : `S${sid}`);
       const alive = answers.filter(({ mode }) => mode === "alive").map(whoOf);
-      const told = answers
+      const roleTexts = answers
         .filter(({ mode }) => mode !== "alive")
         .map((answer) => {
           const { mode, zxid, leader, mute } = answer;
@@ -40,7 +40,7 @@ export const messages: Messages<
           return `${padBeforeChinese(who)}${mode === "follower" && leader !== null ? `跟随 S${leader}` : `是 ${mode}`}${zxid === null ? "" : `（zxid ${zxid}）`}`;
         });
       const run = `${padBeforeChinese(list(alive))}在运行（imok），但看不出有没有 Leader`;
-      const parts = [...(told.length > 0 ? [list(told)] : []), ...(alive.length > 0 ? [run] : [])];
+      const parts = [...(roleTexts.length > 0 ? [list(roleTexts)] : []), ...(alive.length > 0 ? [run] : [])];
       return `状态输出显示：${parts.join("；")}。`;
     },
     effect: () => "这只是查询那一刻的情况。",
@@ -87,14 +87,14 @@ export const messages: Messages<
   },
   "not-ready": {
     what: ({ sids, hosts }) =>
-      `${hosts.length > 0 ? `${list([...sids.map((sid) => `S${sid}`), ...hosts])} ` : all(sids)}在运行，但没有就绪。`,
+      `${hosts.length > 0 ? `${list([...sids.map((sid) => `S${sid}`), ...hosts])} ` : allServerNames(sids)}在运行，但没有就绪。`,
     effect: () => "客户端请求不会转发到未就绪的服务器。",
     fix: () =>
       "通常是因为该服务器没有 Leader。请提供所有服务器的日志：kubectl logs --tail=-1 POD，或 docker logs CONTAINER。",
   },
   "not-serving": {
     what: ({ sids, isUp, hosts }) => {
-      const who = hosts.length > 0 ? `${list([...sids.map((sid) => `S${sid}`), ...hosts])} ` : all(sids);
+      const who = hosts.length > 0 ? `${list([...sids.map((sid) => `S${sid}`), ...hosts])} ` : allServerNames(sids);
       return isUp ? `${who}报告自己没有在提供服务。` : `${who}不提供服务，也可能没有运行：zkServer.sh 得不到应答。`;
     },
     effect: () => "客户端无法使用不提供服务的服务器。",

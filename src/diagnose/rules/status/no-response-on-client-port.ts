@@ -56,14 +56,14 @@ function findUnansweredRequests(facts: Facts): FindingOf<"no-answer">[] {
 }
 
 /**
- * Returns the voters that are left without the unreachable servers (`away`), but only if they are too few for a quorum.
+ * Returns the voters that are left without the unreachable servers (`unreachable`), but only if they are too few for a quorum.
  */
 function findRemainingMinority(
-  away: readonly StatusResponse[],
+  unreachable: readonly StatusResponse[],
   { members, configs }: Facts,
 ): { sids: number[]; need: number; of: number } | undefined {
-  const isKnown = configs.some(({ servers }) => servers.size > 0) && away.every(({ sid }) => sid !== undefined);
-  const { left, support } = members.standing(away.flatMap(({ sid }) => sid ?? []));
+  const isKnown = configs.some(({ servers }) => servers.size > 0) && unreachable.every(({ sid }) => sid !== undefined);
+  const { left, support } = members.standing(unreachable.flatMap(({ sid }) => sid ?? []));
   if (!isKnown || support.have >= support.need || support.unit !== "votes") return undefined;
   return { sids: [...left], need: support.need, of: support.of };
 }

@@ -83,7 +83,7 @@ export const notServingRule: Rule<"not-serving"> = {
 
 function findNonServingByStatus(facts: Facts): FindingOf<"not-serving">[] {
   return groupBy(responsesInMode("not-serving", facts), (response) => String(isRunning(response, facts))).map((group) =>
-    findingFromResponses(mayLead(group, facts) ? "note" : "error", group, {
+    findingFromResponses(mayBeNonServingLeader(group, facts) ? "note" : "error", group, {
       kind: "not-serving",
       isUp: isRunning(group[0], facts),
       hosts: unidentifiedResponders(group.filter(({ host }) => host !== "")),
@@ -103,7 +103,7 @@ function isRunning({ evidence, host }: StatusResponse, facts: Facts): boolean {
  * Returns whether a server that answers "not serving" may be a healthy leader. With `leaderServes=no`, a leader gives
  * that answer too.
  */
-function mayLead(silent: readonly StatusResponse[], { answers, configs }: Facts): boolean {
+function mayBeNonServingLeader(silent: readonly StatusResponse[], { answers, configs }: Facts): boolean {
   const isMute = configs.some(({ settings }) => settings.get("leaderServes")?.value === "no");
   const isOne = new Set(answers.map(({ host, sid }) => sid ?? host)).size === 1;
   return isMute && isOne && silent.every(({ evidence: { text } }) => /not currently serving/.test(text));
@@ -124,7 +124,7 @@ function findNonServingByLogs(facts: Facts): FindingOf<"not-serving">[] {
   const idle = tallies.of("not-running").filter(({ sid, first, last, count }) => {
     const log = logs.find((one) => one.sid === sid);
     // If a short log excerpt shows only rejected clients, report the server even if the rejections were brief.
-    if (log && isFragment(log) && log.records === count) return true;
+    if (log && isFragment(log) && log.recordCount === count) return true;
     const isServing = log?.roles.isSynchronised === true && (log.state === "LEADING" || log.state === "FOLLOWING");
     const isNow = (log?.until ?? 0) - (last.ms ?? 0) < maxLagMs;
     return !isServing && isNow && (last.ms ?? 0) - (first.ms ?? 0) >= graceMs;
@@ -148,10 +148,10 @@ function findSilentRestart(stream: number, { logs, lives }: Facts): Evidence | u
     : undefined;
 }
 
-/** Returns whether `gone` (no process, or a full disk) applies to every server that is not serving. */
+/** Returns whether `hostFinding` (no process, or a full disk) applies to every server that is not serving. */
 function coversAllNonServing(
   { sids, hosts }: FindingOf<"not-serving">,
-  gone: FindingOf<"not-running" | "disk-full">,
+  hostFinding: FindingOf<"not-running" | "disk-full">,
 ): boolean {
-  return sids.every((sid) => gone.sids.includes(sid)) && hosts.every((host) => gone.hosts.includes(host));
+  return sids.every((sid) => hostFinding.sids.includes(sid)) && hosts.every((host) => hostFinding.hosts.includes(host));
 }

@@ -35,13 +35,13 @@ function summarizeResponses(facts: Facts): FindingOf<"answer">[] {
     ({ mode, host }) => !skippedModes.includes(mode) && (mode !== "alive" || !saysMore(host)),
   );
   if (responses.length === 0 || !addsToLogs(facts)) return [];
-  const answers = responses.map(({ sid = null, host, mode, zxid, leader, isMute }) => ({
+  const answers = responses.map(({ sid = null, host, mode, zxid, leader, isNonServingLeader }) => ({
     sid,
     host,
     mode,
     zxid,
     leader,
-    ...(isMute && { mute: true as const }),
+    ...(isNonServingLeader && { mute: true as const }),
   }));
   return [findingFromResponses("note", responses, { kind: "answer", answers })];
 }

@@ -25,7 +25,8 @@ export const databaseRule: Rule<"database"> = {
     ...checkDataDirectories(facts),
   ],
   isSameFault: (logged, inFile) =>
-    logged.problem === inFile.problem || !(epochProblems.has(logged.problem) || epochProblems.has(inFile.problem)),
+    logged.problem === inFile.problem ||
+    !(unmergedProblems.has(logged.problem) || unmergedProblems.has(inFile.problem)),
   merge: mergeEmptyLogs,
 };
 
@@ -51,7 +52,7 @@ function mergeEmptyLogs(
  * Usually, a data problem in a server's log and a different one in its files are reported as one fault. These problems
  * are always reported separately.
  */
-const epochProblems: ReadonlySet<DatabaseProblem> = new Set([
+const unmergedProblems: ReadonlySet<DatabaseProblem> = new Set([
   "current-epoch",
   "accepted-epoch",
   "no-snapshot",

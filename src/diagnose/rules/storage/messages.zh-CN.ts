@@ -6,10 +6,10 @@ import type { DatabaseProblem } from "../../model/finding-types/startup-problems
 import { numberSteps } from "../../shared-messages/language-independent/data-recovery-steps.ts";
 import type { Messages } from "../../shared-messages/message-catalog-type.ts";
 import {
-  all,
+  allServerNames,
   duration,
+  firstServerName,
   inPast,
-  of,
   servedAfterRestart,
   serversAndHosts,
   timeOf,
@@ -71,8 +71,8 @@ export const messages: Messages<"database" | "disk-failed" | "disk-full" | "no-d
     database: {
       what: ({ sids, problem, reason }) =>
         problem === "epoch-large"
-          ? `${of(sids)}的纪元（epoch）已达到上限（${reason}）。`
-          : `${of(sids)}无法加载数据：${databaseProblems[problem]}${quotesException.has(problem) && reason !== "" ? `（${reason}）` : ""}。`,
+          ? `${firstServerName(sids)}的纪元（epoch）已达到上限（${reason}）。`
+          : `${firstServerName(sids)}无法加载数据：${databaseProblems[problem]}${quotesException.has(problem) && reason !== "" ? `（${reason}）` : ""}。`,
       effect: ({ problem }) =>
         problem === "epoch-large"
           ? "该服务器能启动，但下一个纪元超出了 zxid 的范围，所以由它参与选出的 Leader 无法被跟随。"
@@ -95,7 +95,7 @@ export const messages: Messages<"database" | "disk-failed" | "disk-full" | "no-d
     },
     "disk-failed": {
       what: ({ sids, problem, reason, count, runs, severity }) => {
-        const text = `${of(sids)}无法${problem === "unreadable" ? "读取" : "写入"}文件${runs ? "" : count > 1 ? `，退出了 ${count} 次` : "，已经退出"}：${problem === "broken" ? reason : diskProblems[problem]}。`;
+        const text = `${firstServerName(sids)}无法${problem === "unreadable" ? "读取" : "写入"}文件${runs ? "" : count > 1 ? `，退出了 ${count} 次` : "，已经退出"}：${problem === "broken" ? reason : diskProblems[problem]}。`;
         return severity === "warning" ? inPast(text) : text;
       },
       effect: ({ severity, runs }) =>
@@ -132,7 +132,7 @@ export const messages: Messages<"database" | "disk-failed" | "disk-full" | "no-d
       fix: ({ sids, hosts }) => freeDiskSpace(sids, hosts),
     },
     "no-database": {
-      what: ({ sids }) => `${all(sids)}不能投票：数据库是空的，而 db.autocreate=false 不允许空数据库。`,
+      what: ({ sids }) => `${allServerNames(sids)}不能投票：数据库是空的，而 db.autocreate=false 不允许空数据库。`,
       effect: () => "缺少这些选票就选不出 Leader，尽管各台服务器之间可以通信。",
       fix: () =>
         `如果本来有数据，不要初始化：先确认 dataDir 是正确的目录，磁盘已经挂载。只有全新的集群才执行下面的步骤：${initializeEnsemble()}`,
@@ -145,9 +145,9 @@ export const messages: Messages<"database" | "disk-failed" | "disk-full" | "no-d
     },
     standstill: {
       what: ({ sids, ms, dataMs, left }) => {
-        if (!left) return `${of(sids)}读写自己的数据用了 ${duration(ms)}。`;
+        if (!left) return `${firstServerName(sids)}读写自己的数据用了 ${duration(ms)}。`;
         const why = dataMs === null ? "很可能是关闭过程太慢" : `读写数据用了 ${duration(dataMs)}`;
-        return `${of(sids)}停滞了 ${duration(ms)}，之后才重新发起选举：${why}。`;
+        return `${firstServerName(sids)}停滞了 ${duration(ms)}，之后才重新发起选举：${why}。`;
       },
       effect: ({ left }) =>
         left

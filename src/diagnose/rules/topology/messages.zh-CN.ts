@@ -5,7 +5,7 @@ import type { PortUse } from "../../model/finding-types/config-problems.ts";
 import { numberSteps } from "../../shared-messages/language-independent/data-recovery-steps.ts";
 import { suggestPortPair } from "../../shared-messages/language-independent/format-addresses.ts";
 import type { Messages } from "../../shared-messages/message-catalog-type.ts";
-import { of, portPurposes } from "../../shared-messages/zh-CN/common-phrases.ts";
+import { firstServerName, portPurposes } from "../../shared-messages/zh-CN/common-phrases.ts";
 import { oneAtATime, separateDataDirs } from "../../shared-messages/zh-CN/data-recovery-procedures.ts";
 
 const portUseText = ({ id, what }: PortUse) =>
@@ -37,12 +37,12 @@ export const messages: Messages<
         : `在所有服务器上，把 ${servers(ids)} 加入某个 group.N 行。`,
   },
   "observer-untold": {
-    what: ({ sids }) => `按 server 行，${of(sids)}是观察者；但没有设置 peerType=observer。`,
+    what: ({ sids }) => `按 server 行，${firstServerName(sids)}是观察者；但没有设置 peerType=observer。`,
     effect: () => "该服务器仍以观察者身份运行，只是每次启动时会记录一条警告。",
     fix: () => "在该服务器的 zoo.cfg 中设置 peerType=observer。",
   },
   "observer-votes": {
-    what: ({ sids }) => `${of(sids)}设置了 peerType=observer，但对应的 server 行没有写 :observer。`,
+    what: ({ sids }) => `${firstServerName(sids)}设置了 peerType=observer，但对应的 server 行没有写 :observer。`,
     effect: () => "以服务器列表为准：该服务器会参与投票，也计入过半。",
     fix: () => "在所有服务器上，给该 server 行的选举端口后面加上 :observer。",
   },

@@ -124,13 +124,13 @@ export const usualPorts = [2888, 3888];
  * @param closed the ports known to be blocked. If there are any, the command opens only these.
  */
 export const openPortsFix = (
-  open: readonly number[] = usualPorts,
+  requiredPorts: readonly number[] = usualPorts,
   by: FirewallTool = "firewalld",
-  closed: readonly number[] = [],
+  blockedPorts: readonly number[] = [],
 ) =>
-  closed.length > 0 || open.length > 1
-    ? openPortCommands[by](closed.length > 0 ? closed : open)
-    : `${openPortCommands[by](open)}. Also open the quorum port, which is the first port in the server lines`;
+  blockedPorts.length > 0 || requiredPorts.length > 1
+    ? openPortCommands[by](blockedPorts.length > 0 ? blockedPorts : requiredPorts)
+    : `${openPortCommands[by](requiredPorts)}. Also open the quorum port, which is the first port in the server lines`;
 
 /** Returns the fix for unreachable servers, depending on whether their hosts answer a ping. */
 export const pingHint = (sids: readonly number[], pinged: "all" | "none", open?: readonly number[]) =>
@@ -143,8 +143,8 @@ export const noFirewallHint = (sids: readonly number[]) =>
   `The firewall of ${servers(sids)} is off, so that firewall is not the cause. Check that the ${pluralForm(sids, "host answers", "hosts answer")} a ping, and that the address in the quoted line is correct (/etc/hosts). Then check the network between the servers (security groups, virtual machine networks).`;
 
 /** Returns the fix for "no route to host", an error that firewalld also causes when it rejects a connection. */
-export const noRouteHint = (sids: readonly number[], unwalled?: true, open?: readonly number[]) =>
-  unwalled
+export const noRouteHint = (sids: readonly number[], isFirewallOff?: true, open?: readonly number[]) =>
+  isFirewallOff
     ? noFirewallHint(sids)
     : `Check that ${servers(sids)} ${pluralForm(sids, "is", "are")} up. If the host answers a ping, a firewall probably blocks the connection. In that case, open the election and quorum ports: ${openPortsFix(open)}.`;
 

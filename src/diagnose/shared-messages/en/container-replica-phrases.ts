@@ -11,9 +11,9 @@ export function copiesOf({ as, name }: Scaled): string {
 /**
  * Returns instructions for giving each replica its own server id, using the environment variables of the Docker image.
  */
-export function oneByOne({ as, name }: Scaled, { id, list: variable }: Pick<Setup, "id" | "list">): string {
+export function uniqueReplicaIdsFix({ as, name }: Scaled, { id, list: variable }: Pick<Setup, "id" | "list">): string {
   if (id === "")
-    return `This image can only run a standalone server. Use an image that supports ensembles, such as zookeeper:3.9. ${oneByOne({ as, name }, { id: "ZOO_MY_ID", list: "ZOO_SERVERS" })}`;
+    return `This image can only run a standalone server. Use an image that supports ensembles, such as zookeeper:3.9. ${uniqueReplicaIdsFix({ as, name }, { id: "ZOO_MY_ID", list: "ZOO_SERVERS" })}`;
   if (as === "service") {
     const names = [1, 2, 3].map((at) => `${name}${at}`);
     return `Define one service per server, each with its own ${id}. Give all services the same ${variable}: ${formatImageServerList(id, names)}.`;

@@ -88,7 +88,7 @@ export function joinServers(change: string): string {
 }
 
 /** Extends a configuration fix with the steps to form one ensemble, in case the servers already hold different data. */
-export function joinIfUsed(fix: string): string {
+export function addStepsForExistingData(fix: string): string {
   return `${fix}\nIf the servers already hold data, do not just restart with that change. ${joinServers("Change the configuration as described above.")}`;
 }
 

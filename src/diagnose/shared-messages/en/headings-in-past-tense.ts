@@ -45,5 +45,5 @@ const patterns = verbs.map(
 export function inPast(text: string, quoted: string): string {
   const at = quoted === "" ? -1 : text.indexOf(quoted);
   if (at >= 0) return `${inPast(text.slice(0, at), "")}${quoted}${inPast(text.slice(at + quoted.length), "")}`;
-  return patterns.reduce((told, [now, then]) => told.replace(now, then), text);
+  return patterns.reduce((converted, [now, then]) => converted.replace(now, then), text);
 }

@@ -14,7 +14,8 @@ import { replaceContainer, restart } from "./data-recovery-procedures.ts";
 export const servedAfterRestart = "该服务器在重启之前不可用，重启之后恢复了服务。";
 
 /** Lists the servers, with a trailing space because Chinese text follows: 「S1、S2 」. */
-export const all = (sids: readonly number[]) => (sids.length === 0 ? of(sids) : `${servers(sids)} `);
+export const allServerNames = (sids: readonly number[]) =>
+  sids.length === 0 ? firstServerName(sids) : `${servers(sids)} `;
 
 export const protocolNames: Readonly<Record<ForeignProtocol, string>> = {
   http: "HTTP",
@@ -48,7 +49,7 @@ export const isMutual = (sids: readonly number[], peers: readonly number[]) =>
 export const hearsOnlyItself = "每台服务器都只收到自己的选票，选不出 Leader。";
 
 /** Names the first server, with a trailing space because Chinese text follows: 「S1 」. */
-export const of = (sids: readonly number[]) => (sids.length === 0 ? "某台服务器" : `S${sids[0]} `);
+export const firstServerName = (sids: readonly number[]) => (sids.length === 0 ? "某台服务器" : `S${sids[0]} `);
 
 /**
  * Returns the subject of a sentence about these servers, such as 「S1、S2 」. Returns 「该服务器」 (the server) if `sids` is
@@ -109,14 +110,14 @@ export const withQuorumState = (text: string, standing: QuorumState) => {
  * @param closed the ports known to be blocked. If there are any, the command opens only these.
  */
 export const openPortsFix = (
-  open: readonly number[] = usualPorts,
+  requiredPorts: readonly number[] = usualPorts,
   by: FirewallTool = "firewalld",
-  closed: readonly number[] = [],
+  blockedPorts: readonly number[] = [],
 ) => {
-  const commands = openPortCommands[by](closed.length > 0 ? closed : open)
+  const commands = openPortCommands[by](blockedPorts.length > 0 ? blockedPorts : requiredPorts)
     .replace(", then ", "，再执行 ")
     .replace(", and save the rules", "，并保存规则");
-  const isAll = closed.length > 0 || open.length > 1;
+  const isAll = blockedPorts.length > 0 || requiredPorts.length > 1;
   return isAll ? commands : `${commands}；quorum 端口（server 行中的第一个端口）也同样处理`;
 };
 
@@ -131,8 +132,8 @@ export const noFirewallHint = (sids: readonly number[]) =>
   `${servers(sids)} 的防火墙已关闭，所以另有原因。检查主机能否 ping 通，所引行中的地址是否正确（/etc/hosts），再检查中间的网络（安全组、虚拟机网络）。`;
 
 /** Returns the fix for "no route to host", an error that firewalld also causes when it rejects a connection. */
-export const noRouteHint = (sids: readonly number[], unwalled?: true, open?: readonly number[]) =>
-  unwalled
+export const noRouteHint = (sids: readonly number[], isFirewallOff?: true, open?: readonly number[]) =>
+  isFirewallOff
     ? noFirewallHint(sids)
     : `检查 ${servers(sids)} 是否在线。如果能 ping 通，很可能是防火墙拦截了连接：开放选举端口和 quorum 端口（${openPortsFix(open)}）。`;
 

@@ -11,9 +11,9 @@ export function copiesOf({ as, name }: Scaled): string {
 /**
  * Returns instructions for giving each replica its own server id, using the environment variables of the Docker image.
  */
-export function oneByOne({ as, name }: Scaled, { id, list: variable }: Pick<Setup, "id" | "list">): string {
+export function uniqueReplicaIdsFix({ as, name }: Scaled, { id, list: variable }: Pick<Setup, "id" | "list">): string {
   if (id === "")
-    return `这个镜像只能单机运行，要换用支持集群的镜像，例如 zookeeper:3.9。${oneByOne({ as, name }, { id: "ZOO_MY_ID", list: "ZOO_SERVERS" })}`;
+    return `这个镜像只能单机运行，要换用支持集群的镜像，例如 zookeeper:3.9。${uniqueReplicaIdsFix({ as, name }, { id: "ZOO_MY_ID", list: "ZOO_SERVERS" })}`;
   if (as === "service") {
     const names = [1, 2, 3].map((at) => `${name}${at}`);
     return `每台服务器单独写成一个 service，设置各自的 ${id}，并都设置相同的 ${variable}：${formatImageServerList(id, names)}。`;

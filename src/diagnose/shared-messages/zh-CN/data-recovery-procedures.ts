@@ -75,7 +75,7 @@ export function joinServers(change: string): string {
 }
 
 /** Extends a configuration fix with the steps to form one ensemble, in case the servers already hold different data. */
-export function joinIfUsed(fix: string): string {
+export function addStepsForExistingData(fix: string): string {
   return `${fix}\n如果这些服务器上已有数据，不要改完配置就直接重启。${joinServers("按上面的说明修改配置。")}`;
 }
 

@@ -68,26 +68,26 @@ function withLeader(contender: Contender, leader: number, up: readonly number[])
   const queue = initialQueue(leader, up);
   const place = queue.indexOf(sid);
   const leads = place === 0;
-  const before = leads ? null : { path: initialPath(options, place - 1), owner: queue[place - 1] ?? null };
-  const node = initialPath(options, place);
+  const predecessor = leads ? null : { path: initialPath(options, place - 1), owner: queue[place - 1] ?? null };
+  const znodePath = initialPath(options, place);
   const takesTurns = leads && options.recipe === "LeaderSelector";
   const turn: CuratorEffect[] = takesTurns ? [{ kind: "timer", name: "turn", ms: options.turnMs }] : [];
   return {
-    contender: { ...contender, client, node, before, role: leads ? "LEADING" : "FOLLOWING" },
+    contender: { ...contender, client, znodePath, predecessor, role: leads ? "LEADING" : "FOLLOWING" },
     effects: [...effects, ...turn],
   };
 }
 
-function onSessionChange(draft: Draft, news: SessionChange): void {
+function onSessionChange(draft: Draft, change: SessionChange): void {
   if (draft.contender.role === "OBSERVING") {
     // A LeaderSelector that left the election while disconnected could not delete its znode. Delete it now
     // (LockInternals.deleteOurPathQuietly).
-    if (news === "reconnected") deleteZnode(draft);
-    else if (news === "expired") draft.contender = { ...draft.contender, node: null };
+    if (change === "reconnected") deleteZnode(draft);
+    else if (change === "expired") draft.contender = { ...draft.contender, znodePath: null };
     return;
   }
   const isSelector = draft.contender.options.recipe === "LeaderSelector";
-  switch (news) {
+  switch (change) {
     case "connected":
       createZnode(draft);
       break;
@@ -102,7 +102,7 @@ function onSessionChange(draft: Draft, news: SessionChange): void {
       else listQueue(draft);
       break;
     case "expired":
-      draft.contender = { ...draft.contender, node: null, creating: false };
+      draft.contender = { ...draft.contender, znodePath: null, creating: false };
       stopLeadingOrWaiting(draft, "session-expired");
       break;
   }
@@ -111,7 +111,7 @@ function onSessionChange(draft: Draft, news: SessionChange): void {
 function onReply(draft: Draft, reply: Reply): void {
   switch (reply.kind) {
     case "created":
-      draft.contender = { ...draft.contender, node: reply.path, creating: false };
+      draft.contender = { ...draft.contender, znodePath: reply.path, creating: false };
       if (draft.contender.role === "OBSERVING") deleteZnode(draft);
       else listQueue(draft);
       break;
@@ -119,14 +119,14 @@ function onReply(draft: Draft, reply: Reply): void {
       checkLeadership(draft, reply.names);
       break;
     case "znode":
-      if (reply.path === draft.contender.before?.path) waitBehind(draft, reply.znode?.owner ?? null);
+      if (reply.path === draft.contender.predecessor?.path) waitBehind(draft, reply.znode?.owner ?? null);
       break;
     case "failed":
       // The znode that this server wanted to watch is already gone, so read the queue again.
-      if (reply.request === "get" && reply.path === draft.contender.before?.path) listQueue(draft);
+      if (reply.request === "get" && reply.path === draft.contender.predecessor?.path) listQueue(draft);
       break;
     case "watch":
-      if (reply.path === draft.contender.before?.path) listQueue(draft);
+      if (reply.path === draft.contender.predecessor?.path) listQueue(draft);
       break;
     case "done":
     case "connected":
@@ -141,15 +141,15 @@ function onReply(draft: Draft, reply: Reply): void {
  * (LeaderLatch.checkLeadership).
  */
 function checkLeadership(draft: Draft, names: readonly string[]): void {
-  const { node, options, client } = draft.contender;
-  if (node === null) return;
+  const { znodePath, options, client } = draft.contender;
+  if (znodePath === null) return;
   const paths = names.map((name) => `${parentOf(options)}/${name}`).sort();
-  const place = paths.indexOf(node);
+  const place = paths.indexOf(znodePath);
   const ahead = paths[place - 1];
   if (place === 0) {
     becomeLeader(draft);
   } else if (ahead !== undefined && client.session !== null) {
-    draft.contender = { ...draft.contender, before: { path: ahead, owner: null } };
+    draft.contender = { ...draft.contender, predecessor: { path: ahead, owner: null } };
     sendRequest(draft, { kind: "get", session: client.session, path: ahead, watch: true });
   }
 }
@@ -157,7 +157,7 @@ function checkLeadership(draft: Draft, names: readonly string[]): void {
 function becomeLeader(draft: Draft): void {
   const { role, options, turns } = draft.contender;
   if (role === "LEADING") return;
-  draft.contender = { ...draft.contender, before: null };
+  draft.contender = { ...draft.contender, predecessor: null };
   changeRole(draft, "LEADING", "lowest");
   if (options.recipe === "LeaderLatch") return;
   draft.contender = { ...draft.contender, turns: turns + 1 };
@@ -167,8 +167,8 @@ function becomeLeader(draft: Draft): void {
 }
 
 function waitBehind(draft: Draft, owner: number | null): void {
-  const { before } = draft.contender;
-  draft.contender = { ...draft.contender, before: before && { ...before, owner } };
+  const { predecessor } = draft.contender;
+  draft.contender = { ...draft.contender, predecessor: predecessor && { ...predecessor, owner } };
   changeRole(draft, "FOLLOWING", "behind");
 }
 
@@ -205,7 +205,7 @@ function stopLeadingOrWaiting(draft: Draft, reason: "suspended" | "session-expir
     emitEvent(draft, { type: "turn", sid, change: "interrupted" });
     draft.effects.push({ kind: "cancel", name: "turn" });
   }
-  draft.contender = { ...draft.contender, before: null };
+  draft.contender = { ...draft.contender, predecessor: null };
   const staysInElection = reason !== "closed" && (options.recipe === "LeaderLatch" || options.autoRequeue);
   changeRole(draft, staysInElection ? "LOOKING" : "OBSERVING", reason);
 }
@@ -217,11 +217,11 @@ function stopLeadingOrWaiting(draft: Draft, reason: "suspended" | "session-expir
  */
 function close(draft: Draft, sids: unknown): void {
   if (!Array.isArray(sids) || !sids.includes(draft.contender.sid)) return;
-  const { before, client, options } = draft.contender;
+  const { predecessor, client, options } = draft.contender;
   stopLeadingOrWaiting(draft, "closed");
   deleteZnode(draft);
-  if (before === null || client.session === null || options.recipe === "LeaderSelector") return;
-  sendRequest(draft, { kind: "removeWatches", session: client.session, path: before.path });
+  if (predecessor === null || client.session === null || options.recipe === "LeaderSelector") return;
+  sendRequest(draft, { kind: "removeWatches", session: client.session, path: predecessor.path });
 }
 
 function createZnode(draft: Draft): void {
@@ -234,10 +234,10 @@ function createZnode(draft: Draft): void {
 }
 
 function deleteZnode(draft: Draft): void {
-  const { client, node } = draft.contender;
-  if (client.session === null || node === null) return;
-  draft.contender = { ...draft.contender, node: null, before: null };
-  sendRequest(draft, { kind: "delete", session: client.session, path: node });
+  const { client, znodePath } = draft.contender;
+  if (client.session === null || znodePath === null) return;
+  draft.contender = { ...draft.contender, znodePath: null, predecessor: null };
+  sendRequest(draft, { kind: "delete", session: client.session, path: znodePath });
 }
 
 function listQueue(draft: Draft): void {

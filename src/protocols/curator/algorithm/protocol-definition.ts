@@ -49,8 +49,8 @@ export const curator: Protocol<CuratorState, CuratorMessage, CuratorEvent, Curat
   },
   status(state) {
     if (state.kind === "service") return { state: "OBSERVING", leader: null };
-    const { role, sid, before } = state;
-    return { state: role, leader: role === "LEADING" ? sid : null, behind: before?.owner ?? null };
+    const { role, sid, predecessor } = state;
+    return { state: role, leader: role === "LEADING" ? sid : null, behind: predecessor?.owner ?? null };
   },
   quietMs({ options: { sessionTimeout, turnMs } }: Ensemble<CuratorOptions>) {
     // Wait long enough for a session to expire or a leader's turn to end. Add two ping intervals, so that a client can
@@ -77,9 +77,9 @@ function contender(sid: number, options: CuratorOptions): Contender {
     options,
     client,
     role: "DOWN",
-    node: null,
+    znodePath: null,
     creating: false,
-    before: null,
+    predecessor: null,
     turns: 0,
   };
 }
@@ -147,11 +147,11 @@ function outcome(
       reachable(state.sid, "zookeeper"),
   );
   const queue = queueIn(service.store, options);
-  const next = queue.find(({ path }) => available.some(({ node }) => node === path));
+  const next = queue.find(({ path }) => available.some(({ znodePath }) => znodePath === path));
   const eligible = next ? [next.sid] : available.map(({ sid }) => sid);
   const [first] = queue;
   const state = first && states.get(first.sid);
   const leads =
-    state?.kind === "contender" && running(state.sid) && state.role === "LEADING" && state.node === first?.path;
+    state?.kind === "contender" && running(state.sid) && state.role === "LEADING" && state.znodePath === first?.path;
   return { leader: leads ? state.sid : null, eligible, watches: service.store.held };
 }

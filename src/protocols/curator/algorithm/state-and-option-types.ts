@@ -36,11 +36,11 @@ export interface Contender {
   readonly client: Client;
   readonly role: Role;
   /** Path of this server's znode, or null if it has none or has not received the path yet. */
-  readonly node: string | null;
+  readonly znodePath: string | null;
   /** Whether this server has asked ZooKeeper to create its znode and is waiting for the reply. */
   readonly creating: boolean;
   /** The znode just ahead of this server in the queue. This server watches it. */
-  readonly before: { readonly path: string; readonly owner: number | null } | null;
+  readonly predecessor: { readonly path: string; readonly owner: number | null } | null;
   /** Number of times that this server has become leader in the current scenario step (LeaderSelector only). */
   readonly turns: number;
 }

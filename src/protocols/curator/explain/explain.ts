@@ -28,7 +28,7 @@ export function explain(trace: CuratorTrace): ProtocolExplanation<CuratorFact> {
   const recipeNote: CuratorFact = inTurns ? { kind: "rounds", inTurns } : { kind: "keeps" };
   return {
     answer: answerOf(trace, inTurns),
-    parts: viewOf(trace).steps.map((step) => partOf(trace, step, inTurns)),
+    parts: viewOf(trace).steps.map((step) => explainStep(trace, step, inTurns)),
     today: [
       recipeNote,
       inTurns ? { kind: "listener", interrupted: wasInterrupted(trace) } : { kind: "policy" },
@@ -72,7 +72,7 @@ function answerOf(trace: CuratorTrace, inTurns: RequeueMode | null): Statement<C
   };
 }
 
-function partOf(trace: CuratorTrace, step: CuratorStep, inTurns: RequeueMode | null): Part<CuratorFact> {
+function explainStep(trace: CuratorTrace, step: CuratorStep, inTurns: RequeueMode | null): Part<CuratorFact> {
   const { number, start } = step;
   const { action } = step.step;
   const of = viewOf(trace).steps.length;
@@ -91,8 +91,9 @@ function partOf(trace: CuratorTrace, step: CuratorStep, inTurns: RequeueMode | n
       ({ fact }) => !inTurns || (fact.kind === "gap" && fact.ms > options.turnMs),
     ),
   ]);
-  const told: Statement<CuratorFact>[] = stepFacts.length > 0 ? stepFacts : [{ fact: { kind: "nothing" }, lines: [] }];
-  return { heading: { kind: "step", number, of, action }, at: start, told: [...queueFacts(step), ...told] };
+  const statements: Statement<CuratorFact>[] =
+    stepFacts.length > 0 ? stepFacts : [{ fact: { kind: "nothing" }, lines: [] }];
+  return { heading: { kind: "step", number, of, action }, at: start, told: [...queueFacts(step), ...statements] };
 }
 
 function queueFacts({ events, lineOf }: CuratorStep): Statement<CuratorFact>[] {
@@ -119,8 +120,8 @@ function stopFacts({ events, lineOf, start, step }: CuratorStep, silence: number
 }
 
 /** Reports each znode that was deleted from the queue, and which servers' watches fired. */
-function wakeUpFacts({ events: any, lineOf }: CuratorStep): Statement<CuratorFact>[] {
-  const events = any as readonly TracedCuratorEvent[];
+function wakeUpFacts({ events: stepEvents, lineOf }: CuratorStep): Statement<CuratorFact>[] {
+  const events = stepEvents as readonly TracedCuratorEvent[];
   return events.flatMap((event, at): Statement<CuratorFact>[] => {
     if (event.type !== "znode" || event.change !== "deleted" || event.owner === null) return [];
     const fired = events.flatMap((other, index) =>
@@ -135,8 +136,8 @@ function wakeUpFacts({ events: any, lineOf }: CuratorStep): Statement<CuratorFac
   });
 }
 
-function newLeaderFacts({ events: any, lineOf, start }: CuratorStep): Statement<CuratorFact>[] {
-  const events = any as readonly TracedCuratorEvent[];
+function newLeaderFacts({ events: stepEvents, lineOf, start }: CuratorStep): Statement<CuratorFact>[] {
+  const events = stepEvents as readonly TracedCuratorEvent[];
   return events.flatMap((event, at): Statement<CuratorFact>[] => {
     if (event.type !== "state" || event.to !== "LEADING") return [];
     const queue = events.slice(0, at).findLast(({ type }) => type === "queue");
@@ -147,8 +148,8 @@ function newLeaderFacts({ events: any, lineOf, start }: CuratorStep): Statement<
 }
 
 /** Reports each server that starts watching the znode ahead of it in the queue. */
-function waitingFacts({ events: any, lineOf }: CuratorStep): Statement<CuratorFact>[] {
-  const events = any as readonly TracedCuratorEvent[];
+function waitingFacts({ events: stepEvents, lineOf }: CuratorStep): Statement<CuratorFact>[] {
+  const events = stepEvents as readonly TracedCuratorEvent[];
   return events.flatMap((event, at): Statement<CuratorFact>[] => {
     if (event.type !== "watch" || event.change !== "set") return [];
     const queue = events.slice(0, at).findLast(({ type }) => type === "queue");
@@ -159,8 +160,12 @@ function waitingFacts({ events: any, lineOf }: CuratorStep): Statement<CuratorFa
   });
 }
 
-function turnFacts({ events: any, lineOf }: CuratorStep, ms: number, inTurns: RequeueMode): Statement<CuratorFact>[] {
-  const events = any as readonly TracedCuratorEvent[];
+function turnFacts(
+  { events: stepEvents, lineOf }: CuratorStep,
+  ms: number,
+  inTurns: RequeueMode,
+): Statement<CuratorFact>[] {
+  const events = stepEvents as readonly TracedCuratorEvent[];
   const turnEvents = events.flatMap((event, at) => (event.type === "turn" ? [{ event, line: lineOf(at) }] : []));
   // List the servers in the order in which they lead, including the leader at the start of the scenario step.
   const order = turnEvents
@@ -180,7 +185,7 @@ function turnFacts({ events: any, lineOf }: CuratorStep, ms: number, inTurns: Re
  */
 export function summarize(trace: CuratorTrace): Summary {
   const events = trace.events as readonly TracedCuratorEvent[];
-  const count = (fits: (event: TracedCuratorEvent) => boolean) => events.filter(fits).length;
+  const count = (matches: (event: TracedCuratorEvent) => boolean) => events.filter(matches).length;
   const watches = count((event) => event.type === "watch" && event.change === "fired");
   if (optionsOf(trace).recipe === "LeaderSelector") {
     const turns = count((event) => event.type === "turn" && event.change === "begins");

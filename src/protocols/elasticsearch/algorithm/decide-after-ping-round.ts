@@ -39,6 +39,6 @@ function actOnChoice(node: Node, { why, chosen }: ReturnType<typeof chooseMaster
 /** Counts how many ping rounds in a row had the same result, to detect a node that is stuck. */
 function recordRoundResult(node: Node, { sees, versions, masters, chosen }: PingRoundEvent): Node {
   const result = JSON.stringify([sees, node.options.order === "version" && versions, masters, chosen]);
-  const times = node.last.result === result ? node.last.times + 1 : 1;
-  return { ...node, last: { result, times } };
+  const times = node.lastRound.result === result ? node.lastRound.times + 1 : 1;
+  return { ...node, lastRound: { result, times } };
 }

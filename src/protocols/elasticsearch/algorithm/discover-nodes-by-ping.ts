@@ -48,8 +48,8 @@ export const cancelAttemptTimers: readonly ZenEffect[] = [
 export function sendPings(node: Node): ZenStep {
   const { role, round } = node;
   if (role.kind !== "pinging") return withoutEffects(node);
-  const heard = answersBySid(role.answers);
-  const silent = node.peers.filter((peer) => !heard.has(peer));
+  const answers = answersBySid(role.answers);
+  const silent = node.peers.filter((peer) => !answers.has(peer));
   const redundant = isRepeatingRounds(node);
   const message = { kind: "ping", round, ...(redundant && { vain: true as const }) } as const;
   return {

@@ -48,7 +48,7 @@ export interface Node {
   /** A cluster state that this node has acknowledged but that is not yet committed. */
   readonly pending: (ClusterState & { readonly from: number }) | null;
   /** The result of the last ping round, and the number of consecutive rounds with that result. */
-  readonly last: { readonly result: string; readonly times: number };
+  readonly lastRound: { readonly result: string; readonly times: number };
 }
 
 interface ClusterState {
@@ -88,21 +88,21 @@ const downNodeDefaults = {
   joins: [],
   publication: null,
   pending: null,
-  last: { result: "", times: 0 },
+  lastRound: { result: "", times: 0 },
 } as const;
 
 /** Returns a node's state after a crash. Its cluster state version becomes 0, which means "no cluster state". */
 export function crash({ sid, options, peers, eligible, round }: Node): Node {
-  const { role, nodes, joins, publication, pending, last } = downNodeDefaults;
-  return { sid, options, peers, eligible, role, round, version: 0, nodes, joins, publication, pending, last };
+  const { role, nodes, joins, publication, pending, lastRound } = downNodeDefaults;
+  return { sid, options, peers, eligible, role, round, version: 0, nodes, joins, publication, pending, lastRound };
 }
 
 /**
  * Returns a copy of the node with a new role. It avoids `...node`, which is too slow for code that runs on every ping.
  */
 export function withRole(node: Node, role: Role): Node {
-  const { sid, options, peers, eligible, round, version, nodes, joins, publication, pending, last } = node;
-  return { sid, options, peers, eligible, role, round, version, nodes, joins, publication, pending, last };
+  const { sid, options, peers, eligible, round, version, nodes, joins, publication, pending, lastRound } = node;
+  return { sid, options, peers, eligible, role, round, version, nodes, joins, publication, pending, lastRound };
 }
 
 export function isEligible(node: Node, sid = node.sid): boolean {
@@ -163,6 +163,6 @@ export function withoutEffects(state: Node): ZenStep {
  * Whether the node is stuck: its last three ping rounds all had the same result. The simulation does not wait for the
  * pings of a stuck node.
  */
-export function isRepeatingRounds({ last }: Node): boolean {
-  return last.times > 2;
+export function isRepeatingRounds({ lastRound }: Node): boolean {
+  return lastRound.times > 2;
 }

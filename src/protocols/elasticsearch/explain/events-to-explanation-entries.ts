@@ -17,13 +17,13 @@ export function listZenEvents(
   { from, to }: Range = { from: 0, to: trace.events.length },
 ): Occurrence<TimedZenEvent>[] {
   const view = viewOf(trace);
-  const own: Occurrence<TimedZenEvent>[] = [];
+  const nodeEvents: Occurrence<TimedZenEvent>[] = [];
   for (let index = from; index < to; index++) {
     const type = trace.events[index]?.type;
     if (type !== "step" && type !== "message" && type !== "settled")
-      own.push(view.occurrence(index) as Occurrence<TimedZenEvent>);
+      nodeEvents.push(view.occurrence(index) as Occurrence<TimedZenEvent>);
   }
-  return own;
+  return nodeEvents;
 }
 
 /**
@@ -53,12 +53,12 @@ interface EventContext {
 
 function factOf(
   event: TimedZenEvent,
-  counts: EventContext,
+  context: EventContext,
   joins: Extract<TimedZenEvent, { type: "joins" }> | undefined,
 ): ZenFact | undefined {
   switch (event.type) {
     case "state":
-      return stateFact(event, counts, joins);
+      return stateFact(event, context, joins);
     case "pinged": {
       const { sees, versions, masters, need, chosen, why } = event;
       return { kind: "round", sids: [event.sid], sees, versions, masters, need, chosen, why, times: 1 };
@@ -66,7 +66,7 @@ function factOf(
     case "again":
       return { kind: "again", sids: [event.sid], chosen: event.chosen, why: event.why };
     case "removed":
-      return { kind: "removed", master: event.sid, nodes: [event.node], why: event.why, ...counts };
+      return { kind: "removed", master: event.sid, nodes: [event.node], why: event.why, ...context };
     case "stepped-down":
       return { kind: "stepped-down", sid: event.sid, why: event.why, have: event.have, need: event.need };
     case "another-master": {
@@ -80,7 +80,7 @@ function factOf(
 
 function stateFact(
   { sid, reason, master }: StateEvent,
-  counts: EventContext,
+  context: EventContext,
   joins: { readonly sid: number; readonly have: number; readonly need: number } | undefined,
 ): ZenFact | undefined {
   switch (reason) {
@@ -89,7 +89,7 @@ function stateFact(
       return { kind: "started", sids: [sid] };
     case "elected": {
       const { have, need } = joins?.sid === sid ? joins : { have: 1, need: 1 };
-      return { kind: "elected", sid, have, need, afterMs: counts.afterMs };
+      return { kind: "elected", sid, have, need, afterMs: context.afterMs };
     }
     case "joined":
       return master === undefined ? undefined : { kind: "joined", sids: [sid], master };
@@ -97,7 +97,7 @@ function stateFact(
     case "master-silent":
     case "no-longer-master":
     case "not-in-cluster":
-      return master === undefined ? undefined : { kind: "lost", sids: [sid], master, why: reason, ...counts };
+      return master === undefined ? undefined : { kind: "lost", sids: [sid], master, why: reason, ...context };
     default:
       // Skip unknown reasons. Also skip `stepped-down`, which has its own trace event.
       return undefined;

@@ -4,7 +4,7 @@ import { majority } from "../algorithm/options.ts";
 import { isDecidedByStateVersion, ordersByStateVersion } from "./candidate-ranking.ts";
 import { collectFacts, listZenEvents, type ZenStatement, type ZenTrace } from "./events-to-explanation-entries.ts";
 import type { NotMaster, ZenFact } from "./explanation-types.ts";
-import { findMasterOverlaps, sidesAt } from "./two-masters-at-once.ts";
+import { findMasterOverlaps, mastersWithFollowersAt } from "./two-masters-at-once.ts";
 
 /**
  * Builds the explanation of an Elasticsearch trace: which node is master and why, and what happened in each scenario
@@ -13,7 +13,7 @@ import { findMasterOverlaps, sidesAt } from "./two-masters-at-once.ts";
 export function explain(trace: ZenTrace): ProtocolExplanation<ZenFact> {
   return {
     answer: answerOf(trace),
-    parts: [...stepParts(trace), ...overlapPart(trace), ...othersPart(trace)],
+    parts: [...stepParts(trace), ...overlapPart(trace), ...explainWhyOthersLost(trace)],
     today: [{ kind: "today" }, { kind: "default" }, { kind: "left-out" }],
   };
 }
@@ -43,7 +43,7 @@ function electionOf(trace: ZenTrace, master: number) {
 }
 
 function answerOf(trace: ZenTrace): ZenStatement {
-  const sides = sidesAt(trace, trace.events.length);
+  const sides = mastersWithFollowersAt(trace, trace.events.length);
   const [side, other] = sides;
   const eligible = countEligibleNodes(trace);
   const need = minimumMasterNodesOf(trace);
@@ -77,17 +77,17 @@ function stepParts(trace: ZenTrace): Part<ZenFact>[] {
   const { steps } = viewOf(trace);
   return steps.map((step) => {
     const { action } = step.step;
-    const told = collectFacts(trace, step);
-    const sides = sidesAt(trace, step.to);
+    const statements = collectFacts(trace, step);
+    const sides = mastersWithFollowersAt(trace, step.to);
     const lines = [step.lineOf(step.events.length - 1)];
-    const aware = told.some(({ fact }) => fact.kind === "another-master");
+    const aware = statements.some(({ fact }) => fact.kind === "another-master");
     const unaware = action["heal"] === true && sides.length > 1 && !aware;
     const masters = sides.map(({ master }) => master);
     return {
       heading: { kind: "step", number: step.number, of: steps.length, action },
       at: step.start,
       told: [
-        ...told,
+        ...statements,
         { fact: { kind: "sides", sides }, lines },
         ...(unaware ? [{ fact: { kind: "unaware", masters } as const, lines }] : []),
       ],
@@ -98,18 +98,18 @@ function stepParts(trace: ZenTrace): Part<ZenFact>[] {
 function overlapPart(trace: ZenTrace): Part<ZenFact>[] {
   const eligible = countEligibleNodes(trace);
   const need = minimumMasterNodesOf(trace);
-  const told = findMasterOverlaps(trace).map(({ lines, ...overlap }): ZenStatement => {
+  const statements = findMasterOverlaps(trace).map(({ lines, ...overlap }): ZenStatement => {
     return {
       fact: { kind: "overlap", ...overlap, cut: !trace.result, need, majority: majority(eligible), eligible },
       lines,
     };
   });
-  return told.length > 0 ? [{ heading: { kind: "overlaps" }, told }] : [];
+  return statements.length > 0 ? [{ heading: { kind: "overlaps" }, told: statements }] : [];
 }
 
 /** Builds the explanation's section "Why not the others", if the trace ends with exactly one elected master. */
-function othersPart(trace: ZenTrace): Part<ZenFact>[] {
-  const [side, another] = sidesAt(trace, trace.events.length);
+function explainWhyOthersLost(trace: ZenTrace): Part<ZenFact>[] {
+  const [side, another] = mastersWithFollowersAt(trace, trace.events.length);
   const election = side && electionOf(trace, side.master);
   if (!trace.result || !side || another || !election) return [];
   const { sees, versions } = election.round;
@@ -117,7 +117,7 @@ function othersPart(trace: ZenTrace): Part<ZenFact>[] {
   const isPaused = (sid: number) => servers.of(sid, trace.events.length)?.presence === "paused";
   const states = new Map(trace.result?.servers.map(({ sid, state }) => [sid, state]));
   const versionOf = (sid: number) => versions[sees.indexOf(sid)] ?? 0;
-  const told = trace.header.cluster.servers.flatMap(({ sid, role }) => {
+  const statements = trace.header.cluster.servers.flatMap(({ sid, role }) => {
     if (sid === side.master) return [];
     const why = (): NotMaster => {
       if (states.get(sid) === "DOWN") return "down";
@@ -131,5 +131,5 @@ function othersPart(trace: ZenTrace): Part<ZenFact>[] {
     const fact: ZenFact = { kind: "not", why: why(), sid, than: side.master };
     return [{ fact, lines: election.lines.slice(0, 1), label: String(sid) }];
   });
-  return told.length > 0 ? [{ heading: { kind: "others" }, told }] : [];
+  return statements.length > 0 ? [{ heading: { kind: "others" }, told: statements }] : [];
 }

@@ -28,7 +28,7 @@ function measureOutages(trace: ZenTrace) {
   const need = minimumMasterNodesOf(trace);
   const eligible = new Set(trace.header.cluster.servers.flatMap(({ sid, role }) => (role === "observer" ? [] : [sid])));
   return measureTimeWithoutService(trace, {
-    isServed: (master, reachability) =>
+    canServe: (master, reachability) =>
       reachability.reachedBy(master).filter((sid) => eligible.has(sid)).length >= need,
   });
 }

@@ -30,7 +30,7 @@ const mastersOf = oncePerTrace((trace: ZenTrace) => {
 });
 
 /** Returns each master with the nodes that follow it, just before the trace event at index `to`. */
-export function sidesAt(trace: ZenTrace, to: number): Side[] {
+export function mastersWithFollowersAt(trace: ZenTrace, to: number): Side[] {
   const masters = [...mastersOf(trace).at(to)];
   const leaders = viewOf(trace).leadersAt(to);
   return sortUnique(leaders.map(({ sid }) => sid)).map((master) => ({

@@ -9,8 +9,8 @@ import { fullMessagesOf, messagesOf } from "./translations.ts";
 export const shortExplanation: NonNullable<Presenter<ZenEvent & { readonly t: number }, ZenFact>["short"]> = {
   words: (language) => messagesOf(language).short,
   others(trace, language): ServerGroupFact[] {
-    const told = explain(trace).parts.flatMap((part) => part.told);
-    const reasons = told.flatMap(({ fact }) => {
+    const statements = explain(trace).parts.flatMap((part) => part.told);
+    const reasons = statements.flatMap(({ fact }) => {
       return fact.kind === "not" ? [{ sid: fact.sid, text: fullMessagesOf(language).say(fact) }] : [];
     });
     const groups = groupBy(reasons, ({ text }) => text);

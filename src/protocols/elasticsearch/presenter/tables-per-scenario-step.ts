@@ -14,7 +14,7 @@ import {
   type ZenTrace,
 } from "../explain/events-to-explanation-entries.ts";
 import type { RoundFact, ZenFact } from "../explain/explanation-types.ts";
-import { sidesAt } from "../explain/two-masters-at-once.ts";
+import { mastersWithFollowersAt } from "../explain/two-masters-at-once.ts";
 import { fullMessagesOf, type ZenFactFormatter } from "./translations.ts";
 
 /**
@@ -38,7 +38,7 @@ export function renderSection(
     [{ text: words.chooses(fact) }],
     outcomeCell(trace, fact, lines, section, words, signs),
   ]);
-  const sides = sidesAt(trace, section.to);
+  const sides = mastersWithFollowersAt(trace, section.to);
   const tone = sides.length === 1 ? "strong" : "bad";
   return [
     ...before.map((text): Block => ({ kind: "line", text })),

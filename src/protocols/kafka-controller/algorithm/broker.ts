@@ -88,15 +88,15 @@ function draftOf(broker: Broker, client: Client, effects: readonly KafkaEffect[]
     client,
     registered: broker.registered,
     role: broker.role,
-    active: broker.active,
+    knownController: broker.knownController,
     epoch: broker.epoch,
     replicas: broker.replicas,
     reach: broker.reach,
     lagging: broker.lagging,
-    writers: broker.writers,
+    pendingWriters: broker.pendingWriters,
     controller: broker.controller,
-    counts: broker.counts,
-    leaving: broker.leaving,
+    initialRecordsBySid: broker.initialRecordsBySid,
+    shutdown: broker.shutdown,
     effects: effects.slice(),
   };
 }
@@ -109,25 +109,25 @@ function stepOf(draft: Draft): BrokerStep {
     client: draft.client,
     registered: draft.registered,
     role: draft.role,
-    active: draft.active,
+    knownController: draft.knownController,
     epoch: draft.epoch,
     replicas: draft.replicas,
     reach: draft.reach,
     lagging: draft.lagging,
-    writers: draft.writers,
+    pendingWriters: draft.pendingWriters,
     controller: draft.controller,
-    counts: draft.counts,
-    leaving: draft.leaving,
+    initialRecordsBySid: draft.initialRecordsBySid,
+    shutdown: draft.shutdown,
   };
   return { state, effects: draft.effects };
 }
 
 /** Returns a broker's state after a crash. Only its replicas' logs and high watermarks survive. */
-export function crashedBroker({ sid, options, counts, replicas: kept }: Broker): Broker {
+export function crashedBroker({ sid, options, initialRecordsBySid, replicas: kept }: Broker): Broker {
   const replicas = [...kept].map(
     ([name, replica]) => [name, { ...replica, leader: null, epoch: -1, waiting: false, led: null }] as const,
   );
-  return downBroker(sid, options, counts, new Map(replicas));
+  return downBroker(sid, options, initialRecordsBySid, new Map(replicas));
 }
 
 /** Returns a broker's state after its disk is wiped. It still hosts the same partitions, but has no records. */

@@ -13,9 +13,9 @@ const retryMs = 5000;
  * controller, it waits and retries.
  */
 export function requestControlledShutdown(draft: Draft): void {
-  draft.leaving = { failed: 0, remaining: [], ...draft.leaving, waits: false };
-  if (draft.active === null) scheduleShutdownRetry(draft, ledReplicatedPartitions(draft));
-  else draft.effects.push({ kind: "send", to: draft.active, message: { kind: "ControlledShutdown" } });
+  draft.shutdown = { failed: 0, remaining: [], ...draft.shutdown, isWaitingToRetry: false };
+  if (draft.knownController === null) scheduleShutdownRetry(draft, ledReplicatedPartitions(draft));
+  else draft.effects.push({ kind: "send", to: draft.knownController, message: { kind: "ControlledShutdown" } });
 }
 
 /**
@@ -25,7 +25,7 @@ export function requestControlledShutdown(draft: Draft): void {
  * @param remaining the partitions that this broker still leads because no other replica is in sync
  */
 export function onShutdownReply(draft: Draft, remaining: readonly string[]): void {
-  if (draft.leaving === null) return;
+  if (draft.shutdown === null) return;
   if (remaining.length === 0) completeShutdown(draft, []);
   else scheduleShutdownRetry(draft, remaining);
 }
@@ -36,7 +36,7 @@ function ledReplicatedPartitions({ replicas }: Draft): string[] {
 }
 
 function scheduleShutdownRetry(draft: Draft, remaining: readonly string[]): void {
-  draft.leaving = { failed: (draft.leaving?.failed ?? 0) + 1, remaining, waits: true };
+  draft.shutdown = { failed: (draft.shutdown?.failed ?? 0) + 1, remaining, isWaitingToRetry: true };
   draft.effects.push({ kind: "timer", name: shutdownTimer, ms: retryMs, awaited: true });
 }
 
@@ -44,9 +44,9 @@ export const shutdownTimer = "shut-down";
 
 /** Asks the controller again for permission to shut down. If all attempts are used up, the broker shuts down anyway. */
 export function retryControlledShutdown(draft: Draft): void {
-  if (draft.leaving === null) return;
-  if (draft.leaving.failed < maxShutdownAttempts) requestControlledShutdown(draft);
-  else completeShutdown(draft, draft.leaving.remaining);
+  if (draft.shutdown === null) return;
+  if (draft.shutdown.failed < maxShutdownAttempts) requestControlledShutdown(draft);
+  else completeShutdown(draft, draft.shutdown.remaining);
 }
 
 /** Completes the shutdown. The broker closes its session, which deletes its znodes immediately. */
@@ -64,6 +64,6 @@ export function stopBroker(draft: Draft, reason: "shut-down" | "already-register
   sendToZooKeeper(draft, (session) => ({ kind: "close", session }));
   for (const name of ["ping", "silent", "fetch", shutdownTimer]) draft.effects.push({ kind: "cancel", name });
   draft.controller = null;
-  draft.active = null;
+  draft.knownController = null;
   changeRole(draft, "DOWN", reason);
 }

@@ -53,7 +53,7 @@ function watchController(draft: Draft): void {
 export function onControllerWatch(draft: Draft, change: string): void {
   if (draft.controller !== null || !draft.registered) return;
   if (change === "deleted") {
-    draft.active = null;
+    draft.knownController = null;
     changeRole(draft, "LOOKING", "controller-lost");
   }
   watchController(draft);
@@ -70,7 +70,7 @@ export function onControllerRead(draft: Draft, znode: Znode | null): void {
     if (znode.session !== draft.client.session) follow(draft, znode);
     return;
   }
-  draft.active = null;
+  draft.knownController = null;
   changeRole(draft, "LOOKING", "controller-lost");
   emitEvent(draft, { type: "controller", sid, change: "attempt", epoch: null });
   const path = controllerPath;
@@ -85,9 +85,9 @@ export function onControllerRead(draft: Draft, znode: Znode | null): void {
 }
 
 function follow(draft: Draft, { owner }: Znode): void {
-  draft.active = owner;
+  draft.knownController = owner;
   changeRole(draft, "FOLLOWING", "controller-known");
-  if (draft.leaving?.waits === false) requestControlledShutdown(draft);
+  if (draft.shutdown?.isWaitingToRetry === false) requestControlledShutdown(draft);
 }
 
 /**
@@ -126,7 +126,7 @@ export function onEpochRaised(draft: Draft, reply: Extract<Reply, { kind: "done"
   const epoch = Number(reply.znode.data);
   const emptyState = { live: new Map(), leaving: new Set<number>(), partitions: ShardedMap.empty };
   draft.controller = { epoch, ...emptyState, tasks: [], work: null };
-  draft.active = sid;
+  draft.knownController = sid;
   emitEvent(draft, { type: "controller", sid, change: "elected", epoch });
   changeRole(draft, "LEADING", "elected");
   addTask(draft, { kind: "failover" });
@@ -141,7 +141,7 @@ export function onSessionLost(draft: Draft): void {
   }
   draft.controller = null;
   draft.registered = false;
-  draft.active = null;
-  draft.writers = ShardedMap.empty;
+  draft.knownController = null;
+  draft.pendingWriters = ShardedMap.empty;
   changeRole(draft, "LOOKING", "session-expired");
 }

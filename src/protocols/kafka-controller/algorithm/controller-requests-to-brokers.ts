@@ -45,7 +45,7 @@ export function notifyBrokers(draft: Draft, controller: Controller, work: Active
  * partition.
  */
 function previousLeaderOf({ asked }: ActiveTask, partition: string): number | null | undefined {
-  return asked.get(statePath(partition))?.was.leader;
+  return asked.get(statePath(partition))?.previous.leader;
 }
 
 /**

@@ -164,7 +164,7 @@ export function onPartitionRead(draft: Draft, path: string, znode: Znode | null)
   cachePartition(draft, name, { ...stored, version: znode.version });
   const decision = decidePartitionState(controller, controller.work.task, name, stored, draft.options.uncleanElection);
   if (decision !== null && "next" in decision) {
-    const asked = controller.work.asked.with(path, { was: stored, decision });
+    const asked = controller.work.asked.with(path, { previous: stored, decision });
     patchWork(draft, { asked });
     const { next, selector, reason } = decision;
     requestStateWrite(draft, "controller", path, encodePartitionState(next), znode.version, { selector, reason });
@@ -191,9 +191,9 @@ export function onPartitionWritten(draft: Draft, reply: Extract<Reply, { kind: "
     readPartition(draft, controller.work.task, name);
     return;
   }
-  const { was, decision } = asked;
+  const { previous, decision } = asked;
   cachePartition(draft, name, { ...decision.next, version: reply.znode.version });
-  const brokers = was.replicas.filter((broker) => !decision.next.replicas.includes(broker));
+  const brokers = previous.replicas.filter((broker) => !decision.next.replicas.includes(broker));
   const dropped =
     brokers.length > 0 ? [...controller.work.dropped, { partition: name, brokers }] : controller.work.dropped;
   patchWork(draft, { changed: [...controller.work.changed, name], dropped });

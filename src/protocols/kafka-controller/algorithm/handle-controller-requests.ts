@@ -32,7 +32,7 @@ export function onControllerRpc(draft: Draft, from: number, rpc: ControllerRpc):
   const roleCounts = kind === "LeaderAndIsr" ? applyLeaderAndIsr(draft, rpc.partitions) : applyStopReplica(draft, rpc);
   emitEvent(draft, { type: "accepted", sid, from, rpc: kind, epoch, ...roleCounts });
   // A broker that is shutting down does not fetch, because it would exit before the response arrived.
-  if (draft.leaving === null) sendFetches(draft, null);
+  if (draft.shutdown === null) sendFetches(draft, null);
 }
 
 /**

@@ -104,7 +104,16 @@ export function brokerWithLeader(broker: Broker, leader: number, up: readonly nu
   const controller = sid === leader ? controllerWithLeader(options, up) : null;
   const role = sid === leader ? "LEADING" : "FOLLOWING";
   return {
-    broker: { ...broker, client, registered: true, role, active: leader, epoch: initialEpoch, replicas, controller },
+    broker: {
+      ...broker,
+      client,
+      registered: true,
+      role,
+      knownController: leader,
+      epoch: initialEpoch,
+      replicas,
+      controller,
+    },
     effects,
   };
 }
@@ -113,7 +122,7 @@ export function brokerWithLeader(broker: Broker, leader: number, up: readonly nu
 function replicaWithLeader(replica: Replica, partition: Partition, broker: Broker, up: readonly number[]): Replica {
   const { leader, leaderEpoch: epoch, isr, replicas, controllerEpoch } = initialStoredPartition(partition, up);
   const { log } = replica;
-  const endOf = (sid: number) => initialLogEnd(partition, broker.counts, sid);
+  const endOf = (sid: number) => initialLogEnd(partition, broker.initialRecordsBySid, sid);
   if (leader === null) return { ...replica, leader, epoch };
   if (leader !== broker.sid) {
     return { ...replica, leader, epoch, waiting: !isr.includes(broker.sid) || log.end < endOf(leader) };
@@ -122,7 +131,7 @@ function replicaWithLeader(replica: Replica, partition: Partition, broker: Broke
     isr.filter((sid) => sid !== leader).map((sid) => [sid, { end: endOf(sid), sent: endOf(sid) }]),
   );
   const state = { replicas, isr, asked: null, version: 0, controllerEpoch, target: null };
-  return { ...replica, leader, epoch, led: { ...state, began: log.end, followers } };
+  return { ...replica, leader, epoch, led: { ...state, epochStartOffset: log.end, followers } };
 }
 
 function controllerWithLeader(options: Options, up: readonly number[]): Controller {

@@ -26,9 +26,9 @@ export function isAtRest(
   return [...up.values()].every((broker) => isIdle(broker) && areReplicasStable(broker, up));
 }
 
-function isIdle({ registered, leaving, controller }: Broker): boolean {
+function isIdle({ registered, shutdown, controller }: Broker): boolean {
   const busy = controller !== null && (controller.work !== null || controller.tasks.length > 0);
-  return registered && leaving === null && !busy;
+  return registered && shutdown === null && !busy;
 }
 
 function areReplicasStable({ sid, replicas }: Broker, up: ReadonlyMap<number, Broker>): boolean {

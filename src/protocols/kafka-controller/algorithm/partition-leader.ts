@@ -21,7 +21,7 @@ export function makeLeader(draft: Draft, replica: Replica, announced: AnnouncedP
   const { log, highWatermark } = replica;
   emitEvent(draft, { type: "leads", sid: draft.sid, partition, epoch, end: log.end, highWatermark });
   const state = { replicas, isr, asked: null, version, controllerEpoch, target };
-  const led: LeaderPartitionState = { ...state, began: log.end, followers: new Map() };
+  const led: LeaderPartitionState = { ...state, epochStartOffset: log.end, followers: new Map() };
   for (const sid of replicas) if (sid !== draft.sid) draft.effects.push(lagTimer(draft, sid));
   draft.lagging = new Set([...draft.lagging].filter((sid) => !replicas.includes(sid)));
   return advanceHighWatermark(draft, partition, { ...replica, leader: draft.sid, epoch, waiting: false, led });
@@ -161,7 +161,7 @@ export function reviewIsr(draft: Draft, partition: string): void {
     if (draft.lagging.has(sid)) return false;
     if (led.isr.includes(sid)) return true;
     const end = led.followers.get(sid)?.end ?? -1;
-    return end >= replica.highWatermark && end >= led.began;
+    return end >= replica.highWatermark && end >= led.epochStartOffset;
   };
   const asked = led.replicas.filter(inSync);
   if (String(asked) === String(led.isr)) return;

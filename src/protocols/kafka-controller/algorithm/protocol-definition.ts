@@ -35,11 +35,11 @@ function step(state: Actor, input: Input<KafkaMessage>) {
 
 function status(state: Actor) {
   if (state.kind === "service") return { state: "FOLLOWING" as const, leader: null };
-  const { role, active, epoch, replicas } = state;
+  const { role, knownController, epoch, replicas } = state;
   const leads = [...replicas.values()].filter(({ led }) => led !== null).length;
   return {
     state: role,
-    leader: role === "DOWN" ? null : active,
+    leader: role === "DOWN" ? null : knownController,
     controllerEpoch: epoch,
     leads: role === "DOWN" ? 0 : leads,
   };

@@ -27,13 +27,13 @@ export interface Service {
   readonly counts: ReadonlyMap<number, number>;
   readonly store: Store;
   /** Whether the trace event that lists the initial partitions has been emitted. */
-  readonly told: boolean;
+  readonly hasEmittedPartitions: boolean;
 }
 
 /** Creates a ZooKeeper service with Kafka's persistent znodes and no sessions. */
 export function createInitialService({ servers, options }: Ensemble<Options>): Service {
   const store = withInitialData(emptyStore(persistentPaths(options)), options, null);
-  return { kind: "service", options, counts: initialRecordCounts(servers), store, told: false };
+  return { kind: "service", options, counts: initialRecordCounts(servers), store, hasEmittedPartitions: false };
 }
 
 /** Writes the initial partition states and controller epoch into the store's persistent znodes. */
@@ -65,23 +65,26 @@ export function serviceStep(service: Service, input: Input<KafkaMessage>): Servi
     });
     return { state: { ...service, store: step.state }, effects: step.effects };
   }
-  if (input.kind === "release" && !service.told) {
-    return { state: { ...service, told: true }, effects: [{ kind: "event", event: partitionsEvent(service) }] };
+  if (input.kind === "release" && !service.hasEmittedPartitions) {
+    return {
+      state: { ...service, hasEmittedPartitions: true },
+      effects: [{ kind: "event", event: partitionsEvent(service) }],
+    };
   }
   const { state, effects } = storeStep(service.store, input);
   const change = input.kind === "message" ? changeOf(service.store, state, input.from, input.message) : null;
-  const told = change === null ? effects : [...effects, { kind: "event" as const, event: change }];
-  return { state: state === service.store ? service : { ...service, store: state }, effects: told };
+  const allEffects = change === null ? effects : [...effects, { kind: "event" as const, event: change }];
+  return { state: state === service.store ? service : { ...service, store: state }, effects: allEffects };
 }
 
 /** Returns a trace event if `message` changed a partition's state in ZooKeeper, or else null. */
 function changeOf(before: Store, after: Store, from: Address, message: KafkaMessage): KafkaEvent | null {
   if (message.kind !== "set" || typeof from !== "number") return null;
   const partition = partitionOf(message.path);
-  const [was, now] = [before.znodes.get(message.path), after.znodes.get(message.path)];
-  if (partition === null || !was || !now || was === now) return null;
-  const { isr: isrWas, leader: leaderWas } = decodePartitionState(was.data);
-  const { replicas, isr, leader, leaderEpoch: epoch, controllerEpoch } = decodePartitionState(now.data);
+  const [oldZnode, newZnode] = [before.znodes.get(message.path), after.znodes.get(message.path)];
+  if (partition === null || !oldZnode || !newZnode || oldZnode === newZnode) return null;
+  const { isr: isrWas, leader: leaderWas } = decodePartitionState(oldZnode.data);
+  const { replicas, isr, leader, leaderEpoch: epoch, controllerEpoch } = decodePartitionState(newZnode.data);
   const { because } = message;
   if (!because) return { type: "isr", sid: from, partition, isr, isrWas, epoch };
   return {

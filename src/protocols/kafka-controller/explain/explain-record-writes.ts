@@ -45,7 +45,7 @@ function appendFacts(
   records: readonly IndexedEvent<"records">[],
   after: () => readonly IndexedEvent<"records">[],
 ): KafkaStatement[] {
-  const { appended, committed, proofs, waiting } = findWrittenRecords(records);
+  const { appended, committed, commitEvents, uncommitted } = findWrittenRecords(records);
   if (appended.length === 0) return [];
   const leaders = new Map<string, Set<number>>();
   for (const { event } of appended) {
@@ -53,7 +53,7 @@ function appendFacts(
   }
   const countRecords = (placed: readonly IndexedEvent<"records">[]) =>
     sumOf(placed, ({ event }) => event.to - event.from);
-  const later = waiting.length > 0 ? countRecords(findCommittedLater(waiting, after())) : 0;
+  const later = uncommitted.length > 0 ? countRecords(findCommittedLater(uncommitted, after())) : 0;
   return [
     {
       fact: {
@@ -66,7 +66,7 @@ function appendFacts(
         twoLeaders: [...leaders.values()].filter((sids) => sids.size > 1).length,
         ...(later > 0 && { later }),
       },
-      lines: [...appended, ...proofs].map(({ line }) => line),
+      lines: [...appended, ...commitEvents].map(({ line }) => line),
     },
   ];
 }

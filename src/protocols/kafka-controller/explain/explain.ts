@@ -41,12 +41,16 @@ export function explain(trace: KafkaTrace): ProtocolExplanation<KafkaFact> {
       endsWithPreferredElection && number === steps.length
         ? [{ fact: { kind: "rebalance", asked: true }, lines: [] }]
         : [];
-    const told = [
+    const statements = [
       ...(index === 0 ? initialStateFacts(trace) : []),
       ...mergeConsecutiveRpcFacts(happened),
       ...rebalanceNote,
     ];
-    return { heading, at: t, told: told.length > 0 ? told : [{ fact: { kind: "nothing" }, lines: [lineOf(from)] }] };
+    return {
+      heading,
+      at: t,
+      told: statements.length > 0 ? statements : [{ fact: { kind: "nothing" }, lines: [lineOf(from)] }],
+    };
   });
   const rebalance: KafkaFact[] = endsWithPreferredElection ? [] : [{ kind: "rebalance", asked: false }];
   return {

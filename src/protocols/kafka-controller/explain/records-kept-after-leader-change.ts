@@ -100,11 +100,11 @@ function changeOf(
 /** The writes that partition leaders accepted in one scenario step, and which of them were committed. */
 export interface WrittenRecords {
   readonly appended: readonly IndexedEvent<"records">[];
-  /** The writes that were committed. The matching `committed` events of the trace are in `proofs`. */
+  /** The writes that were committed. The matching `committed` events of the trace are in `commitEvents`. */
   readonly committed: readonly IndexedEvent<"records">[];
-  readonly proofs: readonly IndexedEvent<"records">[];
+  readonly commitEvents: readonly IndexedEvent<"records">[];
   /** The writes that are still undecided: not committed, and not removed from the log. */
-  readonly waiting: readonly IndexedEvent<"records">[];
+  readonly uncommitted: readonly IndexedEvent<"records">[];
 }
 
 /** Finds out which writes were committed, by matching `appended` events with `committed` events of the same broker. */
@@ -112,7 +112,7 @@ export function findWrittenRecords(records: readonly IndexedEvent<"records">[]):
   const waiting = new Map<string, IndexedEvent<"records">[]>();
   const appended: IndexedEvent<"records">[] = [];
   const committed: IndexedEvent<"records">[] = [];
-  const proofs: IndexedEvent<"records">[] = [];
+  const commitEvents: IndexedEvent<"records">[] = [];
   for (const occurrence of records) {
     const { partition, sid, change, to } = occurrence.event;
     const key = `${sid} ${partition}`;
@@ -126,14 +126,14 @@ export function findWrittenRecords(records: readonly IndexedEvent<"records">[]):
       const done = own.filter(({ event }) => event.to <= to);
       if (done.length === 0) continue;
       committed.push(...done);
-      proofs.push(occurrence);
+      commitEvents.push(occurrence);
       waiting.set(
         key,
         own.filter(({ event }) => event.to > to),
       );
     }
   }
-  return { appended, committed, proofs, waiting: [...waiting.values()].flat() };
+  return { appended, committed, commitEvents, uncommitted: [...waiting.values()].flat() };
 }
 
 /** Returns the writes in `waiting` that are committed by a later trace event (one of `after`). */

@@ -11,9 +11,9 @@ export const shortExplanation: NonNullable<Presenter<TracedEvent, KafkaFact>["sh
   words: (language) => messagesOf(language).short.facts,
   others(trace, language) {
     const { why } = messagesOf(language).short;
-    const asked = lastRace(trace);
+    const contenders = lastRace(trace);
     // If there was no election, there is no need to explain why the other brokers lost.
-    return asked ? explainNonLeaders(trace, (sid) => why(whyNot(trace, sid, asked)), why) : [];
+    return contenders ? explainNonLeaders(trace, (sid) => why(whyNot(trace, sid, contenders)), why) : [];
   },
 };
 

@@ -17,9 +17,9 @@ import type { EventOf, KafkaTrace, KafkaView, TracedEvent } from "../explain/tra
 import type { KafkaTableMessages } from "./en/table-messages.ts";
 import { messagesOf } from "./translations.ts";
 
-/** With more partitions than this, the table is cut to its first few rows (`fewRows`). */
+/** With more partitions than this, the table is cut to its first few rows (`shortenedRowCount`). */
 const maxRows = 12;
-const fewRows = 6;
+const shortenedRowCount = 6;
 
 export function renderSection(
   part: Section<TracedEvent>,
@@ -173,7 +173,7 @@ function partitionBlocks(
 ): Block[] {
   const rows = rowsOf(trace, part, words);
   if (rows.every(({ why }) => why.length === 0) && part.from > 1) return [];
-  const shown = rows.length <= maxRows ? rows : rows.slice(0, fewRows);
+  const shown = rows.length <= maxRows ? rows : rows.slice(0, shortenedRowCount);
   const list = (sids: readonly number[]) => sids.map((sid) => `S${sid}`).join(",");
   const named = (sid: number | null) => (sid === null ? words.nobody : `S${sid}`);
   const cells = shown.map(({ partition, replicas, isrs, leaders, why }): Cell[] => [
@@ -196,7 +196,9 @@ function partitionBlocks(
 }
 
 function fewNames(names: readonly string[]): string {
-  return names.length <= fewRows ? names.join(", ") : `${names.slice(0, fewRows).join(", ")} … (${names.length})`;
+  return names.length <= shortenedRowCount
+    ? names.join(", ")
+    : `${names.slice(0, shortenedRowCount).join(", ")} … (${names.length})`;
 }
 
 /** Builds a table of how many partitions each broker led before and after the scenario step. */

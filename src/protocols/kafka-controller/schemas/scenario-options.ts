@@ -9,7 +9,7 @@ import type { Cluster } from "../../../scenario/model/cluster.ts";
 import { maxMs, maxServers, maxSid } from "../../../scenario/model/limits.ts";
 import type { ProtocolExtension } from "../../../scenario/model/protocol-specific-fields.ts";
 import {
-  either,
+  dualSchema,
   expectedMessage,
   integer,
   listSchema,
@@ -53,7 +53,7 @@ const partition = objectSchema(
 );
 const count = integer(1, maxPartitions);
 const partitionList = listSchema(partition, ["partitions", "[{ name: orders-0, replicas: [1, 2, 3] }]"], maxPartitions);
-const partitions = either(v.union([count, partitionList]), (input) => {
+const partitions = dualSchema(v.union([count, partitionList]), (input) => {
   if (typeof input === "number") return count;
   return Array.isArray(input) ? partitionList : noPartitions;
 });
@@ -88,9 +88,9 @@ type PartitionData = v.InferOutput<typeof partition>;
 
 const names = listSchema(name, ["partitionNames", "[orders-0]"], maxPartitions);
 const every = v.literal(true, expectedMessage(["written", "true"]));
-const preferred = either(v.union([every, names]), (input) => (Array.isArray(input) ? names : every));
+const preferred = dualSchema(v.union([every, names]), (input) => (Array.isArray(input) ? names : every));
 const moves = v.record(name, sids, expectedMessage(["objectSuchAs", "{ orders-0: [3, 4, 5] }"]));
-const moved = either(moves, (input) =>
+const moved = dualSchema(moves, (input) =>
   isMapping(input)
     ? moves
     : reject(() => ["expected", ["objectSuchAs", "{ orders-0: [3, 4, 5] }"], describeValue(input)]),

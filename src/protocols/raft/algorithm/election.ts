@@ -8,8 +8,8 @@ import { becomeLeader } from "./replication.ts";
 
 /** Starts an election or a pre-vote (a trial election), because the server has not heard from a leader in time. */
 export function onElectionTimeout(collector: EffectCollector): void {
-  const { tries, unanswered, config } = collector.server;
-  collector.set({ tries: tries + 1, unanswered: unanswered + 1 });
+  const { electionCount, unanswered, config } = collector.server;
+  collector.set({ electionCount: electionCount + 1, unanswered: unanswered + 1 });
   if (config.options.preVote) startPreVote(collector);
   else campaign(collector, "timeout");
 }
@@ -140,7 +140,7 @@ export function stepDown(collector: EffectCollector, reason: "higher-term" | "le
     votes: [],
     answered: [],
     progress: new Map(),
-    hold: null,
+    heldEntries: null,
   });
   if (!led) return;
   collector.cancel("heartbeat");

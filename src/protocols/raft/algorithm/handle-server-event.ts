@@ -44,7 +44,7 @@ function handle(collector: EffectCollector, input: Input<RaftMessage>): void {
       appendClientEntries(collector, input.count, input.reach);
       break;
     case "release":
-      collector.set({ tries: 0, unanswered: 0 });
+      collector.set({ electionCount: 0, unanswered: 0 });
       releaseHeldEntries(collector);
       break;
     case "command":

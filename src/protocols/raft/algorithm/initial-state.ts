@@ -5,8 +5,8 @@ import { type Config, createDownServer, type Disk, type RaftOptions, type Server
 
 /** Creates the initial state of every server. All servers are down, and their disk contents come from the scenario. */
 export function createInitialServers({ servers, options }: Ensemble<RaftOptions>): ReadonlyMap<number, Server> {
-  const common = countTransactionsByEpoch(servers);
-  const logs = new Map(servers.map((server) => [server.sid, logOf(server, common)]));
+  const transactionsByEpoch = countTransactionsByEpoch(servers);
+  const logs = new Map(servers.map((server) => [server.sid, logOf(server, transactionsByEpoch)]));
   // Find the highest term in any log. That term already had a leader, so no server may start in a lower term.
   const newest = Math.max(...[...logs.values()].map((log) => endOf(log).term));
   const diskOf = ({ sid, epoch }: ConfiguredServer): Disk => ({
@@ -22,8 +22,10 @@ export function createInitialServers({ servers, options }: Ensemble<RaftOptions>
 }
 
 /** Converts a server's zxids to a Raft log. Each zxid becomes an entry whose term is the zxid's epoch. */
-function logOf({ zxid, log }: ConfiguredServer, common: ReadonlyMap<number, number>): Log {
-  return log ? append(historyUpTo(common, zxidBeforeLog(log)), entriesOf(log)) : historyUpTo(common, zxid);
+function logOf({ zxid, log }: ConfiguredServer, transactionsByEpoch: ReadonlyMap<number, number>): Log {
+  return log
+    ? append(historyUpTo(transactionsByEpoch, zxidBeforeLog(log)), entriesOf(log))
+    : historyUpTo(transactionsByEpoch, zxid);
 }
 
 /** Returns the number of transactions in each epoch, estimated from the highest zxid of that epoch. */

@@ -13,7 +13,7 @@ export function becomeLeader(collector: EffectCollector): void {
   const progress = new Map(
     others(collector).map((other): [number, Progress] => [other, { match: 0, next, probing: true }]),
   );
-  collector.become("leader", "elected", { leader: sid, progress, hold: null });
+  collector.become("leader", "elected", { leader: sid, progress, heldEntries: null });
   collector.cancel("election");
   collector.setTimer("heartbeat", collector.server.config.options.heartbeat);
   // Append an empty entry (Raft paper §8). A new leader can commit older entries only together with an entry of its own
@@ -35,7 +35,7 @@ export function appendClientEntries(
 ): void {
   if (collector.server.role !== "leader") return;
   const index = lengthOf(collector.server.log);
-  if (reach) collector.set({ hold: collector.server.hold ?? { index, reach } });
+  if (reach) collector.set({ heldEntries: collector.server.heldEntries ?? { index, reach } });
   appendOwn(collector, count, false);
   sendToAll(collector);
   advanceCommit(collector);
@@ -46,8 +46,8 @@ export function appendClientEntries(
  * not at once, because the new step may pause the leader first.
  */
 export function releaseHeldEntries(collector: EffectCollector): void {
-  if (collector.server.role !== "leader" || collector.server.hold === null) return;
-  collector.set({ hold: null });
+  if (collector.server.role !== "leader" || collector.server.heldEntries === null) return;
+  collector.set({ heldEntries: null });
   sendToAll(collector);
   collector.setTimer("answers", 0);
 }
@@ -77,8 +77,8 @@ function sendToAll(collector: EffectCollector): void {
 /** Sends all entries that server `to` lacks. Connections are reliable, so sent entries are assumed to arrive. */
 function sendEntries(collector: EffectCollector, to: number): void {
   const progress = progressOf(collector, to);
-  const { log, hold } = collector.server;
-  const last = hold && !hold.reach.includes(to) ? hold.index : lengthOf(log);
+  const { log, heldEntries } = collector.server;
+  const last = heldEntries && !heldEntries.reach.includes(to) ? heldEntries.index : lengthOf(log);
   if (progress.next > last) return;
   const entries = entriesUpTo(entriesAfter(log, progress.next - 1), last - progress.next + 1);
   collector.send(to, { ...heartbeatTo(collector, to), entries });
@@ -142,10 +142,10 @@ export function onPeerDisconnected(collector: EffectCollector, from: number): vo
  * from the current term (Raft paper §5.4.2).
  */
 function advanceCommit(collector: EffectCollector): void {
-  const { sid, config, log, hold, commitIndex: was, currentTerm: term } = collector.server;
+  const { sid, config, log, heldEntries, commitIndex: was, currentTerm: term } = collector.server;
   const reached = config.voters.map((voter) => (voter === sid ? endOf(log).index : progressOf(collector, voter).match));
   const onMajority = reached.sort((a, b) => b - a)[config.majority - 1] ?? 0;
-  const index = hold ? Math.min(onMajority, hold.index) : onMajority;
+  const index = heldEntries ? Math.min(onMajority, heldEntries.index) : onMajority;
   if (index <= was || termAt(log, index) !== term) return;
   collector.set({ commitIndex: index });
   collector.emitEvent({ type: "commit", sid, term, index, was });

@@ -71,25 +71,25 @@ export interface Server {
    * Number of elections that this server has started in the current scenario step. `unanswered` counts how many times
    * in a row it got replies from too few voters.
    */
-  readonly tries: number;
+  readonly electionCount: number;
   readonly unanswered: number;
   readonly progress: ReadonlyMap<number, Progress>;
-  readonly hold: HeldEntries | null;
+  readonly heldEntries: HeldEntries | null;
 }
 
 /**
  * A server counts as stuck after more than this many elections in one scenario step. If too few voters reply, the limit
  * is `maxUnanswered`.
  */
-const maxTries = 10;
+const maxElectionsPerStep = 10;
 const maxUnanswered = 2;
 
 /**
  * Whether the server is stuck, starting one election after another. The simulation does not wait for a stuck server,
  * because the scenario step might then never end.
  */
-export function isRetryingWithoutProgress({ tries, unanswered }: Server): boolean {
-  return tries > maxTries || unanswered > maxUnanswered;
+export function isRetryingWithoutProgress({ electionCount, unanswered }: Server): boolean {
+  return electionCount > maxElectionsPerStep || unanswered > maxUnanswered;
 }
 
 export function createDownServer(sid: number, config: Config, { term, log }: Disk): Server {
@@ -105,10 +105,10 @@ export function createDownServer(sid: number, config: Config, { term, log }: Dis
     leaderAlive: false,
     votes: [],
     answered: [],
-    tries: 0,
+    electionCount: 0,
     unanswered: 0,
     progress: new Map(),
-    hold: null,
+    heldEntries: null,
   };
 }
 

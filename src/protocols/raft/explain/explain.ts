@@ -24,7 +24,7 @@ type RaftStatement = Statement<RaftFact>;
 export function explain(trace: RaftTrace): ProtocolExplanation<RaftFact> {
   const run = analyzeRun(trace);
   const steps = run.steps.filter(({ events }) => events[0]?.event.type === "step");
-  const parts = steps.map((step, at) => partOf(step, at + 1, steps.length, run));
+  const parts = steps.map((step, at) => explainStep(step, at + 1, steps.length, run));
   const answer = answerOf(trace, run);
   const preVote = run.steps.some(({ candidacies }) => candidacies.some(({ event }) => event.pre));
   const others = explainLosses(trace, run);
@@ -140,10 +140,10 @@ function countSplitTerms(candidacies: readonly Candidacy[], term: number, { step
   return new Set(split.map(({ event }) => event.term)).size;
 }
 
-function partOf(step: Step, number: number, of: number, run: RaftRun): Part<RaftFact> {
+function explainStep(step: Step, number: number, of: number, run: RaftRun): Part<RaftFact> {
   const [begin] = step.events;
   const action = begin?.event.type === "step" ? begin.event.action : {};
-  const told = [
+  const statements = [
     ...leaderLossFacts(step, run),
     ...buildElectionFacts(step, run),
     ...findLateRequests(step),
@@ -154,12 +154,12 @@ function partOf(step: Step, number: number, of: number, run: RaftRun): Part<Raft
   ];
   // Sort the sentences by their first trace line. Those without trace lines come last.
   const when = ({ lines: [first = Number.POSITIVE_INFINITY] }: RaftStatement) => first;
-  told.sort((a, b) => (when(a) === when(b) ? 0 : when(a) - when(b)));
-  if (told.length === 0) {
+  statements.sort((a, b) => (when(a) === when(b) ? 0 : when(a) - when(b)));
+  if (statements.length === 0) {
     const [leader] = step.leaders;
-    told.push({ fact: { kind: "quiet", leader: leader?.sid, term: leader?.term ?? 0 }, lines: [] });
+    statements.push({ fact: { kind: "quiet", leader: leader?.sid, term: leader?.term ?? 0 }, lines: [] });
   }
-  return { heading: { kind: "step", number, of, action }, at: step.t, told };
+  return { heading: { kind: "step", number, of, action }, at: step.t, told: statements };
 }
 
 function leaderLossFacts(step: Step, { voters }: RaftRun): RaftStatement[] {

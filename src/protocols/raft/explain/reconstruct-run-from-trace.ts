@@ -62,10 +62,10 @@ function buildRun(trace: RaftTrace): RaftRun {
   const view = viewOf(trace);
   const steps = view.segments.map(({ from, to, start, events }): Step => {
     const before = new Map(members);
-    const placed = events.map((_, at) => view.occurrence(from + at));
+    const occurrences = events.map((_, at) => view.occurrence(from + at));
     // Start a new list for each scenario step, so that a delayed vote is reported in the step in which it arrives.
     const candidacies: Candidacy[] = [];
-    for (const one of placed) {
+    for (const one of occurrences) {
       recordCandidacyEvent(one, candidacies);
       apply(one.event, members);
     }
@@ -73,7 +73,7 @@ function buildRun(trace: RaftTrace): RaftRun {
       from,
       to,
       t: start,
-      events: placed,
+      events: occurrences,
       candidacies,
       before,
       after: new Map(members),

@@ -40,10 +40,10 @@ export function writeOutcomeOf(trace: RaftTrace): Summary["write"] {
   let kept = false;
   let lost = false;
   const classifyAllPending = () => {
-    const judged = pending.map((entries) => classifyPending(entries, decided));
-    kept ||= judged.some((one) => one.kept);
-    lost ||= judged.some((one) => one.lost);
-    pending = judged.flatMap(({ rest }) => rest);
+    const outcomes = pending.map((entries) => classifyPending(entries, decided));
+    kept ||= outcomes.some((one) => one.kept);
+    lost ||= outcomes.some((one) => one.lost);
+    pending = outcomes.flatMap(({ rest }) => rest);
   };
   for (const event of trace.events as readonly TimedRaftEvent[]) {
     wipeLogs(event, members);
@@ -108,16 +108,16 @@ function isWipe(event: RaftTrace["events"][number]): boolean {
  * Checks whether a later leader kept or overwrote some uncommitted log entries. Entries that are neither kept nor
  * overwritten yet are returned in `rest`.
  *
- * @param decided the log committed so far
+ * @param committed the log committed so far
  */
 function classifyPending(
   { log, first, term }: UncommittedEntries,
-  decided: CommittedLog,
+  committed: CommittedLog,
 ): { kept: boolean; lost: boolean; rest: UncommittedEntries[] } {
-  const later = decided.term > term;
-  const shared = commonPrefixLength(log, decided.log);
+  const later = committed.term > term;
+  const shared = commonPrefixLength(log, committed.log);
   const kept = later && shared >= first;
   if (shared === lengthOf(log)) return { kept, lost: false, rest: [] };
-  if (shared < lengthOf(decided.log)) return { kept, lost: later, rest: [] };
+  if (shared < lengthOf(committed.log)) return { kept, lost: later, rest: [] };
   return { kept, lost: false, rest: [{ log, first: Math.max(first, shared + 1), term }] };
 }

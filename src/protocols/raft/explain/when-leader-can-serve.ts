@@ -8,8 +8,8 @@ import type { RaftTrace } from "./reconstruct-run-from-trace.ts";
 export function availabilityRequirementsOf({ header: { cluster } }: RaftTrace): ServiceRequirements {
   const voters = new Set(cluster.servers.flatMap(({ sid, role }) => (role === "participant" ? [sid] : [])));
   return {
-    isServed: (leader, reachability) =>
+    canServe: (leader, reachability) =>
       reachability.reachedBy(leader).filter((sid) => voters.has(sid)).length >= majorityOf(voters.size),
-    begins: ({ type }) => type === "commit",
+    startsServing: ({ type }) => type === "commit",
   };
 }

@@ -106,8 +106,10 @@ function candidacyRow(candidacy: Candidacy, context: Context): Cell[] {
   const votes = won?.event.votes ?? votesOf(candidacy);
   const amount = `${serverCell(votes)} ${signs.arrow} ${texts.amount(votes.length, run.voters.length)}`;
   const verdict = won ? texts.leads : event.pre && votes.length >= run.majority ? texts.majority : undefined;
-  const tally: CellLine = verdict ? { text: `${amount} ${signs.check} ${verdict}`, tone: "quorum" } : { text: amount };
-  return [line(`S${event.sid}`), line(endText(end)), lines, [tally]];
+  const voteCount: CellLine = verdict
+    ? { text: `${amount} ${signs.check} ${verdict}`, tone: "quorum" }
+    : { text: amount };
+  return [line(`S${event.sid}`), line(endText(end)), lines, [voteCount]];
 }
 
 /** Formats the voters' answers, with one line per distinct answer. */

@@ -58,14 +58,14 @@ function begin(draft: Draft, reason: string): void {
 }
 
 /** Handles a session change. A disconnected leader keeps leading until ZooKeeper reports that its session expired. */
-function onSessionChange(draft: Draft, news: SessionChange): void {
+function onSessionChange(draft: Draft, change: SessionChange): void {
   const { leaders } = draft.replica;
-  if (news === "connected") {
+  if (change === "connected") {
     leaders.forEach((_, index) => {
       sendRequest(draft, createRequest(draft, index + 1));
     });
   }
-  if (news !== "expired") return;
+  if (change !== "expired") return;
   leaders.forEach((leader, index) => {
     if (leader !== null) setLeader(draft, index + 1, null, "session-expired");
   });

@@ -24,15 +24,15 @@ type RaceStep = Step<RaceTrace["events"][number]>;
 /** Builds the explanation of a znode-race trace. The leader is the server that created the znode first. */
 export function explain(trace: RaceTrace): ProtocolExplanation<RaceFact> {
   const { steps } = viewOf(trace);
-  const tallies = steps.map(collectStepStatistics);
+  const stepStatistics = steps.map(collectStepStatistics);
   return {
-    answer: answerOf(trace, tallies),
-    parts: steps.map((step, at) => partOf(trace, step, tallies[at] ?? collectStepStatistics(step))),
+    answer: answerOf(trace, stepStatistics),
+    parts: steps.map((step, at) => explainStep(trace, step, stepStatistics[at] ?? collectStepStatistics(step))),
     today: [{ kind: "choice" }, { kind: "kafka" }, { kind: "simulated" }],
   };
 }
 
-function answerOf(trace: RaceTrace, tallies: readonly StepStatistics[]): Statement<RaceFact> {
+function answerOf(trace: RaceTrace, stepStatistics: readonly StepStatistics[]): Statement<RaceFact> {
   const { events, result } = trace;
   const settled = events.findLast(({ type }) => type === "settled") as { readonly leader?: number | null } | undefined;
   const leader = result ? result.leader : (settled?.leader ?? null);
@@ -40,7 +40,7 @@ function answerOf(trace: RaceTrace, tallies: readonly StepStatistics[]): Stateme
     const servers = result?.servers ?? [];
     return { fact: { kind: "nobody", down: servers.every(({ state }) => state === "DOWN") }, lines: [] };
   }
-  const race = tallies.flatMap(({ races }) => races).findLast((order) => order.some(({ won }) => won)) ?? [];
+  const race = stepStatistics.flatMap(({ races }) => races).findLast((order) => order.some(({ won }) => won)) ?? [];
   const server = result?.servers.find(({ sid }) => sid === leader);
   const led = typeof server?.["leads"] === "number" ? server["leads"] : 1;
   const tried = new Set(race.map(({ sid }) => sid)).size;
@@ -48,24 +48,24 @@ function answerOf(trace: RaceTrace, tallies: readonly StepStatistics[]): Stateme
   return { fact: { kind: "leads", leader, tried, partitions: partitionsOf(trace), led }, lines };
 }
 
-function partOf(trace: RaceTrace, step: RaceStep, tally: StepStatistics): Part<RaceFact> {
+function explainStep(trace: RaceTrace, step: RaceStep, statistics: StepStatistics): Part<RaceFact> {
   const { number, start } = step;
   const { action } = step.step;
   const of = viewOf(trace).steps.length;
-  const told = sortFacts<RaceFact>([
+  const statements = sortFacts<RaceFact>([
     ...sessionExpiryFacts(trace, step, timeoutOf(trace)),
     ...overlapAndFencingFacts(trace, step),
     ...expiryNoticeFacts(trace, step),
-    ...herdFacts(trace, tally),
-    ...raceFacts(tally),
+    ...herdFacts(trace, statistics),
+    ...raceFacts(statistics),
     ...ownZnodeFacts(step),
-    ...viewFacts(trace, tally),
+    ...viewFacts(trace, statistics),
     ...leaderlessGapFacts(trace, step),
-    ...distributionFacts(trace, tally),
-    ...loadFacts(trace, tally),
+    ...distributionFacts(trace, statistics),
+    ...loadFacts(trace, statistics),
   ]);
-  const nothing: Statement<RaceFact>[] = told.length > 0 ? [] : [{ fact: { kind: "nothing" }, lines: [] }];
-  return { heading: { kind: "step", number, of, action }, at: start, told: [...told, ...nothing] };
+  const nothing: Statement<RaceFact>[] = statements.length > 0 ? [] : [{ fact: { kind: "nothing" }, lines: [] }];
+  return { heading: { kind: "step", number, of, action }, at: start, told: [...statements, ...nothing] };
 }
 
 function herdFacts(
@@ -77,8 +77,8 @@ function herdFacts(
   return [{ fact: { kind: "herd", fired, partitions, woken, before, after }, lines: firedLines }];
 }
 
-function raceFacts(tally: StepStatistics): Statement<RaceFact>[] {
-  return tally.races.map((order) => {
+function raceFacts(statistics: StepStatistics): Statement<RaceFact>[] {
+  return statistics.races.map((order) => {
     const winner = order.find(({ won }) => won)?.sid ?? null;
     const sids = order.map(({ sid }) => sid);
     return { fact: { kind: "race", order: sids, winner }, lines: order.map(({ line }) => line) };
@@ -105,10 +105,10 @@ function distributionFacts(
   return [{ fact: { kind: "spread", won: shares, tried, refused }, lines: [] }];
 }
 
-function viewFacts(trace: RaceTrace, tally: StepStatistics): Statement<RaceFact>[] {
-  const first = tally.views.get(1);
+function viewFacts(trace: RaceTrace, statistics: StepStatistics): Statement<RaceFact>[] {
+  const first = statistics.views.get(1);
   if (!first || first.first.sid === first.last.sid) return [];
-  const spans = [...tally.views.values()].map((view) => view.last.t - view.first.t);
+  const spans = [...statistics.views.values()].map((view) => view.last.t - view.first.t);
   const worst = spans.reduce((most, span) => Math.max(most, span), 0);
   const ms = first.last.t - first.first.t;
   const lines = [first.first.line, first.last.line];

@@ -40,12 +40,12 @@ export function renderSection(
     cell(sids.length === 0 ? "ZooKeeper" : serverCell(sids)),
     cell(words.row(row)),
   ]);
-  const tally = collectStepStatistics(part);
+  const statistics = collectStepStatistics(part);
   const blocks: Block[] = [];
   if (partitions > 1) blocks.push({ kind: "subheading", text: words.firstPartition(leaderPath(1)) });
   blocks.push({ kind: "table", table: { head, rows, flexible: 1 } });
-  const numbers = numberRows(tally, partitions, language, signs);
-  if (tally.tried + tally.fired === 0) return blocks;
+  const numbers = numberRows(statistics, partitions, language, signs);
+  if (statistics.tried + statistics.fired === 0) return blocks;
   if (partitions > 1) blocks.push({ kind: "subheading", text: words.allPartitions(partitions) });
   blocks.push({ kind: "table", table: { head: words.numbersHead, rows: numbers, flexible: 1 } });
   return blocks;
@@ -55,9 +55,9 @@ function cell(text: string): Cell {
   return [{ text }];
 }
 
-function numberRows(tally: StepStatistics, partitions: number, language: Language, { arrow }: Symbols): Cell[][] {
+function numberRows(statistics: StepStatistics, partitions: number, language: Language, { arrow }: Symbols): Cell[][] {
   const { numbers } = messagesOf(language).words.table;
-  const { before, after, fired, tried, refused, messages, won, views } = tally;
+  const { before, after, fired, tried, refused, messages, won, views } = statistics;
   const rows: [string, ...string[]][] = [
     [numbers.fired, String(fired)],
     [numbers.held, before === after ? String(after) : `${before} ${arrow} ${after}`],

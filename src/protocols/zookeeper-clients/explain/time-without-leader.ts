@@ -7,6 +7,6 @@ import type { ProtocolTrace } from "../../../trace/format/non-zookeeper-event-ty
  */
 export function measureZnodeOutages(trace: ProtocolTrace): ReturnType<typeof measureTimeWithoutService> {
   return measureTimeWithoutService(trace, {
-    isServed: (leader, reachability) => reachability.reachesZooKeeper(leader),
+    canServe: (leader, reachability) => reachability.reachesZooKeeper(leader),
   });
 }

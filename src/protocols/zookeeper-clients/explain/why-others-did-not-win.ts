@@ -13,15 +13,15 @@ import { type Absence, absenceOf } from "./why-server-is-not-a-candidate.ts";
 export function explainNonLeaders<E extends AnyEvent>(
   trace: WholeTrace<E>,
   whyNot: (sid: number) => string,
-  whyAbsent: (standing: Absence) => string,
+  whyAbsent: (absence: Absence) => string,
 ): ServerGroupFact[] {
   const view = viewOf(trace);
   const end = trace.events.length;
   const leaders = new Set(view.leadersAt(end).map(({ sid }) => sid));
   const reasons = trace.header.cluster.servers.flatMap(({ sid }) => {
     if (leaders.has(sid)) return [];
-    const standing = absenceOf(view, sid, end);
-    return [{ sid, text: standing ? whyAbsent(standing) : whyNot(sid) }];
+    const absence = absenceOf(view, sid, end);
+    return [{ sid, text: absence ? whyAbsent(absence) : whyNot(sid) }];
   });
   return groupBy(reasons, ({ text }) => text).map((same) => ({ sids: same.map(({ sid }) => sid), text: same[0].text }));
 }

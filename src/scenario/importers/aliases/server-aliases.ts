@@ -39,7 +39,7 @@ export function canonicalizeServers(data: Data): Servers {
   const listed = Array.isArray(written)
     ? listOf(written)
     : isMapping(written)
-      ? bySid(Object.entries(written), [])
+      ? serverMapToList(Object.entries(written), [])
       : undefined;
   if (!listed)
     return { servers: typeof written === "string" ? parseCellValue("epoch", written) : written, pathOf: asWritten };
@@ -88,7 +88,7 @@ function listOf(written: readonly unknown[]): Listed {
   );
   const named =
     entries.length === written.length
-      ? bySid(
+      ? serverMapToList(
           entries,
           written.map((_, index) => index),
         )
@@ -108,7 +108,7 @@ function listOf(written: readonly unknown[]): Listed {
  *
  * @param listIndexes if the user wrote a list such as `[{ 1: 8 }, { 2: 9 }]`, the index of each entry; otherwise empty
  */
-function bySid(entries: readonly [string, unknown][], listIndexes: readonly number[]): Listed | undefined {
+function serverMapToList(entries: readonly [string, unknown][], listIndexes: readonly number[]): Listed | undefined {
   const isBySid = entries.every(
     ([key, server]) => sidOf(key) !== undefined && !Array.isArray(server) && !(isMapping(server) && "sid" in server),
   );

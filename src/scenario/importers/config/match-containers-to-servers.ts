@@ -23,7 +23,7 @@ export interface ContainerEnsemble {
  * several ensembles, only the first is checked.
  */
 export function matchContainers(all: readonly ConfiguredContainer[], file: string): ContainerEnsemble {
-  const members = findEnsembleMembers(all.find(isListed), all.filter(isListed));
+  const members = findEnsembleMembers(all.find(hasServerList), all.filter(hasServerList));
   const [first] = members;
   if (!first) return { faults: [], off: [], externalSids: [] };
   const running = members.filter(({ copies }) => copies > 0);
@@ -37,7 +37,7 @@ export function matchContainers(all: readonly ConfiguredContainer[], file: strin
   return { faults: faults.map((fault) => ({ file, ...fault })), off, externalSids };
 }
 
-function isListed({ settings }: ConfiguredContainer): boolean {
+function hasServerList({ settings }: ConfiguredContainer): boolean {
   return hasServerLines(settings);
 }
 

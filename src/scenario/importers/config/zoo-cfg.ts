@@ -53,7 +53,7 @@ export function propertiesToDescription(written: readonly Property[], file: stri
   const reader = new ZooCfgReader(file);
   // If the input has no `server.N` lines, take the servers from its `group.N` lines. Examples in documentation often
   // show only those.
-  if (!hasServers) for (const property of grouped) reader.members(property);
+  if (!hasServers) for (const property of grouped) reader.addGroupMembers(property);
   const properties = written.map((property) => reader.withoutComment(property));
   for (const prefix of ["server", "group", "weight"] as const) {
     for (const property of properties) {
@@ -150,7 +150,7 @@ class ZooCfgReader {
   }
 
   /** Adds the members of a `group.N` line as servers. Used when the input has no `server.N` lines. */
-  members(property: Property): void {
+  addGroupMembers(property: Property): void {
     for (const id of property.value.split(":")) {
       const sid = readId(id.trim());
       if (sid === undefined || this.servers.has(sid)) continue;

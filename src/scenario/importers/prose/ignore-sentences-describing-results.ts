@@ -42,7 +42,7 @@ export function dropOutcomes<Sentence extends WithParseResult>(sentences: readon
     if (at < begin || (!parsed.mentionsVoting && !start)) return sentence;
     const facts = parsed.facts.filter((fact) =>
       fact.says === "start"
-        ? fact.who.sids.length > 0 || fact.who.meant === "others"
+        ? fact.who.sids.length > 0 || fact.who.roleOrPronoun === "others"
         : keptFactKinds.has(fact.says) || (fact.says === "unsupported" && fact.isRecognized),
     );
     const unparsedWords = parsed.unparsedWords.filter(({ isRemark }) => !isRemark);

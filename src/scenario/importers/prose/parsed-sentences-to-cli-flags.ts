@@ -83,7 +83,7 @@ class FlagBuilder {
   }
 
   /** Resolves a reference such as "the leader" or "the others" to sids. Returns undefined if it is ambiguous. */
-  private resolveReference({ sids, meant, any }: ServerReference): readonly number[] | undefined {
+  private resolveReference({ sids, roleOrPronoun, any }: ServerReference): readonly number[] | undefined {
     const { leader } = this;
     const up = this.sids.filter((sid) => !this.down.has(sid));
     const others = (without: readonly number[]) => up.filter((sid) => !without.includes(sid));
@@ -94,12 +94,12 @@ class FlagBuilder {
         !this.known && leader === undefined && this.all("zxid").length + this.all("epoch").length === 0;
       return any === up.length ? up : areServersAlike && any < up.length ? up.slice(-any) : undefined;
     }
-    const named = meant === undefined ? [] : this.meant(meant, others);
+    const named = roleOrPronoun === undefined ? [] : this.meant(roleOrPronoun, others);
     return named && [...new Set([...sids, ...named])];
   }
 
   private meant(
-    meant: NonNullable<ServerReference["meant"]>,
+    meant: NonNullable<ServerReference["roleOrPronoun"]>,
     others: (without: readonly number[]) => readonly number[],
   ): readonly number[] | undefined {
     const { leader } = this;
@@ -178,7 +178,9 @@ class FlagBuilder {
       if (this.leader !== undefined || !this.isMember(fact.sid)) this.markUnused(fact);
       else this.leader = fact.sid;
     }
-    const isNeeded = this.all("event").some(({ who }) => who.meant === "leader" || who.meant === "followers");
+    const isNeeded = this.all("event").some(
+      ({ who }) => who.roleOrPronoun === "leader" || who.roleOrPronoun === "followers",
+    );
     if (this.leader === undefined && isNeeded)
       this.leader = this.all("leader").find(({ sid }) => this.isMember(sid))?.sid;
   }
@@ -189,14 +191,15 @@ class FlagBuilder {
       const who = this.resolveReference(fact.who);
       const started = this.all("start").flatMap((start) => start.who.sids);
       const isAbsent = (sid: number) => this.isMember(sid) && !started.includes(sid) && !this.down.has(sid);
-      if (fact.who.meant === "others" && started.length > 0) {
+      if (fact.who.roleOrPronoun === "others" && started.length > 0) {
         for (const sid of this.sids.filter(isAbsent)) this.absent.add(sid);
-      } else if (!who?.every(isAbsent) || fact.who.meant === "all") this.markUnused(fact);
+      } else if (!who?.every(isAbsent) || fact.who.roleOrPronoun === "all") this.markUnused(fact);
       else for (const sid of who) this.absent.add(sid);
     } else if (fact.says === "start") {
       // Reject "S1 crashes, then S4 starts". The generated flags put all starts first, which would change the order.
       const isAfterStep = this.steps.length > 0 || fact.who.sids.some((sid) => this.down.has(sid));
-      if (isAfterStep || /^(?:leader|newLeader|followers|network)$/.test(fact.who.meant ?? "")) this.markUnused(fact);
+      if (isAfterStep || /^(?:leader|newLeader|followers|network)$/.test(fact.who.roleOrPronoun ?? ""))
+        this.markUnused(fact);
       // Reject a text whose first start is "Then S3 starts". It does not say which servers started before S3.
       const isFirstMention = !this.hasStarted && this.leader === undefined && fact.when === undefined;
       if (fact.isFurther && isFirstMention && fact.who.sids.length > 0) this.markUnused(fact);
@@ -268,8 +271,8 @@ class FlagBuilder {
    */
   private isAmbiguous({ who, event, isBackReference }: FactOfKind<"event">): boolean {
     if (who.any !== undefined) return event === "fail" && this.steps.length > 0;
-    if (!this.mayHaveNewLeader || (who.meant !== "leader" && who.meant !== "followers")) return false;
-    const isOldLeader = who.meant === "leader" && this.down.has(this.leader ?? -1);
+    if (!this.mayHaveNewLeader || (who.roleOrPronoun !== "leader" && who.roleOrPronoun !== "followers")) return false;
+    const isOldLeader = who.roleOrPronoun === "leader" && this.down.has(this.leader ?? -1);
     return !(isOldLeader && (event === "restart" || isBackReference)) && event !== "resume";
   }
 
@@ -288,13 +291,13 @@ class FlagBuilder {
   /** Rejects a statement such as `Servers 1 and 2 are left` if it disagrees with the crashes described so far. */
   private checkStillUp(fact: FactOfKind<"up">): void {
     const up = this.sids.filter((sid) => !this.down.has(sid));
-    const { any, sids, meant } = fact.who;
+    const { any, sids, roleOrPronoun } = fact.who;
     const isSame =
       any !== undefined
         ? any === up.length
         : (this.resolveReference(fact.who) ?? []).length > 0 && sids.every((sid) => up.includes(sid));
     const isAll = sids.length < 2 || sids.length === up.length;
-    if (!isSame || (!isAll && meant === undefined)) this.markUnused(fact);
+    if (!isSame || (!isAll && roleOrPronoun === undefined)) this.markUnused(fact);
   }
 
   /**
@@ -317,7 +320,7 @@ class FlagBuilder {
         ? [...fact.sides, ...(rest.length > 0 ? [rest] : [])]
         : [first, others(first)];
     this.last = first;
-    const isStale = fact.who?.meant === "leader" && this.mayHaveNewLeader;
+    const isStale = fact.who?.roleOrPronoun === "leader" && this.mayHaveNewLeader;
     this.mayHaveNewLeader = true;
     const isClear = !isStale && sides.every((side) => side.length > 0 && side.every(this.isMember));
     if (isClear) this.steps.push({ flag: "partition", text: sides.map((side) => side.join(",")).join("/") });
@@ -329,7 +332,7 @@ class FlagBuilder {
    */
   private startOrder(): readonly FactOfKind<"start">[] | undefined {
     const starts = this.all("start").filter(
-      ({ who, inOrder }) => inOrder || who.sids.length > 0 || who.meant === "others",
+      ({ who, inOrder }) => inOrder || who.sids.length > 0 || who.roleOrPronoun === "others",
     );
     const isOrder = starts.some(({ inOrder, when }) => inOrder || when) || starts.length > 1;
     return isOrder ? starts : undefined;
@@ -338,8 +341,8 @@ class FlagBuilder {
   private start(): string | undefined {
     const starts = this.startOrder() ?? [];
     for (const fact of this.all("start")) {
-      const isOut = fact.who.sids.some((sid) => !this.isMember(sid)) || fact.who.meant === "it";
-      if (isOut || (fact.who.sids.includes(this.leader ?? -1) && starts.includes(fact))) {
+      const isInvalidStart = fact.who.sids.some((sid) => !this.isMember(sid)) || fact.who.roleOrPronoun === "it";
+      if (isInvalidStart || (fact.who.sids.includes(this.leader ?? -1) && starts.includes(fact))) {
         this.markUnused(fact);
         return undefined;
       }
@@ -467,8 +470,10 @@ export function factsToFlags(
 ): FlagConversion | undefined {
   const conversion = buildFlags(facts, known);
   const hasLeader = known?.leader !== undefined || conversion?.flags.leader !== undefined;
-  if (!hasLeader || conversion?.flags.steps || !sentences.some(({ parsed }) => parsed.isAsked)) return conversion;
-  const rules = sentences.flatMap(({ general = [] }) => general);
-  const failure = rules.find((fact) => fact.says === "event" && fact.event === "fail" && fact.who.meant === "leader");
+  if (!hasLeader || conversion?.flags.steps || !sentences.some(({ parsed }) => parsed.hasQuestion)) return conversion;
+  const rules = sentences.flatMap(({ generalRuleFacts = [] }) => generalRuleFacts);
+  const failure = rules.find(
+    (fact) => fact.says === "event" && fact.event === "fail" && fact.who.roleOrPronoun === "leader",
+  );
   return failure ? buildFlags([...facts, failure], known) : conversion;
 }

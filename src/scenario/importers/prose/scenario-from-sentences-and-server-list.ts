@@ -160,7 +160,7 @@ function refuseIncomplete(
   if (fact?.says !== "event") return;
   const { text: found = "", at = 0 } = sentences.find(({ parsed }) => parsed.facts.includes(fact)) ?? {};
   const place = { file, ...positionAt(text, at + found.search(/\S/)) };
-  if (fact.who.meant === "leader" && !hasLeader) throw new InputError([{ ...place, fault: ["leaderUnsaid"] }]);
+  if (fact.who.roleOrPronoun === "leader" && !hasLeader) throw new InputError([{ ...place, fault: ["leaderUnsaid"] }]);
   if (fact.who.any !== undefined) throw new InputError([{ ...place, fault: ["whichUnsaid", quote(found.trim())] }]);
 }
 
@@ -171,11 +171,12 @@ function rejectUnknownServers(
   text: string,
   file: string,
 ): void {
-  const odd = sentences.find(
-    ({ parsed }) => parsed.facts.length === 0 && !parsed.isAsked && parsed.namedSids.some((sid) => !sids.includes(sid)),
+  const invalidSentence = sentences.find(
+    ({ parsed }) =>
+      parsed.facts.length === 0 && !parsed.hasQuestion && parsed.namedSids.some((sid) => !sids.includes(sid)),
   );
-  if (!odd) return;
-  throw notUnderstoodError(odd, text, file);
+  if (!invalidSentence) return;
+  throw notUnderstoodError(invalidSentence, text, file);
 }
 
 /**
@@ -228,11 +229,11 @@ function addMentionedServers(list: Description, facts: readonly Fact[]): Descrip
   const servers = [...data["servers"], ...added].sort((a, b) => Number(a.sid) - Number(b.sid));
   const isDown = new Set([...down, ...off]);
   const up = servers.map(({ sid }) => Number(sid)).filter((sid) => !isDown.has(sid));
-  const conversion: StepFlag[] =
+  const addedStepFlags: StepFlag[] =
     off.length === 0 ? [] : [hasLeader ? { flag: "fail", text: off.join(",") } : { flag: "start", text: up.join("+") }];
   const steps = isDown.size === 0 ? [] : hasLeader ? [{ fail: [...isDown] }] : [{ start: up }];
   const args = flagsToArgv(
-    { servers: isCounted ? String(count) : servers.map(({ sid }) => sid).join(","), steps: conversion },
+    { servers: isCounted ? String(count) : servers.map(({ sid }) => sid).join(","), steps: addedStepFlags },
     {},
   );
   return {

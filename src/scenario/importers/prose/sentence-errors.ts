@@ -29,12 +29,12 @@ export function findNotUnderstood(sentences: readonly Sentence[], unused: readon
     parsed.facts.some((fact) => fact.says === "event" && fact.event === "fail"),
   );
   const firstFact = sentences.findIndex(({ parsed }) => parsed.facts.length > 0);
-  const lastQuestion = sentences.findLastIndex(({ parsed }) => parsed.isAsked);
+  const lastQuestion = sentences.findLastIndex(({ parsed }) => parsed.hasQuestion);
   for (const [index, sentence] of sentences.entries()) {
-    const { facts, unparsedWords, isOpaque } = sentence.parsed;
+    const { facts, unparsedWords, isUnknownSentence } = sentence.parsed;
     // Reject an unknown sentence in the middle of the text, because it may describe an event. At the start or the end,
     // it is probably a title or an instruction.
-    if (isOpaque && firstFact !== -1 && index > firstFact && index < lastQuestion) return sentence;
+    if (isUnknownSentence && firstFact !== -1 && index > firstFact && index < lastQuestion) return sentence;
     // Ignore a noun such as "the crash" if the text also says that a server crashes. It refers to that same crash.
     const gap = unparsedWords.find(({ word }) => word.kind !== "failure" || !hasFailure);
     const offset = gap?.word.at ?? facts.find((fact) => unused.includes(fact))?.at;

@@ -12,8 +12,8 @@ import { tokenize } from "./sentence/tokenize.ts";
 import {
   boundaryPatterns,
   maxSentenceLength,
+  readAsRealEvent,
   readSentence,
-  readSpecific,
   type Sentence,
   splitAtBoundaries,
   type TextFragment,
@@ -37,12 +37,13 @@ export function isProse(text: string): boolean {
 }
 
 /** Returns true if the sentence is not part of the server list: it is a question, an event, or unrelated prose. */
-function isOutsideList({ text, parsed, general }: Sentence, textHasVotes = false): boolean {
-  const { facts, isAsked, hasUnreadEvent, hasUnknownNumbers, mentionsVoting, namedSids } = parsed;
+function isOutsideList({ text, parsed, generalRuleFacts }: Sentence, textHasVotes = false): boolean {
+  const { facts, hasQuestion, hasUnreadEvent, hasUnknownNumbers, mentionsVoting, namedSids } = parsed;
   // Detect a sentence that does not change the scenario: a general rule, or a remark such as `S1 votes for S2`.
   const hasNoEffect =
-    general !== undefined || (!hasUnknownNumbers && !hasUnreadEvent && (mentionsVoting || namedSids.length === 0));
-  if (facts.length === 0 && !isAsked && hasNoEffect) return isProse(text);
+    generalRuleFacts !== undefined ||
+    (!hasUnknownNumbers && !hasUnreadEvent && (mentionsVoting || namedSids.length === 0));
+  if (facts.length === 0 && !hasQuestion && hasNoEffect) return isProse(text);
   // Treat a sentence about the leader or an event as prose, even if it also gives sids or zxids. Example: "The SIDs are
   // 1 to 5, S3 is the leader, and the zxids are in the table below".
   const hasLeaderOrEvent = facts.some(({ says }) => says === "leader" || says === "event");
@@ -50,7 +51,7 @@ function isOutsideList({ text, parsed, general }: Sentence, textHasVotes = false
     hasLeaderOrEvent && (textHasVotes || (says === "members" && /下表|table|below/i.test(text)));
   return (
     !facts.some(({ says }) => listFactKinds.has(says) && !repeatsListData(says)) &&
-    (isAsked || facts.some((fact) => fact.says !== "unsupported" || fact.isRecognized))
+    (hasQuestion || facts.some((fact) => fact.says !== "unsupported" || fact.isRecognized))
   );
 }
 
@@ -113,7 +114,7 @@ export function splitProseFromList(text: string): readonly Sentence[] {
     // Parse the clauses after the server list together, because "it" in one clause may refer to a server in another.
     const trailing = first
       ? [
-          (whole?.parsed.namedSids.length ? readSpecific : readSentence)({
+          (whole?.parsed.namedSids.length ? readAsRealEvent : readSentence)({
             text: text.slice(first.at, part.at + part.text.length),
             at: first.at,
           }),
@@ -130,7 +131,7 @@ export function splitProseFromList(text: string): readonly Sentence[] {
 function leadingEvent({ text, at }: TextFragment): readonly Sentence[] {
   const [title] = /^\D*[,:]/.exec(text) ?? [];
   if (title === undefined) return [];
-  const sentence = readSpecific({ text: title, at });
+  const sentence = readAsRealEvent({ text: title, at });
   const { facts, hasUnreadEvent } = sentence.parsed;
   const isEvent =
     hasUnreadEvent || facts.some(({ says }) => /^(?:event|start|absent|split|heal|unsupported)$/.test(says));

@@ -17,7 +17,7 @@ export interface Sentence extends TextFragment {
    * Set if the sentence is a general rule, such as "If the leader fails, …". Its statements are stored here and not in
    * `parsed`, so that they do not affect the scenario.
    */
-  readonly general?: readonly Fact[];
+  readonly generalRuleFacts?: readonly Fact[];
 }
 
 /** The patterns that end a sentence and a clause. The dot of a list number such as "1." does not end a sentence. */
@@ -50,7 +50,7 @@ export function splitAtBoundaries(text: string, from: number, end: RegExp): read
 }
 
 /** Parses a sentence as a real event, even if it looks like a general rule such as "If the leader fails, …". */
-export function readSpecific({ text, at }: TextFragment): Sentence {
+export function readAsRealEvent({ text, at }: TextFragment): Sentence {
   const plain = toSimplifiedChinese(text);
   return { text, at, parsed: parseSentence(plain, tokenize(plain)) };
 }
@@ -63,7 +63,7 @@ export function readSentence({ text, at }: TextFragment): Sentence {
   const subject = words.find(({ kind }) => /^(?:it|leader|follower|observer|kind|others|all|elected)$/.test(kind));
   const refersBack = subject?.text === "it" || subject?.text === "它";
   if (
-    parsed.isAsked ||
+    parsed.hasQuestion ||
     (refersBack && parsed.facts.some(({ says }) => says === "event")) ||
     parsed.facts.some(isAboutSpecificServers) ||
     !isGeneralStatement(plain, words)
@@ -76,11 +76,11 @@ export function readSentence({ text, at }: TextFragment): Sentence {
       ...parsed,
       facts: [],
       unparsedWords: [],
-      isOpaque: false,
+      isUnknownSentence: false,
       hasUnreadEvent: false,
       hasUnknownNumbers: false,
     },
-    general: parsed.facts,
+    generalRuleFacts: parsed.facts,
   };
 }
 

@@ -53,7 +53,7 @@ export function parseServerEntry(text: string): ServerEntry | undefined {
   const name = findLeadingName(text.slice(begin));
   if (name !== undefined) values.set("sid", name);
   const end = begin + (name?.length ?? 0);
-  let isNamed = name !== undefined;
+  let isSidFromName = name !== undefined;
   let numbers: readonly string[] = [];
   let rest = text.slice(0, begin) + blank(name ?? "") + text.slice(end);
   rest = rest.replace(brackets, (all, found: string) => {
@@ -64,8 +64,9 @@ export function parseServerEntry(text: string): ServerEntry | undefined {
     const own = findColumnSuffix(title);
     const column = columnFields.find((field) => field === matchColumnName(own ?? "")?.column);
     // Skip a field that is unknown or already set. The sid is an exception: in `zk1 myid=3`, the 3 overrides the 1.
-    if (own === undefined || column === undefined || (values.has(column) && !(column === "sid" && isNamed))) return all;
-    if (column === "sid") isNamed = false;
+    if (own === undefined || column === undefined || (values.has(column) && !(column === "sid" && isSidFromName)))
+      return all;
+    if (column === "sid") isSidFromName = false;
     values.set(column, given);
     const before = title.length - own.length;
     return all.slice(0, before) + blank(all.slice(before));
@@ -81,10 +82,10 @@ export function parseServerEntry(text: string): ServerEntry | undefined {
   rest = rest.replace(namedWordPattern, (all: string, title: string, answer: string) => {
     const column = matchColumnName(title)?.column;
     if (column === "role") return blank(all.slice(0, -answer.length)) + answer;
-    const question = statusColumns.find((one) => one === column);
-    const standing = question && parseStatusCell(question, answer);
-    if (!standing) return all;
-    states.push(standing.role ?? "", standing.isDown ? "down" : "");
+    const statusColumn = statusColumns.find((one) => one === column);
+    const status = statusColumn && parseStatusCell(statusColumn, answer);
+    if (!status) return all;
+    states.push(status.role ?? "", status.isDown ? "down" : "");
     return blank(all);
   });
   let unknown: ServerEntry["unknown"];

@@ -52,10 +52,10 @@ export function readServerList(text: string, file: string): Description | undefi
     const { text: found, at } = unclearEntry.phrase.unknown;
     throw refusal(unclearEntry.at + at, ["expected", ["oneOf", statusWords], ["written", quote(found)]]);
   }
-  const voting = entries.map(({ phrase }) => phrase).filter(({ numbers }) => numbers.length > 0);
-  const sids = voting.map(({ values }) => sidFromName(values.get("sid") ?? "") ?? "");
+  const entriesWithVotes = entries.map(({ phrase }) => phrase).filter(({ numbers }) => numbers.length > 0);
+  const sids = entriesWithVotes.map(({ values }) => sidFromName(values.get("sid") ?? "") ?? "");
   const order = detectTupleOrder(
-    voting.map(({ numbers }) => numbers),
+    entriesWithVotes.map(({ numbers }) => numbers),
     sids,
   );
   if (!order) throw refusal(first.at, tupleOrderErrorCode(first.text));
@@ -69,7 +69,7 @@ export function readServerList(text: string, file: string): Description | undefi
     return rowFromCells(plain, entries[index]?.at ?? first.at, cells);
   });
   const description = tableToDescription({ header: rowFromCells(plain, first.at, names), rows }, file);
-  return recordAssumedOrder(description, voting[0]?.numbers ?? [], order);
+  return recordAssumedOrder(description, entriesWithVotes[0]?.numbers ?? [], order);
 }
 
 /** Splits the text at a separator, ignoring separators inside parentheses. */

@@ -4,18 +4,20 @@ import type { CaptionClaim } from "../../short-explanation/animation-caption-typ
 type Claim<Kind> = CaptionClaim & { readonly kind: Kind };
 
 /** Builds a clause with the right verb form: "S1 votes", "S1 and S2 vote". */
-const act = (sids: readonly number[], one: string, many: string) => `${servers(sids)} ${pluralForm(sids, one, many)}`;
+const withVerb = (sids: readonly number[], one: string, many: string) =>
+  `${servers(sids)} ${pluralForm(sids, one, many)}`;
 
 /** The captions of the animation on the HTML page. Each has at most 25 words. */
 export const en = {
   initial({ leader, behind, ahead, isSame }: Claim<"initial">, zxid: string): string {
     if (isSame) return `S${leader} leads, and all servers have the same data.`;
-    const lack = behind.length > 0 ? ` ${act(behind, "lacks", "lack")} the leader's last write (zxid ${zxid}).` : "";
-    return `S${leader} leads.${lack}${ahead.length > 0 ? ` ${act(ahead, "has", "have")} later writes.` : ""}`;
+    const lack =
+      behind.length > 0 ? ` ${withVerb(behind, "lacks", "lack")} the leader's last write (zxid ${zxid}).` : "";
+    return `S${leader} leads.${lack}${ahead.length > 0 ? ` ${withVerb(ahead, "has", "have")} later writes.` : ""}`;
   },
   looking: ({ sids, support }: Claim<"looking">) =>
     `${plural(sids.length, "voter is", "voters are")} LOOKING. A quorum is ${plural(support.need, support.unit === "groups" ? "group" : "vote")}.`,
-  ownVotes: (sids: readonly number[]) => `First, ${act(sids, "votes for itself", "vote for themselves")}.`,
+  ownVotes: (sids: readonly number[]) => `First, ${withVerb(sids, "votes for itself", "vote for themselves")}.`,
   sent: (sids: readonly number[]) =>
     `${sids.length === 1 ? servers(sids) : "Each voter"} sends its vote to all other voters.`,
   taken: ({ sids, rule }: Claim<"taken">, vote: string) => {
@@ -25,12 +27,12 @@ export const en = {
       sid: "same zxid, higher sid",
       restart: "votes from an older election no longer count",
     }[rule];
-    return `${act(sids, "changes its vote", "change their votes")} to ${vote}: ${why}.`;
+    return `${withVerb(sids, "changes its vote", "change their votes")} to ${vote}: ${why}.`;
   },
   refused: ({ sids, from, rule }: Claim<"refused">) =>
-    `${act(sids, "rejects", "reject")} the vote for S${from}. S${from} has a higher sid, but a lower ${rule === "zxid" ? "zxid" : "epoch"}, which matters more.`,
+    `${withVerb(sids, "rejects", "reject")} the vote for S${from}. S${from} has a higher sid, but a lower ${rule === "zxid" ? "zxid" : "epoch"}, which matters more.`,
   majority: ({ sids, support }: Claim<"majority">, vote: string) =>
-    `${act(sids, "votes", "vote")} for ${vote}${support.guessed ? "" : `. That is a quorum (${formatSupport(support)})`}.`,
+    `${withVerb(sids, "votes", "vote")} for ${vote}${support.guessed ? "" : `. That is a quorum (${formatSupport(support)})`}.`,
   waited: ({ sid, ms, isRestarted }: Claim<"waited">) =>
     isRestarted
       ? `S${sid} waits for a better vote, but none arrives. Each incoming message restarts the timer, so the wait takes ${duration(ms)}.`
@@ -38,8 +40,8 @@ export const en = {
   leading: ({ leader, followers, rivals }: Claim<"leading">) =>
     [
       `S${leader} is elected.`,
-      ...(followers.length > 0 ? [`${act(followers, "follows", "follow")} it.`] : []),
-      ...(rivals.length > 0 ? [`${act(rivals, "is", "are")} LEADING too.`] : []),
+      ...(followers.length > 0 ? [`${withVerb(followers, "follows", "follow")} it.`] : []),
+      ...(rivals.length > 0 ? [`${withVerb(rivals, "is", "are")} LEADING too.`] : []),
     ].join(" "),
   fields: { epoch: "epoch", zxid: "last write (zxid)", sid: "id (sid)" },
   notCompared: "not compared",

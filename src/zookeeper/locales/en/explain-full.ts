@@ -85,7 +85,7 @@ function groupsText(groups: readonly GroupSupport[] | undefined, holder: string)
 
 const ahead = { zxid: "its higher zxid does not matter", sid: "its higher sid does not matter" };
 
-function judged({ vote, by, sign, to }: ComparedVote): string {
+function describeLosingVote({ vote, by, sign, to }: ComparedVote): string {
   const loses = to ? `The vote ${vote} loses to ${to}` : `The vote ${vote} loses`;
   if (by === "weight") return `${loses}, because it proposes a server with weight 0`;
   return sign === "" ? loses : `${loses}, because ${sign}`;
@@ -205,7 +205,12 @@ function lateText({ began = 0, decided, latency }: Loss): string {
 }
 
 /** Describes servers that chose a leader although their logs do not show a quorum for it. */
-function countedShort(sids: readonly number[], vote: string, support: Support, supporters: readonly number[]): string {
+function describeDecisionWithoutQuorum(
+  sids: readonly number[],
+  vote: string,
+  support: Support,
+  supporters: readonly number[],
+): string {
   const decides = `${servers(sids)} ${pluralForm(sids, "decides", "decide")} on ${vote}`;
   if (supporters.length === 0) return `${decides}. The trace does not show which servers formed the quorum.`;
   const treats = `${servers(sids)} ${pluralForm(sids, "counts", "count")} ${votes(support)} for ${vote}, cast by ${servers(supporters)}, and ${pluralForm(sids, "treats", "treat")} this count as a quorum`;
@@ -346,8 +351,8 @@ export const en = {
     return `${who} ${each.join(first.sign ? ", then to " : ", then ")}.${aside}`;
   },
   keeps: (sids: readonly number[], vote: string, lost: readonly ComparedVote[]) =>
-    `${servers(sids)} ${pluralForm(sids, "keeps", "keep")} the vote ${vote}. ${lost.map(judged).join(". ")}.`,
-  alsoLost: (lost: readonly ComparedVote[]) => `${lost.map(judged).join(". ")}.`,
+    `${servers(sids)} ${pluralForm(sids, "keeps", "keep")} the vote ${vote}. ${lost.map(describeLosingVote).join(". ")}.`,
+  alsoLost: (lost: readonly ComparedVote[]) => `${lost.map(describeLosingVote).join(". ")}.`,
   agrees: (sids: readonly number[], from: readonly number[], vote: string) =>
     `${servers(sids)} ${pluralForm(sids, "hears", "hear")} that ${servers(from)} ${pluralForm(from, "votes", "vote")} ${vote}, too.`,
   electionJoined: (
@@ -418,7 +423,8 @@ export const en = {
       : `${once} This happens ${rest.length} more times, with waits of up to ${longest} ms.`;
   },
   counted: (sids: readonly number[], vote: string, support: Support, supporters: readonly number[]) => {
-    if (support.have < support.need || support.guessed) return countedShort(sids, vote, support, supporters);
+    if (support.have < support.need || support.guessed)
+      return describeDecisionWithoutQuorum(sids, vote, support, supporters);
     const same = sids.length === supporters.length && sids.every((sid, at) => sid === supporters[at]);
     if (same)
       return `${servers(sids)} ${pluralForm(sids, "votes", sids.length === 2 ? "both vote" : "all vote")} ${vote}. That is a quorum (${formatSupport(support)}).`;

@@ -22,7 +22,7 @@ import type { LossStatement } from "../../short-explanation/why-others-lost.ts";
 type Claim<Kind> = Extract<StepClaim | AnswerClaim, { kind: Kind }>;
 
 /** Builds a clause with the right verb form: "S1 votes", "S1 and S2 vote". */
-const act = (sids: readonly number[], one: string, many: string) =>
+const withVerb = (sids: readonly number[], one: string, many: string) =>
   `${shortServers(sids)} ${pluralForm(sids, one, many)}`;
 
 /** Formats a vote count: "3 of 5 votes", "2 of 3 groups", or "3 votes" if the number of servers is unknown. */
@@ -35,29 +35,29 @@ function describeLooking({ sids, from, reason, leader }: Claim<"looking">): stri
   const become = `${pluralForm(sids, "becomes", "become")} LOOKING`;
   switch (reason) {
     case "start":
-      return `${act(sids, "starts", "start")} and ${become}.`;
+      return `${withVerb(sids, "starts", "start")} and ${become}.`;
     case "restart":
-      return `${act(sids, "restarts", "restart")} and ${become}.`;
+      return `${withVerb(sids, "restarts", "restart")} and ${become}.`;
     case "leader-lost":
-      return `${act(sids, "loses", "lose")} the connection to ${whom} and ${become}.`;
+      return `${withVerb(sids, "loses", "lose")} the connection to ${whom} and ${become}.`;
     case "leader-silent":
-      return `${act(sids, "hears", "hear")} nothing from ${whom} for syncLimit ticks and ${become}.`;
+      return `${withVerb(sids, "hears", "hear")} nothing from ${whom} for syncLimit ticks and ${become}.`;
     case "leader-unreachable":
       return `${shortServers(sids)} cannot connect to ${pluralForm(sids, "its", "their")} chosen leader${leader === undefined ? "" : `, S${leader},`} and ${become} again.`;
     case "quorum-lost":
-      return `${act(sids, "loses its", "lose their")} quorum of followers and ${become}.`;
+      return `${withVerb(sids, "loses its", "lose their")} quorum of followers and ${become}.`;
     case "quorum-never":
-      return `${act(sids, "does", "do")} not get a quorum of followers within initLimit ticks, and ${become} without serving clients.`;
+      return `${withVerb(sids, "does", "do")} not get a quorum of followers within initLimit ticks, and ${become} without serving clients.`;
     case "sync-timeout":
       return `${shortServers(sids)} cannot synchronize with ${whom} in time and ${become}.`;
     case "leader-behind":
-      return `${act(sids, "has", "have")} a newer epoch or newer data than ${whom}. So ${shortServers(sids)} cannot follow ${whom}, and ${become} again.`;
+      return `${withVerb(sids, "has", "have")} a newer epoch or newer data than ${whom}. So ${shortServers(sids)} cannot follow ${whom}, and ${become} again.`;
     case "zxid-rollover":
-      return `${act(sids, "has", "have")} used up the zxid counter and ${become} to start a new epoch.`;
+      return `${withVerb(sids, "has", "have")} used up the zxid counter and ${become} to start a new epoch.`;
     default:
-      if (from === "DOWN" || reason === "heard") return `${act(sids, "is", "are")} LOOKING.`;
-      if (from === "LEADING") return `${act(sids, "stops", "stop")} leading and ${become}.`;
-      return `${act(sids, "stops", "stop")} following ${whom} and ${become}.`;
+      if (from === "DOWN" || reason === "heard") return `${withVerb(sids, "is", "are")} LOOKING.`;
+      if (from === "LEADING") return `${withVerb(sids, "stops", "stop")} leading and ${become}.`;
+      return `${withVerb(sids, "stops", "stop")} following ${whom} and ${become}.`;
   }
 }
 
@@ -182,7 +182,7 @@ export const en = {
       ? `There is no leader: S${candidate} has ${votesOf(support)}, but no server accepts it as the leader. The ensemble may count votes by groups or weights. To check, pass zoo.cfg together with the logs.`
       : `There is no leader yet: S${candidate} has ${votesOf(support)}, and the logs end during the wait for a better vote.`,
   lastSeen: ({ sids, state }: Claim<"last-seen">) =>
-    state === "DOWN" ? `${act(sids, "stops", "stop")}.` : `${act(sids, "is", "are")} ${state}.`,
+    state === "DOWN" ? `${withVerb(sids, "stops", "stop")}.` : `${withVerb(sids, "is", "are")} ${state}.`,
   diagnose: "Run zk-elect diagnose to see what else the logs contain.",
 
   // Messages for the section "What happened".
@@ -201,10 +201,10 @@ export const en = {
     if (!reach) return `Clients send ${writes} to the leader, S${leader}.`;
     return reach.length === 0
       ? `S${leader} logs ${writes}, and no other server receives ${them}.`
-      : `S${leader} logs ${writes}, and only ${act(reach, "receives", "receive")} ${them}.`;
+      : `S${leader} logs ${writes}, and only ${withVerb(reach, "receives", "receive")} ${them}.`;
   },
   looking: describeLooking,
-  silent: (sids: readonly number[]) => `${act(sids, "is", "are")} frozen or cut off.`,
+  silent: (sids: readonly number[]) => `${withVerb(sids, "is", "are")} frozen or cut off.`,
   /**
    * States that each server first votes for itself.
    *
@@ -212,7 +212,7 @@ export const en = {
    * @param votes the formatted votes, or empty if there are too many to list
    */
   firstVotes: (sids: readonly number[] | undefined, count: number, votes: readonly string[]) => {
-    const named = sids && act(sids, "votes for itself", "vote for themselves");
+    const named = sids && withVerb(sids, "votes for itself", "vote for themselves");
     return `${named ?? `${pluralForm(count, "It", "Each")} votes for itself`}${votes.length > 0 ? `: ${list(votes)}` : ""}.`;
   },
   quorumSize: ({ need, of: total, unit, guessed }: Support) => {
@@ -240,7 +240,7 @@ export const en = {
     return `${subject}${pluralForm(sids, "changes its vote", "change their votes")} to ${vote}: ${why[rule]}${numbers ? ` (${numbers})` : ""}.`;
   },
   electionNumber: "The election number (electionEpoch, n.round in logs) does not decide who wins.",
-  votesChanged: (sids: readonly number[]) => `${act(sids, "changes its vote", "change their votes")}.`,
+  votesChanged: (sids: readonly number[]) => `${withVerb(sids, "changes its vote", "change their votes")}.`,
   waitBroken: ({ sid, candidate, ms }: Claim<"wait-broken">) =>
     `S${sid} counts a quorum for S${candidate}. But ${duration(ms)} later, before S${sid} decides, a better vote arrives.`,
   waited: ({ sid, ms }: Claim<"waited">) =>
@@ -253,16 +253,16 @@ export const en = {
         ? `S${leader} is elected ${voters.length > 1 ? `by ${shortServers(voters)}` : "by its own vote"}${support.guessed ? "" : ` (${formatSupport(support)})`} and becomes LEADING.`
         : `S${leader} learns that a quorum has already chosen it, and becomes LEADING.`;
     const stale =
-      outdated.length > 0 ? ` But ${act(outdated, "has", "have")} already stopped supporting S${leader}.` : "";
-    return `${how}${stale}${followers.length > 0 ? ` ${act(followers, "is", "are")} FOLLOWING it.` : ""}`;
+      outdated.length > 0 ? ` But ${withVerb(outdated, "has", "have")} already stopped supporting S${leader}.` : "";
+    return `${how}${stale}${followers.length > 0 ? ` ${withVerb(followers, "is", "are")} FOLLOWING it.` : ""}`;
   },
   follows: ({ sids, leader, leaderState, observes, isCounted }: Claim<"follows">) => {
-    const decides = `${isCounted ? `${act(sids, "counts", "count")} a quorum for` : act(sids, "chooses", "choose")} S${leader} and ${pluralForm(sids, "becomes", "become")} ${observes ? "OBSERVING" : "FOLLOWING"}`;
+    const decides = `${isCounted ? `${withVerb(sids, "counts", "count")} a quorum for` : withVerb(sids, "chooses", "choose")} S${leader} and ${pluralForm(sids, "becomes", "become")} ${observes ? "OBSERVING" : "FOLLOWING"}`;
     if (leaderState === undefined || leaderState === "LEADING") return `${decides}.`;
     return `${decides}, but S${leader} is ${leaderState === "LOOKING" ? "still LOOKING" : leaderState === "DOWN" ? "down" : `itself ${leaderState}`}.`;
   },
   joins: ({ sids, leader, observes }: Claim<"joins">) =>
-    `${act(sids, "learns", "learn")} that S${leader} is the leader and ${pluralForm(sids, "becomes", "become")} ${observes ? "OBSERVING" : "FOLLOWING"}.`,
+    `${withVerb(sids, "learns", "learn")} that S${leader} is the leader and ${pluralForm(sids, "becomes", "become")} ${observes ? "OBSERVING" : "FOLLOWING"}.`,
   whyJoins: "A leader with a quorum is not replaced, even by a better vote.",
   serves: ({ leader }: Claim<"serves">) => `S${leader} has synchronized with a quorum and now serves clients.`,
   noServiceBefore: (ms: number) => `No leader served clients for the first ${duration(ms)}.`,
@@ -281,13 +281,13 @@ export const en = {
       ? "If all servers have the same member list and unique ids, only one leader can have a quorum of followers and commit writes. Run zk-elect diagnose to check."
       : "Only one leader can have a quorum of followers and commit writes. A leader without a quorum gives up after initLimit ticks, or after syncLimit ticks if it was already serving clients.",
   noQuorum: ({ sids, support }: Claim<"no-quorum">) =>
-    `${act(sids, "stays", "stay")} LOOKING: ${support.guessed ? `the best candidate has only ${votesOf(support)}` : `${votesOf(support)} ${pluralForm(support.have, "is", "are")} not a quorum`}.`,
+    `${withVerb(sids, "stays", "stay")} LOOKING: ${support.guessed ? `the best candidate has only ${votesOf(support)}` : `${votesOf(support)} ${pluralForm(support.have, "is", "are")} not a quorum`}.`,
   down: ({ sids, reason, wasLeading }: Claim<"down">) => {
-    const verb = reason === "crash" ? act(sids, "goes down", "go down") : act(sids, "exits", "exit");
+    const verb = reason === "crash" ? withVerb(sids, "goes down", "go down") : withVerb(sids, "exits", "exit");
     return `${wasLeading ? "Leader " : ""}${verb}.`;
   },
   seen: ({ sids, state }: Claim<"seen">) =>
-    `${act(sids, "is", "are")} ${state}. The logs do not show how ${pluralForm(sids, "it", "they")} reached this state.`,
+    `${withVerb(sids, "is", "are")} ${state}. The logs do not show how ${pluralForm(sids, "it", "they")} reached this state.`,
   members: (sids: readonly number[]) => `The member list changes: the ensemble now consists of ${shortServers(sids)}.`,
   takesOver: (leader: number) => `S${leader} takes over as the leader, without an election.`,
   repeats: (ms: number) => `Without intervention, this repeats forever, every ${duration(ms)}.`,

@@ -52,7 +52,7 @@ export interface SyncDescription {
  * Lists the servers that had some transactions (`sids`), those that elected the leader (`voters`), and those in `both`
  * groups.
  */
-export interface Electors {
+export interface HoldersAndVoters {
   readonly leader: number;
   readonly sids: readonly number[];
   readonly voters: readonly number[];
@@ -60,7 +60,7 @@ export interface Electors {
 }
 
 /** Says which of the leader's voters had the transactions. `what` is a phrase such as "these transactions". */
-function votersHad(what: string, { leader, voters, both }: Electors): string {
+function votersHad(what: string, { leader, voters, both }: HoldersAndVoters): string {
   return both.length === voters.length
     ? `All servers that elected S${leader} (${servers(voters)}) had ${what}.`
     : `S${leader} was elected by ${servers(voters)}. Of these, ${servers(both)} had ${what}.`;
@@ -145,23 +145,23 @@ export const zab = {
       ? `${Transactions(txns)} ${is(txns)} logged on ${servers(sids)}. ${quorum(support)}. But leader S${leader} does not know this, and has not committed ${theTransactions(txns)}.`
       : `${Transactions(txns)} ${is(txns)} logged only on ${servers(sids)}. ${quorum(support)}. Nothing is committed.`;
   },
-  survived: (txns: ZxidListText, electors: Electors) =>
+  survived: (txns: ZxidListText, electors: HoldersAndVoters) =>
     `${Transactions(txns)} ${was(txns)} logged on ${servers(electors.sids)}, but not committed. ${votersHad(theTransactions(txns), electors)} The highest zxid wins the election, so S${electors.leader} has ${it(txns)} too. S${electors.leader} commits ${theTransactions(txns)} when it starts to serve clients.`,
   /**
    * Explains why the new leader lacks some transactions. `doubt` is true if they may have been committed before the
    * trace begins.
    */
-  lost: (txns: ZxidListText, { leader, sids, voters, both }: Electors, doubt: boolean) =>
+  lost: (txns: ZxidListText, { leader, sids, voters, both }: HoldersAndVoters, doubt: boolean) =>
     both.length === 0
       ? `${Transactions(txns)} ${was(txns)} only on ${servers(sids)}, not on any server that elected S${leader} (${servers(voters)}). ${doubt ? `${pluralForm(txns.count, "It", "They")} may still have been committed before the trace begins.` : `${pluralForm(txns.count, "It was", "They were")} not committed, so no committed transaction is lost.`}`
       : `${Transactions(txns)} ${was(txns)} on ${servers(sids)}. But ${servers(both)} lost the election anyway, because the epoch is compared before the zxid. Leader S${leader} starts without ${theTransactions(txns)}.`,
   committedLost: (txns: ZxidListText, leader: number, wiped: readonly number[]) =>
     `${lostWithDisks(txns, wiped)} Leader S${leader} starts without ${theTransactions(txns)}. Committed transactions are safe only as long as a majority of the servers keep their disks.`,
-  kept: (zxid: string, electors: Electors) =>
+  kept: (zxid: string, electors: HoldersAndVoters) =>
     `No committed transaction is lost. A quorum (${servers(electors.sids)}) had logged all transactions up to zxid ${zxid}, and any two quorums share a server. ${votersHad("these transactions", electors)} Within one epoch, a server without these transactions has a lower zxid and cannot win.`,
-  undone: (txns: ZxidListText, { leader, sids, voters, both }: Electors) =>
+  undone: (txns: ZxidListText, { leader, sids, voters, both }: HoldersAndVoters) =>
     `${Transactions(txns)} ${was(txns)} logged by ${servers(sids)} and committed, but ${is(txns)} lost. S${leader} won without ${theTransactions(txns)}, because S${leader} has a newer epoch, and the epoch is compared before the zxid.${both.length === 0 ? "" : ` ${votersHad(theTransactions(txns), { leader, sids, voters, both })}`} In ZooKeeper up to 3.8.4 and 3.9.1, a server writes its currentEpoch first, and then the leader's transactions. If the server crashes between these two writes, its epoch is new but its data is old. Later releases write the transactions first (ZOOKEEPER-4643).`,
-  keptAgain: (zxid: string, { leader, both }: Electors) =>
+  keptAgain: (zxid: string, { leader, both }: HoldersAndVoters) =>
     `All committed transactions (up to zxid ${zxid}) are kept, because ${servers(both)} had them and voted for S${leader}.`,
   snapshotVotes: (sids: readonly number[], zxid: string, leader: number, epoch: number) =>
     `${servers(sids)} ${pluralForm(sids, "votes", "vote")} with zxid ${zxid} because ${pluralForm(sids, "it", "they")} received a snapshot from leader S${leader}. This zxid marks the start of epoch ${epoch} and is not a transaction. A server that received no snapshot, only the missing transactions (DIFF), kept the zxid of its last transaction.`,

@@ -7,7 +7,7 @@ import type { DecisionTiming, LearnerDataOutcome, Mistake } from "../../teaching
  * A received vote, formatted for a question. `election` is set only if the sender and the receiver are in different
  * elections.
  */
-interface HeardText {
+interface ReceivedVoteText {
   readonly from: number;
   readonly vote: string;
   readonly election: { readonly epoch: number; readonly isNewer: boolean } | undefined;
@@ -16,7 +16,7 @@ interface HeardText {
 const times = (count: number) => ["never", "once", "twice"][count] ?? `${count} times`;
 
 /** Lists received votes, grouped by the election that they come from. */
-function heardTexts(heard: readonly HeardText[]): string {
+function listReceivedVotes(heard: readonly ReceivedVoteText[]): string {
   const groups = groupBy(heard, ({ election }) => String(election?.epoch));
   const texts = groups.map((group) => {
     const [{ election }] = group;
@@ -33,10 +33,16 @@ export const en = {
   progress: (number: number, total: number | undefined, right: number | undefined) =>
     `Question ${number}${total === undefined ? "" : ` of ${total}`}${right === undefined ? "" : `, ${right} right so far`}`,
 
-  vote: (sid: number, holds: string, election: number | undefined, hasQuorum: boolean, heard: readonly HeardText[]) => {
+  vote: (
+    sid: number,
+    holds: string,
+    election: number | undefined,
+    hasQuorum: boolean,
+    heard: readonly ReceivedVoteText[],
+  ) => {
     const where = election === undefined ? "" : `, in election ${election}`;
     const already = hasQuorum ? ` That vote has a majority, and S${sid} is waiting for a better one.` : "";
-    return `S${sid} votes ${holds}${where}.${already} Then it receives ${heardTexts(heard)}. What is its vote now?`;
+    return `S${sid} votes ${holds}${where}.${already} Then it receives ${listReceivedVotes(heard)}. What is its vote now?`;
   },
   /** Asks which server leads in the end. `votes` is empty if the election table already shows the initial votes. */
   leader: (leads: number | undefined, votes: readonly string[]) => {

@@ -24,7 +24,7 @@ export type ActionText =
   | { readonly kind: "down" | "silent" | "undecided" };
 
 /** The moment at which a `--what-if` run first differs from the original run, such as "in round 2 of step 3". */
-export interface PlaceText {
+export interface FirstDifferenceText {
   /** The scenario step, counted from 1. Outside any step, `afterMs` is set instead. */
   readonly step: number | undefined;
   readonly afterMs: number | undefined;
@@ -58,7 +58,7 @@ function changeText({ field, other, value, was }: ChangeText): string {
  *
  * @param instead the reduced value, or null if the change is left out
  */
-function lesserText({ field, other, was }: ChangeText, instead: string | null): string {
+function reducedChangeText({ field, other, was }: ChangeText, instead: string | null): string {
   const who = other === undefined ? "it" : `S${other}`;
   switch (field) {
     case "up":
@@ -76,20 +76,20 @@ function lesserText({ field, other, was }: ChangeText, instead: string | null): 
   }
 }
 
-function actionText(deed: ActionText): string {
-  switch (deed.kind) {
+function actionText(action: ActionText): string {
+  switch (action.kind) {
     case "votes":
-      return `votes ${deed.vote}`;
+      return `votes ${action.vote}`;
     case "changes":
-      return `changes its vote to ${deed.vote}${deed.sign === "" ? "" : `, because ${deed.sign}`}`;
+      return `changes its vote to ${action.vote}${action.sign === "" ? "" : `, because ${action.sign}`}`;
     case "election":
-      return `joins election epoch ${deed.epoch} and votes ${deed.vote}`;
+      return `joins election epoch ${action.epoch} and votes ${action.vote}`;
     case "decides":
-      return `decides on S${deed.leader}`;
+      return `decides on S${action.leader}`;
     case "joins":
-      return `joins leader S${deed.leader}`;
+      return `joins leader S${action.leader}`;
     case "keeps":
-      return `keeps its vote for S${deed.leader}`;
+      return `keeps its vote for S${action.leader}`;
     case "down":
       return "is down";
     case "silent":
@@ -99,7 +99,7 @@ function actionText(deed: ActionText): string {
   }
 }
 
-function placeText({ step, afterMs, round }: PlaceText): string {
+function placeText({ step, afterMs, round }: FirstDifferenceText): string {
   const of = step === undefined ? (afterMs === undefined ? "" : `after ${afterMs} ms`) : `step ${step}`;
   const inRound = round === undefined ? "" : `round ${round}`;
   if (of !== "" && inRound !== "") return step === undefined ? ` ${of}, in ${inRound}` : ` in ${inRound} of ${of}`;
@@ -134,7 +134,7 @@ export const en = {
   moreUp: (count: number) => `${count} more ${pluralForm(count, "server", "servers")} must be up.`,
   each: "Each of these changes is needed.",
   lesser: (change: ChangeText, instead: string | null, leader: number | null) =>
-    `${capitalize(lesserText(change, instead))}, ${leads(leader)}.`,
+    `${capitalize(reducedChangeText(change, instead))}, ${leads(leader)}.`,
   none: (reason: NoChange) => noChange[reason],
   tried: (changes: readonly ChangeText[], loss: string) =>
     `Even if ${list(changes.map(changeText))}, it does not win. ${capitalize(loss)}.`,
@@ -174,7 +174,7 @@ export const en = {
     server: (sid: number) => `S${sid}`,
   },
   by: { only: "no other candidate", office: "initial leader", told: "still followed" },
-  parting: (place: PlaceText, sid: number, original: ActionText, changed: ActionText) =>
+  parting: (place: FirstDifferenceText, sid: number, original: ActionText, changed: ActionText) =>
     `The runs first differ${placeText(place)}. In the original run, S${sid} ${actionText(original)}. With the change, S${sid} ${actionText(changed)}.`,
   otherLeader: (original: number | null, changed: number | null) =>
     `Every server votes and decides the same way in both runs. But ${leads(original)} in the original run, and ${leads(changed)} with the change.`,

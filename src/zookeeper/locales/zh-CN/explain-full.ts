@@ -138,7 +138,12 @@ function lateText({ began = 0, decided, latency }: Loss): string {
 }
 
 /** Describes servers that chose a leader although their logs do not show a quorum for it. */
-function countedShort(sids: readonly number[], vote: string, support: Support, supporters: readonly number[]): string {
+function describeDecisionWithoutQuorum(
+  sids: readonly number[],
+  vote: string,
+  support: Support,
+  supporters: readonly number[],
+): string {
   if (supporters.length === 0) return `${servers(sids)} 选定 ${vote}，但 trace 中看不出是谁的选票凑成过半。`;
   const takes = `${servers(sids)} 把 ${servers(supporters)} 投给 ${vote} 的 ${formatSupport(support)} 当作过半`;
   return support.guessed ? `${takes}。` : `${takes}；按这里已知的成员，尚未过半。`;
@@ -287,7 +292,8 @@ export const zhCN: ExplainMessages = {
     return `${who} 没有收到新消息：先等 ${first} ms，${more}，${again}。`;
   },
   counted: (sids, vote, support, supporters) => {
-    if (support.have < support.need || support.guessed) return countedShort(sids, vote, support, supporters);
+    if (support.have < support.need || support.guessed)
+      return describeDecisionWithoutQuorum(sids, vote, support, supporters);
     const same = sids.length === supporters.length && sids.every((sid, at) => sid === supporters[at]);
     const all = supporters.length === 1 ? "投" : "都投";
     const result = `${vote}：${formatSupport(support)}，过半。`;

@@ -1,6 +1,6 @@
 import { padAfterChinese, servers } from "../../../locales/zh-CN/grammar.ts";
 import type { NoChange } from "../../what-if/result-types.ts";
-import type { ActionText, ChangeText, PlaceText, WhatIfMessages } from "../en/what-if.ts";
+import type { ActionText, ChangeText, FirstDifferenceText, WhatIfMessages } from "../en/what-if.ts";
 
 const leads = (leader: number | null) => (leader === null ? "没有 Leader" : `S${leader} 是 Leader`);
 
@@ -75,7 +75,7 @@ function actionText(deed: ActionText): string {
   }
 }
 
-function placeText({ step, afterMs, round }: PlaceText): string {
+function placeText({ step, afterMs, round }: FirstDifferenceText): string {
   const of = step === undefined ? (afterMs === undefined ? "" : `${afterMs} ms 之后的`) : `第 ${step} 步的`;
   return `${of}${round === undefined ? "决定" : `第 ${round} 轮交换`}`;
 }

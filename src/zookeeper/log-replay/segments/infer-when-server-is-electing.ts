@@ -27,14 +27,15 @@ export class InferredLookingTracker {
   /**
    * Checks whether a log record shows another server asking who the leader is. Only senders with missing logs count.
    */
-  take({ record: { sid, entry }, ms, claimant, died }: TimedRecord): InferredLooking | undefined {
+  classifyRecord({ record: { sid, entry }, ms, processNumber, died }: TimedRecord): InferredLooking | undefined {
     if (died) for (const gone of died) this.#lastLookingMs.delete(gone);
-    if (claimant > 0) return undefined;
+    if (processNumber > 0) return undefined;
     if (entry.kind === "look" || entry.kind === "start") this.#decidedAtMs.set(sid, Number.POSITIVE_INFINITY);
-    else if (entry.kind === "state" || entry.kind === "phase") this.#become(sid, entry.state !== "LOOKING", ms);
+    else if (entry.kind === "state" || entry.kind === "phase")
+      this.#recordHasLeader(sid, entry.state !== "LOOKING", ms);
     else if (entry.kind === "broken") this.#lastLookingMs.delete(entry.to);
     if (entry.kind !== "notification") return undefined;
-    this.#become(sid, entry.myState !== "LOOKING", ms);
+    this.#recordHasLeader(sid, entry.myState !== "LOOKING", ms);
     const isLate = ms - (this.#decidedAtMs.get(sid) ?? Number.NEGATIVE_INFINITY) <= maxLateVoteMs;
     if (isLate || entry.state !== "LOOKING" || this.#logged.has(entry.from)) return undefined;
     const since = ms - (this.#lastLookingMs.get(entry.from) ?? Number.NEGATIVE_INFINITY);
@@ -42,7 +43,7 @@ export class InferredLookingTracker {
     return since > maxResendIntervalMs ? "first" : "again";
   }
 
-  #become(sid: number, hasLeader: boolean, ms: number): void {
+  #recordHasLeader(sid: number, hasLeader: boolean, ms: number): void {
     const since = this.#decidedAtMs.get(sid);
     if (!hasLeader) this.#decidedAtMs.set(sid, Number.POSITIVE_INFINITY);
     else if (since === Number.POSITIVE_INFINITY) {

@@ -8,17 +8,17 @@ const maxElectionBatchSize = 50_000;
 /** If two servers become LOOKING within this many ms, they are assumed to have lost the same leader. */
 const sameLeaderLossMs = 1000;
 
-/** A log record. `heard` is set if the record shows another server, whose log is missing, asking who the leader is. */
+/** A log record. `inferredLooking` is set if the record shows another server, whose log is missing, asking who the leader is. */
 export interface AnnotatedRecord extends TimedRecord {
-  readonly heard?: InferredLooking;
+  readonly inferredLooking?: InferredLooking;
 }
 
 /** Receives log records, one election at a time. */
 export interface SegmentSink {
   /** Receives the next batch of log records, in chronological order. A long election may arrive in several batches. */
-  piece(records: readonly AnnotatedRecord[]): void;
+  addRecords(records: readonly AnnotatedRecord[]): void;
   /** Signals that the next log records belong to a new election. */
-  cut(): void;
+  endSegment(): void;
 }
 
 /**
@@ -45,21 +45,21 @@ export class Segmenter {
   }
 
   add(timed: TimedRecord): void {
-    const heard = this.#lookingTracker.take(timed);
+    const inferredLooking = this.#lookingTracker.classifyRecord(timed);
     const opens = this.#startsElection(timed);
-    if (!this.#isElectionOpen && (opens || heard === "first")) {
+    if (!this.#isElectionOpen && (opens || inferredLooking === "first")) {
       // Do not start a second election if another server was seen LOOKING just before: both lost the same leader.
       const isSame = timed.ms - this.#inferredStartMs <= sameLeaderLossMs;
       if (!isSame) {
         this.#flush();
-        this.#sink.cut();
+        this.#sink.endSegment();
       }
       this.#inferredStartMs = opens ? Number.NEGATIVE_INFINITY : timed.ms;
       // A vote from a server with a missing log is not yet an election. That server may just join the existing leader.
       this.#isElectionOpen = opens;
     }
     this.#trackLooking(timed);
-    if (isReplayed(timed)) this.#records.push(heard ? { ...timed, heard } : timed);
+    if (isReplayed(timed)) this.#records.push(inferredLooking ? { ...timed, inferredLooking } : timed);
     if (this.#records.length >= (this.#isElectionOpen ? maxElectionBatchSize : maxIdleBatchSize)) this.#flush();
   }
 
@@ -74,8 +74,8 @@ export class Segmenter {
   }
 
   /** Checks whether a record starts an election or will cause one. */
-  #startsElection({ record: { sid, entry }, died, claimant }: TimedRecord): boolean {
-    if (claimant > 0) return false;
+  #startsElection({ record: { sid, entry }, died, processNumber }: TimedRecord): boolean {
+    if (processNumber > 0) return false;
     if (entry.kind === "look" || entry.kind === "left") return true;
     if (entry.kind === "exit" && sid === this.#leader) return true;
     if (entry.kind === "notification") return entry.myState === "LOOKING" && !this.#hasLoggedState.has(sid);
@@ -85,15 +85,15 @@ export class Segmenter {
   }
 
   #flush(): void {
-    if (this.#records.length > 0) this.#sink.piece(this.#records);
+    if (this.#records.length > 0) this.#sink.addRecords(this.#records);
     this.#records = [];
   }
 
   /** Tracks which servers are LOOKING. Ignores a second process that claims the same sid. */
-  #trackLooking({ record: { sid, entry }, claimant, died }: TimedRecord): void {
+  #trackLooking({ record: { sid, entry }, processNumber, died }: TimedRecord): void {
     const before = this.#looking.size;
     if (died) for (const gone of died) this.#looking.delete(gone);
-    if (claimant === 0) {
+    if (processNumber === 0) {
       if (entry.kind === "start") this.#hasLoggedState.delete(sid);
       else if (entry.kind === "look" || entry.kind === "state" || entry.kind === "phase") this.#hasLoggedState.add(sid);
       // A starting server receives notifications shortly before it logs that it is LOOKING.

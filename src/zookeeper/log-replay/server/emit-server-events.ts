@@ -10,17 +10,17 @@ import type { ReplayContext } from "./state-shared-by-all-servers.ts";
 /** Emits one replayed server's trace events, each with the log record that it comes from. */
 export class ServerReporter {
   /** The log record that is being replayed. Each emitted event refers to it. Null before the first record. */
-  at: LogRecord | null = null;
+  currentRecord: LogRecord | null = null;
   /** True for a second process that wrongly uses the same sid. It emits only `receive` events. */
-  readonly silent: boolean;
+  readonly isDuplicateSid: boolean;
   readonly #sid: number;
   readonly #context: ReplayContext;
   readonly #reporter: TraceReporter;
 
-  constructor(sid: number, context: ReplayContext, silent: boolean) {
+  constructor(sid: number, context: ReplayContext, isDuplicateSid: boolean) {
     this.#sid = sid;
     this.#context = context;
-    this.silent = silent;
+    this.isDuplicateSid = isDuplicateSid;
     this.#reporter = new TraceReporter((event) => this.event(event));
   }
 
@@ -30,9 +30,9 @@ export class ServerReporter {
   }
 
   event(event: TraceEvent): void {
-    if (!this.at) return;
-    if (!this.silent) this.#context.emit(event, this.at);
-    else if (event.type === "receive") this.#context.emit({ ...event, claimed: true }, this.at);
+    if (!this.currentRecord) return;
+    if (!this.isDuplicateSid) this.#context.emit(event, this.currentRecord);
+    else if (event.type === "receive") this.#context.emit({ ...event, claimed: true }, this.currentRecord);
   }
 
   /** Emits trace events for what the election state machine did in response to one input. */
@@ -47,7 +47,7 @@ export class ServerReporter {
   }
 
   tally(t: number, node: ReportedServer): void {
-    if (!this.silent) this.#reporter.tally(t, node);
+    if (!this.isDuplicateSid) this.#reporter.tally(t, node);
   }
 
   /** Forgets the server's last reported vote count. Called when the server starts a new election. */
@@ -79,13 +79,14 @@ export class ServerReporter {
     reason: StateReason,
     detail = "",
   ): void {
-    if (this.silent) return;
+    if (this.isDuplicateSid) return;
     this.#context.states.set(this.#sid, to);
     this.event({ type: "state", t, sid: this.#sid, electionEpoch, from, to, reason, ...(detail && { detail }) });
   }
 
   /** Reports that the current log record disagrees with the election algorithm. */
   diverge(expected: Divergence["expected"], found: Divergence["found"], unknown: boolean): void {
-    if (this.at) this.#context.diverge({ sid: this.#sid, record: this.at, expected, found, unknown });
+    if (this.currentRecord)
+      this.#context.diverge({ sid: this.#sid, record: this.currentRecord, expected, found, unknown });
   }
 }

@@ -47,7 +47,7 @@ export class Replica {
   /** True while the server is in an election (FastLeaderElection.lookForLeader). */
   #looking = false;
   /** The algorithm's decision to join an existing leader, while the log has not confirmed it yet. */
-  #joined: DecidedEffect | null = null;
+  #pendingJoin: DecidedEffect | null = null;
   /** The reason for the next election, if the server has just stopped leading or following. */
   #leaveReason: { readonly reason: StateReason; readonly detail: string } | null = null;
   /** The last vote received from a FOLLOWING or LEADING server in this election. */
@@ -55,11 +55,11 @@ export class Replica {
   /** Notifications received before the election began and queued for it (FastLeaderElection.recvqueue). */
   #queuedBeforeElection: TimedRecord[] = [];
   /**
-   * A better vote that arrived during finalizeWait and was queued again. `behind` counts the notifications to handle
+   * A better vote that arrived during finalizeWait and was queued again. `notificationsAhead` counts the notifications to handle
    * first.
    */
-  #requeued: { readonly record: LogRecord; behind: number } | null = null;
-  readonly #answered = new VotesBeforeElection();
+  #requeued: { readonly record: LogRecord; notificationsAhead: number } | null = null;
+  readonly #votesBeforeElection = new VotesBeforeElection();
   /** When the server last handled a notification, in ms since 1970. */
   #lastNotificationMs = Number.NEGATIVE_INFINITY;
   /** When the server last began to wait for a notification, in ms since 1970. */
@@ -95,7 +95,7 @@ export class Replica {
 
   handle(timed: TimedRecord, ahead: Lookahead): void {
     const { record, ms } = timed;
-    this.#reporter.at = record;
+    this.#reporter.currentRecord = record;
     const { entry } = record;
     switch (entry.kind) {
       case "start":
@@ -155,7 +155,7 @@ export class Replica {
   }
 
   /** Applies a membership change. A LOOKING server keeps the old membership until its next election. */
-  learnMembers(): void {
+  applyMembership(): void {
     if (this.#looking) return;
     this.self = { ...this.self, ...this.#context.electorateOf(this.sid) };
     if (this.fle) this.fle = { ...this.fle, self: this.self };
@@ -169,12 +169,12 @@ export class Replica {
   /** Marks the server as DOWN. `record` is the log record that proves it. */
   markDown(ms: number, record: LogRecord, reason: StateReason): void {
     this.#ignoreQueued();
-    this.#reporter.at = record;
+    this.#reporter.currentRecord = record;
     const from = this.#reporter.state;
     const electionEpoch = this.fle?.logicalClock ?? 0;
     this.fle = null;
     this.#looking = false;
-    this.#joined = null;
+    this.#pendingJoin = null;
     this.#leaveReason = null;
     this.#clockKnown = false;
     this.#votes.forget();
@@ -182,8 +182,8 @@ export class Replica {
   }
 
   #start(ms: number): void {
-    const { at } = this.#reporter;
-    if (at) this.markDown(ms, at, "crash");
+    const { currentRecord } = this.#reporter;
+    if (currentRecord) this.markDown(ms, currentRecord, "crash");
     this.fle = newServer(this.self, 0);
     this.#clockKnown = true;
   }
@@ -207,7 +207,7 @@ export class Replica {
     const { state, effects } = stepElection(before, { kind: "look", zxid, currentEpoch });
     this.fle = state;
     this.#looking = true;
-    this.#joined = null;
+    this.#pendingJoin = null;
     this.#reportedLeader = null;
     this.#requeued = null;
     this.#waitingSinceMs = ms;
@@ -222,7 +222,7 @@ export class Replica {
     this.#queuedBeforeElection = [];
     this.#hasVotes = early.length > 0;
     for (const { record, ...timed } of early) {
-      this.#reporter.at = record;
+      this.#reporter.currentRecord = record;
       const entry = record.entry as LoggedNotification;
       const cast = this.#context.casts.timeOf(entry.from, ballotOf(entry), entry.state) ?? ms;
       this.#feed({ ...timed, record, ms: Math.max(ms, cast) }, entry);
@@ -241,12 +241,12 @@ export class Replica {
       if (this.#looking && ahead.isStillLooking()) {
         // The log is slightly out of order: this notification arrived just before the election. The server replied
         // without counting it.
-        this.#answered.add(entry, timed);
+        this.#votesBeforeElection.add(entry, timed);
         this.#answer(timed.ms, entry);
         return;
       }
       if (this.#looking) this.#decide(timed.ms, entry.myState);
-      this.#answered.add(entry, timed);
+      this.#votesBeforeElection.add(entry, timed);
       this.#feed(timed, entry);
     } else if (!this.#looking) {
       if (this.#leaveReason || !this.fle || this.fle.round === 0 || ahead.startsElectionNext())
@@ -257,13 +257,13 @@ export class Replica {
 
   #handleInElection(timed: TimedRecord, entry: LoggedNotification, ahead: Lookahead): void {
     const requeued = this.#requeued;
-    if (this.#joined || this.#arrivedAfterDecision(entry, ahead)) this.#ignore(timed, entry);
+    if (this.#pendingJoin || this.#arrivedAfterDecision(entry, ahead)) this.#ignore(timed, entry);
     else if (requeued || !this.#requeue(timed, entry, ahead)) this.#feed(timed, entry);
-    if (!requeued || --requeued.behind > 0) return;
+    if (!requeued || --requeued.notificationsAhead > 0) return;
     this.#requeued = null;
     const { record } = requeued;
-    this.#reporter.at = record;
-    if (this.#joined) this.#ignore({ ...timed, record }, record.entry as LoggedNotification);
+    this.#reporter.currentRecord = record;
+    if (this.#pendingJoin) this.#ignore({ ...timed, record }, record.entry as LoggedNotification);
     else this.#feed({ ...timed, record }, record.entry as LoggedNotification);
   }
 
@@ -274,10 +274,10 @@ export class Replica {
   #requeue({ record }: TimedRecord, entry: LoggedNotification, ahead: Lookahead): boolean {
     if (!this.fle || !endsFinalizeWait(this.fle, entry.vote)) return false;
     const later = ahead.notificationsWhileLooking().map((each) => this.#notificationOf(each));
-    const behind = countNotificationsAhead(this.fle, this.#notificationOf(entry), later);
-    if (behind === 0) return false;
+    const notificationsAhead = countNotificationsAhead(this.fle, this.#notificationOf(entry), later);
+    if (notificationsAhead === 0) return false;
     this.fle = { ...this.fle, finalizing: false };
-    this.#requeued = { record, behind };
+    this.#requeued = { record, notificationsAhead };
     return true;
   }
 
@@ -319,8 +319,8 @@ export class Replica {
     }
     const { state, effects } = stepElection(before, { kind: "receive", notification });
     this.fle = state;
-    this.#joined = effects.find((effect) => effect.kind === "decided") ?? this.#joined;
-    const others = this.#joined ? effects.filter((effect) => effect.kind !== "decided") : effects;
+    this.#pendingJoin = effects.find((effect) => effect.kind === "decided") ?? this.#pendingJoin;
+    const others = this.#pendingJoin ? effects.filter((effect) => effect.kind !== "decided") : effects;
     this.#perform(ms, before, others, notification);
   }
 
@@ -350,7 +350,7 @@ export class Replica {
         // WorkerReceiver.run may send a reply in between.
         this.#votes.add({ vote: before.proposal, electionEpoch: proposal.electionEpoch }, true);
       }
-      if (!this.#reporter.silent) this.#context.casts.cast(this.sid, proposal, proposal.round, ms);
+      if (!this.#reporter.isDuplicateSid) this.#context.casts.cast(this.sid, proposal, proposal.round, ms);
       if (this.self.canVote) this.#votes.add(proposal, false);
     }
   }
@@ -362,8 +362,8 @@ export class Replica {
    */
   #countLateVote(own: Ballot, ms: number): void {
     const before = this.fle;
-    if (!before || !this.#looking || this.#joined || sameVote(own.vote, before.proposal)) return;
-    const late = this.#answered.take(own, ms);
+    if (!before || !this.#looking || this.#pendingJoin || sameVote(own.vote, before.proposal)) return;
+    const late = this.#votesBeforeElection.take(own, ms);
     if (!late) return;
     const notification = this.#notificationOf(late);
     const { state, effects } = stepElection(before, { kind: "receive", notification });
@@ -391,7 +391,7 @@ export class Replica {
     const act = expected ? voteAct(expected) : ({ kind: "none" } as const);
     const unknown = this.#reconfigured;
     this.#context.diverge({ sid: this.sid, record, expected: act, found: voteAct(ballot), unknown });
-    if (this.#looking && !this.#joined) this.#correctVote(ms, ballot);
+    if (this.#looking && !this.#pendingJoin) this.#correctVote(ms, ballot);
   }
 
   /** Switches the replayed server to the vote that its log shows, so that the replay can continue after a mismatch. */
@@ -406,7 +406,7 @@ export class Replica {
   }
 
   #timeOut(next: number, ms: number): void {
-    if (!this.fle || !this.#looking || this.#joined) return;
+    if (!this.fle || !this.#looking || this.#pendingJoin) return;
     // A timeout is unexpected once the server has a quorum. But it may have fired earlier and been logged late,
     // especially on a busy machine.
     const isLate =
@@ -458,7 +458,8 @@ export class Replica {
     this.#phases.begin();
     const from = this.#reporter.state;
     if (from !== state) this.#reporter.changeState(ms, before.logicalClock, from, state, "reconfigured");
-    if (state === "LEADING" && this.#reporter.at) this.#context.handedOver(this.sid, ms, this.#reporter.at);
+    if (state === "LEADING" && this.#reporter.currentRecord)
+      this.#context.handedOver(this.sid, ms, this.#reporter.currentRecord);
   }
 
   /**
@@ -478,13 +479,13 @@ export class Replica {
 
   /** Reports notifications as ignored if they were queued for an election that never started. */
   #ignoreQueued(): void {
-    const [now, early] = [this.#reporter.at, this.#queuedBeforeElection];
+    const [now, early] = [this.#reporter.currentRecord, this.#queuedBeforeElection];
     this.#queuedBeforeElection = [];
     for (const timed of early) {
-      this.#reporter.at = timed.record;
+      this.#reporter.currentRecord = timed.record;
       this.#ignore(timed, timed.record.entry as LoggedNotification);
     }
-    this.#reporter.at = now;
+    this.#reporter.currentRecord = now;
   }
 
   /** Sets the state of a server whose log begins when it is already following or leading. */
@@ -500,7 +501,7 @@ export class Replica {
   #decide(ms: number, state: PeerState): void {
     const before = this.fle;
     if (!before) return;
-    let decided = this.#joined;
+    let decided = this.#pendingJoin;
     if (!decided && before.finalizing) {
       const result = stepElection(before, { kind: "timeout", delivered: true });
       this.fle = result.state;
@@ -520,7 +521,7 @@ export class Replica {
       this.fle = forced.state;
       decided = forced.decided;
     }
-    this.#joined = null;
+    this.#pendingJoin = null;
     this.#looking = false;
     this.#leaveReason = null;
     this.#phases.begin();
@@ -530,10 +531,10 @@ export class Replica {
     if (!fle) return;
     const { vote, electionEpoch, round } = fle.current;
     this.decided = { vote, electionEpoch };
-    const { at, silent } = this.#reporter;
-    if (silent) return;
+    const { currentRecord, isDuplicateSid } = this.#reporter;
+    if (isDuplicateSid) return;
     this.#context.casts.decide(this.sid, this.decided, round, ms);
-    if (at) this.#context.decided(this.decided, ms, at);
+    if (currentRecord) this.#context.decided(this.decided, ms, currentRecord);
     // Emit the `decide` event only if the leader is known. It is unknown for an observer that logged no notifications.
     if (vote.leader !== null) this.#reporter.effects(ms, this, before, [decided]);
     const reason = decided.via === "quorum" ? "elected" : "joined";
@@ -558,7 +559,7 @@ export class Replica {
   established(leader: number, ms: number, record: LogRecord): void {
     const follows = this.#isSynchronized && !this.#looking && this.fle?.current.vote.leader === leader;
     if (!follows || !this.#lacksPhaseLines) return;
-    this.#reporter.at = record;
+    this.#reporter.currentRecord = record;
     this.#enterPhase("broadcast", null, ms);
   }
 
@@ -567,7 +568,7 @@ export class Replica {
     const leader = this.fle?.current.vote.leader;
     if (!this.fle || leader == null || this.#looking) return;
     const epoch = this.#context.established.get(leader);
-    if (!this.#reporter.silent) this.#phases.enter(phase, mode ?? undefined, leader, epoch, ms);
+    if (!this.#reporter.isDuplicateSid) this.#phases.enter(phase, mode ?? undefined, leader, epoch, ms);
     if (phase !== "broadcast" || epoch === undefined) return;
     this.currentEpoch = epoch;
     // Raise the vote's peerEpoch to the new epoch, except in releases before 3.4.6, which lack

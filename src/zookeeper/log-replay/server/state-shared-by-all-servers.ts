@@ -67,7 +67,7 @@ class Ballots {
     const casts = this.bySid.get(sid) ?? [];
     this.bySid.set(sid, casts);
     if (casts.length >= maxKept) casts.splice(0, maxKept / 2);
-    const at = this.#placeIn(casts, ballot);
+    const at = this.#indexIn(casts, ballot);
     const known = at < 0 ? undefined : casts.splice(at, 1)[0];
     // A resent vote keeps the time when it was first sent, because a receiver may have got that first copy.
     casts.push(known?.round === round ? known : { vote: ballot.vote, electionEpoch: ballot.electionEpoch, round, t });
@@ -75,11 +75,11 @@ class Ballots {
 
   get(sid: number, ballot: Ballot): Cast | undefined {
     const casts = this.bySid.get(sid);
-    const at = casts ? this.#placeIn(casts, ballot) : -1;
+    const at = casts ? this.#indexIn(casts, ballot) : -1;
     return at < 0 ? undefined : casts?.[at];
   }
 
-  #placeIn(casts: readonly Cast[], { vote, electionEpoch }: Ballot): number {
+  #indexIn(casts: readonly Cast[], { vote, electionEpoch }: Ballot): number {
     for (let at = casts.length - 1; at >= 0; at--) {
       const cast = casts[at] as Cast;
       if (cast.electionEpoch !== electionEpoch || cast.vote.leader !== vote.leader) continue;
@@ -126,17 +126,17 @@ export class CastVoteRegistry {
    * round.
    */
   roundOf(from: number, ballot: Ballot): number {
-    return this.#cast.get(from, ballot)?.round ?? this.#leastRound(from, ballot);
+    return this.#cast.get(from, ballot)?.round ?? this.#earliestPossibleRound(from, ballot);
   }
 
   /**
    * Returns the round of server `from`'s final vote. If the logs do not show it, assumes the earliest possible round.
    */
   roundOfDecision(from: number, ballot: Ballot): number {
-    return this.#decided.get(from, ballot)?.round ?? this.#leastRound(from, ballot);
+    return this.#decided.get(from, ballot)?.round ?? this.#earliestPossibleRound(from, ballot);
   }
 
-  #leastRound(from: number, ballot: Ballot): number {
+  #earliestPossibleRound(from: number, ballot: Ballot): number {
     if (ballot.vote.leader === from) return 1;
     const known = [...this.#cast.bySid.keys()].flatMap((sid) => this.#cast.get(sid, ballot)?.round ?? []);
     return known.length === 0 ? 2 : Math.min(...known) + 1;

@@ -80,13 +80,13 @@ export function lookUpPage(phrase: string, language: Language): FaqPage {
 function findAnswerPage(question: string, words: readonly Token[], language: Language): FaqPage | undefined {
   const entry = findFaqEntry(words);
   const counts = isAboutUncoveredSystem(question) ? [] : parseQuorumQuestion(question);
-  const counting = counts.length > 0 ? findQuorumFaqEntry(entry, counts, words) : undefined;
-  const page = (counting ?? entry) && buildPageForEntry((counting ?? entry) as FaqEntry, language);
+  const quorumEntry = counts.length > 0 ? findQuorumFaqEntry(entry, counts, words) : undefined;
+  const page = (quorumEntry ?? entry) && buildPageForEntry((quorumEntry ?? entry) as FaqEntry, language);
   if (!page) return undefined;
   // A question that only asks for a definition is unambiguous, so do not append related entries.
-  if (!counting && !faqAnswers.some((answer) => answer.entry === entry)) return page;
+  if (!quorumEntry && !faqAnswers.some((answer) => answer.entry === entry)) return page;
   const listed = appendRelatedEntries(page, words, language);
-  if (!counting) return markAsBestMatch(listed, language);
+  if (!quorumEntry) return markAsBestMatch(listed, language);
   const computed = prependQuorumAnswers(counts, listed, language);
   // An unknown word may change the meaning of the question, so label the answer as only the closest match.
   return words.some(({ meanings }) => meanings.size === 0) ? markAsClosestMatch(computed, language) : computed;

@@ -39,7 +39,7 @@ type Pattern = readonly (readonly string[])[];
 /** Returns the FAQ entry with the longest matching pattern. Only patterns that `fits` accepts count. */
 function findBestEntry(
   words: readonly Token[],
-  fits: (parts: Pattern, besides: readonly string[]) => boolean,
+  fits: (parts: Pattern, optionalMeanings: readonly string[]) => boolean,
 ): FaqEntry | undefined {
   const fitting = faqAnswers.flatMap(({ entry, patterns, alsoAllowed = "" }) =>
     patterns
@@ -55,8 +55,8 @@ function findBestEntry(
 /** Returns the FAQ entry that matches every word of a question, or undefined. */
 export function findFaqEntry(words: readonly Token[]): FaqEntry | undefined {
   if (words.some(({ meanings }) => meanings.size === 0)) return undefined;
-  const best = findBestEntry(words, (parts, besides) =>
-    words.every((word) => canMean(word, [...parts.flat(), ...besides, ...neutralMeanings])),
+  const best = findBestEntry(words, (parts, optionalMeanings) =>
+    words.every((word) => canMean(word, [...parts.flat(), ...optionalMeanings, ...neutralMeanings])),
   );
   return best ?? findDefinitionEntry(words);
 }

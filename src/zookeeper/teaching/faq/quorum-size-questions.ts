@@ -100,14 +100,14 @@ function* countsOf(
   { all, failed, left }: Readonly<Record<"all" | "failed" | "left", ReadonlySet<number>>>,
   isHowMany: boolean,
 ): Generator<QuorumCounts> {
-  const [lost, others] = [[...failed][0], [...left][0]];
+  const [lost, remainingCount] = [[...failed][0], [...left][0]];
   if (all.size === 0 && lost !== undefined && isHowMany && lost > 0) {
     yield { ...quorumCountsFor(2 * lost + 1), isSought: true };
   }
   for (const servers of [...all].filter((count) => count > 0)) {
-    const gone = lost ?? (others === undefined ? undefined : servers - others);
-    const isGone = all.size === 1 && gone !== undefined && gone > 0 && gone <= servers;
-    yield { ...quorumCountsFor(servers), ...(isGone && { failed: gone }) };
+    const failedCount = lost ?? (remainingCount === undefined ? undefined : servers - remainingCount);
+    const hasFailedCount = all.size === 1 && failedCount !== undefined && failedCount > 0 && failedCount <= servers;
+    yield { ...quorumCountsFor(servers), ...(hasFailedCount && { failed: failedCount }) };
   }
 }
 

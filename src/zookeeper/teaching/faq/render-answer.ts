@@ -145,12 +145,12 @@ function buildPage({ about, entries, place, myths }: Found, language: Language):
   const rules = rulesMessagesOf(language);
   // Do not print an election rule twice: skip it if a glossary entry on this page includes it.
   const rest = { ...about, rules: about.rules.filter((rule) => !entries.some(({ id }) => id === rule.id)) };
-  const isHeaded = rest.misunderstandings.length > 0 || myths.length === 0;
+  const skipsMythHeading = rest.misunderstandings.length > 0 || myths.length === 0;
   const blocks: Block[] = [
     ...entries.flatMap((entry) => renderGlossaryEntry(entry, glossaryMessagesOf(language), entries.length > 1)),
     ...(place ? renderTourStop(place, sourceTourMessagesOf(language)) : []),
     ...renderTermRules(rules, rest),
-    ...(isHeaded ? [] : [{ kind: "heading", text: rules.notTrue.title } as const]),
+    ...(skipsMythHeading ? [] : [{ kind: "heading", text: rules.notTrue.title } as const]),
     ...renderMyths(myths, rules.quoted),
   ];
   return { blocks, data: { ...about, terms: entries, myths } };

@@ -27,12 +27,12 @@ export function epochQuestions(view: ZooKeeperView): EpochQuestion[] {
 
 /** Tracks a LOOKING server's election epoch and vote changes, to build a quiz question from them. */
 interface LookingServer {
-  readonly was: number;
+  readonly previousElectionEpoch: number;
   changes: number;
   clock: number;
   newer: ClockQuestion["newer"];
   /** The index of the trace event with the server's latest vote. */
-  last: number;
+  lastVoteIndex: number;
 }
 
 export function clockQuestions(view: ZooKeeperView): ClockQuestion[] {
@@ -46,8 +46,9 @@ export function clockQuestions(view: ZooKeeperView): ClockQuestion[] {
   });
   return questions;
 
-  function begin({ sid, to, electionEpoch: clock }: StateEvent, last: number): void {
-    if (to === "LOOKING") lookingServers.set(sid, { was: clock - 1, changes: 0, clock, newer: undefined, last });
+  function begin({ sid, to, electionEpoch: clock }: StateEvent, lastVoteIndex: number): void {
+    if (to === "LOOKING")
+      lookingServers.set(sid, { previousElectionEpoch: clock - 1, changes: 0, clock, newer: undefined, lastVoteIndex });
     else lookingServers.delete(sid);
   }
 
@@ -56,7 +57,7 @@ export function clockQuestions(view: ZooKeeperView): ClockQuestion[] {
     if (!looking) return;
     looking.clock = electionEpoch;
     looking.changes++;
-    looking.last = index;
+    looking.lastVoteIndex = index;
   }
 
   function hear({ sid, from, electionEpoch }: ReceiveEvent): void {
@@ -67,13 +68,18 @@ export function clockQuestions(view: ZooKeeperView): ClockQuestion[] {
   function ask({ sid }: DecideEvent, before: number): void {
     const looking = lookingServers.get(sid);
     if (!looking || looking.changes === 0) return;
-    const { was, changes, clock, newer, last } = looking;
+    const { previousElectionEpoch, changes, clock, newer, lastVoteIndex } = looking;
     const choices = buildChoices<number>(
       clock,
-      [newer ? ["clock-counts-up", was + 1] : ["epoch-per-vote", was + 1 + changes], ["clock-stays", was]],
+      [
+        newer
+          ? ["clock-counts-up", previousElectionEpoch + 1]
+          : ["epoch-per-vote", previousElectionEpoch + 1 + changes],
+        ["clock-stays", previousElectionEpoch],
+      ],
       ascending,
     );
-    const asked = { before, lines: [view.lineOf(last)] };
-    if (choices) questions.push({ kind: "clock", sid, was, changes, newer, choices, ...asked });
+    const asked = { before, lines: [view.lineOf(lastVoteIndex)] };
+    if (choices) questions.push({ kind: "clock", sid, was: previousElectionEpoch, changes, newer, choices, ...asked });
   }
 }

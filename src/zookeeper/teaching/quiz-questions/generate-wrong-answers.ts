@@ -23,8 +23,8 @@ export function mistakenVotes(voter: Voter): [Mistake, Vote | undefined][] {
   const epochs = new Set([holds, ...others].map(({ peerEpoch }) => peerEpoch));
   return [
     ["at-once", hasQuorum ? holds : undefined],
-    ["held-vote", clocks.size > 1 ? heldVote(voter) : undefined],
-    ["clock", clocks.size > 1 ? latestClock(voter) : undefined],
+    ["held-vote", clocks.size > 1 ? voteIfKeptAcrossElections(voter) : undefined],
+    ["clock", clocks.size > 1 ? voteWithHighestElectionEpoch(voter) : undefined],
     ["older-election", clocks.size > 1 ? pickBestVote(isBetterVote, holds, others) : undefined],
     ["epoch-ignored", epochs.size > 1 ? pickBestVote(winsByZxidThenSid, holds, others) : undefined],
     ["largest-sid", pickBestVote(winsBySid, holds, others)],
@@ -41,7 +41,7 @@ export function pickBestVote(wins: Wins, first: Vote, others: readonly Vote[]): 
  * Computes a wrong quiz answer, by assuming that a server keeps its vote when it joins a newer election. A real server
  * goes back to its initial vote.
  */
-function heldVote({ holds, electionEpoch, heard }: Voter): Vote {
+function voteIfKeptAcrossElections({ holds, electionEpoch, heard }: Voter): Vote {
   let [vote, clock] = [holds, electionEpoch];
   for (const one of heard) {
     if (one.electionEpoch < clock) continue;
@@ -51,7 +51,7 @@ function heldVote({ holds, electionEpoch, heard }: Voter): Vote {
   return vote;
 }
 
-function latestClock({ holds, electionEpoch, heard }: Voter): Vote {
+function voteWithHighestElectionEpoch({ holds, electionEpoch, heard }: Voter): Vote {
   const own: Pick<IncomingVote, "vote" | "electionEpoch"> = { vote: holds, electionEpoch };
   return heard.reduce((latest, one) => (one.electionEpoch > latest.electionEpoch ? one : latest), own).vote;
 }

@@ -73,8 +73,8 @@ function committedAt(view: ZooKeeperView, index: number): bigint {
   if (commit) return commit.zxid;
   const { cluster } = view.trace.header;
   const voters = cluster.servers.filter(({ role }) => role === "participant");
-  const had = voters.map(({ zxid }) => zxid).sort((a, b) => (a > b ? -1 : 1));
-  return cluster.committed ?? had[majorityOf(voters.length) - 1] ?? 0n;
+  const zxidsDescending = voters.map(({ zxid }) => zxid).sort((a, b) => (a > b ? -1 : 1));
+  return cluster.committed ?? zxidsDescending[majorityOf(voters.length) - 1] ?? 0n;
 }
 
 /** Builds quiz questions that ask which writes survive when the leader crashes. */

@@ -69,7 +69,7 @@ export function renderElectionTableBefore(view: ZooKeeperView, index: number, co
 /** Picks the example vote for a quiz table's legend. It takes the first vote, which does not reveal the winner. */
 function firstVoteIn(frames: readonly Frame[]): Vote | undefined {
   for (const { cellStates } of frames) {
-    for (const holding of cellStates.values()) if (holding.kind === "vote") return holding.vote;
+    for (const cellState of cellStates.values()) if (cellState.kind === "vote") return cellState.vote;
   }
   return undefined;
 }

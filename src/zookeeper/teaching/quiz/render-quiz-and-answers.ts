@@ -40,12 +40,15 @@ function explainChoice(
 export function renderFeedback(question: RenderedQuestion, key: string | undefined, words: Words): Block[] {
   const { answer, choices } = question;
   const chosen = choices.find((choice) => choice.key === key);
-  const say = chosen === undefined ? words.quiz.shown : key === answer ? words.quiz.right : words.quiz.wrong;
+  const formatVerdict = chosen === undefined ? words.quiz.shown : key === answer ? words.quiz.right : words.quiz.wrong;
   const command = chosen?.command;
   return [
     {
       kind: "line",
-      text: words.electionTable.sentences([say(rightChoiceText(question)), ...explainChoice(question, chosen, words)]),
+      text: words.electionTable.sentences([
+        formatVerdict(rightChoiceText(question)),
+        ...explainChoice(question, chosen, words),
+      ]),
     },
     ...(command === undefined ? [] : [{ kind: "line", text: words.quiz.see(command), tone: "quiet" } as const]),
   ];
@@ -54,11 +57,11 @@ export function renderFeedback(question: RenderedQuestion, key: string | undefin
 /**
  * Renders all quiz questions, followed by the answer key.
  *
- * @param open an extra question without choices: "How could server `sid` become leader?" Its answer is `smallest`.
+ * @param open an extra question without choices: "How could server `sid` become leader?" Its answer is `smallestChange`.
  */
 export function renderQuizSheet(
   questions: readonly RenderedQuestion[],
-  open: { readonly sid: number; readonly other: number; readonly smallest: string } | undefined,
+  open: { readonly sid: number; readonly exampleSid: number; readonly smallestChange: string } | undefined,
   words: Words,
 ): Block[] {
   const { quiz, electionTable } = words;
@@ -72,7 +75,7 @@ export function renderQuizSheet(
         quiz.progress(at + 1, undefined, undefined),
       );
     }),
-    ...(open ? [{ kind: "line", text: quiz.open(open.sid, open.other), tone: "strong" } as const] : []),
+    ...(open ? [{ kind: "line", text: quiz.open(open.sid, open.exampleSid), tone: "strong" } as const] : []),
     { kind: "heading", text: quiz.key },
     ...questions.map((question, at): Block => {
       const { answer, because } = question;
@@ -83,7 +86,7 @@ export function renderQuizSheet(
         text: electionTable.sentences([electionTable.ends(rightChoiceText(question)), ...why]),
       };
     }),
-    ...(open ? [{ kind: "entry", text: quiz.openSmallest(open.sid, open.smallest) } as const] : []),
+    ...(open ? [{ kind: "entry", text: quiz.openSmallest(open.sid, open.smallestChange) } as const] : []),
   ];
 }
 

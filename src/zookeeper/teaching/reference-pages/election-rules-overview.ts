@@ -3,7 +3,7 @@ import type { RulesMessages } from "../../locales/en/election-rules.ts";
 import { normalizeTermName } from "../content/glossary-terms.ts";
 
 /** The built-in scenario that disproves each misconception. */
-const shownBy: Record<keyof RulesMessages["misunderstandings"], string> = {
+const scenarioByMisconception: Record<keyof RulesMessages["misunderstandings"], string> = {
   "lowest-znode": "latch-without-herd",
   "clock-decides": "higher-clock-loses",
   "zxid-and-sid-only": "old-epoch-loses",
@@ -14,7 +14,7 @@ const shownBy: Record<keyof RulesMessages["misunderstandings"], string> = {
 };
 
 /** The built-in scenario that demonstrates the answer to each question; undefined if no simulation can show it. */
-const answeredBy: Record<keyof RulesMessages["questions"], string | undefined> = {
+const scenarioByQuestion: Record<keyof RulesMessages["questions"], string | undefined> = {
   majority: "partition",
   odd: "split-in-half",
   "split-brain": "paused-leader",
@@ -131,12 +131,12 @@ export function buildRulesData(texts: RulesMessages): RulesData {
     rules: Object.entries(texts.sections).flatMap(([section, { rules }]) =>
       Object.entries(rules).map(([id, { term, text }]) => ({ id, section, term, text })),
     ),
-    misunderstandings: Object.entries(shownBy).map(([id, scenario]) => {
-      const { claim, truth } = texts.misunderstandings[id as keyof typeof shownBy];
+    misunderstandings: Object.entries(scenarioByMisconception).map(([id, scenario]) => {
+      const { claim, truth } = texts.misunderstandings[id as keyof typeof scenarioByMisconception];
       return { id, claim, truth, scenario, command: commandOf(scenario) };
     }),
-    questions: Object.entries(answeredBy).map(([id, scenario]) => {
-      const { question, answer } = texts.questions[id as keyof typeof answeredBy];
+    questions: Object.entries(scenarioByQuestion).map(([id, scenario]) => {
+      const { question, answer } = texts.questions[id as keyof typeof scenarioByQuestion];
       return { id, question, answer, ...(scenario && { scenario, command: commandOf(scenario) }) };
     }),
     epochs: Object.entries(texts.epochs.kinds).map(([id, text]) => ({ id, text })),

@@ -53,11 +53,11 @@ export function buildScene(
 ): PlannedScene {
   const leaders = countLeaders(cellStates);
   const sids = [...cellStates.keys()];
-  const cells = [...cellStates].map(([sid, holding]) =>
-    buildCell(sid, holding, { ...rows, leaders, isChanged: changed.has(sid), same: false }),
+  const cells = [...cellStates].map(([sid, cellState]) =>
+    buildCell(sid, cellState, { ...rows, leaders, isChanged: changed.has(sid), same: false }),
   );
-  const follows = [...cellStates.values()].flatMap((holding, column) => {
-    const leader = "leader" in holding ? sids.indexOf(holding.leader ?? -1) : -1;
+  const follows = [...cellStates.values()].flatMap((cellState, column) => {
+    const leader = "leader" in cellState ? sids.indexOf(cellState.leader ?? -1) : -1;
     return leader < 0 || leader === column ? [] : [[column, leader] as const];
   });
   const scene = {

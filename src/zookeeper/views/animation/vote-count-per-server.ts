@@ -34,16 +34,16 @@ export function findCountedVotes(
     const votes = counted.get(sid) ?? new Map<number, Vote>();
     counted.set(sid, votes.set(from, vote));
   }
-  return [...shownStates].map(([sid, holding]) => {
-    if (holding.kind !== "vote") return [];
-    const heard = isSameCellState(cellStates.get(sid), holding) ? counted.get(sid) : undefined;
-    const votes = new Map(heard).set(sid, holding.vote);
+  return [...shownStates].map(([sid, cellState]) => {
+    if (cellState.kind !== "vote") return [];
+    const heard = isSameCellState(cellStates.get(sid), cellState) ? counted.get(sid) : undefined;
+    const votes = new Map(heard).set(sid, cellState.vote);
     return [...votes]
       .sort(([a], [b]) => a - b)
       .map(([from, vote]) => ({
         from: `S${from}`,
         text: formatElectionTableVote(vote, notation),
-        ...(isSameCellState(holding, { kind: "vote", vote }) && { agrees: true }),
+        ...(isSameCellState(cellState, { kind: "vote", vote }) && { agrees: true }),
       }));
   });
 }

@@ -41,8 +41,8 @@ export class FlightFinder {
     const { cellStates, moment, election } = this.#frame;
     return this.#toFlights(() => {
       const voters = [...votersOf(view.clusterAt(moment))].filter((sid) => {
-        const holding = cellStates.get(sid);
-        return holding && !isUnresponsive(holding);
+        const cellState = cellStates.get(sid);
+        return cellState && !isUnresponsive(cellState);
       });
       return casts.flatMap(({ event: { sid: from, vote }, index }) => [
         ...voters

@@ -123,7 +123,7 @@ export function buildChapters(view: ZooKeeperView): Chapter[] {
 }
 
 export function votesIn({ cellStates }: Frame): Vote[] {
-  return [...cellStates.values()].flatMap((holding) => (holding.kind === "vote" ? [holding.vote] : []));
+  return [...cellStates.values()].flatMap((cellState) => (cellState.kind === "vote" ? [cellState.vote] : []));
 }
 
 /** Splits a table row that includes round 1 into two rows: first the servers' states, then their votes. */
@@ -162,10 +162,10 @@ class FrameBuilder {
       const repetition = findRepetition(segment, this.#view);
       const all = findElections(segment, this.#view);
       const elections = repetition ? dropRepeatedElections(all) : all;
-      const moves = groupEvents(segment, all, this.#timeline).filter(
+      const eventGroups = groupEvents(segment, all, this.#timeline).filter(
         ({ election }) => !repetition || !election || elections.includes(election),
       );
-      const frames = [...(segment.from === 0 ? this.#initialFrames() : []), ...this.#framesOf(segment, moves)];
+      const frames = [...(segment.from === 0 ? this.#initialFrames() : []), ...this.#framesOf(segment, eventGroups)];
       if (repetition) frames.push(this.#snapshot({ kind: "repeats", ms: repetition.ms }, segment.to));
       else if (at === segments.length - 1) frames.push(...this.#noWinnerFrames(elections.at(-1)));
       const chapter = { segment, elections, frames, ...(repetition && { repetition }) };
@@ -200,11 +200,11 @@ class FrameBuilder {
     return [{ ...withoutVotes(this.#snapshot({ kind: "nobody", isOpen, hasLeader }, end)), election }];
   }
 
-  #framesOf(segment: ZooKeeperSegment, moves: readonly EventGroup[]): Frame[] {
+  #framesOf(segment: ZooKeeperSegment, eventGroups: readonly EventGroup[]): Frame[] {
     const { step, from, to, start } = segment;
     const frames: Frame[] = [];
     // Skip the crashes that the scenario step itself causes, because the step's own row already shows them.
-    const rest = moves.slice(step && moves[0]?.kind === "down" ? 1 : 0);
+    const rest = eventGroups.slice(step && eventGroups[0]?.kind === "down" ? 1 : 0);
     const [next] = rest;
     let stepCause: Extract<FrameCause, { kind: "step" }> | undefined = step && {
       ...{ kind: "step", action: step.action, joins: [] },
@@ -218,45 +218,54 @@ class FrameBuilder {
       frames.push(next?.kind === "change" ? this.#asFirstRound({ ...frame, ...electionOf(next) }) : frame);
       stepCause = undefined;
     }
-    const contested = new Set(moves.flatMap(({ kind, election }) => (kind === "change" ? [election] : [])));
+    const contested = new Set(eventGroups.flatMap(({ kind, election }) => (kind === "change" ? [election] : [])));
     let round = 1;
     let sinceMs = start;
-    rest.forEach((move, at) => {
-      const { kind, first, election } = move;
+    rest.forEach((eventGroup, at) => {
+      const { kind, first, election } = eventGroup;
       const time: RowTime = { afterMs: first.t - sinceMs, ...(first.at !== undefined && { at: first.at }) };
       const above = frames.at(-1);
-      const snapshot = (cause: FrameCause): Frame => ({ ...this.#snapshot(cause, move.to), ...electionOf(move) });
+      const snapshot = (cause: FrameCause): Frame => ({
+        ...this.#snapshot(cause, eventGroup.to),
+        ...electionOf(eventGroup),
+      });
       if (kind === "begin") {
         const continues = above?.election === election && above?.cause.kind !== "step" && time.afterMs <= maxGapMs;
-        if (continues && above?.counts.length && !move.states.some(({ reason }) => giveUpReasons.includes(reason))) {
-          frames.push(this.#withCounts(snapshot({ kind: "first-votes", sids: sortUnique(move.sids) })));
+        if (
+          continues &&
+          above?.counts.length &&
+          !eventGroup.states.some(({ reason }) => giveUpReasons.includes(reason))
+        ) {
+          frames.push(this.#withCounts(snapshot({ kind: "first-votes", sids: sortUnique(eventGroup.sids) })));
         } else {
-          const frame = snapshot(stepCause ?? lookingCause(move, time));
+          const frame = snapshot(stepCause ?? lookingCause(eventGroup, time));
           const onlyJoins = election && isJoinOnly(election) && !contested.has(election);
           frames.push(onlyJoins ? frame : this.#asFirstRound(frame));
           round = 1;
         }
       } else if (kind === "change") {
-        const frame = snapshot({ kind: "round", round: round + 1, newElectionEpoch: move.newEpoch });
-        const changes = this.#changesBetween(above ?? this.#snapshot({ kind: "first" }, move.from), frame);
+        const frame = snapshot({ kind: "round", round: round + 1, newElectionEpoch: eventGroup.newEpoch });
+        const changes = this.#changesBetween(above ?? this.#snapshot({ kind: "first" }, eventGroup.from), frame);
         // A server may change its vote and change it back. Add no table row for that.
         if (changes.length === 0) return;
         round++;
         frames.push({ ...this.#withCounts(frame), changes, ...(first.type === "vote" && { traceRound: first.round }) });
       } else if (kind === "decide") {
-        frames.push(snapshot(stepCause ? { ...stepCause, joins: sidsOf(move.decisions) } : decisionCause(move, time)));
+        frames.push(
+          snapshot(stepCause ? { ...stepCause, joins: sidsOf(eventGroup.decisions) } : decisionCause(eventGroup, time)),
+        );
       } else if (first.type === "members") {
         const sids = sortUnique([...first.voters, ...(first.observers ?? [])]);
-        frames.push(this.#snapshot({ kind: "members", sids, at: first.at, index: move.from }, move.to));
+        frames.push(this.#snapshot({ kind: "members", sids, at: first.at, index: eventGroup.from }, eventGroup.to));
       } else {
         // If an election starts right after servers stop, add no row for the stop. The election's row shows them as
         // down.
         const reaction = rest[at + 1];
-        if (reaction?.kind === "begin" && reaction.first.t - move.lastMs <= maxGapMs) return;
-        frames.push(this.#snapshot({ kind: "states", down: sortUnique(move.sids), ...time }, move.to));
+        if (reaction?.kind === "begin" && reaction.first.t - eventGroup.lastMs <= maxGapMs) return;
+        frames.push(this.#snapshot({ kind: "states", down: sortUnique(eventGroup.sids), ...time }, eventGroup.to));
       }
       stepCause = undefined;
-      sinceMs = move.lastMs;
+      sinceMs = eventGroup.lastMs;
     });
     return frames;
   }
@@ -277,10 +286,10 @@ class FrameBuilder {
   }
 
   #changesBetween(above: Frame, { cellStates, moment }: Frame): VoteChange[] {
-    return [...cellStates].flatMap(([sid, holding]) => {
+    return [...cellStates].flatMap(([sid, cellState]) => {
       const was = above.cellStates.get(sid);
-      if (holding.kind !== "vote" || was?.kind !== "vote" || isSameCellState(was, holding)) return [];
-      return [{ sid, was: was.vote, vote: holding.vote, line: this.#timeline.voteAt(sid, moment)?.line ?? 1 }];
+      if (cellState.kind !== "vote" || was?.kind !== "vote" || isSameCellState(was, cellState)) return [];
+      return [{ sid, was: was.vote, vote: cellState.vote, line: this.#timeline.voteAt(sid, moment)?.line ?? 1 }];
     });
   }
 }
@@ -300,8 +309,8 @@ function lookingCause({ states }: EventGroup, time: RowTime): FrameCause {
   return { kind: "looking", ...time, ahead, givingUp, joins: [] };
 }
 
-function decisionCause(move: EventGroup, time: RowTime): FrameCause {
-  const { states, decisions, election } = move;
+function decisionCause(eventGroup: EventGroup, time: RowTime): FrameCause {
+  const { states, decisions, election } = eventGroup;
   const leading = states.find(({ to }) => to === "LEADING");
   // A server counts as elected if its own log says so, or if its followers' logs do.
   const isElected = leading?.reason === "elected" || leading?.reason === "joined";
@@ -313,7 +322,7 @@ function decisionCause(move: EventGroup, time: RowTime): FrameCause {
     kind: "joined",
     sids: sidsOf(decisions),
     leader: others.length === 0 ? leader : undefined,
-    isJoin: isJoin(move),
+    isJoin: isJoin(eventGroup),
   };
 }
 

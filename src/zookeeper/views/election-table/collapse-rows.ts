@@ -1,4 +1,4 @@
-import { foldChapters } from "../../../render/election-table/collapse-rows.ts";
+import { collapseSteps } from "../../../render/election-table/collapse-rows.ts";
 import { sortUnique } from "../../../trace/cluster/sort-server-ids.ts";
 import { type Chapter, type Frame, splitFirstRound } from "./build-rows.ts";
 import { findElectedLeader } from "./find-elections.ts";
@@ -10,11 +10,11 @@ export const maxScreenRows = 20;
  * Shortens the election table to at most `maxRows` rows by collapsing scenario steps. The last election is kept in full.
  */
 export function collapseChapters(chapters: readonly Chapter[], maxRows: number): readonly Chapter[] {
-  return foldChapters(chapters, maxRows, {
+  return collapseSteps(chapters, maxRows, {
     countRows,
     electsLeader: ({ elections }) => elections.some((election) => findElectedLeader(election) !== undefined),
     toOneRow: collapseToOneRow,
-    leaveOut: (folded, last) => omitStepsToFit(folded, last, maxRows),
+    omitSteps: (folded, last) => omitStepsToFit(folded, last, maxRows),
   });
 }
 

@@ -46,11 +46,11 @@ export function groupEvents(
   segment.events.forEach((event, at) => {
     grouper.add(event, segment.from + at);
   });
-  return grouper.moves;
+  return grouper.groups;
 }
 
 class EventGrouper {
-  readonly moves: EventGroup[] = [];
+  readonly groups: EventGroup[] = [];
   readonly #end: number;
   readonly #elections: readonly Election[];
   readonly #timeline: Timeline;
@@ -82,9 +82,9 @@ class EventGrouper {
     if (event.type === "vote") this.#addVote(event, index);
     else if (event.type === "state") this.#addState(event, index);
     else if (event.type === "decide") {
-      const move = this.#groupFor("decide", event, index, event.sid === event.leader && this.#hasNewLeader());
-      move.decisions.push(event);
-      move.sids.add(event.sid);
+      const group = this.#groupFor("decide", event, index, event.sid === event.leader && this.#hasNewLeader());
+      group.decisions.push(event);
+      group.sids.add(event.sid);
     } else if (event.type === "members") {
       this.#voters = votersOf(this.#timeline.view.clusterAt(index + 1));
       this.#groupFor("members", event, index, true);
@@ -102,20 +102,20 @@ class EventGrouper {
     }
     if (event.by === "electionEpoch") this.#newEpoch = event.electionEpoch;
     if (sameVote(was, vote)) return;
-    const last = this.moves.at(-1);
+    const last = this.groups.at(-1);
     const isNextRound = last?.first.type === "vote" && round > last.first.round;
     // A row shows one vote per server. If the server's old vote helped to elect a leader, keep it visible: start a new
     // row.
     const hidesDecisive = this.#quorumVoters.get(was.leader)?.has(sid) === true && last?.sids.has(sid) === true;
-    const move = this.#groupFor("change", event, index, isNextRound || hidesDecisive);
-    move.sids.add(sid);
-    if (this.#newEpoch !== undefined) move.newEpoch = this.#newEpoch;
+    const group = this.#groupFor("change", event, index, isNextRound || hidesDecisive);
+    group.sids.add(sid);
+    if (this.#newEpoch !== undefined) group.newEpoch = this.#newEpoch;
     this.#newEpoch = undefined;
   }
 
   #addState(event: StateEvent, index: number): void {
     const { sid, from, to } = event;
-    const last = this.moves.at(-1);
+    const last = this.groups.at(-1);
     this.#votes.delete(sid);
     if (to === "LOOKING") this.#newEpoch = undefined;
     const kind = to === "LOOKING" ? "begin" : to === "DOWN" ? "down" : "decide";
@@ -123,13 +123,13 @@ class EventGrouper {
     // logs.
     const isSideEffect = last?.kind === "members" || (last?.kind !== "down" && from === "DOWN" && to !== "LEADING");
     if (last && kind === "decide" && isSideEffect) return;
-    const move = this.#groupFor(kind, event, index, to === "LEADING" && this.#hasNewLeader());
-    move.states.push(event);
-    move.sids.add(sid);
+    const group = this.#groupFor(kind, event, index, to === "LEADING" && this.#hasNewLeader());
+    group.states.push(event);
+    group.sids.add(sid);
   }
 
   #hasNewLeader(): boolean {
-    return this.moves.at(-1)?.states.some(({ to }) => to === "LEADING") === true;
+    return this.groups.at(-1)?.states.some(({ to }) => to === "LEADING") === true;
   }
 
   /**
@@ -139,15 +139,15 @@ class EventGrouper {
   #groupFor(kind: EventGroup["kind"], event: TraceEvent, index: number, mustBeNew = false): EventGroup {
     while ((this.#elections[this.#electionAt + 1]?.from ?? this.#end) <= index) this.#electionAt++;
     const election = this.#elections[this.#electionAt];
-    const last = this.moves.at(-1);
+    const last = this.groups.at(-1);
     if (!mustBeNew && last?.kind === kind && last.election === election && event.t - last.lastMs <= maxGapMs) {
       last.lastMs = event.t;
       return last;
     }
     if (last) last.to = index;
     const place = { from: index, to: this.#end, first: event, lastMs: event.t };
-    const move: EventGroup = { kind, ...place, election, sids: new Set(), states: [], decisions: [] };
-    this.moves.push(move);
-    return move;
+    const group: EventGroup = { kind, ...place, election, sids: new Set(), states: [], decisions: [] };
+    this.groups.push(group);
+    return group;
   }
 }

@@ -117,7 +117,7 @@ export function describeSpecialCells(
 
 function highestZxid(frames: readonly Frame[]): bigint {
   const zxids = frames.flatMap(({ cellStates }) =>
-    [...cellStates.values()].map((holding) => (holding.kind === "vote" ? holding.vote.zxid : 0n)),
+    [...cellStates.values()].map((cellState) => (cellState.kind === "vote" ? cellState.vote.zxid : 0n)),
   );
   return zxids.reduce((most, zxid) => (zxid > most ? zxid : most), 0n);
 }
@@ -164,8 +164,8 @@ function exampleIn(frames: readonly Frame[]): Vote | undefined {
   const end = frames.findLastIndex(({ cause }) => cause.kind === "elected");
   const votesIn = (some: readonly Frame[]) => {
     const counted = some.findLast(({ counts }) => counts.length > 0);
-    return [...(counted?.cellStates.values() ?? [])].flatMap((holding) =>
-      holding.kind === "vote" ? [holding.vote] : [],
+    return [...(counted?.cellStates.values() ?? [])].flatMap((cellState) =>
+      cellState.kind === "vote" ? [cellState.vote] : [],
     );
   };
   const cause = frames[end]?.cause;

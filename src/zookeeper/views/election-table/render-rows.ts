@@ -26,10 +26,10 @@ export interface RowContext {
 }
 
 /** Builds the election table, with one column per server. */
-export function buildElectionTable(frames: readonly Frame[], general: RowContext): ElectionTable {
-  const { words } = general;
+export function buildElectionTable(frames: readonly Frame[], baseContext: RowContext): ElectionTable {
+  const { words } = baseContext;
   const days = new Set(frames.flatMap(({ cause }) => ("at" in cause ? (dayOf(cause.at) ?? []) : [])));
-  const context = { ...general, days: days.size > 1 };
+  const context = { ...baseContext, days: days.size > 1 };
   const sids = [...(frames[0]?.cellStates.keys() ?? [])];
   return {
     columns: sids.map(words.server),
@@ -73,10 +73,10 @@ function rowOf(frame: Frame, before: Frame | undefined, context: RowContext): El
   const changed = new Set(changes.map(({ sid }) => sid));
   const label = formatRowLabel(cause, words, context.days);
   const leaders = countLeaders(cellStates);
-  const cells = [...cellStates].map(([sid, holding]): ElectionTableCell => {
+  const cells = [...cellStates].map(([sid, cellState]): ElectionTableCell => {
     const isChanged = changed.has(sid);
-    const same = !isChanged && isSameCellState(before?.cellStates.get(sid), holding);
-    return buildCell(sid, holding, { ...context, leaders, isChanged, same });
+    const same = !isChanged && isSameCellState(before?.cellStates.get(sid), cellState);
+    return buildCell(sid, cellState, { ...context, leaders, isChanged, same });
   });
   return {
     label: frame.isFirstRound ? words.withFirstRound(label) : label,
@@ -179,9 +179,9 @@ export interface CellContext extends RowContext {
   readonly same: boolean;
 }
 
-export function buildCell(sid: number, holding: CellState, context: CellContext): ElectionTableCell {
-  const { kind, line } = holding;
-  return { ...buildCellText(sid, holding, context), shape: shapes[kind], ...(line !== undefined && { line }) };
+export function buildCell(sid: number, cellState: CellState, context: CellContext): ElectionTableCell {
+  const { kind, line } = cellState;
+  return { ...buildCellText(sid, cellState, context), shape: shapes[kind], ...(line !== undefined && { line }) };
 }
 
 const shapes: Record<CellState["kind"], CellShape> = {
@@ -233,9 +233,9 @@ function buildCellText(sid: number, holding: CellState, context: CellContext): E
 /** Counts the leaders in a table row: the servers that are LEADING, and those that a follower has chosen. */
 export function countLeaders(cellStates: ReadonlyMap<number, CellState>): number {
   const leaders = new Set<number>();
-  for (const [sid, holding] of cellStates) {
-    if (holding.kind === "leads" || holding.kind === "elected") leaders.add(sid);
-    if (holding.kind === "follows" && holding.leader !== null) leaders.add(holding.leader);
+  for (const [sid, cellState] of cellStates) {
+    if (cellState.kind === "leads" || cellState.kind === "elected") leaders.add(sid);
+    if (cellState.kind === "follows" && cellState.leader !== null) leaders.add(cellState.leader);
   }
   return leaders.size;
 }
@@ -263,7 +263,9 @@ function buildVoteDetailRows(
 ): ElectionTableRow[] {
   if (counts.length === 0 || (cause.kind === "round" && cause.round > 1)) return [];
   const rowOf = (label: string, textOf: (vote: Vote) => string): ElectionTableRow[] => {
-    const texts = [...cellStates.values()].map((holding) => (holding.kind === "vote" ? textOf(holding.vote) : "-"));
+    const texts = [...cellStates.values()].map((cellState) =>
+      cellState.kind === "vote" ? textOf(cellState.vote) : "-",
+    );
     if (new Set(texts.filter((text) => text !== "-")).size < 2) return [];
     return [{ label, within: true, cells: texts.map((text) => ({ text })), onlyShort: true }];
   };

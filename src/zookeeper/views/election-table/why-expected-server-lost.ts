@@ -22,7 +22,7 @@ export interface PassedOver {
   readonly events: readonly number[];
 }
 
-type Cast = Occurrence<VoteEvent>;
+type VoteOccurrence = Occurrence<VoteEvent>;
 
 /** Returns the `decide` event in which the trace's final leader won its election, if there is one. */
 export function findLastWonElection({ outcome, terms }: Timeline): Occurrence<DecideEvent> | undefined {
@@ -43,7 +43,7 @@ export function findPassedOverServer(timeline: Timeline): PassedOver | undefined
   const ownVotes = view.ofType("vote").filter(({ event }) => event.by === "initial" && event.vote.leader === event.sid);
   const bySid = new Map(groupBy(ownVotes, ({ event }) => String(event.sid)).map((own) => [own[0].event.sid, own]));
   const winnerVote = bySid.get(leader)?.findLast(({ index }) => index < won.index);
-  let best: { readonly own: Cast; readonly why: PassedOverReason } | undefined;
+  let best: { readonly own: VoteOccurrence; readonly why: PassedOverReason } | undefined;
   for (const server of view.clusterAt(won.index).servers) {
     const { sid, role } = server;
     const own = role === "participant" && sid !== leader && findOwnVote(bySid.get(sid) ?? [], won, timeline);
@@ -62,7 +62,11 @@ export function findPassedOverServer(timeline: Timeline): PassedOver | undefined
  * Returns the vote that a server cast for itself in the election `won`. For a server that missed the election, uses its
  * next one. Undefined if a leader has synchronized the server in between.
  */
-function findOwnVote(votes: readonly Cast[], won: Occurrence<DecideEvent>, timeline: Timeline): Cast | undefined {
+function findOwnVote(
+  votes: readonly VoteOccurrence[],
+  won: Occurrence<DecideEvent>,
+  timeline: Timeline,
+): VoteOccurrence | undefined {
   const sid = votes[0]?.event.sid;
   if (sid === undefined) return undefined;
   const { kind } = timeline.serverAt(sid, won.index);
@@ -80,8 +84,8 @@ function findOwnVote(votes: readonly Cast[], won: Occurrence<DecideEvent>, timel
  */
 function findReason(
   { sid, weight }: TraceServer,
-  own: Cast,
-  winnerVote: Cast | undefined,
+  own: VoteOccurrence,
+  winnerVote: VoteOccurrence | undefined,
   won: Occurrence<DecideEvent>,
   timeline: Timeline,
 ): PassedOverReason | undefined {

@@ -32,8 +32,8 @@ export function describeTransactions(
   });
   const wasExplainedEarlier = before.some((part) => part.facts.some(({ kind }) => kind === "kept"));
   const kept = factsOfKind(facts, "kept").map((fact, at): ExplanationEntry => {
-    const say = wasExplainedEarlier || at > 0 ? zab.keptAgain : zab.kept;
-    return { text: say(formatZxidInContext(fact.zxid, notation), electors(fact)), kinds: ["kept"] };
+    const formatSentence = wasExplainedEarlier || at > 0 ? zab.keptAgain : zab.kept;
+    return { text: formatSentence(formatZxidInContext(fact.zxid, notation), electors(fact)), kinds: ["kept"] };
   });
   const committedLost = factsOfKind(facts, "committed-lost").map(({ range, sid, wiped }): ExplanationEntry => {
     return { text: zab.committedLost(describeZxidRange(range, notation), sid, wiped), kinds: ["committed-lost"] };

@@ -48,12 +48,12 @@ function describeRefusal(
   { sid, from, currentEpoch, zxid, own }: RefusedFact,
   { words, notation }: ExplainContext,
 ): ExplanationEntry {
-  const { epochSign, zxidSign, refused: say } = words.zab;
+  const { epochSign, zxidSign, refused: formatRefusal } = words.zab;
   const ahead = own && currentEpoch !== own.currentEpoch;
   const texts = ahead
     ? ([epochSign(currentEpoch), String(own.currentEpoch)] as const)
     : own && ([zxidSign(formatZxidInContext(zxid, notation)), formatZxidInContext(own.zxid, notation)] as const);
-  return { text: say(sid, from, texts), kinds: ["refused"] };
+  return { text: formatRefusal(sid, from, texts), kinds: ["refused"] };
 }
 
 /** Describes how learners catch up with their leader. Learners that catch up in the same way share a paragraph. */
@@ -96,13 +96,13 @@ function describeLearnerSync(
 }
 
 function modeText(
-  brought: SyncDescription,
+  description: SyncDescription,
   mode: SynchronizedFact["mode"],
   why: SynchronizedFact["why"],
   zab: ExplainContext["words"]["zab"],
 ): string {
-  if (mode === "DIFF") return zab.lacked(brought);
-  return mode === "TRUNC" ? zab.truncated(brought) : zab.snapshot(brought, why);
+  if (mode === "DIFF") return zab.lacked(description);
+  return mode === "TRUNC" ? zab.truncated(description) : zab.snapshot(description, why);
 }
 
 /** Describes a leader that could not start its epoch at once, because too few servers had acknowledged NEWLEADER. */

@@ -25,14 +25,14 @@ export function renderFullExplanation(
   signs: Symbols,
 ): Block[] {
   const { parts } = explanation;
-  const story = dropRepeatedNotes(renderSections(parts, { explanation, selection, messages, words, signs }));
+  const sectionBlocks = dropRepeatedNotes(renderSections(parts, { explanation, selection, messages, words, signs }));
   const unknown = unknownBlocks(explanation.unknown, words);
-  if (selection.round !== undefined) return isCut(explanation) ? [...story, ...unknown] : story;
+  if (selection.round !== undefined) return isCut(explanation) ? [...sectionBlocks, ...unknown] : sectionBlocks;
   return [
     { kind: "line", text: renderHeadline(explanation, messages, words), tone: "strong" },
     ...fateBlocks(explanation, words),
     ...expectedBlocks(explanation, messages),
-    ...story,
+    ...sectionBlocks,
     ...renderLosers(explanation, selection, messages, words),
     ...unknown,
     ...(selection.source ? notificationPathBlocks(words) : []),

@@ -226,10 +226,10 @@ function describeJoins(joined: readonly JoinedFact[], context: ExplainContext): 
 
 /** Describes the crashes that real logs show after a server has chosen a leader. */
 function crashesAfter(part: Part, facts: readonly Fact[], { words }: ExplainContext): ExplanationEntry[] {
-  const gone = findCrashesAfterDecision(part).filter((fact) => facts.includes(fact));
-  if (gone.length === 0) return [];
-  const after = spanOf(gone.map(({ t }) => t - (firstDecisionTime(part) ?? t)));
-  return [{ text: words.crashedLater(sidsOf(gone), after), kinds: ["crashed"] }];
+  const crashes = findCrashesAfterDecision(part).filter((fact) => facts.includes(fact));
+  if (crashes.length === 0) return [];
+  const after = spanOf(crashes.map(({ t }) => t - (firstDecisionTime(part) ?? t)));
+  return [{ text: words.crashedLater(sidsOf(crashes), after), kinds: ["crashed"] }];
 }
 
 function describeCommits({ step, facts }: Part, { messages, notation, selection }: ExplainContext): ExplanationEntry[] {

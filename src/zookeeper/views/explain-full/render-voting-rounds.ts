@@ -133,10 +133,14 @@ function describeActions(sids: readonly number[], facts: readonly Fact[], contex
   const moves = facts.flatMap((fact, at) => (fact.kind === "election-joined" ? [at] : []));
   const bounds = [0, ...moves, facts.length];
   const stretches = bounds.slice(1).map((end, at) => facts.slice(bounds[at], end));
-  return context.words.paragraph(stretches.flatMap((stretch) => stretchTexts(sids, stretch, context)));
+  return context.words.paragraph(stretches.flatMap((stretch) => describeActionsInOneElection(sids, stretch, context)));
 }
 
-function stretchTexts(sids: readonly number[], facts: readonly Fact[], context: ExplainContext): string[] {
+function describeActionsInOneElection(
+  sids: readonly number[],
+  facts: readonly Fact[],
+  context: ExplainContext,
+): string[] {
   const { words, selection } = context;
   const texts = [
     ...joinedElections(sids, facts, context),

@@ -79,10 +79,10 @@ function finalizeWait({ cluster }: Header): number {
   return 200;
 }
 
-function joinedTexts(joined: readonly DecideEvent[], say: TableMessages["joins"]): string[] {
+function joinedTexts(joined: readonly DecideEvent[], formatSentence: TableMessages["joins"]): string[] {
   return groupBy(joined, ({ leader }) => String(leader)).map((decisions) => {
-    const told = new Set(decisions.flatMap((decision) => decision.supporters));
-    return say(sidsOf(decisions), decisions[0].leader, sortUnique([...told]));
+    const replySenders = new Set(decisions.flatMap((decision) => decision.supporters));
+    return formatSentence(sidsOf(decisions), decisions[0].leader, sortUnique([...replySenders]));
   });
 }
 

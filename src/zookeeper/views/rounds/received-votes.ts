@@ -32,8 +32,8 @@ export function describeReceivedVote(
   const { event } = heard;
   const { notation, messages, isOld } = context;
   if (event.by === "observer") {
-    const said = event.outcome === "replied" ? messages.observer : messages.ignored.observer;
-    return { text: `S${event.from} ${said}`, tone: "lost" };
+    const description = event.outcome === "replied" ? messages.observer : messages.ignored.observer;
+    return { text: `S${event.from} ${description}`, tone: "lost" };
   }
   if (event.state !== "LOOKING") return reportText(heard, notation, messages);
   const vote = formatRoundVote(event.vote, notation, messages.noVote);

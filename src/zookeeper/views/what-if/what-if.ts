@@ -7,7 +7,7 @@ import { condenseThreshold } from "../../../trace/query/large-cluster-threshold.
 import type { FirstDivergence, ServerAction } from "../../explain/first-difference-between-runs.ts";
 import { finalLeaderOf } from "../../explain/first-difference-between-runs.ts";
 import type { Explanation } from "../../explanation-types/explanation.ts";
-import type { ActionText, PlaceText } from "../../locales/en/what-if.ts";
+import type { ActionText, FirstDifferenceText } from "../../locales/en/what-if.ts";
 import type { ExplainedRun, WhatIf } from "../../what-if/result-types.ts";
 import { chooseVoteNotation, formatRoundVote, type RoundNotation } from "../common/vote-and-zxid-notation.ts";
 import { describeTransactionFates } from "../explain-full/describe-kept-and-lost-writes.ts";
@@ -43,9 +43,9 @@ function sameLeaderTexts(before: ExplainedRun, after: ExplainedRun, words: WhyNo
   const { differences } = words.whatIf;
   const { rows } = words.whatIf;
   const [originalColumn, changedColumn] = [columnOf(before, words), columnOf(after, words)];
-  const changed = (name: string, say: (is: string, was: string) => string) => {
+  const changed = (name: string, formatDifference: (is: string, was: string) => string) => {
     const [was = none, is = none] = [originalColumn.get(name), changedColumn.get(name)];
-    return was === is ? [] : [say(is, was)];
+    return was === is ? [] : [formatDifference(is, was)];
   };
   const parts = [
     ...changed(rows.by, differences.by),
@@ -88,8 +88,12 @@ const none = "-";
  */
 const maxHeadingLength = 30;
 
-function rowOf(name: string, here: string, there: string): Cell[] {
-  return [[{ text: name }], [{ text: here }], [{ text: there, ...(here !== there && { tone: "changed" as const }) }]];
+function rowOf(name: string, original: string, changed: string): Cell[] {
+  return [
+    [{ text: name }],
+    [{ text: original }],
+    [{ text: changed, ...(original !== changed && { tone: "changed" as const }) }],
+  ];
 }
 
 /** Returns one run's column of the `--what-if` table, as a map from row label to cell text. */
@@ -164,15 +168,15 @@ function divergenceText(parting: FirstDivergence | null, before: Explanation, wo
   );
 }
 
-function votesOf(deed: ServerAction) {
-  if (deed.kind !== "voted") return [];
-  return [deed.fact.vote, deed.fact.kind === "vote-changed" ? deed.fact.was : null];
+function votesOf(action: ServerAction) {
+  if (action.kind !== "voted") return [];
+  return [action.fact.vote, action.fact.kind === "vote-changed" ? action.fact.was : null];
 }
 
 function placeOf(
   { parts: [number], round }: Extract<FirstDivergence, { kind: "server" }>,
   { parts }: Explanation,
-): PlaceText {
+): FirstDifferenceText {
   const part = parts.length > 1 ? parts.find((one) => one.number === number) : undefined;
   const step = part?.step ? part.step.index + 1 : undefined;
   return { step, afterMs: part && !part.step ? part.start : undefined, round: round ?? undefined };

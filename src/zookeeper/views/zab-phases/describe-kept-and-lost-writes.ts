@@ -30,8 +30,13 @@ export function describeSettledWrites({ batches, serving }: Section, context: Za
       (batch) => `${batch.lost?.sid} ${batch.servers} ${batchOutcomeOf(batch)}`,
     ).map((same) => {
       const ranges = same.map(({ range }) => range);
-      const say = batchOutcomeOf(same[0]) === "committed-lost" ? zab.undone : zab.lost;
-      return say(formatZxidRanges(ranges, context), countTransactions(ranges), same[0].lost?.sid ?? 0, same[0].servers);
+      const formatSentence = batchOutcomeOf(same[0]) === "committed-lost" ? zab.undone : zab.lost;
+      return formatSentence(
+        formatZxidRanges(ranges, context),
+        countTransactions(ranges),
+        same[0].lost?.sid ?? 0,
+        same[0].servers,
+      );
     }),
   ];
 

@@ -22,28 +22,28 @@ export function describeSyncReason({ detail }: PhaseEvent, context: ZabContext):
 
 function whyText(detail: PhaseEvent["detail"], zab: PhaseMessages, { notation }: ZabContext): string {
   const { why, from, zxid, discarded, inTree, received } = detail;
-  const lacks = received && countTransactions(toValidRanges(received));
-  const has = inTree ? [...(discarded ?? []), ...inTree] : discarded;
-  const more = has && countTransactions(toValidRanges(has));
+  const missingCount = received && countTransactions(toValidRanges(received));
+  const extraRanges = inTree ? [...(discarded ?? []), ...inTree] : discarded;
+  const extraCount = extraRanges && countTransactions(toValidRanges(extraRanges));
   switch (why) {
     case undefined:
       return "";
     case "same":
       return zab.same;
     case "behind":
-      return zab.behind(lacks);
+      return zab.behind(missingCount);
     case "new-epoch":
-      return zab.newEpochOnly(from === undefined ? "" : formatRoundZxid(from, notation), lacks);
+      return zab.newEpochOnly(from === undefined ? "" : formatRoundZxid(from, notation), missingCount);
     case "ahead":
-      return zab.ahead(more);
+      return zab.ahead(extraCount);
     case "diverged":
-      return zab.diverged(more);
+      return zab.diverged(extraCount);
     case "other-epoch":
-      return zab.otherEpoch(more);
+      return zab.otherEpoch(extraCount);
     case "too-far":
       // An up-to-date learner also gets a snapshot if the leader has no recent transactions in memory. Do not call that
       // learner "too far behind".
-      return lacks || zxid === undefined ? zab.tooFar : zab.keepsNone(formatRoundZxid(zxid, notation));
+      return missingCount || zxid === undefined ? zab.tooFar : zab.keepsNone(formatRoundZxid(zxid, notation));
     case "unknown":
       return zab.unknown;
     default:

@@ -1,5 +1,5 @@
-import { follows, serverLog } from "../../support/case-inputs.ts";
-import { logOf, type Said } from "../../support/log-builder.ts";
+import { followerEntries, serverLog } from "../../support/case-inputs.ts";
+import { type LogEntry, logOf } from "../../support/log-builder.ts";
 import { testRule } from "../../support/test-rule.ts";
 
 const clientLine = (message: string) => `[2026-11-22 10:00:05,500] INFO ${message} (org.apache.zookeeper.ClientCnxn)\n`;
@@ -12,15 +12,15 @@ const refusedAt = (port: number) => clientLine(`Socket error occurred: zoo/10.0.
 const connected = clientLine(
   "Session establishment complete on server zoo/10.0.0.3:2181, session id = 0x1, negotiated timeout = 18000",
 );
-const accepted: Said = [9, "Accepted socket connection from /10.0.0.7:5000"];
-const failedHandshake = (seconds: number): Said => [seconds, "Unsuccessful handshake with session 0x0"];
+const accepted: LogEntry = [9, "Accepted socket connection from /10.0.0.7:5000"];
+const failedHandshake = (seconds: number): LogEntry => [seconds, "Unsuccessful handshake with session 0x0"];
 
 testRule("client-refused", {
-  valid: [{ name: "the server accepts the client", files: serverLog(2, ...follows, accepted) }],
+  valid: [{ name: "the server accepts the client", files: serverLog(2, ...followerEntries, accepted) }],
   invalid: [
     {
       name: "TLS handshakes with clients keep failing",
-      files: serverLog(2, ...follows, ...[5, 6, 7].map(failedHandshake)),
+      files: serverLog(2, ...followerEntries, ...[5, 6, 7].map(failedHandshake)),
       finding: { severity: "warning", sids: [2], count: 3 },
     },
   ],
@@ -41,13 +41,13 @@ testRule("too-many-connections", {
   valid: [
     {
       name: "the server accepts many connections from one host",
-      files: serverLog(1, ...follows, accepted, accepted, accepted),
+      files: serverLog(1, ...followerEntries, accepted, accepted, accepted),
     },
   ],
   invalid: [
     {
       name: "a host reaches maxClientCnxns",
-      files: serverLog(1, ...follows, [9, "Too many connections from /10.0.0.7 - max is 60"]),
+      files: serverLog(1, ...followerEntries, [9, "Too many connections from /10.0.0.7 - max is 60"]),
       finding: { severity: "warning", clients: ["10.0.0.7"], limit: 60 },
     },
   ],
@@ -57,7 +57,7 @@ testRule("client-ahead", {
   valid: [
     {
       name: "the server accepts the session of a client",
-      files: serverLog(2, ...follows, [9, "Client attempting to renew session 0x1 at /10.0.0.9:5000"]),
+      files: serverLog(2, ...followerEntries, [9, "Client attempting to renew session 0x1 at /10.0.0.9:5000"]),
     },
   ],
   invalid: [

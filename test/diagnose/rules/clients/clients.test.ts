@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { run } from "../../../cli/fake-io.ts";
-import { logOf, type Said } from "../../support/log-builder.ts";
-import { diagnosed } from "../../support/rule-tester.ts";
+import { type LogEntry, logOf } from "../../support/log-builder.ts";
+import { diagnoseTexts } from "../../support/rule-tester.ts";
 
 describe("clients that open more connections than maxClientCnxns", () => {
   const refused = "Too many connections from /10.0.0.7 - max is 60";
@@ -14,7 +14,7 @@ describe("clients that open more connections than maxClientCnxns", () => {
     ["3.6 to 3.9, with a repeat count", `[12 times] Message: Error accepting new connection: ${refused}`],
     ["3.4, with a resolved host name", refused.replace("/", "app7.example/")],
   ])("are recognized in the wording of %s", async (_, message) => {
-    const { findings } = await diagnosed({ "zk1.log": logOf(1, [0, message]) });
+    const { findings } = await diagnoseTexts({ "zk1.log": logOf(1, [0, message]) });
     expect(findings).toMatchObject([
       {
         kind: "too-many-connections",
@@ -29,7 +29,7 @@ describe("clients that open more connections than maxClientCnxns", () => {
 
   test("are one finding for all servers", async () => {
     const other = refused.replace("10.0.0.7", "0:0:0:0:0:0:0:1");
-    const { findings } = await diagnosed({
+    const { findings } = await diagnoseTexts({
       "zk1.log": logOf(1, [0, refused], [1, refused], [2, other]),
       "zk2.log": logOf(2, [3, refused]),
     });
@@ -40,7 +40,7 @@ describe("clients that open more connections than maxClientCnxns", () => {
 
   test("are not confused with the limit on all connections", async () => {
     const all = "Error accepting new connection: Too many connections max allowed is 1000";
-    expect((await diagnosed({ "zk1.log": logOf(1, [0, all]) })).findings).toEqual([]);
+    expect((await diagnoseTexts({ "zk1.log": logOf(1, [0, all]) })).findings).toEqual([]);
   });
 });
 
@@ -50,31 +50,31 @@ describe("clients that are rejected throughout the log", () => {
 
   test("are reported if the server has no leader", async () => {
     const message = "Exception causing close of session 0x0 due to java.io.IOException: ZooKeeperServer not running";
-    expect((await diagnosed({ "zk2.log": every(message, 9) })).findings).toMatchObject([
+    expect((await diagnoseTexts({ "zk2.log": every(message, 9) })).findings).toMatchObject([
       { kind: "not-serving", sids: [2], count: 9 },
     ]);
-    expect((await diagnosed({ "zk2.log": every(message, 1) })).findings).toEqual([]);
+    expect((await diagnoseTexts({ "zk2.log": every(message, 1) })).findings).toEqual([]);
   });
 
   test("are reported if they have seen newer data", async () => {
     const message =
       "Refusing session request for client /10.0.0.9:5000 as it has seen zxid 0x700000001 our last zxid is 0x30000000a client must try another server";
-    expect((await diagnosed({ "zk2.log": every(message, 9) })).findings).toMatchObject([
+    expect((await diagnoseTexts({ "zk2.log": every(message, 9) })).findings).toMatchObject([
       { kind: "client-ahead", seen: "0x700000001", own: "0x30000000a" },
     ]);
     // A follower may lag for a moment.
-    expect((await diagnosed({ "zk2.log": every(message, 3) })).findings).toEqual([]);
+    expect((await diagnoseTexts({ "zk2.log": every(message, 3) })).findings).toEqual([]);
     // A server with no data at all is not merely lagging.
     const empty = message.replace("0x30000000a", "0x0");
-    expect((await diagnosed({ "zk2.log": every(empty, 3) })).findings).toMatchObject([{ kind: "client-ahead" }]);
+    expect((await diagnoseTexts({ "zk2.log": every(empty, 3) })).findings).toMatchObject([{ kind: "client-ahead" }]);
     // Zxids in epoch 0 come from a standalone server, which has no leader to lag behind.
     const alone = message.replace("0x700000001", "0x3f1").replace("0x30000000a", "0x6b");
-    expect((await diagnosed({ "zk2.log": every(alone, 1) })).findings).toMatchObject([
+    expect((await diagnoseTexts({ "zk2.log": every(alone, 1) })).findings).toMatchObject([
       { kind: "client-ahead", alone: true },
     ]);
     // The empty first snapshot shows that the server started without the data that the clients have seen.
     const fresh = logOf(2, [0, "Snapshotting: 0x0 to /data/version-2/snapshot.0"]) + every(alone, 1);
-    expect((await diagnosed({ "zk2.log": fresh })).findings).toMatchObject([{ kind: "client-ahead", fresh: true }]);
+    expect((await diagnoseTexts({ "zk2.log": fresh })).findings).toMatchObject([{ kind: "client-ahead", fresh: true }]);
   });
 });
 
@@ -84,19 +84,21 @@ test("repeated plain connections to the TLS port are reported", async () => {
       1,
       ...Array.from(
         { length: count },
-        (_, at): Said => [
+        (_, at): LogEntry => [
           at * 10,
           "Exception caught",
           "io.netty.handler.codec.DecoderException: io.netty.handler.ssl.NotSslRecordException: not an SSL/TLS record: 0000002d",
         ],
       ),
     );
-  expect((await diagnosed({ "zk1.log": log(4) })).findings).toMatchObject([{ kind: "client-refused", plain: true }]);
-  expect((await diagnosed({ "zk1.log": log(1) })).findings).toEqual([]);
+  expect((await diagnoseTexts({ "zk1.log": log(4) })).findings).toMatchObject([
+    { kind: "client-refused", plain: true },
+  ]);
+  expect((await diagnoseTexts({ "zk1.log": log(1) })).findings).toEqual([]);
 });
 
 describe("the log of a client", () => {
-  const told = async (log: string) => {
+  const reportOf = async (log: string) => {
     const { code, out } = await run(["diagnose", "kafka.log", "--json"], { files: { "kafka.log": `${log}\n` } });
     const { findings, verdict } = JSON.parse(out) as { findings: object[]; verdict: object };
     return { code, findings, verdict };
@@ -118,7 +120,7 @@ describe("the log of a client", () => {
     ["silent", "org.apache.zookeeper.KeeperException$ConnectionLossException: KeeperErrorCode = ConnectionLoss"],
     ["none", `${at} INFO Session establishment complete on server zoo1/10.0.0.3:2181`],
   ])("shows which server fails, but not why: %s", async (trouble, line) => {
-    expect(await told(`${opening}\n${line}`)).toMatchObject({
+    expect(await reportOf(`${opening}\n${line}`)).toMatchObject({
       code: 4,
       findings: [{ kind: "client-log", severity: "note", trouble, servers: ["zoo1/10.0.0.3:2181"] }],
       verdict: { kind: "undecided", doubt: { why: "client" } },
@@ -133,7 +135,7 @@ describe("the log of a client", () => {
     ],
     ["refused", "socat[11] E connect(5, AF=2 10.0.0.3:2181, 16): Connection refused"],
   ])("may be the log of a proxy: %s", async (trouble, line) => {
-    expect(await told(line)).toMatchObject({
+    expect(await reportOf(line)).toMatchObject({
       code: 4,
       findings: [{ kind: "client-log", trouble, servers: ["10.0.0.3:2181"] }],
     });
@@ -142,7 +144,7 @@ describe("the log of a client", () => {
   test("may be a ClickHouse log with an expired session", async () => {
     const log =
       "2024.08.25 17:20:12.037182 [ 3634395 ] {} <Warning> my_db.t: ZooKeeper session has expired. Switching to a new session.";
-    expect(await told(log)).toMatchObject({ code: 4, findings: [{ kind: "client-log", trouble: "silent" }] });
+    expect(await reportOf(log)).toMatchObject({ code: 4, findings: [{ kind: "client-log", trouble: "silent" }] });
   });
 
   test("may be the output of zkCli.sh or of the Strimzi operator", async () => {
@@ -150,10 +152,13 @@ describe("the log of a client", () => {
     const cli = `${shown}2 [myid:] - INFO  [main:ZooKeeper@442] - Initiating client connection, connectString=localhost:2181
 ${shown}5 [myid:] - INFO  [main-SendThread(localhost:2181):ClientCnxn$SendThread@1162] - Unable to read additional data from server sessionid 0x0, likely server has closed socket
 Exception in thread "main" org.apache.zookeeper.KeeperException$ConnectionLossException: KeeperErrorCode = ConnectionLoss for /`;
-    expect(await told(cli)).toMatchObject({ code: 4, findings: [{ kind: "client-log", trouble: "closed" }] });
+    expect(await reportOf(cli)).toMatchObject({ code: 4, findings: [{ kind: "client-log", trouble: "closed" }] });
     const operator = `2019-01-27 22:51:05 INFO  ZookeeperSetOperator:327 - my-cluster-zookeeper-0 is not a leader
 io.vertx.core.impl.NoStackTraceThrowable: Zookeeper leader could not be found`;
-    expect(await told(operator)).toMatchObject({ code: 4, findings: [{ kind: "client-log", trouble: "leaderless" }] });
+    expect(await reportOf(operator)).toMatchObject({
+      code: 4,
+      findings: [{ kind: "client-log", trouble: "leaderless" }],
+    });
   });
 
   test.each([
@@ -161,7 +166,10 @@ io.vertx.core.impl.NoStackTraceThrowable: Zookeeper leader could not be found`;
     ["0x35a384d476e093b", true],
   ])("shows from the session id %s whether there was a session", async (id, hadSession) => {
     const line = `${at} INFO Unable to read additional data from server sessionid ${id}, likely server has closed socket`;
-    expect(await told(`${opening}\n${line}`)).toMatchObject({ code: 4, findings: [{ trouble: "closed", hadSession }] });
+    expect(await reportOf(`${opening}\n${line}`)).toMatchObject({
+      code: 4,
+      findings: [{ trouble: "closed", hadSession }],
+    });
   });
 
   test.each([
@@ -177,7 +185,7 @@ io.vertx.core.impl.NoStackTraceThrowable: Zookeeper leader could not be found`;
     ["paused", null, "Client session timed out, have not heard from server in 431000ms for sessionid 0x10"],
   ])("can show a problem of the client itself: %s", async (trouble, speaks, line) => {
     const closing = `${at} WARN Session 0x0 for server zoo1/10.0.0.3:2181, unexpected error, closing socket connection`;
-    expect(await told(`${opening}\n${closing}\n${line}`)).toMatchObject({
+    expect(await reportOf(`${opening}\n${closing}\n${line}`)).toMatchObject({
       code: 1,
       findings: [{ kind: "client-log", severity: "error", trouble, speaks, servers: ["zoo1/10.0.0.3:2181"] }],
     });
@@ -201,7 +209,7 @@ io.vertx.core.impl.NoStackTraceThrowable: Zookeeper leader could not be found`;
       "zk1:2181",
     ],
   ])("may be from a client that is not written in Java: %s", async (log, server) => {
-    expect(await told(log)).toMatchObject({ code: 4, findings: [{ trouble: "refused", servers: [server] }] });
+    expect(await reportOf(log)).toMatchObject({ code: 4, findings: [{ trouble: "refused", servers: [server] }] });
   });
 });
 
@@ -221,18 +229,18 @@ test("a timeout that is far longer than the session means that the client paused
     `${session}WARN Client session timed out, have not heard from server in ${ms}ms for sessionid 0x1 (x.ClientCnxn)\n`;
   const slept =
     "WARN util.Sleeper: We slept 97452ms instead of 3000ms\norg.apache.zookeeper.KeeperException$SessionExpiredException: KeeperErrorCode = Session expired\n";
-  const told = async (text: string) => {
+  const reportOf = async (text: string) => {
     const { code, out } = await run(["diagnose", "a.log", "--json"], { files: { "a.log": text } });
     const { findings } = JSON.parse(out) as { findings: { trouble: string; pausedMs?: number }[] };
     return [code, findings[0]?.trouble, findings[0]?.pausedMs];
   };
-  expect(await told(unheard(43_000))).toEqual([1, "paused", 43_000]);
-  expect(await told(unheard(12_004))).toEqual([4, "silent", undefined]);
-  expect(await told(`${session}${slept}`)).toEqual([1, "paused", 97_452]);
+  expect(await reportOf(unheard(43_000))).toEqual([1, "paused", 43_000]);
+  expect(await reportOf(unheard(12_004))).toEqual([4, "silent", undefined]);
+  expect(await reportOf(`${session}${slept}`)).toEqual([1, "paused", 97_452]);
 });
 
 describe("a client log next to server output", () => {
-  const told = async (files: Readonly<Record<string, string>>) => {
+  const reportOf = async (files: Readonly<Record<string, string>>) => {
     const { code, out } = await run(["diagnose", ...Object.keys(files), "--json"], { files });
     const { findings } = JSON.parse(out) as { findings: { kind: string; explained?: true }[] };
     return { code, kinds: findings.flatMap(({ kind, explained }) => (explained ? [] : [kind])) };
@@ -245,16 +253,19 @@ describe("a client log next to server output", () => {
   test("keeps its finding even if a server responds", async () => {
     const old =
       "ERROR x - it broke\norg.apache.zookeeper.KeeperException$UnimplementedException: KeeperErrorCode = Unimplemented for /a\n";
-    expect(await told({ "a.txt": `${old}\n${answer}` })).toEqual({ code: 1, kinds: ["client-log", "stand-alone"] });
-    expect(await told({ "a.txt": `${reset}\n${answer}` })).toMatchObject({ code: 4 });
+    expect(await reportOf({ "a.txt": `${old}\n${answer}` })).toEqual({ code: 1, kinds: ["client-log", "stand-alone"] });
+    expect(await reportOf({ "a.txt": `${reset}\n${answer}` })).toMatchObject({ code: 4 });
   });
 
   test("is not reported separately if a server's problem explains it", async () => {
     const server = logOf(1, [0, "Too many connections from /10.0.0.7 - max is 60"]);
-    expect(await told({ "zk.log": server, "app.log": reset })).toEqual({ code: 1, kinds: ["too-many-connections"] });
+    expect(await reportOf({ "zk.log": server, "app.log": reset })).toEqual({
+      code: 1,
+      kinds: ["too-many-connections"],
+    });
     const login = logOf(1, [0, "cnxn.saslServer is null: cnxn object did not initialize its saslServer properly."]);
     const failed = "ERROR SASL authentication failed using login context 'Client'. (x.ClientCnxn)\n";
-    expect(await told({ "zk.log": login, "app.log": failed })).toEqual({ code: 1, kinds: ["mishap"] });
+    expect(await reportOf({ "zk.log": login, "app.log": failed })).toEqual({ code: 1, kinds: ["mishap"] });
   });
 });
 
@@ -321,11 +332,11 @@ test("a server's log shows that a client's session expired", async () => {
 });
 
 test("clients that have seen the start of a newer epoch are recognized", async () => {
-  const refusal = (at: number): Said => [
+  const refusal = (at: number): LogEntry => [
     at,
     "Refusing session request for client /10.0.0.9:4 as it has seen zxid 0x300000000 our last zxid is 0x200000009 client must try another server",
   ];
-  const { findings } = await diagnosed({ "zk1.log": logOf(1, refusal(0), refusal(90)) });
+  const { findings } = await diagnoseTexts({ "zk1.log": logOf(1, refusal(0), refusal(90)) });
   expect(findings).toMatchObject([{ kind: "client-ahead", begun: true }]);
 });
 
@@ -340,9 +351,9 @@ test("a client that cannot resolve its server is a problem even without server l
 
 describe("TLS failures with clients", () => {
   const caught = "Exception caught";
-  const unsuccessful: Said = [1, "Unsuccessful handshake with session 0x0"];
-  const thrice = (...said: Said[]) => logOf(2, ...said, ...said, ...said);
-  const netty = (exception: string, ...causes: string[]): Said => [
+  const unsuccessful: LogEntry = [1, "Unsuccessful handshake with session 0x0"];
+  const thrice = (...said: LogEntry[]) => logOf(2, ...said, ...said, ...said);
+  const netty = (exception: string, ...causes: string[]): LogEntry => [
     1,
     caught,
     `io.netty.handler.codec.DecoderException: javax.net.ssl.SSLHandshakeException: ${exception}`,
@@ -350,7 +361,7 @@ describe("TLS failures with clients", () => {
     ...causes.map((cause) => `Caused by: ${cause}`),
   ];
 
-  test.each<[string, string, "server" | "client", Said[]]>([
+  test.each<[string, string, "server" | "client", LogEntry[]]>([
     [
       "a certificate that has expired",
       "time",
@@ -389,14 +400,14 @@ describe("TLS failures with clients", () => {
       [netty("The client supported protocol versions[TLSv1] are not accepted by server preferences [TLS12]")],
     ],
   ])("are classified: %s", async (_, problem, by, said) => {
-    const { findings } = await diagnosed({ "zk2.log": thrice(...said) });
+    const { findings } = await diagnoseTexts({ "zk2.log": thrice(...said) });
     expect(findings).toMatchObject([
       { kind: "client-refused", severity: "warning", sids: [2], count: 3, tls: { problem, by } },
     ]);
   });
 
   test("are not attributed to servers if the host name does not match", async () => {
-    const failed: Said[] = [
+    const failed: LogEntry[] = [
       [
         1,
         "Failed to verify hostname: app1",
@@ -404,17 +415,17 @@ describe("TLS failures with clients", () => {
       ],
       netty("Failed to verify both host address and host name"),
     ];
-    const { findings } = await diagnosed({ "zk2.log": thrice(...failed) });
+    const { findings } = await diagnoseTexts({ "zk2.log": thrice(...failed) });
     expect(findings).toMatchObject([{ kind: "client-refused", tls: { problem: "name" } }]);
   });
 
   test("are reported without a reason if warnings are not logged", async () => {
-    const { findings } = await diagnosed({ "zk2.log": thrice(unsuccessful) });
+    const { findings } = await diagnoseTexts({ "zk2.log": thrice(unsuccessful) });
     expect(findings).toMatchObject([{ kind: "client-refused", count: 3, tls: { problem: "other", reason: null } }]);
   });
 
   test("are ignored if the client only disconnects", async () => {
-    const reset: Said = [1, caught, "java.io.IOException: Connection reset by peer"];
-    expect((await diagnosed({ "zk2.log": thrice(unsuccessful, reset) })).findings).toEqual([]);
+    const reset: LogEntry = [1, caught, "java.io.IOException: Connection reset by peer"];
+    expect((await diagnoseTexts({ "zk2.log": thrice(unsuccessful, reset) })).findings).toEqual([]);
   });
 });

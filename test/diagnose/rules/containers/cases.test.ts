@@ -1,4 +1,4 @@
-import { configWith, keepsCalling, looking, terminal, threeServers } from "../../support/case-inputs.ts";
+import { configWith, looking, repeatedRefusals, terminal, threeServers } from "../../support/case-inputs.ts";
 import {
   addresses,
   bitnamiServices,
@@ -88,7 +88,7 @@ const rollingUpdate = (age: string) => ({
     "zk-1  1/1  Terminating  0  9m",
     "zk-1  0/1  Pending  0  0s",
   ].join("\n"),
-  "zk-0.log": logOf(1, looking, ...keepsCalling(2, 3)),
+  "zk-0.log": logOf(1, looking, ...repeatedRefusals(2, 3)),
 });
 
 const status = (pod: number, response: string) => `$ kubectl exec zk-${pod} -- zkServer.sh status\n${response}\n`;

@@ -11,32 +11,34 @@ const compose = (hosts: readonly string[], more = "") =>
     )
     .join("")}`;
 
-async function found(text: string) {
+async function summariseFindings(text: string) {
   const { out } = await run(["diagnose", "docker-compose.yml", "--json"], { files: { "docker-compose.yml": text } });
   const { findings } = JSON.parse(out) as { findings: { kind: string; ids: number[]; self: boolean }[] };
   return findings.map(({ kind, ids, self }) => `${kind} ${ids}${self ? " itself" : ""}`);
 }
 
 test("service names, qualified names and IP addresses are valid hosts", async () => {
-  expect(await found(compose(["zoo1", "zoo2", "zoo3"]))).toEqual([]);
-  expect(await found(compose(["zk1.example.net", "10.0.0.2", "zoo3"]))).toEqual([]);
+  expect(await summariseFindings(compose(["zoo1", "zoo2", "zoo3"]))).toEqual([]);
+  expect(await summariseFindings(compose(["zk1.example.net", "10.0.0.2", "zoo3"]))).toEqual([]);
 });
 
 test("a host that no container has is reported, unless extra_hosts adds it", async () => {
   const hosts = ["zoo1", "zookeeper2", "zoo3"];
-  expect(await found(compose(hosts))).toEqual(["no-such-host 2"]);
-  expect(await found(compose(hosts, '    extra_hosts: ["zookeeper2:10.0.0.2"]\n'))).toEqual([]);
+  expect(await summariseFindings(compose(hosts))).toEqual(["no-such-host 2"]);
+  expect(await summariseFindings(compose(hosts, '    extra_hosts: ["zookeeper2:10.0.0.2"]\n'))).toEqual([]);
 });
 
 test("an unknown host is not reported if the file has only some of the servers", async () => {
   const text = compose(["zoo1", "zookeeper2", "zoo3"]);
-  expect(await found(text.slice(0, text.indexOf("  zoo2:")))).not.toContain("no-such-host 2");
+  expect(await summariseFindings(text.slice(0, text.indexOf("  zoo2:")))).not.toContain("no-such-host 2");
 });
 
 test("localhost is the container itself, unless it uses the host network", async () => {
   const hosts = ["localhost", "localhost", "localhost"];
-  expect(await found(compose(hosts))).toContain("no-such-host 1,2,3 itself");
-  expect(await found(compose(hosts, "    network_mode: host\n"))).not.toContain("no-such-host 1,2,3 itself");
+  expect(await summariseFindings(compose(hosts))).toContain("no-such-host 1,2,3 itself");
+  expect(await summariseFindings(compose(hosts, "    network_mode: host\n"))).not.toContain(
+    "no-such-host 1,2,3 itself",
+  );
 });
 
 test("0.0.0.0 is reported only for versions that send it to the other servers", async () => {
@@ -56,7 +58,9 @@ test("0.0.0.0 is reported only for versions that send it to the other servers", 
 
 test("settings that come from the shell are not reported", async () => {
   expect(
-    await found(compose(["zoo1", "zoo2", "zoo3"]).replaceAll("ZOO_MY_ID", "ZOO_TICK_TIME: $TICK\n      ZOO_MY_ID")),
+    await summariseFindings(
+      compose(["zoo1", "zoo2", "zoo3"]).replaceAll("ZOO_MY_ID", "ZOO_TICK_TIME: $TICK\n      ZOO_MY_ID"),
+    ),
   ).toEqual([]);
   const variables = ["CLIENT_PORT", "TICK_TIME", "INIT_LIMIT", "SYNC_LIMIT"].map(
     (name) => `ZOOKEEPER_${name}: $${name}`,
@@ -66,21 +70,23 @@ test("settings that come from the shell are not reported", async () => {
     const all = [`ZOOKEEPER_SERVER_ID: ${id}`, servers, ...variables].join("\n      ");
     return `  zk${id}:\n    image: confluentinc/cp-zookeeper:7.0.1\n    environment:\n      ${all}\n`;
   });
-  expect(await found(`services:\n${confluents.join("")}`)).toEqual([]);
+  expect(await summariseFindings(`services:\n${confluents.join("")}`)).toEqual([]);
 });
 
 test("replicas of a service share one id, unless Swarm numbers them", async () => {
   const stack = (id: string, deploy: string) =>
     `services:\n  zk:\n    image: zookeeper:3.8\n    environment:\n      ZOO_MY_ID: ${id}\n      ZOO_SERVERS: server.1=zk1:2888:3888;2181 server.2=zk2:2888:3888;2181 server.3=zk3:2888:3888;2181\n    deploy:\n      ${deploy}\n`;
   for (const deploy of ["mode: global", "replicas: 3"])
-    expect((await found(stack("1", deploy)))[0]).toMatch(/^duplicate-sid/);
-  expect((await found(stack("1", "replicas: 1"))).join()).not.toContain("duplicate-sid");
+    expect((await summariseFindings(stack("1", deploy)))[0]).toMatch(/^duplicate-sid/);
+  expect((await summariseFindings(stack("1", "replicas: 1"))).join()).not.toContain("duplicate-sid");
   const numbered = (replicas: number) =>
     stack('"{{.Task.Slot}}"', `replicas: ${replicas}`).replace("image:", 'hostname: "zk{{.Task.Slot}}"\n    image:');
-  expect(await found(numbered(3))).toEqual([]);
-  expect((await found(numbered(4))).join()).toMatch(/^not-in-list/);
+  expect(await summariseFindings(numbered(3))).toEqual([]);
+  expect((await summariseFindings(numbered(4))).join()).toMatch(/^not-in-list/);
   // An id from a shell variable is unknown, but the server list is still checked.
-  expect((await found(stack("$ID", "replicas: 1").replace("server.3", "server.2")))[0]).toMatch(/^id-twice/);
+  expect((await summariseFindings(stack("$ID", "replicas: 1").replace("server.3", "server.2")))[0]).toMatch(
+    /^id-twice/,
+  );
 });
 
 test("duplicate ids in Kubernetes manifests are reported, unless a script may set the id", async () => {
@@ -107,7 +113,7 @@ test("Confluent's image needs semicolons between addresses, and has default limi
       )
       .join("")}`;
   const limits = "      ZOOKEEPER_INIT_LIMIT: 5\n      ZOOKEEPER_SYNC_LIMIT: 2\n";
-  const kinds = async (text: string) => [...new Set((await found(text)).map((one) => one.split(" ")[0]))];
+  const kinds = async (text: string) => [...new Set((await summariseFindings(text)).map((one) => one.split(" ")[0]))];
   expect(await kinds(stack("zk1:2888:3888;zk2:2888:3888;zk3:2888:3888", limits))).toEqual([]);
   expect(await kinds(stack("zk1:2888:3888;zk2:2888:3888;zk3:2888:3888"))).toEqual([]);
   expect(await kinds(stack("zk1:2888:3888,zk2:2888:3888,zk3:2888:3888", limits))).toEqual(["bad-server-line"]);
@@ -121,7 +127,7 @@ test("an id variable of another image is reported, if the image is known", async
           `  zk${sid}:\n    image: ${image}\n    environment:\n      - ${id}=${sid}\n      - ZOO_SERVERS=zk1:2888:3888,zk2:2888:3888,zk3:2888:3888\n`,
       )
       .join("")}`;
-  const kinds = async (text: string) => [...new Set((await found(text)).map((one) => one.split(" ")[0]))];
+  const kinds = async (text: string) => [...new Set((await summariseFindings(text)).map((one) => one.split(" ")[0]))];
   expect(await kinds(stack("bitnami/zookeeper:3.8", "ZOO_MY_ID"))).toEqual(["ignored-variable", "duplicate-sid"]);
   expect(await kinds(stack("bitnami/zookeeper:3.8", "ZOO_SERVER_ID"))).toEqual([]);
   // The variables that an unknown image reads are unknown.
@@ -163,9 +169,9 @@ test("localhost and 0.0.0.0 as peer addresses are reported for docker run too", 
           `docker run -d --name zk${id} ${more}-e ZOO_MY_ID=${id} -e "ZOO_SERVERS=server.1=${host}:2888:3888;2181 server.2=${host}:2889:3889;2182 server.3=${host}:2890:3890;2183" zookeeper:3.8\n`,
       )
       .join("");
-  expect(await found(runs("localhost"))).toEqual(["no-such-host 1,2,3 itself"]);
-  expect(await found(runs("0.0.0.0"))).toContain("no-such-host 1,2,3 itself");
-  expect((await found(runs("localhost", "--net=host "))).join()).not.toContain("itself");
+  expect(await summariseFindings(runs("localhost"))).toEqual(["no-such-host 1,2,3 itself"]);
+  expect(await summariseFindings(runs("0.0.0.0"))).toContain("no-such-host 1,2,3 itself");
+  expect((await summariseFindings(runs("localhost", "--net=host "))).join()).not.toContain("itself");
 });
 
 test("containers on several hosts need their ports published", async () => {
@@ -176,10 +182,10 @@ test("containers on several hosts need their ports published", async () => {
         return `docker run -d --name zk${id} -p 2181:2181 ${more}-e ZOO_MY_ID=${id} -e "ZOO_SERVERS=${lines.join(" ")}" zookeeper:3.8\n`;
       })
       .join("");
-  expect(await found(runs(""))).toContain("unpublished undefined");
+  expect(await summariseFindings(runs(""))).toContain("unpublished undefined");
   for (const open of ["-p 2888:2888 -p 3888:3888 ", "-p 2888-3888:2888-3888 ", "--network host ", "-P "])
-    expect((await found(runs(open))).join()).not.toContain("unpublished");
-  expect((await found(runs("", "172.18.0.1"))).join()).not.toContain("unpublished");
+    expect((await summariseFindings(runs(open))).join()).not.toContain("unpublished");
+  expect((await summariseFindings(runs("", "172.18.0.1"))).join()).not.toContain("unpublished");
 });
 
 describe("containers without a server list", () => {
@@ -193,25 +199,25 @@ describe("containers without a server list", () => {
     "wurstmeister/zookeeper",
     "bitnami/zookeeper:3.9",
   ])("numbered containers of %s are reported", async (image) => {
-    expect(await found(stack(image))).toEqual(["no-server-list undefined"]);
+    expect(await summariseFindings(stack(image))).toEqual(["no-server-list undefined"]);
   });
 
   test("are not reported if an env file or a volume may supply the list", async () => {
-    expect(await found(stack("zookeeper:3.8", "    env_file: zk.env\n"))).toEqual([]);
-    expect(await found(stack("zookeeper:3.8", '    volumes: ["./zoo.cfg:/conf/zoo.cfg"]\n'))).toEqual([]);
+    expect(await summariseFindings(stack("zookeeper:3.8", "    env_file: zk.env\n"))).toEqual([]);
+    expect(await summariseFindings(stack("zookeeper:3.8", '    volumes: ["./zoo.cfg:/conf/zoo.cfg"]\n'))).toEqual([]);
   });
 
   test("two containers are reported only if a client lists both", async () => {
     const two = (more: string) => `${stack("zookeeper:3.8").replace(/ {2}zk3:.*$/s, "")}${more}`;
-    expect(await found(two(""))).toEqual([]);
-    expect(await found(two(client("zk1:2181,zk2:2181/kafka")))).toEqual(["no-server-list undefined"]);
+    expect(await summariseFindings(two(""))).toEqual([]);
+    expect(await summariseFindings(two(client("zk1:2181,zk2:2181/kafka")))).toEqual(["no-server-list undefined"]);
   });
 
   test("a client in a container cannot use ports of the host", async () => {
     const one = (address: string) =>
       `services:\n  zk:\n    image: zookeeper:3.8\n    ports: ["32181:2181"]\n${client(address)}`;
-    expect(await found(one("zk:32181"))).toEqual(["host-port undefined"]);
-    expect(await found(one("zk:2181"))).toEqual([]);
+    expect(await summariseFindings(one("zk:32181"))).toEqual(["host-port undefined"]);
+    expect(await summariseFindings(one("zk:2181"))).toEqual([]);
   });
 });
 
@@ -296,12 +302,12 @@ spec:
   const id = "{ name: ZOO_MY_ID, value: '1' }";
 
   test("are reported if they have no server list", async () => {
-    expect(await found(deployed(2, id))).toEqual(["no-server-list undefined"]);
-    expect(await found(deployed(3, "", "StatefulSet"))).toEqual(["no-server-list undefined"]);
-    expect(await found(deployed(1, id))).toEqual([]);
+    expect(await summariseFindings(deployed(2, id))).toEqual(["no-server-list undefined"]);
+    expect(await summariseFindings(deployed(3, "", "StatefulSet"))).toEqual(["no-server-list undefined"]);
+    expect(await summariseFindings(deployed(1, id))).toEqual([]);
     const scaled = "services:\n  coord:\n    image: bitnami/zookeeper:3.9\n    deploy: { replicas: 3 }\n";
-    expect(await found(scaled)).toEqual(["no-server-list undefined"]);
-    expect(await found(scaled.replace("3 }", "1 }"))).toEqual([]);
+    expect(await summariseFindings(scaled)).toEqual(["no-server-list undefined"]);
+    expect(await summariseFindings(scaled.replace("3 }", "1 }"))).toEqual([]);
   });
 });
 

@@ -1,14 +1,17 @@
-import { follows, leads, serverLog, srvr, starts, terminal } from "../../support/case-inputs.ts";
-import { heard, type Said } from "../../support/log-builder.ts";
+import { followerEntries, leaderEntries, serverLog, srvr, startEntry, terminal } from "../../support/case-inputs.ts";
+import { type LogEntry, notificationEntry } from "../../support/log-builder.ts";
 import { testRule } from "../../support/test-rule.ts";
 
-const election = (seconds: number, zxid: string): Said[] => [
-  starts(seconds, 1),
+const election = (seconds: number, zxid: string): LogEntry[] => [
+  startEntry(seconds, 1),
   [seconds + 1, `New election. My id = 1, proposed zxid=${zxid}`],
 ];
 const restartsWith = (zxid: string) =>
   serverLog(1, ...election(0, "0x100000003"), ...election(10, zxid), [12, "FOLLOWING"]);
-const leaderVote = (zxid: string): Said => [2, heard(2, 3, "LEADING")[1].replace("n.zxid:0x0", `n.zxid:${zxid}`)];
+const leaderVote = (zxid: string): LogEntry => [
+  2,
+  notificationEntry(2, 3, "LEADING")[1].replace("n.zxid:0x0", `n.zxid:${zxid}`),
+];
 const takesSnapshot = (own: string, leaders: string, snapshot: string) =>
   serverLog(
     1,
@@ -36,13 +39,13 @@ testRule("other-epoch", {
   valid: [
     {
       name: "the follower acknowledges the epoch of the leader",
-      files: serverLog(3, ...leads, [1, "Received NEWLEADER-ACK message from 2"]),
+      files: serverLog(3, ...leaderEntries, [1, "Received NEWLEADER-ACK message from 2"]),
     },
   ],
   invalid: [
     {
       name: "a follower acknowledges another epoch",
-      files: serverLog(3, ...leads, [
+      files: serverLog(3, ...leaderEntries, [
         1,
         "NEWLEADER ACK from sid: 2 is from a different epoch - current 0x500000000 received 0x400000000",
       ]),
@@ -66,7 +69,10 @@ testRule("diverged", {
 
 testRule("digest", {
   valid: [
-    { name: "digests are only enabled", files: serverLog(2, [0, "zookeeper.digest.enabled = true"], ...follows) },
+    {
+      name: "digests are only enabled",
+      files: serverLog(2, [0, "zookeeper.digest.enabled = true"], ...followerEntries),
+    },
   ],
   invalid: [
     {

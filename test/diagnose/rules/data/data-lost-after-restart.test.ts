@@ -1,30 +1,38 @@
 import { expect, test } from "vitest";
-import { cfg, findingsOf, heard, logOf, type Said } from "../../support/log-builder.ts";
-import { diagnosed } from "../../support/rule-tester.ts";
+import { cfg, findingsOf, type LogEntry, logOf, notificationEntry } from "../../support/log-builder.ts";
+import { diagnoseTexts } from "../../support/rule-tester.ts";
 
 // Tests data that is lost in a restart, and logs that are given twice.
 
-const three = { "zoo.cfg": cfg([1, 2, 3]) };
-const start = (at: number, sid: number): Said => [at, `Starting quorum peer, myid=${sid}`];
-const look = (at: number, sid: number, zxid: string): Said => [
+const threeServerConfig = { "zoo.cfg": cfg([1, 2, 3]) };
+const start = (at: number, sid: number): LogEntry => [at, `Starting quorum peer, myid=${sid}`];
+const newElectionLine = (at: number, sid: number, zxid: string): LogEntry => [
   at,
   `New election. My id = ${sid}, proposed zxid=0x${zxid}`,
 ];
-const sync = (at: number, zxid: string): Said => [at, `Getting a snapshot from leader 0x${zxid}`];
+const sync = (at: number, zxid: string): LogEntry => [at, `Getting a snapshot from leader 0x${zxid}`];
 
 /** Returns the log of a server whose zxid is `had` before a restart and `now` after it. */
-const restarted = (sid: number, had: string, now: string, ...more: Said[]) =>
-  logOf(sid, start(0, sid), look(1, sid, had), start(10, sid), look(11, sid, now), [12, "FOLLOWING"], ...more);
+const buildRestartLog = (sid: number, had: string, now: string, ...more: LogEntry[]) =>
+  logOf(
+    sid,
+    start(0, sid),
+    newElectionLine(1, sid, had),
+    start(10, sid),
+    newElectionLine(11, sid, now),
+    [12, "FOLLOWING"],
+    ...more,
+  );
 
 test("servers that restart without their data are reported first, with the server that still has it", async () => {
-  const { findings } = await diagnosed({
-    ...three,
-    "zk1.log": restarted(1, "100000003", "0"),
-    "zk2.log": restarted(2, "100000003", "0"),
+  const { findings } = await diagnoseTexts({
+    ...threeServerConfig,
+    "zk1.log": buildRestartLog(1, "100000003", "0"),
+    "zk2.log": buildRestartLog(2, "100000003", "0"),
     "zk3.log": logOf(
       3,
-      look(11, 3, "200000003"),
-      heard(12, 2, "LEADING"),
+      newElectionLine(11, 3, "200000003"),
+      notificationEntry(12, 2, "LEADING"),
       [12, "FOLLOWING"],
       [
         12.1,
@@ -52,29 +60,37 @@ test("the votes for the leader show whether a follower has newer data", async ()
   const follows = (zxid: string) =>
     logOf(
       3,
-      look(0, 3, zxid),
-      heard(1, 2, "LEADING"),
+      newElectionLine(0, 3, zxid),
+      notificationEntry(1, 2, "LEADING"),
       [2, "FOLLOWING"],
       [3, "Exception when following the leader", said],
     );
-  expect((await diagnosed({ ...three, "zk3.log": follows("200000003") })).findings).toMatchObject([{ newer: true }]);
-  expect((await diagnosed({ ...three, "zk3.log": follows("0") })).findings).toMatchObject([{ newer: false }]);
-});
-
-test("one server's lost data is an error only if its leader lacks the data too", async () => {
-  const alone = restarted(1, "100000003", "0");
-  expect(await findingsOf({ ...three, "zk1.log": alone })).toEqual(["warning data-lost [1] zk1.log:2 zk1.log:4"]);
-  expect(await findingsOf({ ...three, "zk1.log": restarted(1, "100000003", "0", sync(13, "100000003")) })).toEqual([]);
-  expect(await findingsOf({ ...three, "zk1.log": restarted(1, "200000003", "0", sync(13, "100000003")) })).toEqual([
-    "error data-lost [1] zk1.log:2 zk1.log:4",
+  expect((await diagnoseTexts({ ...threeServerConfig, "zk3.log": follows("200000003") })).findings).toMatchObject([
+    { newer: true },
+  ]);
+  expect((await diagnoseTexts({ ...threeServerConfig, "zk3.log": follows("0") })).findings).toMatchObject([
+    { newer: false },
   ]);
 });
 
+test("one server's lost data is an error only if its leader lacks the data too", async () => {
+  const alone = buildRestartLog(1, "100000003", "0");
+  expect(await findingsOf({ ...threeServerConfig, "zk1.log": alone })).toEqual([
+    "warning data-lost [1] zk1.log:2 zk1.log:4",
+  ]);
+  expect(
+    await findingsOf({ ...threeServerConfig, "zk1.log": buildRestartLog(1, "100000003", "0", sync(13, "100000003")) }),
+  ).toEqual([]);
+  expect(
+    await findingsOf({ ...threeServerConfig, "zk1.log": buildRestartLog(1, "200000003", "0", sync(13, "100000003")) }),
+  ).toEqual(["error data-lost [1] zk1.log:2 zk1.log:4"]);
+});
+
 test("rolled logs are compared for lost data, but the logs of different ensembles are not", async () => {
-  const before = logOf(1, start(0, 1), look(1, 1, "100000003"));
-  const after = logOf(1, start(10, 1), look(11, 1, "0"), [12, "FOLLOWING"]);
+  const before = logOf(1, start(0, 1), newElectionLine(1, 1, "100000003"));
+  const after = logOf(1, start(10, 1), newElectionLine(11, 1, "0"), [12, "FOLLOWING"]);
   const kinds = async (one: string, other: string) =>
-    (await diagnosed({ ...three, [one]: before, [other]: after })).findings.map(({ kind }) => kind);
+    (await diagnoseTexts({ ...threeServerConfig, [one]: before, [other]: after })).findings.map(({ kind }) => kind);
   expect(await kinds("prod1-zk1.log", "prod2-zk1.log")).not.toContain("data-lost");
   expect(await kinds("zk-1-1.log", "zk-2-1.log")).not.toContain("data-lost");
   expect(await kinds("zk1.log.1", "zk1.log")).toContain("data-lost");
@@ -85,40 +101,49 @@ test("neither a truncation by the leader nor an epoch without transactions is lo
   const truncated = logOf(
     1,
     start(0, 1),
-    look(1, 1, "100000005"),
+    newElectionLine(1, 1, "100000005"),
     [2, "Truncating log to get in sync with the leader 0x100000003"],
     start(10, 1),
-    look(11, 1, "100000003"),
+    newElectionLine(11, 1, "100000003"),
   );
-  expect(await findingsOf({ ...three, "zk1.log": truncated })).toEqual([]);
-  expect(await findingsOf({ ...three, "zk1.log": restarted(1, "100000000", "0") })).toEqual([]);
+  expect(await findingsOf({ ...threeServerConfig, "zk1.log": truncated })).toEqual([]);
+  expect(await findingsOf({ ...threeServerConfig, "zk1.log": buildRestartLog(1, "100000000", "0") })).toEqual([]);
 });
 
 test("a copy of a log is a note, not another server", async () => {
-  const lines: Said[] = [start(0, 2), [0.1, "LOOKING"], look(0.1, 2, "0"), heard(1, 1), heard(2, 3), [9, "FOLLOWING"]];
+  const lines: LogEntry[] = [
+    start(0, 2),
+    [0.1, "LOOKING"],
+    newElectionLine(0.1, 2, "0"),
+    notificationEntry(1, 1),
+    notificationEntry(2, 3),
+    [9, "FOLLOWING"],
+  ];
   const whole = logOf(2, ...lines);
-  const copy = await diagnosed({ ...three, "zk.log": whole, "copy-of-zk.log": whole });
+  const copy = await diagnoseTexts({ ...threeServerConfig, "zk.log": whole, "copy-of-zk.log": whole });
   expect(copy.findings).toMatchObject([
     { kind: "log-copy", severity: "note", sids: [2], files: [{ file: "copy-of-zk.log", of: "zk.log" }] },
   ]);
   // A copy that lacks the first lines is recognised from its remaining lines.
   const tail = logOf(2, ...lines.slice(1));
-  expect(await findingsOf({ ...three, "tail.log": tail, "zk.log": whole })).toEqual(["note log-copy [2] tail.log:1"]);
+  expect(await findingsOf({ ...threeServerConfig, "tail.log": tail, "zk.log": whole })).toEqual([
+    "note log-copy [2] tail.log:1",
+  ]);
 });
 
 test("failures in a copy of a log are counted once", async () => {
   const log = logOf(1, start(0, 1), [5, "Command mntr is not executed because it is not in the whitelist."]);
-  const { findings } = await diagnosed({ "a.log": log, "b.log": log });
+  const { findings } = await diagnoseTexts({ "a.log": log, "b.log": log });
   expect(findings).toMatchObject([{ kind: "command-blocked", count: 1 }, { kind: "log-copy" }]);
 });
 
 test("data that an empty leader overwrites is reported", async () => {
-  const led = (zxid: string): Said => [
+  const led = (zxid: string): LogEntry => [
     2,
     `Notification: my state:LOOKING; n.sid:3, n.state:LEADING, n.leader:3, n.round:0x1, n.peerEpoch:0x0, n.zxid:${zxid}, message format version:0x2, n.config version:0x0`,
   ];
   const joining = (held: string, zxid: string, given = "0x100000000") =>
-    diagnosed({
+    diagnoseTexts({
       "zk1.log": logOf(
         1,
         [0, "Starting quorum peer, myid=1"],

@@ -1,13 +1,13 @@
 import {
   looking,
-  losesLeader,
+  lostLeaderEntry,
   serverLog,
   srvr,
   stillLooking,
   terminal,
   threeServers,
 } from "../../support/case-inputs.ts";
-import { heard, logOf, refused, type Said } from "../../support/log-builder.ts";
+import { type LogEntry, logOf, notificationEntry, refusedEntry } from "../../support/log-builder.ts";
 import { testRule } from "../../support/test-rule.ts";
 
 /** Returns logs in which server 3 wins an election at each of these times, and servers 1 and 2 lose it before the next. */
@@ -15,8 +15,8 @@ function electionsAt(...times: readonly number[]) {
   const logOfServer = (sid: number) =>
     logOf(
       sid,
-      ...times.flatMap((seconds, index): Said[] => [
-        ...(index > 0 && sid !== 3 ? [losesLeader(seconds - 0.1)] : []),
+      ...times.flatMap((seconds, index): LogEntry[] => [
+        ...(index > 0 && sid !== 3 ? [lostLeaderEntry(seconds - 0.1)] : []),
         [seconds, "LOOKING"],
         [seconds, `New election. My id = ${sid}, proposed zxid=0x0`],
         [seconds + 0.3, sid === 3 ? "LEADING" : "FOLLOWING"],
@@ -28,7 +28,7 @@ function electionsAt(...times: readonly number[]) {
 
 const minutes = [0, 1, 2, 3, 4, 5, 6, 7].map((minute) => minute * 60);
 const otherFollows = { "zk2.log": logOf(2, looking, [1, "FOLLOWING"]) };
-const callsBoth: Said[] = [looking, refused(1, 2), refused(1, 3)];
+const callsBoth: LogEntry[] = [looking, refusedEntry(1, 2), refusedEntry(1, 3)];
 
 testRule("two-leaders", {
   valid: [
@@ -50,7 +50,7 @@ testRule("no-quorum", {
   valid: [
     {
       name: "the peers come up and the server follows",
-      files: serverLog(1, ...callsBoth, heard(3, 3, "LEADING"), [4, "FOLLOWING"]),
+      files: serverLog(1, ...callsBoth, notificationEntry(3, 3, "LEADING"), [4, "FOLLOWING"]),
     },
   ],
   invalid: [
@@ -85,14 +85,14 @@ testRule("left-out", {
   valid: [
     {
       name: "the late server joins the leader",
-      files: { ...serverLog(1, [60, "LOOKING"], heard(60, 1), [61, "FOLLOWING"]), ...otherFollows },
+      files: { ...serverLog(1, [60, "LOOKING"], notificationEntry(60, 1), [61, "FOLLOWING"]), ...otherFollows },
     },
   ],
   invalid: [
     {
       name: "one server keeps LOOKING while another follows a leader",
       files: {
-        ...serverLog(1, [60, "LOOKING"], heard(60, 1), [90, "Notification time out: 25600 ms"]),
+        ...serverLog(1, [60, "LOOKING"], notificationEntry(60, 1), [90, "Notification time out: 25600 ms"]),
         ...otherFollows,
       },
       finding: { severity: "error", sids: [1], ms: 30_000 },

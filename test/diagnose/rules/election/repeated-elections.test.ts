@@ -2,8 +2,8 @@ import { expect, test } from "vitest";
 import { Collector } from "../../../../src/diagnose/input/evidence-collector.ts";
 import type { ElectionSummary } from "../../../../src/logs/model/election-summary.ts";
 import type { StateReason } from "../../../../src/trace/format/events.ts";
-import { heard, logOf, refused, timedOut } from "../../support/log-builder.ts";
-import { diagnosed } from "../../support/rule-tester.ts";
+import { logOf, notificationEntry, refusedEntry, timedOutEntry } from "../../support/log-builder.ts";
+import { diagnoseTexts } from "../../support/rule-tester.ts";
 
 const minute = 60_000;
 
@@ -69,10 +69,17 @@ test("a change of leader says how long the outage lasted", () => {
 
 test("votes that are lost in one direction name the running server that must reconnect", async () => {
   const files = {
-    "zk1.log": logOf(1, [1, "LOOKING"], heard(2, 3), heard(4, 3), heard(6, 3), heard(9, 3)),
-    "zk3.log": logOf(3, [1, "LOOKING"], timedOut(6, 2), timedOut(30, 2), timedOut(60, 2)),
+    "zk1.log": logOf(
+      1,
+      [1, "LOOKING"],
+      notificationEntry(2, 3),
+      notificationEntry(4, 3),
+      notificationEntry(6, 3),
+      notificationEntry(9, 3),
+    ),
+    "zk3.log": logOf(3, [1, "LOOKING"], timedOutEntry(6, 2), timedOutEntry(30, 2), timedOutEntry(60, 2)),
   };
-  const { findings } = await diagnosed(files);
+  const { findings } = await diagnoseTexts(files);
   const missing = [
     { sid: 1, why: "unheard" },
     { sid: 2, why: "timeout" },
@@ -90,10 +97,10 @@ test.each([
       ...first,
       [30, "LOOKING"],
       [30, `New election. My id = ${sid}, proposed zxid=0x100000000`],
-      ...[30, 45].flatMap((at) => [refused(at, 1), refused(at, 2)]),
+      ...[30, 45].flatMap((at) => [refusedEntry(at, 1), refusedEntry(at, 2)]),
       [60, "Notification time out: 25600 ms"],
     );
-  const { findings } = await diagnosed({
+  const { findings } = await diagnoseTexts({
     "zk3.log": log(
       3,
       [0, "LEADING"],

@@ -1,16 +1,16 @@
 /** Logs of several servers that were not written at the same time. */
 import { expect, test } from "vitest";
 import { run } from "../../../cli/fake-io.ts";
-import { heard, logOf, type Said } from "../../support/log-builder.ts";
+import { type LogEntry, logOf, notificationEntry } from "../../support/log-builder.ts";
 
 const hour = 3600;
 
 /** Returns the lines that S1 or S2 logs for an election that S2 wins. */
-const election = (sid: number, from: number): Said[] => [
+const election = (sid: number, from: number): LogEntry[] => [
   [from, `New election. My id = ${sid}, proposed zxid=0x0`],
-  heard(from + 0.1, sid),
-  heard(from + 0.11, 3 - sid),
-  ...(sid === 1 ? [heard(from + 0.12, 1, "LOOKING", 2)] : []),
+  notificationEntry(from + 0.1, sid),
+  notificationEntry(from + 0.11, 3 - sid),
+  ...(sid === 1 ? [notificationEntry(from + 0.12, 1, "LOOKING", 2)] : []),
   [from + 0.4, sid === 1 ? "FOLLOWING" : "LEADING"],
   [
     from + 0.5,
@@ -21,7 +21,7 @@ const election = (sid: number, from: number): Said[] => [
   [from + 60, "Peer state changed: x"],
 ];
 
-async function diagnosis(first: string, second: string) {
+async function diagnoseTwoLogs(first: string, second: string) {
   const files = { "zk1.log": first, "zk2.log": second };
   const { code, out, err } = await run(["diagnose", "zk1.log", "zk2.log", "--json"], { files });
   const { findings, verdict } = JSON.parse(out) as { findings: { kind: string }[]; verdict: object };
@@ -32,7 +32,7 @@ test("logs with no time in common are not compared", async () => {
   const nextDay = logOf(2, ...election(2, 0))
     .replaceAll("2026-11-22", "2026-11-23")
     .replaceAll("n.round:0x1", "n.round:0x5");
-  expect(await diagnosis(logOf(1, ...election(1, 0)), nextDay)).toEqual({
+  expect(await diagnoseTwoLogs(logOf(1, ...election(1, 0)), nextDay)).toEqual({
     code: 4,
     kinds: ["other-times"],
     verdict: { kind: "undecided", doubt: { why: "times" } },
@@ -42,14 +42,14 @@ test("logs with no time in common are not compared", async () => {
 
 test("the same votes hours or years apart show that the clocks differ", async () => {
   const one = logOf(1, ...election(1, 0));
-  const zone = await diagnosis(one, logOf(2, ...election(2, 8 * hour)));
+  const zone = await diagnoseTwoLogs(one, logOf(2, ...election(2, 8 * hour)));
   expect(zone).toMatchObject({ code: 0, kinds: [] });
   expect(zone.err).toContain("the timestamps of S2 are 8 h later than those of S1, because the time zones differ");
-  const half = await diagnosis(one, logOf(2, ...election(2, 5.5 * hour)));
+  const half = await diagnoseTwoLogs(one, logOf(2, ...election(2, 5.5 * hour)));
   expect(half.err).toContain("5 h 30 min later");
-  const wrong = await diagnosis(one, logOf(2, ...election(2, 8 * hour + 100)));
+  const wrong = await diagnoseTwoLogs(one, logOf(2, ...election(2, 8 * hour + 100)));
   expect(wrong.err).toMatch(/the clock of S2 is \d+ ms ahead/);
-  const unset = await diagnosis(one, logOf(2, ...election(2, 0)).replaceAll("2026-11-22", "1970-01-01"));
+  const unset = await diagnoseTwoLogs(one, logOf(2, ...election(2, 0)).replaceAll("2026-11-22", "1970-01-01"));
   expect(unset).toMatchObject({ code: 0, kinds: [] });
 });
 
@@ -70,5 +70,5 @@ test("without dates, a log that begins after midnight is not a day behind", asyn
       `00$1.$2 [QuorumPeer[myid=${sid}]] INFO  o.a.z.s.q.QuorumPeer - `,
     );
   const evening = "23:59:59.000 [QuorumPeer[myid=1]] INFO  o.a.z.s.q.QuorumPeer - LOOKING\n";
-  expect(await diagnosis(evening + atNight(1), atNight(2))).toMatchObject({ code: 0, err: "" });
+  expect(await diagnoseTwoLogs(evening + atNight(1), atNight(2))).toMatchObject({ code: 0, err: "" });
 });

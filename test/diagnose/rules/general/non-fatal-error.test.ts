@@ -1,10 +1,10 @@
 /** Errors after which a server keeps running. Each is reported with its fix, unless another finding says more. */
 import { expect, test } from "vitest";
-import { findingsOf, logOf, type Said } from "../../support/log-builder.ts";
-import { diagnosed } from "../../support/rule-tester.ts";
+import { findingsOf, type LogEntry, logOf } from "../../support/log-builder.ts";
+import { diagnoseTexts } from "../../support/rule-tester.ts";
 
-const kinds = async (...said: readonly Said[]) =>
-  (await diagnosed({ "zk1.log": logOf(1, ...said) })).findings.map((one) =>
+const summariseFindings = async (...logEntries: readonly LogEntry[]) =>
+  (await diagnoseTexts({ "zk1.log": logOf(1, ...logEntries) })).findings.map((one) =>
     one.kind === "mishap" ? `${one.severity} ${one.what} ${one.about}`.trim() : one.kind,
   );
 
@@ -50,19 +50,19 @@ test.each([
     "login-ended",
   ],
 ] as const)("a non-fatal error is reported as a warning: %s", async (said, expected) => {
-  expect(await kinds(said)).toEqual([`warning ${expected}`]);
+  expect(await summariseFindings(said)).toEqual([`warning ${expected}`]);
 });
 
 test("a damaged file is a note if the server starts, and is part of the startup failure otherwise", async () => {
-  const partial: Said = [0, "Last transaction was partial."];
-  const serves: Said[] = [
+  const partial: LogEntry = [0, "Last transaction was partial."];
+  const serves: LogEntry[] = [
     [1, "Starting quorum peer, myid=1"],
     [1, "FOLLOWING"],
     [2, "Peer state changed: following - broadcast"],
   ];
-  expect(await kinds(partial, ...serves)).toEqual(["note log-damaged"]);
+  expect(await summariseFindings(partial, ...serves)).toEqual(["note log-damaged"]);
   const log = logOf(1, partial, [0.1, "Unable to load database on disk"]);
-  const { findings } = await diagnosed({ "zk1.log": log });
+  const { findings } = await diagnoseTexts({ "zk1.log": log });
   expect(findings).toMatchObject([{ kind: "database", problem: "cut-short" }]);
 });
 
@@ -72,15 +72,15 @@ test("a common error is a note unless it is frequent", async () => {
     [unknown, "auth-refused jwt"],
     ["Too busy to snap, skipping", "snapshots-skipped"],
   ] as const) {
-    expect(await kinds([0, text])).toEqual([`note ${what}`]);
-    expect(await kinds([0, text], [5, text], [9, text])).toEqual([`warning ${what}`]);
+    expect(await summariseFindings([0, text])).toEqual([`note ${what}`]);
+    expect(await summariseFindings([0, text], [5, text], [9, text])).toEqual([`warning ${what}`]);
   }
   // The provider class that failed to load explains the unknown scheme.
-  const unloaded: Said = [0, "Problems loading org.example.Tickets"];
-  expect(await kinds(unloaded, [1, unknown], [2, unknown], [3, unknown])).toEqual([
+  const unloaded: LogEntry = [0, "Problems loading org.example.Tickets"];
+  expect(await summariseFindings(unloaded, [1, unknown], [2, unknown], [3, unknown])).toEqual([
     "warning auth-unloaded org.example.Tickets",
   ]);
-  expect(await kinds([0, "Quota exceeded: /a bytes=9 limit=8"])).toEqual(["note quota-exceeded /a"]);
+  expect(await summariseFindings([0, "Quota exceeded: /a bytes=9 limit=8"])).toEqual(["note quota-exceeded /a"]);
 });
 
 test("a learner's first proposal and a repeated proposal are not a gap", async () => {
@@ -89,38 +89,38 @@ test("a learner's first proposal and a repeated proposal are not a gap", async (
     "Got zxid 0x300000001 expected 0x200000009",
     "Got zxid 0x300000002 expected 0x300000009",
   ])
-    expect(await kinds([0, text])).toEqual([]);
+    expect(await summariseFindings([0, text])).toEqual([]);
 });
 
 test("clients that misread the responses of 3.9.0 to 3.9.2 are reported", async () => {
-  const release = (text: string): Said => [
+  const release = (text: string): LogEntry => [
     0,
     `Server environment:zookeeper.version=${text}-1234567, built on 2023-10-05 10:34 UTC`,
   ];
-  const from = (seconds: number, port = 40000 + seconds): Said => [
+  const from = (seconds: number, port = 40000 + seconds): LogEntry => [
     seconds,
     `Connection request from old client /10.4.4.4:${port}; will be dropped if server is in r-o mode`,
   ];
   const often = [1, 2, 3, 4, 5].map((at) => from(at));
-  expect(await kinds(release("3.9.1"), ...often)).toEqual(["warning answer-misread 10.4.4.4"]);
-  expect(await kinds(release("3.9.1"), ...[1, 99, 200, 300, 400].map((at) => from(at)))).toEqual([
+  expect(await summariseFindings(release("3.9.1"), ...often)).toEqual(["warning answer-misread 10.4.4.4"]);
+  expect(await summariseFindings(release("3.9.1"), ...[1, 99, 200, 300, 400].map((at) => from(at)))).toEqual([
     "note answer-misread 10.4.4.4",
   ]);
-  expect(await kinds(release("3.9.3"), ...often)).toEqual([]);
-  expect(await kinds(release("3.8.4"), ...often)).toEqual([]);
+  expect(await summariseFindings(release("3.9.3"), ...often)).toEqual([]);
+  expect(await summariseFindings(release("3.8.4"), ...often)).toEqual([]);
 });
 
 test("a server without its own key cannot use TLS", async () => {
-  const missing: Said = [0, "zookeeper.ssl.quorum.keyStore.location not specified"];
-  const fails: Said = [
+  const missing: LogEntry = [0, "zookeeper.ssl.quorum.keyStore.location not specified"];
+  const fails: LogEntry = [
     1,
     "Cannot open secure channel to 2 at election address zk2/10.0.0.2:3888",
     "javax.net.ssl.SSLHandshakeException: Received fatal alert: handshake_failure",
   ];
-  expect(await kinds(missing, fails)).toEqual(["key-store"]);
+  expect(await summariseFindings(missing, fails)).toEqual(["key-store"]);
   // A client needs no key store, and Java has a default trust store.
   expect(
-    await kinds(
+    await summariseFindings(
       [0, "zookeeper.ssl.keyStore.location not specified"],
       [0, "zookeeper.ssl.quorum.trustStore.location not specified"],
     ),
@@ -128,18 +128,18 @@ test("a server without its own key cannot use TLS", async () => {
 });
 
 test("a server that is too old for its peers' connections is reported", async () => {
-  const { findings } = await diagnosed({ "zk1.log": logOf(1, [0, "Invalid server id: -65536"]) });
+  const { findings } = await diagnoseTexts({ "zk1.log": logOf(1, [0, "Invalid server id: -65536"]) });
   expect(findings).toMatchObject([{ kind: "bad-greeting", speaks: "much-newer" }]);
 });
 
-const windows = (text: string) => text.replace(/\n/g, "\r\n");
+const toWindowsLineEndings = (text: string) => text.replace(/\n/g, "\r\n");
 const plain = "tickTime=2000\ninitLimit=10\nsyncLimit=5\ndataDir=/data\nclientPort=2181\n";
 
 test("Windows line endings in zoo.cfg are found, also in the output of cat -A", async () => {
-  expect(await findingsOf({ "zoo.cfg": windows(plain) })).toEqual(["warning line-ends [] zoo.cfg:1"]);
+  expect(await findingsOf({ "zoo.cfg": toWindowsLineEndings(plain) })).toEqual(["warning line-ends [] zoo.cfg:1"]);
   expect(await findingsOf({ "zoo.cfg": plain.replace(/\n/g, "^M$\n") })).toEqual(["warning line-ends [] zoo.cfg:1"]);
   expect(await findingsOf({ "zoo.cfg": plain.replace(/\n/g, "$\n") })).toEqual([]);
-  expect(await findingsOf({ "zookeeper.properties": windows(plain) })).toEqual([]);
+  expect(await findingsOf({ "zookeeper.properties": toWindowsLineEndings(plain) })).toEqual([]);
   // Windows line endings are correct on Windows, which the drive letter indicates.
-  expect(await findingsOf({ "zoo.cfg": windows(plain).replace("/data", "D:/zk") })).toEqual([]);
+  expect(await findingsOf({ "zoo.cfg": toWindowsLineEndings(plain).replace("/data", "D:/zk") })).toEqual([]);
 });

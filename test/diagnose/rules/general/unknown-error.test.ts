@@ -5,7 +5,7 @@ import { run } from "../../../cli/fake-io.ts";
 const line = (at: number, level: string, text: string) =>
   `2026-11-22 10:00:0${at},000 [myid:1] - ${level.padEnd(5)} [QuorumPeer[myid=1]:Some@1] - ${text}`;
 
-async function told(...lines: readonly string[]): Promise<[number, string[]]> {
+async function summariseFindings(...lines: readonly string[]): Promise<[number, string[]]> {
   const { code, out } = await run(["diagnose", "zk1.log", "--json"], { files: { "zk1.log": `${lines.join("\n")}\n` } });
   const { findings } = JSON.parse(out) as {
     findings: { kind: string; reason: string; evidence: { line: number }[] }[];
@@ -16,24 +16,30 @@ async function told(...lines: readonly string[]): Promise<[number, string[]]> {
 const error = [line(2, "ERROR", "Nobody foresaw this"), "java.lang.IllegalStateException: it broke"];
 
 test("an unknown error is reported for a LOOKING server, and for a log with no known message", async () => {
-  expect(await told(line(1, "INFO", "LOOKING"), ...error)).toEqual([1, ["unknown-error it broke :2"]]);
-  expect(await told(line(1, "INFO", "Something"), ...error)).toEqual([1, ["unknown-error it broke :2"]]);
+  expect(await summariseFindings(line(1, "INFO", "LOOKING"), ...error)).toEqual([1, ["unknown-error it broke :2"]]);
+  expect(await summariseFindings(line(1, "INFO", "Something"), ...error)).toEqual([1, ["unknown-error it broke :2"]]);
 });
 
 test("the first of several related errors is reported", async () => {
   const next = line(2, "ERROR", "That came of it");
-  expect(await told(line(1, "INFO", "LOOKING"), ...error, next)).toEqual([1, ["unknown-error it broke :2"]]);
-  expect(await told(line(1, "INFO", "Something"), ...error, next)).toEqual([1, ["unknown-error it broke :2"]]);
+  expect(await summariseFindings(line(1, "INFO", "LOOKING"), ...error, next)).toEqual([
+    1,
+    ["unknown-error it broke :2"],
+  ]);
+  expect(await summariseFindings(line(1, "INFO", "Something"), ...error, next)).toEqual([
+    1,
+    ["unknown-error it broke :2"],
+  ]);
   // An error that is several seconds older is unrelated, so the later one is reported.
   const later = line(9, "ERROR", "That is another one");
-  expect((await told(line(1, "INFO", "LOOKING"), ...error, later))[1]).toEqual(["unknown-error null :4"]);
+  expect((await summariseFindings(line(1, "INFO", "LOOKING"), ...error, later))[1]).toEqual(["unknown-error null :4"]);
 });
 
 test("errors about single clients, or from before the server began to serve, are not reported", async () => {
   const ofClient = line(2, "ERROR", "Unsuccessful handshake with session 0x0");
-  expect(await told(line(1, "INFO", "LOOKING"), ofClient)).toEqual([4, []]);
+  expect(await summariseFindings(line(1, "INFO", "LOOKING"), ofClient)).toEqual([4, []]);
   const follows = [line(3, "INFO", "FOLLOWING"), line(4, "INFO", "Getting a diff from the leader 0x100000001")];
-  expect((await told(line(1, "INFO", "LOOKING"), ...error, ...follows))[1]).toEqual([]);
+  expect((await summariseFindings(line(1, "INFO", "LOOKING"), ...error, ...follows))[1]).toEqual([]);
 });
 
 describe("in an ensemble that serves", () => {
@@ -115,28 +121,28 @@ describe("in an ensemble that serves", () => {
 
 test("a refused reconfiguration is reported", async () => {
   const off = line(2, "ERROR", "Reconfig operation requested but reconfig feature is disabled.");
-  expect((await told(line(1, "INFO", "LEADING"), off))[1]).toEqual(["reconfig-refused undefined :2"]);
+  expect((await summariseFindings(line(1, "INFO", "LEADING"), off))[1]).toEqual(["reconfig-refused undefined :2"]);
 });
 
 test("a follower that keeps rejoining is found from the leader's log alone", async () => {
   const comes = (minute: number) =>
     `2026-11-22 10:${String(minute).padStart(2, "0")}:00,000 [myid:1] - INFO  [LearnerHandler-/10.0.0.2:4100:LearnerHandler@346] - Follower sid: 2 : info : org.apache.zookeeper.server.quorum.QuorumPeer$QuorumServer@4fc3a4a`;
   const lines = [line(0, "INFO", "LEADING"), ...Array.from({ length: 8 }, (_, at) => comes(at))];
-  expect((await told(...lines))[1]).toEqual(["follower-returns undefined :2"]);
-  expect((await told(...lines.slice(0, 4)))[1]).toEqual([]);
+  expect((await summariseFindings(...lines))[1]).toEqual(["follower-returns undefined :2"]);
+  expect((await summariseFindings(...lines.slice(0, 4)))[1]).toEqual([]);
 });
 
 test("a refused reconfiguration is found in the output of zkCli.sh", async () => {
   const said =
     "No quorum of new config is connected and up-to-date with the leader of last commmitted config - try invoking reconfiguration";
-  expect((await told(said))[1]).toEqual(["reconfig-refused undefined :1"]);
+  expect((await summariseFindings(said))[1]).toEqual(["reconfig-refused undefined :1"]);
 });
 
 test("errors of other programs in the same log, or of a standalone server, are not reported", async () => {
   const kafka = "[2026-11-22 10:00:09,410] ERROR Fatal error during KafkaServer startup (kafka.server.KafkaServer)";
-  expect((await told(line(1, "INFO", "LOOKING"), kafka))[1]).toEqual([]);
+  expect((await summariseFindings(line(1, "INFO", "LOOKING"), kafka))[1]).toEqual([]);
   const alone = line(1, "WARN", "Either no config or no quorum defined in config, running in standalone mode");
-  expect((await told(alone, ...error))[1]).toEqual(["stand-alone undefined :1"]);
+  expect((await summariseFindings(alone, ...error))[1]).toEqual(["stand-alone undefined :1"]);
 });
 
 test("an observer that never reaches its leader's quorum port is found in a few lines", async () => {
@@ -150,7 +156,7 @@ test("an observer that never reaches its leader's quorum port is found in a few 
     line(2, "WARN", "Exception when observing the leader"),
     "java.net.ConnectException: Connection timed out",
   ];
-  expect((await told(...lines))[1]).toEqual(["cannot-follow Connection timed out :3"]);
+  expect((await summariseFindings(...lines))[1]).toEqual(["cannot-follow Connection timed out :3"]);
   const { out } = await run(["diagnose", "zk.log"], { files: { "zk.log": `${lines.join("\n")}\n` } });
   expect(out).toContain("Observers have no vote");
 });

@@ -1,5 +1,5 @@
-import { follows, looking, serverLog, stillLooking } from "../../support/case-inputs.ts";
-import { cfg, refused } from "../../support/log-builder.ts";
+import { followerEntries, looking, serverLog, stillLooking } from "../../support/case-inputs.ts";
+import { cfg, refusedEntry } from "../../support/log-builder.ts";
 import { testRule } from "../../support/test-rule.ts";
 
 const sslQuorum = (first: boolean, second: boolean) => ({
@@ -19,10 +19,14 @@ const lengthError = (length: number) =>
 /** The bytes "GET " as a 32-bit length. */
 const httpGet = 1195725856;
 const fips = (login: string) =>
-  serverLog(1, [0, `${login} will not use DIGEST-MD5 as SASL mechanism, because FIPS mode is enabled.`], ...follows);
+  serverLog(
+    1,
+    [0, `${login} will not use DIGEST-MD5 as SASL mechanism, because FIPS mode is enabled.`],
+    ...followerEntries,
+  );
 
 testRule("tls", {
-  valid: [{ name: "a connection without TLS is refused", files: serverLog(1, refused(0, 3)) }],
+  valid: [{ name: "a connection without TLS is refused", files: serverLog(1, refusedEntry(0, 3)) }],
   invalid: [
     {
       name: "the TLS handshake with a peer fails",
@@ -65,7 +69,7 @@ testRule("sasl-refused", {
       files: serverLog(
         2,
         [0, "Successfully completed the authentication using SASL. learner addr: /10.0.0.1:40000"],
-        ...follows,
+        ...followerEntries,
       ),
     },
   ],

@@ -1,8 +1,8 @@
 /** Tests rejected peer certificates. One finding names the certificate's owner and all affected servers. */
 import { expect, test } from "vitest";
 import { run } from "../../../cli/fake-io.ts";
-import { heard, logOf, refused, type Said } from "../../support/log-builder.ts";
-import { diagnosed } from "../../support/rule-tester.ts";
+import { type LogEntry, logOf, notificationEntry, refusedEntry } from "../../support/log-builder.ts";
+import { diagnoseTexts } from "../../support/rule-tester.ts";
 
 const expired = [
   "javax.net.ssl.SSLHandshakeException: PKIX path validation failed: validity check failed",
@@ -12,26 +12,33 @@ const expired = [
 const untrusted = ["javax.net.ssl.SSLHandshakeException: PKIX path building failed: unable to find valid path"];
 const alert = "javax.net.ssl.SSLHandshakeException: Received fatal alert: certificate_unknown";
 
-const calls = (at: number, to: number, below: readonly string[]): Said => [
+const connectFailureLine = (at: number, to: number, below: readonly string[]): LogEntry => [
   at,
   `Cannot open channel to ${to} at election address zk${to}/10.0.0.${to}:3888`,
   ...below,
 ];
-const waits = (at: number): Said => [at, "Notification time out: 25600 ms"];
+const timeoutLine = (at: number): LogEntry => [at, "Notification time out: 25600 ms"];
 
 test("an expired certificate explains the other connection errors", async () => {
   const pipe = ["java.net.SocketException: Broken pipe"];
-  const { findings } = await diagnosed({
-    "zk1.log": logOf(1, [0, "LOOKING"], refused(1, 3), calls(2, 3, expired), heard(2.1, 2), [3, "FOLLOWING"]),
+  const { findings } = await diagnoseTexts({
+    "zk1.log": logOf(
+      1,
+      [0, "LOOKING"],
+      refusedEntry(1, 3),
+      connectFailureLine(2, 3, expired),
+      notificationEntry(2.1, 2),
+      [3, "FOLLOWING"],
+    ),
     "zk3.log": logOf(
       3,
       [1.5, "LOOKING"],
       [2, "Connection broken for id 2, my id = 3", alert],
-      calls(3, 1, pipe),
-      calls(3, 2, pipe),
-      calls(20, 1, pipe),
-      calls(20, 2, pipe),
-      waits(30),
+      connectFailureLine(3, 1, pipe),
+      connectFailureLine(3, 2, pipe),
+      connectFailureLine(20, 1, pipe),
+      connectFailureLine(20, 2, pipe),
+      timeoutLine(30),
     ),
   });
   expect(findings).toMatchObject([
@@ -54,10 +61,10 @@ test("expired certificates on all servers leave no quorum", async () => {
     logOf(
       sid,
       [0, "LOOKING"],
-      ...[1, 20].flatMap((at) => [1, 2, 3].filter((to) => to !== sid).map((to) => calls(at, to, expired))),
-      waits(30),
+      ...[1, 20].flatMap((at) => [1, 2, 3].filter((to) => to !== sid).map((to) => connectFailureLine(at, to, expired))),
+      timeoutLine(30),
     );
-  const { findings } = await diagnosed({ "zk1.log": log(1), "zk2.log": log(2), "zk3.log": log(3) });
+  const { findings } = await diagnoseTexts({ "zk1.log": log(1), "zk2.log": log(2), "zk3.log": log(3) });
   expect(findings).toMatchObject([{ kind: "tls", certificate: { of: [1, 2, 3] }, standing: { left: [] } }]);
 });
 
@@ -70,16 +77,26 @@ test.each([
   const files = Object.entries(called).map(([file, peers]) => {
     const sid = Number(file[2]);
     const others = [1, 2, 3].filter((one) => one !== sid && !peers.includes(one));
-    const said = [...peers.map((to) => calls(1, to, untrusted)), ...others.map((from) => heard(2, from))];
-    return [file, logOf(sid, [0, "LOOKING"], ...said, ...(others.length > 0 ? [] : [waits(30)]))];
+    const said = [
+      ...peers.map((to) => connectFailureLine(1, to, untrusted)),
+      ...others.map((from) => notificationEntry(2, from)),
+    ];
+    return [file, logOf(sid, [0, "LOOKING"], ...said, ...(others.length > 0 ? [] : [timeoutLine(30)]))];
   });
-  const { findings } = await diagnosed(Object.fromEntries(files));
+  const { findings } = await diagnoseTexts(Object.fromEntries(files));
   expect(findings).toMatchObject([{ kind: "tls", problem: "untrusted", certificate, standing: { left } }]);
 });
 
 test("a certificate that was renewed is not reported", async () => {
-  const log = logOf(1, [0, "LOOKING"], calls(1, 3, expired), heard(2, 2), [3, "FOLLOWING"], heard(60, 3));
-  expect((await diagnosed({ "zk1.log": log })).findings).toEqual([]);
+  const log = logOf(
+    1,
+    [0, "LOOKING"],
+    connectFailureLine(1, 3, expired),
+    notificationEntry(2, 2),
+    [3, "FOLLOWING"],
+    notificationEntry(60, 3),
+  );
+  expect((await diagnoseTexts({ "zk1.log": log })).findings).toEqual([]);
 });
 
 test("only the last of several reasons is reported", async () => {
@@ -90,12 +107,12 @@ test("only the last of several reasons is reported", async () => {
   const log = logOf(
     1,
     [0, "LOOKING"],
-    calls(1, 3, expired),
-    calls(9, 3, expired),
-    calls(60, 3, name),
-    calls(90, 3, name),
+    connectFailureLine(1, 3, expired),
+    connectFailureLine(9, 3, expired),
+    connectFailureLine(60, 3, name),
+    connectFailureLine(90, 3, name),
   );
-  const { findings } = await diagnosed({ "zk1.log": log });
+  const { findings } = await diagnoseTexts({ "zk1.log": log });
   expect(findings[0]).toMatchObject({ kind: "tls", problem: "name" });
 });
 
@@ -108,11 +125,11 @@ test("a server that rejects all certificates is the only problem, despite earlie
     logOf(
       sid,
       [0, "LOOKING"],
-      refused(1, 3),
-      refused(6, 3),
+      refusedEntry(1, 3),
+      refusedEntry(6, 3),
       [7, "Notification time out: 6400 ms"],
-      refused(13, 3),
-      heard(13.5, other),
+      refusedEntry(13, 3),
+      notificationEntry(13.5, other),
       [14, state],
       [15, `Peer state changed: ${state.toLowerCase()} - broadcast`],
       ...(sid === 2
@@ -120,12 +137,18 @@ test("a server that rejects all certificates is the only problem, despite earlie
             [
               15,
               "Have quorum of supporters, sids: [[1, 2],[1, 2]]; starting up and setting last processed zxid: 0x100000000",
-            ] as Said,
+            ] as LogEntry,
           ]
         : []),
       [112, "Expiring session 0x3000a3f5e2b0001, timeout of 40000ms exceeded"],
     );
-  const late = logOf(3, [80, "LOOKING"], calls(81, 1, notYet), calls(82, 2, notYet), waits(110));
+  const late = logOf(
+    3,
+    [80, "LOOKING"],
+    connectFailureLine(81, 1, notYet),
+    connectFailureLine(82, 2, notYet),
+    timeoutLine(110),
+  );
   const files = { "zk1.log": log(1, 2, "FOLLOWING"), "zk2.log": log(2, 1, "LEADING"), "zk3.log": late };
   const { out } = await run(["diagnose", ...Object.keys(files)], { files });
   expect(out).toMatch(/^The certificates of S1 and S2 .* S3\srejects/s);
@@ -139,10 +162,10 @@ test("a certificate for another host name explains why no votes arrive", async (
     2,
     [0, "LOOKING"],
     [1, "Failed to verify hostname: 10-0-0-1.clients.example", other],
-    calls(2, 1, ["java.net.SocketException: Broken pipe"]),
-    calls(9, 1, ["java.net.SocketException: Broken pipe"]),
+    connectFailureLine(2, 1, ["java.net.SocketException: Broken pipe"]),
+    connectFailureLine(9, 1, ["java.net.SocketException: Broken pipe"]),
     [13, "Notification time out: 12800 ms"],
-    calls(25, 1, ["java.net.SocketException: Broken pipe"]),
+    connectFailureLine(25, 1, ["java.net.SocketException: Broken pipe"]),
   );
   const { out } = await run(["diagnose", "zk2.log"], { files: { "zk2.log": log } });
   expect(out).toMatch(/host\sname\sdoes\snot\smatch/);

@@ -2,10 +2,11 @@
 import { expect, test } from "vitest";
 import { detectProtocol } from "../../../../src/diagnose/parse/detect-non-zookeeper-traffic.ts";
 import { run } from "../../../cli/fake-io.ts";
-import { logOf, type Said } from "../../support/log-builder.ts";
-import { diagnosed } from "../../support/rule-tester.ts";
+import { type LogEntry, logOf } from "../../support/log-builder.ts";
+import { diagnoseTexts } from "../../support/rule-tester.ts";
 
-const kinds = async (...said: readonly Said[]) => (await diagnosed({ "zk.log": logOf(1, ...said) })).findings;
+const diagnoseLines = async (...logEntries: readonly LogEntry[]) =>
+  (await diagnoseTexts({ "zk.log": logOf(1, ...logEntries) })).findings;
 
 test.each<[string, 4 | 8, ReturnType<typeof detectProtocol>]>([
   ["1195725856", 4, "http"],
@@ -22,7 +23,7 @@ test.each<[string, 4 | 8, ReturnType<typeof detectProtocol>]>([
   expect(detectProtocol(number, bytes)).toBe(speech);
 });
 
-test.each<[string, Said]>([
+test.each<[string, LogEntry]>([
   ["3.4", [0, "Exception causing close of session 0x0: Len error 1195725856"]],
   [
     "3.8",
@@ -33,27 +34,27 @@ test.each<[string, Said]>([
     ],
   ],
 ])("HTTP on the client port is not blamed on jute.maxbuffer: %s", async (_, said) => {
-  const [finding, ...others] = await kinds(said);
+  const [finding, ...others] = await diagnoseLines(said);
   expect(others).toEqual([]);
   expect(finding).toMatchObject({ kind: "other-protocol", speaks: "http", port: "client", sids: [1] });
   expect(finding?.first?.at).toBe("2026-11-22 10:00:00,000");
 });
 
 test("text instead of a length is only a note if it occurs once", async () => {
-  const stray: Said = [0, "Close of session 0x0", "java.io.IOException: Len error 794913900"];
-  expect(await kinds(stray)).toMatchObject([{ kind: "other-protocol", speaks: "text", severity: "note" }]);
-  expect(await kinds(stray, stray)).toMatchObject([{ kind: "other-protocol", severity: "warning" }]);
+  const stray: LogEntry = [0, "Close of session 0x0", "java.io.IOException: Len error 794913900"];
+  expect(await diagnoseLines(stray)).toMatchObject([{ kind: "other-protocol", speaks: "text", severity: "note" }]);
+  expect(await diagnoseLines(stray, stray)).toMatchObject([{ kind: "other-protocol", severity: "warning" }]);
 });
 
 test("a client request that is really too long is reported as too long", async () => {
-  expect(await kinds([0, "Exception causing close of session 0x1: Len error 1300456"])).toMatchObject([
+  expect(await diagnoseLines([0, "Exception causing close of session 0x1: Len error 1300456"])).toMatchObject([
     { kind: "too-long", length: 1_300_456 },
   ]);
 });
 
 test("a transaction that is too long to load is one finding", async () => {
-  const said: Said = [0, "Unable to load database on disk", "java.io.IOException: Unreasonable length = 6559049"];
-  expect(await kinds(said)).toMatchObject([{ kind: "database", problem: "too-long" }]);
+  const said: LogEntry = [0, "Unable to load database on disk", "java.io.IOException: Unreasonable length = 6559049"];
+  expect(await diagnoseLines(said)).toMatchObject([{ kind: "database", problem: "too-long" }]);
 });
 
 test.each([
@@ -68,28 +69,28 @@ test.each([
   ["javax.net.ssl.SSLHandshakeException: Received fatal alert: protocol_version", "version"],
   ["javax.net.ssl.SSLHandshakeException: Remote host terminated the handshake", "other"],
 ])("a TLS failure with several servers is one finding, with its cause: %s", async (exception, problem) => {
-  const to = (peer: number): Said => [
+  const to = (peer: number): LogEntry => [
     peer,
     `Cannot open channel to ${peer} at election address zk${peer}/10.0.0.${peer}:3888`,
     exception,
   ];
-  expect(await kinds(to(2), to(3))).toMatchObject([{ kind: "tls", peer: 2, peers: [2, 3], problem }]);
+  expect(await diagnoseLines(to(2), to(3))).toMatchObject([{ kind: "tls", peer: 2, peers: [2, 3], problem }]);
 });
 
 test("a TLS failure explains the bad greeting in the peer's log", async () => {
-  const tls: Said = [
+  const tls: LogEntry = [
     1,
     "Cannot open channel to 2 at election address zk2/10.0.0.2:3888",
     "javax.net.ssl.SSLException: Unsupported or unrecognized SSL message",
   ];
-  const greeting: Said = [
+  const greeting: LogEntry = [
     1,
     "Initial message parsing error!",
     "org.apache.zookeeper.server.quorum.QuorumCnxManager$InitialMessage$InitialMessageException: Got unrecognized protocol version 1586112601866174465",
   ];
-  const { findings } = await diagnosed({ "zk1.log": logOf(1, tls), "zk2.log": logOf(2, greeting) });
+  const { findings } = await diagnoseTexts({ "zk1.log": logOf(1, tls), "zk2.log": logOf(2, greeting) });
   expect(findings.map(({ kind }) => kind)).toEqual(["tls"]);
-  const alone = await diagnosed({ "zk2.log": logOf(2, greeting) });
+  const alone = await diagnoseTexts({ "zk2.log": logOf(2, greeting) });
   expect(alone.findings).toMatchObject([{ kind: "bad-greeting", speaks: "tls" }]);
 });
 

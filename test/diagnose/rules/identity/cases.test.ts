@@ -1,30 +1,30 @@
-import { myidFiles, starts, threeServers } from "../../support/case-inputs.ts";
-import { heard, logOf, type Said } from "../../support/log-builder.ts";
+import { myidFiles, startEntry, threeServers } from "../../support/case-inputs.ts";
+import { type LogEntry, logOf, notificationEntry } from "../../support/log-builder.ts";
 import { testRule } from "../../support/test-rule.ts";
 
-const callsAt = (peer: number, ip: string): Said => [
+const refusedLine = (peer: number, ip: string): LogEntry => [
   peer,
   `Cannot open channel to ${peer} at election address /${ip}:3888`,
   "java.net.ConnectException: Connection refused",
 ];
 
 /** Server 1 calls servers 2 and 3 at these addresses. Server 3 listens on 10.0.0.3 and finds no leader. */
-const calling = (second: string, third: string) => ({
+const buildLogsWithPeerAddresses = (second: string, third: string) => ({
   "zk1.log": logOf(
     1,
     [0, "My election bind port: /10.0.0.1:3888"],
-    callsAt(2, second),
-    callsAt(3, third),
+    refusedLine(2, second),
+    refusedLine(3, third),
     [4, "LOOKING"],
-    heard(4.1, 2),
+    notificationEntry(4.1, 2),
     [5, "FOLLOWING"],
   ),
   "zk3.log": logOf(
     3,
     [0, "My election bind port: /10.0.0.3:3888"],
     [1, "LOOKING"],
-    heard(1.1, 3),
-    ...[6, 12, 25, 50].map((seconds): Said => [seconds, `Notification time out: ${seconds}000`]),
+    notificationEntry(1.1, 3),
+    ...[6, 12, 25, 50].map((seconds): LogEntry => [seconds, `Notification time out: ${seconds}000`]),
   ),
 });
 
@@ -39,7 +39,7 @@ const startedAsTwo = {
   "zoo.cfg": threeServers,
   "zookeeper.log": logOf(
     2,
-    starts(0, 2),
+    startEntry(0, 2),
     [1, "Exception while listening", "java.net.BindException: Cannot assign requested address"],
     [2, "LOOKING"],
     [9, "Notification time out: 6400"],
@@ -47,11 +47,13 @@ const startedAsTwo = {
 };
 
 testRule("addresses-exchanged", {
-  valid: [{ name: "each server is called at its own address", files: calling("10.0.0.2", "10.0.0.3") }],
+  valid: [
+    { name: "each server is called at its own address", files: buildLogsWithPeerAddresses("10.0.0.2", "10.0.0.3") },
+  ],
   invalid: [
     {
       name: "two servers are called at each other's address",
-      files: calling("10.0.0.3", "10.0.0.2"),
+      files: buildLogsWithPeerAddresses("10.0.0.3", "10.0.0.2"),
       finding: { severity: "error", sids: [1], peers: [2, 3] },
       explains: ["left-out"],
     },

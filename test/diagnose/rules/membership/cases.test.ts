@@ -1,9 +1,9 @@
-import { keepsCalling, leads, looking, serverLog, threeServers } from "../../support/case-inputs.ts";
-import { cfg, heard, logOf, type Said } from "../../support/log-builder.ts";
+import { leaderEntries, looking, repeatedRefusals, serverLog, threeServers } from "../../support/case-inputs.ts";
+import { cfg, type LogEntry, logOf, notificationEntry } from "../../support/log-builder.ts";
 import { testRule } from "../../support/test-rule.ts";
 
 const thirdConfig = (text: string) => ({ "a/zoo.cfg": threeServers, "b/zoo.cfg": threeServers, "c/zoo.cfg": text });
-const joins = (sid: number, role = "participant"): Said => [
+const joins = (sid: number, role = "participant"): LogEntry => [
   0.2,
   `Follower sid: ${sid} : info : zk${sid}:2888:3888:${role};0.0.0.0:2181`,
 ];
@@ -11,7 +11,7 @@ const serves = (sid: number, state: string) =>
   logOf(sid, [0.1, state], [0.6, `Peer state changed: ${state.toLowerCase()} - broadcast`]);
 
 /** Server 1 leads servers 2 and 3, and logs `line` about server 4, which is in `state`. */
-const withFourth = (state: string, line: Said) => ({
+const withFourth = (state: string, line: LogEntry) => ({
   "zk1.log": logOf(
     1,
     [0, "LEADING"],
@@ -29,9 +29,9 @@ const withFourth = (state: string, line: Said) => ({
 const restarted = {
   "zk1/zoo.cfg": threeServers,
   "zk2/zoo.cfg": threeServers,
-  "zk1.log": logOf(1, [0, "Starting quorum peer"], looking, heard(2, 1), ...keepsCalling(4)),
+  "zk1.log": logOf(1, [0, "Starting quorum peer"], looking, notificationEntry(2, 1), ...repeatedRefusals(4)),
 };
-const callsRemovedServers = serverLog(1, looking, ...keepsCalling(4, 5));
+const callsRemovedServers = serverLog(1, looking, ...repeatedRefusals(4, 5));
 
 testRule("members-differ", {
   valid: [{ name: "the server lines are only in another order", files: thirdConfig(cfg([3, 2, 1])) }],
@@ -46,11 +46,19 @@ testRule("members-differ", {
 });
 
 testRule("reconfig-refused", {
-  valid: [{ name: "the leader accepts a reconfiguration", files: serverLog(3, ...leads, [1, "Incremental reconfig"]) }],
+  valid: [
+    {
+      name: "the leader accepts a reconfiguration",
+      files: serverLog(3, ...leaderEntries, [1, "Incremental reconfig"]),
+    },
+  ],
   invalid: [
     {
       name: "a reconfiguration would leave too few servers",
-      files: serverLog(3, ...leads, [1, "Reconfig failed - new configuration must include at least 2 followers"]),
+      files: serverLog(3, ...leaderEntries, [
+        1,
+        "Reconfig failed - new configuration must include at least 2 followers",
+      ]),
       finding: { severity: "warning", sids: [3], why: "few" },
     },
   ],
@@ -93,8 +101,11 @@ testRule("observer-counted", {
 
 testRule("old-list", {
   valid: [
-    { name: "the unlisted server is running", files: serverLog(1, looking, heard(2, 4), ...keepsCalling(4)) },
-    { name: "the called servers are in the configuration", files: serverLog(1, looking, ...keepsCalling(2, 3)) },
+    {
+      name: "the unlisted server is running",
+      files: serverLog(1, looking, notificationEntry(2, 4), ...repeatedRefusals(4)),
+    },
+    { name: "the called servers are in the configuration", files: serverLog(1, looking, ...repeatedRefusals(2, 3)) },
   ],
   invalid: [
     {
@@ -105,7 +116,7 @@ testRule("old-list", {
     },
     {
       name: "two servers were not restarted",
-      files: { ...callsRemovedServers, "zk2.log": logOf(2, looking, ...keepsCalling(4, 5)) },
+      files: { ...callsRemovedServers, "zk2.log": logOf(2, looking, ...repeatedRefusals(4, 5)) },
       finding: { severity: "error", sids: [1, 2] },
       explains: ["no-quorum", "one-way", "unreachable"],
     },
@@ -125,7 +136,7 @@ testRule("old-list", {
 });
 
 testRule("voter-left", {
-  valid: [{ name: "the leader keeps its voters", files: serverLog(3, ...leads) }],
+  valid: [{ name: "the leader keeps its voters", files: serverLog(3, ...leaderEntries) }],
   invalid: [
     {
       name: "the leader quits because a voter changed its vote",

@@ -1,14 +1,14 @@
 /** Tests a server whose peers connect to a port on which it does not listen. One finding names the wrong side. */
 import { expect, test } from "vitest";
-import { cfg, logOf, refused, type Said } from "../../support/log-builder.ts";
-import { diagnosed } from "../../support/rule-tester.ts";
+import { cfg, type LogEntry, logOf, refusedEntry } from "../../support/log-builder.ts";
+import { diagnoseTexts } from "../../support/rule-tester.ts";
 
 /** Returns the configurations of the given servers. S1's file has a different election port for S1. */
 const configs = (...sids: readonly number[]) =>
   Object.fromEntries(
     sids.map((sid) => [`zk${sid}-zoo.cfg`, sid === 1 ? cfg([2, 3], "server.1=zk1:2888:3988") : cfg([1, 2, 3])]),
   );
-const dropped = (at: number, to: number): Said => [
+const dropped = (at: number, to: number): LogEntry => [
   at,
   `Have smaller server identifier, so dropping the connection: (myId:1 --> sid:${to})`,
 ];
@@ -20,7 +20,7 @@ const logs = {
     ...[2, 5, 12, 25].flatMap((at) => [dropped(at, 2), dropped(at, 3)]),
     [26, "Notification time out: 25600 ms"],
   ),
-  "zk2.log": logOf(2, [0, "FOLLOWING"], refused(2, 1), refused(12, 1), refused(25, 1)),
+  "zk2.log": logOf(2, [0, "FOLLOWING"], refusedEntry(2, 1), refusedEntry(12, 1), refusedEntry(25, 1)),
 };
 const right = "server.1=zk1:2888:3888";
 
@@ -28,23 +28,23 @@ test.each([
   ["most configurations have the other port", [1, 2, 3]],
   ["no peer connects back to the server", [1, 2]],
 ])("a server's own line is the wrong one if %s", async (_, sids) => {
-  const { findings } = await diagnosed({ ...configs(...sids), ...logs });
+  const { findings } = await diagnoseTexts({ ...configs(...sids), ...logs });
   expect(findings).toMatchObject([
     { kind: "members-differ", files: ["zk1-zoo.cfg"], right, standing: { without: [1], left: [2, 3] } },
   ]);
 });
 
 test("no line is called right without logs, or if the host differs", async () => {
-  const [two] = (await diagnosed(configs(1, 2))).findings;
+  const [two] = (await diagnoseTexts(configs(1, 2))).findings;
   expect(two).toMatchObject({ kind: "members-differ" });
   expect(two).not.toHaveProperty("right");
   const moved = cfg([2, 3], "server.1=new1:2888:3888");
-  const [other] = (await diagnosed({ ...configs(2, 3), "zk1-zoo.cfg": moved })).findings;
+  const [other] = (await diagnoseTexts({ ...configs(2, 3), "zk1-zoo.cfg": moved })).findings;
   expect(other).not.toHaveProperty("right");
 });
 
 test("the logs alone show a port mismatch", async () => {
-  expect((await diagnosed(logs)).findings).toMatchObject([{ kind: "unreachable", sids: [2], peer: 1, port: 3988 }]);
+  expect((await diagnoseTexts(logs)).findings).toMatchObject([{ kind: "unreachable", sids: [2], peer: 1, port: 3988 }]);
 });
 
 test("a server that does not serve is reported once if its log says why", async () => {
@@ -61,6 +61,6 @@ test("a server that does not serve is reported once if its log says why", async 
     "Mode: leader",
     "Node count: 5",
   ];
-  const { findings } = await diagnosed({ "zk1.log": log, "srvr.txt": `${answers.join("\n")}\n` });
+  const { findings } = await diagnoseTexts({ "zk1.log": log, "srvr.txt": `${answers.join("\n")}\n` });
   expect(findings.map(({ kind }) => kind)).not.toContain("not-serving");
 });

@@ -1,5 +1,20 @@
-import { follows, looking, serverLog, srvr, stillLooking, terminal, threeServers } from "../../support/case-inputs.ts";
-import { cfg, heard, logOf, refused, type Said, timedOut } from "../../support/log-builder.ts";
+import {
+  followerEntries,
+  looking,
+  serverLog,
+  srvr,
+  stillLooking,
+  terminal,
+  threeServers,
+} from "../../support/case-inputs.ts";
+import {
+  cfg,
+  type LogEntry,
+  logOf,
+  notificationEntry,
+  refusedEntry,
+  timedOutEntry,
+} from "../../support/log-builder.ts";
 import { testRule } from "../../support/test-rule.ts";
 
 const callFails = (exception: string) =>
@@ -13,7 +28,7 @@ const splitInto = (...groups: readonly (readonly number[])[]) => ({
 
 function hearsOnly(sid: number, peers: readonly number[]): string {
   const votes = [0.2, 6, 12, 19].flatMap((seconds) =>
-    peers.map((peer) => heard(seconds, peer, "LOOKING", Math.max(...peers))),
+    peers.map((peer) => notificationEntry(seconds, peer, "LOOKING", Math.max(...peers))),
   );
   return logOf(sid, looking, [0.1, `New election. My id = ${sid}, proposed zxid=0x0`], ...votes, [
     20,
@@ -31,7 +46,7 @@ const hostsFileAndAddress = (own: string) =>
   );
 const ownHostsEntry = (address: string) =>
   terminal("[root@zk1 ~]# cat /etc/hosts", "127.0.0.1 localhost", `${address} zk1`, "10.0.0.2 zk2");
-const broken = (seconds: number): Said => [
+const broken = (seconds: number): LogEntry => [
   seconds,
   "Connection broken for id 1, my id = 2, error = ",
   "java.io.EOFException",
@@ -60,13 +75,13 @@ testRule("unreachable", {
   valid: [
     {
       name: "the peer refuses one connection and then leads",
-      files: serverLog(1, looking, refused(0.1, 3), ...follows.slice(1)),
+      files: serverLog(1, looking, refusedEntry(0.1, 3), ...followerEntries.slice(1)),
     },
   ],
   invalid: [
     {
       name: "connections to a peer keep timing out",
-      files: serverLog(1, timedOut(0, 3), timedOut(20, 3), timedOut(40, 3)),
+      files: serverLog(1, timedOutEntry(0, 3), timedOutEntry(20, 3), timedOutEntry(40, 3)),
       finding: { severity: "warning", sids: [1], peers: [3], cause: "timeout" },
     },
   ],
@@ -166,7 +181,7 @@ testRule("ends-at-once", {
   valid: [
     {
       name: "one connection ends and the server then follows",
-      files: serverLog(2, looking, broken(0.1), ...follows.slice(1)),
+      files: serverLog(2, looking, broken(0.1), ...followerEntries.slice(1)),
     },
   ],
   invalid: [

@@ -1,37 +1,48 @@
 import { describe, expect, test } from "vitest";
 import type { Diagnosis } from "../../../../src/diagnose/model/diagnosis.ts";
 import { run } from "../../../cli/fake-io.ts";
-import { cfg, findingsOf, heard, logOf, refused, type Said } from "../../support/log-builder.ts";
-import { diagnosed } from "../../support/rule-tester.ts";
+import { cfg, findingsOf, type LogEntry, logOf, notificationEntry, refusedEntry } from "../../support/log-builder.ts";
+import { diagnoseTexts } from "../../support/rule-tester.ts";
 
-const three = { "zoo.cfg": cfg([1, 2, 3]) };
-const waits: Said = [20, "Notification time out: 25600 ms"];
+const threeServerConfig = { "zoo.cfg": cfg([1, 2, 3]) };
+const timeoutLine: LogEntry = [20, "Notification time out: 25600 ms"];
 
 test("a server that logs nothing more counts as running only if it is known to serve", async () => {
-  const looks = logOf(1, [60, "LOOKING"], heard(60, 1), [90, "Notification time out: 25600 ms"]);
-  const found = await findingsOf({ ...three, "zk1.log": looks, "zk2.log": logOf(2, [0, "LOOKING"], [1, "FOLLOWING"]) });
+  const looks = logOf(1, [60, "LOOKING"], notificationEntry(60, 1), [90, "Notification time out: 25600 ms"]);
+  const found = await findingsOf({
+    ...threeServerConfig,
+    "zk1.log": looks,
+    "zk2.log": logOf(2, [0, "LOOKING"], [1, "FOLLOWING"]),
+  });
   expect(found.join()).not.toContain("one-way");
 });
 
 test("servers that listen on loopback are reported if the others are on other hosts", async () => {
   const log = (sid: number, host: string) =>
-    logOf(sid, [0, `My election bind port: ${host}:3888`], [0, "LOOKING"], refused(1, 3), refused(15, 3), waits);
-  const { findings } = await diagnosed({
-    ...three,
+    logOf(
+      sid,
+      [0, `My election bind port: ${host}:3888`],
+      [0, "LOOKING"],
+      refusedEntry(1, 3),
+      refusedEntry(15, 3),
+      timeoutLine,
+    );
+  const { findings } = await diagnoseTexts({
+    ...threeServerConfig,
     "zk1.log": log(1, "zk1/127.0.1.1"),
     "zk2.log": log(2, "zk2/127.0.1.1"),
   });
   expect(findings).toMatchObject([{ kind: "loopback", sids: [1, 2], evidence: [{ line: 1 }, { line: 1 }] }]);
-  const found = await findingsOf({ ...three, "zk1.log": log(1, "zk1/10.0.0.1") });
+  const found = await findingsOf({ ...threeServerConfig, "zk1.log": log(1, "zk1/10.0.0.1") });
   expect(found.join()).not.toContain("loopback");
 });
 
 test("a server that listens on loopback and receives no votes is reported from its own log", async () => {
-  const log = (host: string, ...more: Said[]) =>
-    logOf(3, [0, `My election bind port: ${host}:3888`], [0, "LOOKING"], ...more, waits);
+  const log = (host: string, ...more: LogEntry[]) =>
+    logOf(3, [0, `My election bind port: ${host}:3888`], [0, "LOOKING"], ...more, timeoutLine);
   expect(await findingsOf({ "zk3.log": log("zk3/127.0.0.1") })).toEqual(["error loopback [3] zk3.log:1"]);
   // A peer that also uses the loopback address shows that all servers are on one host.
-  const other = logOf(2, [0, "My election bind port: /127.0.0.1:3889"], [0, "LOOKING"], waits);
+  const other = logOf(2, [0, "My election bind port: /127.0.0.1:3889"], [0, "LOOKING"], timeoutLine);
   expect((await findingsOf({ "zk3.log": log("/127.0.0.1"), "zk2.log": other })).join()).not.toContain("loopback");
   const peer = "Cannot open channel to 2 at election address /127.0.0.1:3889";
   const found = await findingsOf({
@@ -41,12 +52,15 @@ test("a server that listens on loopback and receives no votes is reported from i
 });
 
 test("peers that a server looks for on its own host are reported as local", async () => {
-  const call = (to: number): Said => [
+  const call = (to: number): LogEntry => [
     1,
     `Cannot open channel to ${to} at election address /127.0.0.1:3888${to}`,
     "java.net.ConnectException: Connection refused",
   ];
-  const { findings } = await diagnosed({ ...three, "zk1.log": logOf(1, [0, "LOOKING"], call(2), call(3), waits) });
+  const { findings } = await diagnoseTexts({
+    ...threeServerConfig,
+    "zk1.log": logOf(1, [0, "LOOKING"], call(2), call(3), timeoutLine),
+  });
   expect(findings).toMatchObject([
     {
       kind: "no-quorum",
@@ -60,15 +74,15 @@ test("peers that a server looks for on its own host are reported as local", asyn
 
 test("a server that rejects unauthenticated peers is reported", async () => {
   const below = "javax.security.sasl.SaslException: Learner not trying to authenticate and authentication is required";
-  const refuses: Said[] = [
+  const refuses: LogEntry[] = [
     [0, "FOLLOWING"],
     [2, "Failed to authenticate using SASL", below],
     [2, "Exception handling connection, addr: /10.0.0.1:40210, closing server connection"],
   ];
   const observer = { "zoo.cfg": cfg([2, 3], "server.1=zk1:2888:3888:observer") };
-  const { findings } = await diagnosed({
+  const { findings } = await diagnoseTexts({
     ...observer,
-    "zk1.log": logOf(1, [0, "LOOKING"], waits),
+    "zk1.log": logOf(1, [0, "LOOKING"], timeoutLine),
     "zk2.log": logOf(2, ...refuses),
   });
   expect(findings[0]).toMatchObject({
@@ -81,47 +95,54 @@ test("a server that rejects unauthenticated peers is reported", async () => {
 });
 
 test("a server that cannot authenticate is reported from its own log", async () => {
-  const fails = (reason: string): Said => [
+  const fails = (reason: string): LogEntry => [
     1,
     "Exception while connecting, id: 2, addr: zk2/10.0.0.2:3888, closing learner connection",
     reason,
   ];
-  const log = (reason: string) => logOf(1, [0, "LOOKING"], fails(reason), waits);
+  const log = (reason: string) => logOf(1, [0, "LOOKING"], fails(reason), timeoutLine);
   const gss = "GSS initiate failed [Caused by GSSException: (Mechanism level: Clock skew too great (37))]";
-  const { findings } = await diagnosed({ ...three, "zk1.log": log(`javax.security.sasl.SaslException: ${gss}`) });
+  const { findings } = await diagnoseTexts({
+    ...threeServerConfig,
+    "zk1.log": log(`javax.security.sasl.SaslException: ${gss}`),
+  });
   expect(findings[0]).toMatchObject({ kind: "sasl-failed", sids: [1], peers: [2], reason: "Clock skew too great" });
-  const other = await findingsOf({ ...three, "zk1.log": log("java.net.SocketException: Broken pipe") });
+  const other = await findingsOf({ ...threeServerConfig, "zk1.log": log("java.net.SocketException: Broken pipe") });
   expect(other.join()).not.toContain("sasl-failed");
 });
 
 test("if servers cannot authenticate to each other, the one that differs is named", async () => {
   const said = "javax.security.sasl.SaslException: DIGEST-MD5: digest response format violation. Mismatched response.";
-  const refuses: Said = [1, "Failed to authenticate using SASL", said];
-  const fails = (to: number): Said => [
+  const refuses: LogEntry = [1, "Failed to authenticate using SASL", said];
+  const fails = (to: number): LogEntry => [
     1,
     `Exception while connecting, id: ${to}, addr: zk${to}/10.0.0.${to}:3888, closing learner connection`,
     "javax.security.sasl.SaslException: Authentication failed against server addr: /10.0.0.2:3888",
   ];
-  const own = { "zk1.log": logOf(1, [0, "LOOKING"], fails(2), fails(3), refuses, waits) };
+  const own = { "zk1.log": logOf(1, [0, "LOOKING"], fails(2), fails(3), refuses, timeoutLine) };
   const others = Object.fromEntries(
     [2, 3].map((sid) => [`zk${sid}.log`, logOf(sid, [0, "LOOKING"], refuses, fails(1), [3, "FOLLOWING"])]),
   );
-  const all = await diagnosed({ ...three, ...own, ...others });
+  const all = await diagnoseTexts({ ...threeServerConfig, ...own, ...others });
   expect(all.findings).toMatchObject([{ kind: "sasl-refused", sids: [2, 3], peer: 1 }]);
-  const alone = await diagnosed({ ...three, ...own });
+  const alone = await diagnoseTexts({ ...threeServerConfig, ...own });
   expect(alone.findings).toMatchObject([{ kind: "sasl-failed", sids: [1], peers: [2, 3] }]);
 });
 
 test("connections that are accepted and then closed at once are reported", async () => {
-  const lost = (at: number): Said => [at, "Connection broken for id 1, my id = 2, error = ", "java.io.EOFException"];
+  const lost = (at: number): LogEntry => [
+    at,
+    "Connection broken for id 1, my id = 2, error = ",
+    "java.io.EOFException",
+  ];
   const log = (count: number) =>
-    logOf(2, [0, "LOOKING"], ...Array.from({ length: count }, (_, at) => lost(at + 1)), waits);
-  const { findings } = await diagnosed({ ...three, "zk2.log": log(3) });
+    logOf(2, [0, "LOOKING"], ...Array.from({ length: count }, (_, at) => lost(at + 1)), timeoutLine);
+  const { findings } = await diagnoseTexts({ ...threeServerConfig, "zk2.log": log(3) });
   expect(findings).toMatchObject([{ kind: "ends-at-once", sids: [2], peers: [1], count: 3 }]);
-  expect((await findingsOf({ ...three, "zk2.log": log(2) })).join()).not.toContain("ends-at-once");
+  expect((await findingsOf({ ...threeServerConfig, "zk2.log": log(2) })).join()).not.toContain("ends-at-once");
   // An excerpt may start with a broken connection, and show only later that the server is LOOKING.
   const piece = logOf(2, lost(0), [0.4, "Notification time out: 400"], lost(0.5), lost(1));
-  expect((await diagnosed({ "zk2.log": piece })).findings).toMatchObject([{ kind: "ends-at-once", count: 3 }]);
+  expect((await diagnoseTexts({ "zk2.log": piece })).findings).toMatchObject([{ kind: "ends-at-once", count: 3 }]);
 });
 
 describe("a packet that is too long", () => {
@@ -129,10 +150,10 @@ describe("a packet that is too long", () => {
     logOf(1, [0, "Exception when following the leader", `java.io.IOException: Unreasonable length = ${length}`]);
 
   test("is reported, unless its length is the text of another protocol", async () => {
-    const { findings } = await diagnosed({ ...three, "zk1.log": log(5_242_880) });
+    const { findings } = await diagnoseTexts({ ...threeServerConfig, "zk1.log": log(5_242_880) });
     expect(findings).toMatchObject([{ kind: "too-long", length: 5_242_880 }]);
     // This length is the bytes "GET ".
-    expect((await findingsOf({ ...three, "zk1.log": log(0x47455420) })).join()).not.toContain("too-long");
+    expect((await findingsOf({ ...threeServerConfig, "zk1.log": log(0x47455420) })).join()).not.toContain("too-long");
   });
 });
 
@@ -141,7 +162,7 @@ describe("answers to srvr and mntr", () => {
     `Zookeeper version: 3.8.4, built on 2024-02-12\nZxid: 0x900000009\nMode: ${mode}\nNode count: 5\n`;
 
   test("show a server's role, but are not enough for a verdict", async () => {
-    const { findings, verdict, looked } = await diagnosed({ "srvr-zk2.txt": srvr("follower") });
+    const { findings, verdict, looked } = await diagnoseTexts({ "srvr-zk2.txt": srvr("follower") });
     const answers = [{ sid: 2, mode: "follower", zxid: "0x900000009", leader: null }];
     expect(findings).toMatchObject([{ kind: "answer", sids: [2], answers }]);
     expect({ verdict, answers: looked.answers }).toEqual({
@@ -153,16 +174,19 @@ describe("answers to srvr and mntr", () => {
   test("show two leaders, and a server that does not serve", async () => {
     const asked = (host: string, answer: string) => `$ echo srvr | nc ${host} 2181\n${answer}`;
     const two = asked("zk1", srvr("leader")) + asked("zk2", srvr("leader"));
-    expect((await diagnosed({ "all.txt": two })).findings[0]).toMatchObject({ kind: "two-leaders", leaders: [1, 2] });
+    expect((await diagnoseTexts({ "all.txt": two })).findings[0]).toMatchObject({
+      kind: "two-leaders",
+      leaders: [1, 2],
+    });
     const silent = asked("zk1", "This ZooKeeper instance is not currently serving requests\n");
-    expect((await diagnosed({ "all.txt": silent })).findings[0]).toMatchObject({ kind: "not-serving", sids: [1] });
+    expect((await diagnoseTexts({ "all.txt": silent })).findings[0]).toMatchObject({ kind: "not-serving", sids: [1] });
   });
 
   test("from all servers show a leader with a quorum", async () => {
     const all = ["follower", "follower", "leader"].map(
       (mode, at) => `$ echo srvr | nc zk${at + 1} 2181\n${srvr(mode)}`,
     );
-    const { verdict, service } = await diagnosed({ "all.txt": all.join("") });
+    const { verdict, service } = await diagnoseTexts({ "all.txt": all.join("") });
     expect({ verdict, leader: service.leader }).toEqual({ verdict: { kind: "healthy" }, leader: 3 });
   });
 });
@@ -173,7 +197,7 @@ test("a Kerberos principal whose host is in no server line is reported", async (
     [0, "SASL authorization completed, zk/b.example@EXAMPLE is not authorized to connect"],
     [0, "Failed to authenticate using SASL", "javax.security.sasl.SaslException: not authorized"],
   );
-  expect((await diagnosed({ "zk1.log": log })).findings).toMatchObject([
+  expect((await diagnoseTexts({ "zk1.log": log })).findings).toMatchObject([
     { kind: "sasl-refused", principal: "zk/b.example@EXAMPLE" },
   ]);
 });
@@ -181,8 +205,8 @@ test("a Kerberos principal whose host is in no server line is reported", async (
 test("a TLS handshake that fails at the first byte is reported from the receiver's log", async () => {
   const name = "javax.net.ssl.SSLException: CertificateException: Failed to verify both host address and host name";
   const said = (cause: string) => logOf(1, [0, "Exception reading or writing challenge", cause]);
-  expect((await diagnosed({ "zk1.log": said(name) })).findings).toMatchObject([{ kind: "tls", problem: "name" }]);
-  expect((await diagnosed({ "zk1.log": said("java.io.EOFException") })).findings).toEqual([]);
+  expect((await diagnoseTexts({ "zk1.log": said(name) })).findings).toMatchObject([{ kind: "tls", problem: "name" }]);
+  expect((await diagnoseTexts({ "zk1.log": said("java.io.EOFException") })).findings).toEqual([]);
 });
 
 test("TLS failures of several servers with the same peer are reported once, with the remaining quorum", async () => {
@@ -194,7 +218,7 @@ test("TLS failures of several servers with the same peer are reported once, with
       [1, "Cannot open secure channel to 3 at election address zk3/10.0.0.3:3888", below],
       [2, sid === 2 ? "LEADING" : "FOLLOWING"],
     );
-  const { findings } = await diagnosed({ "zk1.log": log(1), "zk2.log": log(2) });
+  const { findings } = await diagnoseTexts({ "zk1.log": log(1), "zk2.log": log(2) });
   const standing = { without: [3], left: [1, 2], support: { have: 2, need: 2, of: 3 } };
   expect(findings).toMatchObject([{ kind: "tls", sids: [1, 2], peers: [3], problem: "untrusted", standing }]);
 });
@@ -207,7 +231,7 @@ test("an unreadable key store is reported with its innermost exception, and expl
     "Caused by: org.apache.zookeeper.common.X509Exception$KeyManagerException: java.io.IOException: keystore password was incorrect",
   ];
   const ended = "javax.net.ssl.SSLHandshakeException: Remote host terminated the handshake";
-  const { findings } = await diagnosed({
+  const { findings } = await diagnoseTexts({
     "zk2.log": logOf(2, [0, "LOOKING"], [1, opened, ...store], [9, opened, ...store]),
     "zk1.log": logOf(1, [0, "LOOKING"], [1, "Cannot open channel to 2 at election address /10.0.0.2:3888", ended]),
   });
@@ -221,7 +245,7 @@ test("servers that cannot open TLS connections to each other are the only findin
       .filter((to) => to !== sid)
       .flatMap((to) =>
         [1, 20].map(
-          (at): Said => [
+          (at): LogEntry => [
             at,
             `Cannot open secure channel to ${to} at election address zk${to}/10.0.0.${to}:3888`,
             below,
@@ -233,17 +257,17 @@ test("servers that cannot open TLS connections to each other are the only findin
       "Notification time out: 51200 ms",
     ]);
   };
-  const { findings } = await diagnosed({ "zk1.log": log(1), "zk2.log": log(2), "zk3.log": log(3) });
+  const { findings } = await diagnoseTexts({ "zk1.log": log(1), "zk2.log": log(2), "zk3.log": log(3) });
   expect(findings).toMatchObject([{ kind: "tls", sids: [1, 2, 3], peers: [1, 2, 3] }]);
 });
 
 test("a failed secure channel to a server that is down is not a TLS problem", async () => {
-  const said = (at: number, to: number): Said => [
+  const said = (at: number, to: number): LogEntry => [
     at,
     `Cannot open secure channel to ${to} at election address zk${to}/10.0.0.${to}:3888`,
     "java.net.ConnectException: Connection refused",
   ];
-  const { findings } = await diagnosed({ "zk2.log": logOf(2, said(0, 1), said(0, 3), said(15, 1), said(15, 3)) });
+  const { findings } = await diagnoseTexts({ "zk2.log": logOf(2, said(0, 1), said(0, 3), said(15, 1), said(15, 3)) });
   expect(findings).toMatchObject([{ kind: "unreachable", cause: "refused", peers: [1, 3] }]);
 });
 

@@ -3,10 +3,10 @@
 import { expect, test } from "vitest";
 import type { Diagnosis } from "../../../../src/diagnose/model/diagnosis.ts";
 import { run } from "../../../cli/fake-io.ts";
-import { logOf, type Said } from "../../support/log-builder.ts";
+import { type LogEntry, logOf } from "../../support/log-builder.ts";
 
 /** Returns the log line for a vote that a server in `state` receives from a peer whose state is `its`. */
-const votes = (at: number, state: string, from: number, its: string, leader: number, round: number): Said => [
+const voteLine = (at: number, state: string, from: number, its: string, leader: number, round: number): LogEntry => [
   at,
   `Notification: my state:${state}; n.sid:${from}, n.state:${its}, n.leader:${leader}, n.round:0x${round}, n.peerEpoch:0x1, n.zxid:0x100000000, message format version:0x2, n.config version:0x0`,
 ];
@@ -17,31 +17,31 @@ async function kindsOf(files: Readonly<Record<string, string>>): Promise<string[
 }
 
 /** A log with only state changes and votes. S3 loses its leader, and receives S1's vote only 18 seconds later. */
-const looking = logOf(
+const thirdServerLog = logOf(
   3,
   [0, "FOLLOWING"],
   [100, "LOOKING"],
-  votes(100.1, "LOOKING", 3, "LOOKING", 3, 5),
-  votes(118, "LOOKING", 1, "LOOKING", 1, 1),
+  voteLine(100.1, "LOOKING", 3, "LOOKING", 3, 5),
+  voteLine(118, "LOOKING", 1, "LOOKING", 1, 1),
   [118.5, "FOLLOWING"],
 );
 
 /** Returns the log of S1, which pauses at `until` and resumes with a vote in the given round. */
-const other = (until: number, round: number) =>
+const buildFirstServerLog = (until: number, round: number) =>
   logOf(
     1,
     [0, "LOOKING"],
-    votes(0.1, "LOOKING", 1, "LOOKING", 1, 4),
+    voteLine(0.1, "LOOKING", 1, "LOOKING", 1, 4),
     [1, "FOLLOWING"],
-    votes(until, "FOLLOWING", 2, "LOOKING", 2, 4),
+    voteLine(until, "FOLLOWING", 2, "LOOKING", 2, 4),
     [117.8, "LOOKING"],
-    votes(117.9, "LOOKING", 1, "LOOKING", 1, round),
+    voteLine(117.9, "LOOKING", 1, "LOOKING", 1, round),
     [118.4, "LEADING"],
   );
 
 test("a restarted server counts as down before its start, even without a logged exit", async () => {
-  expect(await kindsOf({ "zk1.log": other(50, 1), "zk3.log": looking })).not.toContain("one-way");
-  expect(await kindsOf({ "zk1.log": other(50, 5), "zk3.log": looking })).toContain("one-way");
+  expect(await kindsOf({ "zk1.log": buildFirstServerLog(50, 1), "zk3.log": thirdServerLog })).not.toContain("one-way");
+  expect(await kindsOf({ "zk1.log": buildFirstServerLog(50, 5), "zk3.log": thirdServerLog })).toContain("one-way");
   // S1 was still logging for most of the time in which S3 received no vote from it.
-  expect(await kindsOf({ "zk1.log": other(115, 1), "zk3.log": looking })).toContain("one-way");
+  expect(await kindsOf({ "zk1.log": buildFirstServerLog(115, 1), "zk3.log": thirdServerLog })).toContain("one-way");
 });

@@ -1,5 +1,5 @@
-import { follows, serverLog, srvr, starts, terminal } from "../../support/case-inputs.ts";
-import { logOf, refused, type Said } from "../../support/log-builder.ts";
+import { followerEntries, serverLog, srvr, startEntry, terminal } from "../../support/case-inputs.ts";
+import { type LogEntry, logOf, refusedEntry } from "../../support/log-builder.ts";
 import { testRule } from "../../support/test-rule.ts";
 
 const running = ["$ zkServer.sh start", "Starting zookeeper ... STARTED", "$ jps", "2311 QuorumPeerMain", "2400 Jps"];
@@ -11,7 +11,7 @@ const onHost = (host: string, lines: readonly string[]) =>
 const noMemory = "# There is insufficient memory for the Java Runtime Environment to continue.";
 const composeLog = `zoo_1   | ${logOf(1, [0, "Either no config or no quorum defined in config, running in standalone mode"]).trim()}`;
 const restarts = (...times: readonly number[]) =>
-  times.flatMap((seconds): Said[] => [starts(seconds, 2), [seconds + 1, "LEADING"]]);
+  times.flatMap((seconds): LogEntry[] => [startEntry(seconds, 2), [seconds + 1, "LEADING"]]);
 const gcPause = (ms: number) =>
   `[2023-05-04T10:11:02.315+0800] GC(12) Pause Full (Allocation Failure) 349M->349M(349M) ${ms}.487ms`;
 const unit = (...lines: readonly string[]) => terminal("[Service]", ...lines);
@@ -19,7 +19,7 @@ const jps = (...rows: readonly string[]) => ({
   "jps-zk1.txt": "2311 QuorumPeerMain\n2398 Jps\n",
   "jps-zk2.txt": [...rows, "2290 Jps\n"].join("\n"),
 });
-const laterLine: Said = [
+const laterLine: LogEntry = [
   900,
   "fsync-ing the write ahead log in SyncThread:1 took 1200ms which will adversely effect operation latency.",
 ];
@@ -174,13 +174,13 @@ testRule("server-down", {
   valid: [
     {
       name: "the peer still refuses connections when the log ends",
-      files: { "zk1.log": logOf(1, refused(0, 3), refused(20, 3)) },
+      files: { "zk1.log": logOf(1, refusedEntry(0, 3), refusedEntry(20, 3)) },
     },
   ],
   invalid: [
     {
       name: "a peer refuses connections for a while",
-      files: { "zk1.log": logOf(1, refused(0, 3), refused(20, 3), laterLine) },
+      files: { "zk1.log": logOf(1, refusedEntry(0, 3), refusedEntry(20, 3), laterLine) },
       finding: { severity: "note", sids: [3] },
     },
   ],
@@ -190,7 +190,7 @@ testRule("paused", {
   valid: [
     {
       name: "a garbage collection is short",
-      files: { ...serverLog(1, ...follows), "paste.txt": `${srvr("zk1", "follower")}\n${gcPause(215)}\n` },
+      files: { ...serverLog(1, ...followerEntries), "paste.txt": `${srvr("zk1", "follower")}\n${gcPause(215)}\n` },
     },
   ],
   invalid: [

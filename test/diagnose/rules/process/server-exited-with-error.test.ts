@@ -1,13 +1,13 @@
 import { describe, expect, test } from "vitest";
 import { run } from "../../../cli/fake-io.ts";
-import { cfg, findingsOf, logOf, refused, type Said } from "../../support/log-builder.ts";
-import { diagnosed } from "../../support/rule-tester.ts";
+import { cfg, findingsOf, type LogEntry, logOf, refusedEntry } from "../../support/log-builder.ts";
+import { diagnoseTexts } from "../../support/rule-tester.ts";
 
 // Tests that a failed process is reported with its last error message and the innermost exception below it.
 
-const three = { "zoo.cfg": cfg([1, 2, 3]) };
-const start = (at: number): Said => [at, "Starting quorum peer, myid=2"];
-const exit = (at: number, code: number): Said => [at, `Exiting JVM with code ${code}`];
+const threeServerConfig = { "zoo.cfg": cfg([1, 2, 3]) };
+const start = (at: number): LogEntry => [at, "Starting quorum peer, myid=2"];
+const exit = (at: number, code: number): LogEntry => [at, `Exiting JVM with code ${code}`];
 
 describe("a process that exits or loses a thread", () => {
   test.each([
@@ -29,22 +29,22 @@ describe("a process that exits or loses a thread", () => {
     ["java.nio.BufferUnderflowException", { kind: "ended", flaw: "bug" }],
   ])("is reported for %s", async (cause, expected) => {
     const log = logOf(2, start(0), [5, "Severe unrecoverable error, from thread : SyncThread:2", cause], exit(5.1, 1));
-    const { findings } = await diagnosed({ ...three, "zk2.log": log });
+    const { findings } = await diagnoseTexts({ ...threeServerConfig, "zk2.log": log });
     expect(findings).toMatchObject([{ ...expected, sids: [2], evidence: [{ file: "zk2.log", line: 2 }] }]);
   });
 
   test("is reported if its request thread ends while it keeps leading", async () => {
-    const leads: Said[] = [
+    const leads: LogEntry[] = [
       [0, "LEADING"],
       [1, "Have quorum of supporters, sids: [ 2,3 ]; starting up and setting last processed zxid: 0x900000000"],
     ];
-    const loop: Said = [20, "PrepRequestProcessor exited loop!"];
-    const thrown: Said = [20, "Unexpected exception", "java.lang.NullPointerException"];
-    const later: Said = [
+    const loop: LogEntry = [20, "PrepRequestProcessor exited loop!"];
+    const thrown: LogEntry = [20, "Unexpected exception", "java.lang.NullPointerException"];
+    const later: LogEntry = [
       60,
       "Refusing session request for client /10.0.0.9:5000 as it has seen zxid 0x900000001 our last zxid is 0x900000000 client must try another server",
     ];
-    const kinds = async (...said: Said[]) => (await diagnosed({ "zk3.log": logOf(3, ...said) })).findings;
+    const kinds = async (...said: LogEntry[]) => (await diagnoseTexts({ "zk3.log": logOf(3, ...said) })).findings;
     expect(await kinds(...leads, thrown, loop, later)).toMatchObject([
       { kind: "ended", thread: true, reason: "java.lang.NullPointerException" },
     ]);
@@ -58,7 +58,7 @@ describe("a process that exits or loses a thread", () => {
   test("is reported if a thread dies because Java is too old", async () => {
     const cause = "java.lang.NoSuchMethodError: java.nio.ByteBuffer.clear()Ljava/nio/ByteBuffer;";
     const log = logOf(1, [0, "LOOKING"], [1, "Thread Thread[WorkerSender[myid=1],5,main] died", cause]);
-    expect((await diagnosed({ "zk1.log": log })).findings).toMatchObject([
+    expect((await diagnoseTexts({ "zk1.log": log })).findings).toMatchObject([
       { kind: "ended", thread: true, flaw: "old-java" },
     ]);
   });
@@ -69,35 +69,39 @@ describe("a process that exits or loses a thread", () => {
   ])("is reported if its main thread dies: %s", async (thread) => {
     const cause = "java.lang.NoClassDefFoundError: org/apache/commons/lang/StringUtils";
     const log = logOf(1, [0, "Starting quorum peer, myid=1"], [1, `Thread ${thread} died`, cause]);
-    expect((await diagnosed({ "zk1.log": log })).findings).toMatchObject([{ kind: "aborted", problem: "jars" }]);
+    expect((await diagnoseTexts({ "zk1.log": log })).findings).toMatchObject([{ kind: "aborted", problem: "jars" }]);
   });
 
   test("is reported if the JVM logs the death of a thread that receives votes", async () => {
     const died = 'Exception in thread "WorkerReceiver[myid=2]" java.nio.BufferUnderflowException\n';
     const waits = [200, 400, 800, 1600, 3200, 6400, 12_800, 25_600].map(
-      (ms): Said => [1 + ms / 500, `Notification time out: ${ms * 2}`],
+      (ms): LogEntry => [1 + ms / 500, `Notification time out: ${ms * 2}`],
     );
     const log = logOf(2, [0, "FOLLOWING"]) + died + logOf(2, [1, "LOOKING"], ...waits);
-    const { findings } = await diagnosed({ ...three, "zk2.log": log });
+    const { findings } = await diagnoseTexts({ ...threeServerConfig, "zk2.log": log });
     expect(findings).toMatchObject([{ kind: "ended", sids: [2], thread: true, flaw: "bug" }]);
     // A client thread is not one of the server's threads.
     const other = log.replace("WorkerReceiver[myid=2]", "main-SendThread(zk1:2181)");
-    expect((await diagnosed({ ...three, "zk2.log": other })).findings).toMatchObject([{ kind: "no-quorum" }]);
+    expect((await diagnoseTexts({ ...threeServerConfig, "zk2.log": other })).findings).toMatchObject([
+      { kind: "no-quorum" },
+    ]);
   });
 
   test("is reported once if its next transaction repeatedly differs from the leader's commit", async () => {
-    const ends = [10, 60, 110, 160].flatMap((at): Said[] => [
+    const ends = [10, 60, 110, 160].flatMap((at): LogEntry[] => [
       start(at),
       [at + 9, `Committing zxid 0x1b0000${at} but next pending txn 0x1b0001${at}`],
     ]);
-    expect((await diagnosed({ ...three, "zk2.log": logOf(2, ...ends) })).findings).toMatchObject([
+    expect((await diagnoseTexts({ ...threeServerConfig, "zk2.log": logOf(2, ...ends) })).findings).toMatchObject([
       { kind: "ended", sids: [2], count: 4, flaw: "out-of-step" },
     ]);
   });
 
   test("is reported if a script cannot write to the container's image", async () => {
     const log = "chown: changing ownership of '/conf/logback.xml': Read-only file system\n";
-    expect((await diagnosed({ "zk1.log": log })).findings).toMatchObject([{ kind: "disk-failed", problem: "sealed" }]);
+    expect((await diagnoseTexts({ "zk1.log": log })).findings).toMatchObject([
+      { kind: "disk-failed", problem: "sealed" },
+    ]);
   });
 
   test("is reported with the innermost of several exceptions", async () => {
@@ -109,7 +113,7 @@ describe("a process that exits or loses a thread", () => {
       "Caused by: java.net.BindException: Address already in use",
     ];
     const log = logOf(2, [0, "Unable to start AdminServer, exiting abnormally", ...below], exit(0.1, 4));
-    expect((await diagnosed({ ...three, "zk2.log": log })).findings).toMatchObject([
+    expect((await diagnoseTexts({ ...threeServerConfig, "zk2.log": log })).findings).toMatchObject([
       { kind: "cannot-bind", port: "admin", why: "in-use", sids: [2] },
     ]);
     const key = "Caused by: java.io.IOException: keystore password was incorrect";
@@ -119,19 +123,21 @@ describe("a process that exits or loses a thread", () => {
       "org.apache.zookeeper.common.X509Exception$SSLContextException: Failed to create KeyManager",
       key,
     ]);
-    expect((await diagnosed({ ...three, "zk2.log": broken })).findings).toMatchObject([
+    expect((await diagnoseTexts({ ...threeServerConfig, "zk2.log": broken })).findings).toMatchObject([
       { kind: "key-store", reason: "keystore password was incorrect" },
     ]);
   });
 
   test("is one finding with a count if it exits repeatedly", async () => {
-    const life = (at: number): Said[] => [
+    const life = (at: number): LogEntry[] => [
       start(at),
       [at + 1, "Severe unrecoverable error, exiting", "java.io.IOException: No space left on device"],
       exit(at + 1, 10),
     ];
     const log = logOf(2, ...life(0), ...life(60), ...life(120));
-    expect((await diagnosed({ ...three, "zk2.log": log })).findings).toMatchObject([{ kind: "disk-failed", count: 3 }]);
+    expect((await diagnoseTexts({ ...threeServerConfig, "zk2.log": log })).findings).toMatchObject([
+      { kind: "disk-failed", count: 3 },
+    ]);
   });
 
   test("is reported with the last error in its log if the reason is unknown", async () => {
@@ -172,19 +178,21 @@ describe("a process that exits or loses a thread", () => {
   test("is reported if its metrics port is in use", async () => {
     const said = "Unable to start MetricsProvider, exiting abnormally";
     const log = logOf(2, [1, said, "java.io.IOException: Failed to bind to 0.0.0.0/0.0.0.0:7000"], exit(2, 4));
-    expect((await diagnosed({ "zk2.log": log })).findings).toMatchObject([{ kind: "cannot-bind", port: "metrics" }]);
+    expect((await diagnoseTexts({ "zk2.log": log })).findings).toMatchObject([
+      { kind: "cannot-bind", port: "metrics" },
+    ]);
   });
 
   test("is not a problem if the exit code is 0, or a user stops it", async () => {
     const log = logOf(2, start(0), [9, "Exiting normally"], exit(9, 0), start(100), [101, "LOOKING"]);
-    expect(await findingsOf({ ...three, "zk2.log": log })).toEqual([]);
+    expect(await findingsOf({ ...threeServerConfig, "zk2.log": log })).toEqual([]);
   });
 });
 
 describe("exit code 0 does not hide an earlier failure", () => {
   const heap = "java.lang.OutOfMemoryError: Java heap space";
 
-  test.each<[string, Said[]]>([
+  test.each<[string, LogEntry[]]>([
     ["a critical thread", [[9, "Severe unrecoverable error, from thread : SyncThread:2", heap]]],
     [
       "the main thread, which logs its exit before the reason",
@@ -195,7 +203,7 @@ describe("exit code 0 does not hide an earlier failure", () => {
     ],
   ])("in %s", async (_, failed) => {
     const log = logOf(2, start(0), [5, "LEADING"], ...failed, [9.002, "Exiting normally"], exit(9.003, 0));
-    expect(await findingsOf({ ...three, "zk2.log": log })).toEqual([
+    expect(await findingsOf({ ...threeServerConfig, "zk2.log": log })).toEqual([
       expect.stringMatching(/^error out-of-memory \[2\]/),
     ]);
   });
@@ -203,29 +211,34 @@ describe("exit code 0 does not hide an earlier failure", () => {
 
 describe("a process that restarts repeatedly without an error", () => {
   const lives = (gap: number, count: number) =>
-    logOf(2, ...Array.from({ length: count }, (_, at): Said[] => [start(at * gap), [at * gap + 1, "LEADING"]]).flat());
+    logOf(
+      2,
+      ...Array.from({ length: count }, (_, at): LogEntry[] => [start(at * gap), [at * gap + 1, "LEADING"]]).flat(),
+    );
 
   test("is reported as stopped from outside", async () => {
     const mute = { "zoo.cfg": cfg([1, 2, 3], "leaderServes=no") };
-    const { findings } = await diagnosed({ ...mute, "zk2.log": lives(65, 4) });
+    const { findings } = await diagnoseTexts({ ...mute, "zk2.log": lives(65, 4) });
     expect(findings).toMatchObject([{ kind: "stopped-outside", severity: "error", starts: 4, led: true, mute: true }]);
-    expect((await diagnosed({ ...three, "zk2.log": lives(65, 4) })).findings).toMatchObject([{ mute: false }]);
+    expect((await diagnoseTexts({ ...threeServerConfig, "zk2.log": lives(65, 4) })).findings).toMatchObject([
+      { mute: false },
+    ]);
   });
 
   test("is not reported for a few restarts, or for quick manual ones", async () => {
-    expect(await findingsOf({ ...three, "zk2.log": lives(65, 3) })).toEqual([]);
-    expect(await findingsOf({ ...three, "zk2.log": lives(5, 5) })).toEqual([]);
+    expect(await findingsOf({ ...threeServerConfig, "zk2.log": lives(65, 3) })).toEqual([]);
+    expect(await findingsOf({ ...threeServerConfig, "zk2.log": lives(5, 5) })).toEqual([]);
   });
 });
 
 describe("running servers are reported", () => {
-  const alone: Said = [0, "Either no config or no quorum defined in config, running in standalone mode"];
+  const alone: LogEntry = [0, "Either no config or no quorum defined in config, running in standalone mode"];
 
   test("if each runs standalone", async () => {
-    const { findings, verdict } = await diagnosed({ "zk1.log": logOf(1, alone), "zk2.log": logOf(2, alone) });
+    const { findings, verdict } = await diagnoseTexts({ "zk1.log": logOf(1, alone), "zk2.log": logOf(2, alone) });
     expect(findings).toMatchObject([{ kind: "stand-alone", severity: "error", meant: true, sids: [1, 2] }]);
     expect(verdict.kind).toBe("problems");
-    const one = await diagnosed({ "zk1.log": logOf(1, alone) });
+    const one = await diagnoseTexts({ "zk1.log": logOf(1, alone) });
     expect(one).toMatchObject({ verdict: { kind: "healthy" }, findings: [{ kind: "stand-alone", severity: "note" }] });
   });
 
@@ -248,10 +261,19 @@ describe("running servers are reported", () => {
 
 test("an error from which a server recovered does not explain a later problem", async () => {
   const full = "java.io.IOException: No space left on device";
-  const serves: Said = [101, "Getting a diff from the leader 0x100000001"];
-  const before = [start(0), [9, "Severe unrecoverable error, exiting", full] as Said, exit(9, 10), start(100), serves];
-  const later: Said[] = [[900, "LOOKING"], ...[900, 1000].flatMap((at) => [refused(at, 1), refused(at, 3)])];
-  const { findings } = await diagnosed({ ...three, "zk2.log": logOf(2, ...before, ...later) });
+  const serves: LogEntry = [101, "Getting a diff from the leader 0x100000001"];
+  const before = [
+    start(0),
+    [9, "Severe unrecoverable error, exiting", full] as LogEntry,
+    exit(9, 10),
+    start(100),
+    serves,
+  ];
+  const later: LogEntry[] = [
+    [900, "LOOKING"],
+    ...[900, 1000].flatMap((at) => [refusedEntry(at, 1), refusedEntry(at, 3)]),
+  ];
+  const { findings } = await diagnoseTexts({ ...threeServerConfig, "zk2.log": logOf(2, ...before, ...later) });
   expect(findings.map(({ kind, severity }) => `${severity} ${kind}`)).toEqual([
     "error no-quorum",
     "warning disk-failed",
@@ -264,25 +286,25 @@ test("an exit counts even if its line has no line break, as in copied text", asy
     [0, "Unexpected exception, exiting abnormally", "java.io.IOException: x"],
     [1, "Exiting JVM with code 1"],
   );
-  const [whole, copied] = [await diagnosed({ "zk.log": text }), await diagnosed({ "zk.log": text.trimEnd() })];
+  const [whole, copied] = [await diagnoseTexts({ "zk.log": text }), await diagnoseTexts({ "zk.log": text.trimEnd() })];
   expect(copied.findings).toEqual(whole.findings);
 });
 
 test("repeated restarts are found in a log with only warnings", async () => {
-  const starts = [0, 30, 60, 90].map((at): Said => [at, "maxCnxns is not configured, using default value 0."]);
-  const { findings } = await diagnosed({ "zk2.log": logOf(2, ...starts) });
+  const starts = [0, 30, 60, 90].map((at): LogEntry => [at, "maxCnxns is not configured, using default value 0."]);
+  const { findings } = await diagnoseTexts({ "zk2.log": logOf(2, ...starts) });
   expect(findings).toMatchObject([{ kind: "stopped-outside", starts: 4 }]);
 });
 
 const aborted = "Unexpected exception, exiting abnormally";
-const toListen = "binding to port 0.0.0.0/0.0.0.0:218";
-const electing = "Exception while listening to address zk1/10.0.0.1:388";
+const bindMessage = "binding to port 0.0.0.0/0.0.0.0:218";
+const listenFailureMessage = "Exception while listening to address zk1/10.0.0.1:388";
 
-test.each<[string, Said[], object]>([
+test.each<[string, LogEntry[], object]>([
   [
     "client port",
     [
-      [0, toListen],
+      [0, bindMessage],
       [1, aborted, "java.net.SocketException: Permission denied"],
     ],
     { port: "client", address: "0.0.0.0/0.0.0.0:218" },
@@ -290,7 +312,7 @@ test.each<[string, Said[], object]>([
   [
     "client port, in Chinese",
     [
-      [0, toListen],
+      [0, bindMessage],
       [1, aborted, "java.net.SocketException: 权限不够"],
     ],
     { port: "client", address: "0.0.0.0/0.0.0.0:218" },
@@ -305,8 +327,8 @@ test.each<[string, Said[], object]>([
     [[1, "Couldn't bind to zk1/10.0.0.1:288", "java.net.SocketException: Permission denied"]],
     { port: "quorum" },
   ],
-  ["election port", [[1, electing, "java.net.SocketException: Permission denied"]], { port: "election" }],
+  ["election port", [[1, listenFailureMessage, "java.net.SocketException: Permission denied"]], { port: "election" }],
 ])("a server that is denied its %s is not reported for folder permissions", async (_, said, detail) => {
-  const { findings } = await diagnosed({ "zk1.log": logOf(1, ...said) });
+  const { findings } = await diagnoseTexts({ "zk1.log": logOf(1, ...said) });
   expect(findings).toMatchObject([{ kind: "cannot-bind", why: "denied", ...detail }]);
 });

@@ -1,45 +1,45 @@
-import { follows, leads, losesLeader, serverLog } from "../../support/case-inputs.ts";
-import { heard, logOf, type Said } from "../../support/log-builder.ts";
+import { followerEntries, leaderEntries, lostLeaderEntry, serverLog } from "../../support/case-inputs.ts";
+import { type LogEntry, logOf, notificationEntry } from "../../support/log-builder.ts";
 import { testRule } from "../../support/test-rule.ts";
 
-const shutsDown = (reason: string): Said => [20, `Shutdown called. For the reason ${reason}`];
-const waitedInVain = shutsDown("Waiting for a quorum of followers, only synced with sids: [ [3] ]");
+const shutsDown = (reason: string): LogEntry => [20, `Shutdown called. For the reason ${reason}`];
+const quorumWaitTimedOut = shutsDown("Waiting for a quorum of followers, only synced with sids: [ [3] ]");
 const lostFollowers = shutsDown("Not sufficient followers synced, only synced with sids: [ [3] ]");
 const readTimeout = "java.net.SocketTimeoutException: Read timed out";
 const bothLoseLeader = (...times: readonly number[]) => ({
-  "zk1.log": logOf(1, ...times.map((seconds) => losesLeader(seconds))),
-  "zk2.log": logOf(2, ...times.map((seconds) => losesLeader(seconds + 0.01))),
+  "zk1.log": logOf(1, ...times.map((seconds) => lostLeaderEntry(seconds))),
+  "zk2.log": logOf(2, ...times.map((seconds) => lostLeaderEntry(seconds + 0.01))),
 });
 const visitsLeader = (...times: readonly number[]) =>
   serverLog(
     1,
-    ...times.flatMap((seconds): Said[] => [
+    ...times.flatMap((seconds): LogEntry[] => [
       [seconds, "LOOKING"],
-      heard(seconds + 0.1, 3, "LEADING"),
+      notificationEntry(seconds + 0.1, 3, "LEADING"),
       [seconds + 0.2, "FOLLOWING"],
       [seconds + 0.3, "Getting a diff from the leader 0x200000004"],
-      losesLeader(seconds + 1),
+      lostLeaderEntry(seconds + 1),
     ]),
   );
-const joins: Said = [1, "Follower sid: 2 : info : zk2:2888:3888:participant"];
+const joins: LogEntry = [1, "Follower sid: 2 : info : zk2:2888:3888:participant"];
 
 testRule("cannot-follow", {
-  valid: [{ name: "the follower connects to the leader", files: serverLog(1, ...follows) }],
+  valid: [{ name: "the follower connects to the leader", files: serverLog(1, ...followerEntries) }],
   invalid: [
     {
       name: "the leader refuses the connection of a follower",
-      files: serverLog(1, [1, "FOLLOWING"], losesLeader(5, "java.net.ConnectException: Connection refused")),
+      files: serverLog(1, [1, "FOLLOWING"], lostLeaderEntry(5, "java.net.ConnectException: Connection refused")),
       finding: { severity: "error", sids: [1], cause: "unreachable" },
     },
   ],
 });
 
 testRule("cannot-commit", {
-  valid: [{ name: "the leader has a quorum and may commit", files: serverLog(3, ...leads) }],
+  valid: [{ name: "the leader has a quorum and may commit", files: serverLog(3, ...leaderEntries) }],
   invalid: [
     {
       name: "the leader is not the designated leader",
-      files: serverLog(3, ...leads, [
+      files: serverLog(3, ...leaderEntries, [
         1,
         "This leader is not the designated leader, it will be initialized with allowedToCommit = false",
       ]),
@@ -52,7 +52,7 @@ testRule("leader-lost", {
   valid: [
     {
       name: "the followers time out instead of being disconnected",
-      files: serverLog(1, losesLeader(0, readTimeout), losesLeader(420, readTimeout)),
+      files: serverLog(1, lostLeaderEntry(0, readTimeout), lostLeaderEntry(420, readTimeout)),
     },
   ],
   invalid: [
@@ -66,45 +66,48 @@ testRule("leader-lost", {
 
 testRule("never-synchronised", {
   valid: [
-    { name: "the leader had a quorum before it lost its followers", files: serverLog(3, ...leads, lostFollowers) },
+    {
+      name: "the leader had a quorum before it lost its followers",
+      files: serverLog(3, ...leaderEntries, lostFollowers),
+    },
   ],
   invalid: [
     {
       name: "no follower synchronizes with a new leader",
-      files: serverLog(3, [0, "LEADING"], waitedInVain),
+      files: serverLog(3, [0, "LEADING"], quorumWaitTimedOut),
       finding: { severity: "error", synced: [3], need: 2 },
     },
   ],
 });
 
 testRule("quorum-lost", {
-  valid: [{ name: "the leader never had a quorum", files: serverLog(3, [0, "LEADING"], waitedInVain) }],
+  valid: [{ name: "the leader never had a quorum", files: serverLog(3, [0, "LEADING"], quorumWaitTimedOut) }],
   invalid: [
     {
       name: "the leader loses its followers",
-      files: serverLog(3, ...leads, lostFollowers),
+      files: serverLog(3, ...leaderEntries, lostFollowers),
       finding: { severity: "warning", sids: [3], synced: [3], need: 2 },
     },
   ],
 });
 
 testRule("leader-silent", {
-  valid: [{ name: "the leader closes the connection", files: serverLog(1, losesLeader(0)) }],
+  valid: [{ name: "the leader closes the connection", files: serverLog(1, lostLeaderEntry(0)) }],
   invalid: [
     {
       name: "a read from the leader times out",
-      files: serverLog(1, losesLeader(0, readTimeout)),
+      files: serverLog(1, lostLeaderEntry(0, readTimeout)),
       finding: { severity: "warning", sids: [1] },
     },
   ],
 });
 
 testRule("follower-silent", {
-  valid: [{ name: "the follower stays connected", files: serverLog(3, ...leads, joins) }],
+  valid: [{ name: "the follower stays connected", files: serverLog(3, ...leaderEntries, joins) }],
   invalid: [
     {
       name: "a read from a follower times out",
-      files: serverLog(3, ...leads, joins, [
+      files: serverLog(3, ...leaderEntries, joins, [
         30,
         "Unexpected exception causing shutdown while sock still open",
         readTimeout,

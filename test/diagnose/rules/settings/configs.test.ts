@@ -1,8 +1,8 @@
 import { describe, expect, test } from "vitest";
 import { looksLikeConfig } from "../../../../src/diagnose/evidence/config/zoo-cfg.ts";
 import { run } from "../../../cli/fake-io.ts";
-import { cfg, findingsOf, heard, logOf } from "../../support/log-builder.ts";
-import { diagnosed } from "../../support/rule-tester.ts";
+import { cfg, findingsOf, logOf, notificationEntry } from "../../support/log-builder.ts";
+import { diagnoseTexts } from "../../support/rule-tester.ts";
 
 const head = ["tickTime=2000", "initLimit=10", "syncLimit=5", "dataDir=/data", "clientPort=2181"];
 const file = (...lines: readonly string[]) => `${[...head, ...lines].join("\n")}\n`;
@@ -21,7 +21,7 @@ test.each([
   ],
   ["0.0.0.0 in only one line", file("server.1=a:1:2", "server.2=0.0.0.0:1:2", "server.3=c:1:2").replace("2181", "9")],
 ])("a valid configuration gives at most a note: %s", async (_, text) => {
-  const { findings } = await diagnosed({ "zoo.cfg": text });
+  const { findings } = await diagnoseTexts({ "zoo.cfg": text });
   expect(findings.filter(({ severity }) => severity !== "note")).toEqual([]);
 });
 
@@ -101,22 +101,22 @@ describe("differences between configurations", () => {
   const all = { "a/zoo.cfg": cfg([1, 2, 3]), "b/zoo.cfg": cfg([1, 2, 3]) };
 
   test("a member that one file lacks is reported", async () => {
-    const { findings } = await diagnosed({ ...all, "c/zoo.cfg": cfg([1, 2]) });
+    const { findings } = await diagnoseTexts({ ...all, "c/zoo.cfg": cfg([1, 2]) });
     expect(findings).toMatchObject([{ kind: "members-differ", id: 3, how: "missing", files: ["c/zoo.cfg"] }]);
   });
 
   test("a member with another role or address in one file is reported", async () => {
     const role = cfg([1, 2], "server.3=zk3:2888:3888:observer");
     const place = cfg([1, 2], "server.3=zk4:2888:3888");
-    expect((await diagnosed({ ...all, "c/zoo.cfg": role })).findings[0]).toMatchObject({
+    expect((await diagnoseTexts({ ...all, "c/zoo.cfg": role })).findings[0]).toMatchObject({
       how: "role",
       files: ["c/zoo.cfg"],
     });
-    expect((await diagnosed({ ...all, "c/zoo.cfg": place })).findings).toMatchObject([{ how: "address", id: 3 }]);
+    expect((await diagnoseTexts({ ...all, "c/zoo.cfg": place })).findings).toMatchObject([{ how: "address", id: 3 }]);
   });
 
   test("0.0.0.0 does not count as a different address", async () => {
-    const { findings } = await diagnosed({ ...all, "c/zoo.cfg": cfg([1, 2], "server.3=0.0.0.0:2888:3888") });
+    const { findings } = await diagnoseTexts({ ...all, "c/zoo.cfg": cfg([1, 2], "server.3=0.0.0.0:2888:3888") });
     expect(findings.map(({ kind, severity }) => ({ kind, severity }))).toEqual([
       { kind: "wildcard-address", severity: "note" },
     ]);
@@ -124,7 +124,7 @@ describe("differences between configurations", () => {
 
   test("servers on one host must not share a client port", async () => {
     const text = file("server.1=h:1:2", "server.2=h:3:4", "server.3=h:5:6");
-    const { findings } = await diagnosed({
+    const { findings } = await diagnoseTexts({
       "zoo-1.cfg": text,
       "zoo-2.cfg": text,
       "zoo-3.cfg": text.replace("2181", "9"),
@@ -193,7 +193,7 @@ test("localhost in each server's own line does not put the servers on one host",
   const own = (id: number) => cfg([1, 2, 3]).replace(`server.${id}=zk${id}`, `server.${id}=localhost`);
   const files = { "zoo-1.cfg": own(1), "zoo-2.cfg": own(2), "zoo-3.cfg": own(3) };
   expect(await findingsOf(files)).toContain("error loopback [1,2,3] zoo-1.cfg:6 zoo-2.cfg:7 zoo-3.cfg:8");
-  const { findings } = await diagnosed(files);
+  const { findings } = await diagnoseTexts(files);
   expect(findings.map(({ kind }) => kind)).toEqual(["loopback"]);
   const open = Object.fromEntries(
     Object.entries(files).map(([name, text]) => [name, `${text}quorumListenOnAllIPs=true\n`]),
@@ -215,7 +215,7 @@ test("an excerpt of a zoo.cfg may leave settings out", async () => {
 });
 
 test("servers that the others do not list are reported together with the differing lists", async () => {
-  const looks = logOf(4, [0, "LOOKING"], heard(1, 5), [170, "Notification time out: 60000 ms"]);
+  const looks = logOf(4, [0, "LOOKING"], notificationEntry(1, 5), [170, "Notification time out: 60000 ms"]);
   const files = { "zoo-1.cfg": cfg([1, 2, 3]), "zoo-4.cfg": cfg([1, 2, 3, 4, 5]), "zk4.log": looks };
   expect((await findingsOf(files)).map((finding) => finding.split(" ")[1])).toEqual(["members-differ"]);
 });
@@ -223,7 +223,7 @@ test("servers that the others do not list are reported together with the differi
 test("a fault that both a log and a configuration show is reported once, with both lines", async () => {
   const said =
     "Peer type from servers list (PARTICIPANT) doesn't match peerType (OBSERVER). Defaulting to servers list.";
-  const { findings } = await diagnosed({
+  const { findings } = await diagnoseTexts({
     "zoo-3.cfg": cfg([1, 2, 3], "peerType=observer"),
     "3/myid": "3",
     "zk3.log": logOf(3, [0, said], [1, "LOOKING"]),

@@ -2,8 +2,8 @@ import { describe, expect, test } from "vitest";
 import { readCompose } from "../../../../src/container-configs/servers-from-compose-file.ts";
 import type { Diagnosis } from "../../../../src/diagnose/model/diagnosis.ts";
 import { run } from "../../../cli/fake-io.ts";
-import { cfg, findingsOf, heard, logOf, type Said } from "../../support/log-builder.ts";
-import { diagnosed } from "../../support/rule-tester.ts";
+import { cfg, findingsOf, type LogEntry, logOf, notificationEntry } from "../../support/log-builder.ts";
+import { diagnoseTexts } from "../../support/rule-tester.ts";
 
 // Tests lines that ZooKeeper parses differently from what the user meant. See QuorumPeerConfig.parseProperties and
 // java.util.Properties.load.
@@ -20,13 +20,13 @@ test.each([
   ["a no-break space", three.replace("server.1", "\u00a0server.1"), "misread-key", "Â\u00a0server.1"],
   ["a key with the wrong capitalisation", three.replace("clientPort", "ClientPort"), "misread-key", "ClientPort"],
 ])("a line that ZooKeeper misreads is an error: %s", async (_, text, kind, read) => {
-  const { findings } = await diagnosed({ "zoo.cfg": text });
+  const { findings } = await diagnoseTexts({ "zoo.cfg": text });
   expect(findings[0]).toMatchObject({ kind, read, severity: "error" });
 });
 
 test("the same mistake in several lines is one finding, and a different mistake is another", async () => {
   const kinds = async (text: string) =>
-    (await diagnosed({ "zoo.cfg": text })).findings.map((one) => [one.kind, "keys" in one ? one.keys : []]);
+    (await diagnoseTexts({ "zoo.cfg": text })).findings.map((one) => [one.kind, "keys" in one ? one.keys : []]);
   const remarked = cfg([1, 2, 2]).replace(/^(?:dataDir|initLimit|server).*$/gm, "$&  # mine");
   expect(await kinds(remarked)).toEqual([
     ["misread-value", ["initLimit", "dataDir", "server.1", "server.2"]],
@@ -49,7 +49,7 @@ test("whitespace that Java ignores, and comments on their own lines, are not rep
 
 test("limits that are given in milliseconds are reported", async () => {
   const long = three.replace(/(?<=Limit=)\d+/g, "2000");
-  expect((await diagnosed({ "zoo.cfg": long })).findings).toMatchObject([
+  expect((await diagnoseTexts({ "zoo.cfg": long })).findings).toMatchObject([
     { kind: "long-limit", keys: ["initLimit", "syncLimit"], ms: 4_000_000, severity: "warning" },
   ]);
   // Ten minutes is plausible, because a large snapshot takes long to transfer.
@@ -69,7 +69,9 @@ test("sslQuorum on only one server is reported, unless port unification is on", 
 
 test("a currentEpoch above acceptedEpoch is reported", async () => {
   const files = { "data/version-2/currentEpoch": "5\n", "data/version-2/acceptedEpoch": "4\n", "data/myid": "3\n" };
-  expect((await diagnosed(files)).findings).toMatchObject([{ kind: "database", problem: "accepted-epoch", sids: [3] }]);
+  expect((await diagnoseTexts(files)).findings).toMatchObject([
+    { kind: "database", problem: "accepted-epoch", sids: [3] },
+  ]);
 });
 
 describe("docker-compose files", () => {
@@ -109,14 +111,14 @@ describe("docker-compose files", () => {
 });
 
 describe("logs of two ensembles", () => {
-  const start = (at: number, sid: number): Said => [at, `Starting quorum peer, myid=${sid}`];
+  const start = (at: number, sid: number): LogEntry => [at, `Starting quorum peer, myid=${sid}`];
   const logs = (folder: string, at: number) =>
     Object.fromEntries(
       [1, 2, 3].map((sid) => [`${folder}/zk${sid}.log`, logOf(sid, start(at, sid), [at + 9, "FOLLOWING"])]),
     );
 
   test("are diagnosed separately", async () => {
-    const { findings, verdict } = await diagnosed({ ...logs("prod", 0), ...logs("test", 1) });
+    const { findings, verdict } = await diagnoseTexts({ ...logs("prod", 0), ...logs("test", 1) });
     const groups = ["prod", "test"].map((folder) => [1, 2, 3].map((sid) => `${folder}/zk${sid}.log`));
     expect({ findings, verdict }).toEqual({
       findings: [],
@@ -136,7 +138,10 @@ describe("logs of two ensembles", () => {
     const files = Object.fromEntries(
       all.flatMap((ids) =>
         ids.flatMap((sid) => [
-          [`zk${sid}.log`, logOf(sid, start(0, sid), ...ids.map((peer) => heard(1, peer)), [2, "FOLLOWING"])],
+          [
+            `zk${sid}.log`,
+            logOf(sid, start(0, sid), ...ids.map((peer) => notificationEntry(1, peer)), [2, "FOLLOWING"]),
+          ],
           [`zoo${sid}.cfg`, cfg(ids)],
         ]),
       ),
@@ -149,7 +154,7 @@ describe("logs of two ensembles", () => {
 
   const named = (name: string, at: number, ids: readonly number[]) => {
     const calls = ids.map(
-      (sid): Said => [at + 1, `Cannot open channel to ${sid} at election address /10.0.0.${sid}:3888`],
+      (sid): LogEntry => [at + 1, `Cannot open channel to ${sid} at election address /10.0.0.${sid}:3888`],
     );
     return Object.fromEntries(
       ids.map((sid) => [`${name}${sid}.log`, logOf(sid, start(at, sid), ...calls, [at + 9, "FOLLOWING"])]),
@@ -166,7 +171,10 @@ describe("logs of two ensembles", () => {
   });
 
   test("are not assumed if only one id occurs twice", async () => {
-    const { findings } = await diagnosed({ ...logs("prod", 0), "other/zk.log": logOf(2, start(1, 2), [9, "LOOKING"]) });
+    const { findings } = await diagnoseTexts({
+      ...logs("prod", 0),
+      "other/zk.log": logOf(2, start(1, 2), [9, "LOOKING"]),
+    });
     expect(findings[0]).toMatchObject({ kind: "duplicate-sid", sids: [2] });
   });
 });

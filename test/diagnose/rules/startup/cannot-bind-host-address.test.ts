@@ -12,7 +12,7 @@ ${more}    environment:
       ZOO_SERVERS: ${places.map((place, at) => `server.${at + 1}=${place};2181`).join(" ")}
 `;
 
-async function told(files: Record<string, string>) {
+async function diagnoseCompose(files: Record<string, string>) {
   const names = Object.keys(files);
   const json = JSON.parse((await run(["diagnose", ...names, "--json"], { files })).out) as {
     findings: { kind: string; sids: number[] }[];
@@ -28,13 +28,15 @@ describe("containers on one host that use its address and published ports", () =
     `services:\n${[1, 2, 3].map((id) => service(id, places, ports(id), `zk${id}`, more)).join("")}`;
 
   test("get one finding, whose fix uses the service names", async () => {
-    const { kinds, out } = await told({ "compose.yaml": stack() });
+    const { kinds, out } = await diagnoseCompose({ "compose.yaml": stack() });
     expect(kinds).toEqual(["cannot-bind 1,2,3"]);
     expect(out).toContain("server.1=zk1:2888:3888;2181 server.2=zk2:2888:3888;2181 server.3=zk3:2888:3888;2181");
   });
 
   test("can bind with the host network, but their client ports collide", async () => {
-    expect((await told({ "compose.yaml": stack("    network_mode: host\n") })).kinds).toEqual(["port-collision 1,2,3"]);
+    expect((await diagnoseCompose({ "compose.yaml": stack("    network_mode: host\n") })).kinds).toEqual([
+      "port-collision 1,2,3",
+    ]);
   });
 });
 
@@ -49,7 +51,7 @@ describe("one compose file on each host", () => {
     );
 
   test("the fix uses 0.0.0.0, because the service name is the same everywhere", async () => {
-    const { kinds, out } = await told(files(() => places));
+    const { kinds, out } = await diagnoseCompose(files(() => places));
     expect(kinds).toEqual(["cannot-bind 1,2,3"]);
     expect(out).toMatch(/write\s+0\.0\.0\.0\s+for\s+the\s+container's\s+own\s+entry/);
     expect(out).not.toContain("zookeeper:2888");
@@ -57,12 +59,12 @@ describe("one compose file on each host", () => {
 
   test("containers that listen on all addresses are not reported", async () => {
     const own = (id: number) => places.map((place, at) => (at + 1 === id ? "0.0.0.0:2888:3888" : place));
-    expect((await told(files(own))).kinds.filter((one) => !one.startsWith("wildcard"))).toEqual([]);
+    expect((await diagnoseCompose(files(own))).kinds.filter((one) => !one.startsWith("wildcard"))).toEqual([]);
     const all = files(() => places, "");
     const listening = Object.entries(all).map(([name, text]) => [
       name,
       text.replace("environment:", "environment:\n      ZOO_CFG_EXTRA: quorumListenOnAllIPs=true"),
     ]);
-    expect((await told(Object.fromEntries(listening))).kinds).toEqual([]);
+    expect((await diagnoseCompose(Object.fromEntries(listening))).kinds).toEqual([]);
   });
 });

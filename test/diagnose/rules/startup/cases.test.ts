@@ -1,9 +1,9 @@
-import { follows, serverLog, srvr, starts, terminal, threeServers } from "../../support/case-inputs.ts";
-import { logOf, type Said } from "../../support/log-builder.ts";
+import { followerEntries, serverLog, srvr, startEntry, terminal, threeServers } from "../../support/case-inputs.ts";
+import { type LogEntry, logOf } from "../../support/log-builder.ts";
 import { testRule } from "../../support/test-rule.ts";
 
-const standalone: Said = [0, "Either no config or no quorum defined in config, running in standalone mode"];
-const abort = (exception: string): Said => [1, "Unexpected exception, exiting abnormally", exception];
+const standalone: LogEntry = [0, "Either no config or no quorum defined in config, running in standalone mode"];
+const abort = (exception: string): LogEntry => [1, "Unexpected exception, exiting abnormally", exception];
 const dynamicConfig = {
   "etc/zoo.cfg": "dataDir=/data\ndynamicConfigFile=/data/zoo.cfg.dynamic\ninitLimit=5\nsyncLimit=2\n",
   "data/myid": "2\n",
@@ -11,8 +11,8 @@ const dynamicConfig = {
 const dynamicServers = [1, 2, 3].map((id) => `server.${id}=zk${id}:2888:3888;2181\n`).join("");
 const withoutClientPort = threeServers.replace("clientPort=2181\n", "");
 const pathNotFound = ["D:\\zk\\bin>zkServer.cmd", "", "The system cannot find the path specified."];
-const begins: Said[] = [starts(0, 1), [1, "zookeeper.snapshot.trust.empty : false"]];
-const otherServer = { "zk2.log": logOf(2, ...follows, [15, "Peer state changed: following - broadcast"]) };
+const begins: LogEntry[] = [startEntry(0, 1), [1, "zookeeper.snapshot.trust.empty : false"]];
+const otherServer = { "zk2.log": logOf(2, ...followerEntries, [15, "Peer state changed: following - broadcast"]) };
 const lostConnection = "org.apache.curator.CuratorConnectionLossException: KeeperErrorCode = ConnectionLoss";
 
 testRule("stand-alone", {
@@ -64,7 +64,7 @@ testRule("invalid-config", {
   valid: [
     {
       name: "the server reads its configuration and starts",
-      files: serverLog(1, [0, "Reading configuration from: /conf/zoo.cfg"], ...follows),
+      files: serverLog(1, [0, "Reading configuration from: /conf/zoo.cfg"], ...followerEntries),
     },
   ],
   invalid: [
@@ -114,7 +114,7 @@ testRule("cannot-bind", {
   valid: [
     {
       name: "the server binds its ports",
-      files: serverLog(1, [0, "My election bind port: zk1/10.0.0.1:3888"], ...follows),
+      files: serverLog(1, [0, "My election bind port: zk1/10.0.0.1:3888"], ...followerEntries),
     },
   ],
   invalid: [

@@ -2,11 +2,11 @@
 import { describe, expect, test } from "vitest";
 import type { Finding } from "../../../../src/diagnose/model/finding.ts";
 import { run } from "../../../cli/fake-io.ts";
-import { cfg, heard, logOf, type Said } from "../../support/log-builder.ts";
-import { diagnosed } from "../../support/rule-tester.ts";
+import { cfg, type LogEntry, logOf, notificationEntry } from "../../support/log-builder.ts";
+import { diagnoseTexts } from "../../support/rule-tester.ts";
 
 /** Returns the kind, the problem and the first evidence line of each finding. */
-async function told(text: string, file = "pod.log"): Promise<string[]> {
+async function summariseFindings(text: string, file = "pod.log"): Promise<string[]> {
   const { out } = await run(["diagnose", file, "--json"], { files: { [file]: text } });
   const { findings } = JSON.parse(out) as { findings: (Finding & { explained?: true })[] };
   return findings
@@ -40,7 +40,7 @@ describe("a JVM that does not start", () => {
     ["nohup: failed to run command '/usr/lib/jvm/bin/java': No such file or directory", "aborted no-java :2"],
     ["错误: 找不到或无法加载主类 org.apache.zookeeper.server.quorum.QuorumPeerMain", "aborted sources :2"],
   ])("is classified: %s", async (text, expected) => {
-    expect(await told(`ZooKeeper JMX enabled by default\n${text}\n`)).toEqual([expected]);
+    expect(await summariseFindings(`ZooKeeper JMX enabled by default\n${text}\n`)).toEqual([expected]);
   });
 });
 
@@ -60,18 +60,20 @@ test.each([
   ["grep: /opt/zk/bin/../conf/zoo.cfg: 没有那个文件或目录", "invalid-config no-file :2"],
 ])("a shell error in Chinese is classified: %s", async (text, expected) => {
   const status = "Error contacting service. It is probably not running.";
-  expect(await told(`$ zkServer.sh start\n${text}\n$ zkServer.sh status\n${status}\n`)).toEqual([expected]);
+  expect(await summariseFindings(`$ zkServer.sh start\n${text}\n$ zkServer.sh status\n${status}\n`)).toEqual([
+    expected,
+  ]);
 });
 
 test("a missing java is recognized in Chinese Windows output", async () => {
   const said = "C:\\zk\\bin>zkServer.cmd\n'java' 不是内部或外部命令，也不是可运行的程序\n或批处理文件。\n";
-  expect(await told(said)).toEqual(["aborted no-java :2"]);
+  expect(await summariseFindings(said)).toEqual(["aborted no-java :2"]);
 });
 
 test("a class version error means that Java is too old", async () => {
   const thrown = "java.lang.UnsupportedClassVersionError: org/apache/zookeeper/server/quorum/QuorumPeerMain";
   const text = `Exception in thread "main" ${thrown} : Unsupported major.minor version 52.0\n\tat a.B.c(B.java:1)\n`;
-  expect(await told(text)).toEqual(["aborted old-java :1"]);
+  expect(await summariseFindings(text)).toEqual(["aborted old-java :1"]);
 });
 
 test.each([
@@ -88,7 +90,7 @@ test.each([
 ])("a fatal startup error of the server is classified: %s", async (what, thrown, problem) => {
   const said = `${what}, exiting abnormally`;
   expect(
-    await told(`2024-03-05 10:00:03,100 [myid:2] - ERROR [main:QuorumPeerMain@99] - ${said}\n${thrown}\n`),
+    await summariseFindings(`2024-03-05 10:00:03,100 [myid:2] - ERROR [main:QuorumPeerMain@99] - ${said}\n${thrown}\n`),
   ).toEqual([`aborted ${problem} :1`]);
 });
 
@@ -104,19 +106,23 @@ test.each([
     "aborted supervisor :1",
   ],
 ])("an error from Docker, systemd or a script is classified: %s", async (line, expected) => {
-  expect(await told(`${line}\n`)).toEqual([expected]);
+  expect(await summariseFindings(`${line}\n`)).toEqual([expected]);
 });
 
 test("a script that cannot find zoo.cfg is reported, unless the server starts anyway", async () => {
   const copied = "cp: cannot stat '/opt/zk/conf/zoo_sample.cfg': No such file or directory";
   const searched = "grep: /opt/zk/bin/../conf/zoo.cfg: No such file or directory";
   const answer = "Error contacting service. It is probably not running.";
-  expect(await told(`${copied}\n`)).toEqual(["invalid-config no-file :1"]);
-  expect(await told(`$ zkServer.sh status\n${searched}\n${answer}\n`)).toEqual(["invalid-config no-file :2"]);
+  expect(await summariseFindings(`${copied}\n`)).toEqual(["invalid-config no-file :1"]);
+  expect(await summariseFindings(`$ zkServer.sh status\n${searched}\n${answer}\n`)).toEqual([
+    "invalid-config no-file :2",
+  ]);
   const alone = "Either no config or no quorum defined in config, running in standalone mode";
-  expect(await told(`${copied}\n${logOf(1, [0, alone])}`)).toEqual(["stand-alone  :2"]);
+  expect(await summariseFindings(`${copied}\n${logOf(1, [0, alone])}`)).toEqual(["stand-alone  :2"]);
   expect(
-    await told(`$ cat /etc/zoo.cfg\ncat: /etc/zoo.cfg: No such file or directory\n${logOf(1, [0, "LOOKING"])}`),
+    await summariseFindings(
+      `$ cat /etc/zoo.cfg\ncat: /etc/zoo.cfg: No such file or directory\n${logOf(1, [0, "LOOKING"])}`,
+    ),
   ).toEqual([]);
 });
 
@@ -125,7 +131,7 @@ test.each([
   ["grep: /conf/zoo.cfg: No such file or directory", "invalid-config no-file :1"],
   ["cat: can't open '/conf/zoo.cfg': No such file or directory", "invalid-config no-file :1"],
 ])("a missing zoo.cfg explains the invalid configuration: %s", async (searched, expected) => {
-  expect(await told(`${searched}\nInvalid config, exiting abnormally\n`)).toEqual([expected]);
+  expect(await summariseFindings(`${searched}\nInvalid config, exiting abnormally\n`)).toEqual([expected]);
 });
 
 test.each([
@@ -138,8 +144,8 @@ test.each([
   ["/docker-entrypoint.sh: line 31: ZOO_DATA_DIR: unbound variable", "aborted variable :1"],
   ["Command [/usr/local/bin/dub ensure ZOOKEEPER_CLIENT_PORT] FAILED !", "aborted variable :1"],
 ])("a start script error is one finding, however often it repeats: %s", async (line, expected) => {
-  expect(await told(`${line}\n`)).toEqual([expected]);
-  expect(await told(`${line}\n`.repeat(6))).toEqual([expected]);
+  expect(await summariseFindings(`${line}\n`)).toEqual([expected]);
+  expect(await summariseFindings(`${line}\n`.repeat(6))).toEqual([expected]);
 });
 
 test("the reason for a script failure is taken from the line above", async () => {
@@ -155,13 +161,15 @@ test("the reason for a script failure is taken from the line above", async () =>
 test("a myid file that could not be written is not also reported as missing", async () => {
   const denied = "/usr/bin/gen.sh: line 130: /data/zk/myid: Permission denied";
   const missing = "Caused by: java.lang.IllegalArgumentException: /data/zk/myid file is missing";
-  expect(await told(`${denied}\nInvalid config, exiting abnormally\n${missing}\n`)).toEqual(["disk-failed denied :1"]);
+  expect(await summariseFindings(`${denied}\nInvalid config, exiting abnormally\n${missing}\n`)).toEqual([
+    "disk-failed denied :1",
+  ]);
 });
 
 test("an already running process explains the failed status check", async () => {
   const text =
     "$ zkServer.sh start\nStarting zookeeper ... already running as process 1187.\n$ zkServer.sh status\nError contacting service. It is probably not running.\n";
-  expect(await told(text)).toEqual(["aborted running :2"]);
+  expect(await summariseFindings(text)).toEqual(["aborted running :2"]);
 });
 
 describe("a rejected configuration", () => {
@@ -169,7 +177,7 @@ describe("a rejected configuration", () => {
 
   test("is blamed on the port, although the exception names an address", async () => {
     const exception = "org.apache.zookeeper.server.quorum.QuorumPeerConfig$ConfigException: Address unresolved: ";
-    expect(await told(invalid(`${exception}zk2:3888 `))).toEqual(["invalid-config port :1"]);
+    expect(await summariseFindings(invalid(`${exception}zk2:3888 `))).toEqual(["invalid-config port :1"]);
   });
 
   test("is blamed on an empty myid file if the server id is null", async () => {
@@ -185,24 +193,24 @@ test.each([
   ["Classpath is empty. Please build the project first e.g. by running './gradlew jar'", "aborted sources :1"],
   ["Error: JAVA_HOME is incorrectly set: C:\\Java\\jdk", "aborted no-java :1"],
 ])("a script that exits early is classified: %s", async (line, expected) => {
-  expect(await told(`${line}\n`)).toEqual([expected]);
+  expect(await summariseFindings(`${line}\n`)).toEqual([expected]);
 });
 
 test("a rejected configuration is found in the log of an embedding program", async () => {
   const text =
     "2026-11-22 10:00:21,204 ERROR [main] o.a.nifi.controller.StandardFlowService Failed to start\njava.io.IOException: outer\nCaused by: org.apache.zookeeper.server.quorum.QuorumPeerConfig$ConfigException:  does not have the form server_config\n";
-  expect(await told(text, "nifi-app.log")).toEqual(["invalid-config line :3"]);
+  expect(await summariseFindings(text, "nifi-app.log")).toEqual(["invalid-config line :3"]);
 });
 
 test("a specific error replaces FAILED TO START", async () => {
   const text = "Starting zookeeper ... FAILED TO START\nUnable to start AdminServer, exiting abnormally\n";
-  expect(await told(text)).toEqual(["cannot-bind  :2"]);
+  expect(await summariseFindings(text)).toEqual(["cannot-bind  :2"]);
 });
 
 test("an invalid server line is recognized from the message above the exception", async () => {
   const form = "zk1:2888 does not have the form host:port or host:port:port  or host:port:port:type";
-  const invalid: Said = [1, "Invalid config, exiting abnormally", "java.lang.ArrayIndexOutOfBoundsException: 1"];
-  expect(await told(logOf(1, [0, form], invalid))).toEqual(["invalid-config line :1"]);
+  const invalid: LogEntry = [1, "Invalid config, exiting abnormally", "java.lang.ArrayIndexOutOfBoundsException: 1"];
+  expect(await summariseFindings(logOf(1, [0, form], invalid))).toEqual(["invalid-config line :1"]);
 });
 
 test("several servers that cannot bind to other hosts' addresses are one finding", async () => {
@@ -225,7 +233,7 @@ test.each([
   ["Invalid maximum heap size: -Xmx1000mm\nError: Could not create the Java Virtual Machine.", "aborted option :1"],
   ['12s  Warning  FailedCreate  statefulset/zk  create Pod zk-0 failed error: pods "zk-0" is forbidden', "killed  :1"],
 ])("a refusal by the host or the cluster is classified: %s", async (text, expected) => {
-  expect(await told(`${text}\n`)).toEqual([expected]);
+  expect(await summariseFindings(`${text}\n`)).toEqual([expected]);
 });
 
 test.each([
@@ -236,7 +244,9 @@ test.each([
   ['java.lang.NumberFormatException: For input string: "5)"', "invalid-config number :1"],
   ['java.lang.NumberFormatException: For input string: ""', "invalid-config number :1"],
 ])("a configuration error is classified: %s", async (cause, expected) => {
-  expect(await told(logOf(1, [0, "Invalid config, exiting abnormally", `Caused by: ${cause}`]))).toEqual([expected]);
+  expect(await summariseFindings(logOf(1, [0, "Invalid config, exiting abnormally", `Caused by: ${cause}`]))).toEqual([
+    expected,
+  ]);
 });
 
 test("an unavailable protocol family points to preferIPv4Stack", async () => {
@@ -254,7 +264,7 @@ test.each([
   ],
   ["Could not start ZK at requested port of 2181.  ZK was started at port: 2182.", "cannot-bind  :1"],
 ])("a startup error on Windows, macOS or HBase is classified: %s", async (line, expected) => {
-  expect(await told(`${line}\n`)).toEqual([expected]);
+  expect(await summariseFindings(`${line}\n`)).toEqual([expected]);
 });
 
 test("a startup error is a note once the server serves", async () => {
@@ -262,14 +272,14 @@ test("a startup error is a note once the server serves", async () => {
     "a.b.ConfigException: Error processing /zoo.cfg",
     "Caused by: a.b.SomeException: myid file is missing",
   ];
-  const missing: Said = [0, "Invalid config, exiting abnormally", ...below];
-  const follows: Said[] = [
+  const missing: LogEntry = [0, "Invalid config, exiting abnormally", ...below];
+  const follows: LogEntry[] = [
     [60, "Starting quorum peer, myid=3"],
     [60, "LOOKING"],
     [61, "FOLLOWING"],
     [61, "Peer state changed: following - broadcast"],
   ];
-  const severityOf = async (...said: Said[]) => {
+  const severityOf = async (...said: LogEntry[]) => {
     const { out } = await run(["diagnose", "zk3.log", "--json"], { files: { "zk3.log": logOf(3, ...said) } });
     return (JSON.parse(out) as { findings: Finding[] }).findings.map(({ kind, severity }) => `${severity} ${kind}`);
   };
@@ -281,17 +291,17 @@ test("a startup error is a note once the server serves", async () => {
 });
 
 test("a duplicate id in concatenated logs explains the port that is in use", async () => {
-  const start = (seconds: number): Said => [seconds, "Starting quorum peer, myid=2"];
+  const start = (seconds: number): LogEntry => [seconds, "Starting quorum peer, myid=2"];
   const first = logOf(2, start(0), [30, "Notification time out: 12800"]);
-  const taken: Said = [
+  const taken: LogEntry = [
     9,
     "Exception while listening to address /10.0.0.2:3888",
     "java.net.BindException: Address already in use (Bind failed)",
   ];
-  expect(await told(first + logOf(2, start(8), taken))).toEqual(["duplicate-sid  :1"]);
+  expect(await summariseFindings(first + logOf(2, start(8), taken))).toEqual(["duplicate-sid  :1"]);
   // The logs do not overlap, so this is one server that restarted and found its port still in use.
-  const again: Said = [41, ...taken.slice(1)] as Said;
-  expect(await told(first + logOf(2, start(40), again))).toEqual(["cannot-bind  :4"]);
+  const again: LogEntry = [41, ...taken.slice(1)] as LogEntry;
+  expect(await summariseFindings(first + logOf(2, start(40), again))).toEqual(["cannot-bind  :4"]);
 });
 
 test("concatenated logs that overlap in time show a duplicate id", async () => {
@@ -302,9 +312,9 @@ test("concatenated logs that overlap in time show a duplicate id", async () => {
       [from + 1, "LOOKING"],
       [from + 40, "Notification time out: 25600"],
     );
-  expect(await told(of(0) + of(1) + of(2))).toEqual(["duplicate-sid  :1"]);
+  expect(await summariseFindings(of(0) + of(1) + of(2))).toEqual(["duplicate-sid  :1"]);
   // A small overlap may be a clock that was set back.
-  expect((await told(of(0) + of(39))).join()).not.toContain("duplicate-sid");
+  expect((await summariseFindings(of(0) + of(39))).join()).not.toContain("duplicate-sid");
 });
 
 test("a missing myid file in /tmp is blamed on the cleanup of /tmp", async () => {
@@ -322,18 +332,18 @@ test("a log that ends during startup is reported if the other logs continue", as
     logOf(
       sid,
       [0, "LOOKING"],
-      heard(0.5, 3, "LEADING"),
+      notificationEntry(0.5, 3, "LEADING"),
       [1, "FOLLOWING"],
       [last, "Peer state changed: following - broadcast"],
     );
   const found = async (last: number) => {
     const files = { "zk1.log": starts, "zk2.log": serves(2, last), "zoo.cfg": cfg([1, 2, 3]) };
-    return (await diagnosed(files)).findings.map(({ kind, sids }) => `${kind} ${sids}`);
+    return (await diagnoseTexts(files)).findings.map(({ kind, sids }) => `${kind} ${sids}`);
   };
   expect(await found(15)).toEqual(["start-unfinished 1"]);
   expect(await found(6)).toEqual([]);
   // Logs with the same number of lines were probably truncated by the user.
-  const told = async (...more: readonly Said[]) => {
+  const outputOf = async (...more: readonly LogEntry[]) => {
     const begins = logOf(
       1,
       [0, "Starting quorum peer, myid=1"],
@@ -346,8 +356,8 @@ test("a log that ends during startup is reported if the other logs continue", as
     };
     return (await run(["diagnose", "zk1.log", "zk2.log"], { files })).out;
   };
-  expect(await told([1, "syncLimit set to 5"])).toContain("did not finish starting");
-  expect(await told()).not.toContain("did not finish starting");
+  expect(await outputOf([1, "syncLimit set to 5"])).toContain("did not finish starting");
+  expect(await outputOf()).not.toContain("did not finish starting");
 });
 
 test("the fix names the program that now has the process id from the pid file", async () => {
@@ -365,5 +375,7 @@ test("the fix names the program that now has the process id from the pid file", 
 
 test("a path that is parsed as a port means that there are too many arguments", async () => {
   const thrown = 'java.lang.NumberFormatException: For input string: "C:\\zk\\bin\\..\\conf\\zoo.cfg"';
-  expect(await told(logOf(1, [0, "Invalid arguments, exiting abnormally", thrown]))).toEqual(["aborted arguments :1"]);
+  expect(await summariseFindings(logOf(1, [0, "Invalid arguments, exiting abnormally", thrown]))).toEqual([
+    "aborted arguments :1",
+  ]);
 });

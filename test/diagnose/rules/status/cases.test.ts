@@ -1,5 +1,5 @@
-import { configWith, follows, looking, serverLog, srvr, terminal } from "../../support/case-inputs.ts";
-import { refused, type Said } from "../../support/log-builder.ts";
+import { configWith, followerEntries, looking, serverLog, srvr, terminal } from "../../support/case-inputs.ts";
+import { type LogEntry, refusedEntry } from "../../support/log-builder.ts";
 import { testRule } from "../../support/test-rule.ts";
 
 const pod = (age: string) => terminal("$ kubectl get pods", `zk-1  0/1  Running  0  ${age}`);
@@ -7,7 +7,7 @@ const mntr = (synced: number) => ({
   "mntr.txt": `$ echo mntr | nc zk2 2181\nzk_version\t3.6.3\nzk_server_state\tleader\nzk_synced_followers\t${synced}\nzk_quorum_size\t5\n`,
 });
 const hangsUp = [20, 30, 40].map(
-  (seconds): Said => [seconds, "Exception reading or writing challenge", "java.io.EOFException"],
+  (seconds): LogEntry => [seconds, "Exception reading or writing challenge", "java.io.EOFException"],
 );
 const notServing = "$ echo srvr | nc zk1 2181\nThis ZooKeeper instance is not currently serving requests";
 const refusedConnection = "$ echo srvr | nc zk2 2181\nnc: connect to zk2 port 2181 (tcp) failed: Connection refused";
@@ -27,13 +27,13 @@ testRule("command-blocked", {
   valid: [
     {
       name: "the server executes the command",
-      files: serverLog(1, ...follows, [9, "Processing mntr command from /10.0.0.9:5000"]),
+      files: serverLog(1, ...followerEntries, [9, "Processing mntr command from /10.0.0.9:5000"]),
     },
   ],
   invalid: [
     {
       name: "the command is not on the whitelist",
-      files: serverLog(1, ...follows, [9, "Command mntr is not executed because it is not in the whitelist."]),
+      files: serverLog(1, ...followerEntries, [9, "Command mntr is not executed because it is not in the whitelist."]),
       finding: { severity: "warning", sids: [1], commands: ["mntr"] },
     },
   ],
@@ -96,12 +96,15 @@ testRule("commands-closed", {
 
 testRule("probed", {
   valid: [
-    { name: "the ensemble has a real fault", files: serverLog(1, looking, ...hangsUp, refused(41, 2), refused(55, 2)) },
+    {
+      name: "the ensemble has a real fault",
+      files: serverLog(1, looking, ...hangsUp, refusedEntry(41, 2), refusedEntry(55, 2)),
+    },
   ],
   invalid: [
     {
       name: "health checks connect to the election port",
-      files: serverLog(1, ...follows, ...hangsUp),
+      files: serverLog(1, ...followerEntries, ...hangsUp),
       finding: { severity: "note", sids: [1], ports: ["election"], count: 3 },
     },
   ],

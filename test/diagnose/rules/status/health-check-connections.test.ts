@@ -1,20 +1,20 @@
 import { expect, test } from "vitest";
-import { logOf, refused, type Said } from "../../support/log-builder.ts";
-import { diagnosed } from "../../support/rule-tester.ts";
+import { type LogEntry, logOf, refusedEntry } from "../../support/log-builder.ts";
+import { diagnoseTexts } from "../../support/rule-tester.ts";
 
-const hangsUp = (message: string, thrown = "java.io.EOFException"): Said[] =>
+const hangsUp = (message: string, thrown = "java.io.EOFException"): LogEntry[] =>
   [20, 30, 40].map((at) => [at, message, thrown]);
-const follows: Said[] = [
+const follows: LogEntry[] = [
   [0, "LOOKING"],
   [1, "FOLLOWING"],
 ];
 
 test("health checks on the election port are a note, which is omitted next to a real problem", async () => {
   const probes = hangsUp("Exception reading or writing challenge");
-  const { findings } = await diagnosed({ "zk1.log": logOf(1, ...follows, ...probes) });
+  const { findings } = await diagnoseTexts({ "zk1.log": logOf(1, ...follows, ...probes) });
   expect(findings).toMatchObject([{ kind: "probed", severity: "note", ports: ["election"], sids: [1], count: 3 }]);
-  const looks = logOf(1, [0, "LOOKING"], ...probes, refused(41, 2), refused(55, 2));
-  expect((await diagnosed({ "zk1.log": looks })).findings.map(({ kind }) => kind)).not.toContain("probed");
+  const looks = logOf(1, [0, "LOOKING"], ...probes, refusedEntry(41, 2), refusedEntry(55, 2));
+  expect((await diagnoseTexts({ "zk1.log": looks })).findings.map(({ kind }) => kind)).not.toContain("probed");
 });
 
 test("health checks on the quorum port differ from followers by sending no id", async () => {
@@ -22,10 +22,10 @@ test("health checks on the quorum port differ from followers by sending no id", 
     text.replaceAll("main:Some", `LearnerHandler-${address}:LearnerHandler`);
   const leads = logOf(3, [0, "LOOKING"], [1, "LEADING"]);
   const broken = logOf(3, ...hangsUp("Unexpected exception in LearnerHandler: "));
-  const { findings } = await diagnosed({ "zk3.log": leads + handler("/10.0.0.9:40000", broken) });
+  const { findings } = await diagnoseTexts({ "zk3.log": leads + handler("/10.0.0.9:40000", broken) });
   expect(findings).toMatchObject([{ kind: "probed", ports: ["quorum"], sids: [3] }]);
   const learner = logOf(3, [2, "Follower sid: 1 : info : zk1:2888:3888:participant"]);
-  const known = await diagnosed({ "zk3.log": leads + handler("/10.0.0.1:40000", learner + broken) });
+  const known = await diagnoseTexts({ "zk3.log": leads + handler("/10.0.0.1:40000", learner + broken) });
   expect(known.findings.map(({ kind }) => kind)).not.toContain("probed");
 });
 
@@ -33,8 +33,8 @@ test("in a log with only warnings, the stack trace distinguishes health checks f
   const logged = async (line: number) => {
     const stack = `\tat org.apache.zookeeper.server.quorum.LearnerHandler.run(LearnerHandler.java:${line})`;
     const said = hangsUp("Unexpected exception causing shutdown while sock still open");
-    const broken = logOf(2, ...said.map(([at, message, ...below]): Said => [at, message, ...below, stack]));
-    return (await diagnosed({ "zk2.log": broken })).findings.map(({ kind }) => kind);
+    const broken = logOf(2, ...said.map(([at, message, ...below]): LogEntry => [at, message, ...below, stack]));
+    return (await diagnoseTexts({ "zk2.log": broken })).findings.map(({ kind }) => kind);
   };
   // Source lines that read the first packet (3.5.5, 3.7.2, 3.9.4), then lines that read later ones (3.5.5, 3.9.4).
   for (const line of [379, 471, 473]) expect(await logged(line)).toEqual(["probed"]);
@@ -43,5 +43,5 @@ test("in a log with only warnings, the stack trace distinguishes health checks f
 
 test("Netty's NullPointerException without a leader is recognized", async () => {
   const log = logOf(1, ...hangsUp("Exception caught", "java.lang.NullPointerException: null"), ...follows);
-  expect((await diagnosed({ "zk1.log": log })).findings).toMatchObject([{ kind: "probed", ports: ["client"] }]);
+  expect((await diagnoseTexts({ "zk1.log": log })).findings).toMatchObject([{ kind: "probed", ports: ["client"] }]);
 });

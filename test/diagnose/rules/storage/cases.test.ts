@@ -1,9 +1,9 @@
 import {
-  follows,
+  followerEntries,
   looking,
   serverLog,
   srvr,
-  starts,
+  startEntry,
   stillLooking,
   terminal,
   threeServers,
@@ -24,7 +24,13 @@ const proposes = (zxid: string) => ({
   ...Object.fromEntries(
     [1, 2, 3].map((sid) => [
       `zk${sid}.log`,
-      logOf(sid, starts(0, sid), looking, [0.1, `New election. My id = ${sid}, proposed zxid=${zxid}`], stillLooking),
+      logOf(
+        sid,
+        startEntry(0, sid),
+        looking,
+        [0.1, `New election. My id = ${sid}, proposed zxid=${zxid}`],
+        stillLooking,
+      ),
     ]),
   ),
 });
@@ -59,7 +65,7 @@ testRule("disk-failed", {
     },
     {
       name: "the disk fills up while the server runs",
-      files: serverLog(1, ...follows, [
+      files: serverLog(1, ...followerEntries, [
         9,
         "Severe unrecoverable error, from thread : SyncThread:1",
         "java.io.IOException: No space left on device",
@@ -74,7 +80,7 @@ testRule("slow-disk", {
   invalid: [
     {
       name: "fsync takes seconds",
-      files: serverLog(1, ...follows, [
+      files: serverLog(1, ...followerEntries, [
         9,
         "fsync-ing the write ahead log in SyncThread:1 took 5122ms which will adversely effect operation latency.",
       ]),

@@ -1,10 +1,10 @@
 /** Tests the exceptions that ZooKeeper throws at startup if its data files are damaged. */
 import { expect, test } from "vitest";
-import { logOf, type Said } from "../../support/log-builder.ts";
-import { diagnosed } from "../../support/rule-tester.ts";
+import { type LogEntry, logOf } from "../../support/log-builder.ts";
+import { diagnoseTexts } from "../../support/rule-tester.ts";
 
-const alone: Said = [0, "Either no config or no quorum defined in config, running in standalone mode"];
-const gaveUp = (seconds: number, ...below: string[]): Said => [
+const standaloneLine: LogEntry = [0, "Either no config or no quorum defined in config, running in standalone mode"];
+const abortLine = (seconds: number, ...below: string[]): LogEntry => [
   seconds,
   "Unexpected exception, exiting abnormally",
   ...below,
@@ -25,41 +25,41 @@ test.each([
   ["java.lang.NegativeArraySizeException: -1191", "snapshot"],
   ["java.io.IOException: Found null in /data/version-2/currentEpoch", "epoch-file"],
 ])("a load failure is classified: %s", async (thrown, problem) => {
-  const { findings } = await diagnosed({ "zk.log": logOf(1, alone, gaveUp(1, thrown)) });
+  const { findings } = await diagnoseTexts({ "zk.log": logOf(1, standaloneLine, abortLine(1, thrown)) });
   expect(findings).toMatchObject([
     { kind: "database", problem, alone: true },
     { kind: "stand-alone", severity: "note" },
   ]);
   const member = logOf(1, [0, "Unable to load database on disk", thrown]);
-  const [found] = (await diagnosed({ "zk.log": member })).findings;
+  const [found] = (await diagnoseTexts({ "zk.log": member })).findings;
   expect(found).toMatchObject({ kind: "database", problem });
   expect(found).not.toHaveProperty("alone");
 });
 
 test("the outer exception is used if the inner one is not specific", async () => {
-  const log = gaveUp(
+  const log = abortLine(
     1,
     "java.io.IOException: Failed to process transaction type: 1 error: KeeperErrorCode = NoNode for /a/b",
     "\tat org.apache.zookeeper.server.persistence.FileTxnSnapLog.fastForwardFromEdits(FileTxnSnapLog.java:354)",
     "Caused by: org.apache.zookeeper.KeeperException$NoNodeException: KeeperErrorCode = NoNode for /a/b",
   );
-  expect((await diagnosed({ "zk.log": logOf(1, log) })).findings).toMatchObject([
+  expect((await diagnoseTexts({ "zk.log": logOf(1, log) })).findings).toMatchObject([
     { kind: "database", problem: "inconsistent" },
   ]);
 });
 
 test("repeated failures for the same reason are one finding", async () => {
-  const life = (seconds: number): Said[] => [
-    gaveUp(seconds, "java.io.EOFException"),
+  const life = (seconds: number): LogEntry[] => [
+    abortLine(seconds, "java.io.EOFException"),
     [seconds + 0.1, "Exiting JVM with code 1"],
   ];
-  expect((await diagnosed({ "zk.log": logOf(1, ...life(1), ...life(60)) })).findings).toMatchObject([
+  expect((await diagnoseTexts({ "zk.log": logOf(1, ...life(1), ...life(60)) })).findings).toMatchObject([
     { kind: "database", problem: "cut-short", count: 2 },
   ]);
 });
 
 test("a gap in a transaction log is found in a log with only errors", async () => {
   const gap = "Committed proposal cached out of order: 0x500000007 is not the next proposal of 0x500000004";
-  const { findings } = await diagnosed({ "zk.log": logOf(1, [0, gap]) });
+  const { findings } = await diagnoseTexts({ "zk.log": logOf(1, [0, gap]) });
   expect(findings).toMatchObject([{ kind: "database", problem: "gap", sids: [1] }]);
 });

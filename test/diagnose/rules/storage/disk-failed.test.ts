@@ -1,19 +1,19 @@
 /** Tests servers that cannot write a new leader's epoch, with the operating system's error in several languages. */
 import { expect, test } from "vitest";
-import { heard, logOf, type Said } from "../../support/log-builder.ts";
-import { diagnosed } from "../../support/rule-tester.ts";
+import { type LogEntry, logOf, notificationEntry } from "../../support/log-builder.ts";
+import { diagnoseTexts } from "../../support/rule-tester.ts";
 
 const file = "java.io.FileNotFoundException: /data/version-2/acceptedEpoch.tmp";
 
-const leads = (reason: string): Said[] => [
+const leaderEntries = (reason: string): LogEntry[] => [
   [0, "LOOKING"],
-  heard(0.1, 1, "LOOKING", 3),
+  notificationEntry(0.1, 1, "LOOKING", 3),
   [0.3, "LEADING"],
   [1, "Unexpected exception causing shutdown while sock still open", `${file} (${reason})`],
 ];
-const follows = (reason: string): Said[] => [
+const followerEntries = (reason: string): LogEntry[] => [
   [0, "LOOKING"],
-  heard(0.1, 3),
+  notificationEntry(0.1, 3),
   [0.3, "FOLLOWING"],
   [1, "Exception when following the leader", `${file} (${reason})`],
   [1.1, "LOOKING"],
@@ -28,6 +28,8 @@ test.each([
   ["デバイスに空き領域がありません", "full"],
   ["На устройстве не осталось свободного места", "full"],
 ])("%s is reported at its first occurrence, for leaders and followers", async (reason, problem) => {
-  const files = { "zk2.log": logOf(2, ...follows(reason)), "zk3.log": logOf(3, ...leads(reason)) };
-  expect((await diagnosed(files)).findings).toMatchObject([{ kind: "disk-failed", problem, sids: [2, 3], runs: true }]);
+  const files = { "zk2.log": logOf(2, ...followerEntries(reason)), "zk3.log": logOf(3, ...leaderEntries(reason)) };
+  expect((await diagnoseTexts(files)).findings).toMatchObject([
+    { kind: "disk-failed", problem, sids: [2, 3], runs: true },
+  ]);
 });

@@ -3,13 +3,13 @@
  * thousands of them.
  */
 import type { TraceEvent } from "../../../../src/trace/format/events.ts";
-import { text } from "../../election/step-results.ts";
-import type { Reading } from "./reference-model.ts";
+import { stringifySorted } from "../../election/step-results.ts";
+import type { ReferenceModel } from "./reference-model.ts";
 
 export type EventOf<T extends TraceEvent["type"]> = Extract<TraceEvent, { type: T }>;
 
 /** A trace event with its line number. */
-export interface Placed<T extends TraceEvent["type"]> {
+export interface NumberedEvent<T extends TraceEvent["type"]> {
   readonly line: number;
   readonly event: EventOf<T>;
 }
@@ -19,7 +19,7 @@ export interface Placed<T extends TraceEvent["type"]> {
  *
  * @throws Error with the text `what` if it is false
  */
-export function holds(claim: boolean, what: string): asserts claim {
+export function assertTrue(claim: boolean, what: string): asserts claim {
   if (!claim) throw new Error(what);
 }
 
@@ -28,8 +28,8 @@ export function holds(claim: boolean, what: string): asserts claim {
  *
  * @throws Error showing both values if they differ
  */
-export function same(found: unknown, expected: unknown, what: string): void {
-  const [a, b] = [text({ found }), text({ found: expected })];
+export function assertEqual(found: unknown, expected: unknown, what: string): void {
+  const [a, b] = [stringifySorted({ found }), stringifySorted({ found: expected })];
   if (a !== b) throw new Error(`${what}: said ${a.slice(9, -1)}, is ${b.slice(9, -1)}`);
 }
 
@@ -38,21 +38,21 @@ export function same(found: unknown, expected: unknown, what: string): void {
  *
  * @param orResult whether the claim may also cite the trace's result line
  */
-export function checkLines(lines: readonly number[], reading: Reading, orResult = false): void {
+export function checkLines(lines: readonly number[], reading: ReferenceModel, orResult = false): void {
   for (const [at, line] of lines.entries()) {
     const result = orResult && reading.lines[line - 1]?.type === "result";
-    holds(result || reading.eventAt(line) !== undefined, `line ${line} is an event`);
-    holds(at === 0 || (lines[at - 1] ?? 0) < line, `lines ${lines} ascend`);
+    assertTrue(result || reading.eventAt(line) !== undefined, `line ${line} is an event`);
+    assertTrue(at === 0 || (lines[at - 1] ?? 0) < line, `lines ${lines} ascend`);
   }
 }
 
 /** Returns the events of the given type among the trace lines that a claim cites. */
-export function among<T extends TraceEvent["type"]>(
+export function findCitedEvents<T extends TraceEvent["type"]>(
   lines: readonly number[],
-  reading: Reading,
+  reading: ReferenceModel,
   type: T,
   fits: (event: EventOf<T>) => boolean = () => true,
-): Placed<T>[] {
+): NumberedEvent<T>[] {
   return lines.flatMap((line) => {
     const event = reading.eventAt(line);
     return event?.type === type && fits(event as EventOf<T>) ? [{ line, event: event as EventOf<T> }] : [];
@@ -63,13 +63,13 @@ export function among<T extends TraceEvent["type"]>(
  * Returns the last event of the given type among the trace lines that a claim cites. This is the event that the claim
  * is about.
  */
-export function anchor<T extends TraceEvent["type"]>(
+export function findLastCitedEvent<T extends TraceEvent["type"]>(
   lines: readonly number[],
-  reading: Reading,
+  reading: ReferenceModel,
   type: T,
   fits: (event: EventOf<T>) => boolean,
-): Placed<T> {
-  const found = among(lines, reading, type, fits).at(-1);
-  holds(found !== undefined, `a ${type} that proves it is among lines ${lines}`);
+): NumberedEvent<T> {
+  const found = findCitedEvents(lines, reading, type, fits).at(-1);
+  assertTrue(found !== undefined, `a ${type} that proves it is among lines ${lines}`);
   return found;
 }

@@ -3,12 +3,12 @@
 import type { TraceLine } from "../../../../src/trace/format/events.ts";
 import { Explainer } from "../../../../src/zookeeper/explain/build-full-explanation.ts";
 import type { Explanation } from "../../../../src/zookeeper/explanation-types/explanation.ts";
-import { text } from "../../election/step-results.ts";
-import { same } from "./assertions.ts";
-import { checkAnswer, checkEverybody, checkLoss } from "./losses.ts";
-import { checkPart, checkPartFact, leftOut, placesOf } from "./parts.ts";
+import { stringifySorted } from "../../election/step-results.ts";
+import { assertEqual } from "./assertions.ts";
+import { checkAllLosersListed, checkAnswer, checkLoss } from "./losses.ts";
+import { checkPart, checkPartFact, findOmissions, findSectionRanges } from "./parts.ts";
 import { supportOf } from "./quorums.ts";
-import { Reading } from "./reference-model.ts";
+import { ReferenceModel } from "./reference-model.ts";
 
 /**
  * Builds the explanation of a trace.
@@ -27,22 +27,22 @@ export function explain(lines: readonly TraceLine[]): Explanation {
 }
 
 /** Returns one line for each false claim in an explanation. The list is empty if every claim is true. */
-export function wrongIn(explanation: Explanation, lines: readonly TraceLine[]): string[] {
-  const reading = new Reading(lines);
+export function findFalseClaims(explanation: Explanation, lines: readonly TraceLine[]): string[] {
+  const reading = new ReferenceModel(lines);
   const wrong: string[] = [];
   const attempt = (what: string, subject: object, check: () => void) => {
     try {
       check();
     } catch (error) {
-      wrong.push(`${what}: ${error instanceof Error ? error.message : error}\n    ${text(subject)}`);
+      wrong.push(`${what}: ${error instanceof Error ? error.message : error}\n    ${stringifySorted(subject)}`);
     }
   };
   const { answer, others, parts } = explanation;
   attempt("head", { ...explanation, parts: 0, others: 0 }, () => checkHead(explanation, reading));
   attempt("answer", answer, () => checkAnswer(answer, reading));
-  attempt("others", { others }, () => checkEverybody(explanation, reading));
+  attempt("others", { others }, () => checkAllLosersListed(explanation, reading));
   for (const loss of others) attempt(`loss ${loss.criterion}`, loss, () => checkLoss(loss, answer, reading));
-  const places = placesOf(explanation, reading);
+  const places = findSectionRanges(explanation, reading);
   for (const [at, part] of parts.entries()) {
     const place = places[at];
     if (!place) continue;
@@ -51,30 +51,34 @@ export function wrongIn(explanation: Explanation, lines: readonly TraceLine[]): 
   }
   attempt("parts", {}, () => {
     const steps = reading.events.filter(({ event }) => event.type === "step").map(({ line }) => line);
-    same(
+    assertEqual(
       parts.flatMap(({ step }) => step?.events ?? []),
       steps,
       "steps",
     );
-    same(
+    assertEqual(
       parts.map(({ number }) => number),
       parts.map((_, at) => at + 1),
       "numbers of the parts",
     );
   });
   attempt("complete", {}, () => {
-    for (const complaint of leftOut(explanation, places, reading)) wrong.push(`complete: ${complaint}`);
+    for (const omission of findOmissions(explanation, places, reading)) wrong.push(`complete: ${omission}`);
   });
   return wrong;
 }
 
-function checkHead(explanation: Explanation, reading: Reading): void {
+function checkHead(explanation: Explanation, reading: ReferenceModel): void {
   const { header, cluster, result } = reading;
   const { source, servers, quorum, leader, title, expect } = explanation;
-  same({ source, title }, { source: header.source, title: cluster.title }, "head");
-  const wish = cluster["expect"] as { leader: number | null } | undefined;
-  same(expect, result?.expect && { leader: wish?.leader, met: result.expect === "met" }, "expected leader");
-  same(servers, cluster.servers, "servers");
-  same(quorum, supportOf(cluster, []), "quorum");
-  same(leader, cluster.leader ?? null, "initial leader");
+  assertEqual({ source, title }, { source: header.source, title: cluster.title }, "head");
+  const expectation = cluster["expect"] as { leader: number | null } | undefined;
+  assertEqual(
+    expect,
+    result?.expect && { leader: expectation?.leader, met: result.expect === "met" },
+    "expected leader",
+  );
+  assertEqual(servers, cluster.servers, "servers");
+  assertEqual(quorum, supportOf(cluster, []), "quorum");
+  assertEqual(leader, cluster.leader ?? null, "initial leader");
 }

@@ -1,7 +1,7 @@
 /** Checks each kind of explanation entry against the trace and against a simple reference model of it. */
 import type { Fact } from "../../../../src/zookeeper/explanation-types/explanation.ts";
 import { checkLines } from "./assertions.ts";
-import type { Place } from "./common-checks.ts";
+import type { SectionContext } from "./common-checks.ts";
 import { checkDecided, checkJoined, checkQuorumReached, checkWaitBroken } from "./decision-facts.ts";
 import { checkCommitted, checkEstablished, checkShort, checkTooFew, checkWaited } from "./end-facts.ts";
 import {
@@ -28,7 +28,7 @@ import {
   checkUndone,
 } from "./zab-facts.ts";
 
-type Check<F extends Fact> = (fact: F, place: Place) => void;
+type Check<F extends Fact> = (fact: F, place: SectionContext) => void;
 
 /** The check for each kind of explanation entry. A new kind does not compile until it has one. */
 const checks: { readonly [K in Fact["kind"]]: Check<Extract<Fact, { kind: K }>> } = {
@@ -70,7 +70,7 @@ const checks: { readonly [K in Fact["kind"]]: Check<Extract<Fact, { kind: K }>> 
  *
  * @throws Error naming the claim that is false
  */
-export function checkFact(fact: Fact, place: Place): void {
+export function checkFact(fact: Fact, place: SectionContext): void {
   checkLines(fact.events, place.reading);
   (checks[fact.kind] as Check<Fact>)(fact, place);
 }

@@ -2,16 +2,16 @@
 
 import type { ReceiveEvent, TraceEvent, Vote } from "../../../../src/trace/format/events.ts";
 import type { Comparison } from "../../../../src/zookeeper/explanation-types/explanation.ts";
-import { type Placed, same } from "./assertions.ts";
-import { held, sameVote, supportOf } from "./quorums.ts";
-import type { Known, Reading } from "./reference-model.ts";
+import { assertEqual, type NumberedEvent } from "./assertions.ts";
+import { compareReceivedVote, sameVote, supportOf } from "./quorums.ts";
+import type { ReferenceModel, ServerSnapshot } from "./reference-model.ts";
 
 /**
  * The section of the explanation that an entry belongs to, given by its first and last trace line, and the round in
  * which the tables show each event.
  */
-export interface Place {
-  readonly reading: Reading;
+export interface SectionContext {
+  readonly reading: ReferenceModel;
   readonly begin: number;
   readonly end: number;
   /** The time in ms at which this section of the explanation ends. */
@@ -24,10 +24,10 @@ export interface Place {
  *
  * @throws Error if a number differs
  */
-export function checkNumbers(said: Comparison, heard: Vote, against: Vote): void {
-  same(said.peerEpoch, [heard.peerEpoch, against.peerEpoch], "peerEpochs compared");
-  same(said.zxid, [heard.zxid, against.zxid], "zxids compared");
-  same(said.sid, [heard.leader, against.leader], "sids compared");
+export function checkNumbers(claimed: Comparison, received: Vote, against: Vote): void {
+  assertEqual(claimed.peerEpoch, [received.peerEpoch, against.peerEpoch], "peerEpochs compared");
+  assertEqual(claimed.zxid, [received.zxid, against.zxid], "zxids compared");
+  assertEqual(claimed.sid, [received.leader, against.leader], "sids compared");
 }
 
 /**
@@ -35,21 +35,28 @@ export function checkNumbers(said: Comparison, heard: Vote, against: Vote): void
  *
  * @throws Error if a number or the rule differs
  */
-export function checkComparison(said: Comparison, heard: Vote, against: Vote, { cluster }: Reading): void {
-  checkNumbers(said, heard, against);
-  same(said.rule, held(cluster, heard, against).by, "rule");
+export function checkComparison(claimed: Comparison, received: Vote, against: Vote, { cluster }: ReferenceModel): void {
+  checkNumbers(claimed, received, against);
+  assertEqual(claimed.rule, compareReceivedVote(cluster, received, against).by, "rule");
 }
 
 /**
  * Checks that an explanation entry names the round in which the tables show its event. This can be later than the
  * event's own round, because a server's rows are in time order.
  */
-export function checkRound(round: number, event: TraceEvent & { readonly round: number }, { roundOf }: Place): void {
-  same(round, roundOf.get(event) ?? event.round, "round");
+export function checkRound(
+  round: number,
+  event: TraceEvent & { readonly round: number },
+  { roundOf }: SectionContext,
+): void {
+  assertEqual(round, roundOf.get(event) ?? event.round, "round");
 }
 
-export function checkSupport(fact: { supporters: readonly number[]; support: object }, { cluster }: Reading): void {
-  same(fact.support, supportOf(cluster, fact.supporters), "support");
+export function checkSupport(
+  fact: { supporters: readonly number[]; support: object },
+  { cluster }: ReferenceModel,
+): void {
+  assertEqual(fact.support, supportOf(cluster, fact.supporters), "support");
 }
 
 /**
@@ -57,8 +64,8 @@ export function checkSupport(fact: { supporters: readonly number[]; support: obj
  * twice: in outofelection, the leader and the peerEpoch must be equal; in recvset (the current election), the leader is
  * enough.
  */
-export function reporters(
-  { reports, counted, clock }: Known,
+export function findReporters(
+  { reports, counted, clock }: ServerSnapshot,
   { vote, electionEpoch }: Pick<ReceiveEvent, "vote" | "electionEpoch">,
 ): [outofelection: number[], recvset: number[]] {
   const sameLeader = [...reports.values()].filter((report) => report.vote.leader === vote.leader);
@@ -71,7 +78,7 @@ export function reporters(
 }
 
 /** Returns all decisions for `leader` that any server reached by a quorum of votes before the given trace line. */
-export function electionsOf(reading: Reading, leader: number, line: number): Placed<"decide">[] {
+export function electionsOf(reading: ReferenceModel, leader: number, line: number): NumberedEvent<"decide">[] {
   const decisions = reading.events.flatMap(({ line, event }) => (event.type === "decide" ? [{ line, event }] : []));
   return decisions.filter(
     (found) => found.line < line && found.event.leader === leader && found.event.via === "quorum",

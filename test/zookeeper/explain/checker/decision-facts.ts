@@ -7,48 +7,48 @@ import type {
   QuorumReachedFact,
   WaitBrokenFact,
 } from "../../../../src/zookeeper/explanation-types/explanation.ts";
-import { anchor, holds, same } from "./assertions.ts";
-import { checkSupport, electionsOf, type Place, reporters } from "./common-checks.ts";
-import { canWin, compare, held, isQuorum, serverOf } from "./quorums.ts";
+import { assertEqual, assertTrue, findLastCitedEvent } from "./assertions.ts";
+import { checkSupport, electionsOf, findReporters, type SectionContext } from "./common-checks.ts";
+import { canWin, compare, compareReceivedVote, isQuorum, serverOf } from "./quorums.ts";
 import { supportersOf } from "./reference-model.ts";
 
-export function checkQuorumReached(fact: QuorumReachedFact, { reading, roundOf }: Place): void {
-  const { line, event } = anchor(fact.events, reading, "tally", ({ sid }) => sid === fact.sid);
+export function checkQuorumReached(fact: QuorumReachedFact, { reading, roundOf }: SectionContext): void {
+  const { line, event } = findLastCitedEvent(fact.events, reading, "tally", ({ sid }) => sid === fact.sid);
   const { t, vote, supporters } = event;
-  same({ t: fact.t, vote: fact.vote, supporters: fact.supporters }, { t, vote, supporters }, "tally");
-  same(fact.round, roundOf.get(event), "round");
+  assertEqual({ t: fact.t, vote: fact.vote, supporters: fact.supporters }, { t, vote, supporters }, "tally");
+  assertEqual(fact.round, roundOf.get(event), "round");
   checkSupport(fact, reading);
-  holds(event.quorum && isQuorum(reading.cluster, supporters), "the supporters are a quorum");
+  assertTrue(event.quorum && isQuorum(reading.cluster, supporters), "the supporters are a quorum");
   const before = reading.server(fact.sid, line - 1);
-  same(supporters, supportersOf(before), "servers whose last counted vote is this vote");
+  assertEqual(supporters, supportersOf(before), "servers whose last counted vote is this vote");
   const { tally } = before;
-  holds(!tally || !isQuorum(reading.cluster, tally.supporters), "the supporters were not a quorum before");
+  assertTrue(!tally || !isQuorum(reading.cluster, tally.supporters), "the supporters were not a quorum before");
 }
 
-export function checkWaitBroken(fact: WaitBrokenFact, { reading, roundOf }: Place): void {
+export function checkWaitBroken(fact: WaitBrokenFact, { reading, roundOf }: SectionContext): void {
   const fits = ({ sid, from }: ReceiveEvent) => sid === fact.sid && from === fact.from;
-  const { line, event } = anchor(fact.events, reading, "receive", fits);
+  const { line, event } = findLastCitedEvent(fact.events, reading, "receive", fits);
   const before = reading.server(fact.sid, line - 1);
   // A better vote from an older election also ends finalizeWait, but is not counted. The server then keeps its quorum
   // until it adopts a vote.
-  holds(before.finalizing || before.tally?.quorum === true, "it had a quorum");
-  same(
+  assertTrue(before.finalizing || before.tally?.quorum === true, "it had a quorum");
+  assertEqual(
     { t: fact.t, vote: fact.vote, better: fact.better },
     { t: event.t, vote: before.vote, better: event.vote },
     "votes",
   );
-  holds(held(reading.cluster, fact.better, fact.vote).wins, "the other vote is better");
-  same(fact.round, roundOf.get(event), "round");
+  assertTrue(compareReceivedVote(reading.cluster, fact.better, fact.vote).wins, "the other vote is better");
+  assertEqual(fact.round, roundOf.get(event), "round");
   const waits = [event.t - (before.reachedAt ?? event.t), event.t - (before.waitsSince ?? event.t)];
-  holds(waits.includes(fact.waited), `it waited ${waits} ms, not ${fact.waited}`);
+  assertTrue(waits.includes(fact.waited), `it waited ${waits} ms, not ${fact.waited}`);
 }
 
-export function checkDecided(fact: DecidedFact, place: Place): void {
+export function checkDecided(fact: DecidedFact, place: SectionContext): void {
   const { reading } = place;
   const fits = ({ sid, via }: { sid: number; via: string }) => sid === fact.sid && via === "quorum";
-  const { line, event } = anchor(fact.events, reading, "decide", fits);
+  const { line, event } = findLastCitedEvent(fact.events, reading, "decide", fits);
   const { t, electionEpoch, round, leader, vote, supporters } = event;
-  const said = {
+  const claimed = {
     t: fact.t,
     electionEpoch: fact.electionEpoch,
     round: fact.round,
@@ -56,14 +56,14 @@ export function checkDecided(fact: DecidedFact, place: Place): void {
     vote: fact.vote,
     supporters: fact.supporters,
   };
-  same(said, { t, electionEpoch, round, leader, vote, supporters }, "decision");
+  assertEqual(claimed, { t, electionEpoch, round, leader, vote, supporters }, "decision");
   checkSupport(fact, reading);
-  holds(isQuorum(reading.cluster, supporters), "the supporters are a quorum");
+  assertTrue(isQuorum(reading.cluster, supporters), "the supporters are a quorum");
   const before = reading.server(fact.sid, line - 1);
-  holds(before.finalizing, "no better vote came since it had a quorum");
-  same(supporters, supportersOf(before), "servers whose last counted vote is this vote");
-  same(fact.waited, t - (before.waitsSince ?? Number.NaN), "how long it waited");
-  holds((fact.waited ?? 0) >= reading.finalizeWait, "finalizeWait was over");
+  assertTrue(before.finalizing, "no better vote came since it had a quorum");
+  assertEqual(supporters, supportersOf(before), "servers whose last counted vote is this vote");
+  assertEqual(fact.waited, t - (before.waitsSince ?? Number.NaN), "how long it waited");
+  assertTrue((fact.waited ?? 0) >= reading.finalizeWait, "finalizeWait was over");
   checkLeaderState(fact, line, place);
 }
 
@@ -71,7 +71,11 @@ export function checkDecided(fact: DecidedFact, place: Place): void {
  * Checks the state that the explanation gives for the chosen leader. It must be LEADING if the leader leads or starts
  * to lead in the same section; otherwise it is the leader's state at the decision or at the end.
  */
-function checkLeaderState({ leader, electionEpoch, leaderState }: DecidedFact, line: number, place: Place): void {
+function checkLeaderState(
+  { leader, electionEpoch, leaderState }: DecidedFact,
+  line: number,
+  place: SectionContext,
+): void {
   const { reading, begin, end } = place;
   const then = reading.server(leader, line).state;
   const leads = reading.events.some(
@@ -81,43 +85,46 @@ function checkLeaderState({ leader, electionEpoch, leaderState }: DecidedFact, l
       line >= begin &&
       line <= end,
   );
-  if (then === "LEADING" || leads) same(leaderState, "LEADING", "state of the leader");
+  if (then === "LEADING" || leads) assertEqual(leaderState, "LEADING", "state of the leader");
   else
-    holds([then, reading.server(leader, end).state].includes(leaderState), `the leader is ${then}, not ${leaderState}`);
+    assertTrue(
+      [then, reading.server(leader, end).state].includes(leaderState),
+      `the leader is ${then}, not ${leaderState}`,
+    );
 }
 
-export function checkJoined(fact: JoinedFact, { reading }: Place): void {
+export function checkJoined(fact: JoinedFact, { reading }: SectionContext): void {
   const fits = ({ sid, via }: { sid: number; via: string }) => sid === fact.sid && via === "joined";
-  const { line, event } = anchor(fact.events, reading, "decide", fits);
+  const { line, event } = findLastCitedEvent(fact.events, reading, "decide", fits);
   const { t, electionEpoch, leader, supporters, vote } = event;
-  const said = { t: fact.t, electionEpoch: fact.electionEpoch, leader: fact.leader, told: fact.told };
-  same(said, { t, electionEpoch, leader, told: supporters }, "decision");
+  const claimed = { t: fact.t, electionEpoch: fact.electionEpoch, leader: fact.leader, told: fact.told };
+  assertEqual(claimed, { t, electionEpoch, leader, told: supporters }, "decision");
   const before = reading.server(fact.sid, line - 1);
-  const told = reporters(before, event).flat();
-  for (const sid of fact.told) holds(told.includes(sid), `${sid} has reported that leader`);
-  holds(isQuorum(reading.cluster, fact.told), "the servers that reported that leader are a quorum");
+  const reportedBy = findReporters(before, event).flat();
+  for (const sid of fact.told) assertTrue(reportedBy.includes(sid), `${sid} has reported that leader`);
+  assertTrue(isQuorum(reading.cluster, fact.told), "the servers that reported that leader are a quorum");
   if (leader !== fact.sid) {
-    same(
+    assertEqual(
       [before.reports.get(leader)?.state, before.reports.get(leader)?.vote.leader],
       ["LEADING", leader],
       "the leader's own report",
     );
   }
   const own = before.initial?.leader === null ? null : before.initial;
-  same(fact.own, own, "its own vote");
+  assertEqual(fact.own, own, "its own vote");
   const quorums = reading.events.filter(
     ({ line: at, event }) => at < line && event.type === "decide" && event.via === "quorum" && event.leader === leader,
   );
   const last = quorums.at(-1)?.event;
-  same(fact.elected, last?.type === "decide" ? last.vote : null, "the vote that elected the leader last");
+  assertEqual(fact.elected, last?.type === "decide" ? last.vote : null, "the vote that elected the leader last");
   const elected = electionsOf(reading, leader, line)
     .filter((other) => other.event.electionEpoch === electionEpoch)
     .at(-1);
   if (!own || leader === fact.sid) return;
   if (!elected) {
-    holds(fact.wouldHaveWon === undefined || leader === reading.cluster.leader, "the leader's vote is unknown");
+    assertTrue(fact.wouldHaveWon === undefined || leader === reading.cluster.leader, "the leader's vote is unknown");
     return;
   }
   const wins = compare(own, elected.event.vote).order > 0 && canWin(serverOf(reading.cluster, fact.sid));
-  same(fact.wouldHaveWon, wins, `whether ${vote.leader} would have lost`);
+  assertEqual(fact.wouldHaveWon, wins, `whether ${vote.leader} would have lost`);
 }

@@ -6,14 +6,14 @@
 import type { TraceEvent, TraceLine } from "../../../../src/trace/format/events.ts";
 import type { Explanation, Fact, Part } from "../../../../src/zookeeper/explanation-types/explanation.ts";
 import { RoundLogBuilder } from "../../../../src/zookeeper/rounds/build-voting-round-history.ts";
-import { checkLines, holds, same } from "./assertions.ts";
+import { assertEqual, assertTrue, checkLines } from "./assertions.ts";
 import { checkFact } from "./check-fact.ts";
-import type { Place } from "./common-checks.ts";
-import { held, serverOf } from "./quorums.ts";
-import { type HeardFact, heardBy } from "./received-vote-facts.ts";
-import { type Reading, saying } from "./reference-model.ts";
+import type { SectionContext } from "./common-checks.ts";
+import { compareReceivedVote, serverOf } from "./quorums.ts";
+import { findReceiveEvent, type ReceivedVoteFact } from "./received-vote-facts.ts";
+import { formatNotification, type ReferenceModel } from "./reference-model.ts";
 
-const heardKinds: readonly Fact["kind"][] = [
+const receivedVoteKinds: readonly Fact["kind"][] = [
   "vote-changed",
   "election-joined",
   "vote-lost",
@@ -27,8 +27,8 @@ const heardKinds: readonly Fact["kind"][] = [
  * The kinds of explanation entries whose events must lie within their own section. Other kinds refer to earlier events
  * or to the section's end.
  */
-const now: readonly Fact["kind"][] = [
-  ...heardKinds,
+const inSectionKinds: readonly Fact["kind"][] = [
+  ...receivedVoteKinds,
   "looking",
   "crashed",
   "initial-vote",
@@ -50,7 +50,7 @@ const now: readonly Fact["kind"][] = [
 ];
 
 /** Returns the range of trace lines that each section of the explanation covers. */
-export function placesOf({ parts }: Explanation, reading: Reading): Place[] {
+export function findSectionRanges({ parts }: Explanation, reading: ReferenceModel): SectionContext[] {
   const roundOf = tableRounds(reading.lines);
   const begins = parts.map((part, at) => {
     if (part.step) return part.step.events[0] ?? 0;
@@ -87,33 +87,33 @@ function tableRounds(lines: readonly TraceLine[]): Map<TraceEvent, number> {
  *
  * @throws Error if one of them is wrong
  */
-export function checkPart(part: Part, place: Place): void {
+export function checkPart(part: Part, place: SectionContext): void {
   const { reading, begin, end } = place;
   if (part.step) {
     checkLines(part.step.events, reading);
-    same({ type: "step", ...pick(part.step) }, pick(reading.eventAt(begin)), "step");
+    assertEqual({ type: "step", ...pickStepFields(part.step) }, pickStepFields(reading.eventAt(begin)), "step");
   } else if (begin > 2) {
     const event = reading.eventAt(begin);
-    holds(
+    assertTrue(
       event?.type === "state" && event.to === "LOOKING",
       "a part without a step begins when a server becomes LOOKING",
     );
   }
-  same(part.start, reading.eventAt(begin)?.t, "start of the part");
+  assertEqual(part.start, reading.eventAt(begin)?.t, "start of the part");
   // A section may end either at its last event, or at the next scenario step or the result.
   const ends = [reading.eventAt(end)?.t, (reading.eventAt(end + 1) ?? reading.result)?.t];
-  holds(ends.includes(part.end), `the part ends at ${ends}, not ${part.end}`);
+  assertTrue(ends.includes(part.end), `the part ends at ${ends}, not ${part.end}`);
   const down = [...reading.after(end).values()].filter(({ state }) => state === "DOWN").map(({ sid }) => sid);
-  same(part.down, down, "servers that are down");
+  assertEqual(part.down, down, "servers that are down");
 }
 
-function pick(step: object | undefined): object {
+function pickStepFields(step: object | undefined): object {
   const { type = "step", index, action } = (step ?? {}) as { type?: string; index?: number; action?: object };
   return { type, index, action };
 }
 
 /** The kinds of explanation entries that describe what happens after a decision. */
-const afterwards: readonly string[] = [
+const afterDecisionKinds: readonly string[] = [
   ...["established", "discovered", "refused", "synchronized", "acknowledged"],
   ...["survived", "lost", "kept", "snapshot-vote"],
 ];
@@ -123,13 +123,13 @@ const afterwards: readonly string[] = [
  *
  * @throws Error if the entry is false or is in the wrong section
  */
-export function checkPartFact(fact: Fact, place: Place): void {
+export function checkPartFact(fact: Fact, place: SectionContext): void {
   checkFact(fact, place);
-  if (!now.includes(fact.kind)) return;
+  if (!inSectionKinds.includes(fact.kind)) return;
   const last = fact.events.at(-1) ?? 0;
   // The consequences of an election belong to its section, even if they end when other servers are LOOKING again.
-  const goesOn = afterwards.includes(fact.kind);
-  holds(
+  const goesOn = afterDecisionKinds.includes(fact.kind);
+  assertTrue(
     last >= place.begin && (goesOn || last <= place.end),
     `line ${last} is within lines ${place.begin} to ${place.end}`,
   );
@@ -139,21 +139,25 @@ export function checkPartFact(fact: Fact, place: Place): void {
  * Returns everything in the trace that the explanation should mention but omits, or mentions twice. The list is empty
  * if the explanation is complete.
  */
-export function leftOut({ parts }: Explanation, places: readonly Place[], reading: Reading): string[] {
-  const told = new Map<string, number>();
-  const tell = (what: string) => told.set(what, (told.get(what) ?? 0) + 1);
+export function findOmissions(
+  { parts }: Explanation,
+  places: readonly SectionContext[],
+  reading: ReferenceModel,
+): string[] {
+  const mentionCounts = new Map<string, number>();
+  const countMention = (what: string) => mentionCounts.set(what, (mentionCounts.get(what) ?? 0) + 1);
   parts.forEach((part, at) => {
     const place = places[at];
     for (const fact of part.facts) {
-      if (place) for (const what of toldBy(fact, place, `part ${part.number}`)) tell(what);
+      if (place) for (const what of listMentions(fact, place, `part ${part.number}`)) countMention(what);
     }
   });
-  const complaints: string[] = [];
+  const problems: string[] = [];
   const known = new Set<string>();
   const expectOnce = (what: string) => {
     known.add(what);
-    const times = told.get(what) ?? 0;
-    if (times !== 1) complaints.push(`${what}: mentioned ${times} times`);
+    const times = mentionCounts.get(what) ?? 0;
+    if (times !== 1) problems.push(`${what}: mentioned ${times} times`);
   };
   for (const { line, event } of reading.events) {
     if (event.type === "step") continue;
@@ -164,8 +168,9 @@ export function leftOut({ parts }: Explanation, places: readonly Place[], readin
     // joined it.
     const isServing = event.type === "phase" && event.phase === "broadcast";
     if (isServing && event.sid === event.detail.leader) expectOnce(`phase on line ${line}`);
-    const isBrought = event.type === "phase" && event.phase === "synchronization" && event.sid !== event.detail.leader;
-    if (isBrought && event.detail.mode !== undefined) expectOnce(`phase on line ${line}`);
+    const isSynchronizing =
+      event.type === "phase" && event.phase === "synchronization" && event.sid !== event.detail.leader;
+    if (isSynchronizing && event.detail.mode !== undefined) expectOnce(`phase on line ${line}`);
     if (event.type === "phase") known.add(`phase on line ${line}`);
     if (event.type === "refuse") expectOnce(`refuse on line ${line}`);
     if (event.type === "epoch" && event.heard) expectOnce(`epoch on line ${line}`);
@@ -174,10 +179,10 @@ export function leftOut({ parts }: Explanation, places: readonly Place[], readin
     const before = reading.server(event.sid, line - 1);
     if (before.state !== "LOOKING") continue;
     const what = `receive on line ${line}`;
-    if (!before.heard.has(saying(event))) expectOnce(what);
-    else if ((told.get(what) ?? 0) > 1) complaints.push(`${what}: mentioned more than once`);
+    if (!before.heard.has(formatNotification(event))) expectOnce(what);
+    else if ((mentionCounts.get(what) ?? 0) > 1) problems.push(`${what}: mentioned more than once`);
     known.add(what);
-    const better = before.vote && held(reading.cluster, event.vote, before.vote).wins;
+    const better = before.vote && compareReceivedVote(reading.cluster, event.vote, before.vote).wins;
     // In a truncated trace, the vote change that ended the quorum may be missing after the last line.
     const casts = line < reading.lastLine;
     if (before.tally?.quorum && before.finalizing && better && event.outcome === "adopted" && casts) {
@@ -206,12 +211,12 @@ export function leftOut({ parts }: Explanation, places: readonly Place[], readin
         expectOnce(`what ${sid} is short of in part ${at + 1}`);
     }
   });
-  for (const what of told.keys())
-    if (!known.has(what) && !/^(wait|what)/.test(what)) complaints.push(`${what}: mentioned, but not expected`);
-  return complaints;
+  for (const what of mentionCounts.keys())
+    if (!known.has(what) && !/^(wait|what)/.test(what)) problems.push(`${what}: mentioned, but not expected`);
+  return problems;
 }
 
-function toldBy(fact: Fact, place: Place, part: string): string[] {
+function listMentions(fact: Fact, place: SectionContext, part: string): string[] {
   const { reading, begin } = place;
   const at = (type: TraceEvent["type"]) =>
     fact.events
@@ -225,13 +230,13 @@ function toldBy(fact: Fact, place: Place, part: string): string[] {
       return at("vote").slice(-1);
     case "vote-changed":
     case "election-joined":
-      return [`receive on line ${heardBy(fact, place).line}`, ...at("vote").slice(-1)];
+      return [`receive on line ${findReceiveEvent(fact, place).line}`, ...at("vote").slice(-1)];
     case "vote-lost":
     case "agreed":
     case "older-election":
     case "not-counted":
     case "reported":
-      return [`receive on line ${heardBy(fact as HeardFact, place).line}`];
+      return [`receive on line ${findReceiveEvent(fact as ReceivedVoteFact, place).line}`];
     case "decided":
     case "joined":
       return at("decide").slice(-1);

@@ -77,8 +77,8 @@ export function compare(a: Vote, b: Vote): { order: number; by: Rule } {
  * Returns whether a received vote beats the vote that a server holds, and by which rule. It works like `compare`,
  * except that a candidate of weight 0 never wins.
  */
-export function held(cluster: TraceCluster, heard: Vote, holds: Vote): { wins: boolean; by: Rule } {
-  const { order, by } = compare(heard, holds);
-  if (order !== 0 && !canWin(serverOf(cluster, heard.leader ?? -1))) return { wins: false, by: "weight" };
+export function compareReceivedVote(cluster: TraceCluster, received: Vote, current: Vote): { wins: boolean; by: Rule } {
+  const { order, by } = compare(received, current);
+  if (order !== 0 && !canWin(serverOf(cluster, received.leader ?? -1))) return { wins: false, by: "weight" };
   return { wins: order > 0, by };
 }

@@ -8,13 +8,13 @@ import type {
   VoteChangedFact,
   VoteLostFact,
 } from "../../../../src/zookeeper/explanation-types/explanation.ts";
-import { anchor, holds, type Placed, same } from "./assertions.ts";
-import { checkComparison, checkRound, type Place, reporters } from "./common-checks.ts";
-import { held, isQuorum } from "./quorums.ts";
-import type { Known } from "./reference-model.ts";
+import { assertEqual, assertTrue, findLastCitedEvent, type NumberedEvent } from "./assertions.ts";
+import { checkComparison, checkRound, findReporters, type SectionContext } from "./common-checks.ts";
+import { compareReceivedVote, isQuorum } from "./quorums.ts";
+import type { ServerSnapshot } from "./reference-model.ts";
 
 /** An entry of the explanation that is about one received notification. */
-export type HeardFact =
+export type ReceivedVoteFact =
   | VoteChangedFact
   | ElectionJoinedFact
   | VoteLostFact
@@ -24,113 +24,121 @@ export type HeardFact =
   | ReportedFact;
 
 /** Returns the `receive` event of the notification that an explanation entry is about. */
-export function heardBy(fact: HeardFact, { reading }: Place): Placed<"receive"> {
-  const found = anchor(fact.events, reading, "receive", ({ sid, from }) => sid === fact.sid && from === fact.from);
-  same(fact.t, found.event.t, "time");
-  same(reading.server(fact.sid, found.line - 1).state, "LOOKING", "state of the receiver");
+export function findReceiveEvent(fact: ReceivedVoteFact, { reading }: SectionContext): NumberedEvent<"receive"> {
+  const found = findLastCitedEvent(
+    fact.events,
+    reading,
+    "receive",
+    ({ sid, from }) => sid === fact.sid && from === fact.from,
+  );
+  assertEqual(fact.t, found.event.t, "time");
+  assertEqual(reading.server(fact.sid, found.line - 1).state, "LOOKING", "state of the receiver");
   return found;
 }
 
-function heardInRound(fact: HeardFact, place: Place): Placed<"receive"> & { before: Known } {
-  const found = heardBy(fact, place);
-  same(fact.round, place.roundOf.get(found.event), "round of a notification");
+function findReceiveEventInRound(
+  fact: ReceivedVoteFact,
+  place: SectionContext,
+): NumberedEvent<"receive"> & { before: ServerSnapshot } {
+  const found = findReceiveEvent(fact, place);
+  assertEqual(fact.round, place.roundOf.get(found.event), "round of a notification");
   return { ...found, before: place.reading.server(fact.sid, found.line - 1) };
 }
 
-export function checkVoteChanged(fact: VoteChangedFact, place: Place): void {
+export function checkVoteChanged(fact: VoteChangedFact, place: SectionContext): void {
   const { reading } = place;
-  const heard = heardBy(fact, place);
-  same(heard.event.outcome, "adopted", "outcome");
-  same(fact.was, reading.server(fact.sid, heard.line - 1).vote, "vote before");
-  same(fact.vote, heard.event.vote, "vote adopted");
-  const { by } = heard.event;
-  if (heard.line < reading.lastLine) {
-    const vote = anchor(fact.events, reading, "vote", ({ sid }) => sid === fact.sid);
-    same({ line: vote.line, by: vote.event.by }, { line: heard.line + 1, by }, "vote cast");
+  const received = findReceiveEvent(fact, place);
+  assertEqual(received.event.outcome, "adopted", "outcome");
+  assertEqual(fact.was, reading.server(fact.sid, received.line - 1).vote, "vote before");
+  assertEqual(fact.vote, received.event.vote, "vote adopted");
+  const { by } = received.event;
+  if (received.line < reading.lastLine) {
+    const vote = findLastCitedEvent(fact.events, reading, "vote", ({ sid }) => sid === fact.sid);
+    assertEqual({ line: vote.line, by: vote.event.by }, { line: received.line + 1, by }, "vote cast");
     checkRound(fact.round, vote.event, place);
-    same({ vote: fact.vote, was: fact.was }, { vote: vote.event.vote, was: vote.event.was }, "votes");
+    assertEqual({ vote: fact.vote, was: fact.was }, { vote: vote.event.vote, was: vote.event.was }, "votes");
   }
-  same(fact.comparison === undefined, fact.was === null || fact.was.leader === null, "nothing to compare");
+  assertEqual(fact.comparison === undefined, fact.was === null || fact.was.leader === null, "nothing to compare");
   if (fact.was && fact.comparison) {
-    same(fact.comparison.rule, by, "rule of the event");
+    assertEqual(fact.comparison.rule, by, "rule of the event");
     checkComparison(fact.comparison, fact.vote, fact.was, reading);
-    holds(held(reading.cluster, fact.vote, fact.was).wins, "the new vote is better");
+    assertTrue(compareReceivedVote(reading.cluster, fact.vote, fact.was).wins, "the new vote is better");
   }
 }
 
-export function checkElectionJoined(fact: ElectionJoinedFact, place: Place): void {
+export function checkElectionJoined(fact: ElectionJoinedFact, place: SectionContext): void {
   const { reading } = place;
-  const { line, event } = heardBy(fact, place);
+  const { line, event } = findReceiveEvent(fact, place);
   const before = reading.server(fact.sid, line - 1);
-  same(event.by, "electionEpoch", "reason");
-  same(fact.electionEpoch, event.electionEpoch, "election");
-  holds(event.electionEpoch > before.clock, "the election is newer");
-  same(fact.received, event.vote, "vote received");
-  if (line === reading.lastLine) same(fact.vote, null, "a vote that the trace does not show");
+  assertEqual(event.by, "electionEpoch", "reason");
+  assertEqual(fact.electionEpoch, event.electionEpoch, "election");
+  assertTrue(event.electionEpoch > before.clock, "the election is newer");
+  assertEqual(fact.received, event.vote, "vote received");
+  if (line === reading.lastLine) assertEqual(fact.vote, null, "a vote that the trace does not show");
   else {
-    const vote = anchor(fact.events, reading, "vote", ({ sid }) => sid === fact.sid);
-    same({ line: vote.line, by: vote.event.by }, { line: line + 1, by: "electionEpoch" }, "vote cast");
+    const vote = findLastCitedEvent(fact.events, reading, "vote", ({ sid }) => sid === fact.sid);
+    assertEqual({ line: vote.line, by: vote.event.by }, { line: line + 1, by: "electionEpoch" }, "vote cast");
     checkRound(fact.round, vote.event, place);
-    same(fact.vote, vote.event.vote, "vote");
+    assertEqual(fact.vote, vote.event.vote, "vote");
   }
   const { initial } = before;
   if (!initial || initial.leader === null) {
-    same(fact.comparison, undefined, "nothing to compare");
+    assertEqual(fact.comparison, undefined, "nothing to compare");
     return;
   }
-  holds(fact.comparison !== undefined, "the entry has a comparison");
+  assertTrue(fact.comparison !== undefined, "the entry has a comparison");
   checkComparison(fact.comparison, event.vote, initial, reading);
-  same(fact.comparison.rule, event.rule, "rule of the event");
-  const better = held(reading.cluster, event.vote, initial).wins ? event.vote : initial;
-  if (fact.vote) same(fact.vote, better, "the better of the two");
+  assertEqual(fact.comparison.rule, event.rule, "rule of the event");
+  const better = compareReceivedVote(reading.cluster, event.vote, initial).wins ? event.vote : initial;
+  if (fact.vote) assertEqual(fact.vote, better, "the better of the two");
 }
 
-export function checkVoteLost(fact: VoteLostFact, place: Place): void {
-  const { event, before } = heardInRound(fact, place);
-  same(event.outcome, "kept", "outcome");
-  same(event.state, "LOOKING", "state of the sender");
-  same({ vote: fact.vote, against: fact.against }, { vote: event.vote, against: before.vote }, "votes");
-  same(fact.comparison === undefined, before.vote === null || before.vote.leader === null, "nothing to compare");
+export function checkVoteLost(fact: VoteLostFact, place: SectionContext): void {
+  const { event, before } = findReceiveEventInRound(fact, place);
+  assertEqual(event.outcome, "kept", "outcome");
+  assertEqual(event.state, "LOOKING", "state of the sender");
+  assertEqual({ vote: fact.vote, against: fact.against }, { vote: event.vote, against: before.vote }, "votes");
+  assertEqual(fact.comparison === undefined, before.vote === null || before.vote.leader === null, "nothing to compare");
   if (!before.vote || !fact.comparison) return;
-  same(fact.comparison.rule, event.by, "rule of the event");
+  assertEqual(fact.comparison.rule, event.by, "rule of the event");
   checkComparison(fact.comparison, event.vote, before.vote, place.reading);
-  const { wins, by } = held(place.reading.cluster, event.vote, before.vote);
-  holds(!wins && by !== "equal", "the vote lost");
+  const { wins, by } = compareReceivedVote(place.reading.cluster, event.vote, before.vote);
+  assertTrue(!wins && by !== "equal", "the vote lost");
 }
 
-export function checkAgreed(fact: AgreedFact, place: Place): void {
-  const { event, before } = heardInRound(fact, place);
-  same(
+export function checkAgreed(fact: AgreedFact, place: SectionContext): void {
+  const { event, before } = findReceiveEventInRound(fact, place);
+  assertEqual(
     { outcome: event.outcome, by: event.by, state: event.state },
     { outcome: "kept", by: "equal", state: "LOOKING" },
     "event",
   );
-  same(fact.vote, event.vote, "vote");
-  same(fact.vote, before.vote, "vote of the receiver");
+  assertEqual(fact.vote, event.vote, "vote");
+  assertEqual(fact.vote, before.vote, "vote of the receiver");
 }
 
-export function checkOlderElection(fact: OlderElectionFact, place: Place): void {
-  const { event, before } = heardInRound(fact, place);
-  same(fact.vote, event.vote, "vote");
-  same(fact.electionEpoch, event.electionEpoch, "election");
-  same(fact.answered, event.outcome === "replied", "answered");
-  holds(event.electionEpoch < before.clock, "the election is older");
+export function checkOlderElection(fact: OlderElectionFact, place: SectionContext): void {
+  const { event, before } = findReceiveEventInRound(fact, place);
+  assertEqual(fact.vote, event.vote, "vote");
+  assertEqual(fact.electionEpoch, event.electionEpoch, "election");
+  assertEqual(fact.answered, event.outcome === "replied", "answered");
+  assertTrue(event.electionEpoch < before.clock, "the election is older");
   // An observer does not answer a notification from an older election, so the reason is then "observer".
-  same(event.by, event.outcome === "replied" ? "electionEpoch" : "observer", "why it is not counted");
+  assertEqual(event.by, event.outcome === "replied" ? "electionEpoch" : "observer", "why it is not counted");
 }
 
-export function checkNotCounted(fact: NotCountedFact, place: Place): void {
-  const { event } = heardInRound(fact, place);
-  same(fact.reason, event.by, "reason");
-  same(fact.answered, event.outcome === "replied", "answered");
-  holds(event.outcome === "ignored" || event.outcome === "replied", "not counted");
+export function checkNotCounted(fact: NotCountedFact, place: SectionContext): void {
+  const { event } = findReceiveEventInRound(fact, place);
+  assertEqual(fact.reason, event.by, "reason");
+  assertEqual(fact.answered, event.outcome === "replied", "answered");
+  assertTrue(event.outcome === "ignored" || event.outcome === "replied", "not counted");
 }
 
-export function checkReported(fact: ReportedFact, place: Place): void {
-  const { line, event, before } = heardInRound(fact, place);
+export function checkReported(fact: ReportedFact, place: SectionContext): void {
+  const { line, event, before } = findReceiveEventInRound(fact, place);
   const { state, outcome, by, vote } = event;
-  holds(state === "FOLLOWING" || state === "LEADING", `a server that is ${state} has decided`);
-  const said = {
+  assertTrue(state === "FOLLOWING" || state === "LEADING", `a server that is ${state} has decided`);
+  const claimed = {
     state: fact.state,
     leader: fact.leader,
     peerEpoch: fact.peerEpoch,
@@ -138,17 +146,17 @@ export function checkReported(fact: ReportedFact, place: Place): void {
     reason: fact.reason,
   };
   const { leader, peerEpoch } = vote;
-  same(said, { state, leader, peerEpoch, joined: outcome === "joined", reason: by }, "report");
+  assertEqual(claimed, { state, leader, peerEpoch, joined: outcome === "joined", reason: by }, "report");
   // During finalizeWait, a notification from a decided server is only compared with the current vote, like any other.
-  if (before.finalizing && !held(place.reading.cluster, vote, before.vote ?? vote).wins) return;
+  if (before.finalizing && !compareReceivedVote(place.reading.cluster, vote, before.vote ?? vote).wins) return;
   const after = place.reading.server(fact.sid, line);
   // The stated reason counts only notifications from decided servers, although votes of LOOKING servers may form a
   // quorum together with them.
-  const [outofelection] = reporters(after, event);
+  const [outofelection] = findReporters(after, event);
   const enough = isQuorum(place.reading.cluster, outofelection);
-  if (by === "quorum") holds(!enough, "no quorum reports that leader");
-  if (by === "leader") holds(enough, "a quorum reports that leader");
+  if (by === "quorum") assertTrue(!enough, "no quorum reports that leader");
+  if (by === "leader") assertTrue(enough, "a quorum reports that leader");
   if (by === "leader" && leader !== fact.sid && leader !== null) {
-    holds(after.reports.get(leader)?.state !== "LEADING", "the leader has not said that it leads");
+    assertTrue(after.reports.get(leader)?.state !== "LEADING", "the leader has not said that it leads");
   }
 }

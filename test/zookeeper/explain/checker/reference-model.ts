@@ -15,10 +15,10 @@ import type {
   TraceLine,
   Vote,
 } from "../../../../src/trace/format/events.ts";
-import { held, isQuorum, participants, sameVote } from "./quorums.ts";
+import { compareReceivedVote, isQuorum, participants, sameVote } from "./quorums.ts";
 
 /** The state of one server after a given trace line. */
-export interface Known {
+export interface ServerSnapshot {
   readonly sid: number;
   readonly state: ServerState;
   readonly clock: number;
@@ -47,20 +47,20 @@ export interface Known {
 }
 
 /** The network partition and the paused servers that result from the scenario steps so far. */
-export interface World {
+export interface NetworkState {
   readonly groups: readonly (readonly number[])[] | null;
   readonly paused: ReadonlySet<number>;
 }
 
-export class Reading {
+export class ReferenceModel {
   readonly lines: readonly TraceLine[];
   readonly header: Header;
   readonly cluster: TraceCluster;
   readonly result: ResultEvent | undefined;
   readonly events: readonly { readonly line: number; readonly event: TraceEvent }[];
   readonly finalizeWait: number;
-  readonly #after: ReadonlyMap<number, Known>[] = [];
-  readonly #worlds: World[] = [];
+  readonly #after: ReadonlyMap<number, ServerSnapshot>[] = [];
+  readonly #worlds: NetworkState[] = [];
 
   /**
    * Replays a trace.
@@ -80,12 +80,12 @@ export class Reading {
     );
     const { timing } = header.cluster as { timing?: { finalizeWait?: number } };
     this.finalizeWait = timing?.finalizeWait ?? 200;
-    this.#after.push(begin(header));
+    this.#after.push(createInitialStates(header));
     this.#worlds.push({ groups: null, paused: new Set() });
     for (const { event } of this.events) {
       const before = this.#after.at(-1) ?? new Map();
       this.#after.push(event === this.#uncast ? before : this.#next(before, event));
-      this.#worlds.push(nextWorld(this.#worlds.at(-1), event));
+      this.#worlds.push(nextNetworkState(this.#worlds.at(-1), event));
     }
   }
 
@@ -100,17 +100,17 @@ export class Reading {
   }
 
   /** Returns the states of all servers after the given trace line. Line 1 is the header. */
-  after(line: number): ReadonlyMap<number, Known> {
+  after(line: number): ReadonlyMap<number, ServerSnapshot> {
     return this.#after[Math.min(line, this.#after.length) - 1] ?? new Map();
   }
 
-  world(line: number): World {
+  world(line: number): NetworkState {
     return this.#worlds[Math.min(line, this.#worlds.length) - 1] ?? { groups: null, paused: new Set() };
   }
 
   /** Returns the state of one server after the given trace line. */
-  server(sid: number, line: number): Known {
-    return this.after(line).get(sid) ?? nobody(sid);
+  server(sid: number, line: number): ServerSnapshot {
+    return this.after(line).get(sid) ?? createDownServer(sid);
   }
 
   get lastLine(): number {
@@ -137,16 +137,16 @@ export class Reading {
     return leading.length > 1 ? undefined : (leading[0] ?? null);
   }
 
-  #next(before: ReadonlyMap<number, Known>, event: TraceEvent): ReadonlyMap<number, Known> {
+  #next(before: ReadonlyMap<number, ServerSnapshot>, event: TraceEvent): ReadonlyMap<number, ServerSnapshot> {
     if (!("sid" in event)) return before;
-    const known = before.get(event.sid) ?? nobody(event.sid);
+    const known = before.get(event.sid) ?? createDownServer(event.sid);
     return new Map(before).set(event.sid, this.#change(known, event, this.#after.length + 1));
   }
 
-  #change(known: Known, event: TraceEvent, line: number): Known {
+  #change(known: ServerSnapshot, event: TraceEvent, line: number): ServerSnapshot {
     switch (event.type) {
       case "state":
-        return changedState(known, event, line);
+        return applyStateEvent(known, event, line);
       case "vote": {
         const initial = event.by === "initial" ? event.vote : known.initial;
         return {
@@ -170,13 +170,13 @@ export class Reading {
   }
 
   /** Returns a server's state after one iteration of lookForLeader has handled a notification. */
-  #hear(known: Known, event: ReceiveEvent): Known {
-    const heard = event.from === known.sid ? known.heard : new Set(known.heard).add(saying(event));
+  #hear(known: ServerSnapshot, event: ReceiveEvent): ServerSnapshot {
+    const heard = event.from === known.sid ? known.heard : new Set(known.heard).add(formatNotification(event));
     // A notification from an observer is answered by the receiving thread and never reaches lookForLeader.
     if (!participants(this.cluster).some(({ sid }) => sid === event.from)) return { ...known, heard };
-    const wins = known.vote === null || held(this.cluster, event.vote, known.vote).wins;
+    const wins = known.vote === null || compareReceivedVote(this.cluster, event.vote, known.vote).wins;
     if (known.finalizing && !wins) return { ...known, heard, waitsSince: event.t };
-    const woken: Known = { ...known, heard, waitsSince: event.t, finalizing: false };
+    const woken: ServerSnapshot = { ...known, heard, waitsSince: event.t, finalizing: false };
     if (event.outcome === "ignored" || event.outcome === "replied") return woken;
     if (event.state !== "LOOKING") {
       const reports = new Map(known.reports).set(event.from, event);
@@ -185,7 +185,8 @@ export class Reading {
     }
     if (event.by === "electionEpoch") {
       const { initial } = known;
-      const vote = initial === null || held(this.cluster, event.vote, initial).wins ? event.vote : initial;
+      const vote =
+        initial === null || compareReceivedVote(this.cluster, event.vote, initial).wins ? event.vote : initial;
       return this.#count(
         { ...woken, clock: event.electionEpoch, vote, counted: new Map(), tally: undefined, reachedAt: undefined },
         event,
@@ -196,14 +197,14 @@ export class Reading {
     return this.#count(woken, event);
   }
 
-  #count(known: Known, event: ReceiveEvent): Known {
+  #count(known: ServerSnapshot, event: ReceiveEvent): ServerSnapshot {
     const counted = new Map(known.counted).set(event.from, event);
     return { ...known, counted, finalizing: isQuorum(this.cluster, supportersOf({ ...known, counted })) };
   }
 }
 
 /** Returns, in ascending order, the sids of the servers whose last counted vote equals this server's vote. */
-export function supportersOf({ counted, vote, clock }: Known): number[] {
+export function supportersOf({ counted, vote, clock }: ServerSnapshot): number[] {
   return [...counted.values()]
     .filter((ballot) => ballot.electionEpoch === clock && sameVote(ballot.vote, vote))
     .map(({ from }) => from)
@@ -211,11 +212,11 @@ export function supportersOf({ counted, vote, clock }: Known): number[] {
 }
 
 /** Returns a notification's content as text, independent of its receiver. */
-export function saying({ from, state, electionEpoch, vote }: ReceiveEvent): string {
+export function formatNotification({ from, state, electionEpoch, vote }: ReceiveEvent): string {
   return [from, state, electionEpoch, vote.leader, vote.zxid, vote.peerEpoch].join();
 }
 
-function nobody(sid: number): Known {
+function createDownServer(sid: number): ServerSnapshot {
   return {
     sid,
     state: "DOWN",
@@ -235,26 +236,26 @@ function nobody(sid: number): Known {
   };
 }
 
-function begin({ cluster }: Header): Map<number, Known> {
+function createInitialStates({ cluster }: Header): Map<number, ServerSnapshot> {
   const steps = (cluster["steps"] ?? []) as { start?: number[] }[];
   const late = steps.flatMap(({ start }) => start ?? []);
   const leader = cluster.leader ?? null;
   return new Map(
     cluster.servers.map(({ sid, role }) => {
-      if (leader === null || late.includes(sid)) return [sid, nobody(sid)];
+      if (leader === null || late.includes(sid)) return [sid, createDownServer(sid)];
       const state = sid === leader ? "LEADING" : role === "observer" ? "OBSERVING" : "FOLLOWING";
-      return [sid, { ...nobody(sid), state, leader }];
+      return [sid, { ...createDownServer(sid), state, leader }];
     }),
   );
 }
 
-function changedState(known: Known, event: StateEvent, line: number): Known {
-  if (event.to === "DOWN") return nobody(known.sid);
+function applyStateEvent(known: ServerSnapshot, event: StateEvent, line: number): ServerSnapshot {
+  if (event.to === "DOWN") return createDownServer(known.sid);
   if (event.to !== "LOOKING") return { ...known, state: event.to };
-  return { ...nobody(known.sid), state: "LOOKING", clock: event.electionEpoch, began: { line, t: event.t } };
+  return { ...createDownServer(known.sid), state: "LOOKING", clock: event.electionEpoch, began: { line, t: event.t } };
 }
 
-function nextWorld(world: World | undefined, event: TraceEvent): World {
+function nextNetworkState(world: NetworkState | undefined, event: TraceEvent): NetworkState {
   const { groups = null, paused = new Set<number>() } = world ?? {};
   if (event.type !== "step") return { groups, paused };
   const action = event.action as Record<string, number[] | undefined> & { partition?: number[][] };
@@ -265,6 +266,6 @@ function nextWorld(world: World | undefined, event: TraceEvent): World {
 }
 
 /** Whether the network lets two servers reach each other. */
-export function reachable({ groups }: World, a: number, b: number): boolean {
+export function reachable({ groups }: NetworkState, a: number, b: number): boolean {
   return groups === null || groups.some((group) => group.includes(a) && group.includes(b));
 }

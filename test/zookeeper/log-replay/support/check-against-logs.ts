@@ -8,12 +8,12 @@ import type {
   TraceLine,
   VoteEvent,
 } from "../../../../src/trace/format/events.ts";
-import { text } from "../../election/step-results.ts";
+import { stringifySorted } from "../../election/step-results.ts";
 import { participants } from "../../explain/checker/quorums.ts";
 import { Election } from "./reference-election.ts";
-import { type Entry, entriesOf, type Note } from "./reference-log-parser.ts";
+import { type Entry, type LoggedNotification, parseEntries } from "./reference-log-parser.ts";
 
-export interface Told {
+export interface LogsWithTrace {
   readonly files: Readonly<Record<string, string>>;
   readonly lines: readonly TraceLine[];
 }
@@ -21,17 +21,17 @@ export interface Told {
 type Complain = (what: string, found: object, event?: TraceEvent | Entry) => void;
 
 /** Returns one line for each discrepancy between the trace and its logs. `whole` is true if the logs are unmodified. */
-export function wrongIn({ files, lines }: Told, whole: boolean): string[] {
+export function findDiscrepancies({ files, lines }: LogsWithTrace, whole: boolean): string[] {
   const [header] = lines;
   if (header?.type !== "trace") throw new Error("no header");
   const wrong: string[] = [];
   const complain: Complain = (what, found, event) =>
-    void wrong.push(`${what}: ${text(found)}${event ? ` in ${text(event)}` : ""}`);
+    void wrong.push(`${what}: ${stringifySorted(found)}${event ? ` in ${stringifySorted(event)}` : ""}`);
   const events = lines.filter((line): line is TraceEvent => line.type !== "trace" && line.type !== "result");
-  const entries = entriesOf(files);
+  const entries = parseEntries(files);
   const reading = { header, events, entries, lines, at: new Map(entries.map((entry) => [entry.place, entry])) };
-  checkPlaces(reading, files, complain);
-  checkHeard(reading, complain);
+  checkCitedLines(reading, files, complain);
+  checkReceiveEvents(reading, complain);
   checkOrder(reading, whole, complain);
   checkVotes(reading, whole, complain);
   checkDecisions(reading, whole, complain);
@@ -40,7 +40,7 @@ export function wrongIn({ files, lines }: Told, whole: boolean): string[] {
   return wrong;
 }
 
-interface Naive {
+interface CheckContext {
   readonly header: Header;
   readonly lines: readonly TraceLine[];
   readonly events: readonly TraceEvent[];
@@ -49,7 +49,7 @@ interface Naive {
 }
 
 /** Checks that each event cites a line of its server's log, has that line's timestamp, and keeps the log's order. */
-function checkPlaces({ events, entries }: Naive, files: Told["files"], complain: Complain): void {
+function checkCitedLines({ events, entries }: CheckContext, files: LogsWithTrace["files"], complain: Complain): void {
   const texts = new Map(Object.entries(files).map(([file, all]) => [file, all.split("\n")]));
   const owners = new Map(entries.map(({ place, sid }) => [place.replace(/:\d+$/, ""), sid]));
   const last = new Map<string, number>();
@@ -74,51 +74,52 @@ function checkPlaces({ events, entries }: Naive, files: Told["files"], complain:
 }
 
 /** Checks that each logged notification has exactly one matching receive event. */
-function checkHeard({ events, entries }: Naive, complain: Complain): void {
-  const heard = new Map<string, ReceiveEvent>();
+function checkReceiveEvents({ events, entries }: CheckContext, complain: Complain): void {
+  const receiveEvents = new Map<string, ReceiveEvent>();
   for (const event of events) {
     if (event.type !== "receive" || event.inferred) continue;
-    if (heard.has(event.log ?? "")) complain("received twice", {}, event);
-    heard.set(event.log ?? "", event);
+    if (receiveEvents.has(event.log ?? "")) complain("received twice", {}, event);
+    receiveEvents.set(event.log ?? "", event);
   }
   for (const entry of entries) {
     if (!entry.note) continue;
-    const event = heard.get(entry.place);
-    heard.delete(entry.place);
-    const said = sayingOf(entry.note);
-    if (!event) complain("not received", said, entry);
-    else if (text(saidBy(event)) !== text(said)) complain("received otherwise", said, event);
+    const event = receiveEvents.get(entry.place);
+    receiveEvents.delete(entry.place);
+    const loggedContent = contentOfNotification(entry.note);
+    if (!event) complain("not received", loggedContent, entry);
+    else if (stringifySorted(contentOfReceiveEvent(event)) !== stringifySorted(loggedContent))
+      complain("received otherwise", loggedContent, event);
   }
-  for (const event of heard.values()) complain("never received", {}, event);
+  for (const event of receiveEvents.values()) complain("never received", {}, event);
 }
 
-function sayingOf({ from, state, leader, zxid, peerEpoch, electionEpoch }: Note): object {
+function contentOfNotification({ from, state, leader, zxid, peerEpoch, electionEpoch }: LoggedNotification): object {
   const vote = leader === null ? { leader } : { leader, zxid, peerEpoch };
   return { from, state, electionEpoch, vote };
 }
 
-function saidBy({ from, state, electionEpoch, vote }: ReceiveEvent): object {
+function contentOfReceiveEvent({ from, state, electionEpoch, vote }: ReceiveEvent): object {
   return { from, state, electionEpoch, vote: vote.leader === null ? { leader: null } : vote };
 }
 
 /**
  * Checks that time never goes back, that votes are cast before they are received, and that rounds follow causal depth.
  */
-function checkOrder({ header, events }: Naive, whole: boolean, complain: Complain): void {
+function checkOrder({ header, events }: CheckContext, whole: boolean, complain: Complain): void {
   const voters = participants(header.cluster).map(({ sid }) => sid);
   const decided = new Set<string>();
   let t = 0;
   const cast = new Map<string, Set<number>>();
-  const heard = new Map<number, ReceiveEvent>();
+  const lastReceived = new Map<number, ReceiveEvent>();
   for (const event of events) {
     if (event.t < t) complain("time runs back", { t }, event);
     t = event.t;
-    if (event.type === "receive") heard.set(event.sid, event);
+    if (event.type === "receive") lastReceived.set(event.sid, event);
     if (event.type === "decide") decided.add(`${event.sid} ${event.leader}`);
     if (event.type === "vote") {
-      const key = ballot(event.sid, event);
+      const key = voteKey(event.sid, event);
       cast.set(key, (cast.get(key) ?? new Set()).add(event.round));
-      const cause = heard.get(event.sid);
+      const cause = lastReceived.get(event.sid);
       if (event.inferred) continue;
       if (event.by === "initial" && event.round !== 1) complain("an initial vote is round 1", {}, event);
       const own = event.by === "electionEpoch" && event.vote.leader === event.sid;
@@ -126,7 +127,7 @@ function checkOrder({ header, events }: Naive, whole: boolean, complain: Complai
         complain("a vote is one deeper than its cause", { cause }, event);
     }
     if (event.type === "receive" && event.state === "LOOKING") {
-      const rounds = cast.get(ballot(event.from, event));
+      const rounds = cast.get(voteKey(event.from, event));
       // A non-voter is answered with the sender's last decision, which need not be a vote in this trace.
       const answered = !voters.includes(event.sid) && decided.has(`${event.from} ${event.vote.leader}`);
       if (!rounds && (answered || !whole)) continue;
@@ -136,9 +137,9 @@ function checkOrder({ header, events }: Naive, whole: boolean, complain: Complai
   }
 }
 
-function ballot(sid: number, { electionEpoch, vote }: { electionEpoch: number; vote: VoteEvent["vote"] }): string {
+function voteKey(sid: number, { electionEpoch, vote }: { electionEpoch: number; vote: VoteEvent["vote"] }): string {
   const { leader, zxid, peerEpoch } = vote;
-  return text({
+  return stringifySorted({
     sid,
     electionEpoch,
     leader,
@@ -148,40 +149,50 @@ function ballot(sid: number, { electionEpoch, vote }: { electionEpoch: number; v
 }
 
 /** Checks that a server's votes match the notifications that it sent to itself. */
-function checkVotes({ header, events, entries }: Naive, whole: boolean, complain: Complain): void {
+function checkVotes({ header, events, entries }: CheckContext, whole: boolean, complain: Complain): void {
   for (const { sid } of participants(header.cluster)) {
     const own = entries.filter((entry) => entry.sid === sid);
-    const said = own.flatMap(({ note }) =>
-      note?.from === sid && note.state === "LOOKING" ? [text(sayingOf(note))] : [],
+    const loggedVotes = own.flatMap(({ note }) =>
+      note?.from === sid && note.state === "LOOKING" ? [stringifySorted(contentOfNotification(note))] : [],
     );
     const votes = events.filter((event): event is VoteEvent => event.type === "vote" && event.sid === sid);
-    const cast = votes.map(({ electionEpoch, vote }) => text({ from: sid, state: "LOOKING", electionEpoch, vote }));
-    const shown = entries.flatMap(({ note }) => (note?.from === sid ? [text(sayingOf(note))] : []));
+    const cast = votes.map(({ electionEpoch, vote }) =>
+      stringifySorted({ from: sid, state: "LOOKING", electionEpoch, vote }),
+    );
+    const shown = entries.flatMap(({ note }) =>
+      note?.from === sid ? [stringifySorted(contentOfNotification(note))] : [],
+    );
     const initial = own.filter(({ kind }) => kind === "election").map(({ zxid }) => zxid);
     for (const [at, vote] of votes.entries()) {
       if (vote.inferred || vote.by === "initial") continue;
       if (whole && !shown.includes(cast[at] ?? "")) complain("a vote that no log shows", {}, vote);
     }
-    for (const one of new Set(said)) if (!cast.includes(one)) complain("a vote is missing", { one });
+    for (const one of new Set(loggedVotes)) if (!cast.includes(one)) complain("a vote is missing", { one });
     if (whole) {
       const zxids = votes
         .filter(({ by, vote }) => by === "initial" && vote.leader !== null)
         .map(({ vote }) => vote.zxid);
-      if (votes.every(({ vote }) => vote.leader !== null) && text(zxids) !== text(initial))
+      if (votes.every(({ vote }) => vote.leader !== null) && stringifySorted(zxids) !== stringifySorted(initial))
         complain("elections of a server", { sid, zxids, initial });
-      if (text(runsOf(cast)) !== text(runsOf(said)))
-        complain("votes in order", { sid, cast: runsOf(cast), said: runsOf(said) });
+      if (
+        stringifySorted(removeConsecutiveDuplicates(cast)) !== stringifySorted(removeConsecutiveDuplicates(loggedVotes))
+      )
+        complain("votes in order", {
+          sid,
+          cast: removeConsecutiveDuplicates(cast),
+          said: removeConsecutiveDuplicates(loggedVotes),
+        });
     }
   }
 }
 
 /** Removes consecutive duplicates. */
-function runsOf(list: readonly string[]): string[] {
+function removeConsecutiveDuplicates(list: readonly string[]): string[] {
   return list.filter((one, at) => one !== list[at - 1]);
 }
 
 /** Checks that decisions and state changes match the log lines in which a server leaves LOOKING. */
-function checkDecisions({ events, entries, at }: Naive, whole: boolean, complain: Complain): void {
+function checkDecisions({ events, entries, at }: CheckContext, whole: boolean, complain: Complain): void {
   const places = new Set<string>();
   const lookings = new Map<number, boolean>();
   for (const entry of entries) {
@@ -213,7 +224,7 @@ function checkState(event: StateEvent, entry: Entry | undefined, complain: Compl
 }
 
 /** Checks every outcome, tally and decision against the reference election. */
-function checkElections({ header, events, at }: Naive, whole: boolean, complain: Complain): void {
+function checkElections({ header, events, at }: CheckContext, whole: boolean, complain: Complain): void {
   const elections = new Map<number, Election>();
   for (const event of events) {
     if (event.type === "vote" && event.by === "initial")
@@ -226,11 +237,11 @@ function checkElections({ header, events, at }: Naive, whole: boolean, complain:
       checkOutcome(event, my, election, header, complain);
     }
     if (!election) continue;
-    if (event.type === "tally" && text(event.supporters) !== text(election.supporters))
+    if (event.type === "tally" && stringifySorted(event.supporters) !== stringifySorted(election.supporters))
       complain("tally", { supporters: election.supporters }, event);
     if (event.type === "tally" && event.quorum !== election.hasQuorum)
       complain("tally", { quorum: election.hasQuorum }, event);
-    if (event.type === "vote" && !event.inferred && text(event.vote) !== text(election.held))
+    if (event.type === "vote" && !event.inferred && stringifySorted(event.vote) !== stringifySorted(election.held))
       complain("vote", { held: election.held }, event);
     if (event.type === "decide") checkDecision(event, election, whole, complain);
   }
@@ -252,20 +263,22 @@ function checkOutcome(
         : { outcome: "ignored", by: "decided" }
       : election?.hear(event);
   if (!expected) return;
-  if (text({ outcome, by, rule }) !== text({ ...expected })) complain("outcome", { my, ...expected }, event);
+  if (stringifySorted({ outcome, by, rule }) !== stringifySorted({ ...expected }))
+    complain("outcome", { my, ...expected }, event);
 }
 
 function checkDecision(event: DecideEvent, election: Election, whole: boolean, complain: Complain): void {
   if (event.via === "quorum") {
     if (whole && !election.hasQuorum) complain("decided without a quorum", { supporters: election.supporters }, event);
-    if (text(event.supporters) !== text(election.supporters))
+    if (stringifySorted(event.supporters) !== stringifySorted(election.supporters))
       complain("supporters", { supporters: election.supporters }, event);
-    if (text(event.vote) !== text(election.held)) complain("decided on another vote", { held: election.held }, event);
+    if (stringifySorted(event.vote) !== stringifySorted(election.held))
+      complain("decided on another vote", { held: election.held }, event);
   }
 }
 
 /** Checks that the result's final states and notification count match the events. */
-function checkResult({ lines, events, header }: Naive, complain: Complain): void {
+function checkResult({ lines, events, header }: CheckContext, complain: Complain): void {
   const result = lines.at(-1);
   if (result?.type !== "result") {
     complain("no result", {});

@@ -5,7 +5,7 @@ import { type Logs, logsOf, recordings } from "./recordings.ts";
 const stamp = /(\d{4})-(\d\d)-(\d\d) (\d\d):(\d\d):(\d\d),(\d{3})/;
 
 /** Shifts all timestamps in a log by `ms`. */
-export function later(text: string, ms: number): string {
+export function shiftTimestamps(text: string, ms: number): string {
   return text
     .split("\n")
     .map((line) =>
@@ -22,7 +22,7 @@ function each(logs: Logs, change: (text: string, file: string) => string): Logs 
 }
 
 /** Removes some of the election lines. `keeps` is the repeating pattern of lines to keep. */
-function thinned(logs: Logs, keeps: readonly boolean[]): Logs {
+function removeElectionLines(logs: Logs, keeps: readonly boolean[]): Logs {
   let at = 0;
   return each(logs, (text) =>
     text
@@ -34,7 +34,7 @@ function thinned(logs: Logs, keeps: readonly boolean[]): Logs {
   );
 }
 
-function cut(logs: Logs, from: number, to: number): Logs {
+function sliceLogs(logs: Logs, from: number, to: number): Logs {
   return each(logs, (text) => {
     const lines = text.split("\n");
     return lines.slice(Math.floor(lines.length * from), Math.ceil(lines.length * to)).join("\n");
@@ -42,10 +42,12 @@ function cut(logs: Logs, from: number, to: number): Logs {
 }
 
 /** Appends the second recording to the files of the first, one day later. */
-function concatenated(first: Logs, second: Logs): Logs {
+function concatenateLogs(first: Logs, second: Logs): Logs {
   const files = new Set([...Object.keys(first), ...Object.keys(second)]);
   const day = 86_400_000;
-  return Object.fromEntries([...files].map((file) => [file, `${first[file] ?? ""}${later(second[file] ?? "", day)}`]));
+  return Object.fromEntries(
+    [...files].map((file) => [file, `${first[file] ?? ""}${shiftTimestamps(second[file] ?? "", day)}`]),
+  );
 }
 
 export interface Variant {
@@ -60,7 +62,7 @@ const isPlain = (name: string): boolean =>
   Object.values(logsOf(name)).every((text) => /^.?20\d\d-/.test(text) && !text.includes(" (n.leader), "));
 
 /** The recordings in which all servers agree on the membership and the ids throughout. */
-export const sane = recordings.filter(
+export const consistentRecordings = recordings.filter(
   (name) =>
     ![
       ...["duplicate-myid", "members-disagree", "unlisted-follower", "3.8.0-reconfig-add-server"],
@@ -68,10 +70,10 @@ export const sane = recordings.filter(
     ].includes(name) && isPlain(name),
 );
 
-const name = fc.constantFrom(...sane);
+const name = fc.constantFrom(...consistentRecordings);
 /** Recordings that can be concatenated: three servers, no clock skew, no observer and no rolled files. */
-const fitting = fc.constantFrom(
-  ...sane.filter((each) => {
+const concatenableRecording = fc.constantFrom(
+  ...consistentRecordings.filter((each) => {
     const files = Object.keys(logsOf(each));
     return files.length === 3 && !/article|skewed|zones|id-not|wiped|restored|disk-full|between-epochs/.test(each);
   }),
@@ -81,7 +83,7 @@ const part = fc.double({ min: 0, max: 0.6, noNaN: true });
 export const variant: fc.Arbitrary<Variant> = fc.oneof(
   fc.tuple(name, fc.array(fc.nat(9), { minLength: 20, maxLength: 60 })).map(([of, dice]) => ({
     what: `${of} with lines left out`,
-    logs: thinned(
+    logs: removeElectionLines(
       logsOf(of),
       dice.map((die) => die > 0),
     ),
@@ -94,19 +96,21 @@ export const variant: fc.Arbitrary<Variant> = fc.oneof(
   }),
   fc.tuple(name, part, part).map(([of, begin, end]) => ({
     what: `${of} cut at both ends`,
-    logs: cut(logsOf(of), begin, Math.max(1 - end, begin)),
+    logs: sliceLogs(logsOf(of), begin, Math.max(1 - end, begin)),
     whole: false,
   })),
   fc
     .tuple(name, fc.array(fc.integer({ min: -7_200_000, max: 7_200_000 }), { minLength: 9, maxLength: 9 }))
     .map(([of, shifts]) => ({
       what: `${of} with clocks ${shifts}`,
-      logs: each(logsOf(of), (text, file) => later(text, shifts[Number(/-(\d)\.log/.exec(file)?.[1]) - 1] ?? 0)),
+      logs: each(logsOf(of), (text, file) =>
+        shiftTimestamps(text, shifts[Number(/-(\d)\.log/.exec(file)?.[1]) - 1] ?? 0),
+      ),
       whole: false,
     })),
-  fc.tuple(fitting, fitting).map(([first, second]) => ({
+  fc.tuple(concatenableRecording, concatenableRecording).map(([first, second]) => ({
     what: `${first}, then ${second}`,
-    logs: concatenated(logsOf(first), logsOf(second)),
+    logs: concatenateLogs(logsOf(first), logsOf(second)),
     whole: true,
   })),
 );

@@ -20,7 +20,7 @@ export function logsOf(name: string): Logs {
 }
 
 /** Runs `zk-elect trace --all` on the logs and returns the trace. */
-export async function traced(files: Logs, ...options: string[]): Promise<TraceLine[]> {
+export async function runTraceCommand(files: Logs, ...options: string[]): Promise<TraceLine[]> {
   const { out, err, code } = await run(["trace", ...Object.keys(files), "--all", ...options], { files });
   if (code !== 0) throw new Error(`exit code ${code}: ${err}`);
   return read(out);

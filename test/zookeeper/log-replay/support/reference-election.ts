@@ -1,8 +1,8 @@
 /** A reference model of lookForLeader for one server, written only from FastLeaderElection.java. */
 import type { TraceCluster, Vote } from "../../../../src/trace/format/events.ts";
-import { held, isQuorum, participants, sameVote } from "../../explain/checker/quorums.ts";
+import { compareReceivedVote, isQuorum, participants, sameVote } from "../../explain/checker/quorums.ts";
 
-export interface Heard {
+export interface ReceivedNotification {
   readonly from: number;
   readonly state: string;
   readonly electionEpoch: number;
@@ -23,8 +23,8 @@ export class Election {
   clock: number;
   held: Vote;
   /** FastLeaderElection's recvset. `#reports` is its outofelection. */
-  readonly #counted = new Map<number, Heard>();
-  readonly #reports = new Map<number, Heard>();
+  readonly #counted = new Map<number, ReceivedNotification>();
+  readonly #reports = new Map<number, ReceivedNotification>();
   finalizing = false;
   /** True once the server has found an established leader. Its remaining queue is then discarded (leaveInstance). */
   #joined = false;
@@ -37,12 +37,12 @@ export class Election {
     this.clock = clock;
   }
 
-  hear(heard: Heard): Verdict {
+  hear(heard: ReceivedNotification): Verdict {
     if (this.#joined) return { outcome: "ignored", by: "decided" };
     const { from, vote, state } = heard;
     const voters = participants(this.#cluster).map(({ sid }) => sid);
     if (!voters.includes(from) || !voters.includes(vote.leader ?? -1)) return { outcome: "ignored", by: "member" };
-    const { wins, by } = held(this.#cluster, vote, this.held);
+    const { wins, by } = compareReceivedVote(this.#cluster, vote, this.held);
     if (this.finalizing && !wins) {
       const older = state === "LOOKING" && heard.electionEpoch < this.clock;
       return older ? { outcome: "replied", by: "electionEpoch" } : { outcome: "kept", by };
@@ -53,11 +53,11 @@ export class Election {
     return verdict;
   }
 
-  #proposal(heard: Heard): Verdict {
+  #proposal(heard: ReceivedNotification): Verdict {
     const { electionEpoch, vote, from } = heard;
     if (electionEpoch < this.clock) return { outcome: "replied", by: "electionEpoch" };
     const newer = electionEpoch > this.clock;
-    const { wins, by } = held(this.#cluster, vote, newer ? this.#initial : this.held);
+    const { wins, by } = compareReceivedVote(this.#cluster, vote, newer ? this.#initial : this.held);
     if (newer) {
       this.clock = electionEpoch;
       this.#counted.clear();
@@ -70,7 +70,7 @@ export class Election {
     return newer ? { outcome, by: "electionEpoch", rule: by } : { outcome, by };
   }
 
-  #report(heard: Heard): Verdict {
+  #report(heard: ReceivedNotification): Verdict {
     const { electionEpoch, vote, from } = heard;
     if (electionEpoch === this.clock) {
       this.#counted.set(from, heard);
@@ -96,7 +96,11 @@ export class Election {
   }
 
   /** Returns true if a quorum agrees on the leader, and that server itself reports LEADING (checkLeader). */
-  #established(agree: readonly Heard[], among: ReadonlyMap<number, Heard>, { vote, electionEpoch }: Heard): boolean {
+  #established(
+    agree: readonly ReceivedNotification[],
+    among: ReadonlyMap<number, ReceivedNotification>,
+    { vote, electionEpoch }: ReceivedNotification,
+  ): boolean {
     const sids = agree.map(({ from }) => from);
     if (!isQuorum(this.#cluster, sids)) return false;
     if (vote.leader === this.#sid) return electionEpoch === this.clock;

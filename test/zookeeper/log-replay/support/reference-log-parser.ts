@@ -1,6 +1,6 @@
 /** A minimal log parser, independent of the product's. It classifies lines by regular expression and infers nothing. */
 
-export interface Note {
+export interface LoggedNotification {
   readonly from: number;
   readonly my: string;
   readonly state: string;
@@ -17,7 +17,7 @@ export interface Entry {
   readonly text: string;
   /** The kind of line. "started" is a process start, and "decided" is FOLLOWING, LEADING or OBSERVING. */
   readonly kind: "started" | "looking" | "election" | "decided" | "heard" | "timeout";
-  readonly note?: Note;
+  readonly note?: LoggedNotification;
   readonly zxid?: bigint;
   readonly state?: string;
 }
@@ -26,7 +26,7 @@ const ids = /\[myid[:=](\d+)\]|myid=(\d+)|My id = +(\d+)/;
 const stamp = /\d{4}-\d\d-\d\d[ T]\d\d:\d\d:\d\d[,.]\d+/;
 const state = "(LOOKING|FOLLOWING|LEADING|OBSERVING)";
 /** The notification formats: first that of 3.6 and later, then that of 3.4 and 3.5. */
-const notes = [
+const notificationPatterns = [
   /Notification: my state:(?<my>\w+); n.sid:(?<from>\d+), n.state:(?<state>\w+), n.leader:(?<leader>-?\d+), n.round:0x(?<round>\w+), n.peerEpoch:0x(?<epoch>\w+), n.zxid:0x(?<zxid>\w+)/,
   /(?<!Sending )Notification: (?:\d+ \(message format version\), )?(?<leader>-?\d+) \(n.leader\), 0x(?<zxid>\w+) \(n.zxid\), 0x(?<round>\w+) \(n.round\), (?<state>\w+) \(n.state\), (?<from>\d+) \(n.sid\), 0x(?<epoch>\w+) \(n.peerE[Pp]och\),? (?<my>\w+) \(my state\)/,
 ];
@@ -39,12 +39,12 @@ const decided = new RegExp(
 );
 
 /** Parses the relevant lines of all files, in file order. */
-export function entriesOf(files: Readonly<Record<string, string>>): Entry[] {
+export function parseEntries(files: Readonly<Record<string, string>>): Entry[] {
   return Object.entries(files).flatMap(([file, text]) => {
     const sid = sidOf(file, text);
     return text.split("\n").flatMap((line, at) => {
-      const said = stamp.test(line) ? saidIn(line) : undefined;
-      return said ? [{ place: `${file}:${at + 1}`, sid, text: line, ...said }] : [];
+      const parsed = stamp.test(line) ? parseLine(line) : undefined;
+      return parsed ? [{ place: `${file}:${at + 1}`, sid, text: line, ...parsed }] : [];
     });
   });
 }
@@ -54,9 +54,11 @@ function sidOf(file: string, text: string): number {
   return Number(groups.find((group) => group !== undefined) ?? /-(\d+)\.log/.exec(file)?.[1]);
 }
 
-function saidIn(line: string): Pick<Entry, "kind" | "note" | "zxid" | "state"> | undefined {
-  const heard = notes.map((pattern) => pattern.exec(line)?.groups).find((groups) => groups !== undefined);
-  if (heard) return { kind: "heard", note: noteOf(heard) };
+function parseLine(line: string): Pick<Entry, "kind" | "note" | "zxid" | "state"> | undefined {
+  const heard = notificationPatterns
+    .map((pattern) => pattern.exec(line)?.groups)
+    .find((groups) => groups !== undefined);
+  if (heard) return { kind: "heard", note: parseNotification(heard) };
   if (line.includes("Reading configuration from:")) return { kind: "started" };
   const election = /New election. My id = +\d+, proposed zxid=0x(\w+)/.exec(line);
   if (election) return { kind: "election", zxid: BigInt(`0x${election[1]}`) };
@@ -66,7 +68,7 @@ function saidIn(line: string): Pick<Entry, "kind" | "note" | "zxid" | "state"> |
   return shown ? { kind: "decided", state: shown } : undefined;
 }
 
-function noteOf(groups: Record<string, string>): Note {
+function parseNotification(groups: Record<string, string>): LoggedNotification {
   const { from, my = "", state: its = "", leader = "", round, epoch, zxid } = groups;
   return {
     from: Number(from),

@@ -17,7 +17,7 @@ import { logsFolder } from "../../../logs/support/recordings.ts";
 export type Logs = Readonly<Record<string, string>>;
 
 /** Everything that is produced from a set of logs. */
-export interface Traced {
+export interface TracedLogs {
   header: Header;
   events: TraceEvent[];
   result: ResultEvent;
@@ -34,7 +34,7 @@ interface Options {
 }
 
 /** Returns the trace of all elections in the logs. */
-export async function traced(logs: Logs, { config, zone = "UTC" }: Options = {}): Promise<Traced> {
+export async function traceLogs(logs: Logs, { config, zone = "UTC" }: Options = {}): Promise<TracedLogs> {
   const warnings: LogWarning[] = [];
   const warn = (warning: LogWarning) => warnings.push(warning);
   const sources = Object.entries(logs).map(([file, text]) => ({ file, chunks: bytes(text) }));

@@ -2,7 +2,7 @@
 import { expect } from "vitest";
 import type { Cluster } from "../../../../src/scenario/model/cluster.ts";
 import type { ReceiveEvent, SendEvent, StepEvent, TraceEvent } from "../../../../src/trace/format/events.ts";
-import { text } from "../../election/step-results.ts";
+import { stringifySorted } from "../../election/step-results.ts";
 import { World } from "./reachability.ts";
 
 interface Sent {
@@ -91,5 +91,5 @@ export class DeliveryCheck {
 }
 
 function content({ electionEpoch, round, vote, state }: SendEvent | ReceiveEvent): string {
-  return text({ electionEpoch, round, vote, state });
+  return stringifySorted({ electionEpoch, round, vote, state });
 }

@@ -68,9 +68,13 @@ export class OutcomeCheck {
       // not show.
       if (!disk.sync && !disk.unsure) expect({ sid, lastZxid }).toEqual({ sid, lastZxid: disk.zxid });
       const last = state === "LOOKING" ? this.#votes.get(sid) : this.#decisions.get(sid);
-      const told = { leader, zxid, peerEpoch };
+      const reported = { leader, zxid, peerEpoch };
       if (last)
-        expect({ sid, told, electionEpoch }).toEqual({ sid, told: last.vote, electionEpoch: last.electionEpoch });
+        expect({ sid, told: reported, electionEpoch }).toEqual({
+          sid,
+          told: last.vote,
+          electionEpoch: last.electionEpoch,
+        });
     }
     if (result.leader !== null) expect(this.#states.get(result.leader)).toBe("LEADING");
   }

@@ -17,13 +17,13 @@ import type {
 } from "../../../../src/trace/format/events.ts";
 import type { Voter } from "../../../../src/zookeeper/election/quorum.ts";
 import type { Notification } from "../../../../src/zookeeper/election/vote-notification.ts";
-import { type Done, JavaServer, javaContainsQuorum } from "../../election/java-reference.ts";
-import { text } from "../../election/step-results.ts";
+import { type InputEffects, JavaServer, javaContainsQuorum } from "../../election/java-reference.ts";
+import { stringifySorted } from "../../election/step-results.ts";
 import { Disks } from "./disks.ts";
 import { World } from "./reachability.ts";
 
 /** A server's reference implementation, and the events that the trace must still show for that server. */
-interface Life {
+interface ServerModel {
   readonly twin: JavaServer;
   /** The newest notification that the server wants to send to each destination. */
   readonly wants: Map<number, string>;
@@ -37,7 +37,7 @@ interface Life {
   readonly own: string[];
   /** Whether the trace must next show that the server casts a vote. `decision` is the decision that it must show. */
   casts: boolean;
-  decision: Done["decided"];
+  decision: InputEffects["decided"];
   /** Whether the server is starting a new election. Its zxid is unknown until the trace shows its vote. */
   begins: boolean;
   /** The supporters in the last `tally` event for the server's current vote. */
@@ -53,7 +53,7 @@ export class ServersCheck {
   readonly #cluster: Cluster;
   readonly #voters: Voter[];
   readonly #world: World;
-  readonly #lives = new Map<number, Life>();
+  readonly #lives = new Map<number, ServerModel>();
   readonly #disks: Disks;
   #t = 0;
 
@@ -141,8 +141,8 @@ export class ServersCheck {
     if (life.begins) this.#did(sid, life.twin.look(vote.zxid, this.#disks.of(sid).currentEpoch));
     life.begins = false;
     const { proposal, clock, round: expected } = life.twin;
-    expect(text({ sid, vote, electionEpoch, round })).toBe(
-      text({ sid, vote: proposal, electionEpoch: clock, round: expected }),
+    expect(stringifySorted({ sid, vote, electionEpoch, round })).toBe(
+      stringifySorted({ sid, vote: proposal, electionEpoch: clock, round: expected }),
     );
     expect(life.casts, `server ${sid} casts a vote`).toBe(true);
     life.casts = false;
@@ -162,7 +162,7 @@ export class ServersCheck {
     if (event.from === event.sid) expect(content(event)).toBe(life.own.shift());
     const { from, vote, electionEpoch, state, round } = event;
     const done = life.twin.receive({ from, vote, electionEpoch, state, round });
-    expect(event.outcome, `outcome of ${text(event)}`).toBe(done.outcome);
+    expect(event.outcome, `outcome of ${stringifySorted(event)}`).toBe(done.outcome);
     this.#did(event.sid, done);
   }
 
@@ -179,7 +179,7 @@ export class ServersCheck {
     if (via === "quorum") this.#did(sid, life.twin.timeout(true), false);
     const expected = life.decision && [...life.decision.supporters].sort((a, b) => a - b);
     expect({ sid, via, supporters }).toEqual({ sid, via: life.decision?.via, supporters: expected });
-    expect(text({ ...vote, electionEpoch, round })).toBe(text(life.twin.current));
+    expect(stringifySorted({ ...vote, electionEpoch, round })).toBe(stringifySorted(life.twin.current));
     expect(leader).toBe(vote.leader);
     life.decision = undefined;
   }
@@ -188,15 +188,15 @@ export class ServersCheck {
     const life = this.#life(sid);
     const { supporters: expected, proposal, clock } = life.twin;
     const enough = javaContainsQuorum(this.#voters, new Set(expected));
-    expect(text({ sid, vote, electionEpoch, supporters, quorum })).toBe(
-      text({ sid, vote: proposal, electionEpoch: clock, supporters: expected, quorum: enough }),
+    expect(stringifySorted({ sid, vote, electionEpoch, supporters, quorum })).toBe(
+      stringifySorted({ sid, vote: proposal, electionEpoch: clock, supporters: expected, quorum: enough }),
     );
     expect({ sid, news: supporters }).not.toEqual({ sid, news: life.tally });
     life.tally = supporters;
   }
 
   /** Records the effects of the reference implementation, which the trace must show next. */
-  #did(sid: number, { sent, answers, decided }: Done, casts = sent.length > 0): void {
+  #did(sid: number, { sent, answers, decided }: InputEffects, casts = sent.length > 0): void {
     const life = this.#life(sid);
     life.casts = casts;
     life.decision = decided;
@@ -206,7 +206,7 @@ export class ServersCheck {
     for (const { to, notification } of answers) this.#want(life, to, content(notification));
   }
 
-  #want(life: Life, to: number, what: string): void {
+  #want(life: ServerModel, to: number, what: string): void {
     if (to === life.twin.sid) {
       life.own.push(what);
       return;
@@ -215,9 +215,9 @@ export class ServersCheck {
     life.due.add(to);
   }
 
-  #begin(sid: number, clock: number): Life {
+  #begin(sid: number, clock: number): ServerModel {
     const twin = new JavaServer(sid, this.#voters, clock, this.#cluster.timing);
-    const life: Life = {
+    const life: ServerModel = {
       twin,
       wants: new Map(),
       due: new Set(),
@@ -232,7 +232,7 @@ export class ServersCheck {
     return life;
   }
 
-  #life(sid: number): Life {
+  #life(sid: number): ServerModel {
     const life = this.#lives.get(sid);
     if (!life) throw new Error(`no server ${sid}`);
     return life;
@@ -240,5 +240,5 @@ export class ServersCheck {
 }
 
 function content({ electionEpoch, round, vote, state }: Omit<Notification, "from">): string {
-  return text({ electionEpoch, round, vote, state });
+  return stringifySorted({ electionEpoch, round, vote, state });
 }

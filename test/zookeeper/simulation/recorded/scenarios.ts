@@ -6,7 +6,7 @@
 /** The timing settings that all recordings except slow-snapshot were made with. */
 const timing = { tickTime: 500, initLimit: 10, syncLimit: 4 };
 
-interface Story {
+interface RecordedScenario {
   /** Names of the recordings that this scenario reproduces. */
   readonly of: readonly string[];
   readonly cluster: object;
@@ -15,28 +15,39 @@ interface Story {
 const three = [1, 2, 3];
 const five = [1, 2, 3, 4, 5];
 
-function story(of: string | readonly string[], servers: unknown, steps: readonly object[], more: object = {}): Story {
+function defineScenario(
+  of: string | readonly string[],
+  servers: unknown,
+  steps: readonly object[],
+  more: object = {},
+): RecordedScenario {
   return { of: typeof of === "string" ? [of] : of, cluster: { servers, timing, ...more, steps } };
 }
 
 const oneAfterAnother = [{ start: [1] }, { start: [2] }, { start: [3] }, { start: [4] }, { start: [5] }];
-const at = (sid: number, zxid: string, epoch: number) => ({ sid, zxid, epoch });
+const serverWith = (sid: number, zxid: string, epoch: number) => ({ sid, zxid, epoch });
 
-export const stories: readonly Story[] = [
+export const recordedScenarios: readonly RecordedScenario[] = [
   // Servers 4 and 5 start when server 3 is already serving, so they get its snapshot, taken at 1:0.
-  story("cold-start-sequential", 5, oneAfterAnother),
-  story("leader-crash", 5, [...oneAfterAnother, { fail: [3] }]),
+  defineScenario("cold-start-sequential", 5, oneAfterAnother),
+  defineScenario("leader-crash", 5, [...oneAfterAnother, { fail: [3] }]),
   // Server 3 had its zxid 1:0 only in memory and loses it in the crash. It votes with zxid 0 and gets a snapshot taken
   // at 2:0.
-  story("rejoin-established", 5, [...oneAfterAnother, { fail: [3] }, { restart: [3] }]),
-  story(
+  defineScenario("rejoin-established", 5, [...oneAfterAnother, { fail: [3] }, { restart: [3] }]),
+  defineScenario(
     "article-8-8-8-7-7",
-    [at(1, "1:8", 1), at(2, "1:8", 1), at(3, "1:8", 1), at(4, "1:7", 1), at(5, "1:7", 1)],
+    [
+      serverWith(1, "1:8", 1),
+      serverWith(2, "1:8", 1),
+      serverWith(3, "1:8", 1),
+      serverWith(4, "1:7", 1),
+      serverWith(5, "1:7", 1),
+    ],
     [{ start: [1, 2, 4] }],
   ),
-  story("all-at-once-debug", 5, [{ start: five }]),
+  defineScenario("all-at-once-debug", 5, [{ start: five }]),
   // The five transactions are the client's four writes and its session.
-  story("three-confluent", 3, [
+  defineScenario("three-confluent", 3, [
     { start: [1] },
     { start: [2] },
     { start: [3] },
@@ -44,7 +55,7 @@ export const stories: readonly Story[] = [
     { fail: [2] },
     { restart: [2] },
   ]),
-  story("five-strimzi", 5, [
+  defineScenario("five-strimzi", 5, [
     { start: five },
     { write: 5 },
     { fail: [2] },
@@ -52,10 +63,10 @@ export const stories: readonly Story[] = [
     { fail: [5] },
     { restart: [5] },
   ]),
-  story("apache-conf", 3, [{ start: three }, { write: 3 }, { fail: [3] }, { restart: [3] }]),
+  defineScenario("apache-conf", 3, [{ start: three }, { write: 3 }, { fail: [3] }, { restart: [3] }]),
   // No server crashes, so the old leader still votes with its zxid 1:0.
-  story("paused-leader", 3, [{ start: three }, { pause: [3] }, { resume: [3] }]),
-  story("partition", 5, [
+  defineScenario("paused-leader", 3, [{ start: three }, { pause: [3] }, { resume: [3] }]),
+  defineScenario("partition", 5, [
     { start: five },
     {
       partition: [
@@ -68,7 +79,7 @@ export const stories: readonly Story[] = [
   // Server 3 starts while server 2 is still waiting for a quorum, so it gets no snapshot. Real servers need 300 ms for
   // their disks, which takes no time here, so server 1 is held up for that long. After being killed and restarted, the
   // servers have only their epochs.
-  story("ensemble-restarts", 3, [
+  defineScenario("ensemble-restarts", 3, [
     { start: [1, 2], for: 202 },
     { start: [3], for: 2 },
     { pause: [1], for: 10 },
@@ -79,16 +90,21 @@ export const stories: readonly Story[] = [
   ]),
   // Server 2 starts when server 3 is already serving. Follower 1 gets a snapshot at its first restart, and still has it
   // at all later ones.
-  story("follower-restarts", 3, [
+  defineScenario("follower-restarts", 3, [
     { start: [1, 3] },
     { start: [2] },
     ...Array.from({ length: 10 }, () => [{ fail: [1] }, { restart: [1] }]).flat(),
   ]),
   // Server 1 starts when server 3 is already serving.
-  story(["debug-staggered", "skewed-clocks"], 3, [{ start: [2, 3] }, { start: [1] }, { fail: [3] }, { restart: [3] }]),
-  story("time-zones", 3, [{ start: three }, { fail: [3] }, { restart: [3] }]),
+  defineScenario(["debug-staggered", "skewed-clocks"], 3, [
+    { start: [2, 3] },
+    { start: [1] },
+    { fail: [3] },
+    { restart: [3] },
+  ]),
+  defineScenario("time-zones", 3, [{ start: three }, { fail: [3] }, { restart: [3] }]),
   // A server stays down at the end, because its files contradict each other.
-  story(["accepted-epoch-behind", "epoch-older-than-zxid"], 3, [
+  defineScenario(["accepted-epoch-behind", "epoch-older-than-zxid"], 3, [
     { start: three },
     { write: 3 },
     { fail: three },
@@ -96,15 +112,15 @@ export const stories: readonly Story[] = [
     { write: 3 },
     { fail: [1] },
   ]),
-  story("missing-myid", 3, [{ start: [1, 2] }]),
-  story("duplicate-myid", 3, [{ start: [1, 2] }]),
-  story("id-not-in-list", 3, [{ start: [2, 3] }, { start: [1] }]),
-  story("port-taken", 3, [{ start: three }, { fail: [2] }]),
-  story("unresolved-host", 3, [{ start: [1] }, { start: [2] }]),
-  story("no-quorum", 5, [{ start: [1, 2] }]),
+  defineScenario("missing-myid", 3, [{ start: [1, 2] }]),
+  defineScenario("duplicate-myid", 3, [{ start: [1, 2] }]),
+  defineScenario("id-not-in-list", 3, [{ start: [2, 3] }, { start: [1] }]),
+  defineScenario("port-taken", 3, [{ start: three }, { fail: [2] }]),
+  defineScenario("unresolved-host", 3, [{ start: [1] }, { start: [2] }]),
+  defineScenario("no-quorum", 5, [{ start: [1, 2] }]),
   // Server 1 connects to server 6 before that listens, waits, and joins once server 6 serves. This is modelled as
   // server 1 being briefly absent.
-  story(
+  defineScenario(
     "hierarchical",
     [1, 2, 3, 4, 5, 6, 7, 8, 9].map((sid) => ({ sid, group: Math.ceil(sid / 3) })),
     [
@@ -116,7 +132,7 @@ export const stories: readonly Story[] = [
     ],
   ),
   // Server 4 starts while server 3 is still waiting for a quorum, as in the recording ensemble-restarts.
-  story(
+  defineScenario(
     "observer-leader-crash",
     [{ sid: 1 }, { sid: 2 }, { sid: 3 }, { sid: 4, role: "observer" }],
     [{ start: [1, 2, 3, 4], for: 205 }, { pause: [1, 2], for: 10 }, { resume: [1, 2] }, { fail: [3] }],

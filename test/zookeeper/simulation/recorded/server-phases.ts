@@ -6,7 +6,7 @@ import type { PhaseEvent, TraceLine } from "../../../../src/trace/format/events.
 import { hexZxid } from "../../../../src/zxid.ts";
 
 /** A Zab phase that a server entered. Fields that a log does not show are absent. */
-export interface Entered {
+export interface EnteredPhase {
   readonly phase: PhaseEvent["phase"];
   readonly leader: number;
   readonly mode?: string;
@@ -15,10 +15,10 @@ export interface Entered {
 }
 
 /** The period from when a server became LOOKING until it became LOOKING again or went down. */
-export interface Stay {
+export interface Period {
   /** The server's initial vote as `zxid@peerEpoch`, or undefined for an observer. */
   vote: string | undefined;
-  readonly phases: Entered[];
+  readonly phases: EnteredPhase[];
   end: "DOWN" | "LOOKING" | undefined;
 }
 
@@ -27,8 +27,8 @@ export interface Stay {
  * synchronize with is kept only if it is the server's last, and then only its vote counts. How often a server tries
  * without success depends on timing.
  */
-export function staysOf(lines: readonly TraceLine[]): Map<number, Stay[]> {
-  const stays = new Map<number, Stay[]>();
+export function splitIntoPeriods(lines: readonly TraceLine[]): Map<number, Period[]> {
+  const stays = new Map<number, Period[]>();
   for (const line of lines) {
     if (line.type === "state") {
       const list = stays.get(line.sid) ?? [];
@@ -39,21 +39,21 @@ export function staysOf(lines: readonly TraceLine[]): Map<number, Stay[]> {
     } else if (line.type === "vote" && line.by === "initial") {
       const last = stays.get(line.sid)?.at(-1);
       if (last && line.vote.leader !== null) last.vote = `${hexZxid(line.vote.zxid)}@${line.vote.peerEpoch}`;
-    } else if (line.type === "phase") stays.get(line.sid)?.at(-1)?.phases.push(entered(line));
+    } else if (line.type === "phase") stays.get(line.sid)?.at(-1)?.phases.push(toEnteredPhase(line));
   }
   for (const list of stays.values()) {
     const last = list.at(-1);
-    list.splice(0, list.length, ...list.filter((stay) => stay === last || !inVain(stay)));
-    if (last && inVain(last)) last.phases.length = 0;
+    list.splice(0, list.length, ...list.filter((stay) => stay === last || !neverSynchronized(stay)));
+    if (last && neverSynchronized(last)) last.phases.length = 0;
   }
   return stays;
 }
 
-function inVain({ phases }: Stay): boolean {
+function neverSynchronized({ phases }: Period): boolean {
   return phases.every(({ phase }) => phase === "discovery");
 }
 
-function entered({ phase, detail: { leader, mode, epoch, zxid } }: PhaseEvent): Entered {
+function toEnteredPhase({ phase, detail: { leader, mode, epoch, zxid } }: PhaseEvent): EnteredPhase {
   return {
     phase,
     leader,
@@ -64,14 +64,14 @@ function entered({ phase, detail: { leader, mode, epoch, zxid } }: PhaseEvent): 
 }
 
 /** Reduces each simulated Zab phase to the fields that the corresponding phase in the recording has. */
-export function asFarAsRecorded(simulated: readonly Stay[], recorded: readonly Stay[]): Stay[] {
+export function keepRecordedFields(simulated: readonly Period[], recorded: readonly Period[]): Period[] {
   return simulated.map((stay, at) => ({
     ...stay,
-    phases: stay.phases.map((phase, index) => only(phase, recorded[at]?.phases[index])),
+    phases: stay.phases.map((phase, index) => pickFieldsOf(phase, recorded[at]?.phases[index])),
   }));
 }
 
-function only(phase: Entered, like: Entered | undefined): Entered {
+function pickFieldsOf(phase: EnteredPhase, like: EnteredPhase | undefined): EnteredPhase {
   if (!like) return phase;
-  return Object.fromEntries(Object.entries(phase).filter(([key]) => key in like)) as unknown as Entered;
+  return Object.fromEntries(Object.entries(phase).filter(([key]) => key in like)) as unknown as EnteredPhase;
 }

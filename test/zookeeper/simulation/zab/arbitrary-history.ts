@@ -15,7 +15,7 @@ import { counterOf, highest, upTo, zxidOf } from "./server-model.ts";
 
 export const maxSids = 9;
 
-interface Had {
+interface ServerData {
   readonly sid: number;
   readonly votes: boolean;
   txns: bigint[];
@@ -35,7 +35,7 @@ const term = fc.record({
   comeLate: fc.option(picks),
   snapshots: fc.option(picks),
 });
-type TermWish = typeof term extends fc.Arbitrary<infer T> ? T : never;
+type TermPlan = typeof term extends fc.Arbitrary<infer T> ? T : never;
 
 const members = fc
   .record({
@@ -55,14 +55,14 @@ const members = fc
   .filter((servers) => verifierOf(servers).containsQuorum(servers.map(({ sid }) => sid)));
 
 /** Generated servers, with the transactions that have been committed among them. */
-export interface Past {
+export interface GeneratedHistory {
   readonly servers: Server[];
   readonly committed: readonly bigint[];
   /** The sid of the last leader, if all servers follow it and it has written something. Otherwise null. */
   readonly inOffice: number | null;
 }
 
-export const past: fc.Arbitrary<Past> = fc
+export const past: fc.Arbitrary<GeneratedHistory> = fc
   .record({
     members,
     terms: fc.array(term, { maxLength: 4 }),
@@ -70,18 +70,22 @@ export const past: fc.Arbitrary<Past> = fc
     inOffice: fc.boolean(),
     lack: fc.array(fc.constantFrom(0, 0, 0, 0, 1, 2), { minLength: maxSids, maxLength: maxSids }),
   })
-  .map(({ members, terms, describe, inOffice, lack }): Past => {
+  .map(({ members, terms, describe, inOffice, lack }): GeneratedHistory => {
     const history = new History(members);
     for (const wish of terms) history.term(wish);
     const leader = inOffice ? history.everybodyFollows(lack) : null;
-    return { servers: described(members, history.had, describe), committed: history.committed, inOffice: leader };
+    return {
+      servers: toScenarioServers(members, history.had, describe),
+      committed: history.committed,
+      inOffice: leader,
+    };
   });
 
 class History {
-  readonly had: Had[];
+  readonly had: ServerData[];
   committed: readonly bigint[] = [];
-  readonly #isQuorum: (some: readonly Had[]) => boolean;
-  #leader: Had | undefined;
+  readonly #isQuorum: (some: readonly ServerData[]) => boolean;
+  #leader: ServerData | undefined;
 
   constructor(members: readonly Server[]) {
     const verifier = verifierOf(members);
@@ -92,7 +96,7 @@ class History {
     });
   }
 
-  term(wish: TermWish): void {
+  term(wish: TermPlan): void {
     const quorum = this.#atLeastQuorum(wish.takePart);
     const leader = quorum.reduce((best, one) => (isBetter(one, best) ? one : best));
     const epoch = Math.max(...quorum.map(({ acceptedEpoch }) => acceptedEpoch)) + 1;
@@ -141,7 +145,7 @@ class History {
     return leader.sid;
   }
 
-  #write(joined: readonly Had[], leader: Had, { writes, logged }: TermWish): void {
+  #write(joined: readonly ServerData[], leader: ServerData, { writes, logged }: TermPlan): void {
     const begin = zxidOf(leader.currentEpoch, 0n);
     for (const one of joined) {
       const count = one === leader ? writes : Math.min(writes, logged[one.sid - 1] ?? 0);
@@ -151,7 +155,7 @@ class History {
     this.committed = leader.txns.filter((zxid) => zxid < begin || isCommitted(zxid));
   }
 
-  #atLeastQuorum(wishes: readonly boolean[]): Had[] {
+  #atLeastQuorum(wishes: readonly boolean[]): ServerData[] {
     const voters = this.had.filter(({ votes }) => votes);
     const some = voters.filter(({ sid }) => wishes[sid - 1]);
     for (const one of voters) if (!this.#isQuorum(some) && !some.includes(one)) some.push(one);
@@ -159,11 +163,11 @@ class History {
   }
 }
 
-function lastOf({ txns, snapshot }: Had): bigint {
+function lastOf({ txns, snapshot }: ServerData): bigint {
   return highest(txns.at(-1) ?? 0n, snapshot);
 }
 
-function isBetter(one: Had, other: Had): boolean {
+function isBetter(one: ServerData, other: ServerData): boolean {
   if (one.currentEpoch !== other.currentEpoch) return one.currentEpoch > other.currentEpoch;
   const [a, b] = [lastOf(one), lastOf(other)];
   return a === b ? one.sid > other.sid : a > b;
@@ -173,7 +177,7 @@ function isBetter(one: Had, other: Had): boolean {
  * Synchronizes a server with its leader before the leader serves. It takes a snapshot (TRUNC or SNAP) if it has
  * transactions that the leader lacks.
  */
-function follow(one: Had, leader: Had, epoch: number): void {
+function follow(one: ServerData, leader: ServerData, epoch: number): void {
   one.currentEpoch = epoch;
   if (one === leader) return;
   const isBehind = one.txns.every((zxid) => leader.txns.includes(zxid)) && one.snapshot <= lastOf(leader);
@@ -186,7 +190,11 @@ function follow(one: Had, leader: Had, epoch: number): void {
  * same and `plain` asks for it. A server whose last zxid is that of a snapshot cannot have a log; if its history cannot
  * be expressed, it gets the zxid of its last transaction instead.
  */
-function described(members: readonly Server[], all: readonly Had[], plain: readonly boolean[]): Server[] {
+function toScenarioServers(
+  members: readonly Server[],
+  all: readonly ServerData[],
+  plain: readonly boolean[],
+): Server[] {
   let bare = all.filter((one) => isSnapshot(one) || one.txns.length === 0 || plain[one.sid - 1]);
   const sharedBefore = (zxid: bigint) => ascending(bare.flatMap((one) => upTo(lastOf(one)))).filter((it) => it < zxid);
   for (let tries = all.length; tries > 0; tries--) {
@@ -211,6 +219,6 @@ function described(members: readonly Server[], all: readonly Had[], plain: reado
   });
 }
 
-function isSnapshot(one: Had): boolean {
+function isSnapshot(one: ServerData): boolean {
   return lastOf(one) !== (one.txns.at(-1) ?? 0n);
 }

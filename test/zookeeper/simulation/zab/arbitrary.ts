@@ -13,7 +13,7 @@ import {
 } from "../../../../src/scenario/model/cluster.ts";
 import { defaultTiming } from "../../../../src/scenario/model/defaults.ts";
 import type { Condition } from "../../../scenario/arbitrary.ts";
-import { maxSids, type Past, past } from "./arbitrary-history.ts";
+import { type GeneratedHistory, maxSids, past } from "./arbitrary-history.ts";
 
 const latency = fc.oneof(
   { weight: 4, arbitrary: fc.constant({ min: 1, max: 1 }) },
@@ -50,7 +50,7 @@ const forMs = fc.oneof(
 );
 
 const kinds = ["fail", "restart", "pause", "resume", "partition", "heal", "write", "write", "wait", "depose"] as const;
-const wish = fc.record({
+const stepRequest = fc.record({
   kind: fc.constantFrom(...kinds),
   picks: fc.array(fc.boolean(), { minLength: maxSids, maxLength: maxSids }),
   few: fc.nat(maxSids),
@@ -59,7 +59,7 @@ const wish = fc.record({
   at: fc.constantFrom(undefined, ...crashPoints),
   forMs,
 });
-type Wish = typeof wish extends fc.Arbitrary<infer T> ? T : never;
+type StepRequest = typeof stepRequest extends fc.Arbitrary<infer T> ? T : never;
 
 const changes = {
   fail: { from: ["up", "paused"], to: "down" },
@@ -69,7 +69,7 @@ const changes = {
 } as const;
 
 /** For each release, the points at which a crash loses committed transactions or keeps the server from starting. */
-const unsafeMoments: Readonly<Record<Release, readonly CrashPoint[]>> = {
+const unsafeCrashPoints: Readonly<Record<Release, readonly CrashPoint[]>> = {
   "3.8.0": ["epoch-written", "acknowledged"],
   "3.8.5": ["transactions-written"],
   "3.9.3": ["transactions-written"],
@@ -91,16 +91,16 @@ export const zabRun: fc.Arbitrary<ZabRun> = fc
     late: fc.array(fc.boolean(), { minLength: maxSids, maxLength: maxSids }),
     someLate: fc.boolean(),
     begin: forMs,
-    wishes: fc.array(wish, { minLength: 3, maxLength: 14, size: "max" }),
+    wishes: fc.array(stepRequest, { minLength: 3, maxLength: 14, size: "max" }),
     network,
     timing: fc.oneof(fc.constant(defaultTiming), timing),
   })
   .map(({ past, late, someLate, begin, wishes, tell, ...rest }): ZabRun => {
-    const unsafe = unsafeMoments[rest.release];
+    const unsafe = unsafeCrashPoints[rest.release];
     const { servers, committed, inOffice } = past;
     const last = committed.at(-1);
     const conditions = new Map<number, Condition>(servers.map(({ sid }) => [sid, "up"]));
-    const steps = inOffice === null ? starts(past, someLate ? late : [], begin) : [];
+    const steps = inOffice === null ? buildStartSteps(past, someLate ? late : [], begin) : [];
     for (const one of wishes) {
       const { kind, at } = one;
       const mayFail = at && !unsafe.includes(at) ? one : { ...one, at: undefined };
@@ -109,7 +109,7 @@ export const zabRun: fc.Arbitrary<ZabRun> = fc
     const cluster: Cluster = {
       ...rest,
       ...{ servers, leader: inOffice, until: "established", steps },
-      timing: fitting(rest.network, rest.timing),
+      timing: fitTimingToNetwork(rest.network, rest.timing),
       ...(tell && last !== undefined && { committed: last }),
     };
     return { cluster, committed, conditions };
@@ -120,13 +120,13 @@ export const zabRun: fc.Arbitrary<ZabRun> = fc
  * Adjusts the timing settings to the network. If a message takes about as long as the timeout for it, the cluster never
  * becomes stable.
  */
-function fitting({ latency, loss }: Network, timing: Timing): Timing {
+function fitTimingToNetwork({ latency, loss }: Network, timing: Timing): Timing {
   if (latency.max > 40) return defaultTiming;
   return loss > 0 ? { ...timing, tickTime: Math.max(timing.tickTime, 200) } : timing;
 }
 
 /** Returns scenario steps that start all servers at once, or in two groups if some are marked as `late`. */
-function starts({ servers }: Past, late: readonly boolean[], forMs: number | undefined): Step[] {
+function buildStartSteps({ servers }: GeneratedHistory, late: readonly boolean[], forMs: number | undefined): Step[] {
   const groups = [servers.filter((_, index) => !late[index]), servers.filter((_, index) => late[index])];
   return groups
     .map((group) => group.map(({ sid }) => sid))
@@ -138,7 +138,10 @@ function starts({ servers }: Past, late: readonly boolean[], forMs: number | und
  * Returns scenario steps in which the last running server, which probably leads, fails with writes that few others
  * have. It returns after the others may have written more.
  */
-function depose({ picks: [some, more], few, count, forMs, ...wish }: Wish, conditions: Map<number, Condition>): Step[] {
+function depose(
+  { picks: [some, more], few, count, forMs, ...wish }: StepRequest,
+  conditions: Map<number, Condition>,
+): Step[] {
   const last = [...conditions].findLast(([, condition]) => condition === "up")?.[0];
   if (last === undefined) return [];
   const limit = forMs !== undefined && { forMs };
@@ -150,16 +153,16 @@ function depose({ picks: [some, more], few, count, forMs, ...wish }: Wish, condi
   ];
 }
 
-type Plain = Exclude<Wish["kind"], "depose">;
+type Plain = Exclude<StepRequest["kind"], "depose">;
 
-function stepOf(kind: Plain, wish: Wish, conditions: Map<number, Condition>): Step[] {
+function stepOf(kind: Plain, wish: StepRequest, conditions: Map<number, Condition>): Step[] {
   const action = actionOf(kind, wish, conditions);
   return action ? [{ action, ...(wish.forMs !== undefined && { forMs: wish.forMs }) }] : [];
 }
 
 function actionOf(
   kind: Plain,
-  { picks, few, count, reaches, at }: Wish,
+  { picks, few, count, reaches, at }: StepRequest,
   conditions: Map<number, Condition>,
 ): Action | undefined {
   const all = [...conditions.keys()];

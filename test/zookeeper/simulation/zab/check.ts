@@ -15,10 +15,10 @@ import type {
   ZxidRange,
 } from "../../../../src/trace/format/events.ts";
 import { javaContainsQuorum } from "../../election/java-reference.ts";
-import { accountsOf, committedAtFirst } from "./initial-state.ts";
-import { Whereabouts } from "./reachability.ts";
+import { buildServerModels, findInitiallyCommitted } from "./initial-state.ts";
+import { Reachability } from "./reachability.ts";
 import { Safety } from "./safety.ts";
-import { Account, epochOf, zxidOf } from "./server-model.ts";
+import { epochOf, ServerModel, zxidOf } from "./server-model.ts";
 import { type Sync, syncFollower, type View } from "./sync.ts";
 import { Term } from "./term.ts";
 
@@ -49,11 +49,11 @@ interface Options {
  * - No committed transaction is lost.
  */
 export class ZabCheck {
-  readonly #accounts: Map<number, Account>;
+  readonly #accounts: Map<number, ServerModel>;
   readonly #voters: { sid: number; weight: number; group: number }[];
   readonly #commitLogCount: number;
   readonly #safety: Safety | undefined;
-  readonly #where: Whereabouts;
+  readonly #where: Reachability;
   readonly #terms = new Map<string, Term>();
   /** If the current `write` step limits its writes to some followers until the next scenario step, their sids. */
   #reach: readonly number[] | undefined;
@@ -74,16 +74,16 @@ export class ZabCheck {
   #t = 0;
 
   constructor({ cluster }: Header, { committed, consistent = true }: Options = {}) {
-    this.#accounts = accountsOf(cluster);
+    this.#accounts = buildServerModels(cluster);
     this.#voters = cluster.servers
       .filter(({ role }) => role === "participant")
       .map(({ sid, weight = 1, group = 0 }) => ({ sid, weight, group }));
     this.#release = (cluster["release"] as string | undefined) ?? "3.8.0";
     this.#commitLogCount = (cluster["commitLogCount"] as number | undefined) ?? 500;
     const isQuorum = (sids: Iterable<number>) => this.#isQuorum(sids);
-    const first = committedAtFirst(cluster, this.#accounts, isQuorum);
+    const first = findInitiallyCommitted(cluster, this.#accounts, isQuorum);
     if (consistent) this.#safety = new Safety(committed ?? first);
-    this.#where = new Whereabouts(cluster);
+    this.#where = new Reachability(cluster);
     if (typeof cluster.leader === "number") this.#install(cluster.leader, first.at(-1) ?? 0n);
   }
 
@@ -92,14 +92,14 @@ export class ZabCheck {
     try {
       this.#add(event);
     } catch (error) {
-      throw new Error(`${this.#t} ms: ${(error as Error).message}\n${told(event)}`);
+      throw new Error(`${this.#t} ms: ${(error as Error).message}\n${serialize(event)}`);
     }
   }
 
   finish({ servers }: ResultEvent): void {
     for (const { sid, state, currentEpoch, acceptedEpoch, lastZxid } of servers) {
       const account = this.#account(sid);
-      same(
+      assertSame(
         `result of ${sid}`,
         { state, currentEpoch, acceptedEpoch, lastZxid },
         {
@@ -152,7 +152,7 @@ export class ZabCheck {
   #began(event: StepEvent): void {
     this.#where.add(event);
     const { write, wipe = [] } = event.action as { write?: number | { reach?: number[] }; wipe?: number[] };
-    for (const sid of wipe) this.#accounts.set(sid, new Account(sid, this.#account(sid).votes, [], 0n, 0, 0));
+    for (const sid of wipe) this.#accounts.set(sid, new ServerModel(sid, this.#account(sid).votes, [], 0n, 0, 0));
     this.#reach = typeof write === "object" ? write.reach : undefined;
     this.#held.clear();
     this.#moment = event.action["at"];
@@ -160,12 +160,12 @@ export class ZabCheck {
 
   #state({ sid, from, to, zxid }: StateEvent): void {
     const account = this.#account(sid);
-    same(`state of ${sid}`, from, account.state);
+    assertSame(`state of ${sid}`, from, account.state);
     account.state = to;
     this.#behind.delete(sid);
     if (zxid !== undefined) this.#breaksOff(account);
     if (to === "DOWN") account.crash();
-    if (zxid !== undefined) same("what is on its disk", zxid, account.last);
+    if (zxid !== undefined) assertSame("what is on its disk", zxid, account.last);
     else if (to === "LOOKING") account.look();
   }
 
@@ -173,7 +173,7 @@ export class ZabCheck {
    * Applies a crash during synchronization to a server's data. In `Learner.syncWithLeader`, setCurrentEpoch comes
    * before logRequest up to 3.8.4 and 3.9.1, and last in later releases.
    */
-  #breaksOff(account: Account): void {
+  #breaksOff(account: ServerModel): void {
     const isEpochFirst = this.#release === "3.8.0";
     if (this.#moment === "transactions-written" && !isEpochFirst) account.synchronized();
     if (isEpochFirst && (this.#moment === "epoch-written" || this.#moment === "acknowledged")) account.unlog();
@@ -182,20 +182,20 @@ export class ZabCheck {
   #vote({ sid, vote, by }: VoteEvent): void {
     const { last, currentEpoch } = this.#account(sid);
     if (by !== "initial" || vote.leader === null) return;
-    same(`initial vote of ${sid}`, vote, { leader: sid, zxid: last, peerEpoch: currentEpoch });
+    assertSame(`initial vote of ${sid}`, vote, { leader: sid, zxid: last, peerEpoch: currentEpoch });
   }
 
   #leads({ sid, phase, detail: { epoch, zxid, leader: _, ...rest } }: PhaseEvent): void {
     const account = this.#account(sid);
     this.#enters(account, phase, sid);
-    same("nothing but that", rest, {});
+    assertSame("nothing but that", rest, {});
     if (phase === "discovery") {
       account.lead();
       this.#meets(account);
-      same("epoch", epoch, undefined);
+      assertSame("epoch", epoch, undefined);
     } else {
       const term = this.#term(sid, epoch);
-      same("currentEpoch", account.currentEpoch, epoch);
+      assertSame("currentEpoch", account.currentEpoch, epoch);
       term.stage = phase;
       if (phase === "synchronization") {
         if (!this.#isQuorum(term.accepted))
@@ -210,7 +210,7 @@ export class ZabCheck {
       }
       term.look(this.#t, this.#commitLogCount);
     }
-    same("zxid", zxid, phase === "synchronization" && zxid === undefined ? zxid : account.last);
+    assertSame("zxid", zxid, phase === "synchronization" && zxid === undefined ? zxid : account.last);
   }
 
   #learns(event: PhaseEvent): void {
@@ -218,45 +218,48 @@ export class ZabCheck {
     const account = this.#account(sid);
     this.#enters(account, phase, detail.leader);
     if (phase === "synchronization") this.#synchronizes(account, event);
-    else same("zxid", detail.zxid, account.last);
+    else assertSame("zxid", detail.zxid, account.last);
     if (phase === "discovery") {
       this.#meets(account);
-      same("epoch", detail.epoch, undefined);
+      assertSame("epoch", detail.epoch, undefined);
     } else if (phase === "broadcast") {
       const term = this.#term(detail.leader, detail.epoch);
-      same("currentEpoch", account.currentEpoch, term.epoch);
-      same("nothing is pending", account.pending, undefined);
-      same("stage of the leader", term.stage, "broadcast");
+      assertSame("currentEpoch", account.currentEpoch, term.epoch);
+      assertSame("nothing is pending", account.pending, undefined);
+      assertSame("stage of the leader", term.stage, "broadcast");
       this.#safety?.joins(account, term);
       this.#agree();
     }
   }
 
-  #enters(account: Account, phase: PhaseEvent["phase"], leader: number): void {
+  #enters(account: ServerModel, phase: PhaseEvent["phase"], leader: number): void {
     const before = { discovery: undefined, synchronization: "discovery", broadcast: "synchronization" } as const;
-    same(`phase of ${account.sid} before ${phase}`, account.phase, before[phase]);
-    same("leader", leader, this.#leaders.get(account.sid));
+    assertSame(`phase of ${account.sid} before ${phase}`, account.phase, before[phase]);
+    assertSame("leader", leader, this.#leaders.get(account.sid));
     const role = account.sid === leader ? "LEADING" : account.votes ? "FOLLOWING" : "OBSERVING";
-    same("state", account.state, role);
+    assertSame("state", account.state, role);
     account.phase = phase;
   }
 
-  #meets({ sid, acceptedEpoch, currentEpoch, last }: Account): void {
+  #meets({ sid, acceptedEpoch, currentEpoch, last }: ServerModel): void {
     this.#met.set(sid, { t: this.#t, acceptedEpoch, currentEpoch, last });
   }
 
-  #synchronizes(account: Account, { detail }: PhaseEvent): void {
+  #synchronizes(account: ServerModel, { detail }: PhaseEvent): void {
     const { epoch, mode, why, zxid, from, discarded = [], inTree = [], received = [] } = detail;
     const term = this.#term(detail.leader, epoch);
     if (term.stage === "discovery") throw new Error(`leader ${detail.leader} is not synchronizing yet`);
-    same("acceptedEpoch", account.acceptedEpoch, term.epoch);
-    same("from", from, account.last);
+    assertSame("acceptedEpoch", account.acceptedEpoch, term.epoch);
+    assertSame("from", from, account.last);
     const views = term.viewsBetween(this.#met.get(account.sid)?.t ?? 0, this.#t);
     const outcomes = views.flatMap((view) => outcomesOf(account, view));
     const changes = { discarded: expand(discarded), inTree: expand(inTree), received: expand(received) };
-    const found = told({ mode, why, zxid, ...changes });
-    const fits = outcomes.find((outcome) => told(tellable(account, outcome)) === found);
-    if (!fits) throw new Error(outcomes.map((outcome) => `expected ${told(tellable(account, outcome))}`).join("\n"));
+    const found = serialize({ mode, why, zxid, ...changes });
+    const fits = outcomes.find((outcome) => serialize(expectedSyncDetails(account, outcome)) === found);
+    if (!fits)
+      throw new Error(
+        outcomes.map((outcome) => `expected ${serialize(expectedSyncDetails(account, outcome))}`).join("\n"),
+      );
     account.pending = {
       mode: fits.sync.mode,
       cut: fits.sync.to,
@@ -269,36 +272,36 @@ export class ZabCheck {
 
   #leaderWrites({ sid, file, epoch, was, heard = [] }: EpochEvent): void {
     const account = this.#account(sid);
-    same("phase", account.phase, "discovery");
+    assertSame("phase", account.phase, "discovery");
     this.#writes(account, file, epoch, was);
     if (file === "currentEpoch") {
-      same("acceptedEpoch", account.acceptedEpoch, epoch);
-      same("nobody is heard here", heard, []);
+      assertSame("acceptedEpoch", account.acceptedEpoch, epoch);
+      assertSame("nobody is heard here", heard, []);
       return;
     }
     for (const { sid: other, epoch: accepted } of heard) {
-      same(`leader of ${other}`, this.#leaders.get(other), sid);
-      same(`acceptedEpoch of ${other}`, accepted, this.#met.get(other)?.acceptedEpoch);
+      assertSame(`leader of ${other}`, this.#leaders.get(other), sid);
+      assertSame(`acceptedEpoch of ${other}`, accepted, this.#met.get(other)?.acceptedEpoch);
     }
     const sids = heard.map((one) => one.sid);
     if (!sids.includes(sid) || !this.#isQuorum(sids)) throw new Error(`no quorum with ${sid}: ${sids}`);
-    same("epoch", epoch, Math.max(...heard.map((one) => one.epoch)) + 1);
+    assertSame("epoch", epoch, Math.max(...heard.map((one) => one.epoch)) + 1);
     this.#terms.set(`${sid}:${epoch}`, new Term(account, epoch));
   }
 
   #learnerWrites({ sid, leader, file, epoch, was, heard }: EpochEvent): void {
     const account = this.#account(sid);
     const term = this.#term(leader, epoch);
-    same("leader", leader, this.#leaders.get(sid));
-    same("nobody is heard here", heard, undefined);
+    assertSame("leader", leader, this.#leaders.get(sid));
+    assertSame("nobody is heard here", heard, undefined);
     if (file === "acceptedEpoch") {
-      same("phase", account.phase, "discovery");
+      assertSame("phase", account.phase, "discovery");
       this.#writes(account, file, epoch, was);
       term.accepted.add(sid);
       return;
     }
-    same("phase", account.phase, "synchronization");
-    same("acceptedEpoch", account.acceptedEpoch, epoch);
+    assertSame("phase", account.phase, "synchronization");
+    assertSame("acceptedEpoch", account.acceptedEpoch, epoch);
     if (!account.pending) throw new Error("it has written that already");
     this.#writes(account, file, epoch, was);
     account.synchronized();
@@ -306,8 +309,8 @@ export class ZabCheck {
     term.logged.set(sid, account.txns.at(-1) ?? 0n);
   }
 
-  #writes(account: Account, file: EpochEvent["file"], epoch: number, was: number): void {
-    same(`${file} before`, was, account[file]);
+  #writes(account: ServerModel, file: EpochEvent["file"], epoch: number, was: number): void {
+    assertSame(`${file} before`, was, account[file]);
     // acceptedEpoch must increase, but currentEpoch may stay the same, because a server that rejoins the same leader
     // writes it again.
     if (file === "acceptedEpoch" ? epoch <= was : epoch < was) throw new Error(`${file} does not rise`);
@@ -317,8 +320,8 @@ export class ZabCheck {
   /** Checks that a follower that the leader refuses really is ahead of the leader (`StateSummary.isMoreRecentThan`). */
   #refuse({ sid, from, currentEpoch, zxid }: RefuseEvent): void {
     const [leader, follower] = [this.#met.get(sid), this.#met.get(from)];
-    same("phase", this.#account(sid).phase, "discovery");
-    same("follower", { currentEpoch, zxid }, { currentEpoch: follower?.currentEpoch, zxid: follower?.last });
+    assertSame("phase", this.#account(sid).phase, "discovery");
+    assertSame("follower", { currentEpoch, zxid }, { currentEpoch: follower?.currentEpoch, zxid: follower?.last });
     if (!leader || currentEpoch < leader.currentEpoch) throw new Error(`${from} is not ahead of ${sid}`);
     if (currentEpoch === leader.currentEpoch && zxid <= leader.last) throw new Error(`${from} is not ahead of ${sid}`);
   }
@@ -326,10 +329,10 @@ export class ZabCheck {
   #propose({ sid, count, zxid, reach }: ProposeEvent): void {
     const account = this.#account(sid);
     const term = this.#term(sid, account.currentEpoch);
-    same("phase", account.phase, "broadcast");
-    same("reach", reach, this.#reach);
+    assertSame("phase", account.phase, "broadcast");
+    assertSame("reach", reach, this.#reach);
     const zxids = Array.from({ length: count }, (_, at) => account.last + BigInt(at) + 1n);
-    same("zxid", zxid, zxids.at(-1));
+    assertSame("zxid", zxid, zxids.at(-1));
     if (reach)
       this.#held.set(sid, { after: account.last, kept: this.#serving(sid).filter((it) => !reach.includes(it)) });
     account.log(zxids);
@@ -342,14 +345,14 @@ export class ZabCheck {
     const account = this.#account(sid);
     const { pending } = account;
     const term = this.#term(leader, pending ? account.acceptedEpoch : account.currentEpoch);
-    same("leader", leader, this.#leaders.get(sid));
+    assertSame("leader", leader, this.#leaders.get(sid));
     // From 3.8.5 on, a server may log transactions during its synchronization, before it writes its currentEpoch. In
     // 3.8.0 it may not.
-    if (this.#release === "3.8.0") same("nothing is pending", pending, undefined);
+    if (this.#release === "3.8.0") assertSame("nothing is pending", pending, undefined);
     if (account.phase === "discovery" || !account.phase) throw new Error(`${sid} is in no phase to log`);
     const begin = term.history.indexOf((pending ?? account).txns.at(-1) ?? 0n) + 1;
     const zxids = term.history.slice(begin, begin + count);
-    same("proposals", [zxids.length, zxids.at(-1)], [count, zxid]);
+    assertSame("proposals", [zxids.length, zxids.at(-1)], [count, zxid]);
     if (!account.votes && zxid > term.committed) throw new Error(`observer ${sid} logs what is not committed`);
     const held = this.#held.get(leader);
     if (held && zxid > held.after && held.kept.includes(sid)) throw new Error(`${sid} is not reached`);
@@ -363,16 +366,16 @@ export class ZabCheck {
   #commit({ sid, count, zxid, servers }: CommitEvent): void {
     const account = this.#account(sid);
     const term = this.#term(sid, account.currentEpoch);
-    same("phase", account.phase, "broadcast");
+    assertSame("phase", account.phase, "broadcast");
     const isHeld = zxid > (this.#held.get(sid)?.after ?? zxid);
     if (isHeld && !this.#isQuorum([sid])) throw new Error("nothing commits before the next step");
     const zxids = term.history.filter((other) => other > term.committed && other <= zxid);
-    same("transactions", [zxids.length, zxids.at(-1)], [count, zxid]);
+    assertSame("transactions", [zxids.length, zxids.at(-1)], [count, zxid]);
     const loggers = [...term.logged].filter(([, upTo]) => upTo >= zxid).map(([other]) => other);
     const voters = loggers.filter((other) => this.#account(other).votes).sort((a, b) => a - b);
     const unknown = servers.filter((other) => !voters.includes(other));
-    same("who has not logged that", unknown, []);
-    same(
+    assertSame("who has not logged that", unknown, []);
+    assertSame(
       "order of servers",
       servers,
       [...new Set(servers)].sort((a, b) => a - b),
@@ -395,11 +398,11 @@ export class ZabCheck {
       const leader = this.#leaders.get(account.sid) ?? -1;
       if (!this.#where.linked(account.sid, leader) || this.#account(leader).phase !== "broadcast") continue;
       if (account.state === "DOWN" || account.state === "LOOKING") continue;
-      same(`phase of ${account.sid}`, account.phase, "broadcast");
+      assertSame(`phase of ${account.sid}`, account.phase, "broadcast");
       const term = this.#terms.get(`${leader}:${account.currentEpoch}`);
       if (!term || term.leader.currentEpoch !== term.epoch) continue;
-      if (!this.#behind.has(account.sid)) same(`history of ${account.sid}`, account.txns, term.history);
-      if (!this.#behind.has(leader)) same(`committed by ${leader}`, term.committed, term.history.at(-1) ?? 0n);
+      if (!this.#behind.has(account.sid)) assertSame(`history of ${account.sid}`, account.txns, term.history);
+      if (!this.#behind.has(leader)) assertSame(`committed by ${leader}`, term.committed, term.history.at(-1) ?? 0n);
     }
   }
 
@@ -415,7 +418,7 @@ export class ZabCheck {
     this.#safety?.agrees([...this.#accounts.values()].filter(({ phase }) => phase === "broadcast"));
   }
 
-  #account(sid: number): Account {
+  #account(sid: number): ServerModel {
     const account = this.#accounts.get(sid);
     if (!account) throw new Error(`no server ${sid}`);
     return account;
@@ -444,7 +447,7 @@ interface Outcome {
  * Returns the possible contents of a learner after its synchronization. Uncommitted proposals may arrive either with
  * the synchronization or after it.
  */
-function outcomesOf(account: Account, view: View): Outcome[] {
+function outcomesOf(account: ServerModel, view: View): Outcome[] {
   const sync = syncFollower(account.last, view);
   const kept = sync.mode === "SNAP" ? view.committed : account.txns;
   const txns = [...kept.filter((zxid) => zxid <= sync.to), ...sync.sent];
@@ -456,7 +459,7 @@ function outcomesOf(account: Account, view: View): Outcome[] {
 }
 
 /** Returns the details that the trace must report for a learner's synchronization. */
-function tellable({ txns, inTree }: Account, to: Outcome) {
+function expectedSyncDetails({ txns, inTree }: ServerModel, to: Outcome) {
   const had = to.sync.mode === "SNAP" ? [...new Set([...txns, ...inTree])].sort((a, b) => (a < b ? -1 : 1)) : txns;
   return {
     mode: to.sync.mode,
@@ -475,12 +478,13 @@ function expand(ranges: readonly ZxidRange[]): bigint[] {
   });
 }
 
-function same(what: string, found: unknown, expected: unknown): void {
-  if (told(found) !== told(expected)) throw new Error(`${what}: ${told(found)}, expected ${told(expected)}`);
+function assertSame(what: string, found: unknown, expected: unknown): void {
+  if (serialize(found) !== serialize(expected))
+    throw new Error(`${what}: ${serialize(found)}, expected ${serialize(expected)}`);
 }
 
 /** Serializes a value as JSON with sorted keys, and with zxids as `epoch:counter`. */
-function told(value: unknown): string {
+function serialize(value: unknown): string {
   return (
     JSON.stringify(value, (_, part: unknown) => {
       if (typeof part === "bigint") return `${epochOf(part)}:${part & 0xffffffffn}`;

@@ -1,20 +1,20 @@
 /** Computes the data that a scenario's servers have before the first step. */
 import type { TraceCluster, TraceServer } from "../../../../src/trace/format/events.ts";
-import { Account, counterOf, highest, upTo } from "./server-model.ts";
+import { counterOf, highest, ServerModel, upTo } from "./server-model.ts";
 
 /**
  * Returns the model of each server's initial data. Servers without an explicit log share one history, in which a zxid
  * stands for all transactions of its epoch up to it. An explicit log replaces that history from its first entry on.
  */
-export function accountsOf({ servers }: TraceCluster): Map<number, Account> {
+export function buildServerModels({ servers }: TraceCluster): Map<number, ServerModel> {
   const shared = ascending(servers.flatMap(({ log, zxid }) => (log ? [] : upTo(zxid))));
-  return new Map(servers.map((server) => [server.sid, accountOf(server, shared)]));
+  return new Map(servers.map((server) => [server.sid, buildServerModel(server, shared)]));
 }
 
-function accountOf(server: TraceServer, shared: readonly bigint[]): Account {
+function buildServerModel(server: TraceServer, shared: readonly bigint[]): ServerModel {
   const { sid, zxid, epoch, acceptedEpoch = epoch, role } = server;
   const txns = historyOf(server, shared);
-  const account = new Account(sid, role === "participant", txns, snapshotOf(server, txns), acceptedEpoch, epoch);
+  const account = new ServerModel(sid, role === "participant", txns, snapshotOf(server, txns), acceptedEpoch, epoch);
   if (account.last !== zxid) throw new Error(`server ${sid} ends with ${account.last}, not with ${zxid}`);
   return account;
 }
@@ -34,9 +34,9 @@ function snapshotOf({ log, snapshot, zxid }: TraceServer, txns: readonly bigint[
 }
 
 /** Returns the transactions that are committed before the first step, as far as the scenario shows. */
-export function committedAtFirst(
+export function findInitiallyCommitted(
   { leader, committed, servers }: TraceCluster,
-  accounts: ReadonlyMap<number, Account>,
+  accounts: ReadonlyMap<number, ServerModel>,
   isQuorum: (sids: Iterable<number>) => boolean,
 ): bigint[] {
   const everything = ascending([...accounts.values()].flatMap(({ txns }) => txns));
@@ -46,7 +46,7 @@ export function committedAtFirst(
   );
   return (holder?.txns ?? everything).filter((zxid) => zxid <= upTo);
 
-  function loggedByQuorum(office: Account | undefined): bigint {
+  function loggedByQuorum(office: ServerModel | undefined): bigint {
     const holds = (zxid: bigint) => servers.filter(({ sid }) => accounts.get(sid)?.txns.includes(zxid));
     return (office?.txns ?? []).filter((zxid) => isQuorum(holds(zxid).map(({ sid }) => sid))).reduce(highest, 0n);
   }

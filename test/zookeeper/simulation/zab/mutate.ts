@@ -7,36 +7,36 @@ interface Mutated {
   readonly lines: readonly TraceLine[];
 }
 
-const told = new Set<string>(["phase", "epoch", "refuse", "propose", "logged", "commit"]);
+const zabEventTypes = new Set<string>(["phase", "epoch", "refuse", "propose", "logged", "commit"]);
 
-export function mutated(lines: readonly TraceLine[]): Mutated[] {
+export function mutateTrace(lines: readonly TraceLine[]): Mutated[] {
   return lines.flatMap((line, at): Mutated[] => {
     const place = (change: string) => `${change}: ${text(line)}`;
     const put = (change: string, ...instead: TraceLine[]) => ({
       what: place(change),
       lines: lines.toSpliced(at, 1, ...instead),
     });
-    if (line.type === "result") return results(line).map(([change, other]) => put(change, other));
-    if (!told.has(line.type)) return [];
-    const event = line as Told;
+    if (line.type === "result") return mutateResult(line).map(([change, other]) => put(change, other));
+    if (!zabEventTypes.has(line.type)) return [];
+    const event = line as ZabEvent;
     return [
-      ...(isTwice(lines, at) ? [] : [put("left out")]),
+      ...(isRepeatedOnNextLine(lines, at) ? [] : [put("left out")]),
       put("told twice", event, event),
-      ...fields(event).map(([change, other]) => put(change, other)),
-      ...sooner(lines, at).map((swapped) => ({ what: place("told sooner"), lines: swapped })),
+      ...mutateFields(event).map(([change, other]) => put(change, other)),
+      ...moveEarlier(lines, at).map((swapped) => ({ what: place("told sooner"), lines: swapped })),
     ];
   });
 }
 
-type Told = Extract<TraceEvent, { type: "phase" | "epoch" | "refuse" | "propose" | "logged" | "commit" }>;
+type ZabEvent = Extract<TraceEvent, { type: "phase" | "epoch" | "refuse" | "propose" | "logged" | "commit" }>;
 type Change = readonly [what: string, event: TraceLine];
 
 /**
  * Returns altered copies of a Zab event: each number increased and decreased by one, and other fields given different
  * values.
  */
-function fields(event: Told): Change[] {
-  if (event.type === "phase") return phases(event);
+function mutateFields(event: ZabEvent): Change[] {
+  if (event.type === "phase") return mutatePhase(event);
   const changes: Change[] = [];
   for (const field of ["sid", "leader", "epoch", "was", "count", "zxid", "currentEpoch", "from"] as const) {
     const value = (event as unknown as Record<string, unknown>)[field];
@@ -59,7 +59,7 @@ function fields(event: Told): Change[] {
   return changes;
 }
 
-function phases(event: PhaseEvent): Change[] {
+function mutatePhase(event: PhaseEvent): Change[] {
   const { detail } = event;
   const changed = (what: string, change: object): Change => [what, { ...event, detail: { ...detail, ...change } }];
   const changes: Change[] = [];
@@ -111,7 +111,7 @@ function neighbours(value: unknown): (readonly [string, unknown])[] {
   return [];
 }
 
-function results(result: ResultEvent): Change[] {
+function mutateResult(result: ResultEvent): Change[] {
   return result.servers.flatMap((server, at) =>
     (["lastZxid", "acceptedEpoch", "currentEpoch"] as const).flatMap((field) =>
       neighbours(server[field]).map(([sign, other]): Change => {
@@ -125,17 +125,17 @@ function results(result: ResultEvent): Change[] {
 /**
  * Returns a copy of the trace in which the event at index `at` is moved before the same server's previous Zab event.
  */
-function sooner(lines: readonly TraceLine[], at: number): TraceLine[][] {
-  const event = lines[at] as Told;
+function moveEarlier(lines: readonly TraceLine[], at: number): TraceLine[][] {
+  const event = lines[at] as ZabEvent;
   const before = lines.findLastIndex(
-    (line, index) => index < at && told.has(line.type) && "sid" in line && line.sid === event.sid,
+    (line, index) => index < at && zabEventTypes.has(line.type) && "sid" in line && line.sid === event.sid,
   );
   if (before < 0) return [];
   return [lines.toSpliced(at, 1).toSpliced(before, 0, event)];
 }
 
 /** Whether the next trace line is identical to this one, so that removing one of them cannot be detected. */
-function isTwice(lines: readonly TraceLine[], at: number): boolean {
+function isRepeatedOnNextLine(lines: readonly TraceLine[], at: number): boolean {
   return text(lines[at]) === text(lines[at + 1]);
 }
 

@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import type { Header, ResultEvent, TraceEvent, TraceLine } from "../../../../src/trace/format/events.ts";
 import { linesOf } from "../../../trace/helpers.ts";
 import { ZabCheck } from "./check.ts";
-import { mutated } from "./mutate.ts";
+import { mutateTrace } from "./mutate.ts";
 
 /**
  * Scenarios that together cover every synchronization mode, a leader that crashes with writes that only it has, a
@@ -68,6 +68,6 @@ function passes(lines: readonly TraceLine[]): boolean {
 test.each(Object.entries(clusters))("the Zab checker rejects every altered trace when %s", async (_, cluster) => {
   const lines = await linesOf(cluster);
   expect(passes(lines)).toBe(true);
-  const unnoticed = mutated(lines).filter((change) => passes(change.lines));
+  const unnoticed = mutateTrace(lines).filter((change) => passes(change.lines));
   expect(unnoticed.map(({ what }) => what)).toEqual([]);
 });

@@ -27,7 +27,7 @@ test(
 test("after the last fault, a write is committed and reaches every server", property, () => {
   fc.assert(
     fc.property(zabRun, (run) => {
-      const cluster = recovered(run);
+      const cluster = addRecoverySteps(run);
       let last: CommitEvent | undefined;
       const { leader, servers } = simulate(cluster, (event) => {
         if (event.type === "commit") last = event;
@@ -48,7 +48,7 @@ test("after the last fault, a write is committed and reaches every server", prop
 });
 
 /** Extends a run with scenario steps that end all failures, followed by a write. */
-function recovered({ cluster, conditions }: ZabRun): Cluster {
+function addRecoverySteps({ cluster, conditions }: ZabRun): Cluster {
   const such = (wanted: string) => [...conditions].filter(([, it]) => it === wanted).map(([sid]) => sid);
   const back: Step["action"][] = [
     { kind: "heal" },

@@ -3,7 +3,7 @@ import type { StepEvent, TraceCluster } from "../../../../src/trace/format/event
 
 type Steps = readonly Readonly<Record<string, unknown>>[];
 
-export class Whereabouts {
+export class Reachability {
   readonly #up = new Set<number>();
   readonly #paused = new Set<number>();
   #groups: readonly (readonly number[])[] | null = null;

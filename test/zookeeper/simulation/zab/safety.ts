@@ -1,7 +1,7 @@
 /** Checks Zab's safety properties: no committed transaction is lost, and all servers have them in the same order. */
 
 import { ascending } from "./initial-state.ts";
-import type { Account } from "./server-model.ts";
+import type { ServerModel } from "./server-model.ts";
 import type { Term } from "./term.ts";
 
 export class Safety {
@@ -45,7 +45,7 @@ export class Safety {
   }
 
   /** Checks that a learner that begins to serve has all committed transactions and its leader's initial history. */
-  joins(account: Account, term: Term): void {
+  joins(account: ServerModel, term: Term): void {
     this.#mustHave(`server ${account.sid} in epoch ${term.epoch}`, account.txns, term.epoch);
     const missing = term.begin.find((zxid) => !account.txns.includes(zxid));
     if (missing !== undefined) fail(`server ${account.sid} serves without ${missing}, which its leader began with`);
@@ -55,7 +55,7 @@ export class Safety {
    * Checks that each serving server's transactions, up to its last committed one, are a prefix of the list of all
    * committed transactions.
    */
-  agrees(serving: Iterable<Account>): void {
+  agrees(serving: Iterable<ServerModel>): void {
     this.#inOrder ??= ascending([...this.#committed.keys()]);
     for (const { sid, txns } of serving) {
       const length = txns.findLastIndex((zxid) => this.#committed.has(zxid)) + 1;

@@ -5,18 +5,23 @@ import { readScenario } from "../../../../src/app/protocols/parse-scenario-for-a
 import { traceHeader } from "../../../../src/simulation/trace-header.ts";
 import { simulate } from "../../../../src/zookeeper/simulation/simulate.ts";
 import { zookeeperScenarios } from "../../../scenario/zookeeper-scenarios.ts";
-import { stories } from "../recorded/scenarios.ts";
+import { recordedScenarios } from "../recorded/scenarios.ts";
 import { ZabCheck } from "./check.ts";
 
 const builtIns = zookeeperScenarios.map(({ name, text }) => [`${name}.yaml`, text] as const);
-const told = stories.map(({ of, cluster }) => [`${of.join("-")}.json`, JSON.stringify(cluster)] as const);
+const recordingScenarioFiles = recordedScenarios.map(
+  ({ of, cluster }) => [`${of.join("-")}.json`, JSON.stringify(cluster)] as const,
+);
 
 /** The scenarios that lose a committed write, each with the error that the checker must report first. */
 const unsafe: Readonly<Record<string, RegExp>> = {
   "promised-too-early.yaml": /leader 1 of epoch 3 has undefined where 4294967305 is committed/,
 };
 
-test.each([...builtIns, ...told])("the Zab checker finds no unexpected error in %s", async (name, text) => {
+test.each([
+  ...builtIns,
+  ...recordingScenarioFiles,
+])("the Zab checker finds no unexpected error in %s", async (name, text) => {
   const cluster = await readScenario(text, name);
   // Skip the safety checks if a disk is wiped, because committed transactions can then be lost.
   const consistent = cluster.steps.every(({ action }) => action.kind !== "wipe");

@@ -50,7 +50,7 @@ export interface Pending {
   readonly sent: readonly bigint[];
 }
 
-export class Account {
+export class ServerModel {
   readonly sid: number;
   readonly votes: boolean;
   state: ServerState = "DOWN";

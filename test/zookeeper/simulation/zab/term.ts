@@ -2,11 +2,11 @@
  * A model of one leader in one epoch, from when it proposes that epoch: its transactions, its followers and its Zab
  * phase.
  */
-import { type Account, highest, zxidOf } from "./server-model.ts";
+import { highest, type ServerModel, zxidOf } from "./server-model.ts";
 import type { View } from "./sync.ts";
 
 export class Term {
-  readonly leader: Account;
+  readonly leader: ServerModel;
   readonly epoch: number;
   stage: "discovery" | "synchronization" | "broadcast" = "discovery";
   /** The leader's transactions: those that it began with, followed by all that it proposes later. */
@@ -22,7 +22,7 @@ export class Term {
   readonly logged = new Map<number, bigint>();
   readonly #views: { readonly t: number; readonly view: View }[] = [];
 
-  constructor(leader: Account, epoch: number) {
+  constructor(leader: ServerModel, epoch: number) {
     this.leader = leader;
     this.epoch = epoch;
     this.history = [...leader.txns];

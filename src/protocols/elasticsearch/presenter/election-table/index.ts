@@ -5,7 +5,7 @@ import { renderProtocolElectionTable } from "../../../election-table/build-table
 import { ordersByStateVersion } from "../../explain/candidate-ranking.ts";
 import type { ZenTrace } from "../../explain/events-to-explanation-entries.ts";
 import { countEligibleNodes, explain, minimumMasterNodesOf } from "../../explain/explain.ts";
-import { sidesAt } from "../../explain/two-masters-at-once.ts";
+import { mastersWithFollowersAt } from "../../explain/two-masters-at-once.ts";
 import type { ZenElectionTableMessages } from "../en/election-table.ts";
 import { messagesOf } from "../translations.ts";
 import { buildAttemptRows, describeChoice } from "./rows.ts";
@@ -17,15 +17,15 @@ export function renderZenElectionTable(trace: ZenTrace, options: ElectionTableOp
   const words = messagesOf(options.language).electionTable;
   const eligible = countEligibleNodes(trace);
   const view = viewOf(trace);
-  const atFirst = trace.header.cluster.servers.map(({ sid }): [number, { looks: string }] => [
+  const initialCells = trace.header.cluster.servers.map(({ sid }): [number, { looks: string }] => [
     sid,
     { looks: words.pings },
   ]);
-  const looking = view.trackPerServer(new Map(atFirst), (event) => {
+  const looking = view.trackPerServer(new Map(initialCells), (event) => {
     if (event.type === "state") return { looks: words.pings };
     return event.type === "pinged" ? { looks: describeChoice(event, words) } : undefined;
   });
-  const sidesByIndex = new Map<number, ReturnType<typeof sidesAt>>();
+  const sidesByIndex = new Map<number, ReturnType<typeof mastersWithFollowersAt>>();
   return renderProtocolElectionTable(trace, options, {
     leaderTitle: "master",
     above: [words.needed(eligible, minimumMasterNodesOf(trace), ordersByStateVersion(trace))],
@@ -33,7 +33,7 @@ export function renderZenElectionTable(trace: ZenTrace, options: ElectionTableOp
     cell(sid, { state }, index) {
       if (state === "LEADING") return { text: words.master, tone: "leads" };
       if (state === "LOOKING") return { text: looking.of(sid, index)?.looks ?? words.pings };
-      const sides = sidesByIndex.get(index) ?? sidesAt(trace, index);
+      const sides = sidesByIndex.get(index) ?? mastersWithFollowersAt(trace, index);
       sidesByIndex.set(index, sides);
       const own = sides.find(({ nodes }) => nodes.includes(sid));
       return own && sides.length > 1 ? { text: words.followsWhom(own.master) } : { text: words.follows };

@@ -3,7 +3,10 @@ import type { ShortFactMessages } from "../../../api/protocol-output-interface.t
 import type { ZenFact } from "../../explain/explanation-types.ts";
 
 /** The reasons why the nodes `sids` stop following their master. `tries` is the number of unanswered pings. */
-const givenUp: Record<Extract<ZenFact, { kind: "lost" }>["why"], (tries: number, sids: readonly number[]) => string> = {
+const lostMasterReasons: Record<
+  Extract<ZenFact, { kind: "lost" }>["why"],
+  (tries: number, sids: readonly number[]) => string
+> = {
   "master-crashed": () => "the connection to the master broke",
   "master-silent": (tries) => `the master did not answer ${tries === 1 ? "a ping" : `${tries} pings in a row`}`,
   "no-longer-master": () => "the former master reports that it is no longer master",
@@ -41,7 +44,7 @@ export const en = {
     lost: ({ sids, master, why, afterMs, tries }) =>
       why === "no-longer-master"
         ? undefined
-        : `${shortServers(sids)} ${pluralForm(sids, "stops", "stop")} following master S${master}${afterMs === 0 ? "" : ` after ${duration(afterMs)}`}: ${givenUp[why](tries, sids)}.`,
+        : `${shortServers(sids)} ${pluralForm(sids, "stops", "stop")} following master S${master}${afterMs === 0 ? "" : ` after ${duration(afterMs)}`}: ${lostMasterReasons[why](tries, sids)}.`,
     "stepped-down"({ sid, why, have, need }, isNew) {
       if (why === "not-enough-nodes") isNew("too few");
       return `S${sid} is no longer master: ${steppedDown[why](have, need)}.`;

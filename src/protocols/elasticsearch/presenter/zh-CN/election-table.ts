@@ -1,7 +1,7 @@
 import { duration, servers } from "../../../../locales/zh-CN/grammar.ts";
 import type { ZenElectionTableMessages } from "../en/election-table.ts";
 
-const givenUp = {
+const lostMasterReasons = {
   "master-crashed": () => "连接断开",
   "master-silent": (tries: number) => `${tries === 1 ? "一次 ping " : `连续 ${tries} 次 ping `}都没有得到应答`,
   "no-longer-master": () => "对方说自己已不是 master",
@@ -34,7 +34,7 @@ export const zhCN: ZenElectionTableMessages = {
     lost: ({ sids, master, why, afterMs, tries }) =>
       why === "no-longer-master"
         ? undefined
-        : `${servers(sids)} ${afterMs === 0 ? "" : `在 ${duration(afterMs)}后`}放弃 master S${master}：${givenUp[why](tries)}。`,
+        : `${servers(sids)} ${afterMs === 0 ? "" : `在 ${duration(afterMs)}后`}放弃 master S${master}：${lostMasterReasons[why](tries)}。`,
     "stepped-down"({ sid, why, have, need }, isNew) {
       if (why === "not-enough-nodes") isNew("too few");
       return `S${sid} 不再是 master：${steppedDown[why](have, need)}。`;

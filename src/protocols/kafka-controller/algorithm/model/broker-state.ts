@@ -33,7 +33,7 @@ export interface LeaderPartitionState {
   /** Version of the partition's znode. */
   readonly version: number;
   /** The length of this replica's log (log end offset) when it became leader. */
-  readonly began: number;
+  readonly epochStartOffset: number;
   /**
    * Each follower's progress, by sid. The follower has confirmed the records up to offset `end`. The leader has sent it
    * the records up to offset `sent`.
@@ -79,7 +79,7 @@ export type Decision =
   | { readonly kept: Selector; readonly reason: PartitionKeptReason };
 
 export interface PendingStateWrite {
-  readonly was: StoredPartition;
+  readonly previous: StoredPartition;
   readonly decision: Extract<Decision, { next: StoredPartition }>;
 }
 
@@ -105,7 +105,7 @@ export interface ShutdownState {
   /** The partitions that the broker still led after its last shutdown request. */
   readonly remaining: readonly string[];
   /** True while the broker waits to retry its shutdown request. False while it waits for the controller's reply. */
-  readonly waits: boolean;
+  readonly isWaitingToRetry: boolean;
 }
 
 export interface Broker {
@@ -116,7 +116,7 @@ export interface Broker {
   readonly registered: boolean;
   readonly role: "LOOKING" | "FOLLOWING" | "LEADING" | "DOWN";
   /** The current controller as far as this broker knows. */
-  readonly active: number | null;
+  readonly knownController: number | null;
   /** The highest controller epoch seen in an RPC. */
   readonly epoch: number;
   readonly replicas: ReadonlyMap<string, Replica>;
@@ -131,18 +131,18 @@ export interface Broker {
    * For each partition's znode, the writes that ZooKeeper has not answered yet, oldest first. Each entry says whether
    * this broker wrote as controller or as partition leader.
    */
-  readonly writers: ShardedMap<readonly Writer[]>;
+  readonly pendingWriters: ShardedMap<readonly Writer[]>;
   readonly controller: Controller | null;
   /** Each broker's initial number of records, by sid. */
-  readonly counts: ReadonlyMap<number, number>;
-  readonly leaving: ShutdownState | null;
+  readonly initialRecordsBySid: ReadonlyMap<number, number>;
+  readonly shutdown: ShutdownState | null;
 }
 
 /** Creates the state of a broker that is down and has the given replicas on disk. */
 export function downBroker(
   sid: number,
   options: Options,
-  counts: Broker["counts"],
+  initialRecordsBySid: Broker["initialRecordsBySid"],
   replicas: Broker["replicas"],
 ): Broker {
   return {
@@ -152,15 +152,15 @@ export function downBroker(
     client: newClient(options.sessionTimeout),
     registered: false,
     role: "DOWN",
-    active: null,
+    knownController: null,
     epoch: 0,
     replicas,
     reach: null,
     lagging: new Set(),
-    writers: ShardedMap.empty,
+    pendingWriters: ShardedMap.empty,
     controller: null,
-    counts,
-    leaving: null,
+    initialRecordsBySid,
+    shutdown: null,
   };
 }
 
@@ -198,7 +198,7 @@ export function requestStateWrite(
 ): boolean {
   const why = because && { because };
   if (!sendToZooKeeper(draft, (session) => ({ kind: "set", session, path, data, version, ...why }))) return false;
-  draft.writers = draft.writers.with(path, [...(draft.writers.get(path) ?? []), writer]);
+  draft.pendingWriters = draft.pendingWriters.with(path, [...(draft.pendingWriters.get(path) ?? []), writer]);
   return true;
 }
 
@@ -207,8 +207,8 @@ export function requestStateWrite(
  * controller or partition leader.
  */
 export function takeWriter(draft: Draft, path: string): Writer | undefined {
-  const [first, ...rest] = draft.writers.get(path) ?? [];
-  draft.writers = rest.length > 0 ? draft.writers.with(path, rest) : draft.writers.without(path);
+  const [first, ...rest] = draft.pendingWriters.get(path) ?? [];
+  draft.pendingWriters = rest.length > 0 ? draft.pendingWriters.with(path, rest) : draft.pendingWriters.without(path);
   return first;
 }
 

@@ -10,7 +10,7 @@ const partitions = ({ count, names }: Alike) =>
 const who = (leader: number | null) => (leader === null ? "nobody" : `S${leader}`);
 
 /** For each rule that picks a partition's leader, the name of its class in Kafka 0.8 to 1.0. */
-export const classOf: Record<Selector, string> = {
+export const selectorClassNames: Record<Selector, string> = {
   offline: "OfflinePartitionLeaderSelector",
   reassigned: "ReassignedPartitionLeaderSelector",
   "preferred-replica": "PreferredReplicaPartitionLeaderSelector",
@@ -19,7 +19,7 @@ export const classOf: Record<Selector, string> = {
 };
 
 /** Returns sentences that report how many partitions have a leader at the end, and how many records were lost. */
-function standing({ partitions: all, offline, lost }: ReplicaState): string {
+function describeFinalTotals({ partitions: all, offline, lost }: ReplicaState): string {
   const led =
     offline === 0
       ? all === 1
@@ -51,7 +51,7 @@ function changedText(fact: Changed): string {
   const stays = fromBefore
     ? `${before} ${chosen} is live and leads${epochs}.`
     : `${prefix}${chosen} remains the leader${epochs}.`;
-  const by = selector === null || selector === "no-op" ? "" : ` (${classOf[selector]})`;
+  const by = selector === null || selector === "no-op" ? "" : ` (${selectorClassNames[selector]})`;
   const rules: Record<Changed["reason"], string> = {
     "in-sync": `${change} ${chosen} is the first broker in ${replicaList} that is live and in sync${by}.`,
     unclean: `${change} No in-sync replica is live, but unclean election is allowed${by}. So the first live broker in ${replicaList} leads. The partition keeps only the records that the new leader has.`,
@@ -93,10 +93,10 @@ function keptText({ partitions: which, offline, selector, reason }: Extract<Kafk
     "no-target-in-sync": "no new replica is live and in sync",
     "no-other-in-sync": "no other replica is live and in sync",
   };
-  return `${partitions(which)} ${stays}: ${why[reason]}${reason === "leader-live" ? "" : ` (${classOf[selector]})`}.`;
+  return `${partitions(which)} ${stays}: ${why[reason]}${reason === "leader-live" ? "" : ` (${selectorClassNames[selector]})`}.`;
 }
 
-function toldText(fact: Extract<KafkaFact, { kind: "told" }>): string {
+function describeSentRpcs(fact: Extract<KafkaFact, { kind: "told" }>): string {
   const { by, epoch, leaderAndIsr, updateMetadata, stopReplica, underway } = fact;
   const parts = [
     ...(leaderAndIsr.length > 0 ? [`It sends LeaderAndIsr requests to ${serversInOrder(leaderAndIsr)}.`] : []),
@@ -130,14 +130,14 @@ export function describeDataLoss(sid: number, which: Alike, committed: number, u
 /** The English messages of Kafka's full explanation. */
 export const words: FactMessages<KafkaFact> = {
   wonRace: ({ sid, epoch, tried, ...end }) =>
-    `S${sid} is the controller (epoch ${epoch}). ${servers(tried)} tried to create /controller, and S${sid}'s request reached ZooKeeper first. ${standing(end)}`,
+    `S${sid} is the controller (epoch ${epoch}). ${servers(tried)} tried to create /controller, and S${sid}'s request reached ZooKeeper first. ${describeFinalTotals(end)}`,
   alone: ({ sid, epoch, ...end }) =>
-    `S${sid} is the controller (epoch ${epoch}): it created /controller before any other broker tried. ${standing(end)}`,
+    `S${sid} is the controller (epoch ${epoch}): it created /controller before any other broker tried. ${describeFinalTotals(end)}`,
   stayed: ({ sid, epoch, ...end }) =>
-    `S${sid} is still the controller (epoch ${epoch}): its session has not expired, so it still owns /controller. ${standing(end)}`,
+    `S${sid} is still the controller (epoch ${epoch}): its session has not expired, so it still owns /controller. ${describeFinalTotals(end)}`,
   nobody: ({ up, ...end }) =>
-    `There is no controller: ${up.length === 0 ? "no broker is up" : "the znode /controller does not belong to the current session of any running broker"}. ${standing(end)}`,
-  step: ({ number: index, of: replicaList, action }) => tables.step(index, replicaList, action),
+    `There is no controller: ${up.length === 0 ? "no broker is up" : "the znode /controller does not belong to the current session of any running broker"}. ${describeFinalTotals(end)}`,
+  step: ({ number: index, of: stepCount, action }) => tables.step(index, stepCount, action),
   before: ({ brokers: all, partitions: count, replicas }) =>
     `Brokers ${servers(all)} hold ${plural(count, "partition")}, with ${plural(replicas, "replica")} in total. The controller is the broker that owns the ephemeral ZooKeeper znode /controller. It picks each partition's leader. The other brokers watch the znode.`,
   ended: ({ sid, how, ms, controller }) =>
@@ -175,7 +175,7 @@ export const words: FactMessages<KafkaFact> = {
   changed: changedText,
   more: ({ partitions: count }) => `The same applies to ${plural(count, "more partition")}.`,
   kept: keptText,
-  told: toldText,
+  told: describeSentRpcs,
   fenced: ({ from, by, rpcs, epoch, current }) =>
     `${plural(rpcs, "RPC")} from S${from} ${pluralForm(rpcs, "arrives", "arrive")} with the old controller epoch ${epoch}. ${servers(by)} ${pluralForm(by, "has", "have")} already seen epoch ${current}, and ${pluralForm(by, "refuses", "refuse")} the ${pluralForm(rpcs, "RPC", "RPCs")} (StaleControllerEpoch). Nothing changes.`,
   inSync: inSyncText,

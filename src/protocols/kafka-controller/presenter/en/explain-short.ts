@@ -42,7 +42,7 @@ const partitions = ({ count, names }: Alike) =>
  * Returns sentences that report how many partitions have a leader at the end, and how many records were lost. The text
  * starts with a space.
  */
-function standing({ partitions: all, offline, lost }: ReplicaState): string {
+function describeFinalTotals({ partitions: all, offline, lost }: ReplicaState): string {
   const led =
     offline > 0
       ? ` ${offline} of ${plural(all, "partition")} ${pluralForm(offline, "has", "have")} no leader.`
@@ -120,11 +120,11 @@ export const en: KafkaShortMessages = {
   facts: {
     step: ({ action }) => sessions.step(action, commandText(action)),
     wonRace: ({ sid, tried, ...end }) =>
-      `S${sid} is the controller: ${servers(tried)} tried to create /controller, and S${sid} was first.${standing(end)}`,
+      `S${sid} is the controller: ${servers(tried)} tried to create /controller, and S${sid} was first.${describeFinalTotals(end)}`,
     alone: ({ sid, ...end }) =>
-      `S${sid} is the controller: it created /controller before any other broker tried.${standing(end)}`,
+      `S${sid} is the controller: it created /controller before any other broker tried.${describeFinalTotals(end)}`,
     stayed: ({ sid, ...end }) =>
-      `S${sid} stays the controller: its session is alive, so it keeps /controller.${standing(end)}`,
+      `S${sid} stays the controller: its session is alive, so it keeps /controller.${describeFinalTotals(end)}`,
     before: () =>
       "The controller is the broker that owns the znode /controller in ZooKeeper. The controller picks the leader of each partition.",
     ended({ sid, how, ms, controller }, isNew) {

@@ -2,14 +2,14 @@ import { list, serversInOrder } from "../../../../locales/zh-CN/grammar.ts";
 import { zhCN as tables } from "../../../../locales/zh-CN/vote-tables.ts";
 import type { FactMessages } from "../../../api/protocol-output-interface.ts";
 import type { Alike, KafkaFact, ReplicaState } from "../../explain/explanation-types.ts";
-import { classOf } from "../en/explain-full.ts";
+import { selectorClassNames } from "../en/explain-full.ts";
 import type { KafkaTableMessages } from "../en/table-messages.ts";
 
 const partitions = ({ count, names }: Alike) =>
   count <= names.length ? `分区 ${list(names)}` : `${count} 个分区（${list(names)} 等）`;
 const who = (leader: number | null) => (leader === null ? "无" : `S${leader}`);
 
-function standing({ partitions: all, offline, lost }: ReplicaState): string {
+function describeFinalTotals({ partitions: all, offline, lost }: ReplicaState): string {
   const led =
     all === 1
       ? `这个分区${offline === 0 ? "有" : "没有"} Leader。`
@@ -35,7 +35,7 @@ function changedText(fact: Changed): string {
   const stays = fromBefore
     ? `${them}ZooKeeper 里记录的 Leader 仍是先前的 ${who(was)}，它在线，担任 Leader${epochs}`
     : `${them}${who(leader)} 继续担任 Leader${epochs}`;
-  const by = selector === null || selector === "no-op" ? "" : `（${classOf[selector]}）`;
+  const by = selector === null || selector === "no-op" ? "" : `（${selectorClassNames[selector]}）`;
   const rules: Record<Changed["reason"], string> = {
     "in-sync": `${change}：它是${of}中第一个在线且在 ISR 里的${by}。`,
     unclean: `${change}：ISR 里没有副本在线，但允许 unclean 选举，于是由${of}中第一个在线的担任 Leader，数据以它现有的为准${by}。`,
@@ -71,13 +71,13 @@ function keptText({ partitions: which, offline, selector, reason }: Extract<Kafk
     "no-other-in-sync": "没有其他在线且在 ISR 里的副本",
   };
   const stays = offline ? "仍然没有 Leader" : "的 Leader 不变";
-  return `${partitions(which)} ${stays}：${why[reason]}${reason === "leader-live" ? "" : `（${classOf[selector]}）`}。`.replace(
+  return `${partitions(which)} ${stays}：${why[reason]}${reason === "leader-live" ? "" : `（${selectorClassNames[selector]}）`}。`.replace(
     /） 的/,
     "）的",
   );
 }
 
-function toldText(fact: Extract<KafkaFact, { kind: "told" }>): string {
+function describeSentRpcs(fact: Extract<KafkaFact, { kind: "told" }>): string {
   const { by, epoch, leaderAndIsr, updateMetadata, stopReplica, underway } = fact;
   const parts = [
     ...(leaderAndIsr.length > 0 ? [`LeaderAndIsr 发给 ${serversInOrder(leaderAndIsr)}`] : []),
@@ -97,13 +97,13 @@ function inSyncText({ partitions: which, by, joined, fell, isr }: Extract<KafkaF
 
 export const words: FactMessages<KafkaFact> = {
   wonRace: ({ sid, epoch, tried, ...end }) =>
-    `S${sid} 成为控制器，epoch 为 ${epoch}：有 ${tried.length} 台 broker（${serversInOrder([...tried].sort((a, b) => a - b))}）争着创建 /controller，ZooKeeper 最先收到它的请求。${standing(end)}`,
+    `S${sid} 成为控制器，epoch 为 ${epoch}：有 ${tried.length} 台 broker（${serversInOrder([...tried].sort((a, b) => a - b))}）争着创建 /controller，ZooKeeper 最先收到它的请求。${describeFinalTotals(end)}`,
   alone: ({ sid, epoch, ...end }) =>
-    `S${sid} 成为控制器，epoch 为 ${epoch}：在它创建 /controller 之前，没有其他 broker 来争。${standing(end)}`,
+    `S${sid} 成为控制器，epoch 为 ${epoch}：在它创建 /controller 之前，没有其他 broker 来争。${describeFinalTotals(end)}`,
   stayed: ({ sid, epoch, ...end }) =>
-    `S${sid} 仍是控制器，epoch 为 ${epoch}：它的会话一直没有过期，/controller 也就一直在。${standing(end)}`,
+    `S${sid} 仍是控制器，epoch 为 ${epoch}：它的会话一直没有过期，/controller 也就一直在。${describeFinalTotals(end)}`,
   nobody: ({ up, ...end }) =>
-    `没有控制器：${up.length === 0 ? "没有 broker 在线" : "在线的 broker 中没有一台既有 ZooKeeper 会话又拥有 /controller"}。${standing(end)}`,
+    `没有控制器：${up.length === 0 ? "没有 broker 在线" : "在线的 broker 中没有一台既有 ZooKeeper 会话又拥有 /controller"}。${describeFinalTotals(end)}`,
   step: ({ number, of, action }) => tables.step(number, of, action),
   before: ({ brokers, partitions: count, replicas }) =>
     `broker ${serversInOrder(brokers)} 保存 ${count} 个分区，共 ${replicas} 个副本。其中一台是控制器，由它为各分区挑选 Leader：谁拥有 ZooKeeper 里的临时 znode /controller，谁就是控制器。其他 broker 都在它上面设置 watch。`,
@@ -129,7 +129,7 @@ export const words: FactMessages<KafkaFact> = {
   changed: changedText,
   more: ({ partitions: count }) => `另有 ${count} 个分区也是这样。`,
   kept: keptText,
-  told: toldText,
+  told: describeSentRpcs,
   fenced: ({ from, by, rpcs, epoch, current }) =>
     `S${from} 以控制器身份（epoch ${epoch}）发出的 ${rpcs} 个 RPC 到达。${serversInOrder(by)} 已经见过 epoch ${current}，予以拒绝（StaleControllerEpoch）：${epoch} < ${current}。什么都没有改变。`,
   inSync: inSyncText,

@@ -10,7 +10,7 @@ import { words } from "./explain-full.ts";
 const partitions = ({ count, names }: Alike) =>
   count <= names.length ? list(names) : `${count} 个分区（${list(names)} 等）`;
 
-function standing({ partitions: all, offline, lost }: ReplicaState): string {
+function describeFinalTotals({ partitions: all, offline, lost }: ReplicaState): string {
   const led =
     offline > 0
       ? `${all} 个分区中有 ${offline} 个没有 Leader。`
@@ -75,9 +75,11 @@ export const zhCN: KafkaShortMessages = {
   facts: {
     step: ({ action }) => sessions.step(action, commandText(action)),
     wonRace: ({ sid, tried, ...end }) =>
-      `S${sid} 是控制器：${servers(tried)} 争抢创建 /controller，它的请求最先到达。${standing(end)}`,
-    alone: ({ sid, ...end }) => `S${sid} 是控制器：它创建 /controller 时，没有别的 broker 来争。${standing(end)}`,
-    stayed: ({ sid, ...end }) => `S${sid} 仍是控制器：它的会话没有过期，znode /controller 也就还在。${standing(end)}`,
+      `S${sid} 是控制器：${servers(tried)} 争抢创建 /controller，它的请求最先到达。${describeFinalTotals(end)}`,
+    alone: ({ sid, ...end }) =>
+      `S${sid} 是控制器：它创建 /controller 时，没有别的 broker 来争。${describeFinalTotals(end)}`,
+    stayed: ({ sid, ...end }) =>
+      `S${sid} 仍是控制器：它的会话没有过期，znode /controller 也就还在。${describeFinalTotals(end)}`,
     before: () => "谁拥有 ZooKeeper 里的 znode /controller，谁就是控制器；只有它为各分区挑选 Leader。",
     ended({ sid, how, ms, controller }, isNew) {
       const gone = controller ? "，/controller 随之消失" : "";

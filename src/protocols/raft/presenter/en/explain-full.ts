@@ -12,30 +12,30 @@ function range({ first, last }: Entries): string {
  * Returns a sentence such as "The entries are not committed until step 3." `later` is the scenario step that commits
  * them, if any.
  */
-function unfinished(count: number, later: number | undefined): string {
+function describeUncommitted(count: number, later: number | undefined): string {
   const subject = pluralForm(count, "The entry is", "The entries are");
   return later === undefined ? `${subject} not committed.` : `${subject} not committed until step ${later}.`;
 }
 
 /** Describes how a group of voters answered a candidate, such as "S2 has already voted for S3". */
 function refusal({ sids, why, end, term, votedFor, leader, candidate }: Answer): string {
-  const many = sids.length > 1;
+  const isPlural = sids.length > 1;
   const [sid] = sids;
   switch (why) {
     case "granted":
       return `${shortServers(sids)} ${pluralForm(sids, "agrees", "agree")}`;
     case "log-behind":
-      return `${shortServers(sids)} ${many ? "refuse because they have newer logs. Their logs end" : "refuses because it has a newer log. Its log ends"} at (term ${end.term}, index ${end.index}), but the candidate's log ${logEnd(candidate)}`;
+      return `${shortServers(sids)} ${isPlural ? "refuse because they have newer logs. Their logs end" : "refuses because it has a newer log. Its log ends"} at (term ${end.term}, index ${end.index}), but the candidate's log ${logEnd(candidate)}`;
     case "already-voted":
       if (votedFor === sid)
-        return `${shortServers(sids)} ${many ? "have already voted for themselves" : "has already voted for itself"}`;
-      return `${shortServers(sids)} ${many ? "have" : "has"} already voted for S${votedFor}`;
+        return `${shortServers(sids)} ${isPlural ? "have already voted for themselves" : "has already voted for itself"}`;
+      return `${shortServers(sids)} ${isPlural ? "have" : "has"} already voted for S${votedFor}`;
     case "older-term":
-      return `${shortServers(sids)} ${many ? "are" : "is"} already in term ${term}`;
+      return `${shortServers(sids)} ${isPlural ? "are" : "is"} already in term ${term}`;
     case "leader-alive":
       return leader === sid
         ? `S${sid} refuses because it is the leader`
-        : `${shortServers(sids)} ${many ? "refuse because they still hear" : "refuses because it still hears"} from leader S${leader}`;
+        : `${shortServers(sids)} ${isPlural ? "refuse because they still hear" : "refuses because it still hears"} from leader S${leader}`;
   }
 }
 
@@ -139,15 +139,15 @@ export const words: FactMessages<RaftFact> = {
   "steps-down": ({ sid, was, term, from }) =>
     `S${sid} led in term ${was}. Now it learns of term ${term} from S${from}, and steps down: the higher term always wins (§5.1).`,
   "no-op": ({ leader, term, index, commits, later, on, of: total }) =>
-    `S${leader} begins term ${term} by appending an empty entry to its log, as entry ${index} (§8). S${leader} needs this entry, because a leader can commit older entries only by committing an entry from its own term (§5.4.2). The empty entry reaches ${shortServers(on)} (${on.length} of ${total} servers). ${commits === undefined ? unfinished(1, later) : `So all entries up to entry ${commits} are committed.`}`,
+    `S${leader} begins term ${term} by appending an empty entry to its log, as entry ${index} (§8). S${leader} needs this entry, because a leader can commit older entries only by committing an entry from its own term (§5.4.2). The empty entry reaches ${shortServers(on)} (${on.length} of ${total} servers). ${commits === undefined ? describeUncommitted(1, later) : `So all entries up to entry ${commits} are committed.`}`,
   written({ leader, term, entries, on, of: total, need, committed, later }) {
     const count = entries.last - entries.first + 1;
     const appends = `Leader S${leader} appends ${range(entries)} in term ${term}.`;
     const have = `${shortServers(on)} (${on.length} of ${total} servers) ${pluralForm(on, "has", "have")} ${pluralForm(count, "the entry", "the entries")}`;
     if (committed) return `${appends} ${have}, so ${pluralForm(count, "it is", "they are")} committed.`;
     return on.length < need
-      ? `${appends} Only ${have}, but a commit needs ${need} servers. ${unfinished(count, later)}`
-      : `${appends} ${have}, but S${leader} does not get enough acknowledgements. ${unfinished(count, later)}`;
+      ? `${appends} Only ${have}, but a commit needs ${need} servers. ${describeUncommitted(count, later)}`
+      : `${appends} ${have}, but S${leader} does not get enough acknowledgements. ${describeUncommitted(count, later)}`;
   },
   "not-written": () => "Client writes are not accepted: there is no leader.",
   "caught-up": ({ sids, last }) =>

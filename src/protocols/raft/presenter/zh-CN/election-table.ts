@@ -6,7 +6,7 @@ export const entries = ({ first, last }: Pick<Entries, "first" | "last">) =>
   first === last ? `条目 ${first}` : `条目 ${first} 到 ${last}`;
 
 /** Explains why a candidate's log is older than those of the voters that refused it. */
-export function older({ sids, end, candidate }: Answer): string {
+export function describeOlderLog({ sids, end, candidate }: Answer): string {
   if (candidate.index === 0) return `它的日志为空，而 ${servers(sids)} 的日志里已有条目`;
   return end.term === candidate.term
     ? `它的日志只到条目 ${candidate.index}，而 ${servers(sids)} 已到条目 ${end.index}`
@@ -49,7 +49,7 @@ export const zhCN: RaftElectionTableMessages = {
       const behind = no.find(({ why }) => why === "log-behind");
       if (behind) {
         return isNew(`behind ${sid}`)
-          ? `${ms} ms 后，S${sid} ${first ? "最先" : "也来"}竞选，但日志较旧：${older(behind)}。`
+          ? `${ms} ms 后，S${sid} ${first ? "最先" : "也来"}竞选，但日志较旧：${describeOlderLog(behind)}。`
           : undefined;
       }
       if (votes >= need) return `S${sid} 得到了 term ${term} 的过半选票，但选票到达之前，已经开始了更高的 term。`;

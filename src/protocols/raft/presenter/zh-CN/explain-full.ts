@@ -12,7 +12,7 @@ function range({ first, last }: Entries): string {
 }
 
 /** Returns "not committed", or "not committed until step N" if the `later` scenario step commits the log entries. */
-function unfinished(later: number | undefined): string {
+function describeUncommitted(later: number | undefined): string {
   return later === undefined ? "没有提交" : `到第 ${later} 步才提交`;
 }
 
@@ -105,13 +105,13 @@ export const words: FactMessages<RaftFact> = {
   "steps-down": ({ sid, was, term, from }) =>
     `S${sid} 原是 term ${was} 的 Leader，现在从 S${from} 得知 term ${term}，于是退位：以 term 高的为准（§5.1）。`,
   "no-op": ({ leader, term, index, commits, later, on, of }) =>
-    `S${leader} 上任后先追加一条没有内容的条目（§8），即 term ${term} 的条目 ${index}：以前的 term 留下的条目，只能随 Leader 自己 term 的条目一起提交（§5.4.2）。${commits === undefined ? `它只在 ${servers(on)} 上，${on.length}/${of}：${unfinished(later)}。` : `它复制到 ${servers(on)}，${on.length}/${of}：条目 ${commits} 及之前的都已提交。`}`,
+    `S${leader} 上任后先追加一条没有内容的条目（§8），即 term ${term} 的条目 ${index}：以前的 term 留下的条目，只能随 Leader 自己 term 的条目一起提交（§5.4.2）。${commits === undefined ? `它只在 ${servers(on)} 上，${on.length}/${of}：${describeUncommitted(later)}。` : `它复制到 ${servers(on)}，${on.length}/${of}：条目 ${commits} 及之前的都已提交。`}`,
   written({ leader, term, entries, on, of, need, committed, later }) {
     const appends = `Leader S${leader} 在 term ${term} 追加${range(entries)}。`;
     if (committed) return `${appends}${servers(on)} 都有，${on.length}/${of}：已提交。`;
     return on.length < need
-      ? `${appends}只有 ${servers(on)} 有，${on.length}/${of}，需要 ${need} 台：${unfinished(later)}。`
-      : `${appends}${servers(on)} 都有，${on.length}/${of}，但 S${leader} 没有收到足够的确认：${unfinished(later)}。`;
+      ? `${appends}只有 ${servers(on)} 有，${on.length}/${of}，需要 ${need} 台：${describeUncommitted(later)}。`
+      : `${appends}${servers(on)} 都有，${on.length}/${of}，但 S${leader} 没有收到足够的确认：${describeUncommitted(later)}。`;
   },
   "not-written": () => "没有 Leader，客户端无法写入。",
   "caught-up": ({ sids, last }) => `${servers(sids)} 原来缺少条目，现在补齐到 ${log(last)}。`,

@@ -9,16 +9,16 @@ import type { ZnodeElectionTableMessages } from "../en/election-table.ts";
  * Returns a running server's cell in the election table, or undefined for the default cell. A leader that is cut off
  * from ZooKeeper is shown as leader until it steps down.
  *
- * @param own how this protocol shows a leader and a follower
+ * @param roleCells how this protocol shows a leader and a follower
  */
 export function runningCell<E extends AnyEvent>(
   view: TraceView<E>,
   { sid, state, index }: { readonly sid: number; readonly state: ServerState; readonly index: number },
-  own: { readonly leads: string; readonly follows: ElectionTableCell },
+  roleCells: { readonly leads: string; readonly follows: ElectionTableCell },
   words: ZnodeElectionTableMessages,
 ): ElectionTableCell | undefined {
-  if (state === "LEADING") return { text: own.leads, tone: "leads" };
+  if (state === "LEADING") return { text: roleCells.leads, tone: "leads" };
   if (absenceOf(view, sid, index) === "cut-off") return { text: words.cutOff, tone: "gone" };
-  if (state === "FOLLOWING") return own.follows;
+  if (state === "FOLLOWING") return roleCells.follows;
   return state === "LOOKING" ? { text: words.waits } : undefined;
 }

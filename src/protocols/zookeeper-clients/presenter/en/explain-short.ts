@@ -56,8 +56,8 @@ export const en: SessionShortMessages = {
     gap: ({ ms }) => `There was no leader for ${formatThousands(ms)} ms.`,
     simulated: () => undefined,
   },
-  away: (standing) =>
+  away: (absence) =>
     ({ off: "not started", down: "down", stopped: "stopped", paused: "paused", "cut-off": "cut off from ZooKeeper" })[
-      standing
+      absence
     ],
 };

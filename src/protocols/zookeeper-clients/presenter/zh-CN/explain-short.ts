@@ -35,6 +35,6 @@ export const zhCN: SessionShortMessages = {
     gap: ({ ms }) => `有 ${formatThousands(ms)} ms 没有 Leader。`,
     simulated: () => undefined,
   },
-  away: (standing) =>
-    ({ off: "未启动", down: "已宕机", stopped: "已停止", paused: "暂停中", "cut-off": "与 ZooKeeper 断开" })[standing],
+  away: (absence) =>
+    ({ off: "未启动", down: "已宕机", stopped: "已停止", paused: "暂停中", "cut-off": "与 ZooKeeper 断开" })[absence],
 };

@@ -119,7 +119,7 @@ function unknownWordTest(text: string): (word: Token) => boolean {
 }
 
 /** Returns true if a sentence has unknown words and says nothing about elections or data: "The power goes out". */
-export function isOpaque(text: string, words: readonly Token[]): boolean {
+export function isUnknownAndOffTopic(text: string, words: readonly Token[]): boolean {
   const hasTopic = words.some(({ kind }) => /^(?:talk|elected|work|ask|data|up|zxid|epoch|sid|label)$/.test(kind));
   return !hasTopic && !/\b(?:data|history)\b|数据/i.test(text) && words.some(unknownWordTest(text));
 }

@@ -16,14 +16,14 @@ export function readEvent(state: ParserState, event: ServerEventKind): void {
   state.isAfterThen = false;
   const isTogether = state.isNear("together");
   const { subject } = state;
-  if (subject?.meant === "network") {
+  if (subject?.roleOrPronoun === "network") {
     state.refuse();
     return;
   }
   if (state.isNegated) {
     if (isNamed(subject)) state.refuse();
     // A sentence such as "The others do not fail" changes nothing, so accept it.
-    else if (subject?.any === undefined && subject?.meant !== "it") state.consume();
+    else if (subject?.any === undefined && subject?.roleOrPronoun !== "it") state.consume();
     state.consumeNegation();
     return;
   }
@@ -35,10 +35,10 @@ export function readEvent(state: ParserState, event: ServerEventKind): void {
       state.at++;
     const following = parseServerReference(state.words, state.at);
     const { kind } = state.words[state.at] ?? {};
-    const meant = kind === "leader" || kind === "it" ? kind : undefined;
-    if (following || meant) {
+    const roleOrPronoun = kind === "leader" || kind === "it" ? kind : undefined;
+    if (following || roleOrPronoun) {
       state.at = following?.next ?? state.at + 1;
-      who = following?.found ?? { sids: [], ...(meant && { meant }) };
+      who = following?.found ?? { sids: [], ...(roleOrPronoun && { roleOrPronoun }) };
       // In `loses 2`, the bare number is a count of servers, not a sid.
       if (following && state.words[following.next - 1]?.kind === "number" && who.sids.length === 1)
         who = { sids: [], any: who.sids[0] ?? 0 };
@@ -49,7 +49,7 @@ export function readEvent(state: ParserState, event: ServerEventKind): void {
   else if (who || state.words.length > 1) {
     const inTurn = state.isNear("inTurn") ? (who?.sids ?? []) : [];
     const each: readonly ServerReference[] =
-      inTurn.length > 1 ? inTurn.map((sid) => ({ sids: [sid] })) : [who ?? { sids: [], meant: "it" }];
+      inTurn.length > 1 ? inTurn.map((sid) => ({ sids: [sid] })) : [who ?? { sids: [], roleOrPronoun: "it" }];
     for (const one of each) state.add({ says: "event", event, who: one, ...order, ...(isTogether && { isTogether }) });
     state.subject = who;
   }
@@ -93,9 +93,9 @@ export function readStillUp(state: ParserState): void {
   const who = subject ?? following?.found;
   state.at = following?.next ?? state.at;
   if (state.isInQuestion || !who) return;
-  if (state.isNegated && who.meant === "all") return;
+  if (state.isNegated && who.roleOrPronoun === "all") return;
   if (state.isNegated) state.add({ says: "event", event: "fail", who });
-  else if (who.meant !== "others" && who.meant !== "all") state.add({ says: "up", who });
+  else if (who.roleOrPronoun !== "others" && who.roleOrPronoun !== "all") state.add({ says: "up", who });
   state.consumeNegation();
   state.subject = who;
   state.hasPredicate = true;

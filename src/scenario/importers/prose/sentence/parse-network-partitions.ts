@@ -12,7 +12,7 @@ export function readDisconnection(state: ParserState): void {
   if (from) state.at = from.next;
   else if (state.words[state.at]?.kind === "others") state.at++;
   const sides = [subject?.sids ?? [], ...(from ? [from.found.sids] : [])];
-  if (!state.isNegated && !from && (subject?.meant === "it" || subject?.meant === "leader"))
+  if (!state.isNegated && !from && (subject?.roleOrPronoun === "it" || subject?.roleOrPronoun === "leader"))
     state.addPredicate({ says: "split", sides: [[]], who: subject });
   else if (state.isNegated || sides.some(({ length }) => length === 0)) state.refuse();
   else state.addPredicate({ says: "split", sides, ...(isOneLink && from && { isLink: true }) });

@@ -1,6 +1,6 @@
 /** Parses one sentence into statements (`Fact`), such as "S3 is the leader". Also detects questions. */
 
-import { findUnparsedWords, isOpaque, type UnparsedWord } from "./find-unparsed-words.ts";
+import { findUnparsedWords, isUnknownAndOffTopic, type UnparsedWord } from "./find-unparsed-words.ts";
 import { isServerNameToken } from "./parse-server-reference.ts";
 import { tokenHandlers } from "./parser-for-each-token-type.ts";
 import { ParserState } from "./parser-state.ts";
@@ -10,7 +10,7 @@ import { findReferenceAtCursor, finishSubject, readServerReference } from "./tra
 
 export interface ParsedSentence {
   readonly facts: readonly Fact[];
-  readonly isAsked: boolean;
+  readonly hasQuestion: boolean;
   /**
    * True if the sentence has an important word such as "crash", but the parser found no statement or question in it.
    */
@@ -18,7 +18,7 @@ export interface ParsedSentence {
   /** The important words that the parser skipped, such as an unused "not". They could change the election. */
   readonly unparsedWords: readonly UnparsedWord[];
   /** True if the parser understood nothing in the sentence, as in "The power goes out". */
-  readonly isOpaque: boolean;
+  readonly isUnknownSentence: boolean;
   readonly hasUnknownNumbers: boolean;
   readonly namedSids: readonly number[];
   /** True if the sentence mentions voting, a leader or a follower. */
@@ -37,18 +37,18 @@ const isAboutVoting = ({ kind }: Token) =>
 export function parseSentence(text: string, words: readonly Token[]): ParsedSentence {
   const state = new ParserState(words, text.includes("?"));
   // Detect a yes/no question, such as `Is S3 the leader?`
-  if (state.isQuestion && /^(?:is|are)$/.test(words[0]?.text ?? "")) state.markQuestion();
+  if (state.hasQuestionMark && /^(?:is|are)$/.test(words[0]?.text ?? "")) state.markQuestion();
   while (state.at < words.length) readNextWord(state);
   finishSubject(state);
   if (state.expectedList === "observers") state.refuse();
-  if (!state.isAsked && state.facts.length > 0 && hasUnknownVerb(words)) state.refuseUnknown();
-  const isRead = state.facts.length > 0 || state.isAsked;
-  const { facts, isAsked, hasNumbers: hasUnknownNumbers, consumed, actions, claims } = state;
+  if (!state.hasQuestion && state.facts.length > 0 && hasUnknownVerb(words)) state.refuseUnknown();
+  const isRead = state.facts.length > 0 || state.hasQuestion;
+  const { facts, hasQuestion, hasUnknownNumbers, consumed, actions, claims } = state;
   return {
     facts,
-    isAsked,
+    hasQuestion,
     hasUnreadEvent: !isRead && words.some(({ kind }) => significantKinds.has(kind)),
-    isOpaque: !isRead && isOpaque(text, words),
+    isUnknownSentence: !isRead && isUnknownAndOffTopic(text, words),
     unparsedWords: findUnparsedWords(text, { words, consumed, actions, claims }),
     hasUnknownNumbers,
     namedSids: words.filter(isServerNameToken).map(({ value = 0 }) => value),

@@ -5,11 +5,11 @@ import type { Token } from "./tokenize.ts";
 export interface ServerReference {
   readonly sids: readonly number[];
   /** The role or pronoun in the phrase, such as "the leader" or "it". The phrase may name sids too. */
-  readonly meant?: "leader" | "newLeader" | "followers" | "it" | "others" | "all" | "network";
+  readonly roleOrPronoun?: "leader" | "newLeader" | "followers" | "it" | "others" | "all" | "network";
   /** The number of servers, if the phrase does not say which ones: `2 servers`. */
   readonly any?: number;
   /** True if the phrase counts only part of the ensemble (`2 followers`), so the number is not the ensemble's size. */
-  readonly isPart?: boolean;
+  readonly isPartOfEnsemble?: boolean;
   /** How many sids come before the last "and": 2 in `1, 2 and 3, 4, 5`. It separates the two sides of a partition. */
   readonly before?: number;
 }
@@ -85,8 +85,8 @@ export function parseServerReference(words: readonly Token[], from: number): Fou
   if (first.kind === "number" && isServerCount(words, from)) {
     let next = from + 1;
     while (["kind", "unit", "follower"].includes(words[next]?.kind ?? "") || words[next]?.text === "-") next++;
-    const isPart = words.slice(from, next).some(({ kind }) => kind === "follower");
-    return { found: { sids: [], any: first.value, ...(isPart && { isPart }) }, next };
+    const isPartOfEnsemble = words.slice(from, next).some(({ kind }) => kind === "follower");
+    return { found: { sids: [], any: first.value, ...(isPartOfEnsemble && { isPartOfEnsemble }) }, next };
   }
   const { found: sids, next, before } = parseNumberList(words, from);
   // Skip a noun for "server" after the sids, such as 服务器 in `SID为3的服务器` ("the server with sid 3").

@@ -17,7 +17,7 @@ export function readLeader(state: ParserState): void {
   const clause = preceding.slice(
     preceding.findLastIndex(({ kind, text }) => kind === "sign" && /[,:;]/.test(text)) + 1,
   );
-  const isIt = state.subject?.meant === "it";
+  const isIt = state.subject?.roleOrPronoun === "it";
   const [subjectSid, ...more] = isIt ? [preceding.findLast(isServerNameToken)?.value] : (state.subject?.sids ?? []);
   const isPredicate =
     clause.some(({ kind }) => kind === "is") &&
@@ -51,7 +51,8 @@ export function readElected(state: ParserState): void {
   if (sid !== undefined && others.length === 0 && !state.isInQuestion && !state.isNegated && !state.hasPredicate) {
     state.add({ says: "leader", sid, isOutcome: true });
     state.hasPredicate = true;
-  } else if (state.subject === undefined && !state.isInQuestion) state.subject = { sids: [], meant: "newLeader" };
+  } else if (state.subject === undefined && !state.isInQuestion)
+    state.subject = { sids: [], roleOrPronoun: "newLeader" };
   state.hasHarmlessVerb = true;
   state.isNegated = false;
 }
@@ -65,7 +66,7 @@ export function readObserver(state: ParserState): void {
     if (state.isNegated) state.refuse();
     else state.add({ says: "observers", sids: subject.sids });
     state.hasPredicate = true;
-  } else if (subject?.any !== undefined || subject?.meant !== undefined) state.refuse();
+  } else if (subject?.any !== undefined || subject?.roleOrPronoun !== undefined) state.refuse();
   else state.expectedList = "observers";
 }
 

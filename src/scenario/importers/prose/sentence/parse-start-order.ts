@@ -19,7 +19,7 @@ export function readStart(state: ParserState): void {
     state.consumeNegation();
   } else if (
     state.expectedList === "order" ||
-    (subject?.meant === "it" && state.isNear("inTurn")) ||
+    (subject?.roleOrPronoun === "it" && state.isNear("inTurn")) ||
     state.facts.some((fact) => fact.says === "start" && fact.inOrder && fact.who === subject)
   ) {
     // Skip the word "start" if a phrase such as "in the order 1, 2, 3" already records the start.
@@ -107,7 +107,7 @@ export function readStartOrder(state: ParserState): void {
       state.add({ says: "start", who: list.found, inOrder: true });
     } else if (state.isNear("start")) {
       if (subject?.any !== undefined) state.add({ says: "count", count: subject.any });
-      state.add({ says: "start", who: { sids: [], meant: "all" }, inOrder: true });
+      state.add({ says: "start", who: { sids: [], roleOrPronoun: "all" }, inOrder: true });
     }
   }
   state.hasPredicate = true;

@@ -10,7 +10,7 @@ import { isSpecific } from "./track-sentence-subject.ts";
 export function readFieldValue(state: ParserState, says: "zxid" | "epoch" | "sid"): void {
   if (says !== "sid") state.lastField = says;
   let of = state.hasPredicate ? [] : (state.subject?.sids ?? []);
-  const isIts = state.subject?.meant === "it" && !state.hasPredicate;
+  const isIts = state.subject?.roleOrPronoun === "it" && !state.hasPredicate;
   const skip = () => {
     while (
       ["is", "fill", "all", "unit"].includes(state.words[state.at]?.kind ?? "") ||
@@ -47,7 +47,7 @@ export function readFieldValue(state: ParserState, says: "zxid" | "epoch" | "sid
   const isShared =
     state.subject?.sids.length === 1 &&
     clauseAround(state.words, state.currentToken).some(({ kind }) => kind === "all");
-  const isAboutSome = isSpecific(state.subject) || state.subject?.isPart;
+  const isAboutSome = isSpecific(state.subject) || state.subject?.isPartOfEnsemble;
   if (says !== "sid" && of.length === 0 && values.length === 1 && isAboutSome && !isShared) return;
   state.addPredicate(says === "sid" ? { says: "members", sids: values } : { says, of, values });
 }
@@ -60,6 +60,6 @@ export function readBareNumber(state: ParserState, { value = 0 }: Token): void {
   if (sid !== undefined && more.length === 0 && state.lastField !== undefined && before?.value === sid)
     state.addPredicate({ says: state.lastField, of: [sid], values: [value] });
   // A number is harmless in `3 votes` or `votes for 3`. Anywhere else, mark it as not understood.
-  else if (state.words[state.at]?.kind !== "talk" && before?.kind !== "talk") state.hasNumbers = true;
+  else if (state.words[state.at]?.kind !== "talk" && before?.kind !== "talk") state.hasUnknownNumbers = true;
   else if (!/^(?:zxid|epoch)$/.test(state.words[state.at]?.kind ?? "")) state.consume();
 }

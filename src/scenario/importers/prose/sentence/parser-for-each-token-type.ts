@@ -39,7 +39,7 @@ export const tokenHandlers: { readonly [kind in TokenKind]?: (state: ParserState
   lose: readLoss,
   failure: (state) => {
     const isEvent = state.isInQuestion || state.words.some(({ kind }) => kind === "joint");
-    if (state.words[state.at]?.text === "of" || (state.subject?.meant === "leader" && isEvent))
+    if (state.words[state.at]?.text === "of" || (state.subject?.roleOrPronoun === "leader" && isEvent))
       readEvent(state, "fail");
   },
   back: (state) => readEvent(state, "restart"),
@@ -79,12 +79,12 @@ export const tokenHandlers: { readonly [kind in TokenKind]?: (state: ParserState
   ask: (state) => {
     const before = state.words.slice(0, state.at - 1).findLast(({ kind }) => kind !== "fill");
     // "Who" after a verb does not ask a question, as in `It learns who leads`.
-    if (!state.isQuestion && before?.kind === "word" && /[a-z]s$/.test(before.text)) return;
+    if (!state.hasQuestionMark && before?.kind === "word" && /[a-z]s$/.test(before.text)) return;
     finishSubject(state);
     state.markQuestion();
   },
   whether: (state) => {
-    if (state.isQuestion) state.markQuestion();
+    if (state.hasQuestionMark) state.markQuestion();
   },
   not: readNegation,
   joint: readConjunction,
@@ -109,7 +109,7 @@ export const tokenHandlers: { readonly [kind in TokenKind]?: (state: ParserState
   },
   number: readBareNumber,
   word: (state, { at }) => {
-    state.unknownFrom ??= at;
+    state.unknownWordOffset ??= at;
   },
   sign: (state, { text }) => {
     if (text === ",") state.isNegated = false;

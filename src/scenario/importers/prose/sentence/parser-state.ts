@@ -11,8 +11,8 @@ type Content<One = Fact> = One extends FactPosition ? Omit<One, "at" | "end"> : 
 /** Holds the parser's position and results while it reads one sentence from left to right. */
 export class ParserState {
   readonly facts: Fact[] = [];
-  isAsked = false;
-  hasNumbers = false;
+  hasQuestion = false;
+  hasUnknownNumbers = false;
   subject: ServerReference | undefined;
   /**
    * True once the subject has its verb, such as "crashes" after "S3". The next server name then starts a new subject.
@@ -33,9 +33,9 @@ export class ParserState {
   /** The field that the sentence mentioned last. A later number without a label belongs to this field too. */
   lastField: "zxid" | "epoch" | undefined;
   /** The offset in the sentence at which the current subject begins. */
-  subjectFrom = 0;
+  subjectOffset = 0;
   /** The offset in the sentence of the first unknown word near the current subject, or undefined if there is none. */
-  unknownFrom: number | undefined;
+  unknownWordOffset: number | undefined;
   /** The index of the token that the parser is handling. For a phrase, it is the phrase's first token. */
   currentToken = 0;
   /** The token index of the most recent negation, such as "not". */
@@ -48,11 +48,11 @@ export class ParserState {
   /** The index of the next token to read. */
   at = 0;
   readonly words: readonly Token[];
-  readonly isQuestion: boolean;
+  readonly hasQuestionMark: boolean;
 
-  constructor(words: readonly Token[], isQuestion: boolean) {
+  constructor(words: readonly Token[], hasQuestionMark: boolean) {
     this.words = words;
-    this.isQuestion = isQuestion;
+    this.hasQuestionMark = hasQuestionMark;
   }
 
   /** Records a statement such as "S3 crashes", and marks its words ("S3" and "crashes") as understood. */
@@ -106,14 +106,14 @@ export class ParserState {
    * Records a statement about the subject. For a subject such as "five servers", also records the number of servers.
    */
   addPredicate(content: Content): void {
-    if (this.subject?.any !== undefined && !this.subject.isPart && !this.hasPredicate)
+    if (this.subject?.any !== undefined && !this.subject.isPartOfEnsemble && !this.hasPredicate)
       this.add({ says: "count", count: this.subject.any });
     this.add(content);
     this.hasPredicate = true;
   }
 
   markQuestion(): void {
-    this.isAsked = true;
+    this.hasQuestion = true;
     this.isInQuestion = true;
   }
 

@@ -13,11 +13,11 @@ const connectingKinds: ReadonlySet<TokenKind> = new Set<TokenKind>([
 
 /** Returns true for phrases such as "S3", "the leader" and "it", but not for "two servers" or "the others". */
 export const isSpecific = (who: ServerReference | undefined): boolean =>
-  who !== undefined && (who.sids.length > 0 || who.meant === "leader" || who.meant === "it");
+  who !== undefined && (who.sids.length > 0 || who.roleOrPronoun === "leader" || who.roleOrPronoun === "it");
 
 /** Returns true for phrases such as "S3" and "the leader", but not for "it". */
 export const isNamed = (who: ServerReference | undefined): boolean =>
-  who !== undefined && (who.sids.length > 0 || who.meant === "leader");
+  who !== undefined && (who.sids.length > 0 || who.roleOrPronoun === "leader");
 
 /**
  * Parses a phrase such as "S1 and S2" at the current position. A plain number is read as a sid only if the context
@@ -46,7 +46,8 @@ export function findReferenceAtCursor(state: ParserState) {
     "joint",
   ];
   const isBeforeVerb = next !== undefined && verbKinds.includes(next.kind);
-  const isExpected = state.expectedList !== undefined || (state.subject?.meant === "leader" && !state.hasPredicate);
+  const isExpected =
+    state.expectedList !== undefined || (state.subject?.roleOrPronoun === "leader" && !state.hasPredicate);
   if (found.found.sids.length > 1) {
     const isCounted = state.subject?.any === found.found.sids.length;
     return isBeforeVerb || isExpected || isCounted || state.subject?.sids.length ? found : undefined;
@@ -62,13 +63,18 @@ export function findReferenceAtCursor(state: ParserState) {
  */
 export function readServerReference(state: ParserState, who: ServerReference, next: number): void {
   const from = state.at;
-  state.subjectFrom = state.words[from]?.at ?? 0;
+  state.subjectOffset = state.words[from]?.at ?? 0;
   const before = state.words[state.at - 1];
   const isJoined = before?.kind === "and" || (before?.kind === "sign" && before.text === ",");
   state.at = next;
   // In `the rack of server 3`, the subject is the rack and not server 3. The rack may hold other servers too.
-  if (state.subject?.meant === "network" && !state.hasPredicate && before?.text === "of") return;
-  if (state.subject?.meant === "newLeader" && !state.hasPredicate && !state.isInQuestion && who.sids.length === 1) {
+  if (state.subject?.roleOrPronoun === "network" && !state.hasPredicate && before?.text === "of") return;
+  if (
+    state.subject?.roleOrPronoun === "newLeader" &&
+    !state.hasPredicate &&
+    !state.isInQuestion &&
+    who.sids.length === 1
+  ) {
     // The server is named as the election's result, as in `The winner is S3`.
     state.add({ says: "leader", sid: who.sids[0] ?? 0, isOutcome: true });
     state.subject = who;
@@ -82,7 +88,7 @@ export function readServerReference(state: ParserState, who: ServerReference, ne
     state.add({ says: "start", who, inOrder: true });
     state.expectedList = undefined;
   } else if (
-    state.subject?.meant === "leader" &&
+    state.subject?.roleOrPronoun === "leader" &&
     !state.hasPredicate &&
     before?.kind !== "and" &&
     who.sids.length > 0
@@ -134,7 +140,7 @@ function isOrderAt(state: ParserState, next: number): boolean {
  */
 export function finishSubject(state: ParserState): void {
   const { subject } = state;
-  if (subject?.any !== undefined && !subject.isPart && !state.hasPredicate)
+  if (subject?.any !== undefined && !subject.isPartOfEnsemble && !state.hasPredicate)
     state.addAboutSubject({ says: "count", count: subject.any });
   const lacksVerb =
     subject !== undefined &&
@@ -152,11 +158,13 @@ export function finishSubject(state: ParserState): void {
     state.isAfterThen = false;
   } else if (lacksVerb && repeatsEvent && last?.says === "start" && !last.inOrder)
     state.addAboutSubject({ says: "start", who: subject });
-  else if (lacksVerb && (state.unknownFrom !== undefined || state.isAfterAlso || last?.says === "event"))
+  else if (lacksVerb && (state.unknownWordOffset !== undefined || state.isAfterAlso || last?.says === "event"))
     state.addAboutSubject({ says: "unsupported", isRecognized: false });
   // Reject a group of servers that has no verb, such as "the rest" in "S1 crashes, then the rest".
   const isGroup =
-    /^(?:followers|others|all|newLeader)$/.test(subject?.meant ?? "") && !state.hasPredicate && !state.hasHarmlessVerb;
+    /^(?:followers|others|all|newLeader)$/.test(subject?.roleOrPronoun ?? "") &&
+    !state.hasPredicate &&
+    !state.hasHarmlessVerb;
   if (isGroup && repeatsEvent && !state.isInQuestion && last !== undefined && actionFacts.has(last.says))
     state.addAboutSubject({ says: "unsupported", isRecognized: true });
   // "Who wins among S1 and S2?" implies that only S1 and S2 are running.
@@ -165,13 +173,13 @@ export function finishSubject(state: ParserState): void {
   if (
     subject &&
     subject.sids.length > 1 &&
-    state.isQuestion &&
+    state.hasQuestionMark &&
     isAmong &&
-    !state.facts.some((fact) => fact.end > state.subjectFrom)
+    !state.facts.some((fact) => fact.end > state.subjectOffset)
   )
     state.addAboutSubject({ says: "up", who: subject });
   // Keep unknown words that come before any subject, so that `a fire destroys S3` is rejected.
-  if (subject !== undefined) state.unknownFrom = undefined;
+  if (subject !== undefined) state.unknownWordOffset = undefined;
   state.subject = undefined;
   state.subjectWords = [];
   state.hasPredicate = false;
@@ -181,7 +189,7 @@ export function finishSubject(state: ParserState): void {
 
 /** Returns true if the sentence's subject is followed by words that the parser does not know, as in `S3 explodes`. */
 export function hasUnknownPredicate(state: ParserState): boolean {
-  const isUnknown = state.unknownFrom !== undefined && state.unknownFrom > state.subjectFrom;
+  const isUnknown = state.unknownWordOffset !== undefined && state.unknownWordOffset > state.subjectOffset;
   return isUnknown && isSpecific(state.subject) && !state.hasPredicate && !state.hasHarmlessVerb && !state.isInQuestion;
 }
 
@@ -196,29 +204,30 @@ export function hasUnparsedSubject(state: ParserState): boolean {
   const has = (...kinds: readonly TokenKind[]) => before.some(({ kind }) => kinds.includes(kind));
   // The parser reads "follower" as all followers. Detect phrases that mean only some of them, such as "a follower" or
   // "half of the followers".
-  if (subject?.meant === "followers")
+  if (subject?.roleOrPronoun === "followers")
     return (
       has("unit", "talk") ||
       before.some(({ text }) => /^(?:an?|one|一个)$/.test(text) || (text === "follower" && !has("all")))
     );
-  if (subject?.meant === "all" || subject?.meant === "others") return has("follower", "observer", "talk");
+  if (subject?.roleOrPronoun === "all" || subject?.roleOrPronoun === "others")
+    return has("follower", "observer", "talk");
   const isNamedHere =
     subject !== undefined &&
-    before.some((word) => word.at === state.subjectFrom || state.subjectWords.includes(words.indexOf(word)));
+    before.some((word) => word.at === state.subjectOffset || state.subjectWords.includes(words.indexOf(word)));
   if (isNamedHere)
-    return before.some(({ kind, at }) => at > state.subjectFrom && /^(?:follower|network|others)$/.test(kind));
+    return before.some(({ kind, at }) => at > state.subjectOffset && /^(?:follower|network|others)$/.test(kind));
   return before.some((word) => !connectingKinds.has(word.kind) && !state.actions.includes(words.indexOf(word)));
 }
 
 /** Makes a phrase such as "the leader" or "it" the subject. In "S1 and the leader", both become the subject. */
 export function setSubjectByRole(
   state: ParserState,
-  meant: NonNullable<ServerReference["meant"]>,
+  roleOrPronoun: NonNullable<ServerReference["roleOrPronoun"]>,
   before = state.words[state.at - 2],
 ): void {
   const isJoined = before?.kind === "and" && state.subject !== undefined && !state.hasPredicate;
   const { sids } = isJoined && state.subject ? state.subject : { sids: [] };
   if (!isJoined) finishSubject(state);
-  state.subject = { sids, meant };
-  state.subjectFrom = state.words[state.at - 1]?.at ?? 0;
+  state.subject = { sids, roleOrPronoun };
+  state.subjectOffset = state.words[state.at - 1]?.at ?? 0;
 }
