@@ -113,5 +113,5 @@ test("the page continues at the new step after a change, and returns to its mome
   const after = runOnPage("five-server-restart", "fail-2@1-2ms").animation("en").scenes;
   expect(after[findSceneAfter(after, change)]?.caption).toBe("S2 fails.");
   const before = runOnPage("five-server-restart").animation("en").scenes;
-  expect(before[findSceneBefore(before, change)]?.caption).toMatch(/which is a quorum/);
+  expect(before[findSceneBefore(before, change)]?.caption).toMatch(/That is a quorum/);
 });

@@ -116,8 +116,8 @@ test("the time without a controller matches the figure in a comparison", () => {
   const trace = traceOf(controllerFailsCluster);
   const times = new LeadershipTimes(1);
   for (const event of trace.events) times.add(event);
-  const { withoutLeaderMs: withoutMs } = times.finish(trace.result?.t ?? 0);
-  expect(explainSteps(trace)[0]).toContain(`There was no controller for ${withoutMs} ms.`);
+  const { withoutLeaderMs } = times.finish(trace.result?.t ?? 0);
+  expect(explainSteps(trace)[0]).toContain(`There was no controller for ${withoutLeaderMs} ms.`);
 });
 
 test("each batch of RPCs is reported when it is sent, with whether it was still in transit", () => {

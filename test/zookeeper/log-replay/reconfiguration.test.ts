@@ -96,7 +96,7 @@ describe("servers that join and take over", () => {
     [
       "en",
       "S4 leads: it took over when the members changed, without an election.",
-      "change to S3, S4 and S5. S4 takes over",
+      "now consists of S3, S4 and S5. S4 takes over",
     ],
     ["zh-CN", "S4 是 Leader：成员变更时由它接任，没有经过选举。", "成员变为 S3、S4、S5。S4 接任 Leader"],
   ])("the new servers are explained in %s", async (language, answer, story) => {

@@ -51,6 +51,6 @@ test("the report of a leader with old data does not claim that no data is lost",
   const { code, out } = await run("check --servers 3 --zxid 9,8,7 --epoch 1".split(" "));
   expect(code).toBe(1);
   expect(out).toMatch(/^best-vote .* VIOLATED$/m);
-  expect(out).toContain("may lack committed writes");
-  expect(out).not.toContain("lose no data");
+  expect(out.replace(/\s+/g, " ")).toContain("may lack committed writes");
+  expect(out.replace(/\s+/g, " ")).not.toContain("lose no data");
 });
