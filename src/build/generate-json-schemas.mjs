@@ -1,5 +1,5 @@
-// Generates the JSON Schemas of the program's output from the types in `src/app/json-output-types.ts`. Doc comments become
-// descriptions, and a bigint becomes a hexadecimal zxid string.
+// Generates the JSON Schemas of the program's output from the types in `src/app/json-output-types.ts`. Doc comments
+// become descriptions, and a bigint becomes a hexadecimal zxid string.
 import ts from "typescript";
 
 const documents = "src/app/json-output-types.ts";

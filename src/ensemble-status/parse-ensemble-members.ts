@@ -21,7 +21,9 @@ export function parseOwnSid(text: string): number | undefined {
   return match ? Number(match[1] ?? match[2]) : undefined;
 }
 
-/** Parses the members in a response to `conf` (QuorumMaj.toString, QuorumHierarchical.toString). Since ZooKeeper 3.5. */
+/**
+ * Parses the members in a response to `conf` (QuorumMaj.toString, QuorumHierarchical.toString). Since ZooKeeper 3.5.
+ */
 export function parseConfMembership(text: string): Membership | undefined {
   // A complete `conf` response ends with a `version=` line. Without that line, the response was cut off.
   if (!/^version=/m.test(text)) return undefined;

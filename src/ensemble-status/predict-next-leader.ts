@@ -40,7 +40,10 @@ export function predictNextLeader(view: EnsembleView): Prediction {
   };
 }
 
-/** Returns the sid of the next leader, null if none is elected, or undefined if the servers reported an invalid ensemble. */
+/**
+ * Returns the sid of the next leader, null if none is elected, or undefined if the servers reported an invalid
+ * ensemble.
+ */
 function simulateCrash(snapshot: Snapshot): number | null | undefined {
   // Leave out the servers' timeout settings. They do not matter, because the followers notice a crash at once.
   const { timing, ...scenario } = toScenarioData(snapshot);

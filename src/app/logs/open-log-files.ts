@@ -103,7 +103,9 @@ export async function openLogFiles(
   return { logs, hasUnreadableFiles };
 }
 
-/** Wraps a log so that a read error goes to `onError` instead of being thrown. The other logs can then still be read. */
+/**
+ * Wraps a log so that a read error goes to `onError` instead of being thrown. The other logs can then still be read.
+ */
 function catchReadErrors({ file, chunks }: LogSource, onError: (fault: LocatedError) => void): LogSource {
   async function* tolerant(): AsyncGenerator<Uint8Array> {
     try {

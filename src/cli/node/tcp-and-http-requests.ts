@@ -1,4 +1,6 @@
-/** Sends the requests of `status` over TCP, TLS and HTTP. The TLS and HTTP modules load slowly, so they load on demand. */
+/**
+ * Sends the requests of `status` over TCP, TLS and HTTP. The TLS and HTTP modules load slowly, so they load on demand.
+ */
 import { connect, isIP, type Socket } from "node:net";
 import type { SecureContext } from "node:tls";
 import type { ClientOptions, Network, Reply, Request, Send } from "../../ensemble-status/network-client-interface.ts";

@@ -21,7 +21,8 @@ export class Output {
   #terminal: Terminal | undefined;
 
   /**
-   * Opens the output. `beforeWrite` is called before each write to standard output, for example to erase a progress line.
+   * Opens the output. `beforeWrite` is called before each write to standard output, for example to erase a progress
+   * line.
    */
   constructor(io: Io, file: string | undefined, beforeWrite: () => void = () => undefined) {
     const isPaged = io.stdout.rows !== undefined && io.env["ZK_ELECT_PAGER"] !== "";

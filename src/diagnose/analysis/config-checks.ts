@@ -101,7 +101,10 @@ function onlyHost({ servers }: ConfigFile): string | undefined {
   return servers.size > 1 && hosts.size === 1 ? [...hosts][0] : undefined;
 }
 
-/** Returns whether a configuration starts a member of an ensemble, not a standalone server (QuorumPeerConfig.isDistributed). */
+/**
+ * Returns whether a configuration starts a member of an ensemble, not a standalone server
+ * (QuorumPeerConfig.isDistributed).
+ */
 export function isEnsembleConfig({ settings, servers }: ConfigFile): boolean {
   const mustJoin = servers.size > 0 && settings.get("standaloneEnabled")?.value.toLowerCase() === "false";
   return servers.size > 1 || mustJoin || settings.has("dynamicConfigFile");

@@ -91,8 +91,8 @@ function matchesPattern(file: string, pattern: readonly string[]): boolean {
 }
 
 /**
- * Returns the length of the common prefix or suffix of `texts`. The callback `matchesUpTo` tests whether one text matches up
- * to a given length.
+ * Returns the length of the common prefix or suffix of `texts`. The callback `matchesUpTo` tests whether one text
+ * matches up to a given length.
  */
 function commonLength(texts: readonly string[], matchesUpTo: (text: string, length: number) => boolean): number {
   const shortest = Math.min(...texts.map((text) => text.length));

@@ -127,8 +127,8 @@ const packagePrefix = /\b(?:[a-z][\w$]*\.){2,}(?=[A-Z])/g;
 const exception = /(?<![\w$.])[A-Z][\w$]*(?:Exception|Error)\b/g;
 
 /**
- * Shortens a quoted line to about `maxQuoteLength` characters. If the line ends with an exception, cuts the middle so that the
- * exception stays visible.
+ * Shortens a quoted line to about `maxQuoteLength` characters. If the line ends with an exception, cuts the middle so
+ * that the exception stays visible.
  */
 function shortenQuote(text: string): string {
   if (text.length <= maxQuoteLength) return text;

@@ -225,7 +225,8 @@ export const en = {
   /** A note in a sequence diagram that has too many messages to draw. */
   someMessages: (drawn: number, total: number) => `${drawn} of ${total} messages are drawn (use --full to draw all)`,
   /**
-   * Labels a round of votes, such as "round 2". If a new election starts in this round, `newElectionEpoch` is its election epoch.
+   * Labels a round of votes, such as "round 2". If a new election starts in this round, `newElectionEpoch` is its
+   * election epoch.
    */
   round: (round: number, newElectionEpoch?: number) =>
     `round ${round}${newElectionEpoch === undefined ? "" : `, election ${newElectionEpoch}`}`,
@@ -395,8 +396,8 @@ export const en = {
   sends: (leader: number, sids: readonly number[], { text, count }: WriteList, snapshot: boolean) =>
     `S${leader} sent ${shortServers(sids)} ${snapshot ? "a snapshot with " : ""}the ${pluralForm(count, "write", "writes")} that ${pluralForm(sids, "it was", "they were")} missing (zxid ${text}).`,
   /**
-   * Summarizes what the leader sent to several followers. `maxMissingWrites` is the largest number of writes that any of them was
-   * missing.
+   * Summarizes what the leader sent to several followers. `maxMissingWrites` is the largest number of writes that any
+   * of them was missing.
    */
   sendsAll: (leader: number, sids: readonly number[], maxMissingWrites: number) =>
     `S${leader} sent ${shortServers(sids)} the writes that they were missing (at most ${maxMissingWrites} per server).`,

@@ -6,7 +6,10 @@ export function joinList(items: readonly (string | number)[], lastSeparator: str
   return `${items.slice(0, -1).join(", ")}${lastSeparator}${items.at(-1)}`;
 }
 
-/** Returns sorted server names. Four or more consecutive sids become a range, such as "S1-S4" if `rangeSeparator` is "-". */
+/**
+ * Returns sorted server names. Four or more consecutive sids become a range, such as "S1-S4" if `rangeSeparator` is
+ * "-".
+ */
 export function formatServerRanges(sids: readonly number[], rangeSeparator: string): string[] {
   const sorted = [...new Set(sids)].sort((a, b) => a - b);
   const texts: string[] = [];

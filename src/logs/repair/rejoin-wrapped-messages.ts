@@ -26,7 +26,8 @@ export interface LineClassifier {
 
 /** Checks whether any log line needs to be joined with the lines below it. */
 export function hasBrokenLines(lines: readonly string[], classifier: LineClassifier): boolean {
-  // Test `startsOwnLine` first because it is fast. Usually the next line starts a new message, so there is nothing to join.
+  // Test `startsOwnLine` first because it is fast. Usually the next line starts a new message, so there is nothing to
+  // join.
   return lines.some(
     (_, at) =>
       !classifier.startsOwnLine(lines[at + 1] ?? "") &&

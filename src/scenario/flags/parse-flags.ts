@@ -50,7 +50,8 @@ export interface ScenarioFlags {
 }
 
 /**
- * A parsed flag that adds scenario steps. `stepArguments` holds one argument per step: `--start 1+2,3` gives `[[1, 2], [3]]`.
+ * A parsed flag that adds scenario steps. `stepArguments` holds one argument per step: `--start 1+2,3` gives `[[1, 2],
+ * [3]]`.
  */
 export interface StepValue {
   readonly flag: StepFlag["flag"];

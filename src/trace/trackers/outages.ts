@@ -267,8 +267,8 @@ export class OutageTracker {
     ];
     const step = this.#needsScenarioStep ? this.#step : undefined;
     const recoveryStep = this.#hadWaitStep ? undefined : step;
-    // Convert the timestamps in `phaseEndTimes` into the durations of the outage's phases. A phase that did not occur has
-    // length 0.
+    // Convert the timestamps in `phaseEndTimes` into the durations of the outage's phases. A phase that did not occur
+    // has length 0.
     let { at } = recoveryStep ?? outageStart;
     const [noticedMs = 0, tooFewMs = 0, vainMs = 0, votesMs = 0, waitMs = 0] = phaseEndTimes.map((moment = at) => {
       const begun = at;

@@ -16,7 +16,10 @@ import { type Link, QuorumNetwork } from "./leader-follower-network.ts";
 import type { Node } from "./simulated-server.ts";
 import { ZabRunner } from "./zab-runner.ts";
 
-/** Callbacks that `LeaderConnections` uses to tell the simulation that a server lost its leader, stopped, or started serving. */
+/**
+ * Callbacks that `LeaderConnections` uses to tell the simulation that a server lost its leader, stopped, or started
+ * serving.
+ */
 export interface LeaderConnectionEvents {
   /** Called when the server has lost its leader or its quorum, and must start a new election. */
   look(node: Node, reason: StateReason): void;

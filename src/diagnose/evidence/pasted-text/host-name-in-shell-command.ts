@@ -1,4 +1,6 @@
-/** Finds the host that a command, a prompt or a heading refers to. The output below such a line belongs to that host. */
+/**
+ * Finds the host that a command, a prompt or a heading refers to. The output below such a line belongs to that host.
+ */
 
 import { parsePromptHost } from "../../../text/detect-shell-prompt.ts";
 import { isLocalTarget } from "../../parse/localhost-addresses.ts";

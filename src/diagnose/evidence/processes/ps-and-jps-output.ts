@@ -22,8 +22,8 @@ const serverClass = /QuorumPeer(?:Main)?$|ZooKeeperServerMain|ZooKeeperServerEmb
 const jpsCommand = /(?:^|[#$>/;&] *|\b)jps(?: +-[lmvV]+)*\s*"?'?\s*$/;
 
 /**
- * Patterns for a running ZooKeeper container in the output of `docker ps` and `docker compose ps`. See processes-killed-by-system.ts
- * for stopped containers.
+ * Patterns for a running ZooKeeper container in the output of `docker ps` and `docker compose ps`. See
+ * processes-killed-by-system.ts for stopped containers.
  */
 const containerRows: readonly RegExp[] = [
   /^[\da-f]{4,64}\s.*zookeeper.*\bUp (?:\d|About|Less).*?(\S+)\s*$/i,

@@ -20,8 +20,8 @@ export interface DataLoss {
 }
 
 /**
- * Transactions that a server deleted from its transaction log, but still has in a snapshot. `truncatedTo` is the last zxid that
- * the log kept.
+ * Transactions that a server deleted from its transaction log, but still has in a snapshot. `truncatedTo` is the last
+ * zxid that the log kept.
  */
 export interface TruncationRemnant {
   readonly snapshot: LoggedZxid;

@@ -3,8 +3,8 @@ import type { ServerMode } from "../../../parsers/server-status-response.ts";
 import type { Evidence } from "../../model/finding.ts";
 
 /**
- * The state of a server: the mode that it reports, or "unreachable" if it does not respond. "running" and "unready" come
- * from a list of pods, containers or services.
+ * The state of a server: the mode that it reports, or "unreachable" if it does not respond. "running" and "unready"
+ * come from a list of pods, containers or services.
  */
 export type StatusMode = ServerMode | "unreachable" | "running" | "unready";
 

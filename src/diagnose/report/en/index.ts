@@ -85,7 +85,10 @@ export const texts = {
   /** Formats the first and last time of a log message, and its count. */
   seen: (from: string, to: string, count: number) =>
     count === 1 ? `at ${from}` : `first ${from}, last ${to}, ${count} times`,
-  /** Returns the summary line: what was read, and how many problems were found. `problems` is null if the diagnosis is inconclusive. */
+  /**
+   * Returns the summary line: what was read, and how many problems were found. `problems` is null if the diagnosis is
+   * inconclusive.
+   */
   looked: (
     problems: number | null,
     { logs, configs, myids, answers, dataFiles, servers: sids, elections }: Diagnosis["looked"],

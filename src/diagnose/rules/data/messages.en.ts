@@ -13,7 +13,10 @@ import {
 } from "../../shared-messages/en/data-recovery-procedures.ts";
 import type { Messages } from "../../shared-messages/message-catalog-type.ts";
 
-/** Returns a clause such as "the last zxid was 0x100000003, and is now 0x0", or one clause per server if their zxids differ. */
+/**
+ * Returns a clause such as "the last zxid was 0x100000003, and is now 0x0", or one clause per server if their zxids
+ * differ.
+ */
 function zxidText(lost: readonly { readonly sid: number; readonly had: string; readonly now: string }[]): string {
   const pairs = lost.map(({ had, now }) => `was ${had}, and is now ${now}`);
   if (new Set(pairs).size <= 1) return `the last zxid ${pairs[0]}`;

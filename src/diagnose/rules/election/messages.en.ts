@@ -156,7 +156,8 @@ export const messages: Messages<"left-out" | "no-quorum" | "repeated-elections" 
         const others = sids.filter((sid) => !unheard.includes(sid));
         return `${reconnectFix(unheard, looking)}${others.length === 0 ? "" : `\nAlso start ${servers(others)}.`}`;
       }
-      // The likely cause is a firewall, or a host that is down. A running host without ZooKeeper would refuse the connection.
+      // The likely cause is a firewall, or a host that is down. A running host without ZooKeeper would refuse the
+      // connection.
       if (missing.every(({ why }) => why === "timeout" || why === "no-route" || why === "silent"))
         return unwalled
           ? noFirewallHint(sids)

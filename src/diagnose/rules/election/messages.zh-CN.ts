@@ -143,7 +143,8 @@ export const messages: Messages<"left-out" | "no-quorum" | "repeated-elections" 
         const others = sids.filter((sid) => !unheard.includes(sid));
         return `${reconnectFix(unheard, looking)}${others.length === 0 ? "" : `\n同时启动 ${servers(others)}。`}`;
       }
-      // The likely cause is a firewall, or a host that is down. A running host without ZooKeeper would refuse the connection.
+      // The likely cause is a firewall, or a host that is down. A running host without ZooKeeper would refuse the
+      // connection.
       if (away.every(({ why }) => why === "timeout" || why === "no-route" || why === "silent"))
         return unwalled
           ? noFirewallHint(sids)

@@ -31,7 +31,8 @@ const connectionErrors: Record<ConnectCause, string> = {
 };
 
 /**
- * Names what may block an address: "NetworkPolicy" if the address belongs to a pod, otherwise "firewall, security group".
+ * Names what may block an address: "NetworkPolicy" if the address belongs to a pod, otherwise "firewall, security
+ * group".
  */
 const firewallsFor = (address: string) => (isPodHost(address) ? "NetworkPolicy" : "firewall, security group");
 

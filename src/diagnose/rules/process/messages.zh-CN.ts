@@ -26,7 +26,9 @@ import {
   resyncFromLeader,
 } from "../../shared-messages/zh-CN/data-recovery-procedures.ts";
 
-/** Returns a message that says how many pods of the ensemble are ready, and whether the ensemble still serves clients. */
+/**
+ * Returns a message that says how many pods of the ensemble are ready, and whether the ensemble still serves clients.
+ */
 function readyText({ namespace, ready, of: count }: PodEnsemble): string {
   const need = Math.floor(count / 2) + 1;
   const left = `${namespace === "" ? "" : `${namespace} 中的 `}${count} 台服务器只有 ${ready} 台就绪，${count === 2 ? "两台缺一不可" : `需要 ${need} 台`}`;

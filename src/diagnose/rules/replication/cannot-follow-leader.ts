@@ -152,8 +152,8 @@ function wasDroppedByLeader(one: FindingOf<"cannot-follow">, other: FindingOf<"f
 }
 
 /**
- * Checks whether other servers resolve the leader's host name to a different IP address than `triedAddress`. Uses their logs
- * and /etc/hosts files.
+ * Checks whether other servers resolve the leader's host name to a different IP address than `triedAddress`. Uses their
+ * logs and /etc/hosts files.
  */
 function findAlternativeAddress(
   triedAddress: string,

@@ -59,7 +59,10 @@ function newerEpochFix(sids: readonly number[]): string {
   return `暂时不要重启其他服务器：一旦选举，${name.trimStart()}可能当选并覆盖其他服务器的数据。如果其他服务器被误清空或恢复成了旧数据，按方案 A 处理；如果其他服务器的数据是对的，按方案 B。\nA：用${name}的数据重建集群：${rebuild}\nB：${resyncFromLeader(sids)}`;
 }
 
-/** Names followers by id or address, with the spaces that Chinese text needs around them. Returns `none` if neither is known. */
+/**
+ * Names followers by id or address, with the spaces that Chinese text needs around them. Returns `none` if neither is
+ * known.
+ */
 function lostFollowers(sids: readonly number[], hosts: readonly string[], none: string): string {
   if (sids.length + hosts.length === 0) return none;
   const at = hosts.length === 0 ? "" : ` ${hosts.join("、")} 上的跟随者`;

@@ -56,7 +56,8 @@ function findUnansweredRequests(facts: Facts): FindingOf<"no-answer">[] {
 }
 
 /**
- * Returns the voters that are left without the unreachable servers (`unreachable`), but only if they are too few for a quorum.
+ * Returns the voters that are left without the unreachable servers (`unreachable`), but only if they are too few for a
+ * quorum.
  */
 function findRemainingMinority(
   unreachable: readonly StatusResponse[],

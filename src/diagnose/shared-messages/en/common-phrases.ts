@@ -77,7 +77,9 @@ export const timeOf = (at: string) => /\d\d:\d\d:\d\d/.exec(at)?.[0] ?? at;
 export const countSupport = (support: Support) =>
   support.unit === "votes" ? `${support.have} of ${plural(support.of, "voting server")}` : formatSupport(support);
 
-/** Says whether the remaining servers are still a quorum. Returns "" if no server is absent, or the quorum is unknown. */
+/**
+ * Says whether the remaining servers are still a quorum. Returns "" if no server is absent, or the quorum is unknown.
+ */
 function quorumStateText({ without, left, support, elsewhere, leader }: QuorumState): string {
   if (without.length === 0 || support.guessed) return "";
   if (elsewhere.length > 0 && support.have < support.need) {

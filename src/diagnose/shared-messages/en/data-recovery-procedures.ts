@@ -217,8 +217,8 @@ export function electNewestData(leaders: readonly number[]): string {
 /**
  * Returns the steps to create the empty databases of a new ensemble that has `db.autocreate=false`.
  *
- * They do not use zkServer-initialize.sh. That script creates the file `initialize` in dataDir, but the server looks for
- * it in dataLogDir (`FileTxnSnapLog.restore`).
+ * They do not use zkServer-initialize.sh. That script creates the file `initialize` in dataDir, but the server looks
+ * for it in dataLogDir (`FileTxnSnapLog.restore`).
  */
 export function initializeEnsemble(): string {
   return numberSteps([

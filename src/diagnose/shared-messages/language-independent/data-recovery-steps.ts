@@ -5,7 +5,9 @@ import type { Finding } from "../../model/finding.ts";
 
 export type Overwritten = Extract<Finding, { kind: "overwritten" }>;
 
-/** Numbers the steps, one per line, and skips empty ones. Starts with a line break, so that it can follow a sentence. */
+/**
+ * Numbers the steps, one per line, and skips empty ones. Starts with a line break, so that it can follow a sentence.
+ */
 export function numberSteps(steps: readonly string[]): string {
   return steps
     .filter((step) => step !== "")

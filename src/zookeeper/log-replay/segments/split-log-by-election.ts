@@ -8,7 +8,10 @@ const maxElectionBatchSize = 50_000;
 /** If two servers become LOOKING within this many ms, they are assumed to have lost the same leader. */
 const sameLeaderLossMs = 1000;
 
-/** A log record. `inferredLooking` is set if the record shows another server, whose log is missing, asking who the leader is. */
+/**
+ * A log record. `inferredLooking` is set if the record shows another server, whose log is missing, asking who the
+ * leader is.
+ */
 export interface AnnotatedRecord extends TimedRecord {
   readonly inferredLooking?: InferredLooking;
 }

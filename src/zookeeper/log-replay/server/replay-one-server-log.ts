@@ -55,8 +55,8 @@ export class Replica {
   /** Notifications received before the election began and queued for it (FastLeaderElection.recvqueue). */
   #queuedBeforeElection: TimedRecord[] = [];
   /**
-   * A better vote that arrived during finalizeWait and was queued again. `notificationsAhead` counts the notifications to handle
-   * first.
+   * A better vote that arrived during finalizeWait and was queued again. `notificationsAhead` counts the notifications
+   * to handle first.
    */
   #requeued: { readonly record: LogRecord; notificationsAhead: number } | null = null;
   readonly #votesBeforeElection = new VotesBeforeElection();

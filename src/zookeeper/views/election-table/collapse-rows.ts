@@ -7,7 +7,8 @@ import { findElectedLeader } from "./find-elections.ts";
 export const maxScreenRows = 20;
 
 /**
- * Shortens the election table to at most `maxRows` rows by collapsing scenario steps. The last election is kept in full.
+ * Shortens the election table to at most `maxRows` rows by collapsing scenario steps. The last election is kept in
+ * full.
  */
 export function collapseChapters(chapters: readonly Chapter[], maxRows: number): readonly Chapter[] {
   return collapseSteps(chapters, maxRows, {
