@@ -18,7 +18,7 @@ const phrases = {
     stopAll: /stop all servers/,
     copy: /copy the version-2 folders \(in dataDir, and in dataLogDir/,
     emptyOthers: /On all servers other than (S\d|the source server), remove those version-2 folders/,
-    bareQuorum: /only as many other voting servers as make a quorum/,
+    bareQuorum: /just enough other voting servers for a quorum, and no more/,
     awaitLeader: /Mode: leader/,
     startRest: /Start the remaining servers/,
     checkQuorum: /a quorum without S1/,

@@ -48,7 +48,7 @@ const actions: Record<string, Action> = {
   "Start {S}, and wait until {S} answers srvr with a Mode line.": ({ deployment, sids }) => deployment.serve(sids),
   "Start all servers.": ({ deployment }) => deployment.start(deployment.sids),
   "Start the remaining servers, then the clients.": ({ deployment }) => deployment.start(deployment.sids),
-  "Start {S}, then only as many other voting servers as make a quorum with {S}: one more in an ensemble of three, two more in an ensemble of five.":
+  "Start {S}. Then start just enough other voting servers for a quorum, and no more: one in an ensemble of three, two in an ensemble of five.":
     ({ deployment, sid }) => startBareQuorum(deployment, [sid]),
   "Start every server that has data, if not running. Then start only as many of the empty servers as are needed for a quorum: more could elect a leader without the data.":
     ({ deployment }) =>

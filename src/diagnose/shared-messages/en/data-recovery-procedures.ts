@@ -70,7 +70,7 @@ export function rebuildFrom(source: number | string, change = ""): string {
     `On every server, copy the ${folders} to a safe place.`,
     change,
     `On all servers other than ${name}, remove those version-2 folders. Keep the myid files.`,
-    `Start ${name}, then only as many other voting servers as make a quorum with ${name}: one more in an ensemble of three, two more in an ensemble of five.`,
+    `Start ${name}. Then start just enough other voting servers for a quorum, and no more: one in an ensemble of three, two in an ensemble of five.`,
     `Wait until ${name} answers with Mode: leader (${askMode}). Check with zkCli.sh that your data is there.`,
     "Start the remaining servers, then the clients.",
   ]);
@@ -94,7 +94,7 @@ export function addStepsForExistingData(fix: string): string {
 
 /** Returns the steps to restore lost data from a backup, an old disk or another server. */
 export function restoreLostData(): string {
-  return `Restore the data as follows. Writes made since the loss will remain only in the copies:${rebuildFrom(
+  return `Writes made since the loss will not be in the restored data, only in the safety copies that you make below. Restore the data as follows:${rebuildFrom(
     "Look for the lost data on another server, on an old disk or in a backup. If there is no such copy, do not continue. The source server is the server with the newest copy, or any voting server if you use a disk or backup.",
     "If you use a disk or backup, replace the version-2 folders of the source server with the folders from there.",
   )}`;
@@ -116,7 +116,7 @@ export function rescueOverwritten(finding: Overwritten): string {
     "above" in files
       ? ""
       : `\nIf S${sid} was not restarted before that time, one log.* file may hold both old and new writes. Read the copy of that file with zkTxnLogToolkit.sh.`;
-  return `Act now: the older files of S${sid} hold the data until they are purged. Writes made since the loss will remain only in the copies.${steps}${mixed}`;
+  return `Act now: the older files of S${sid} hold the data until they are purged. Writes made since the loss will not be in the restored data, only in the safety copies that you make below.${steps}${mixed}`;
 }
 
 /** Returns the steps for changing single files in a server's data folders. */
