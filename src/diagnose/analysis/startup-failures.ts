@@ -32,8 +32,8 @@ export function findLogsWithTwoProcesses({ lives, tallies, logs }: Facts): Proce
 export const notInPeerList = /My id (-?\d+) not in the peer list/;
 
 /**
- * Returns `{ setup }` with the environment variables of the Docker image that these servers run, or `{}` if the image
- * is unknown.
+ * Returns the optional `setup` field of a finding: the variables of the Docker image that these servers run, such as
+ * ZOO_MY_ID.
  */
 export function containerSetup(facts: Facts, sids: readonly number[]): { readonly setup?: Setup } {
   const setup = findCommonSetup(facts, sids);
@@ -109,7 +109,7 @@ function toMyidFinding(tally: FailureCount, facts: Facts): Finding {
 
 export function findLoadFailures(facts: Facts): Finding[] {
   const { tallies } = facts;
-  // Skip a gap in the transaction log if the server also exited with an error, which is reported instead.
+  // A gap in the transaction log can make the server exit with an error. Report only that error, not the gap as well.
   const reported = new Set(tallies.of("database", "aborted", "cannot-go-on").map(({ stream }) => stream));
   const gaps = tallies.of("log-gap").filter(({ stream }) => !reported.has(stream));
   return [...tallies.of("database"), ...gaps].map((tally) => {

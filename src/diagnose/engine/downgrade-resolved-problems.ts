@@ -48,7 +48,10 @@ export function markServingAtEnd(findings: readonly Finding[], facts: Facts, rul
   });
 }
 
-/** A fault on unknown servers counts as over once this many servers report a healthy status. */
+/**
+ * A finding may not say which servers are affected. It then takes this many healthy status responses to show that the
+ * fault is over.
+ */
 const smallestEnsemble = 3;
 
 export function markByClosingStatus(findings: readonly Finding[], facts: Facts, rules: RuleSet): Finding[] {

@@ -8,8 +8,8 @@ import { ofKind } from "../model/finding-accessors.ts";
 import type { RuleSet } from "./look-up-rules.ts";
 
 /**
- * Merges findings if a log and a file, such as zoo.cfg, show the same fault. Skips a fault that is over, because the
- * user may have edited the file since.
+ * A log and a file such as zoo.cfg can show the same fault. Merges the two findings into one. A past fault is not
+ * merged, because the user may have edited the file since.
  */
 export function mergeLogsWithFiles(findings: readonly Finding[], rules: RuleSet): Finding[] {
   const inFiles = findings.filter(({ first, severity }) => first === null && severity === "error");
@@ -67,7 +67,6 @@ export function mergeRepeats(findings: readonly Finding[], rules: RuleSet): Find
     if (group.length === 1) return first;
     const sids = sortUnique(group.flatMap((one) => one.sids));
     const evidence = firstNewLines(group).slice(0, 4);
-    // Add up the counts only for a single server. For several servers, use the first finding's count and last line.
     const logged = sids.length > 1 ? first.count : group.reduce((sum, one) => sum + one.count, 0);
     const count = first.first ? logged : group.length;
     const last = sids.length > 1 ? first.last : (group.at(-1)?.last ?? null);
@@ -77,10 +76,7 @@ export function mergeRepeats(findings: readonly Finding[], rules: RuleSet): Find
   });
 }
 
-/**
- * Returns a key that is equal for findings that should be merged. Findings from different log lines get different keys,
- * unless their rule has the tag "ensemble-wide".
- */
+/** Returns a key that is equal for findings that should be merged. */
 function repeatKey(finding: Finding, rules: RuleSet): string {
   const { sids, evidence, count, first, last, ...detail } = finding;
   if (first !== null && !rules.hasTag(finding, "ensemble-wide"))

@@ -164,8 +164,8 @@ export interface Rule<K extends Kind = Kind, F = FindingOf<K>> {
    */
   readonly rank?: PerFinding<F, Rank>;
   /**
-   * Groups rules whose findings are listed file by file instead of rule by rule. Applies only to findings that
-   * otherwise sort equally.
+   * Keeps the findings about one configuration file together in the report, across all rules with the same value here.
+   * Severity and the other sort criteria take precedence.
    */
   readonly fileGroup?: "values" | "ensemble";
   readonly tags?: readonly Tag[];

@@ -23,7 +23,8 @@ export function reportOrder(findings: readonly Finding[], rules: RuleSet): (a: F
     const rank = finding.severity === "error" ? rules.rank(finding) : undefined;
     return rank === "first" ? 0 : rank === "urgent" ? 1 : 2;
   };
-  // If a server is missing from the member list, a refused reconfiguration may be the cause. Sort it with the errors.
+  // A refused reconfiguration may explain why a server is missing from the member list. In that case, sort the refusal
+  // as if it were an error.
   const hasOutsider = findings.some(({ kind }) => kind === "not-in-list" || kind === "members-disagree");
   const weight = ({ kind, severity }: Finding) =>
     severityOrder.indexOf(hasOutsider && kind === "reconfig-refused" ? "error" : severity);

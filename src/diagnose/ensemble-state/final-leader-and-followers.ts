@@ -16,9 +16,7 @@ import { findServerAbsence, wasLookingWhileUnreachable } from "./find-down-serve
 /** How far the clocks of servers may differ, in ms. */
 const maxClockSkewMs = 60_000;
 
-/**
- * After this many failed attempts to join a leader, a FOLLOWING server counts as a follower only once it is in sync.
- */
+/** After this many failed attempts to join a leader, logging FOLLOWING no longer proves that a server has joined. */
 const minRepeatedFailures = 2;
 
 /**
@@ -44,7 +42,6 @@ function isSecondProcess({ exit, lastErrors }: ServerLog): boolean {
  */
 export function isServerGone(sid: number, facts: Facts): boolean {
   const { logs } = facts;
-  // Look for broken connections only if no log shows a failed attempt to connect to the server.
   const gone = logs.some(({ unreachable }) => unreachable.has(sid)) ? undefined : findServerAbsence(sid, facts);
   if (gone?.since && !gone.until && (isLostByAll(sid, gone.since.ms ?? 0, facts) || hasLeft(sid, facts))) return true;
   const connectedLeaders = logs.filter(
@@ -133,7 +130,8 @@ export function closingResponses({ logs, answers }: Pick<Facts, "logs" | "answer
   if (!first || logs.some(({ last }) => last.file !== first.last.file)) return [];
   const line = Math.max(...logs.map(({ last }) => last.line));
   const below = answers.filter(({ evidence }) => evidence.file === first.last.file && evidence.line > line);
-  // If the status responses may be from other servers than the logs, require both a leader and a follower.
+  // A "leader" response alone is enough only if it comes from the server that wrote the log. Otherwise a "follower"
+  // response is needed too.
   const areFromSameServer = logs.every((log) =>
     below.some(({ since }) => since !== undefined && log.first.line >= since),
   );
@@ -162,8 +160,8 @@ export function currentResponses(facts: Pick<Facts, "logs" | "answers" | "member
 }
 
 /**
- * Returns the status responses of leaders, followers and observers, if every log in the input ends in LOOKING. Returns
- * an empty list if the responses seem outdated.
+ * The user may give logs only from servers that are stuck in LOOKING, and `srvr` output from the others. Returns the
+ * responses which show that those other servers still lead, follow or observe.
  */
 export function responsesOfServingPeers(facts: Pick<Facts, "logs" | "answers" | "members">): readonly StatusResponse[] {
   const { logs, answers, members } = facts;
@@ -186,16 +184,16 @@ export function responsesOfServingPeers(facts: Pick<Facts, "logs" | "answers" | 
 }
 
 /**
- * Returns whether a server's log ends in LOOKING. Ignores a short election if the server also answered a status
- * command.
+ * Returns whether a server is stuck in an election when its log ends. It is not stuck if the election has only just
+ * begun and the server answers a status command.
  */
 function isStuckLooking({ sid, looking }: ServerLog, answers: readonly StatusResponse[]): boolean {
   return looking !== undefined && (lookingDurationMs(looking) >= graceMs || !areAnswering([sid], answers));
 }
 
 /**
- * Returns whether a server cannot reach a peer that seems to be down. Ignores a peer that has never voted but answers a
- * status command, because it was probably just starting.
+ * Returns whether a server cannot connect to a peer that seems to be down. A peer that was only slow to start does not
+ * count: it has sent no vote yet, but it answers a status command.
  */
 function hasLostPeers({ unreachable, heard }: ServerLog, answers: readonly StatusResponse[]): boolean {
   const gone = [...unreachable.keys()];
@@ -213,8 +211,8 @@ function hasFollowers({ sid, roles }: ServerLog, facts: Facts): boolean {
 }
 
 /**
- * Returns the peers that follow the same leader as this server, according to this server's log. The list is empty until
- * this server has served a client, because only that proves a quorum.
+ * Finds other followers of the same leader in one follower's log. Trusts the log only once this follower has served a
+ * client, which proves that the leader has a quorum.
  */
 function findFellowFollowers({ sid, roles, peersWithLeader, leaderFoundMs, lastSessionMs }: ServerLog): number[] {
   if (lastSessionMs <= leaderFoundMs || !roles.isSynchronised) return [];
@@ -251,8 +249,8 @@ function findLeaderAndFollowers(facts: Facts): Leadership {
     .sort((a, b) => b.until - a.until)[0];
   // Ignore followers whose logs end before the current leader took over. Allow for clock differences.
   const sinceMs = (leading?.roles.terms.at(-1)?.from.ms ?? Number.NEGATIVE_INFINITY) - maxClockSkewMs;
-  // A FOLLOWING server counts as a follower once it is in sync. It counts earlier if the leader has a quorum, unless it
-  // keeps failing to join.
+  // A server logs FOLLOWING before it has joined the leader. Count it if it is in sync, or if there is a working leader
+  // and the server does not keep failing to join.
   const followers = current.filter(
     ({ sid, state, roles, until }) =>
       (state === "FOLLOWING" || state === "OBSERVING") &&

@@ -11,10 +11,7 @@ const slackMs = 1000;
 export interface ServerAbsence {
   /** The log line from which the server counts as down, or undefined if the server may never have started. */
   readonly since: Evidence | undefined;
-  /**
-   * The last log line that shows the server as down. Set only if the server may have come back without any log showing
-   * it.
-   */
+  /** If the server may be running again by now, the last log line that shows it as down. Otherwise undefined. */
   readonly until: Evidence | undefined;
   readonly seen: readonly Occurrence[];
 }

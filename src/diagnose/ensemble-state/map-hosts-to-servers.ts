@@ -39,8 +39,8 @@ function isAt({ endpoints }: ConfigServer, host: string): boolean {
 }
 
 /**
- * Returns the election ports of the servers in `sids` (all servers if empty), as logged in failed connections. Returns
- * an empty list if any server uses the default port, 3888.
+ * Finds non-default election ports in the logs' connection errors, for use when no configuration lists the ports. An
+ * empty `sids` means all servers.
  */
 function portsFromFailedConnections(sids: readonly number[], { logs }: Facts): number[] {
   const called = logs.flatMap(({ unreachable }) =>

@@ -86,8 +86,9 @@ export function mergeHostAliases(
       const [answer] = server;
       const twin = [...unmatched].find((one) => {
         if (one.mode !== answer.mode || !isSameEpoch(one, answer)) return false;
-        // Without proof, guess. There is only one leader, so two "leader" responses are from one server. Also match
-        // them if queries by name and by address, for example, gave the same list of modes.
+        // The user may have queried all servers twice, such as by name and then by IP address. If nothing proves that
+        // two responses are from one server, assume so when both say "leader", or when both rounds of queries gave the
+        // same modes.
         return isSame(one, answer) ?? (hasSameModes || answer.mode === "leader");
       });
       if (!twin) continue;
@@ -132,8 +133,8 @@ function isSameEpoch({ zxid }: StatusResponse, other: StatusResponse): boolean {
 }
 
 /**
- * Finds a leader that responds "not serving" because of `leaderServes=no`, and changes its response to "leader". All
- * other voters must have responded "follower".
+ * With `leaderServes=no`, a healthy leader responds "not serving". Changes that response to "leader" if all other
+ * voters respond "follower".
  */
 export function identifyNonServingLeader(
   answers: readonly StatusResponse[],

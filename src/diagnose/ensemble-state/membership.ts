@@ -85,8 +85,8 @@ export function determineMembers(
     ...outsiders.map(({ sid }) => sid),
     ...logs.flatMap(({ uncontactedPeers }) => uncontactedPeers),
   ]);
-  // A server that nobody contacts in an election counts as removed. Observers are kept, because only voters are
-  // contacted.
+  // A server contacts every voter in an election, so one that it skips has probably been removed. Observers need not be
+  // contacted, so keep them.
   const seen = [...named].filter((sid) => !removed.has(sid) || lists.roleOf(sid) === "observer");
   // Trust the member list only if it has at least three servers and a log shows the start of an election.
   const isComplete = named.size > 2 && logs.some(({ hasElectionStart }) => hasElectionStart);

@@ -166,8 +166,7 @@ export function sourceFilesOf({ addresses, ...others }: HostObservations): Set<s
 }
 
 /**
- * Returns whether the input has no command output from hosts, and any systemd or Supervisor unit files in it are
- * correct.
+ * Returns whether the input shows nothing about the hosts, except perhaps correct unit files of systemd or Supervisor.
  */
 export function hasOnlyServiceUnits({ units, ...others }: HostObservations): boolean {
   return isEmpty(others) && units.every(({ exitsImmediately }) => !exitsImmediately);

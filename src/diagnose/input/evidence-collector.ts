@@ -144,8 +144,8 @@ export class Collector {
   }
 
   /**
-   * Returns the record's time in ms. If the system clock was set back during an election, adds the difference so that
-   * time keeps increasing. A jump back outside an election resets this correction.
+   * The system clock may be set back during an election, which would make the election look shorter. Returns the
+   * record's time in ms, corrected for such jumps.
    */
   #correctedTimeMs(stream: number, { ms, entry }: LogRecord): number {
     const before = this.#clocks.get(stream);
@@ -214,8 +214,8 @@ export class Collector {
    * Runs the rules on everything that was added.
    *
    * @param elections the elections in the logs, needed to report repeated elections
-   * @param isWanted returns false to omit a finding and its symptoms. Its argument `lasts` returns whether an affected
-   * server is still down when the logs end.
+   * @param isWanted a filter for findings. The symptoms of a rejected finding are omitted too. The filter can call
+   * `isOngoing` to check whether an affected server is still down when the logs end.
    */
   diagnose(
     elections: readonly ElectionSummary[],

@@ -75,8 +75,8 @@ function listedAddresses({ settings }: ComposeServer): string[] {
 }
 
 /**
- * Returns the environment variables of the Docker image that the servers `sids` run. Checks all containers if none has
- * one of these ids. Returns undefined if the images differ or are unknown.
+ * Finds out which environment variables configure the servers `sids`, such as ZOO_MY_ID. Returns undefined if their
+ * Docker images use different variables or are unknown.
  */
 export function findCommonSetup(
   { myids, containers }: { readonly myids: readonly MyidFile[]; readonly containers: readonly Container[] },

@@ -216,8 +216,8 @@ export function versionOf(config: Versioned): bigint {
 }
 
 /**
- * Drops outdated versions of the dynamic configuration file, because a server uses only the latest one. A version also
- * counts as outdated if the setting `dynamicConfigFile` names a newer file.
+ * Each reconfiguration writes a new zoo.cfg.dynamic.N file and leaves the old ones on disk. Drops the old ones, because
+ * the server no longer reads them.
  */
 export function selectActiveConfigs<T extends Versioned>(configs: readonly T[]): T[] {
   const latestOn = (host: string | undefined) => {

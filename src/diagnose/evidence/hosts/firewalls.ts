@@ -93,7 +93,7 @@ function parseState(document: Document, at: number): State | undefined {
   }
   const unit = /^\s*Active: (active \(running\)|inactive)(.*)$/.exec(line);
   if (unit && /\bfirewalld\.service\b/.test(lines.slice(Math.max(0, at - 6), at).join("\n")))
-    // systemctl prints "since" only if the service was running before.
+    // "inactive (dead) since …" means that the firewall was running earlier and has been stopped.
     return unit[1] === "inactive"
       ? { ...off("firewalld"), wasStopped: / since /.test(unit[2] ?? "") }
       : on("firewalld");

@@ -46,8 +46,8 @@ function readRunningContainers(document: Document): HostProcesses[] {
 }
 
 /**
- * Converts a line of `ps | grep zookeeper` to the name that `jps` would print, such as "QuorumPeerMain". The `grep`
- * process itself becomes "Jps", which marks the output as complete.
+ * Lets the output of `ps | grep zookeeper` be handled like that of `jps`. A server's line gives "QuorumPeerMain". The
+ * line of `grep` itself gives "Jps", because `jps` also lists itself.
  */
 function parsePsProgram(line: string): string | undefined {
   const running = /^\s*\S+\s+\d+\s.*?\s[\d-]{0,4}\d{1,4}:\d\d(?::\d\d)?\s+(?!\?|pts|tty)(\S.*)$/.exec(line)?.[1];

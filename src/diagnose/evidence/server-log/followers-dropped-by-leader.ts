@@ -54,8 +54,8 @@ export class DroppedFollowers {
   }
 
   /**
-   * The followers that the leader lost at about the same time, by host. Empty if one host disconnects again and again,
-   * because that suggests a health check.
+   * The followers that the leader lost at about the same time, by host. Empty if a host keeps closing its connection,
+   * because the connections may then be health checks rather than followers.
    */
   get lostTogether(): ReadonlyMap<string, Occurrence> {
     const all = [...this.#hosts];

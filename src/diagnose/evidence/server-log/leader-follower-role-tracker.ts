@@ -259,8 +259,8 @@ export class RoleTracker {
         this.#selfDeclaredLeader = null;
         break;
       case "state":
-        // The parser may guess a log's first role from a vote. That is not a real state line, and does not show when
-        // the role began.
+        // If a log starts after the election, the parser may guess the server's role. Such a guess does not mean that
+        // the log has lines such as "FOLLOWING".
         this.#hasStates ||= !entry.isInferred || entry.state === "LOOKING" || this.#vote !== null;
         this.#period = newRolePeriod(entry.state, ms);
         if (entry.state === "LEADING") {
@@ -288,8 +288,8 @@ export class RoleTracker {
         if (entry.phase === "broadcast") this.#markSynchronised();
         break;
       case "sync":
-        // Before 3.6, only this record shows that a follower is in sync. Newer versions log "Peer state changed"
-        // instead.
+        // Since 3.6, "Peer state changed" lines show when a follower is in sync. This record is needed only for logs
+        // without them.
         if (this.#hasPhases) break;
         if (entry.mode === "SNAP" && this.#period) this.#period.isSynchronised = this.#period.isLoadingSnapshot = true;
         else this.#markSynchronised();
@@ -332,8 +332,8 @@ export class RoleTracker {
   #recordLostConnection(handler: string | undefined, isUnnamed: boolean, cause: string, evidence: Evidence): void {
     this.#identifyDropped(this.#learners.sidAt(handler ?? ""));
     if (!/EOFException|Connection reset/.test(cause)) return;
-    // Skip the connection if the other side sent its server id. Prefer the thread name for this check, because the
-    // stack trace is misleading up to ZooKeeper 3.4.3.
+    // Count only connections that ended before the other side sent its server id. Up to ZooKeeper 3.4.3 the stack trace
+    // is misleading about this, so prefer the address in the thread name.
     if (handler === undefined ? !isUnnamed : this.#learners.hasSentId(handler)) return;
     const areSure = isUnnamed && (this.unidentifiedConnections?.areSure ?? true);
     this.unidentifiedConnections = { ...countOccurrence(this.unidentifiedConnections, evidence), areSure };

@@ -67,8 +67,8 @@ interface PendingError {
   /** Later repetitions of the error, which show that the process was still running. */
   repeats?: Occurrence;
   /**
-   * Whether the server has become a leader or follower since the error. Doing so replaces a dead request processor
-   * thread with a new one.
+   * Whether the server has become a leader or follower since the error. A new role starts new request threads, so the
+   * server can recover from a dead thread without a restart.
    */
   hasNewRole?: boolean;
 }

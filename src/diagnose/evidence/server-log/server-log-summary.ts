@@ -145,7 +145,10 @@ export class ServerLog {
   readonly lines = new Set<string>();
   readonly #peers = new Set<number>();
   readonly #contactedPeers = new ContactedPeerTracker();
-  /** For each peer, the election connections that this server closed while its own state was still unknown. */
+  /**
+   * The election connections that this server closed before its log showed any state, by peer. They are added to the
+   * first election if the log turns out to start in the middle of one.
+   */
   readonly #dropped = new Map<number, Occurrence>();
   /** A new state of the server that so far appears only in "Notification" lines. `ms` is when it first appeared. */
   #inferredState: { readonly state: PeerState; readonly ms: number } | undefined;
@@ -197,8 +200,8 @@ export class ServerLog {
   }
 
   /**
-   * Marks the log as incomplete, because grep may have removed the lines that show a new leader. Does nothing if the
-   * log shows a long election or a failed connection.
+   * Call this if the log is grep output. The server may then only seem stuck, because grep removed the end of the
+   * election. Marks the log as incomplete, unless a long election or a failed connection shows a real problem.
    */
   markAsFiltered(): void {
     const { longestWaitMs = longWaitMs } = this.looking ?? {};

@@ -191,8 +191,8 @@ export async function summarizeTail<K extends KnownLog>(
     if (serverLines.length === 0)
       return isWhole && logs.length === 1 ? [{ log, signs: summarizeBareMessages(log.last, lines) }] : [];
     const offset = isWhole ? 0 : findLineOffset(log.last, lines);
-    // Find the line `log.last` again. Its time may have been corrected for clock skew, and the other lines need the
-    // same correction.
+    // The main log parser may have corrected this log's times for clock skew. To apply the same correction here,
+    // compare the two times of a line that both have read.
     const known = serverLines.findLast(({ line, at }) => at === log.last.at && line + (offset ?? 0) === log.last.line);
     const clockSkewMs = known ? known.ms - (log.last.ms ?? known.ms) : 0;
     const ms = serverLines.reduce((latest, one) => Math.max(latest, one.ms), Number.NEGATIVE_INFINITY) - clockSkewMs;
@@ -304,8 +304,8 @@ function readError(
 }
 
 /**
- * Returns how many lines of the log come before `lines`, the buffered end of the log. The first argument is a line with
- * a known number, which is looked up in `lines`.
+ * Only the end of a long log is kept in `lines`, so its line numbers are unknown. Returns how many lines come before
+ * it, by searching it for a line whose number is known.
  */
 function findLineOffset({ line, at, text }: Evidence, lines: readonly string[]): number | undefined {
   const here = lines.findLastIndex((one) => at !== null && one.includes(at) && one.includes(text.slice(0, 12)));

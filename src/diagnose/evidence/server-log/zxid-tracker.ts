@@ -117,8 +117,8 @@ export class ZxidTracker {
       leaderZxid: { zxid: leaderVote.zxid, evidence },
       wasTruncated: mode === "TRUNC",
     };
-    // The server can lose only data that is older than this leader's election. Any newer data came from the leader
-    // itself.
+    // An empty leader erases only data from before its election. Data from a later epoch came from that leader, so it
+    // is not lost.
     const isOlder =
       epochOf(ownZxid.zxid) <= leaderVote.peerEpoch || (zxid !== null && epochOf(ownZxid.zxid) < epochOf(zxid));
     if (leaderVote.zxid === 0n && isOlder) this.lostToEmptyLeader ??= overwritten;
@@ -146,8 +146,8 @@ export class ZxidTracker {
   }
 
   /**
-   * Updates `loss` when the server syncs with a leader. The loss is undone if the leader has the data, and is permanent
-   * otherwise. A truncation that the leader orders is not a loss.
+   * A server that lost data in a restart gets it back when it syncs, provided that the leader has the data. Clears
+   * `loss` in that case, and otherwise marks it as permanent.
    */
   #recordSync({ mode, zxid }: Extract<Entry, { kind: "sync" }>): void {
     const { loss } = this;

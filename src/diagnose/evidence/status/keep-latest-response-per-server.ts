@@ -67,8 +67,8 @@ function latestPerServer(answers: readonly StatusResponse[]): StatusResponse[] {
 }
 
 /**
- * Keeps only the responses that agree with the server's latest mode, such as "follower". If any response has an unknown
- * sender, keeps them all, because they may be from different servers.
+ * A server's mode can change during a terminal session, such as from follower to leader. Drops the responses with an
+ * earlier mode, unless they might come from another server.
  */
 function dropOutdated(answers: readonly StatusResponse[]): StatusResponse[] {
   if (!answers.every(isIdentified)) return [...answers];

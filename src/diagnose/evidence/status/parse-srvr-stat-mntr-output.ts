@@ -233,8 +233,8 @@ export function assignResponsesToServers(
     logs.some(({ sid, first, logsState }) => logsState && sid > 0 && sidFromName(first.file, false) === sid - 1);
   return answers.map((answer) => {
     const { host, evidence, sid } = answer;
-    // If host names count from 0, add 1 to an id that was copied from a host name. Ids from `kubectl get pods` already
-    // include that 1.
+    // If host names count from 0, then zk-0 is server 1, so add 1 below. Do not add it again to an id that is already
+    // corrected, as those from `kubectl get pods` are.
     const isSidFromHostName = sid !== undefined && sid === sidFromName(host, false);
     const queriedHost = host === "" ? hostInName(evidence.file, new Set(knownHosts.map((one) => one.host))) : host;
     const guessedSid = sid === undefined ? undefined : sid + (areHostsZeroBased && isSidFromHostName ? 1 : 0);
