@@ -44,8 +44,8 @@ export class GapFinder {
       this.#states = initialServerStates(line.cluster);
       this.#isSimulation = line.source === "simulation";
       this.#isZooKeeper = line.protocol === "zookeeper";
-      // Do not check an observer's initial state in other protocols, because some of them treat it as an ordinary
-      // server.
+      // Some other protocols have no observers and run them as ordinary servers, so an observer's initial state is
+      // unknown.
       for (const { sid, role } of line.cluster.servers)
         if (!this.#isZooKeeper && role === "observer") this.#states.delete(sid);
     } else if (isResult(line)) {

@@ -8,8 +8,8 @@ import { zxidTransform } from "../format/common-field-schemas.ts";
 import type { LineSchema } from "../format/schema.ts";
 
 /**
- * Validates a parsed trace value and returns it with its zxids as bigints. Returns undefined if the slower valibot
- * library must decide. It may modify its argument, even when it returns undefined.
+ * A quick check of a parsed trace value. Returns the value with its zxids as bigints, or undefined for "invalid or
+ * unusual: ask the valibot library". It may modify its argument in either case.
  */
 export type FastValidator = (value: unknown) => unknown;
 

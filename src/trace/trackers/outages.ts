@@ -36,10 +36,11 @@ export interface Outage {
    */
   readonly endedBy: number | null;
   /**
-   * The scenario step that ended the outage, such as a restart, and the ms from that step until recovery.
+   * Set if the cluster stayed down until a scenario step, such as a restart, repaired it. Holds that step and the ms
+   * from then until recovery.
    *
-   * A scenario does not say when such a step happens, so only this part of the outage can be measured. The field is
-   * absent if the cluster recovered by itself, or if a `wait` step ran during the outage.
+   * The time before that step has no meaning, because the scenario does not say how long to wait. If it does say so,
+   * with a `wait` step, this field is absent.
    */
   readonly revival?: RecoveryStep;
   /** The first phase of the outage: the ms until some server noticed the failure and started an election. */
@@ -51,8 +52,8 @@ export interface Outage {
   /** The ms wasted on leaders that were elected but never served clients. */
   readonly vainMs: number;
   /**
-   * The ms until the new leader had a quorum of votes. The next phases last until it ended its election (`waitMs`) and
-   * until it served clients (`servingMs`).
+   * The ms of voting, until the new leader had a quorum. `waitMs` is its wait for a better vote after that. `servingMs`
+   * is the remaining time until it served clients.
    */
   readonly votesMs: number;
   readonly waitMs: number;
@@ -197,8 +198,8 @@ export class OutageTracker {
     const choice = this.#choices.get(sid);
     if (choice === undefined) return;
     this.#choices.delete(sid);
-    // Several servers may give up on the same leader; record only the first. The exception is the leader's own timeout
-    // ("quorum-never"), which can come much later.
+    // One failed leader makes all its followers give up, but is only one failure. Its own timeout ("quorum-never") is
+    // recorded as well, because that can come much later.
     if (this.#failedChoices.has(choice) && reason !== "quorum-never") return;
     this.#failedChoices.add(choice);
     this.#failureTimes.push(now);

@@ -60,8 +60,8 @@ export function simulateAndExplain(cluster: Cluster): ExplainedRun {
 }
 
 /**
- * Returns the input's scenario, so that it can be simulated again. Real logs have no scenario; for logs, it returns
- * their explanation.
+ * Returns the input's scenario, so that it can be simulated again with changes. Real logs cannot be rerun, so for them
+ * it returns the explanation of what happened.
  */
 export async function clusterOf(
   source: Source,

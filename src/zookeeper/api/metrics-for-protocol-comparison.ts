@@ -57,7 +57,8 @@ export class ZooKeeperSummary {
   }
 
   #writeOutcome(leader: number | null): Summary["write"] {
-    // Only writes affected by a leader failure count. Writes that a joining server discards do not.
+    // This measures what a leader failure does to writes. If no leader failed, there is nothing to report, even if a
+    // joining server discarded writes.
     if (!this.#lostLeader) return "none";
     if (this.#history.committedLosses.length > 0) return "committed-lost";
     const known = this.#history.batches().filter(({ proposed }) => proposed !== undefined || this.#knowsInitialCommits);

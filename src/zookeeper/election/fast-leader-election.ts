@@ -81,8 +81,8 @@ function withPeerEpoch(server: ServerState, epoch: number): ServerState {
 }
 
 /**
- * Handles a timeout while the server has no quorum, and doubles the next timeout. If the server's earlier messages
- * reached a voter (`delivered`), it also resends its vote.
+ * Handles a server that has no quorum and has received nothing for a while. It resends its vote if its earlier
+ * messages reached at least one voter. Then it waits twice as long.
  */
 function handleTimeout(server: ServerState, delivered: boolean): Result {
   assertState(server, server.peerState === "LOOKING", "time out");

@@ -103,8 +103,8 @@ export function decisionNotification(server: ServerState): Notification {
 }
 
 /**
- * Builds a server's reply to an observer (WorkerReceiver). Even while the server is LOOKING, the reply has its last
- * decided vote (`current`), but with the latest electionEpoch.
+ * Builds the reply to an observer that asks who leads (WorkerReceiver). It names the leader that the server last
+ * decided on, even during a new election. The electionEpoch is always the latest one.
  */
 export function observerReply(server: ServerState): Notification {
   return { ...decisionNotification(server), electionEpoch: server.logicalClock };

@@ -7,8 +7,8 @@ export interface ReportRules {
   /** Which fields must match for two votes from any election (outofelection) to count as the same. */
   readonly outofelection: VoteEquality;
   /**
-   * The vote set in which checkLeader looks for the leader's own LEADING notification. It applies when the quorum for
-   * that leader was found in recvset.
+   * A quorum in recvset is not enough to join a leader: that leader must also have said that it is LEADING. This is the
+   * vote set in which checkLeader looks for that notification.
    */
   readonly leaderIn: "recvset" | "outofelection";
 }

@@ -163,8 +163,8 @@ function buildEpochAndCommitFacts(section: Section, { eventIndex, seen }: PartCo
       const { leader, epoch } = detail;
       if (epoch === undefined) return [];
       const sids = sidsOf(phases);
-      // If the leader is not in `sids`, the servers only joined an existing epoch, so skip it. But keep it if the trace
-      // has no events of that leader.
+      // Followers that join a serving leader do not establish a new epoch, so report nothing. If the leader's log is
+      // missing, the two cases look alike, so the epoch is reported.
       if (!sids.includes(leader) && seen.has(leader)) return [];
       return [
         { kind: "established", sid: leader, t, epoch, sids, events: phases.map((phase) => eventIndex.lineOf(phase)) },

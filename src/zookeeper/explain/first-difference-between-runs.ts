@@ -25,7 +25,10 @@ export type ServerAction =
 export type FirstDivergence =
   | {
       readonly kind: "server";
-      /** For each run, the explanation section with the difference (`parts[].number`), or null if the run lacks it. */
+      /**
+       * The section of each run's explanation (`parts[].number`) in which the runs differ. Null for a run that has no
+       * such section.
+       */
       readonly parts: readonly [number | null, number | null];
       /** The election round of the first vote that differs between the two runs; null if only the decisions differ. */
       readonly round: number | null;
@@ -100,7 +103,7 @@ function downAfter(part: Part | undefined, before: Part | undefined): readonly n
   return (part ?? before)?.down ?? [];
 }
 
-/** Compares the next scenario steps of two runs. Returns which run has an extra step, or undefined if unclear. */
+/** One run may have a scenario step that the other lacks. Looks one step ahead to find out which run that is. */
 function findExtraPart(
   [one, nextOne]: readonly Part[],
   [other, nextOther]: readonly Part[],

@@ -51,7 +51,7 @@ export function buildAnswer(elections: ElectionTracker): Answer {
     vote: event.vote,
     supporters: event.supporters,
     support: supportOf(won.cluster, event.supporters),
-    // Report "only candidate" only if the winner had no other electable supporter, not even briefly.
+    // Do not call the winner the only candidate if another server that could have won voted for it, even briefly.
     by: by === "only" && candidates.some((sid) => sid !== leader) ? null : by,
     field,
     inOffice: result?.event.leader === leader || isFollowedByQuorum(elections, leader),

@@ -64,7 +64,8 @@ function explainLossToLeader(
   const { vote: winner, leader, supporters, t } = decide.event;
   const standing = standings.get(sid);
   const { decision, state } = standing ?? {};
-  // Tell a crash apart from a late start. A crashed server gets the reason "down", and a late one gets "late".
+  // A server that was DOWN during the election either crashed or had not started yet. Only a crashed one loses for
+  // being "down". The other may just have voted too late.
   const crashed = state === "DOWN" && standing?.changed !== undefined && !(isLookingAtLogEnd && later.has(sid));
   // Ignore a vote from a different election, because it never competed with the winner's vote.
   const { electionEpoch } = decide.event;
@@ -81,7 +82,8 @@ function explainLossToLeader(
   const isCompared =
     !cut || supporters.includes(sid) || didVoteArrive(sid, cut, initial?.line ?? 0, { leader, standings, reach });
   if (own && !isBetterVote(own, winner) && isCompared) return { ...partialLoss, criterion: lostBy(own, winner) };
-  // A server that voted for the winner or follows it was not cut off, even if the trace lacks its initial vote.
+  // This server voted for the winner or follows it, so the network is not to blame. Without its initial vote, the trace
+  // cannot show why it lost.
   if (!own && (supporters.includes(sid) || decision?.event.leader === leader))
     return { ...partialLoss, criterion: "unknown" };
   if (cut) return { ...partialLoss, criterion: "cut-off", how: cut.how, events: sortLines(...events, cut.line) };
@@ -170,7 +172,7 @@ function lossWithoutWinner(server: TraceServer, elections: ElectionTracker, answ
   const lines = [...(own && standing?.initial ? [standing.initial.line] : []), ...(best ? [best.line] : [])];
   const partialLoss = { sid, own, winner, comparison: comparisonOf(own, winner), events: sortLines(...lines) };
   const logsShowLeader = elections.header.source === "log" && answer.kind !== "none";
-  // A server that stopped after the last election did not lose because it was down.
+  // Being down now does not explain the loss, if the server stopped only after the last election.
   const stoppedAfterElection =
     logsShowLeader && (standing?.changed?.line ?? 0) > elections.lastDecision && elections.lastDecision > 0;
   const disqualification = findDisqualification(
@@ -187,7 +189,7 @@ function lossWithoutWinner(server: TraceServer, elections: ElectionTracker, answ
   if (answer.kind !== "none") return { ...partialLoss, criterion: "unknown" };
   if (!winner || own?.leader === winner.leader) return { ...partialLoss, criterion: "short" };
   const cut = standing && findCut(standing, winner.leader ?? sid, best?.supporters ?? [], elections.reach);
-  // Report that the server's vote was worse. Skip this if a partition or cut link separated it from the best candidate.
+  // A worse vote explains the loss, unless the network kept this server apart from the best candidate.
   if (own && !isBetterVote(own, winner) && cut?.how !== "partition" && cut?.how !== "link")
     return { ...partialLoss, criterion: lostBy(own, winner) };
   if (cut) return { ...partialLoss, criterion: "cut-off", how: cut.how, events: sortLines(...lines, cut.line) };

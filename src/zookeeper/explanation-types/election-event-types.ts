@@ -233,7 +233,10 @@ export interface ShortFact extends Proven {
   /** The LOOKING servers that hold this vote. */
   readonly sids: readonly number[];
   readonly vote: Vote;
-  /** The servers known to support this vote. Each LOOKING server counts separately, and this is the longest list. */
+  /**
+   * The servers known to support this vote. If the LOOKING servers have counted different supporters, this is the
+   * longest of their lists.
+   */
   readonly supporters: readonly number[];
   readonly support: Support;
   /** For hierarchical quorums: how much weight the vote has in each group, and how much it needs. */

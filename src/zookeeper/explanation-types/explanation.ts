@@ -77,7 +77,10 @@ export type Answer =
       readonly inOffice: boolean;
     })
   | (Proven & {
-      /** The leader became LOOKING, for example after a restart. Its followers still followed it, so it leads again. */
+      /**
+       * The leader was briefly LOOKING, for example after a restart. The other servers told it that they still follow
+       * it, so it leads again.
+       */
       readonly kind: "reported";
       readonly leader: number;
       readonly told: readonly number[];
@@ -135,7 +138,7 @@ export type Criterion =
   | "late"
   /** The server's vote did not reach the other servers, because of a partition, a pause or lost messages. */
   | "cut-off"
-  /** No server won. This server lacked a quorum, although it did not lose to any known vote. */
+  /** The election has no winner. No known vote beat this server, but it did not get elected either. */
   | "short"
   /** There was no election in this trace. */
   | "no-election"
@@ -155,8 +158,8 @@ export interface Loss extends OfServer {
   readonly began?: number;
   readonly decided?: number;
   /**
-   * When the winner became LOOKING, in ms. Present only if the losing server had voted before that time. The other
-   * servers still had a leader then, so they ignored its vote. `criterion` is "late" in this case.
+   * When the winner became LOOKING, in ms. Present only if the losing server voted too early: the others still had a
+   * leader, so they ignored its vote. `criterion` is "late" in this case too.
    */
   readonly leaderBegan?: number;
   /**

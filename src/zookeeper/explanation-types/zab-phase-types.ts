@@ -101,7 +101,10 @@ export interface SurvivedFact extends Settled {
 export interface LostFact extends Settled {
   readonly kind: "lost";
   readonly range: ZxidRange;
-  /** Why these writes may have been committed before the trace began, if so. Example: "quorum" if a quorum had them. */
+  /**
+   * Present if these writes may have been committed before the trace began. The value is the evidence, such as "quorum"
+   * if a quorum had them.
+   */
   readonly mayBeConfirmed?: PossibleConfirmation;
 }
 
@@ -134,8 +137,8 @@ export interface CommittedLostFact extends OfServer {
 }
 
 /**
- * A server votes with a zxid such as `0x200000000`, which only marks a new epoch. It got this zxid with a leader's
- * snapshot.
+ * A server's vote has a zxid such as `0x200000000`, which is the start of an epoch and not a transaction. The server
+ * got this zxid when a leader sent it a snapshot.
  */
 export interface SnapshotVoteFact extends OfServer {
   readonly kind: "snapshot-vote";
@@ -183,7 +186,10 @@ export type Fate = Readonly<{
   left: readonly number[];
   /** Every server that ever had the transactions, in sid order. Present only if `kind` is "lost". */
   had?: readonly number[];
-  /** Why lost writes may have been committed before the trace began, if so. Example: "quorum" if a quorum had them. */
+  /**
+   * Present if the lost writes may have been committed before the trace began. The value is the evidence, such as
+   * "quorum" if a quorum had them.
+   */
   mayBeConfirmed?: PossibleConfirmation;
   /** The servers that removed the transactions from their log but keep them in their data tree; absent if none. */
   inTree?: readonly number[];

@@ -41,8 +41,8 @@ export class InferredJoins {
   }
 
   /**
-   * Assumes that a server has joined the leader once its votes stop. The wait between resent votes doubles, so a
-   * shorter silence proves nothing.
+   * A LOOKING server keeps resending its vote, and doubles the wait each time. Once the next vote is overdue, this
+   * assumes that the server has joined the leader.
    */
   emitCompletedJoins(now: number): void {
     for (const [sid, look] of this.#attempts) {

@@ -257,8 +257,8 @@ export class Replay {
     const ballot = ballotOf(entry);
     const { casts, verifier } = this.#context;
     if (entry.state === "LOOKING") {
-      // A server tells an observer which leader it last chose, even if it is LOOKING again
-      // (FastLeaderElection.WorkerReceiver.run).
+      // A reply to an observer is not a new vote, so do not wait for one. It names the leader that the sender last
+      // chose, even if the sender is LOOKING again (FastLeaderElection.WorkerReceiver.run).
       const answer = verifier.indexOf(sid) === undefined && casts.hasDecidedOn(entry.from, ballot.vote.leader);
       return answer || casts.hasCast(entry.from, ballot);
     }

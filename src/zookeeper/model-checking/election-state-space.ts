@@ -139,11 +139,11 @@ export class ElectionModel implements Model {
   }
 
   /**
-   * Marks connections as slow if this action happens before their messages arrive. Returns the id of the `Budget` that
-   * is left.
+   * With `--slow`, messages arrive in a fixed order (by connection index, and before any timer), except on a few "slow"
+   * connections. This marks each connection that an action overtakes as slow, and returns the id of the remaining
+   * `Budget`.
    *
-   * Normally, connections deliver in index order, and timers expire last. Example: if connection 2 delivers while
-   * connection 0 still holds a message, 0 becomes slow. A slow connection may deliver at any time.
+   * Example: if connection 2 delivers while connection 0 still holds a message, connection 0 becomes slow.
    *
    * @param connection the connection that delivers, or -1 for a timer
    */

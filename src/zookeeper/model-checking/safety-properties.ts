@@ -15,10 +15,10 @@ export function winnerLabel(server: number): number {
 const [disagreement, twoLeaders, staleLeader] = propertyNames.map(violationLabel) as [number, number, number];
 
 /**
- * Creates a function that inspects a cluster state. It returns bit flags that say who is LEADING and which properties
- * are violated.
+ * Creates the function that checks each state of the search. That function returns bit flags for the LEADING servers
+ * and the violated properties. It ignores a leader from an earlier election.
  *
- * A leader from an earlier election is ignored. To be an independent check, it does not use the election's own code.
+ * It does not use the election's own code, so that a bug there cannot hide a violation.
  */
 export function createLabeller(
   { servers, absent, isQuorum }: ElectionStart,
@@ -31,8 +31,8 @@ export function createLabeller(
     }));
     return isQuorum([...running, ...absent].filter(({ data }) => !isNewer(data, leader)).map(({ sid }) => sid));
   };
-  // Shortcut: if a server's disk is at least as up to date as a quorum, it can never violate `best-vote`. No server
-  // gets newer data during the election.
+  // No server gets newer data during an election. So a server that is up to date enough for `best-vote` at the start
+  // never needs to be checked again.
   const atStart = [...servers.map(({ state, data }) => ({ sid: state.self.sid, data })), ...absent];
   const alwaysPasses = servers.map(({ dataOnDisk }) =>
     isQuorum(atStart.filter(({ data }) => !isNewer(data, dataOnDisk)).map(({ sid }) => sid)),

@@ -45,8 +45,8 @@ export function runWithManualElection<Value>(
     values.push(schedule(election));
     election.deliverRemaining();
   };
-  // Keep the later `start` steps. In a scenario with an initial leader, a server without a `start` step runs from the
-  // beginning.
+  // If the scenario begins with a leader, only a later `start` step keeps a server down until then. Keep these steps,
+  // or those servers would be running from the beginning.
   const lateStarts = cluster.steps
     .slice(position.step + 1)
     .flatMap(({ action }) => (action.kind === "start" && cluster.leader !== null ? [{ action }] : []));

@@ -150,8 +150,8 @@ export class RoundLogBuilder {
   }
 
   /**
-   * Chooses under which election to show a server's Zab phases. Normally this is its leader's election. For a server
-   * that joins a serving leader, it is the current election.
+   * The output shows a follower's Zab phases together with its leader's election. If the leader is already serving,
+   * they are shown in the current section instead.
    */
   #begin(sid: number, leader: number): void {
     const leaderSection = sid === leader || this.#served.has(leader) ? undefined : this.#homes.get(leader);

@@ -4,8 +4,8 @@ import { compareZxids, firstOfEpoch } from "../../zxid.ts";
 import { ZxidSet } from "./set-of-transaction-ids.ts";
 
 /**
- * Returns the zxids on each server's disk when the trace begins. A server has everything up to its last zxid, unless
- * the scenario gives it a `log`. Then it has that log and its snapshot.
+ * Returns the zxids on each server's disk when the trace begins. By default, these are all zxids up to the server's
+ * last one. A scenario can list them exactly, with `log` and `snapshot`.
  */
 export function buildInitialDisks({ servers }: TraceCluster): Map<number, ZxidSet> {
   return new Map(servers.map((server) => [server.sid, initialDisk(server)]));

@@ -48,7 +48,10 @@ export class EventIndex {
   readonly #lostLeader = new WeakMap<object, number>();
   readonly #states: Map<number, ServerState>;
   readonly #leaderStates = new WeakMap<object, ServerState>();
-  /** Each server's latest vote that the explanation does not mention, by sid. Its line number is no longer needed. */
+  /**
+   * For each sid, the last vote that was caused by a notification that `discard` has forgotten. The explanation will
+   * not mention this vote, so it may be forgotten too.
+   */
   readonly #uncited = new Map<number, VoteEvent>();
   readonly #condensed: boolean;
 
@@ -175,8 +178,8 @@ export class EventIndex {
     const received = event.by !== "initial" && last && canHaveCaused(last, event) ? last : undefined;
     if (received) this.#castOn.set(received, event);
     const tally = this.#reached.get(sid);
-    // Keep the notification only if the server adopted its vote. On joining a newer election, a server may vote for
-    // itself instead.
+    // `by` is the notification that brought the better vote. There is none if the server joined a newer election and
+    // voted for itself.
     const by = received && sameVote(received.vote, event.vote) ? received : undefined;
     if (tally && isBetterVote(event.vote, tally.vote)) this.#broken.set(event, { tally, by });
     this.#reached.delete(sid);

@@ -431,7 +431,8 @@ export const en = {
     return `${servers(sids)} ${pluralForm(sids, "counts", "count")} the ${pluralForm(supporters, "vote", "votes")} of ${servers(supporters)} for ${vote}. That is a quorum (${formatSupport(support)}).`;
   },
   /**
-   * Lists everyone who voted for a candidate. Used if each server stopped counting before it saw all of these votes.
+   * Lists all servers that voted for a candidate. This can be more than any one server counted, because each stops at a
+   * quorum.
    */
   voted: (voters: readonly number[], vote: string, voted: Support) =>
     `${servers(voters)} vote ${vote}. That is ${votes(voted)}${voted.guessed ? "" : `, and a quorum is ${voted.need}`}.`,

@@ -54,9 +54,10 @@ function changeText({ field, other, value, was }: ChangeText): string {
 }
 
 /**
- * Describes a run in which a suggested change is reduced or left out. Examples: "with zxid 7", "if it is not up".
+ * To show that a suggested change is needed, the output says who leads with a smaller change or none. This builds the
+ * start of that sentence, such as "with zxid 7" or "if it is not up".
  *
- * @param instead the reduced value, or null if the change is left out
+ * @param instead the smaller value, or null if the change is left out
  */
 function reducedChangeText({ field, other, was }: ChangeText, instead: string | null): string {
   const who = other === undefined ? "it" : `S${other}`;

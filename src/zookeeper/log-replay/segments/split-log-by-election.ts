@@ -51,7 +51,8 @@ export class Segmenter {
     const inferredLooking = this.#lookingTracker.classifyRecord(timed);
     const opens = this.#startsElection(timed);
     if (!this.#isElectionOpen && (opens || inferredLooking === "first")) {
-      // Do not start a second election if another server was seen LOOKING just before: both lost the same leader.
+      // A server with a missing log may have started voting just before. It probably lost the same leader, so treat
+      // both as one election.
       const isSame = timed.ms - this.#inferredStartMs <= sameLeaderLossMs;
       if (!isSame) {
         this.#flush();
@@ -82,8 +83,8 @@ export class Segmenter {
     if (entry.kind === "look" || entry.kind === "left") return true;
     if (entry.kind === "exit" && sid === this.#leader) return true;
     if (entry.kind === "notification") return entry.myState === "LOOKING" && !this.#hasLoggedState.has(sid);
-    // The leader's death starts an election. Exception: if a startup line reveals the death, all servers were stopped,
-    // so none is LOOKING yet.
+    // When the leader dies, the others start an election. But if its death shows only when a server starts up, the
+    // whole ensemble was down and no server is electing yet.
     return entry.kind !== "start" && this.#leader !== undefined && died?.includes(this.#leader) === true;
   }
 
@@ -99,7 +100,8 @@ export class Segmenter {
     if (processNumber === 0) {
       if (entry.kind === "start") this.#hasLoggedState.delete(sid);
       else if (entry.kind === "look" || entry.kind === "state" || entry.kind === "phase") this.#hasLoggedState.add(sid);
-      // A starting server receives notifications shortly before it logs that it is LOOKING.
+      // A starting server can log notifications just before its LOOKING line, so take those as a sign that it is
+      // LOOKING.
       const isFirst = entry.kind === "notification" && entry.myState === "LOOKING" && this.#looking.size === 0;
       if (entry.kind === "look" || (isFirst && this.#isElectionOpen && !this.#hasLoggedState.has(sid)))
         this.#looking.add(sid);

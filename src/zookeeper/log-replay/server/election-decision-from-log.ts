@@ -8,10 +8,10 @@ import type { Ballot } from "./state-shared-by-all-servers.ts";
 export type DecidedEffect = Extract<ElectionEffect, { kind: "decided" }>;
 
 /**
- * Guesses which leader a server chose. Used if its log shows it leaving LOOKING when the algorithm did not expect that.
+ * Guesses which leader a server chose, when its log shows a decision that the algorithm did not predict.
  *
- * Normally the leader is the server that it last voted for. If a follower last voted for itself, the leader is taken
- * from `reportedLeader`, or else from `leading`.
+ * The best guess is the server that it last voted for. That cannot be right for a follower that last voted for itself,
+ * so then `reportedLeader` or `leading` is used.
  *
  * @param reportedLeader the last vote received from a FOLLOWING or LEADING server during the election
  * @param leading the server whose own log says that it leads, if any

@@ -75,8 +75,8 @@ export class Replica {
   /** The ZooKeeper release, detected from the format of the logged notifications. */
   #release: LoggedNotification["release"] = "3.6.0";
   /**
-   * Detects a rolling upgrade. For each FOLLOWING or LEADING notification, records whether it had a version field. If
-   * the set holds both true and false, releases are mixed.
+   * Whether the notifications from FOLLOWING and LEADING servers had a version field. If some did and some did not, the
+   * servers run different releases, as in a rolling upgrade.
    */
   readonly #versioned = new Set<boolean>();
   #isMixed = false;
@@ -346,8 +346,8 @@ export class Replica {
       const proposal = proposalNotification(this.fle);
       const isNewer = notification && before.logicalClock < proposal.electionEpoch;
       if (isNewer && this.self.canVote && !sameVote(before.proposal, proposal.vote)) {
-        // Allow the old vote to appear with the new electionEpoch. lookForLeader changes the epoch before the vote, and
-        // WorkerReceiver.run may send a reply in between.
+        // On joining a newer election, lookForLeader updates the electionEpoch first and the vote second.
+        // WorkerReceiver.run may send a reply in between, so accept the old vote with the new electionEpoch in the log.
         this.#votes.add({ vote: before.proposal, electionEpoch: proposal.electionEpoch }, true);
       }
       if (!this.#reporter.isDuplicateSid) this.#context.casts.cast(this.sid, proposal, proposal.round, ms);
@@ -542,8 +542,8 @@ export class Replica {
   }
 
   /**
-   * Handles a DIFF, TRUNC or SNAP line from an old release, which does not log when a follower starts serving. If the
-   * leader has a quorum, assumes that it starts now.
+   * Handles a DIFF, TRUNC or SNAP line. Old releases do not log when a follower starts serving clients, so assume that
+   * it starts now if its leader already has a quorum.
    */
   #synchronize(mode: PhaseEvent["detail"]["mode"], ms: number): void {
     this.#isSynchronized = true;

@@ -9,8 +9,8 @@ import type { Divergence } from "./mismatch-between-log-and-algorithm.ts";
 export interface ReplayContext {
   verifier: QuorumVerifier;
   /**
-   * Returns how a server counts quorums, and whether it can vote. A server missing from the member list is assumed to
-   * still list itself as a voter.
+   * Returns the quorum rules that a server uses, and whether it can vote. A server that the others do not list as a
+   * member is assumed to be a voter in its own configuration.
    */
   electorateOf(sid: number): Pick<ServerConfig, "verifier" | "canVote">;
   readonly timing: ElectionTimeouts;
@@ -54,8 +54,8 @@ class Ballots {
   /** Each server's recent votes, oldest first, by sid. */
   readonly bySid = new Map<number, Cast[]>();
   /**
-   * If true, two votes match if they name the same leader in the same election. Needed because the winning vote's
-   * peerEpoch changes later.
+   * If true, votes are compared only by leader and electionEpoch. This is for a server's final vote, whose peerEpoch
+   * changes when the leader starts its new epoch.
    */
   readonly #isByLeader: boolean;
 
