@@ -1,4 +1,9 @@
-/** Protects against decompression bombs by limiting the unpacked size. */
+/**
+ * Protects against decompression bombs by limiting the unpacked size.
+ *
+ * Parsing a bomb would waste time. So while a file's compression ratio looks suspicious, its unpacked data is held back
+ * from the caller.
+ */
 import type { ErrorCode } from "../errors/error-codes.ts";
 import { InputError } from "../errors/input-error.ts";
 import { BrokenArchiveError } from "./byte-stream-interface.ts";
@@ -6,16 +11,18 @@ import { decompress } from "./decompress.ts";
 import { alwaysAllowedBytes, exceedsSizeLimit, maxRatio } from "./decompressed-size-limit.ts";
 import { formatUnpackCommand, looksLikeGzip } from "./detect-binary-format.ts";
 
-/** The number of unpacked bytes at the start that are never held back. Many callers need only the start of a file. */
+/**
+ * This many unpacked bytes go straight to the caller, even from a suspected decompression bomb. Many callers need only
+ * the start of a file.
+ */
 const unbufferedBytes = 256 << 10;
 const inputBlockBytes = 16 << 10;
 /**
- * The maximum number of unpacked bytes that are held back while a file looks like a decompression bomb. Beyond that,
- * they are discarded, and unpacked again if the file proves harmless.
+ * How many unpacked bytes of a suspected decompression bomb may wait in memory. If there are more, they are discarded.
  */
 const maxHeldBytes = 16 << 20;
 /**
- * After this many compressed bytes, unpacked data is no longer held back. A decompression bomb is detected before then.
+ * A file that is still within the size limit after this many compressed bytes is no longer treated as a suspected bomb.
  */
 const bombDetectionBytes = alwaysAllowedBytes / maxRatio;
 
@@ -37,7 +44,7 @@ export async function* decompressWithLimit(
     unpackedBytes += chunk.length;
     if (exceedsSizeLimit(unpackedBytes, input.bytesFed)) throw new InputError([{ file, fault }]);
   };
-  // Unpacked data that is held back while the file looks like a decompression bomb, to avoid parsing it for nothing.
+  // Unpacked data that the caller has not received yet, because the file may be a decompression bomb.
   const held: Uint8Array[] = [];
   let delivered = 0;
   let isDiscarding = false;
@@ -69,14 +76,14 @@ export async function* decompressWithLimit(
     } catch (error) {
       if (!(error instanceof BrokenArchiveError)) throw error;
       yield* held;
-      // The file is damaged. If intact data was discarded, do not throw yet: the code below unpacks that data again,
-      // then throws.
+      // A damaged file should yield its intact data before the error. If that data was discarded, leave the error to
+      // the second unpacking below.
       if (!isDiscarding) throw error;
     }
     yield* held;
     if (!isDiscarding) return;
-    // The unpacked data was discarded because the file looked like a decompression bomb. So far it is not one, so
-    // unpack it again.
+    // False alarm: the file looked like a decompression bomb, so its data was discarded, but it stayed within the
+    // limit. Unpack it a second time, and yield what the caller has not received yet.
     unpackedBytes = 0;
     for await (const chunk of unpack(input.blocks())) {
       input.disableRestart();

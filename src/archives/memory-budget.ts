@@ -27,8 +27,8 @@ export class MemoryBudget {
   }
 
   /**
-   * Returns a copy of the bytes and counts it against the memory budget. Returns an empty array if the budget is used
-   * up. It copies because a small slice would keep its whole parent buffer in memory.
+   * Copies bytes so that they can stay in memory, or returns an empty array if the budget is used up. Without the copy,
+   * a small slice would keep its whole parent buffer in memory.
    */
   keep(packed: Uint8Array): Uint8Array {
     if (this.#bytes >= this.#limit) return new Uint8Array(0);

@@ -41,9 +41,7 @@ export async function* readTarMembers<Taken>(
 ): AsyncGenerator<TarMember<Taken> | TarLink, boolean> {
   try {
     let extended: ExtendedHeader = {};
-    /**
-     * The data size declared by the last link or directory header. Some tar programs write that data, and some do not.
-     */
+    /** Some tar programs write data after a link or directory header. This is how many such bytes may come next. */
     let optionalDataBytes = 0;
     for (;;) {
       const header = await bytes.take(blockBytes);

@@ -186,10 +186,7 @@ function compareEligible(rows: readonly Row[]): Difference[] {
   return [{ kind: "choice", one, several }];
 }
 
-/**
- * Returns true if `eligible`, the list of possible winners, includes the actual winner of every run. Returns false if
- * no leader was elected in the end.
- */
+/** Checks that the list of possible winners (`eligible`) can be trusted: every server that won a run must be in it. */
 function isEligibleListComplete({ leader, eligible, runs }: Row): boolean {
   if (leader === null) return false;
   return runs === undefined || runs.leaders.every((led) => led.leader === null || eligible?.includes(led.leader));

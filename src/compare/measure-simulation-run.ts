@@ -27,7 +27,10 @@ export class RunMeter {
   #messages = 0;
   #usesZooKeeperService = false;
   #waitedForSession = false;
-  /** Whether a crashed or paused server's session has expired while there is no leader. */
+  /**
+   * True if a crashed or paused server's session expired while there was no leader. The next leader then counts as
+   * having waited for that session.
+   */
   #hasSessionExpired = false;
   readonly #downOrPaused = new Set<number>();
   #hasHadLeader: boolean;
@@ -103,7 +106,7 @@ export class RunMeter {
     if (Array.isArray(resume)) for (const sid of resume) this.#downOrPaused.delete(sid);
   }
 
-  /** Records whether the election had to wait for the session of server `sid`, which has just expired. */
+  /** Called when a server's session expires. If there is no leader, the election may have been waiting for this. */
   #onSessionExpired(sid: number): void {
     if (this.#times.leaders.length > 0) return;
     if (sid === this.#lastLeader) this.#waitedForSession = true;

@@ -17,8 +17,7 @@ export type Difference =
   /** The protocols end with different leaders. They are grouped by leader. */
   | { readonly kind: "leaders"; readonly groups: readonly Group<number>[] }
   /**
-   * Some protocols end with no leader. `without` lists them. `short` has the vote counts if too few servers are up for
-   * a quorum.
+   * The protocols in `without` end with no leader. If too few servers are up for a quorum, `short` has the vote counts.
    */
   | {
       readonly kind: "nobody";
@@ -46,7 +45,10 @@ export type Difference =
       readonly waiting: Group<Span>;
       readonly shorter: Group<Span> | null;
       readonly longer: Group<Span> | null;
-      /** The protocols that use an external ZooKeeper service and kept their leader, so they did not have to wait. */
+      /**
+       * The protocols that never lost their leader, so they did not wait for a session to expire. Lists only protocols
+       * that use an external ZooKeeper service.
+       */
       readonly spared: readonly string[];
     }
   /**

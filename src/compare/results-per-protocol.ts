@@ -10,8 +10,8 @@ export interface Run extends Summary {
   /** The servers that consider themselves leader at the end, in sid order. */
   readonly leading: readonly number[];
   /**
-   * The possible winners of the most recent election. Null if there was a leader all the time. A paused or unreachable
-   * leader still counts, until it steps down or is replaced.
+   * The servers that could have won the most recent election. Null if the cluster always had a leader. A paused or
+   * unreachable leader counts as leader until it steps down or is replaced.
    */
   readonly eligible: readonly number[] | null;
   readonly messages: number;
@@ -50,8 +50,8 @@ export interface Numbers {
   readonly withoutLeaderMs: number | null;
   readonly withoutServiceMs: number | null;
   /**
-   * The number of the scenario step that let the cluster serve requests again, or null. Such a run ranks as slower than
-   * any run that recovered by itself.
+   * The number of the scenario step, such as a restart, that the cluster needed to serve requests again, or null. A run
+   * that needed such a step ranks as slower than any run that recovered by itself.
    */
   readonly withoutServiceUntil: number | null;
   readonly messages: number;

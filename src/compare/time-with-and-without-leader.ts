@@ -14,7 +14,7 @@ export interface MeasuredTimes {
   readonly afterLeaderLossMs: number;
   /** Time with two or more leaders. */
   readonly twoLeadersMs: number;
-  /** The scenario step that ended a period with two leaders, or `end` if none did. See `TwoLeadersUntil` for null. */
+  /** When a period with two leaders ended: in a scenario step, or at the `end` of the run. See `TwoLeadersUntil`. */
   readonly twoLeadersUntil: TwoLeadersUntil;
 }
 
@@ -82,10 +82,6 @@ export class LeadershipTimes {
     };
   }
 
-  /**
-   * Called when the leaders may have changed. Notes whether there is a leader, and in which scenario step a second
-   * leader disappeared.
-   */
   #updateFlags(): void {
     if (this.#tracker.isVacant) this.#hasBeenLeaderless = true;
     if (this.#tracker.count > 0) this.#hasHadLeader = true;

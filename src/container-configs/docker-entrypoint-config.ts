@@ -39,8 +39,8 @@ export interface IgnoredVariable {
   readonly wanted: string;
   readonly line: number;
   /**
-   * Set for a variable such as `ZOOKEEPER_SERVER_1=zk1:2888:3888`. `place` is the address in it. `id` is the variable
-   * that the image expects for the server id.
+   * Set if the user wrote one variable per server, such as `ZOOKEEPER_SERVER_1=zk1:2888:3888`, instead of a list.
+   * `place` is that server's address. `id` is the name of the image's server id variable.
    */
   readonly server?: { readonly place: string; readonly id: string };
 }
@@ -157,8 +157,8 @@ function namesReadBy({ variables, settings, extraLines, numberedSettings = {} }:
 }
 
 /**
- * Handles variables whose value is in a file, as with `ZOO_SERVERS_FILE`. The files cannot be read, so the variables
- * get a placeholder value. Also returns the file names.
+ * Some images can read a variable's value from a file, as with `ZOO_SERVERS_FILE`. zk-elect cannot see that file, so
+ * this gives the variable a placeholder value.
  */
 function resolveValueFiles(variables: Variables, profile: ImageProfile) {
   const all = new Map<string, Variable>(variables.all.map((one) => [one.name, one]));

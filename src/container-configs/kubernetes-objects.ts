@@ -97,7 +97,10 @@ export function extractContainers(
   });
 }
 
-/** Returns one entry if a start command or volume may change the container's settings, and otherwise none. */
+/**
+ * A start command or a volume can change a container's settings in ways that zk-elect cannot see. Returns an entry that
+ * says so, if this container has one.
+ */
 export function findOutsideSources(name: string, { isScripted, mayHaveMoreSettings }: Container): Unevaluated[] {
   return isScripted || mayHaveMoreSettings ? [{ kind: "script", name }] : [];
 }

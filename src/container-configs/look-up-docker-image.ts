@@ -20,8 +20,8 @@ export function findProfileByIdVariable(id: string | undefined): ImageProfile | 
 const settingsInFixes = ["tickTime", "initLimit", "syncLimit", "maxClientCnxns", "quorumListenOnAllIPs"];
 
 /**
- * Maps the zoo.cfg settings in suggested fixes to an image's environment variables. Example: `tickTime` maps to
- * ZOO_TICK_TIME.
+ * A suggested fix for a container should name an environment variable, such as ZOO_TICK_TIME, instead of `tickTime`.
+ * Returns the image's variable for each setting that fixes mention.
  *
  * @param id the image's server id variable, such as ZOO_MY_ID
  */

@@ -5,7 +5,10 @@ import { hasPlaceholder } from "./env-variables.ts";
 import { parseServerAddress } from "./parse-zoo-cfg-server-line.ts";
 
 interface ListEntry {
-  /** The zoo.cfg key that this item of the list becomes, normally "server.N". */
+  /**
+   * The key of the zoo.cfg line that the image writes for this entry of ZOO_SERVERS or a similar variable. Normally
+   * "server.N".
+   */
   readonly key: string;
   readonly value: string;
 }

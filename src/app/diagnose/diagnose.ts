@@ -273,8 +273,8 @@ async function readScenario(text: string, file: string): Promise<unknown> {
 }
 
 /**
- * Changes the result from "healthy" to "undecided" if some input files were not understood. This happens only if the
- * input has no log and no status output.
+ * Without logs or status output, "healthy" is a weak result. If some input files were not understood either, this
+ * changes it to "undecided".
  */
 function downgradeIfFilesUnread(diagnosis: Diagnosis, others: readonly LocatedError[]): Diagnosis {
   const { logs, answers } = diagnosis.looked;
@@ -290,10 +290,7 @@ function hasNoDiagnosableInput({
   return logs + configs + myids + answers + dataFiles === 0;
 }
 
-/**
- * Returns true if the input is exactly `count` data files (snapshots or transaction logs), with nothing else to
- * diagnose.
- */
+/** Returns true if the input is just `count` snapshots or transaction logs, with nothing else to diagnose. */
 function hasOnlyDataFiles({ looked }: Diagnosis, count: number): boolean {
   return looked.dataFiles === count && hasNoDiagnosableInput({ looked: { ...looked, dataFiles: 0 } });
 }
@@ -331,7 +328,7 @@ class PeriodCheck {
     if (record.ms >= (this.#last?.ms ?? Number.NEGATIVE_INFINITY)) this.#last = record;
   }
 
-  /** Counts the last log line, at time `ms`, in the check. `ms` is not finite if no line was read. */
+  /** Records the time at which the logs end. If it is between `--since` and `--until`, the check passes. */
   end(ms: number): void {
     this.#hasLineInPeriod ||= Number.isFinite(ms) && this.#isInPeriod(ms);
   }

@@ -72,8 +72,9 @@ export function findSplitArchive(file: string, io: Io): ReturnType<typeof parseS
 const sniffBytes = 1 << 13;
 
 /**
- * Detects a file's archive type from its first bytes. For a pipe that is not an archive, continue with the returned
- * `io`, which has kept the bytes already read.
+ * Detects a file's archive type from its first bytes.
+ *
+ * A pipe cannot be read twice. If it is not an archive, read it through the returned `io`, which replays those bytes.
  */
 export async function sniffArchive(
   file: string,
@@ -108,10 +109,7 @@ export async function sniffArchive(
   return { kind, raw, io: { ...io, ...replayingReaders } };
 }
 
-/**
- * Reads the first bytes of a pipe without losing them. Returns those bytes (`head`) and the whole stream (`all`). For
- * text, `head` may end after one line.
- */
+/** Looks at the start of a pipe without losing it. Returns the first bytes (`head`) and the whole stream (`all`). */
 async function peekStream(chunks: AsyncIterable<Uint8Array>) {
   const rest = chunks[Symbol.asyncIterator]();
   const first: Uint8Array[] = [];

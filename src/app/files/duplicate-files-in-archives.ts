@@ -46,13 +46,9 @@ export class ArchiveDuplicateFinder {
   }
 
   /**
-   * Finds the files in an archive that can be skipped, because the user also passed them unpacked.
+   * Finds the logs and configurations in an archive that the user also passed unpacked, so that they can be skipped.
    *
-   * - A log is skipped if an unpacked log starts with the same text and is at least as long.
-   * - A configuration is skipped if the same server has an unpacked one.
-   * - No configuration is skipped if the archive has the only log of some server.
-   *
-   * @returns `older`: skipped configurations that differ from the unpacked file; `copies`: all other skipped files
+   * @returns `older`: configurations whose unpacked version differs; `copies`: all other duplicates
    */
   findDuplicates(file: string, contents: Archive): { readonly copies: string[]; readonly older: string[] } {
     const copies: string[] = [];

@@ -30,8 +30,11 @@ export interface Io extends Platform {
   /** The stream for notes and progress: standard error. With `--quiet`, it discards everything. */
   readonly notes: Sink;
   /**
-   * Returns "open" if the file is a readable archive, "closed" if it is an unreadable one, and undefined otherwise. An
-   * open archive works like a directory. Reading a closed one throws. `mountArchives` adds this method.
+   * Checks whether a file is an archive. Available after `mountArchives`.
+   *
+   * - "open": an archive that can be read like a directory.
+   * - "closed": an unreadable archive. Reading it throws.
+   * - undefined: not an archive.
    */
   archive?(file: string): "open" | "closed" | undefined;
 }

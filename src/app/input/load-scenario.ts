@@ -103,8 +103,8 @@ export async function loadDescription(name: string, io: Io): Promise<Description
 const scenarioExtensions: readonly string[] = [".yaml", ".yml", ".json", ".cfg", ".csv", ".md"];
 
 /**
- * The parse errors that mean "this argument is a scenario with a mistake in it". They are shown instead of "unknown
- * scenario".
+ * An argument can be a whole scenario, such as `servers: 3`. These parse errors suggest that the user tried to type
+ * one, so they are shown instead of "unknown scenario".
  */
 const scenarioErrors: readonly ErrorCode[0][] = [
   "expected",

@@ -85,8 +85,7 @@ export async function openLogs(
  * Opens logs and groups them by ensemble.
  *
  * @param zone the time zone to assume for timestamps without a zone
- * @param configurationOf returns the configuration of one ensemble, whose log files are `groups[at]`. It gets
- * `firstRecords` (the start of each log) only if there are several ensembles.
+ * @param configurationOf called for each ensemble to get its configuration. `groups[at]` lists that ensemble's logs.
  */
 export async function openEnsembles(
   sources: readonly LogSource[],

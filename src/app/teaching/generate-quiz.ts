@@ -19,14 +19,14 @@ import { generateRandomElection } from "./random-quiz-scenario.ts";
 
 export type { RenderedQuestion };
 
-/** A quiz question. `election` holds the arguments with which `simulate` shows the election, if possible. */
+/** A quiz question. To see its election, the user can run `simulate` with the arguments in `election`. */
 export interface QuizQuestion extends RenderedQuestion {
   readonly election: readonly string[] | undefined;
 }
 
 interface QuestionFilter {
   readonly kinds?: readonly Question["kind"][];
-  /** Selects the questions that test this common misunderstanding: one of their wrong answers is based on it. */
+  /** Selects only questions that test this common misunderstanding. */
   readonly mistake?: Mistake | undefined;
   /** Counts of the questions asked so far. They help the quiz to avoid repeating itself. */
   readonly asked?: QuestionCounts;

@@ -193,8 +193,8 @@ async function printElectionList(job: PrintJob, { io, language }: CommandContext
     output.flush();
   });
   const isNone = tally.elections.length === 0;
-  // Print the whole list, unless it was already printed row by row as text. An empty text list prints nothing, not even
-  // headings, because scripts may count lines.
+  // Text rows were already printed above, but JSON is printed here. Without any election, the text output stays empty
+  // (no headings), because scripts may count its lines.
   if (printed === 0 && (format || !isNone)) output.write(formatElections(tally, language, format, width));
   notices.end();
   if (isNone) notices.note(notices.messages.noElection);

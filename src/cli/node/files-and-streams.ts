@@ -144,7 +144,8 @@ function isRegular(file: string): boolean {
 const maxNameBytes = 255;
 
 function find(file: string): "file" | "directory" | undefined {
-  // The argument may be a whole scenario typed as text. `stat` would throw for a file name of that length.
+  // The user can type a whole scenario in place of a file name. If it is too long to be a file name, `stat` would
+  // throw.
   if (/\s/.test(file) && file.split(/[\\/]/).some((name) => Buffer.byteLength(name) > maxNameBytes)) return undefined;
   const found = fs.statSync(file, { throwIfNoEntry: false });
   if (!found) return undefined;

@@ -74,7 +74,8 @@ export interface TextOptions<Format extends string> {
  * Adds options such as `--format` and `--output` to a command that prints a report. If both `--json` and `--format` are
  * given, the last one wins.
  *
- * @param formats the supported formats, default first. Unless it is listed, `--format document` means `json`.
+ * @param formats the supported formats, default first. `document` is always accepted, as an alias for `json` if it is
+ * not in this list.
  */
 export function addTextOptions(command: Command, formats: readonly [string, ...string[]]): Command {
   const all = [...new Set([...formats, "document"])];

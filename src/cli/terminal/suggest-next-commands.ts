@@ -57,7 +57,10 @@ interface SimulateOutputInfo {
   readonly isZooKeeper: boolean;
   /** Whether the output already shows every message. */
   readonly messages: boolean;
-  /** The default example's cluster, if the user gave no arguments. A suggestion shows how to build it with flags. */
+  /**
+   * Without arguments, `simulate` runs a default example. This is its cluster, used to show the user which flags would
+   * build the same one.
+   */
   readonly fromFlags: Cluster | undefined;
 }
 

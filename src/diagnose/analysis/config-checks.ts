@@ -88,7 +88,8 @@ export function settingsByHost(key: string, { configs, myids }: Facts) {
     const owner = findConfigOwner(config, myids, configs);
     const host = owner === undefined ? onlyHost(config) : config.servers.get(owner)?.endpoints[0]?.host;
     const setting = config.settings.get(key);
-    // In a list that also has real host names, `localhost` only means "this server". It does not identify a host.
+    // If the other `server.N` lines have real host names, `localhost` only means "this server". It does not identify a
+    // host.
     const isAmbiguousLoopback = host !== undefined && isLoopbackHost(host) && onlyHost(config) === undefined;
     if (host === undefined || isWildcard(host) || isAmbiguousLoopback || !setting) return [];
     return [{ owner, host, value: setting.value, evidence: setting.evidence, config }];

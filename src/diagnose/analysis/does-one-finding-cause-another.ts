@@ -31,7 +31,8 @@ export function isBlockedByRefusedReconfig(sids: readonly number[], other: Findi
 }
 
 /**
- * Returns whether `other` reports wrong addresses for `peers`, in their own zoo.cfg or in that of the servers `sids`.
+ * The servers `sids` cannot reach `peers`. Returns whether the finding `other` explains this by a wrong address in a
+ * zoo.cfg on either side.
  */
 export function hasWrongAddressFor(sids: readonly number[], peers: readonly number[], other: Finding): boolean {
   if (other.kind !== "members-differ" || other.how !== "address" || other.sids.length === 0) return false;
@@ -82,8 +83,8 @@ export function isLeftOut(silence: Finding, other: Finding): boolean {
 }
 
 /**
- * Returns whether a `one-way` finding (votes from some peers never arrive) adds nothing, because a `no-quorum` finding
- * names the same peers.
+ * Returns whether a `no-quorum` finding already says that these peers' votes never arrive. A separate `one-way` finding
+ * would only repeat it.
  */
 export function isReportedWithElection(silence: Finding, election: Finding): boolean {
   if (silence.kind !== "one-way" || silence.mutual || election.kind !== "no-quorum") return false;
@@ -97,7 +98,7 @@ export function isSameServer(one: Finding, other: Finding): boolean {
   return one.first !== null && one.first.file === other.first?.file;
 }
 
-/** Returns whether `other` is a `two-leaders` finding that differing server lists can explain. */
+/** Servers with different server lists can elect two leaders. Returns whether that explains the finding `other`. */
 export function explainsTwoLeaders({ sids }: FindingOf<"members-differ">, other: Finding): boolean {
   if (other.kind !== "two-leaders") return false;
   return sids.length === 0 || sids.some((sid) => other.leaders.includes(sid));

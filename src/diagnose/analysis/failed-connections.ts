@@ -37,8 +37,8 @@ export function findLastingFailures(facts: Facts): FailedConnection[] {
     [...log.unreachable].map(([peer, unreachable]): FailedConnection => ({ log, peer, ...unreachable })),
   );
   const lasting = failed.filter((one) => !isCertificateRefusal(one) && isWorthReporting(one, facts, missing));
-  // If one server keeps failing to resolve a host name, report every server that failed on that name. Some fail only
-  // briefly, because they stop retrying once they find a leader.
+  // A bad host name can look like a brief failure, because a server stops retrying once it finds a leader. So report a
+  // brief failure too, if another server keeps failing on the same name.
   const hasSameBadName = (one: FailedConnection) =>
     one.cause === "unresolved" &&
     lasting.some(({ cause, peer, address }) => cause === "unresolved" && peer === one.peer && address === one.address);
@@ -120,7 +120,8 @@ function isCertificateRefusal({ log, peer, cause }: FailedConnection): boolean {
  * Groups similar connection failures, so that each group becomes one finding. Example: S1 and S2 both time out on S3.
  */
 function groupByCause(failed: readonly FailedConnection[], facts: Facts): [FailedConnection, ...FailedConnection[]][] {
-  // Failures with the same key are reported together. A TLS error proves that the peer is running.
+  // Failures with the same key are reported together. For a TLS error, the key ignores whether the logs show the peer
+  // running, because the error itself proves that.
   const failureKey = ({ log, peer, cause, address, seen }: FailedConnection) =>
     `${isKeyStoreError(seen.first.text) ? "store" : cause} ${cause !== "tls" && isPeerRunning(log, peer, facts)} ${findChangedAddress(peer, address, facts)}`;
   const connectingSids = (peer: number) => sidsOf(failed.filter((one) => one.peer === peer).map(({ log }) => log));
@@ -154,8 +155,8 @@ function isWorthReporting(
   const absenceMs = mayBeBack ? 0 : (log.last.ms ?? 0) - (seen.first.ms ?? 0);
   if (cause === "tls") return true;
   const isBlocked = (one: ServerLog) => isFragment(one) && networkCauses.has(one.unreachable.get(log.sid)?.cause ?? "");
-  // A user who pastes a short excerpt probably chose it to show this error. But "Connection refused" is normal at
-  // startup. It counts only if all logs are short and none shows a leader.
+  // If the user pasted only a few log lines, they probably chose them to show this error, so report it. Be stricter
+  // with "Connection refused", which is normal at startup.
   const isChosenExcerpt = mayBeRefused(cause)
     ? facts.logs.every((one) => isFragment(one) && !Number.isFinite(one.leaderFoundMs))
     : isFragment(log);

@@ -17,8 +17,8 @@ export function kerberosReason(cause: string): string | null {
 }
 
 /**
- * Reports errors about a packet's length. If the "length" is really the first four bytes of HTTP, TLS or text, the
- * finding is `other-protocol`. Otherwise it is `too-long`.
+ * ZooKeeper reads the first four bytes of a packet as its length. So a length error means either a packet that is too
+ * long (`too-long`), or a sender that speaks HTTP, TLS or text (`other-protocol`). Reports which one it is.
  */
 export function classifyPacketLengths({ tallies }: Facts): Finding[] {
   const all = tallies.of("too-long", "len-error").map((tally) => {

@@ -75,7 +75,8 @@ interface Mistake {
 /** Returns one finding per type of mistake, because the same mistake often occurs on several lines. */
 function groupMistakes(mistakes: readonly Mistake[]): Finding[] {
   return groupBy(mistakes, ({ what }) => `${what.kind} ${mistakeType(what)}`).map((group) => {
-    // Show a wrong path only if there is no other mistake, because a wrong path does not stop the server.
+    // A finding describes one line of its group. Prefer a mistake other than a wrong path, which does not stop the
+    // server.
     const { key, what } = group.find((one) => !("want" in one.what && one.what.want === "path")) ?? group[0];
     const keys = [...new Set(group.map((one) => one.key))];
     const evidence = group.map((one) => one.evidence);
@@ -138,11 +139,8 @@ function findSpaceNextToPort(
 }
 
 /**
- * Returns whether a space next to a port in a `server.N` line is probably harmless. It is never harmless if a log shows
- * "Address unresolved". Otherwise it is harmless in these cases:
- * - The server is version 3.4.
- * - The file was copied from a terminal.
- * - Logs show that servers have run.
+ * A space next to a port in a `server.N` line normally stops the server. Returns true if it probably does not here: the
+ * server is version 3.4, the file was copied from a terminal, or logs show that servers have run.
  */
 function toleratesWhitespace({ file, settings, shown }: ConfigFile, { tallies, logs }: Facts): boolean {
   if (tallies.of("invalid-config").some(({ first, cause }) => /Address unresolved: /.test(`${first.text} ${cause}`)))

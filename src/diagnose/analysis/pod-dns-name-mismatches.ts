@@ -111,8 +111,8 @@ function findLabelLine(manifest: ManifestFile, key: string, from: number): Evide
 }
 
 /**
- * Returns the names of the manifest files that can be checked: they have a StatefulSet, and its Service is also in the
- * input. Omits files that are already in `configs`.
+ * Pod DNS names can be checked only if the input has both a StatefulSet and its Service. Returns the files with such a
+ * StatefulSet, except those already in `configs`.
  */
 export function findCheckableManifests(objects: readonly ManifestFile[], configs: readonly ConfigFile[]): Set<string> {
   const services = objects.flatMap((one) => one.services);

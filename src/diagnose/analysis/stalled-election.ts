@@ -38,7 +38,10 @@ const electionMs = 1000;
 /** Servers that start together find each other and agree within this time, in ms. */
 const startupElectionMs = 5000;
 
-/** How many ms a LOOKING server's next log line may be overdue before its log counts as ended. */
+/**
+ * A LOOKING server writes a log line after each timeout. If that line is more than this many ms late, the log counts as
+ * ended.
+ */
 const quietMs = 2000;
 
 /**
@@ -142,8 +145,8 @@ function toNoQuorumFinding(
   const looking = sids.length === 0 ? sortUnique(sidsOf(voters)) : sids;
   const missing = members.participants
     .filter((sid) => !sids.includes(sid))
-    // Blame a `localhost` address only if a single server is in the election. If several servers exchange votes, they
-    // may really share a host or use a proxy.
+    // A missing peer may be configured as `localhost` by mistake. Suspect this only if one server is alone in the
+    // election. Servers that exchange votes may really share a host or use a proxy.
     .map((sid) => ({
       sid,
       why: sids.length === 1 && isRefusedAtLoopback(sid, voters) ? "local" : whyMissing(sid, voters, current),
@@ -189,7 +192,8 @@ function isVoteless(sid: number, { members, lists, configs }: Facts): boolean {
  * its server died.
  */
 function reachesEnd({ until, looking }: ServerLog, endMs: number): boolean {
-  // A LOOKING server logs nothing while it waits, and each wait is twice the previous one.
+  // A LOOKING server logs nothing while it waits for votes. Allow for one more wait, which is twice as long as the
+  // last.
   return endMs - until <= 2 * (looking?.longestWaitMs ?? 0) + quietMs;
 }
 
