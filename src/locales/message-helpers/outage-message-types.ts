@@ -62,7 +62,9 @@ export interface OutageTotal {
   readonly ms: string;
   readonly times: number;
   readonly areAllEqual: boolean;
-  /** True if `ms` is only a minimum. A failure that was noticed through a timeout began at an unknown earlier time. */
+  /**
+   * True if the real outage may be longer than `ms`. A timeout shows when a failure was noticed, but not when it began.
+   */
   readonly isLowerBound: boolean;
 }
 

@@ -24,8 +24,8 @@ export interface LineTime {
  */
 export interface LoggingServer {
   /**
-   * A number that identifies this server in its log records (`LogRecord.stream`). Undefined while this may still be the
-   * same server as `previousServer`.
+   * The number that this server's log records get as `LogRecord.stream`. It is assigned only once we know that this
+   * server is not `previousServer`.
    */
   stream: number | undefined;
   readonly clock: YearAndZoneResolver;
@@ -138,8 +138,8 @@ export class ServerAttribution {
   }
 
   /**
-   * Checks whether another server's log may begin at this line, because a process starts or the time jumps back. If so,
-   * returns a new server with an unknown id. Otherwise returns `server`.
+   * A file can hold the logs of several servers, one after another. If a process starts or the time jumps back, the
+   * next server's log may begin here. In that case, returns a new server whose id is not known yet.
    *
    * @param server the server that `serverOfLine` returned for this line
    */
@@ -204,15 +204,16 @@ export class ServerAttribution {
   private mergeServers(group: PrefixGroup, server: LoggingServer, known: LoggingServer): void {
     server.duplicateOf = known;
     known.last = server.last;
-    // Keep the later time. But if this log directly continues the same server's log, use its time: the clock may have
-    // been set back.
+    // If one server's log simply continues, its clock may have been set back. Use the new time then, even if it is
+    // earlier.
     known.latestMs = known === server.previousServer ? server.latestMs : Math.max(known.latestMs, server.latestMs);
     known.duplicateUntilMs = Math.max(known.duplicateUntilMs, server.duplicateUntilMs);
     if (group.current === server) group.current = known;
   }
 
   /**
-   * Decides who wrote the parts of the file that show no server id. Prefers the server that wrote the lines just above.
+   * Some parts of a file never show a server id. Assigns each such part to the server that wrote the lines above it,
+   * unless the log shows that they are different servers.
    */
   assignUnidentifiedLines(): void {
     for (const group of this.groups.values()) this.assignUnidentifiedLinesIn(group);

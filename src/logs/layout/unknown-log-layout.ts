@@ -53,8 +53,8 @@ export class MessageFinder {
   /**
    * Returns the known ZooKeeper message in a log line, or undefined if there is none.
    *
-   * @param text a sanitized line
-   * @param thread the thread name. If it is given, `text` must start with the message, without the time and level.
+   * @param text a sanitized line, or only its message if the caller has already parsed the header
+   * @param thread the thread name from that header; omit it if `text` is a whole line
    */
   find(text: string, patterns: readonly Pattern[], thread?: string): FoundMessage | undefined {
     // Skip a pasted command such as `grep LOOKING`, which looks like a message but is not one.
@@ -119,8 +119,8 @@ function parseIdOnlyLine(text: string, at: number): FoundMessage {
 }
 
 /**
- * Yields the offsets at which a log message may start. The first is `at`, where a keyword was found; the others go
- * backwards word by word.
+ * A keyword (found at `at`) can be in the middle of its log message. Yields the offsets at which that message may
+ * start, going backwards word by word.
  */
 function* startsBefore(text: string, at: number): Generator<number> {
   yield at;
@@ -192,7 +192,7 @@ function endsLikeHeader(before: string): boolean {
     /^\d*:?$/.test(last)
   )
     return true;
-  // Accept a last word such as `zk1:INFO`, `QuorumPeer` or `pod=zk-0`.
+  // A log header can also end in a level, a class or a label, such as `zk1:INFO`, `QuorumPeer` or `pod=zk-0`.
   const own = last.slice(last.lastIndexOf(":", last.length - 2) + 1).replace(/:$/, "");
   if (onlyLevel.test(own) || onlyClass.test(own) || /^[\w.-]+=\S+$/.test(last)) return true;
   // Also accept a class name followed by a method name, such as `QuorumPeer run`.
@@ -269,8 +269,8 @@ const commonWords =
  * @param timestampOffset where the first timestamp was. A word in brackets after it is a thread, not a server.
  */
 function nameIn(text: string, timestampOffset: number): string {
-  // A word in brackets may be a server or a thread. If no timestamp follows it, treat it as a server only if it ends in
-  // a digit, like `[zk1]`.
+  // A word in brackets can name a server or a thread. Assume a server if a timestamp follows. If the line has no
+  // timestamp or starts with it, the word must end in a digit, like `[zk1]`.
   const inBrackets = timestampOffset > 0 ? /^\s*\[([a-z][\w.@-]*)\]/i : /^\s*\[([a-z][\w.@-]*\d)\]/i;
   const named =
     /\bpod\/([\w.-]+)/.exec(text) ?? inBrackets.exec(timestampOffset > 0 ? text.slice(0, timestampOffset) : text);

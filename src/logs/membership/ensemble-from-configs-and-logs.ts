@@ -13,8 +13,8 @@ export interface Ensemble {
   /** The ensemble's membership over time, if reconfigurations change it. */
   readonly history?: MemberHistory | undefined;
   /**
-   * The servers that stopped after a reconfiguration. Maps the leader's log record about the closed connection to the
-   * server's sid.
+   * The sids of the servers that stopped after a reconfiguration. Each key is the log record in which the leader closes
+   * its connection to that server.
    */
   readonly departures?: ReadonlyMap<LogRecord, number>;
 }

@@ -67,8 +67,8 @@ export class MemberTracker {
     } else if (entry.kind === "failure" && entry.signature === "handed-over") {
       this.#markNonMember(sid, null, record);
     } else if (entry.kind === "reconfigured" && state !== undefined && state !== "LOOKING") {
-      // Estimate when the membership changed. A follower logs the change up to `lagMs` later than its leader. A LOOKING
-      // server does not count, because it may log a change that happened long ago.
+      // Estimate when the membership changed. Followers log the change up to `lagMs` after the leader does. LOOKING
+      // servers are skipped above, because they may only now learn of an old change.
       this.changedMs = Math.max(this.changedMs, state === "LEADING" ? ms : ms - lagMs);
     }
   }

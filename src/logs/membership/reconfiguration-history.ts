@@ -92,8 +92,8 @@ class MembershipHistoryBuilder {
       contacts: new ContactedPeerTracker(),
     };
     this.#activities.set(sid, activity);
-    // This message marks a new reconfiguration only if the server is serving clients. A server that is starting or
-    // joining also logs it when it learns of an existing configuration.
+    // A server also logs "Restarting Leader Election" when it joins and learns of an old reconfiguration. So count a
+    // new reconfiguration only if the server was already serving clients.
     const isServing = activity.state !== undefined && activity.state !== "LOOKING" && !activity.isJoining;
     if (entry.kind === "reconfigured" && isServing) {
       if (ms - this.#periodStart.ms > sameChangeMs) {

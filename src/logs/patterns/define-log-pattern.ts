@@ -44,7 +44,8 @@ const learnerHandlerThread = /^LearnerHandler-\/?(\S+:\d+)/;
 /**
  * Extends a pattern so that it also reads details from the thread name (see `ThreadAwareEntry`).
  *
- * Since 3.5.5, the thread name shows the client ports. Other log lines miss a port that is set in a `server.N` line.
+ * The thread name is the reliable way to see that a server has no client port (since 3.5.5). "clientPort is not set"
+ * does not prove it, because the port can be set in a `server.N` line.
  */
 export function withThreadDetails({ words, parse }: Pattern): Pattern {
   const isClosed = (thread: string) => thread.includes("(plain=disabled)(secure=disabled)");

@@ -19,7 +19,9 @@ export interface ParsedLine {
   readonly below: LineLookahead | undefined;
 }
 
-/** A server's log line is assumed to have at least this many characters. */
+/**
+ * The shortest plausible log line, in characters. A second message on the same line cannot start before this offset.
+ */
 const minLineLength = 40;
 
 /** Matches a stack trace whose line breaks are escaped, for example as `#012`. */
@@ -79,7 +81,8 @@ export class LineReader {
     if (text.indexOf(text.slice(0, 8), minLineLength) < 0) return [text];
     const starts = [0];
     for (const { index } of text.matchAll(joinedEntryStart)) {
-      // Split at this timestamp only if a whole log message precedes it, and not just a log collector's prefix.
+      // A log collector may add its own timestamp, so one message can have two. Split only if the text so far has a
+      // level and a known message.
       const before = text.slice(starts.at(-1), index);
       if (level.test(before) && this.#messages.hasKeyword(before)) starts.push(index);
     }
@@ -97,7 +100,8 @@ export class LineReader {
     if (!json) return this.#readWithEscapedTrace(text, patterns);
     const { line, ...read } = this.#read(sanitizeLine(json.text), this.#patterns);
     const { continuationLines } = json;
-    // Do not report an unknown format for text without a timestamp. It may be a stack trace line in Docker's JSON.
+    // Docker wraps each line of a stack trace in JSON too. Such a line has no timestamp, and must not trigger the
+    // warning about an unknown log layout.
     const isGuessed = read.isGuessed && line.stamp !== undefined;
     return {
       ...read,
@@ -123,8 +127,8 @@ export class LineReader {
         ? findException(line.message)
         : undefined;
     const known = { line, entry, cause, isGuessed: false, below: undefined };
-    // A failure pattern can match in the middle of a line. If the line's format is unknown, continue below to find
-    // where that message starts.
+    // An error pattern can match in the middle of a line. In an unknown layout, the code below must still find where
+    // the header ends and the message starts.
     if (entry && (line.certain || entry.kind !== "failure")) return known;
     if (line.certain) {
       const found = this.#messages.find(line.message, patterns, line.thread);

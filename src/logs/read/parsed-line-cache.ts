@@ -33,7 +33,10 @@ export class LineCache {
   readonly #lineBytes = new DataView(new ArrayBuffer(cacheBytes));
   #filled = 0;
 
-  /** @param read parses a line; must return undefined unless it is printable ASCII with a single log message */
+  /**
+   * @param read parses a line that is not cached; must return undefined for a line that has several log messages or is
+   * not printable ASCII
+   */
   constructor(read: (line: FoundLine) => ParsedLine | undefined) {
     this.#read = read;
   }

@@ -117,8 +117,8 @@ const untimedSignatures: ReadonlySet<string> = new Set(["caused-by", "script-fai
 type RawLine = Pick<FoundLine, "text" | "ended" | "before" | "after" | "mayHaveException">;
 
 /**
- * A stand-in for "no lines above or below". If several messages share one line, all but the last use it, so that only
- * the last gets the stack trace below.
+ * If line breaks were lost, one line holds several log messages, and a stack trace below it belongs only to the last.
+ * The other messages get this object, which reports no lines above or below.
  */
 const noNeighbouringLines = {
   ended: true,
@@ -178,7 +178,8 @@ class LogReader {
 
   end(): void {
     this.scanner.end();
-    // Detect input that is not a log but a table of servers: `server.N=` lines or state names, without timestamps.
+    // Some input only looks like a server's log: a list of `server.N=` lines or states without timestamps, or a
+    // client's stack trace. Discard everything found in such input.
     const isTable = ({ entry, time }: PendingRecord) => (entry.kind === "member" || entry.kind === "state") && !time;
     if (this.held.length === this.found && (this.held.every(isTable) || this.held.every(isGenericCausedBy))) {
       [this.held, this.found] = [[], 0];
@@ -393,7 +394,10 @@ function isInSortedExceptions(text: string, next: string | undefined): boolean {
   return next !== undefined && exceptionName.test(next) && exceptionName.test(text.replace("Caused by: ", ""));
 }
 
-/** Checks for a "Caused by" line that could come from a client's log too. Only servers log a ConfigException. */
+/**
+ * Checks for a "Caused by" line that does not prove that this is a server's log, because clients print them too. A
+ * ConfigException does prove it.
+ */
 function isGenericCausedBy({ entry }: PendingRecord): boolean {
   if (entry.kind !== "failure" || entry.signature !== "caused-by") return false;
   return !/ConfigException: /.test(entry.args["cause"] ?? "");

@@ -42,7 +42,8 @@ export function removeDuplicatedLines(
   which: "lines" | "entries",
   startsEntry: StartsEntry,
 ): AsyncGenerator<Uint8Array> {
-  // The lines of the last log message and its stack trace. So far, `repeatedCount` of them have appeared again.
+  // The last log message with its stack trace, whose copy should come next. `repeatedCount` is how many lines of the
+  // copy have been dropped so far.
   let entry: string[] = [];
   let repeatedCount = 0;
   const take = (line: string): string => {

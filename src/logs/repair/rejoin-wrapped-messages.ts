@@ -1,4 +1,7 @@
-/** Rejoins wrapped log lines in a log that has too few of them to reveal the wrap width. */
+/**
+ * Rejoins wrapped log lines when the wrap width is unknown, as in a short excerpt. It tries joining lines, and checks
+ * whether the result is a known message.
+ */
 import { mapLines } from "./transform-each-line.ts";
 
 /** A log line with fewer characters than this is assumed not to be wrapped. */
@@ -79,8 +82,8 @@ function countContinuations(
   if (exception.test(line))
     return frame.test(below[maxJoined] ?? "") ? maxJoined : Number(/^[a-z\d]/.test(next) && !level.test(next));
   const meaning = meaningOf(line);
-  // The line is already a known message. Treat it as complete if it has no timestamp, or if the next line looks like a
-  // new sentence or a line number.
+  // A line can parse as a known message and still be only its first half. Do not look for the rest if the line has no
+  // timestamp, or if the next line starts with a capital or is just a number.
   if (meaning !== undefined && (!startsOwnLine(line) || /^(?:[A-Z]|\d+$)/.test(next))) return 0;
   for (let breaks = 1; breaks <= maxJoined; breaks++) {
     if (meaningOf(below[breaks - 1] ?? "") !== undefined && !headerOnly.test(line)) return 0;

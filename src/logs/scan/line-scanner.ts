@@ -19,7 +19,10 @@ export const maxLookaheadLines = 16;
 
 const newline = 10;
 const carriageReturn = 13;
-/** Two lines come from the same container if they start with its name and this many more equal bytes. */
+/**
+ * In docker compose output, a container's next log message starts with the same name and date as its last one. This
+ * many bytes after the name are compared to recognize it.
+ */
 const sharedPrefixBytes = 12;
 
 /** A line that contains a keyword. The object is reused, so it is valid only during the callback. */

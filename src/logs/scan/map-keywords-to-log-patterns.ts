@@ -4,7 +4,10 @@ import type { Pattern } from "../model/log-record-types.ts";
 const maxWords = 8;
 const maxTrieNodes = 1000;
 
-/** Caches which `patterns` can match a log line that has one set of keywords. Each node in `next` adds a keyword. */
+/**
+ * A cached lookup result: the patterns to try on a line that has these keywords. `next` leads to the results for lines
+ * with one more keyword.
+ */
 interface TrieNode {
   readonly keywordIndexes: ReadonlySet<number>;
   readonly patterns: readonly Pattern[];

@@ -17,7 +17,10 @@ const maxRememberedVotes = 64;
 /** Where a server is in its elections: whether it is LOOKING, and how many elections it has finished. */
 interface Progress {
   readonly isLooking: boolean;
-  /** When the server last started or finished an election. `finishedElections` is reset when this time changes. */
+  /**
+   * When the server last started or finished an election. `finishedElections` counts only the elections that have this
+   * same timestamp.
+   */
   readonly ms: number;
   readonly finishedElections: number;
 }
@@ -101,8 +104,8 @@ export class CausalOrder {
   }
 
   /**
-   * Returns how many elections ended before server `sid` started LOOKING. For example, a peer may choose its leader
-   * before the first vote from `sid` arrives. That election is counted.
+   * Server `sid` may have missed elections that share its timestamp. If a peer chose a leader before it received any
+   * vote from `sid`, then `sid` started LOOKING after that election. Returns how many elections came first.
    */
   #countEarlierElections(sid: number, all: readonly (readonly [PendingRecords, number])[]): number {
     let after = 0;
@@ -158,8 +161,8 @@ function upcomingRecords({ records, at, next }: PendingRecords): readonly LogRec
 }
 
 /**
- * Checks whether a server's process still has log records to merge, but none later than `ms`. Records after a restart
- * do not count, because they belong to a new process.
+ * Checks whether a server's process is about to stop: it has a few more log records, but none after `ms` (apart from a
+ * restart).
  */
 function processEndsBy(coming: PendingRecords, ms: number): boolean {
   const ahead = upcomingRecords(coming);

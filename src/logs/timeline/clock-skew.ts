@@ -5,7 +5,7 @@ import { MonotonicClock } from "../time/keep-timestamps-increasing.ts";
 const maxDeliveryMs = 300;
 /** Logging can lag, so a receiver may log a vote up to this many ms before its sender does. */
 const maxLoggingLagMs = 20;
-/** Tolerance for outliers: two clocks still count as equal if 1 vote in this many suggests a difference. */
+/** Two clocks still count as equal if a few votes seem to arrive too early or too late: at most 1 in this many. */
 const toleranceRatio = 10;
 /** A LOOKING server resends its vote, so a copy may arrive up to this many ms after the vote was cast. */
 const maxResendMs = 600_000;
@@ -101,8 +101,8 @@ function estimatePairSkew(sightings: Map<string, Sightings>, a: number, b: numbe
   ];
   const differences = [...toA.all, ...toB.all.map((delay) => -delay)].sort((one, other) => one - other);
   if (differences.length === 0) return undefined;
-  // Treat the clocks as equal if nearly all votes arrived on time. Count this once per received vote and once per cast
-  // vote. Either count is enough, because the sender's log may lack some elections.
+  // The clocks are equal if nearly all received votes arrived at a plausible time. That test fails if the sender's log
+  // lacks some elections. So it is also enough if nearly all votes in the sender's log arrived promptly.
   const isNearlyAll = (part: number, all: number) => (all - part) * toleranceRatio <= all;
   const isEqual = [toA, toB].every(
     ({ heard, possible, cast, answered }) =>

@@ -26,14 +26,20 @@ export class StateInference {
   #logsState = false;
   #logsOtherEntries = false;
   #logsVotes = false;
-  /** The last "New election" record. It is cleared at the server's first vote, which shows the electionEpoch. */
+  /**
+   * The last "New election" record, until the server's first vote follows. That vote supplies the electionEpoch, which
+   * the record lacks.
+   */
   #electionAwaitingVote: LogRecord | undefined;
   readonly #rounds = new WeakMap<LogRecord, number>();
 
   #state: PeerState | undefined;
   /** True once the current election has a "New election" record, logged or inferred. */
   #hasElectionStartRecord = false;
-  /** True if the server logged that it stopped following or leading. Its next election is then no sign of a restart. */
+  /**
+   * True if the server logged that it stopped following or leading. That explains its next election, so no restart is
+   * inferred.
+   */
   #hasLeft = false;
   /** The server's own last vote in this election. */
   #vote: Notification["vote"] | undefined;
@@ -49,7 +55,7 @@ export class StateInference {
    */
   readonly #held: LogRecord[] = [];
   readonly #voters = new Set<number>();
-  /** The largest number of votes that is known to be too few to win, because the server kept waiting. */
+  /** The most votes that a candidate has had while the server still kept waiting. A quorum must be larger than this. */
   #maxMinorityCount = 1;
 
   constructor(sid: number) {
@@ -87,7 +93,8 @@ export class StateInference {
     }
     const inferred = this.#inferBefore(record);
     if (inferred.length > 0 || this.#held.length > 0) {
-      // If the server chose a leader, it did so before the held-back votes arrived. Put that state change first.
+      // Late votes were held back (`#held`). If the server chose a leader, it did so before they arrived, so output
+      // that decision first.
       const decided = inferred.splice(0, inferred[0]?.entry.kind === "state" ? 1 : 0);
       all.push(...decided, ...this.#held.splice(0), ...inferred);
     }
@@ -171,7 +178,7 @@ export class StateInference {
     const isLater = record.ms >= (this.#last?.ms ?? record.ms) + finalizeMs;
     if (electionEpoch > this.#round && isLater) inferred.push(...this.#decide(record));
     if (this.#isOwn(heard)) {
-      // Detect a vote that is only being sent again. In a new election, the zxid or an epoch would differ.
+      // A waiting server sends the same vote again and again. Do not mistake that for a new election.
       const isSame = this.#vote !== undefined && isEqual(vote, this.#vote);
       if (isSame && isLater) this.#noteStillWaiting();
       // A server that receives a higher electionEpoch adopts it and may vote for itself again. This looks like a new
@@ -189,7 +196,7 @@ export class StateInference {
       this.#vote = vote;
       this.#round = electionEpoch;
     }
-    // Remember the received votes only if the log lacks state lines or "New election" lines, which must be inferred.
+    // The votes are only needed to infer missing lines, so do not store them for a complete log.
     if (!this.#logsState || !this.#logsNewElection) this.#lastVoteBySender.set(heard.from, heard);
     this.#last = record;
     return inferred;
@@ -216,8 +223,8 @@ export class StateInference {
   /** Checks whether the server's own vote starts an election whose "New election" line is missing. */
   #startsElection({ leader }: Notification["vote"], { tickMs }: LogRecord): boolean {
     if (this.#state === "LOOKING") return true;
-    // A normal log may begin in the middle of an election. Only an excerpt (just votes, or no timestamps) is assumed to
-    // begin at the start of one.
+    // The first vote in a rotated log may be from the middle of an election. But if the input has only votes, or no
+    // timestamps, assume that the user copied the election from its start.
     const mayBeginMidElection = this.#logsOtherEntries && tickMs !== Number.POSITIVE_INFINITY;
     return this.#state === undefined
       ? !mayBeginMidElection && leader === this.#sid
@@ -255,9 +262,9 @@ export class StateInference {
   }
 
   /**
-   * Infers from the votes which leader the server chose. Returns a record for the server's new state, or none.
+   * Works out from the votes which leader the server chose, and returns the missing state record, such as FOLLOWING.
    *
-   * @param isSure true if the election is known to have ended; then two votes are enough for the top candidate
+   * @param isSure true if the election has certainly ended; the top candidate then wins with as few as two votes
    */
   #decide(next: LogRecord | undefined, isSure = false): LogRecord[] {
     if (this.#logsState || this.#state !== "LOOKING" || !this.#last) return [];

@@ -37,7 +37,10 @@ export class MergeQueue {
   readonly #streams = new Map<number, Stream>();
   readonly #all: Stream[] = [];
   readonly #queue = new StreamQueue<Stream>((stream) => this.#timeOf(stream) as number);
-  /** For each sid, the logs whose merging has not started yet. A sid stays in the map when its list becomes empty. */
+  /**
+   * For each sid, the logs that the merge has not reached yet. Keys are never deleted, because they also show which
+   * servers have a log at all.
+   */
   readonly #unstarted = new Map<number, Stream[]>();
   readonly #aheadMs: (sid: number) => number;
   readonly #warn: (warning: LogWarning) => void;
@@ -133,8 +136,8 @@ export class MergeQueue {
   }
 
   /**
-   * Adds a waiting log to the merge if its first record could come next. A timestamp without milliseconds can mean any
-   * time in that second.
+   * A log stays out of the merge until its start time is reached. Adds the logs that are now due, allowing up to a
+   * second for timestamps without milliseconds.
    */
   #activateDue(): void {
     let dueMs: number;
@@ -187,8 +190,8 @@ export class MergeQueue {
     }
     const [first, shownMs] = this.#order.first(candidates) ?? [undefined, 0];
     if (!first) return undefined;
-    // Choose the record's time in ms: within its logged second, and if possible not before the previous record. A
-    // record without a timestamp takes its time from the other logs.
+    // The record has no exact timestamp, so invent one that keeps the timeline in order, within the logged second. If
+    // it has no timestamp at all, borrow the time from the other logs.
     const timed = candidates.filter(([stream]) => isTimed(stream)).map(([, ms]) => ms);
     const earliestMs = isTimed(first) || timed.length === 0 ? this.#now : Math.max(this.#now, Math.min(...timed));
     this.#now = Math.max(shownMs, Math.min(earliestMs, shownMs + tickOf(first) - 1));
@@ -214,8 +217,8 @@ export class MergeQueue {
   }
 
   /**
-   * Checks whether `stream` must wait until an older log file of the same server has been merged. If so, also sets
-   * `next` of the older file to `stream`.
+   * A server's rotated log files must be merged oldest first. Returns true if an older file still has records left, and
+   * then links that file to `stream` (`next`).
    */
   #waitsForOlderFile(stream: Stream, ms: number): boolean {
     if (stream.processNumber !== undefined) return false;
@@ -231,9 +234,10 @@ export class MergeQueue {
   }
 
   /**
-   * Checks whether `stream` ends before the same server's next log begins. That log's `first` record is at time `ms`.
+   * Checks whether one log of a server (`stream`) ends before another begins, as rotated files do. The other log begins
+   * at `ms`, with the record `first`.
    *
-   * The logs may overlap by `outOfOrderMs`, except at a restart whose timestamp has no milliseconds.
+   * An overlap of up to `outOfOrderMs` is tolerated, unless `first` is a restart logged without milliseconds.
    */
   #endsBy(stream: Stream, ms: number, first: LogRecord | undefined): boolean {
     const last = lastOf(stream);
@@ -243,8 +247,8 @@ export class MergeQueue {
   }
 
   /**
-   * Starts merging a log, and normally returns 0. If the log overlaps in time with another log of the same sid, two
-   * processes use that sid. The method then warns, and returns a number above 0 for the extra process.
+   * Starts merging a log, and returns its `processNumber`, which is normally 0. If two logs with the same sid overlap
+   * in time, two processes were using that sid. The later one gets a higher number and a warning.
    */
   #startStream(stream: Stream, record: LogRecord, ms: number): number {
     const { sid, file, line } = record;
@@ -288,8 +292,8 @@ export class MergeQueue {
   }
 
   /**
-   * Server `by` failed to connect to server `sid`. Returns false if `by` probably just has a wrong address: it has
-   * never reached `sid`, although another server is connected to `sid`.
+   * Server `by` could not connect to server `sid`. Either `sid` is down, or `by` has a wrong address for it. Assumes a
+   * wrong address if `by` has never reached `sid` while another server is connected to it.
    */
   #isReallyDown(sid: number, by: number): boolean {
     if (this.#links.get(by)?.has(sid) !== false) return true;
@@ -297,7 +301,8 @@ export class MergeQueue {
   }
 
   /**
-   * Returns the servers that must have died together with the leader, because they never log that they lost it.
+   * When the leader dies, every running server logs that it lost the leader. Returns the servers that do not log this,
+   * and so must be dead too.
    *
    * @param isLater true if the leader died some time ago; a server whose log has ended then also counts as dead
    */
@@ -328,7 +333,8 @@ export class MergeQueue {
 
   /** Looks ahead in one server's log, and returns the peers that refuse its next connection attempt. */
   #refusingServers({ records, at }: Stream): number[] {
-    // Shortcut: usually, every server that refuses a connection is either still logging or already known to be dead.
+    // For speed, skip the search if every server that refuses a connection is still logging or already known to be
+    // dead.
     if (![...this.#refused.keys()].some((sid) => this.#mayBeGone(sid))) return [];
     const first = new Map<number, boolean>();
     for (const record of records.slice(at, at + maxAhead)) {

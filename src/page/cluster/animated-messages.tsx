@@ -128,8 +128,8 @@ function Label({ flight: { from, to, fate }, start, box: { x, y, width, height }
 export function FlightLegend({ scene, messages }: { readonly scene: Scene; readonly messages: PageMessages }) {
   const { flights = [] } = scene;
   const fates = [...new Set(flights.map(({ fate }) => fate))];
-  // A message without a short label may not fit in the drawing, so show its text in the legend too. This happens in
-  // protocols other than ZooKeeper.
+  // Protocols other than ZooKeeper have no short message labels, so a message may be drawn without text. Name it in the
+  // legend too.
   const kind = flights.find(({ short }) => short === undefined)?.text;
   return (
     <p class="legend quiet">

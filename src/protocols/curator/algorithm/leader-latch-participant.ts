@@ -162,7 +162,8 @@ function becomeLeader(draft: Draft): void {
   if (options.recipe === "LeaderLatch") return;
   draft.contender = { ...draft.contender, turns: turns + 1 };
   emitEvent(draft, { type: "turn", sid: draft.contender.sid, change: "begins" });
-  // Limit the server's time as leader only once per scenario step. Otherwise the servers would take turns forever.
+  // A LeaderSelector gives up the leadership after `turnMs`. The servers would take turns forever, so only a server's
+  // first turn in each scenario step has this time limit.
   if (turns === 0) draft.effects.push({ kind: "timer", name: "turn", ms: options.turnMs });
 }
 
@@ -190,8 +191,8 @@ function requeue(draft: Draft): void {
 }
 
 /**
- * Resets the server's count of turns as leader. If the server is leading with no timer running, starts the timer that
- * ends its turn.
+ * Lets LeaderSelectors take turns again in the new scenario step. The current leader may have had no time limit in the
+ * last step, so it gets one now.
  */
 function onScenarioStepStart(draft: Draft): void {
   const { role, options, turns } = draft.contender;
