@@ -47,8 +47,8 @@ export function planLab(cluster: Cluster): Plan {
   const hasOwnTicks = (["tickTime", "initLimit", "syncLimit"] as const).some(
     (name) => cluster.timing[name] !== defaultTiming[name],
   );
-  // A short syncLimit can cause false timeouts on a busy machine. So use it only if the servers must notice a pause or
-  // a partition.
+  // The servers need a short syncLimit to notice a pause or a partition quickly. Other scenarios get a long one, which
+  // avoids false timeouts on a busy machine.
   const needsTimeout = cluster.steps.some(({ action }) => action.kind === "pause" || action.kind === "partition");
   const defaultTicks = needsTimeout ? labTicks : { ...labTicks, syncLimit: labTicks.initLimit };
   const isChanged = servers.some(({ zxid }, index) => zxid !== cluster.servers[index]?.zxid);

@@ -58,7 +58,8 @@ export function planPrelude(cluster: Cluster, leader: Server): { prelude: Prelud
   const running = findRunningServers(cluster);
   // An elected leader's epoch is at least 1.
   const epoch = Math.max(leader.epoch, 1);
-  // Every server needs at least one write, or its zxid would depend on timing. Add one for all servers if necessary.
+  // A server that has received no write yet has a zxid that depends on timing. If the scenario has such a server, give
+  // every server one extra write.
   const extraWrites = running.some(({ zxid }) => counterOf(zxid) === 0) ? 1 : 0;
   const counterFor = (server: Server) => {
     const catchesUp = running.includes(server) && !isCutOffByFirstStep(cluster, server.sid, leader.sid);
@@ -90,8 +91,8 @@ export function planPrelude(cluster: Cluster, leader: Server): { prelude: Prelud
 }
 
 /**
- * Returns true if the first scenario step separates server `sid` from the leader, by a crash or a partition. Only then
- * can this server keep an older zxid than the leader.
+ * A follower that lags behind catches up as soon as the scenario begins, unless the first step cuts it off from the
+ * leader. Returns whether that step does so, by a crash or a partition.
  */
 function isCutOffByFirstStep({ steps }: Cluster, sid: number, leader: number): boolean {
   const action = steps[0]?.action;

@@ -32,7 +32,8 @@ export function findUnsupported(cluster: Cluster): LabProblem[] {
 
 function checkServer({ sid, zxid, acceptedEpoch, electionEpoch }: Server, hasLeader: boolean): LabProblem[] {
   if (Math.max(epochOf(zxid), acceptedEpoch) > maxEpoch) return [{ path: "servers", kind: "large-epoch", sid }];
-  // The lab cannot set electionEpoch. A real server starts with 0, and has 1 once the initial leader is elected.
+  // ZooKeeper keeps electionEpoch only in memory, so the lab cannot preset it. It starts at 0, and is 1 once the
+  // initial leader is elected.
   return electionEpoch > (hasLeader ? 1 : 0) ? [{ path: "servers", kind: "election-epoch", sid }] : [];
 }
 

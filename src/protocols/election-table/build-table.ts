@@ -114,7 +114,10 @@ function dimUnchangedCells(rows: readonly ElectionTableRow[]): ElectionTableRow[
   }));
 }
 
-/** Builds one heading for columns that are merged. Servers come first, then other headings such as "ZooKeeper". */
+/**
+ * Several columns of the election table can be merged into one. Builds the heading of such a column from their
+ * headings, such as "S1" and "ZooKeeper".
+ */
 function joinHeadings(heads: readonly string[], columns: (sids: readonly number[]) => string): string {
   const sids = heads.flatMap((head) => (/^S\d+$/.test(head) ? [Number(head.slice(1))] : []));
   return [columns(sids), ...heads.filter((head) => !/^S\d+$/.test(head))].filter((text) => text !== "").join(" ");

@@ -41,10 +41,7 @@ export function findLeaderChanges<E extends AnyEvent>(view: TraceView<E>, segmen
   return changes;
 }
 
-/**
- * Finds the moments at which a server starts or stops leading. Events in the same millisecond form one moment, from
- * trace event `first` to trace event `last`.
- */
+/** Finds the moments at which a server starts or stops leading. Changes in the same millisecond count as one moment. */
 function findLeadershipBoundaries<E extends AnyEvent>(view: TraceView<E>, { from, to }: Segment<E>) {
   const moments = new Map<number, { readonly t: number; readonly first: number; last: number }>();
   const ends = view.leaderships.flatMap(({ began, ended }) => [began, ended].filter((at) => at !== undefined));

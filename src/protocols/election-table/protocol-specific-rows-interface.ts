@@ -11,7 +11,7 @@ export interface ElectionTableExtension<E extends OwnEvent> {
   readonly leaderTitle: string;
   /** Lines of text above the election table that state the protocol's election rule. */
   readonly above: readonly string[];
-  /** Heading of the column that shows a number for each row, such as the number of votes. */
+  /** Heading of the column that shows each row's `count`, such as the number of votes. */
   readonly counts?: string;
   /** An extra column after the servers' columns, for example for the ZooKeeper service. */
   readonly extraColumn?: {
@@ -45,11 +45,11 @@ export interface ProtocolRow {
   /** Index of the first trace event that this row covers. */
   readonly index: number;
   readonly label: string;
-  /** The moment that the row shows: just before the trace event at this position. Defaults to `index`. */
+  /** The row shows the servers' states just before the trace event with this index. Defaults to `index`. */
   readonly at?: number;
   /** The row's cells, by sid. A server without an entry gets its default cell, such as "follows". */
   readonly cells: ReadonlyMap<number, ElectionTableCell>;
   readonly count?: string;
-  /** True if the number in this row, such as its votes, is high enough to elect a leader. */
+  /** True if this row's `count`, such as the number of votes, is enough to elect a leader. */
   readonly decides?: boolean;
 }

@@ -199,8 +199,8 @@ function formatShortExplanation(
       // Remove duplicates: several Kafka partitions can produce the same sentence.
       sentences: [...new Set([part.heading, ...part.told.map(({ fact }) => fact)].flatMap(formatFact))],
     }));
-  // Sentences outside the scenario steps become closing notes. Skip those with a `label` (a sid): they say why that
-  // server lost, and are printed elsewhere.
+  // Sentences that belong to no scenario step are printed as closing notes. Those with a `label` explain why a server
+  // lost and have their own section, so skip them here.
   const closingNotes = parts.flatMap(({ at, told: all }) =>
     at === undefined ? all.filter(({ label }) => !label) : [],
   );

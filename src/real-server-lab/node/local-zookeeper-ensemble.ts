@@ -158,8 +158,8 @@ export class Ensemble {
   }
 
   /**
-   * Starts servers, and waits until each has begun an election. Votes are held back until then, because one JVM may
-   * start a second later than another.
+   * Starts servers, and waits until each has begun an election. One JVM may start a second later than another, so the
+   * proxies, if enabled, hold back their votes until all are ready.
    */
   async start(sids: readonly number[]): Promise<void> {
     const release = this.#proxies?.hold((_, from, to) => sids.includes(from) || sids.includes(to));
@@ -217,8 +217,8 @@ export class Ensemble {
     const status = this.#readStatuses().find(({ state }) => state === "LEADING");
     if (!status || count === 0) return;
     const leader = this.server(status.sid);
-    // Ask the leader for its last zxid with `srvr`. Just after an election, its transaction log is still in the old
-    // epoch.
+    // To know when the writes are done, we need the zxid that they start from. Just after an election, the transaction
+    // log still ends in the old epoch, so also ask the leader with `srvr`.
     const zxidMatch = await this.waitFor("the leader's zxid", async () =>
       /^Zxid: (\w+)/m.exec(await leader.sendCommand("srvr")),
     );

@@ -5,8 +5,8 @@ import { LabError } from "../error-types.ts";
 import { loopback, type Ports } from "../generate-server-config.ts";
 
 /**
- * The ports for lab servers. The system uses higher ports for outgoing connections, so it never takes one of these
- * while a server has it closed.
+ * The ports for lab servers. They are below the range that the operating system uses for outgoing connections, so no
+ * such connection can take the port of a stopped server.
  */
 const range = { first: 10_000, blocks: 200, blockSize: 100 };
 const portsPerServer = 7;

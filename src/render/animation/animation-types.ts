@@ -46,8 +46,8 @@ export interface Scene {
   /** The place in ZooKeeper's source code that implements what this scene shows. */
   readonly source?: string;
   /**
-   * Each server's last zxid as text, or "" to hide it. Only a simulation of ZooKeeper's own election sets `writes`,
-   * `presence` and `moment`.
+   * Each server's last zxid as text, or "" to hide it. This field and the next two are set only for simulations of
+   * ZooKeeper's own election.
    */
   readonly writes?: readonly string[];
   readonly presence?: readonly Presence[];
@@ -116,7 +116,10 @@ export interface ComparedField {
   readonly field: string;
   /** The comparison, such as `8 > 7`, or a note that the field is not compared. */
   readonly text: string;
-  /** Whether this field `decides` which vote wins, is `equal` in both, or is not needed (`idle`). */
+  /**
+   * The part that this field plays in comparing two votes: it `decides` the winner, it is `equal` in both votes, or it
+   * is not checked (`idle`).
+   */
   readonly kind: "equal" | "decides" | "idle";
 }
 

@@ -71,7 +71,7 @@ export function drawElectionTable(
     const gap = arrows + heightOfCuts(cuts);
     const isBeside = left > 0 && row.cells.length > 0;
     const lines = isBeside ? [] : wrapToEmWidth(labelWithCount(row), available / labels.size, 2, !row.within);
-    // The row's label may be drawn above its cells. Arrows end at `start`, above that label, so they do not cross it.
+    // Arrows from the previous row end here, so that they do not cross a label that is drawn above this row's cells.
     const start: RowPosition = { top: y + gap, bottom: y + gap, gap };
     const top = start.top + (isBeside ? 0 : lines.length * labels.lineHeight + 4);
     const place: RowPosition = { top, bottom: top + (row.cells.length > 0 ? rowHeight : 0), gap };

@@ -57,8 +57,8 @@ function describeChanges(
 }
 
 /**
- * Returns the messages to animate for a table row. Only the row's first kind of request is shown, for example every
- * "RequestVote(term 2)".
+ * One table row can cover many messages. The animation shows only the row's first request and those with the same text,
+ * such as a candidate's "RequestVote(term 2)" to each voter.
  */
 function findFirstRequests(
   row: ElectionTableRow,

@@ -131,7 +131,8 @@ function nameOf(path: string): string {
  * Returns the result of a Curator election.
  *
  * - `leader`: the first server in the queue, if it is running and knows that it leads.
- * - `eligible`: the first queued server that can reach ZooKeeper, or else all servers that could join the queue.
+ * - `eligible`: who should lead. This is the first queued server that can reach ZooKeeper. If there is none, any server
+ * that could join the queue may lead.
  */
 function outcome(
   { states, running, reachable }: ClusterView<CuratorState>,

@@ -173,7 +173,8 @@ function turnFacts(
     .map(({ event }) => event.sid);
   const last = turnEvents.at(-1)?.event;
   if (order.length === 0) return [];
-  // So that the turns do not go on forever, a server's second turn as leader lasts until the next scenario step.
+  // Real servers would take turns forever. The simulation stops rotating when a server gets its second turn: that
+  // server stays leader until the next scenario step.
   const turnsOfLast = turnEvents.filter(({ event }) => event.change === "begins" && event.sid === last?.sid).length;
   const holds = last?.change === "begins" && turnsOfLast > 1 ? last.sid : null;
   return [{ fact: { kind: "turns", order, ms, holds, inTurns }, lines: turnEvents.map(({ line }) => line) }];

@@ -148,13 +148,16 @@ export function changeRole(node: Node, role: Role, reason: Reason, master?: numb
   return { state: next, effects: [{ kind: "event", event }] };
 }
 
-/** Runs `next` on the node that `step` produced. Returns the final node and the effects (such as messages) of both. */
+/**
+ * Combines two actions of a node: `next` continues from the result of `step`. The messages, timers and events of both
+ * actions are kept.
+ */
 export function chainSteps(step: ZenStep, next: (node: Node) => ZenStep): ZenStep {
   const { state, effects } = next(step.state);
   return { state, effects: [...step.effects, ...effects] };
 }
 
-/** Returns the node as a result that has no messages, timers or events. */
+/** Returns a result in which the node does nothing: it sends no messages, sets no timers and emits no events. */
 export function withoutEffects(state: Node): ZenStep {
   return { state, effects: [] };
 }

@@ -45,7 +45,6 @@ export function collectFacts(trace: ZenTrace, { from, to }: Range): ZenStatement
   return statements;
 }
 
-/** Extra data for a trace event: its time in the scenario step, and how many of the node's pings went unanswered. */
 interface EventContext {
   readonly afterMs: number;
   readonly tries: number;
@@ -112,7 +111,7 @@ function addOrMerge(statements: ZenStatement[], fact: ZenFact, line: number): vo
   else statements.push({ fact, lines: [line] });
 }
 
-/** Returns a key for merging sentences. It is the same if two nodes did the same thing, or one node did it twice. */
+/** Sentences with the same key are merged into one. The key ignores which nodes acted, when, and how often. */
 function mergeKey(fact: ZenFact): string {
   return JSON.stringify({ ...fact, sids: null, nodes: null, times: null, afterMs: null });
 }

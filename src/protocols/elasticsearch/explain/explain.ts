@@ -28,7 +28,7 @@ export function minimumMasterNodesOf(trace: ZenTrace): number {
   return event?.type === "pinged" ? event.need : majority(countEligibleNodes(trace));
 }
 
-/** Finds the last election that `master` won. Returns its final ping round, its votes (`have`) and its trace lines. */
+/** Finds how `master` won its last election: which candidates it saw, and how many votes it got (`have`). */
 function electionOf(trace: ZenTrace, master: number) {
   const own = listZenEvents(trace).filter(({ event }) => "sid" in event && event.sid === master);
   const won = own.findLastIndex(({ event }) => event.type === "state" && event.reason === "elected");

@@ -62,8 +62,8 @@ function listBrokers(draft: Draft, task: Task): void {
 }
 
 /**
- * Reads the znode of each broker under /brokers/ids. The controller detects a restarted broker by its znode, which has
- * a new creation zxid (czxid).
+ * ZooKeeper has listed the brokers under /brokers/ids. The list does not show whether a broker has restarted, so this
+ * reads each broker's znode. After a restart, the znode has a new creation zxid (czxid).
  */
 export function onBrokersListed(draft: Draft, names: readonly string[]): void {
   const work = draft.controller?.work;

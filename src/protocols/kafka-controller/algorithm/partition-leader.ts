@@ -33,8 +33,8 @@ export function lagTimer({ options }: Pick<Broker, "options">, sid: number): Kaf
 }
 
 /**
- * Advances the high watermark: the offset that all in-sync replicas have reached. Replicas that are joining or leaving
- * the in-sync list still count.
+ * Commits the records that all in-sync replicas have, by advancing the high watermark. While a change to the in-sync
+ * list is pending, the replicas of both the old and the new list must have the records.
  */
 function advanceHighWatermark(draft: Draft, partition: string, replica: Replica): Replica {
   const { led, log, epoch } = replica;

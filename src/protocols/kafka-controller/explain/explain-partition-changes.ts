@@ -26,8 +26,8 @@ export function leaderSelectionFacts(trace: KafkaTrace, from: number, to: number
 }
 
 /**
- * Returns the trace line of each partition's first change after the brokers start. Returns an empty set if the scenario
- * begins with a running controller.
+ * When the whole cluster starts, ZooKeeper still lists each partition's leader from before. Finds the trace lines at
+ * which the controller first changes that stored state, so that the explanation can word them differently.
  */
 function findFirstDecisions({ events, header }: KafkaTrace): ReadonlySet<number> {
   if (header.cluster.leader != null) return new Set();
@@ -70,7 +70,8 @@ function changedFacts(
 }
 
 /**
- * Returns the brokers that a partition is moving to. They come from its znode, because the event does not list them.
+ * Returns the brokers that a partition is moving to. The `partition` event does not list them, so this looks them up in
+ * the last write to the partition's znode.
  */
 function targetOf(events: readonly AnyEvent[], { event, line }: IndexedEvent<"partition">): readonly number[] {
   if (event.reason !== "reassigning") return [];

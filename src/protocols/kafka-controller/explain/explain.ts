@@ -22,8 +22,8 @@ export function explain(trace: KafkaTrace): ProtocolExplanation<KafkaFact> {
   const { events } = trace;
   const { steps } = viewOf(trace);
   const changes = leaderChanges(events);
-  // If the last step requests a preferred leader election, add a note there that real Kafka does this automatically.
-  // Otherwise that note goes at the end of the explanation.
+  // The explanation notes that real Kafka runs preferred leader elections automatically. If the last scenario step is
+  // such an election, the note goes in that step instead of at the end.
   const endsWithPreferredElection = isPreferredElection(steps.at(-1)?.step.action ?? {});
   const parts = steps.map((step, index): Part<KafkaFact> => {
     const { from, to, number } = step;

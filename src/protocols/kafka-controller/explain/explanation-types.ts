@@ -44,11 +44,12 @@ export type KafkaFact =
       readonly controller: boolean;
     }
   /**
-   * Counts the watches that fired.
+   * How many watches fired during a change of controller.
    *
-   * - `woken`: fired when the znode /controller was deleted
-   * - `again`: fired when it was created again
-   * - `followers`: for comparison, the watches needed if each follower watched its partition's leader instead
+   * - `woken`: the number that fired when the znode /controller was deleted
+   * - `again`: the number that fired when it was created again
+   * - `followers`: how many watches a design without a controller would need, with every follower watching its
+   * partition's leader
    */
   | {
       readonly kind: "woken";
@@ -90,7 +91,10 @@ export type KafkaFact =
       readonly by: number;
       readonly replicas: readonly number[] | null;
       readonly was: number | null;
-      /** True if the cluster has just started. `was` is then the leader that ZooKeeper had stored before the start. */
+      /**
+       * True if this is the partition's first change since the cluster started. `was` is then its leader from before
+       * the start, as stored in ZooKeeper.
+       */
       readonly fromBefore: boolean;
       readonly leader: number | null;
       readonly isrWas: readonly number[];

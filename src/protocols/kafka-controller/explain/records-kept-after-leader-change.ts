@@ -136,7 +136,9 @@ export function findWrittenRecords(records: readonly IndexedEvent<"records">[]):
   return { appended, committed, commitEvents, uncommitted: [...waiting.values()].flat() };
 }
 
-/** Returns the writes in `waiting` that are committed by a later trace event (one of `after`). */
+/**
+ * Some writes are still uncommitted when their scenario step ends (`waiting`). Returns those that are committed later.
+ */
 export function findCommittedLater(
   waiting: readonly IndexedEvent<"records">[],
   after: readonly IndexedEvent<"records">[],

@@ -28,7 +28,7 @@ function logOf({ zxid, log }: ConfiguredServer, transactionsByEpoch: ReadonlyMap
     : historyUpTo(transactionsByEpoch, zxid);
 }
 
-/** Returns the number of transactions in each epoch, estimated from the highest zxid of that epoch. */
+/** A scenario does not say how many transactions each epoch had. Estimates that from the highest zxid of the epoch. */
 function countTransactionsByEpoch(servers: readonly ConfiguredServer[]): ReadonlyMap<number, number> {
   const counters = new Map<number, number>();
   for (const { zxid, log } of servers) {
@@ -66,8 +66,8 @@ function zxidBeforeLog([first = 1n]: readonly bigint[]): bigint {
 }
 
 /**
- * Returns how many log entries are already committed when the scenario starts with a leader. An entry must be on a
- * majority of the voters, and on every server that could win an election (Raft paper §5.4.2).
+ * Returns how many log entries count as committed in a scenario that starts with a leader. An entry counts only if no
+ * election could overwrite it: a majority has it, and so does every server that could win (Raft paper §5.4.2).
  */
 export function initialCommitIndex({ disks, voters, majority }: Config, leader: number): number {
   const logs = voters.map((sid) => disks.get(sid)?.log ?? emptyLog);
@@ -80,10 +80,10 @@ export function initialCommitIndex({ disks, voters, majority }: Config, leader: 
 }
 
 /**
- * Returns the term of the scenario's initial leader: normally the highest term of the running servers.
+ * Chooses a term for the scenario's initial leader, normally the highest term of the running servers. Terms start at 1
+ * (Raft paper §5.2).
  *
- * If that term has entries that the leader lacks, another server led it, so the next term is returned. The result is at
- * least 1, because the first election starts term 1 (Raft paper §5.2).
+ * A leader has every entry of its own term. So if it lacks an entry of that highest term, it gets the next term.
  */
 export function initialTerm({ disks }: Config, leader: number, up: readonly number[]): number {
   const leaderLog = disks.get(leader)?.log ?? emptyLog;

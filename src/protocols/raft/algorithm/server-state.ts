@@ -78,8 +78,8 @@ export interface Server {
 }
 
 /**
- * A server counts as stuck after more than this many elections in one scenario step. If too few voters reply, the limit
- * is `maxUnanswered`.
+ * A server counts as stuck once it exceeds either limit: elections in one scenario step, or elections in a row in which
+ * too few voters replied.
  */
 const maxElectionsPerStep = 10;
 const maxUnanswered = 2;

@@ -113,8 +113,8 @@ export function initialMembers({ header, events }: RaftTrace): Map<number, Membe
 }
 
 /**
- * Returns the initial leader's term: `term`, or a lower one if the trace shows that. Traces from zk-elect 0.1 may start
- * in term 0.
+ * Returns the initial leader's term, which is normally `term`. Traces from zk-elect 0.1 may start lower, in term 0, so
+ * this also checks the first event that has a term.
  */
 export function firstTerm(events: readonly Event[], term: number, up: readonly number[]): number {
   const first = events.find((event) => {

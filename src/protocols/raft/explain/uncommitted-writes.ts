@@ -78,8 +78,8 @@ export function writeOutcomeOf(trace: RaftTrace): Summary["write"] {
 }
 
 /**
- * Splits the servers' initial log entries into uncommitted (`pending`) and committed (`decided`). Both are empty if the
- * scenario starts without a leader, because it is then unknown what was committed.
+ * Finds which log entries are already committed when the scenario starts (`decided`), and which are not (`pending`).
+ * Without an initial leader this is unknown, so both are empty.
  */
 function initialEntries({ header, events }: RaftTrace): { pending: UncommittedEntries[]; decided: CommittedLog } {
   const { leader, servers } = header.cluster;

@@ -102,8 +102,8 @@ function withLeader(
 }
 
 /**
- * Returns the result for partition 1. The server that owns its znode leads. That server must also reach ZooKeeper, or
- * it will lose its session.
+ * Returns who leads partition 1 at the end: the server that owns its leader znode. An owner that cannot reach ZooKeeper
+ * does not count, because its session will expire.
  */
 function outcome({ states, running, reachable }: ClusterView<RaceState>): Outcome {
   const service = states.get("zookeeper");

@@ -21,18 +21,18 @@ export function readTimeoutMs(timeoutMs: number): number {
 }
 
 /**
- * Returns the minimum and maximum ms left on a timer when the scenario starts. The client's last ping started the
- * timer, up to one ping interval earlier.
+ * A scenario can start with clients that are already connected, so their timers are already running. Returns the range
+ * of ms that such a timer can have left, given that the client's last ping restarted it.
  *
- * @param durationMs the timer's full duration in ms, which must be at least the ping interval
+ * @param durationMs the timer's full duration, which must be at least the ping interval
  */
 export function remainingIntervalRange(durationMs: number, timeoutMs: number): readonly [min: number, max: number] {
   return [durationMs - pingIntervalMs(timeoutMs) + 1, durationMs];
 }
 
 /**
- * Returns a group name for a session's initial timers. The same ping started all of them, so they must get the same
- * random start time.
+ * When a scenario starts with a connected client, the time of its last ping is chosen at random. All timers with this
+ * key use the same random time, because that one ping started them all.
  */
 export function pingTimerKey(session: number): string {
   return `ping of session ${session}`;

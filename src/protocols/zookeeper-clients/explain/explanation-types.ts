@@ -94,8 +94,8 @@ function findCrashIndex<E extends OwnEvent>(events: readonly ProtocolEvent<E>[],
 }
 
 /**
- * Reports the servers that learned in this scenario step that their session had expired. In the trace, they open a new
- * session although they did not restart.
+ * Reports the servers that learned in this scenario step that their session had expired. They are recognised by
+ * opening a new session without having restarted.
  */
 export function expiryNoticeFacts<E extends OwnEvent>(
   trace: ProtocolTrace<E>,

@@ -128,8 +128,8 @@ export interface Broker {
   /** Followers that have not fetched for replicaLagMs. */
   readonly lagging: ReadonlySet<number>;
   /**
-   * For each partition's znode, the writes that ZooKeeper has not answered yet, oldest first. Each entry says whether
-   * this broker wrote as controller or as partition leader.
+   * The writes that ZooKeeper has not answered yet, by znode path, oldest first. A broker can write a partition's znode
+   * both as controller and as partition leader, so it must remember which role each reply is for.
    */
   readonly pendingWriters: ShardedMap<readonly Writer[]>;
   readonly controller: Controller | null;
@@ -203,8 +203,8 @@ export function requestStateWrite(
 }
 
 /**
- * Marks the oldest unanswered write to `path` as answered. Returns the role in which the broker sent that write:
- * controller or partition leader.
+ * Call this when ZooKeeper answers a write to `path`. Removes the write from `pendingWriters`, and returns whether the
+ * broker sent it as controller or as partition leader.
  */
 export function takeWriter(draft: Draft, path: string): Writer | undefined {
   const [first, ...rest] = draft.pendingWriters.get(path) ?? [];

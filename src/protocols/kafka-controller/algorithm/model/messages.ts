@@ -71,7 +71,10 @@ export type BrokerMessage =
       readonly refused: readonly string[];
     };
 
-/** Why the controller changed a partition's state. The reason travels with the write so that the trace can show it. */
+/**
+ * Why the controller changed a partition's state. It is attached to the ZooKeeper request only so that the trace can
+ * show it.
+ */
 export interface StateWriteReason {
   readonly selector: Selector | null;
   readonly reason: PartitionChangeReason;
