@@ -269,7 +269,7 @@ export class HistoryTracker {
       const first = epochOf(own) === epochOf(last) ? own + 1n : firstOfEpoch(last);
       const wiped = this.#wiped.filter((sid) => !this.#disk(sid).has([last, last]));
       if (wiped.length > 0) this.#losses.push({ event, range: [first, last], wiped: sortUnique(wiped) });
-      // Record the loss only if the commit came before the trace began. `#batches` handles later commits.
+      // These writes were committed before the trace began, so `#batches` cannot report their loss.
       else if (last <= this.#committedAtFirst) this.#losses.push({ event, range: [first, last], wiped: [] });
     }
     this.#committedUpTo = own;

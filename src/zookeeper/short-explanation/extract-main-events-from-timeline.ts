@@ -29,7 +29,7 @@ class StepNarrator {
   readonly #timeline: Timeline;
   readonly #view: ZooKeeperView;
   readonly #changes: VoteChanges;
-  /** The periods of leadership. Each is stored under two event indexes: becoming LEADING, and starting to serve. */
+  /** Finds a leadership period by the index of the trace event in which the leader became LEADING or began to serve. */
   readonly #terms = new Map<number, LeaderTerm>();
   readonly #overlaps: ReadonlyMap<number, LeaderOverlap>;
   /** Each server's latest count of supporters for its current vote, by sid. */
@@ -55,7 +55,8 @@ class StepNarrator {
     for (const term of timeline.terms)
       for (const one of [term.began, term.serving]) if (one) this.#terms.set(one.index, term);
     this.#overlaps = new Map(timeline.overlaps.map((overlap) => [overlap.began?.index ?? 0, overlap]));
-    // Assume that some leader has already served clients if the trace comes from logs or starts with a leader.
+    // Only a cluster's very first leader is shown with its time to start serving. Real logs may begin after that
+    // leader.
     this.#hasServed = this.#view.trace.header.source === "log" || timeline.terms.some(({ began }) => !began);
   }
 
@@ -95,7 +96,7 @@ class StepNarrator {
     }
   }
 
-  /** Adds an item to the "What happened" list. Earlier vote changes are listed first. */
+  /** Adds an item to the "What happened" list. Buffered vote changes go in first, to keep the list in order. */
   #addItem<Claim extends StepClaim>(claim: Claim, first: Occurrence, lines?: readonly number[]) {
     this.#changes.flush(this.#list);
     return this.#list.add(claim, first, lines);
@@ -222,16 +223,16 @@ class StepNarrator {
   }
 
   /**
-   * Checks whether the leader that a follower chose becomes LEADING within 100 ms. If so, the explanation describes
-   * both in one line.
+   * Checks whether the server that this follower chose becomes LEADING within 100 ms. If so, the follower needs no line
+   * of its own in the explanation.
    */
   #isAboutToLead({ event: { sid, leader, t }, index }: Occurrence<DecideEvent>, { to }: ZooKeeperSegment): boolean {
     const term = this.#timeline.terms.find((one) => one.sid === leader && one.began && one.began.index > index);
     if (!term?.began || term.began.index >= to || term.began.event.t - t > mergeWindowMs) return false;
     const isFollowing = this.#timeline.leaderOf(sid, term.began.index) === leader;
     if (!isFollowing || !findElectingDecision(term, this.#timeline)) return false;
-    // List the pending vote changes now, before the follower's state change discards its vote. In a large ensemble, do
-    // this only for the first follower.
+    // A server's buffered vote change is discarded when it starts following, so list the changes now. In a large
+    // ensemble, once is enough.
     if (!this.#isLarge || this.#list.statements.at(-1)?.kind !== "vote-changed") this.#changes.flush(this.#list);
     return true;
   }

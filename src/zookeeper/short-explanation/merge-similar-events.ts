@@ -35,8 +35,8 @@ export class StatementList {
   }
 
   /**
-   * Finds a recent "What happened" item that says the same about other servers, so that this server can be added. To
-   * keep events in order, it never looks past a different kind of item, or one that names this server.
+   * Finds a recent "What happened" item to which this server can be added. Example: "S1 is down" can become "S1 and S2
+   * are down". Skips a merge that would put events out of order.
    */
   findMergeTarget<Kind extends StepClaim["kind"]>(
     kind: Kind,

@@ -35,8 +35,8 @@ export interface LossReason {
   /** The field in which the server's vote was better than the winner's. Set only if the vote arrived too late. */
   readonly better: "peerEpoch" | "zxid" | "sid" | undefined;
   /**
-   * The latency from the server to the leader, in ms. Set only if that link has its own latency and the vote came too
-   * late.
+   * The latency of the server's link to the leader, in ms. Set if the scenario gives that link its own latency, and the
+   * server's vote arrived too late.
    */
   readonly latency: Loss["latency"] | undefined;
   /** True if the server lost because it voted too early, before the winner became LOOKING. */

@@ -10,8 +10,8 @@ import type { Network } from "./network-for-election-messages.ts";
 import { killProcess, type Node } from "./simulated-server.ts";
 
 /**
- * The limit on notifications and timeouts in one scenario step, high enough for long waits. Each pair of servers adds
- * `inputsPerPair`.
+ * How many notifications and timeouts one scenario step may handle before the simulation gives up. The limit is high
+ * enough for long waits, and grows with the cluster (`inputsPerPair`).
  */
 export const inputsPerStep = 2_000_000;
 export const inputsPerPair = 50;
@@ -245,8 +245,9 @@ export class ElectionRunner {
   }
 
   /**
-   * Fires a server's election timeout. A server without a quorum resends its vote if `delivered` is true
-   * (QuorumCnxManager.haveDelivered).
+   * Fires a server's election timeout.
+   *
+   * @param delivered the result of QuorumCnxManager.haveDelivered, which decides whether the server resends its vote
    */
   timeOut(node: Node, delivered = this.#network.haveDelivered(node.index)): void {
     node.pollUntil = Number.POSITIVE_INFINITY;

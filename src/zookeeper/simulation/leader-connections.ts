@@ -173,8 +173,8 @@ export class LeaderConnections {
   }
 
   /**
-   * Returns when a leader will next disconnect a learner for a missing acknowledgement, in virtual ms. This happens
-   * only if the scenario blocks acknowledgements. A scenario step can end before this time.
+   * A scenario can block acknowledgements, so that the leader eventually disconnects its learners. Returns the virtual
+   * time of the next such disconnect, in ms. The scenario step may end before then.
    */
   nextAckTimeout(): number {
     let next = Number.POSITIVE_INFINITY;
@@ -226,8 +226,10 @@ export class LeaderConnections {
   }
 
   /**
-   * Simulates a write that reaches only the servers in `reach`, and any that are still synchronizing. Other servers get
-   * nothing from zxid `from` onwards. The leader gets no acknowledgements.
+   * Simulates a write that reaches only the servers in `reach`. Holds back the proposals to the other serving learners,
+   * and all acknowledgements.
+   *
+   * @param from the first zxid of the write
    */
   #hold(leader: Node, from: bigint, reach: readonly number[]): void {
     this.#heldFrom = from;
@@ -358,8 +360,8 @@ export class LeaderConnections {
   }
 
   /**
-   * Checks whether a learner can reach its chosen leader. If so, a failed attempt to connect is refused at once and
-   * does not time out.
+   * Checks whether a learner's failed attempts to connect are refused at once, instead of timing out. They are if its
+   * chosen leader is reachable.
    */
   #isRefused(node: Node): boolean {
     const leader = this.#chosenLeader(node);

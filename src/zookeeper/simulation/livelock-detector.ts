@@ -16,7 +16,10 @@ interface ClusterSample {
 }
 
 interface EpochCounter {
-  /** The kind of counter and its network partition, such as "epoch 0". Only counters in the same group are compared. */
+  /**
+   * Only counters of the same kind in the same network partition are compared. Example: "epoch 0" is the group of the
+   * epochs in partition 0.
+   */
   readonly group: string;
   readonly value: number;
 }
@@ -100,8 +103,8 @@ export class LivelockDetector {
 }
 
 /**
- * Checks whether two lists of epochs differ only as they would in a livelock: the highest values all grow by the same
- * amount. Example: [1, 3, 4] may become [1, 5, 6], but not [1, 5, 7] or [2, 3, 4].
+ * In a livelock, the servers in the loop all raise their epochs by the same amount, and the others stay behind. Checks
+ * for that pattern. Example: [1, 3, 4] may become [1, 5, 6], but not [1, 5, 7] or [2, 3, 4].
  */
 function haveGrownEvenly(before: readonly EpochCounter[], after: readonly EpochCounter[]): boolean {
   const scales = new Map<string, { growth: number; lowestGrown: number; highestUnchanged: number }>();

@@ -112,7 +112,10 @@ export class Simulation {
     this.#setCrashPoint(next, undefined);
   }
 
-  /** Returns a scenario step for the trace. Omits a crash's `at` point if the server never reached it. */
+  /**
+   * A scenario can crash a server `at` a given point of synchronization. If the server never got there, returns the
+   * step without `at`, so that the trace shows what really happened.
+   */
   #effectiveStep(step: Step): Step {
     const { action } = step;
     if (action.kind !== "fail" || this.#reachedCrashPoint) return step;
@@ -178,8 +181,8 @@ export class Simulation {
   }
 
   /**
-   * Starts a scenario step: performs its action, and releases the packets that an earlier `write` step delayed. A crash
-   * or partition comes first, so it can still destroy those packets.
+   * Performs a scenario step's action, and releases the packets that an earlier `write` step held back. A crash or
+   * partition happens before the release, so those packets can still be lost.
    */
   #begin(action: Action): void {
     if (action.kind !== "write") {
@@ -238,7 +241,7 @@ export class Simulation {
   }
 
   #start(node: Node, reason: "start" | "restart"): void {
-    // The server is still running if the scenario stopped it with another protocol's command. Crash it first.
+    // ZooKeeper ignores `command` steps, so a server that such a step stopped is still running here.
     if (node.fle) this.#crash(node);
     const { zxid, currentEpoch } = node.history;
     if (this.#cluster.until === "established" && epochOf(zxid) > currentEpoch) {
@@ -259,7 +262,7 @@ export class Simulation {
   }
 
   #wipe(node: Node): void {
-    // The server is still running if the scenario stopped it with another protocol's command. Crash it first.
+    // ZooKeeper ignores `command` steps, so a server that such a step stopped is still running here.
     if (node.fle) this.#crash(node);
     node.history = emptyHistory(this.#cluster.commitLogCount);
     node.decided = null;

@@ -164,7 +164,8 @@ export class Timeline {
       const moment = (began?.index ?? -1) + 1;
       const shown = leaderships.filter((one) => {
         const { kind } = this.serverAt(one.sid, moment);
-        // A silent leader may have crashed. Count it only if its log later shows that it stopped LEADING.
+        // A leader that nobody hears from may have crashed. Count it only if a later event shows when it stopped
+        // LEADING.
         if (kind === "silent") return one.ended !== undefined;
         return kind === "leads" || kind === "elected";
       });
@@ -186,8 +187,8 @@ export class Timeline {
       if (silent) for (const { sid } of silent) tracker.silence(sid);
     });
     tracker.finish();
-    // Also check the trace's final `result` event. The outage may only seem to continue, because the trace is cut short
-    // or the leader's log is missing.
+    // An outage can seem endless just because the trace is cut short or the leader's log is missing. So also require
+    // the final `result` event to say that there is no leader.
     return { outages: tracker.outages, isLost: tracker.isInOutage && result?.leader === null };
   }
 

@@ -176,11 +176,12 @@ export class ElectionTracker {
     else this.#won(decide, true);
   }
 
-  /** Checks whether a server is still LEADING from another election. `electionEpoch` identifies the current one. */
+  /** Checks whether this server was already LEADING before the election with this `electionEpoch`. */
   #leadsSince(leader: number, electionEpoch: number): boolean {
     const { state, changed } = this.#standing(leader);
     if (state !== "LEADING" || this.header.source === "simulation") return state === "LEADING";
-    // In real logs, a follower's decision can appear after the winner is LEADING. So compare their electionEpochs.
+    // In real logs, the winner can be LEADING before its follower logs the decision. If their electionEpochs match, it
+    // is still the same election.
     const server = this.header.cluster.servers.find(({ sid }) => sid === leader);
     return (changed?.event.electionEpoch ?? server?.electionEpoch) !== electionEpoch;
   }

@@ -38,10 +38,10 @@ export function isFollowedByQuorum({ header, standings }: ElectionTracker, leade
 }
 
 /**
- * Checks whether `leader` might have a quorum when real logs end. A server whose leader is unknown counts as its
- * follower.
+ * Real logs often leave out some servers. Checks whether `leader` could have a quorum at the end, assuming that all
+ * servers with an unknown leader follow it.
  *
- * @param leader a sid, or null to ask whether any server might have a quorum
+ * @param leader a sid, or null to ask whether any server could have a quorum
  */
 export function mayHaveQuorum(tracker: ElectionTracker, leader: number | null): boolean {
   const { header, standings } = tracker;

@@ -37,7 +37,8 @@ export function findUnknownStretches(view: ZooKeeperView): UnknownStretch[] {
       if (before === undefined && wasAlreadyRunning(event)) {
         stretches.push({ ...end, reason: "before-log", from: 0 });
       } else if (before !== undefined && before !== event.from) {
-        // The state is still known just after the server's last event (+ 1). It is unknown from one event later (+ 2).
+        // An index means "just before that event". So + 1 is right after the server's last event, when its state is
+        // still known.
         const from = (lastSeen.get(sid) ?? 0) + 2;
         if (from <= index) stretches.push({ ...end, reason: "gap", from });
       }

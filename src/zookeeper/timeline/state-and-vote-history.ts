@@ -114,8 +114,8 @@ function roleAfter(
     case "state":
       if (event.to === "LOOKING") return { leader: null, serves: false, lookingSince: index };
       if (event.reason !== "heard") return role;
-      // The logs show this state, but not how the server got there. If it is LEADING, assume that it serves clients.
-      // Keep its chosen leader only if it has just left LOOKING.
+      // The logs skip the events that led to this state. Assume that a LEADING server is serving clients. The leader
+      // that the server chose earlier may be outdated, unless the server has just left LOOKING.
       return { ...role, serves: event.to === "LEADING", leader: event.from === "LOOKING" ? role.leader : null };
     case "decide":
       return { ...role, leader: event.leader };

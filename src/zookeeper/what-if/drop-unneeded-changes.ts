@@ -5,7 +5,10 @@ import { moveInStartOrder } from "./propose-changes-to-make-server-win.ts";
 import type { Trials } from "./rerun-with-changes.ts";
 import type { ExplainedRun, StartOrder } from "./result-types.ts";
 
-/** A list of scenario changes with one change made smaller: `change` became `instead`, or null if it was removed. */
+/**
+ * An attempt to make the server win with less: in `changes`, one `change` is replaced by the smaller `instead`. If
+ * `instead` is null, the change is left out.
+ */
 interface ReducedChanges {
   readonly change: Change;
   readonly instead: Change | null;

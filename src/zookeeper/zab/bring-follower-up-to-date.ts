@@ -27,8 +27,8 @@ export interface SyncPlan {
  * Chooses DIFF, TRUNC or SNAP for a learner whose last zxid is `zxid` (LearnerHandler.syncFollower and
  * queueCommittedProposals).
  *
- * The simulated leader reads only its newest log file. A real leader rarely reads more: one 64 MiB file usually exceeds
- * its limit, a third of the snapshot size (snapshotSizeFactor).
+ * A real leader reads old transactions from disk only up to a third of the snapshot size (snapshotSizeFactor). One 64
+ * MiB log file usually exceeds that, so the simulated leader reads only its newest file.
  *
  * @param leader the leader's data; only applied transactions count
  */
@@ -50,7 +50,10 @@ export function planSync(zxid: bigint, leader: History): SyncPlan {
   return proposalsFrom(appendToLog(onDisk, logAfter(committedLog, minCommittedLog)), zxid, maxCommittedLog, processed);
 }
 
-/** Reads the leader's newest log file up to `minCommittedLog`. Empty if it does not go back to the learner's `zxid`. */
+/**
+ * Reads transactions that are too old for the leader's in-memory log from its newest log file. Returns none if the
+ * learner is further behind than that file.
+ */
 function readNewestLogFile(zxid: bigint, minCommittedLog: bigint, { files, log }: History): TransactionLog {
   const newest = files.at(-1);
   const isThere = newest !== undefined && (newest < zxid || (newest === zxid && files.length === 1));

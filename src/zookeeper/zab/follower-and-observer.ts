@@ -214,8 +214,8 @@ function handleNewLeader(state: LearnerState, epoch: number): Result {
   const { history: before, queued, queuedCommit, synced, order, votes } = state;
   const ready = logUpTo(queued, queuedCommit);
   const uncommitted = order.logsUncommittedEarly && votes ? logAfter(queued, lastZxidOf(ready)) : emptyLog;
-  // Older releases write the epoch first. `base` is the data on disk at that moment. It lacks a DIFF's transactions,
-  // but includes those of a TRUNC or SNAP.
+  // Older releases write the new epoch before they save the transactions of a DIFF. `base` is what is on disk at
+  // that moment.
   const base = historyAfterSync(state, state.mode === "DIFF" && order.epochFirst ? emptyLog : ready);
   const complete = logTransactions(historyAfterSync(state, ready), uncommitted);
   const history = { ...complete, currentEpoch: epoch };

@@ -29,8 +29,8 @@ const afterServerCount = new RegExp(
 );
 const outOf = String.raw`(?: (?:out )?of (?:the |my )?\d+)?`;
 /**
- * Matches a word such as "fail" or "down", unless a count follows it. In 「3 台挂了 2 台」 ("2 of 3 are down"), the failed
- * servers are the 2, not the 3.
+ * Matches a word such as "fail" or "down" that refers to the number before it. It does not match in 「3 台挂了 2 台」 ("of 3
+ * servers, 2 failed"), where the word refers to the number after it.
  */
 const failure =
   `(?:fail|crash|die|dead|down|offline|lost|unavailable|unreachable|故障|宕|挂|掛|当机|當機|坏|壞|停|死|失联|失聯|下线|下線|不可用)` +

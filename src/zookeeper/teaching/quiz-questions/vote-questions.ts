@@ -17,7 +17,8 @@ class VoteQuestionBuilder {
   #stateAtBegin: { readonly holds: Vote; readonly clock: number; readonly hasQuorum: boolean } | undefined;
   #heard: (IncomingVote & { readonly index: number })[] = [];
   /**
-   * The index of the trace event in which a vote first changed. The quiz hides it, because it could reveal the answer.
+   * The index of the first trace event in which any server changed its vote during this question. The quiz hides that
+   * event, because it could reveal the answer.
    */
   #changedAt: number | undefined;
 
@@ -49,7 +50,10 @@ class VoteQuestionBuilder {
     this.#hasQuorum = false;
   }
 
-  /** Adds a received vote to the quiz question. Returns false if the question is closed, full or has this sender. */
+  /**
+   * Adds a received vote to the quiz question that is being built, and returns whether it was added. A question lists
+   * only a few votes, each from a different server.
+   */
   addReceivedVote({ from, vote, electionEpoch }: ReceiveEvent, index: number): boolean {
     if (!this.#stateAtBegin || this.#heard.length === maxReceivedVotes || this.#heard.some((one) => one.from === from))
       return false;

@@ -84,7 +84,7 @@ export function renderQuestionTexts(
   });
 }
 
-/** Rotates the order of a quiz question's choices, so that the right answer is not usually in the middle. */
+/** Rotates a quiz question's choices. In sorted order, the right answer would usually be in the middle. */
 function rotateChoices<Q extends Question>(question: Q): Q {
   const { choices, before } = question;
   const first = before % choices.length;

@@ -73,7 +73,7 @@ function buildOpeningScenes(
   for (const { event, line } of casts) before.set(event.sid, { kind: "looking", line: line - 1 });
   const support = supportOf(view.clusterAt(moment), voters);
   const looking = { kind: "looking", sids: voters, support, events: [view.lineBefore(moment)] } as const;
-  // Only a simulation with a simple majority says how many servers are LOOKING. Real logs may miss some servers.
+  // Show how many servers are LOOKING only for a simulation with a simple majority. Real logs may miss some servers.
   const showsLookingCount = support.unit === "votes" && view.trace.header.source === "simulation";
   const own = buildScene(frame, row + 1, context);
   const votes = { sids: sidsOf(casts.map(({ event }) => event)), events: sortUnique(casts.map(({ line }) => line)) };
@@ -120,7 +120,10 @@ function buildVoteChangeScenes(frame: Frame, above: Frame, row: number, context:
   });
 }
 
-/** Picks the closest contest as the example: the vote change whose old vote was the best. */
+/**
+ * A scene can show several vote changes, but compares the votes of only one. Picks the change with the best old vote,
+ * because that is the closest contest.
+ */
 function pickClosestChange(changes: readonly [VoteChange, ...VoteChange[]]): VoteChange {
   return changes.reduce((best, change) => (isBetterVote(change.was, best.was) ? change : best));
 }

@@ -9,11 +9,10 @@ import type { SceneContext } from "./scene.ts";
 const maxServers = 9;
 
 /**
- * Returns the votes that each server has counted so far (its recvset), for one row of the election table. Votes sent in
- * that row's own round are not included.
+ * Returns the votes that each server has counted (its recvset) in one row of the election table. Votes sent in that
+ * row's round do not count yet.
  *
- * @param shownStates the states that the scene shows. A server that is still shown with its old vote lists only that
- * vote.
+ * @param shownStates the states in the scene; a server whose vote change is not shown yet lists only its old vote
  */
 export function findCountedVotes(
   frame: Frame,

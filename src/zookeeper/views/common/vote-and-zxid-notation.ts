@@ -93,8 +93,8 @@ export interface RoundNotation extends Notation {
 }
 
 export function chooseSectionNotation(section: Section): RoundNotation {
-  // Collect the votes that servers compared, to choose a format for them. Servers do not compare votes from an older
-  // election, or "I already have a leader" replies.
+  // Only votes that servers compared affect the format. That excludes votes from an older election, and "I already have
+  // a leader" replies.
   const votes = section.rounds.flatMap((round) =>
     round.rows.flatMap((row) => [
       row.held,

@@ -213,8 +213,8 @@ class FrameBuilder {
     const isAtOnce = next !== undefined && next.first.t - start <= maxReactionMs;
     if (stepCause && !(isAtOnce && (next.kind === "begin" || isJoin(next)))) {
       const frame = this.#snapshot(stepCause, next?.from ?? to);
-      // LOOKING servers can have votes from an earlier step, as when a partition heals. If those votes are about to
-      // change, show them as round 1.
+      // When a partition heals, for example, LOOKING servers still hold votes from an earlier step. Show those votes as
+      // round 1 before they change.
       frames.push(next?.kind === "change" ? this.#asFirstRound({ ...frame, ...electionOf(next) }) : frame);
       stepCause = undefined;
     }

@@ -20,8 +20,8 @@ export function collapseChapters(chapters: readonly Chapter[], maxRows: number):
 }
 
 /**
- * Returns the election table's rows, with an extra row for each election's first votes. If the extra rows do not all
- * fit in `maxRows`, only the last one is added, if that fits.
+ * Uses spare room in the election table to give each election's first votes their own row. If `maxRows` is too small
+ * for all elections, only the last one gets such a row.
  */
 export function splitFirstRounds(chapters: readonly Chapter[], maxRows: number): Frame[] {
   const frames = chapters.flatMap((chapter) => chapter.frames);

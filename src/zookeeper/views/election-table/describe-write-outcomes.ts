@@ -67,7 +67,10 @@ function describeWriteOutcomes(view: ZooKeeperView, context: Context): string[] 
   }
 }
 
-/** Returns why a lost write may have been committed before the trace began. Example: a quorum had it. */
+/**
+ * A lost write from before the trace may already have been committed, for example if a quorum had it. Returns the
+ * details for the note that says so.
+ */
 function findWhyMaybeConfirmed({ mayBeConfirmed: why, had = [], sids }: Fate, { trace }: ZooKeeperView) {
   const empty = trace.header.cluster.servers.filter(({ role, zxid }) => role === "participant" && zxid === 0n);
   return why && { why, empty: sidsOf(empty), isOddStart: had.length === sids.length };
@@ -126,7 +129,8 @@ function describeWinnerAfterWrite(view: ZooKeeperView, { words }: Context): stri
 }
 
 /**
- * Checks whether to print "Every write that reached a majority is kept". Any other note about the writes replaces it.
+ * Checks whether to print "Every write that reached a majority is kept". It is printed only if the scenario has writes
+ * and there is nothing else to say about them.
  */
 function shouldMentionSurvivingWrites(fates: readonly Fate[], { steps }: ZooKeeperView): boolean {
   return fates.length === 1 && steps.some(({ step }) => step?.action["write"] !== undefined);

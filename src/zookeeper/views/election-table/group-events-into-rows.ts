@@ -104,8 +104,8 @@ class EventGrouper {
     if (sameVote(was, vote)) return;
     const last = this.groups.at(-1);
     const isNextRound = last?.first.type === "vote" && round > last.first.round;
-    // A row shows one vote per server. If the server's old vote helped to elect a leader, keep it visible: start a new
-    // row.
+    // Within one row, a server's new vote overwrites its old one. Start a new row if the old vote helped to elect a
+    // leader, so that it stays visible.
     const hidesDecisive = this.#quorumVoters.get(was.leader)?.has(sid) === true && last?.sids.has(sid) === true;
     const group = this.#groupFor("change", event, index, isNextRound || hidesDecisive);
     group.sids.add(sid);

@@ -166,7 +166,7 @@ function findLateVotes(
   timeline: Timeline,
   chapters: readonly Chapter[],
 ): Extract<FooterStatement, { kind: "late-votes" }> | undefined {
-  // Use only table rows that show a join. In a collapsed row, the user cannot see the joining server's vote.
+  // Skip collapsed table rows, because the note would mention a vote that the user cannot see.
   const frames = chapters.flatMap((chapter) => chapter.frames).filter(({ cause }) => cause.kind === "joined");
   const elections = [...new Set(frames.flatMap(({ election }) => election ?? []))].filter(isJoinOnly);
   const joins = elections.flatMap(({ votes, decisions, decidedIndex }) =>

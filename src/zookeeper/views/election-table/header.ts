@@ -40,8 +40,8 @@ export function describeSubject(
   chapters: readonly Chapter[],
   words: ElectionTableMessages,
 ): string | undefined {
-  // The headline names the cause of one election. If there is no leader, that is the last election. Otherwise it is the
-  // election that had a winner, if there was only one.
+  // The headline has room for the cause of only one election. Use the one that elected the leader or, without a leader,
+  // the last one. If several leaders were elected, name no cause.
   const elections = chapters.flatMap((chapter) => chapter.elections).filter((one) => !isJoinOnly(one));
   const [won, ...others] = elections.filter((one) => findElectedLeader(one) !== undefined);
   const { outcome } = timelineOf(view);

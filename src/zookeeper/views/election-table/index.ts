@@ -70,7 +70,7 @@ export function renderElectionTable(whole: ZooKeeperView, options: ElectionTable
 }
 
 /**
- * Chooses whether a slide or diagram writes votes and zxids with epochs. All votes count, even those not shown.
+ * Chooses whether a slide or diagram writes votes and zxids with epochs, based on the votes of the whole trace.
  *
  * @param shown the trace up to the last scenario step that is shown
  */

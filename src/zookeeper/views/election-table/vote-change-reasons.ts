@@ -77,7 +77,7 @@ export function decidingRuleOf({ was, vote }: VoteChange): VoteChangeReason["rul
   return field !== "equal" && isBetterVote(vote, was) ? field : "restart";
 }
 
-/** Returns a grouping key: the two epochs or zxids that decided a vote change, such as "8 7". "" if neither did. */
+/** Returns the two epochs or zxids that decided a vote change, such as "8 7", for grouping similar changes. */
 function comparedValuesKey(change: VoteChange): string {
   const { was, vote } = change;
   const rule = decidingRuleOf(change);

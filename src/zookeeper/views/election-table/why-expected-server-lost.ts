@@ -59,8 +59,8 @@ export function findPassedOverServer(timeline: Timeline): PassedOver | undefined
 }
 
 /**
- * Returns the vote that a server cast for itself in the election `won`. For a server that missed the election, uses its
- * next one. Undefined if a leader has synchronized the server in between.
+ * Returns a server's vote for itself, to compare with the winner's. If the server missed the election, its next vote is
+ * used instead, provided that no leader has changed its data since.
  */
 function findOwnVote(
   votes: readonly VoteOccurrence[],

@@ -90,7 +90,7 @@ function describeLearnerSync(
   if (texts[0] === "") return "";
   const isStart = mode === "SNAP" && zxid !== undefined && zxid !== 0n && counterOf(zxid) === 0;
   if (isStart) texts.push(words.zab.snapshotZxid(sids, formatZxidInContext(zxid, notation), epochOf(zxid)));
-  // Mention data that is not on disk yet, but only for a simulation. Real logs have no `why`.
+  // Only a simulation (which sets `why`) shows reliably that the data is not on disk yet.
   if (!written && why !== undefined) texts.push(words.zab.notWritten(sids));
   return words.paragraph(texts);
 }

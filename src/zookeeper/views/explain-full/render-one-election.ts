@@ -166,7 +166,10 @@ function decisionSentences(decided: readonly DecidedFact[], part: Part, context:
   ];
 }
 
-/** Checks whether a leader's new epoch is the result of this election (`decided`). It may have won several. */
+/**
+ * A server can win several elections in one scenario step. Checks whether its new epoch came from the election in
+ * `decided`.
+ */
 function resultsFromDecisions({ sid, events }: EstablishedFact, decided: readonly DecidedFact[], part: Part): boolean {
   const last = events.at(-1) ?? 0;
   const before = factsOfKind(part.facts, "decided").filter(

@@ -204,7 +204,10 @@ function describeVoteChanges(sids: readonly number[], facts: readonly Fact[], co
   return first.against ? [words.keeps(sids, formatVote(first.against, context), lost)] : [words.alsoLost(lost)];
 }
 
-/** Formats a vote that a server rejected. Also names the vote that beat it, if the server later gave that one up. */
+/**
+ * Formats a vote that a server rejected. If the server has changed its own vote since, the text also names the vote
+ * that it held at the time.
+ */
 function formatLostVote(
   { vote, against, comparison }: VoteLostFact,
   held: Vote | undefined,
@@ -216,8 +219,8 @@ function formatLostVote(
 }
 
 /**
- * Returns the field in which a server's own vote was higher, although the vote lost. Example: "sid", if S5 gives up (5,
- * 7) for (2, 8).
+ * Finds the field that might make a reader expect a server to keep its own vote. Example: S5 gives up (5, 7) for (2,
+ * 8), although it has the higher "sid".
  */
 function findIgnoredAdvantage(changed: readonly VoteChangedFact[]): "zxid" | "sid" | undefined {
   const [first] = changed;
@@ -250,8 +253,8 @@ function describeLeaderReports(
 ): string[] {
   const reported = factsOfKind(facts, "reported");
   if (reported.length === 0) return [];
-  // For a large ensemble, only the last "I already have a leader" reply is recorded. So do not list the replies if the
-  // server joined that leader.
+  // If a server in a large ensemble joins a leader, only its last "I already have a leader" reply is recorded. A list
+  // of the replies would be incomplete.
   const isCondensed = explanation.unknown.some(({ kind }) => kind === "condensed");
   if (isCondensed && reported.some(({ joined }) => joined)) return [];
   const states = groupBy(reported, ({ state, leader }) => `${state} ${leader}`).map((group) => {

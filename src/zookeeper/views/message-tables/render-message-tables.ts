@@ -153,7 +153,7 @@ function lookingText(
     synonyms = "";
     return text;
   };
-  // If the election epochs differ, show one for each group of servers. Otherwise the line starts with the shared one.
+  // If all servers have the same election epoch, print it once at the start. Otherwise print it with each group.
   const epochLabel = (epoch: number) => (epochs.length > 1 ? [named(epoch)] : []);
   const parts = epochs.length > 1 ? [] : epochs.map(named);
   // Servers that became LOOKING at the same time are listed together. Times in real logs never match exactly, so ignore
@@ -239,7 +239,8 @@ function roundBlocks(round: Round, section: Section, selection: RoundSelection, 
   const answers = joinsOnly(section) && !first;
   const isLast = round.round === section.rounds.at(-1)?.round;
   const text = answers ? messages.answers : round.casts || !isLast ? messages.round(round.round) : messages.counting;
-  // Check that every server votes for itself. Without a server's log, its first known vote may be for another server.
+  // First votes are normally for the server itself. But if a server's log is missing, its first known vote may be for
+  // another server.
   const own = first && round.rows.every(({ sid, holds }) => holds?.leader == null || holds.leader === sid);
   const isOld = shown.rows.some(({ heard }) => heard.some(({ event }) => context.isOld(event)));
   const note = answers

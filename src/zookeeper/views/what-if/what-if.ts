@@ -182,7 +182,12 @@ function placeOf(
   return { step, afterMs: part && !part.step ? part.start : undefined, round: round ?? undefined };
 }
 
-/** Describes a server's action at the first difference between two runs. `other` is its action in the other run. */
+/**
+ * `--what-if` reports the first point at which a server acts differently in the two runs. Describes what it does there
+ * in one run, such as changing its vote.
+ *
+ * @param other what the server does in the other run
+ */
 function actionText(
   action: ServerAction,
   other: ServerAction,

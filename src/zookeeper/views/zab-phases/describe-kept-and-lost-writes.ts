@@ -40,14 +40,14 @@ export function describeSettledWrites({ batches, serving }: Section, context: Za
     }),
   ];
 
-  /** Returns false for writes that are older than real logs, because they may have been committed long ago. */
+  /** A write from before real logs begin may have been committed long ago, so it does not count as uncommitted. */
   function wasUncommitted({ proposed }: Batch): boolean {
     return context.simulated || proposed !== undefined;
   }
 
   /**
-   * Checks whether the trace shows if these writes were committed. For writes from before the trace, the header must
-   * name a leader or a committed zxid.
+   * Checks whether it is known if these writes were committed. For writes from before the trace, only the header's
+   * leader or committed zxid can show that.
    */
   function isCommitStatusKnown({ proposed }: Batch): boolean {
     const { leader, committed } = context.cluster;

@@ -28,7 +28,7 @@ function captionOf({ leader, members }: LeaderAttempt, context: ZabContext): str
     return zab.newEpoch(
       epoch,
       heard.map(({ sid }) => sid),
-      // If a scenario starts with a leader, epoch 0 only means that it gave no epoch. Do not print it.
+      // An existing leader cannot really have epoch 0. The scenario just did not specify one, so do not print it.
       highest === 0 && cluster.leader != null ? undefined : highest,
     );
   }

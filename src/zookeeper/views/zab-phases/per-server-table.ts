@@ -10,9 +10,7 @@ export interface Column {
   readonly cell: (member: AttemptMember) => Cell;
   /** Whether the column's text may wrap. */
   readonly flexible?: true;
-  /**
-   * On a narrow terminal, this column is merged into another. `into` is that column's heading, and `head` replaces it.
-   */
+  /** On a narrow terminal, this column is merged into the column headed `into`. The merged column is headed `head`. */
   readonly joins?: { readonly into: string; readonly head: string };
 }
 
