@@ -58,8 +58,7 @@ export function runRulesOnMixedLogs(facts: Facts): LinkedFindings {
 }
 
 /**
- * Prepares the findings for the report: merges repeats, marks each as observed or inferred, and sorts them. If a wrong
- * zoo.cfg line caused a startup error, its finding also quotes that error.
+ * Prepares the findings for the report: merges repeats, marks each as observed or inferred, and sorts them.
  *
  * @param select filters and adjusts the sorted findings as the user asked
  */
@@ -115,7 +114,10 @@ function absorb(causes: readonly Finding[], explained: readonly Finding[], facts
   return causes.map((finding) => rules.of(finding).absorb?.(finding, explained, facts) ?? finding);
 }
 
-/** Runs the "late" rules, which see all findings so far. Then drops the findings that have become redundant. */
+/**
+ * Runs the rules that must see all other findings first, such as the note about harmless log messages. Then drops
+ * redundant findings.
+ */
 function runLateChecks(causes: readonly Finding[], all: readonly Finding[], facts: Facts): Finding[] {
   const reported = [...causes];
   for (const rule of rules.all) {

@@ -30,8 +30,8 @@ export function readZooCfgTargets(text: string, file: string, tls: boolean): Tar
     ]);
   };
   const targets = properties.flatMap(toTarget);
-  // Servers on one host may get the same address, because zoo.cfg has only one clientPort. Then the sid at that address
-  // is unknown.
+  // A zoo.cfg has only one clientPort, so several servers on one host can end up with the same address. It is unknown
+  // which of them answers there, so leave out the sid.
   return targets.map(({ sid, ...target }) =>
     sid === undefined || targets.filter(({ address }) => address === target.address).length > 1
       ? target

@@ -48,7 +48,7 @@ function matchMembers({
   notAsked,
   unmatched = [],
 }: EnsembleView): ServerWithoutZxid[] | undefined {
-  // If some members are down and others were not queried, the two groups cannot be told apart. Give up.
+  // Some members are down and others were not queried, but it is unknown which are which.
   if (notAsked > 0 && notAsked < unmatched.length) return undefined;
   const members = membership?.members ?? [];
   const unlistedObservers = reports.flatMap(({ sid, state }): Member[] =>

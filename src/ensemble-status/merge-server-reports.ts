@@ -13,8 +13,8 @@ export interface EnsembleView {
   /** The members according to the servers, or else according to the user's zoo.cfg. */
   readonly membership: Membership | undefined;
   /**
-   * The members whose sid is in no answer. Undefined if the member list is unknown, or if a working server reported no
-   * sid.
+   * The members for which there is no answer, because they are down or were not queried. Undefined if the member list
+   * is unknown, or if a working server did not report its sid.
    */
   readonly unmatched: readonly Member[] | undefined;
   /**

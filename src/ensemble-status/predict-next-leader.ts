@@ -59,8 +59,8 @@ function simulateCrash(snapshot: Snapshot): number | null | undefined {
 function findDoubts(view: EnsembleView): Doubt[] {
   const { reports, leader, followers, voters, votersNotAsked } = view;
   const notServing = voters - 1 - followers.length - votersNotAsked;
-  // A silent voter may still be running and voting. It is certainly down only if the leader does not count it, and no
-  // server answers "not serving" or "read-only".
+  // A voter that does not serve clients may still vote. Treat such voters as down only if the leader does not count
+  // them as followers, and no server answers "not serving" or "read-only".
   const areConfirmedDown =
     leader?.synced === followers.length &&
     !reports.some(({ state }) => state === "NOT_SERVING" || state === "READ_ONLY");

@@ -18,8 +18,8 @@ export function findLeaderChanges(
   let before: number | null = null;
   let outageStart: LogPoint | undefined;
   let isLoss = false;
-  // True if a server voted for the new leader, but its log is not in the input. The outage is then measured only until
-  // the leader has a quorum.
+  // An outage normally lasts until the servers serve clients again. If a voter's log is missing, that time is unknown,
+  // so the outage is measured until the new leader has a quorum.
   let isVoterLogMissing = false;
   for (const election of elections) {
     const { number, start, outcome, established, withoutServiceMs } = election;

@@ -69,8 +69,8 @@ export function decideVerdict(
 }
 
 /**
- * Returns the unreachable servers that may simply not have started yet. Applies only if every log has just its first
- * few lines, as after `head`.
+ * The user may have given only the first lines of each log, for example with `head`. A peer that is unreachable so
+ * early may just be starting. Returns those peers.
  */
 function findServersNotYetStarted(current: readonly ServerLog[], { unlogged }: Leadership): readonly number[] {
   const [length, ...lengths] = new Set(current.map((log) => log.length));

@@ -83,8 +83,8 @@ function passedOverText(sid: number, leader: number, why: PassedOverReason): str
 /** Explains why some lost writes may already have been confirmed to clients. */
 interface PossiblyConfirmedWrites {
   /**
-   * The servers that had the lost writes: a quorum, an observer, or (`members`) a majority of the servers with any
-   * data.
+   * Why the writes may have been committed: a quorum had them, an observer had them, or (`members`) a majority of the
+   * servers that were not empty had them.
    */
   readonly why: "quorum" | "observer" | "members";
   readonly empty: readonly number[];
@@ -413,8 +413,8 @@ export const en = {
   fromSnapshot: (zxid: string, sids: readonly number[], leader: number) =>
     `No write has zxid ${zxid}. ${shortServers(sids)} got this zxid from a snapshot when ${pluralForm(sids, "it", "they")} joined S${leader}.`,
   /**
-   * Explains that the zxids differ only because nothing was written in `epoch`. After any write, server `wins` would
-   * have won.
+   * Explains that the zxids differ only because no client wrote anything in `epoch`. Otherwise they would be equal, and
+   * the server with the highest sid (`wins`) would win.
    */
   afterAnyWrite: (epoch: number, wins: number, isSame: boolean) =>
     `If a client had written anything in epoch ${epoch}, all zxids would be equal, and S${wins} would ${isSame ? "still " : ""}win because its sid is higher.`,

@@ -169,7 +169,7 @@ export const en = {
   ownVotes: "each votes for itself",
   votesArrive: "servers compare votes by epoch, then zxid, then sid",
   counting: "The votes are counted",
-  /** The heading of the table for a server that joins an existing leader. */
+  /** The heading of the table that lists the messages a server receives while it joins an existing leader. */
   answers: "Answers and older votes",
   noChange: "no vote changes",
   noChangeLate: "no vote changes; a server stops counting once it has a quorum",

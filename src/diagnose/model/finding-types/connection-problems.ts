@@ -21,8 +21,8 @@ export type ConnectionFinding =
        */
       readonly fronted?: true;
       /**
-       * Present if the servers in `by` never connect back to the servers in `sids`, probably because they use outdated
-       * addresses.
+       * Present if the servers in `sids` connect to the servers in `by`, which never connect back. The likely reason is
+       * that `by` still use old IP addresses.
        */
       readonly uncalled?: { readonly sids: readonly number[]; readonly by: readonly number[] };
       /** Present if the input shows that the firewalls of the peers are off. */
@@ -81,8 +81,8 @@ export type ConnectionFinding =
       readonly kind: "server-down";
       readonly since: string | null;
       /**
-       * Null if the server is still missing when the logs end. Otherwise the time of the last failed connection to it.
-       * The server may have returned after that, which a log at level WARN would not show.
+       * The time of the last failed connection to the server, or null if connections still fail when the logs end. The
+       * server may be back since then: a log at level WARN would not show its return.
        */
       readonly until: string | null;
       readonly standing: QuorumState;

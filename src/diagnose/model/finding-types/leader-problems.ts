@@ -30,7 +30,10 @@ export type LeaderFinding =
       readonly why: (typeof reconfigRefusals)[number] | "quorum";
       /** Present if servers request the reconfiguration at startup, and exit when it is refused. */
       readonly joins?: true;
-      /** The servers that stay LOOKING, because they have no quorum until the refused servers join. */
+      /**
+       * The servers that are stuck in LOOKING. They need the new servers for a quorum, but the request to add those was
+       * refused.
+       */
       readonly waiting?: readonly number[];
     }
   /** Followers lost their leader repeatedly, and the logs show no cause. */

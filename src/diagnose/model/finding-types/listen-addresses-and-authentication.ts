@@ -20,7 +20,10 @@ export type ListenerOrAuthFinding =
       readonly addresses: readonly string[];
       /** Whether the rejected server is an observer. Before 3.9.4, an observer with a low id did not authenticate. */
       readonly observes: boolean;
-      /** The Kerberos principal of the rejected server, if no server line has the principal's host. Otherwise null. */
+      /**
+       * Set if the server was rejected because its Kerberos principal names a host that is in no `server.N` line. The
+       * value is that principal.
+       */
       readonly principal: string | null;
       /** The Java error message, if the peer tries to authenticate and fails. */
       readonly reason: string | null;

@@ -18,8 +18,8 @@ export type StartupFinding =
       /** Present if a reconfiguration was refused. The user may have been trying to add these servers. */
       readonly refused?: true;
       /**
-       * Present if the pods of the StatefulSet `set` get wrong ids from their start script. The first pod gets the id
-       * `from`, and its server line has the id `wanted`. `count` is the number of pods.
+       * Present if a start script computes the wrong server ids for the `count` pods of the StatefulSet `set`. It gives
+       * the first pod the id `from`, but the server list expects `wanted`.
        */
       readonly pods?: {
         readonly set: string;

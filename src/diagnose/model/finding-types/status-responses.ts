@@ -9,7 +9,8 @@ export type StatusFinding =
       readonly isUp: boolean;
       readonly hosts: readonly string[];
       /**
-       * The time at which the server restarted without logging an error. Present only if it had served clients before.
+       * Present if the server served clients until it restarted, and logged no error. The value is the time of that
+       * restart.
        */
       readonly restartedAt?: string;
     }

@@ -44,8 +44,7 @@ function findFailedHandshakes(facts: Facts): FindingOf<"client-refused">[] {
       const seen = group.map((one) => one.seen);
       const sids = sidsOf(group.map(({ log }) => log));
       const finding = findingFromLogs("warning", sids, seen, { kind: "client-refused", plain: false, tls });
-      // Append the "Caused by" line afterwards. If it were passed to `findingFromLogs`, it would count as another
-      // failure.
+      // Quote the "Caused by" line too. It is added separately so that it does not count as another failed handshake.
       return { ...finding, evidence: [...finding.evidence.slice(0, 3), ...(reason ? [reason] : [])] };
     });
   // A log at level ERROR shows that a handshake failed, but not the exception. Report those failures too.

@@ -41,7 +41,7 @@ export const scaledDownRule: Rule<"scaled-down"> = {
 /**
  * Reports StatefulSets that have fewer pods than the server list needs.
  *
- * @param found findings about failed connections; their unresolved host names may be missing pods too
+ * @param found findings about failed connections. They reveal the servers' host names even if there is no zoo.cfg.
  */
 function findMissingPods(facts: Facts, found: readonly Finding[]): FindingOf<"scaled-down">[] {
   const listed = facts.configs.flatMap(({ servers }) =>

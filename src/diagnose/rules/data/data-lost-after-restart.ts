@@ -54,10 +54,7 @@ function findLostData(facts: Facts): FindingOf<"data-lost">[] {
   return [findingFromLogs(isLost ? "error" : "warning", sids, seen, detail)];
 }
 
-/**
- * Returns the server to restore from: the one with the highest zxid among those that lost no data. Returns null if a
- * server that lost data is at least as up to date.
- */
+/** Returns the server from which the user can restore the lost data: the unaffected server with the highest zxid. */
 function findNewestCopy(
   { data }: Facts,
   lost: readonly number[],

@@ -148,7 +148,8 @@ function isStalledByPeer(one: Finding): one is FindingOf<"no-quorum"> {
 }
 
 /**
- * Returns whether `other` is an election delayed by connection timeouts, and the finding `one` is a symptom of that.
+ * An election can stall while the servers wait for a peer that does not answer (ZOOKEEPER-2164). Returns whether
+ * `other` reports such a stall, and `one` is only a side effect of it.
  */
 function isCausedByStalledPeer(one: Finding, other: Finding): boolean {
   const isTypicalSymptom =

@@ -52,8 +52,7 @@ function addSecondMemberList(
   const differences = ofKind("members-differ", explained).filter((one) => explainsTwoLeaders(one, finding));
   if (differences.length === 0) return finding;
   const files = [...new Set(differences.flatMap((one) => one.files))];
-  // A leader has the wrong server list only if fewer than half of the configurations agree with it. On a tie, either
-  // list may be right.
+  // The two leaders use different server lists. Blame a leader only if its list is in a minority of the files.
   const isMinority = files.length * 2 < configs.length;
   const sids = isMinority ? finding.leaders.filter((sid) => differences.some((one) => one.sids.includes(sid))) : [];
   const evidence = [...finding.evidence.slice(0, 2), ...differences.flatMap((one) => one.evidence)].slice(0, 4);
@@ -92,8 +91,8 @@ function findTwoLeadersByLogs({ logs }: Facts): FindingOf<"two-leaders">[] {
 }
 
 /**
- * Returns whether one leader (`log`) was still logging when another leader got its quorum (`from`). Timestamps without
- * milliseconds must overlap by at least one second.
+ * Returns whether the first leader was still running when the second one got its quorum. If the timestamps have only
+ * whole seconds, the overlap must be at least one second.
  */
 function overlaps({ log }: Leading, { from }: Leading): boolean {
   const { at, ms } = from;

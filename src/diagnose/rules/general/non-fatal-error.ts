@@ -92,8 +92,8 @@ function findLoggedErrors({ tallies, logs }: Facts): FindingOf<"mishap">[] {
 }
 
 /**
- * Returns the innermost exception in the stack trace of a logged error. Returns null if the error is not near the end
- * of the log.
+ * Returns the root cause from the stack trace of a logged error. Stack traces are kept only for the end of a log, so
+ * this is null for earlier errors.
  */
 function innermostCause({ stream, first }: FailureCount, logs: Facts["logs"]): string | null {
   const own = logs.find((log) => log.stream === stream);

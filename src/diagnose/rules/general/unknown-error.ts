@@ -92,8 +92,8 @@ function findErrorsWhileServing({ logs, tallies }: Facts): FindingOf<"unknown-er
     if (state === undefined || looking || exit) return [];
     const sinceElection = errors.filter((one) => (one.errorLine.ms ?? 0) >= leaderFoundMs);
     const isKnown = (line: number) => sinceElection.some(({ errorLine }) => errorLine.line === line);
-    // Also include errors from earlier in the log if they cause lasting damage. `errors` covers only the end of the
-    // log.
+    // `errors` has only the errors near the end of the log. Add earlier errors that do lasting damage, unless the
+    // server has restarted since.
     const lasting = tallies.of("lasting-error").flatMap(({ first, last, cause, stream: of }): LastError[] => {
       const isOver = (last.ms ?? 0) < (start?.ms ?? 0) || isKnown(first.line) || isKnown(last.line);
       return of !== stream || isOver

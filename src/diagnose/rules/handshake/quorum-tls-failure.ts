@@ -93,8 +93,8 @@ function findRejectedCertificates(facts: Facts): FindingOf<"tls">[] {
 }
 
 /**
- * Returns whether a rejected certificate is still a problem. If the peer is unknown, the problem is over once a later
- * vote has arrived from every peer.
+ * Returns whether a rejected certificate is still a problem. The log may not say which peer was involved. In that case,
+ * assume that it is fixed if every peer has sent a vote since.
  */
 function isOngoing(
   { rejectedBy, certificateOwner, seen }: Refusal,
@@ -172,15 +172,16 @@ function isCausedByCertificate(one: Finding, other: FindingOf<"tls">): boolean {
   const excluded = serversExcludedByCertificate(other.certificate);
   const areExcluded = (sids: readonly number[]) => sids.length > 0 && sids.every((sid) => excluded.includes(sid));
   if (one.kind === "unreachable") {
-    // "Connection refused" only means that the server with the certificate problem had not started yet. Treat it as a
-    // symptom too.
+    // The server with the certificate problem may also have refused connections before it started. That needs no
+    // separate finding.
     if (one.cause === "refused") return areExcluded(one.peers);
     return one.cause === "other" && (areExcluded(one.sids) || areExcluded(one.peers));
   }
   if (one.kind === "tls")
     return !one.certificate && one.problem === "other" && (areExcluded(one.sids) || areExcluded(one.peers));
   if (one.kind === "cannot-follow") return one.cause === "tls" || (one.cause === "closed" && areExcluded(one.sids));
-  // The owner of the certificate may be unknown. Findings about the servers that reject it then count as symptoms.
+  // If it is unknown whose certificate was rejected, assume that it explains any problem on the servers that rejected
+  // it.
   const { of, by } = other.certificate;
   if (of.length === 0 && one.sids.length > 0 && one.sids.every((sid) => by.includes(sid))) return true;
   return areExcluded(one.sids) || ("peers" in one && areExcluded(one.peers));

@@ -80,8 +80,8 @@ function findDuplicateIds(facts: Facts): FindingOf<"duplicate-sid">[] {
     ({ id }) => String(id),
   ).filter((group) => group.length > 1 && !known.has(group[0].id ?? -1));
   const inFiles = duplicateMyids.length === 0 ? [] : [toDuplicateFilesFinding(duplicateMyids.flat(), facts)];
-  // A connection from the server's own id usually means a duplicate id. If connections are also dropped repeatedly, the
-  // likely cause is 0.0.0.0 in a server line instead.
+  // A server that gets a connection with its own id usually has a duplicate. But with 0.0.0.0 in a server line, it may
+  // have connected to itself. Repeatedly dropped connections are a sign of that.
   const hasOtherExplanation =
     known.size + inFiles.length > 0 ||
     logs.some(({ longestLooking, looking }) => hasRepeatedDrops(longestLooking, looking));
@@ -97,8 +97,8 @@ function findDuplicateIds(facts: Facts): FindingOf<"duplicate-sid">[] {
 }
 
 /**
- * Returns whether a pasted myid value belongs to a container that the same text defines. The two are then one server,
- * not a duplicate id.
+ * The user may paste both a container's definition and the content of its myid file. The same id then appears twice for
+ * one server. Returns whether this myid value is such a repeat.
  */
 function belongsToContainer({ id, host, evidence }: MyidFile, all: readonly MyidFile[]): boolean {
   return host === "" && all.some((one) => one.setup && one.id === id && one.evidence.file === evidence.file);

@@ -88,8 +88,8 @@ function findSwappedAddresses({ logs, tallies }: Facts): FindingOf<"addresses-ex
     });
     // Look for two peers whose addresses are swapped. A single wrong address may just be a reassigned IP address.
     const pairs = wrong.filter(({ peer, at }) => wrong.some((other) => other.peer === at.sid && other.at.sid === peer));
-    // Suppose that peer A is contacted at the address of peer B, and A has no log. Count this as a swap only if B is
-    // also contacted at a wrong address.
+    // The server looks for peer A at peer B's address, but A's real address is unknown. Still assume a swap if the
+    // server has a wrong address for B too.
     const isContactedAtWrongAddress = (at: Listener) => {
       const place = parseSocketAddress(lastFailedAddresses.get(at.sid)?.address ?? "");
       return place !== undefined && !isSameAddress(place, at);

@@ -70,8 +70,8 @@ function findServersContactingUnlistedPeers({ answers, configs, logs }: Facts): 
 }
 
 /**
- * Returns whether the user gave this server's zoo.cfg, and the server runs 3.5 or later. Since 3.5, a server with a
- * correct zoo.cfg can still receive an outdated server list from a peer.
+ * Since 3.5, servers send their server list to each other, so an old list can replace a correct zoo.cfg. Returns
+ * whether that can explain this server's old list. To tell, the input must include its zoo.cfg.
  */
 function canReceiveListFromPeer({ sid, isAtLeast36 }: ServerLog, { configs, myids }: Facts): boolean {
   const lists = configs.filter(({ servers }) => servers.size > 1);

@@ -54,7 +54,10 @@ export const membersDifferRule: Rule<"members-differ"> = {
   ],
 };
 
-/** Adds to a finding about wrong addresses whether the servers that are still reachable form a quorum. */
+/**
+ * A server can be unreachable because the files disagree about its address. If so, this adds to the finding whether the
+ * other servers still have a quorum.
+ */
 function addIsolatedServers(
   finding: FindingOf<"members-differ">,
   explained: readonly Finding[],
@@ -190,7 +193,8 @@ function findWrongAddress(
   const hostsOf = ([line]: readonly Line[]) => line?.server.endpoints.map(({ host }) => host).join();
   const right = majority[0]?.server.evidence.text.trim();
   const isClear = others.length === 1 && weightOf(minority) < weightOf(majority);
-  // Suggest no line if the server's own file names a different host than most files. The server may really have moved.
+  // Suggest a corrected line only if it is clear which line is right. If a server's own file has a different host for
+  // it than the other files, the server may really have moved.
   const isRightLineKnown =
     isClear && right !== undefined && (!hasOwn(minority) || hostsOf(minority) === hostsOf(majority));
   return isRightLineKnown ? { ...wrongFiles, right } : wrongFiles;

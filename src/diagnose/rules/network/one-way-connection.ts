@@ -88,8 +88,8 @@ function isSlowFirstElection(finding: FindingOf<"one-way">, { logs }: Facts): bo
 }
 
 /**
- * Returns whether `peers` are silent because they wrongly think that the election is over. This happens if a server
- * becomes the leader just as its voters switch to another candidate.
+ * A server can become the leader just as its voters switch to another candidate. That leader and its remaining
+ * followers then stop sending votes, which looks like a network fault. Returns whether this is why `peers` are silent.
  */
 function belongToAbandonedLeader({ peers }: FindingOf<"one-way">, other: Finding): boolean {
   if (other.kind !== "never-synchronised" || !other.deserted) return false;

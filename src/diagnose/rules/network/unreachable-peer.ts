@@ -95,8 +95,8 @@ export const unreachableRule: Rule<"unreachable"> = {
 };
 
 /**
- * Lists the peers that never connect back to a server, probably because they still use its old IP address. Only the
- * first finding about a changed address gets this list.
+ * After IP addresses change, a server may connect to its peers but never get a connection back, because they still use
+ * its old address. Returns those peers, so that one finding about the changed address can name them.
  */
 function findPeersNotConnectingBack(
   finding: FindingOf<"unreachable">,

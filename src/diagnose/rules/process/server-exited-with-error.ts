@@ -36,7 +36,7 @@ export const endedRule: Rule<"ended"> = {
   ],
 };
 
-/** After a normal shutdown, a leader starts an election or exits within this many ms. */
+/** A leader that stops processing requests normally starts an election or exits within this many ms. */
 const shutdownMs = 10_000;
 
 /** Finds leaders that keep leading after an exception ended the thread that processes requests. */

@@ -77,8 +77,8 @@ function findKills(facts: Facts): FindingOf<"killed">[] {
   const isCrashed = reported.some(({ by }) => by === "crashed");
   const isEmulated = reported.some(({ by, evidence }) => by === "emulated" || /^qemu/.test(evidence.text));
   const causeOf = ({ by }: SystemKill) => (by === "crashed" && isEmulated ? "emulated" : by);
-  // Look up the killed pod in the output of `kubectl get pods`. Unlike `kubectl describe`, that output shows all pods
-  // of the ensemble.
+  // Several input lines can be about one killed pod. If this line lacks the pod's details, take them from its row in
+  // `kubectl get pods`.
   const podOf = ({ pod, name }: SystemKill) => pod ?? reported.find((other) => other.pod?.name === name)?.pod;
   const placeOf = (kill: SystemKill) => {
     const pod = podOf(kill);

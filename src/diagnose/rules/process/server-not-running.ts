@@ -29,8 +29,8 @@ export const notRunningRule: Rule<"not-running"> = {
 };
 
 /**
- * Returns whether the number of running servers is a usual ensemble size (3, 5, …). If so, other hosts may not be meant
- * to run ZooKeeper.
+ * If 3, 5, … servers are running, the ensemble is probably complete. A further host without a ZooKeeper process is then
+ * not a problem.
  */
 const isUsualEnsembleSize = (running: number) => running >= 3 && running % 2 === 1;
 

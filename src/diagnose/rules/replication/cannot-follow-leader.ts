@@ -41,8 +41,8 @@ export const cannotFollowRule: Rule<"cannot-follow"> = {
   check: (facts) => [...findFailedFollows(facts), ...findOlderLeaderEpochs(facts)],
   basis: "observed",
   needsWholeLog: ({ cause, reason, count, sids }) => {
-    // A timeout, a closed connection or a single failure may only mean that the leader stopped. Report these only from
-    // a complete log, which would show a recovery.
+    // These failures are normal when a leader stops, and the follower soon recovers. If lines were cut from the log,
+    // the recovery may be among them, so do not report the failure.
     const isSingle = reason === "" && count <= sids.length;
     return cause === "read-timeout" || cause === "closed" || isSingle;
   },
@@ -289,8 +289,8 @@ function findOngoingAttempts(log: ServerLog, logs: readonly ServerLog[]) {
   const triedMs = (failedLeaderConnections.last.ms ?? 0) - (failedLeaderConnections.first.ms ?? 0);
   const isTrying =
     (log.state === "FOLLOWING" || log.state === "OBSERVING") && !isSynchronised && triedMs >= maxPortOpeningMs;
-  // Connections may fail briefly while a new leader opens its port. Report such brief failures only if all logs are
-  // short excerpts and none shows a leader.
+  // A short log excerpt may end before the outcome is clear, so report its failed connections anyway. Be stricter with
+  // brief failures, which are normal while a new leader opens its port.
   const isReportedFromExcerpt =
     isFragment(log) && (triedMs >= maxPortOpeningMs || logs.every((one) => isFragment(one) && one.state !== "LEADING"));
   if (!isReportedFromExcerpt && !(isTrying && log.until - (failedLeaderConnections.last.ms ?? 0) < partitionWindowMs))

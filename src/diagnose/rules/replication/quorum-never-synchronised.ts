@@ -64,7 +64,8 @@ function checkLeader(
 }
 
 /**
- * Returns the servers whose votes do not reach server `sid`. `sids` and `peer` come from a finding about lost votes.
+ * Returns the servers whose votes do not reach server `sid`, according to one `one-way` finding. In that finding,
+ * `sids[0]` receives nothing from `peer`. If the reverse is true too, `sids` also has the peer.
  */
 function unheardPeers(sid: number, sids: readonly number[], peer: number): number[] {
   if (sids[0] === sid) return [peer];

@@ -119,8 +119,8 @@ function checkValues(config: ConfigFile): Refusal[] {
 /** Finds settings that lack another setting they depend on, such as `clientPortAddress` without `clientPort`. */
 function checkPrerequisites(config: ConfigFile): Refusal[] {
   const { settings, isPartial, shown } = config;
-  // Returns true if the setting is certainly missing, and undefined if it is present. False means unknown: the user may
-  // have given only part of the file.
+  // A setting counts as missing only if the user gave the whole file. For a setting that is present, this returns
+  // undefined, so that `??` goes on to check its value.
   const lacks = (key: string) => (settings.has(key) ? undefined : !isPartial && !shown);
   const needs = (key: string, other: string): Refusal[] => [
     { problem: "needs", key, other, evidence: [settings.get(key)?.evidence, settings.get(other)?.evidence] },
@@ -155,8 +155,8 @@ function checkSessionTimeouts(config: ConfigFile): Refusal[] {
 }
 
 /**
- * Checks that `clientPort` and `clientPortAddress` agree with the end of the server's own `server.N` line, such as
- * `;2181`. If the server's id is unknown, it is enough that one line agrees.
+ * The client port can be set twice: with `clientPort` and `clientPortAddress`, and at the end of the server's own
+ * `server.N` line (`;2181`). Checks that the two agree.
  */
 function checkClientAddress(config: ConfigFile, owner: number | undefined): Refusal[] {
   const { settings, servers } = config;

@@ -96,7 +96,7 @@ function findListenerErrors(facts: Facts): FindingOf<"cannot-bind">[] {
   const unresolvedListeners = new Set(all.filter(isUnresolved).map(placeOf));
   // All servers that try to listen on another host's address share one finding.
   const foreign = new Set(all.filter(({ cause }) => classifyBindError(cause) === "foreign").map(placeOf));
-  // The ports for which a log says why listening failed. Ports that closed without a reason are reported together.
+  // If a log says why a server cannot listen, that port gets its own finding. Ports without a logged reason share one.
   const withLoggedReason = new Set(all.filter(({ signature }) => signature !== "listener-left").map(placeOf));
   const groups = groupBy(all, (tally) => {
     const place = placeOf(tally);

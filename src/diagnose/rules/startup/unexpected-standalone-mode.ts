@@ -92,8 +92,8 @@ function findStandaloneByLogs(facts: Facts): FindingOf<"stand-alone">[] {
   const unseen = [read?.evidence ?? [], [...(given?.servers.values() ?? [])][0]?.evidence ?? []].flat();
   const lines = "unread" in unread ? unseen : configsWithoutServers.map(({ firstSetting }) => firstSetting);
   const seen = [...standalone, ...[...lines, ...(isKnown ? [] : others)].map(singleOccurrence)];
-  // A standalone server never logs its id. If its log also shows an election, the id may belong to another process, so
-  // ignore the id.
+  // A standalone server never logs its id. If the log has one from an election, a second process probably wrote to the
+  // same file, so do not use that id.
   const isIdOfOtherProcess = ({ sid, last }: FailureCount) =>
     logs.some((log) => log.sid === sid && log.logsState && (log.start?.ms ?? 0) <= (last.ms ?? 0));
   const named = sidsOf(standalone.filter((one) => !isIdOfOtherProcess(one))).filter(isKnownSid);
@@ -108,8 +108,8 @@ function findStandaloneByLogs(facts: Facts): FindingOf<"stand-alone">[] {
 }
 
 /**
- * Guesses a standalone server's id from its peers' logs: it refuses their election connections. Returns an empty list
- * unless exactly one server fits.
+ * Guesses the id of a standalone server, which never logs it. Such a server has no election port, so look for the one
+ * id that refuses its peers' connections and has no log.
  */
 function findRefusingServer(logs: readonly ServerLog[]): number[] {
   const refused = logs.flatMap(({ unreachable }) =>

@@ -32,8 +32,8 @@ function findProbes({ tallies, logs }: Facts): FindingOf<"probed">[] {
   const hangsUp = ({ cause }: { readonly cause: string }) => /EOFException|Connection reset/.test(cause);
   const elections = tallies.of("challenge").filter(hangsUp);
   const clients = tallies.of("netty-exception").filter(({ cause }) => /NullPointerException/.test(cause));
-  // A health check connects to the quorum port and sends no server id. In a log at level WARN, only a stack trace
-  // proves that no id was sent.
+  // A connection to the quorum port that closes without sending a server id is probably a health check. A log at level
+  // WARN omits the ids, so there the stack trace must show that none was sent.
   const quorums = logs.flatMap(({ sid, roles: { unidentifiedConnections }, logsState }) =>
     unidentifiedConnections && (logsState || unidentifiedConnections.areSure)
       ? [{ ...unidentifiedConnections, sid }]

@@ -56,8 +56,8 @@ function findUnansweredRequests(facts: Facts): FindingOf<"no-answer">[] {
 }
 
 /**
- * Returns the voters that are left without the unreachable servers (`unreachable`), but only if they are too few for a
- * quorum.
+ * Checks whether the ensemble has lost its quorum because these servers do not respond. If so, returns the remaining
+ * voters and the quorum size.
  */
 function findRemainingMinority(
   unreachable: readonly StatusResponse[],

@@ -49,8 +49,8 @@ function mergeEmptyLogs(
 }
 
 /**
- * Usually, a data problem in a server's log and a different one in its files are reported as one fault. These problems
- * are always reported separately.
+ * If a server's log shows one data problem and its data folder shows another, they usually have one cause and become
+ * one finding. The problems listed here are never merged with a different problem.
  */
 const unmergedProblems: ReadonlySet<DatabaseProblem> = new Set([
   "current-epoch",

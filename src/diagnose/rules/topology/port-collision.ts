@@ -104,8 +104,8 @@ function hostAndPortOf([first]: readonly AssignedPort[]): string {
 }
 
 /**
- * Returns the `clientPort` of the server that uses this zoo.cfg (`owner`). If that server is unknown, the port is
- * returned only if it collides with every `server.N` line.
+ * Returns the `clientPort` setting as a port of the server that uses this zoo.cfg (`owner`). If that server is unknown,
+ * a collision is certain only if every `server.N` line has the same port.
  */
 function ownClientPort(
   { settings, servers }: ConfigFile,
@@ -148,8 +148,8 @@ function findSharedClientPorts(facts: Facts): FindingOf<"port-collision">[] {
 }
 
 /**
- * Returns whether two port collisions are between the same servers: `other` on the quorum port, and `one` on the
- * election or client port.
+ * Two servers with the same address collide on several ports, but only the quorum port is reported. Returns whether
+ * `other` is that collision, and `one` repeats it for another port.
  */
 function isOtherPortOfSameServers(one: Collision, other: Collision): boolean {
   const ids = ({ uses }: Collision, what: string) =>

@@ -16,10 +16,12 @@ export function numberSteps(steps: readonly string[]): string {
 }
 
 /**
- * Says which data files a server wrote after a leader overwrote its data:
+ * To get back data that a leader overwrote, the user must set aside the files that the server wrote afterwards. Returns
+ * how to recognize those files:
  *
- * - `above`: the files with a higher zxid. Used if the server ran standalone before; in an ensemble, zxids may repeat.
- * - `since`: the files changed since this time, or null if the log has no timestamps.
+ * - `above`: their zxid is above this one. This works only if the server ran standalone before, because an ensemble's
+ * zxids may repeat.
+ * - `since`: they were changed after this time. Null if the log has no timestamps.
  */
 export function findNewFiles({ had, last }: Overwritten): { above: string } | { since: string | null } {
   const zxid = BigInt(had);

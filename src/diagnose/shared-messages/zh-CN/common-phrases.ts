@@ -103,11 +103,8 @@ export const withQuorumState = (text: string, standing: QuorumState) => {
 };
 
 /**
- * Returns the firewall command that opens ZooKeeper's ports.
- *
- * @param open the ports that must be open. A single port is the election port; the text then mentions the quorum port
- * too.
- * @param closed the ports known to be blocked. If there are any, the command opens only these.
+ * Returns the firewall command that opens the ports known to be blocked, or else all required ports. If only one
+ * required port is known, it is the election port, so the text adds a reminder about the quorum port.
  */
 export const openPortsFix = (
   requiredPorts: readonly number[] = usualPorts,
