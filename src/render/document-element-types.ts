@@ -24,8 +24,8 @@ export interface Table {
   /** The index of the one column that grows or shrinks to fit the terminal. */
   readonly flexible: number | undefined;
   /**
-   * Two columns to merge if the table is too wide. The text of `column` moves above the text of `into`, under the
-   * heading `head`. `marked` indents the moved text to leave room for a `*`.
+   * If the table is too wide, two columns are combined under the heading `head`: in each row, the text of `column` is
+   * printed above the text of `into`. Set `marked` to indent the upper text, leaving room for a `*`.
    */
   readonly joins?: {
     readonly column: number;

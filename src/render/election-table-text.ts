@@ -35,7 +35,8 @@ interface TableLayout {
 export function electionTableToText(electionTable: ElectionTable, join: HeaderJoiner, style: TextStyle): string[] {
   const withoutExtraRows = dropShortOnlyRows(electionTable);
   const { tight, narrow, short, shortest } = electionTable.legends ?? {};
-  // Merged columns may hide each server's zxid and epoch, so keep the extra rows that list them.
+  // A column that several servers share may not show their zxids and epochs. So the extra rows that list those
+  // values are dropped from a merged table only if nothing else fits.
   const adjacentMerged = mergeEqualColumns(electionTable, join, true);
   const allMerged = mergeEqualColumns(electionTable, join, false);
   const mergedWithoutExtraRows = mergeEqualColumns(withoutExtraRows, join, false);
@@ -81,7 +82,10 @@ export function electionTableToText(electionTable: ElectionTable, join: HeaderJo
   return parts.flat();
 }
 
-/** Returns the lines of the shortest layout that fits the terminal. Abbreviations must save more than two lines. */
+/**
+ * Draws every layout that fits the terminal, and returns the one with the fewest lines. The first layout is preferred:
+ * one with different cell texts must be more than two lines shorter to win.
+ */
 function drawShortestLayout(candidates: readonly TableLayout[], style: TextStyle): string[] | undefined {
   let best: { readonly lines: string[]; readonly cost: number } | undefined;
   for (const candidate of candidates.filter((one) => requiredWidth(one) <= style.width)) {

@@ -127,7 +127,8 @@ function findNextLeader({ rows }: ElectionTable, from: number): number | undefin
 }
 
 /**
- * Keeps only the arrows from and to `leader`, to shorten a long list. If there are none, uses the first sender instead.
+ * Picks which arrows to draw when a row has too many: only those from and to one server. That server is `leader` if
+ * possible, and otherwise the first sender.
  */
 function selectArrows(all: readonly Arrow[], leader: number | undefined): Arrow[] {
   const lane = all.some(({ from, to }) => from === leader || to === leader) ? leader : all[0]?.from;
@@ -179,9 +180,7 @@ function isSameState({ text, shape }: ElectionTableCell, above: ElectionTableCel
   return text === above?.text || (shape === "follows" && above?.text.startsWith(`${text} `) === true);
 }
 
-/**
- * The state changes that cause messages, such as a crash or a new vote. The diagram shows them above those messages.
- */
+/** A crash or a new vote causes messages to be sent. So cells with these shapes are shown above the row's arrows. */
 const causeShapes: readonly ElectionTableCell["shape"][] = ["down", "off", "vote"];
 
 /** Returns the cells of the previous row, skipping rows without cells. */

@@ -3,8 +3,8 @@ const minSample = 20_000;
 /** Allows for prediction error: a run is refused only if its predicted event count is 5% over the limit. */
 const safetyFactor = 1.05;
 /**
- * If a cluster never settles, its event rate is measured after a warm-up of this many times `quietMs`. The measurement
- * lasts at least as long.
+ * For a cluster that never settles: how long to wait before measuring its event rate, and the minimum time to measure.
+ * Both are this many times `quietMs`.
  */
 const quietPeriodsBeforeSampling = 50;
 
@@ -25,8 +25,8 @@ export class WaitForecast {
   /** The time and event count at the cluster's last state change. The event rate is normally measured from there. */
   #sinceLastChange: Sample | undefined;
   /**
-   * The time and event count after a fixed warm-up. The event rate is measured from there too, in case the cluster
-   * never stops changing (for example, it keeps losing its leader).
+   * A second starting point for measuring the event rate, fixed at the end of the warm-up. It is needed if the cluster
+   * never stops changing (for example, it keeps losing its leader), because `#sinceLastChange` is then reset too often.
    */
   #sinceWarmUp: Sample | undefined;
 

@@ -65,7 +65,8 @@ function stripLinePrefixes(coloured: string): string {
   if (lines.length > 0 && lines.every((line) => line.startsWith("+")))
     return mapLinesKeepingLength(text, (line) => line.slice(1));
   const begin = Number(numbered.exec(first)?.[1] ?? Number.NaN);
-  // A sentence can start with a number too. Accept line numbers only on several lines, or with a separator as in `1:`.
+  // A single line that starts with a number may be a sentence, such as "5 servers start". Treat its number as a line
+  // number only if a separator follows, as in `1:`.
   const mayBeNumbered = lines.length > 1 || /^\s*\d+[:\t|│]/.test(first);
   const isNumbered = mayBeNumbered && lines.every((line, at) => Number(numbered.exec(line)?.[1]) >= begin + at);
   const isText = /^[^\S\n]*[\p{L}{["'#<-]/u.test(first.replace(numbered, ""));

@@ -95,8 +95,8 @@ function incompleteCharOffset(bytes: Uint8Array): number {
 }
 
 /**
- * Passes a stream on, but joins its first chunks into one of at least `count` bytes. That chunk is shorter if the
- * stream ends or pauses first. An empty chunk signals a pause.
+ * Buffers the start of a stream, so that the first chunk has at least `count` bytes. It stops waiting if the stream
+ * ends, or if an empty chunk signals that no more data is available yet.
  */
 export async function* withMinFirstChunk(chunks: AsyncIterable<Uint8Array>, count: number): AsyncGenerator<Uint8Array> {
   let head: Uint8Array | undefined = new Uint8Array(0);

@@ -90,8 +90,8 @@ function secretAfter(text: string, word: string, start: number): Span | undefine
   const [from, to] = found?.indices?.[1] ?? [];
   if (from === undefined || to === undefined) return undefined;
   if (word !== "value") return { from, to };
-  // In `value: x, name: DB_PASSWORD`, the name could belong to the next list item. Accept it only if `value` starts its
-  // item, right after `- ` or `{`.
+  // Kubernetes may write a variable's value before its name: `value: x, name: DB_PASSWORD`. The two belong together
+  // only if `value` opens its list item. Otherwise the name could be that of the next variable.
   return /(?:- |\{\s*)["']?$/.test(textBefore(text, start)) && isSecretKey(found?.[2] ?? "") ? { from, to } : undefined;
 }
 

@@ -25,8 +25,9 @@ export function maskSecretsIn<T>(data: T, maskText: (text: string) => string = m
 }
 
 /**
- * Returns a function that masks secrets in excerpts of `source`, even if an excerpt starts after `password=`. Its
- * `offset` says roughly where the excerpt is in `source`. Returns undefined if `source` has no secrets.
+ * An excerpt of `source` may contain a password without the `password=` that gives it away. So this finds the secrets
+ * in the whole source, and returns a function that masks them in any excerpt. That function's `offset` is the excerpt's
+ * rough position. Returns undefined if there are no secrets.
  */
 export function createExcerptMasker(source: string): ((excerpt: string, offset: number) => string) | undefined {
   const secrets = findSecrets(source);

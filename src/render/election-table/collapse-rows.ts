@@ -17,8 +17,8 @@ export interface RowCollapser<C> {
 }
 
 /**
- * Shortens an election table to `maxRows`. It collapses scenario steps (`chapters`) to one row each, starting with
- * those before the last election. The last election itself is never collapsed.
+ * Shortens an election table that has more than `maxRows` rows, by showing scenario steps (`chapters`) as one row each.
+ * The last election matters most, so it always stays in full.
  */
 export function collapseSteps<C>(chapters: readonly C[], maxRows: number, folding: RowCollapser<C>): readonly C[] {
   const { countRows, electsLeader, toOneRow, omitSteps } = folding;

@@ -50,8 +50,8 @@ export function mergeEqualColumns(
 }
 
 /**
- * Updates the column indexes of a row's vote arrows after columns were merged. It also drops `network`, because a
- * merged column can hold servers from both sides of a partition.
+ * Merging columns changes their indexes, so this points a row's vote arrows at the new columns. The row's partition
+ * (`network`) is dropped, because one column may now hold servers from both sides.
  */
 function remapArrows(
   { network: _, ...row }: ElectionTableRow,

@@ -12,8 +12,9 @@ export interface ElectionTable {
 }
 
 /**
- * How much a table cell is abbreviated, from least to most. For the vote `(1, 8)`, `tight` is `(1,8)` and `short` is
- * `S1`. `narrow` uses a cell's `tight` text if it has one, and otherwise its `short` text.
+ * The levels of abbreviation for a table cell, from mildest to strongest. For example, the vote `(1, 8)` becomes
+ * `(1,8)` at `tight` and `S1` at `short`. `narrow` is `tight` for cells that have such a text, and `short` for the
+ * others.
  */
 export type CellForm = "tight" | "narrow" | "short" | "shortest";
 

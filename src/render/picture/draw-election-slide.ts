@@ -89,8 +89,8 @@ export function slideToSvg(slide: Slide, command: string | undefined, language: 
 }
 
 /**
- * Returns the cut links to draw below the table: those still cut at the end, unless the last row already draws them
- * all.
+ * Returns the links that are still cut at the end, so that the slide can show them again below the table. Returns none
+ * if they were all cut in the last row, which already shows them.
  */
 function findLastingCuts({ rows }: ElectionTable): readonly CutLink[] {
   const [above, last] = [rows.at(-2), rows.at(-1)];

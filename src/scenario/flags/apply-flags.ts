@@ -61,8 +61,8 @@ export function applyFlags(base: Description | undefined, flags: ScenarioFlags):
   const setupSteps = base?.implied?.includes("steps") ? written.steps : undefined;
   const steps = setLeaderAndSteps(data, values, base?.pods ? resetToPodOrder(data, pods, base.off) : setupSteps);
   setNetwork(data, values);
-  // A Compose or Kubernetes file may say that some servers have no running container. That no longer applies if flags
-  // change the servers or their start order.
+  // A Compose or Kubernetes file may show that some servers have no running container. Forget that if the user's flags
+  // choose the servers, the leader or the start order.
   const keepsContainers = keepsStartOrder && !values.servers;
   const notices = base?.notices?.filter(({ kind }) => keepsContainers || kind !== "external-servers");
   const lettered = findLetteredServers(
@@ -96,8 +96,9 @@ function inferServerCount({ zxid = [], epoch = [], steps = [] }: FlagValues): nu
 }
 
 /**
- * Recomputes the start order of Kubernetes pods, because flags may have changed the servers. Resets the leader and the
- * steps in `data`, and returns the new `start` steps.
+ * A scenario from a Kubernetes manifest gets its leader and `start` steps from the order in which the pods start. Flags
+ * may have changed the servers since then, so this works both out again. It updates `data.leader` and returns the
+ * steps.
  */
 function resetToPodOrder(data: Data, pods: PodOrder | undefined, off: readonly unknown[] = []): unknown {
   delete data.leader;
@@ -231,9 +232,9 @@ function setLeaderAndSteps(
 }
 
 /**
- * With an initial leader, servers are already running, so this rewrites the `start` step that an importer generated.
+ * Fixes an importer's `start` step when the scenario has an initial leader, because the servers then already run.
  *
- * Example: a table marks S3 as down, which gives `start: [1, 2]`. With `--leader 1`, this becomes `fail: [3]`.
+ * Example: a table marks S3 as down, so the importer adds `start: [1, 2]`. With `--leader 1`, that becomes `fail: [3]`.
  */
 function adaptSetupSteps({ leader, servers }: Data, setupSteps: unknown, hadLeader: boolean): readonly Data[] {
   const steps = Array.isArray(setupSteps) ? setupSteps.filter(isMapping) : [];

@@ -46,8 +46,8 @@ export async function readYamlScenario(text: string, file: string): Promise<Desc
   // An ordinary sentence is valid YAML too: a string, or `key: value` if it has a colon.
   if (typeof data === "string" || isSentenceWithColon(data, text)) return readProseOnly(text, file);
   return {
-    // A `steps` list that is too long was not parsed. Replace each step with null, so that validation reports the
-    // length.
+    // The YAML parser skips a `steps` list that exceeds the limit. Put in a dummy list of the same length, so that
+    // validation reports that there are too many steps.
     data: longList && isMapping(data) ? { ...data, steps: new Array(longList.count).fill(null) } : data,
     faults: [],
     place: (path, key) => ({ file, ...positionAt(text, offset(path, key)), ...pathToLocation(path) }),

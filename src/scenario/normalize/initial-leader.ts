@@ -30,7 +30,7 @@ export interface InitialSetup {
 
 /**
  * Returns true if the servers must be started automatically, because the scenario has no leader and no `start` step. A
- * `start` step for servers in the `down` list is ignored here.
+ * step that starts only servers from the `down` list does not count, because the others still need to be started.
  */
 function startsImplicitly({ leader, down, steps }: InitialSetup): boolean {
   return leader === null && [...firstStartSteps(steps).keys()].every((sid) => down.includes(sid));

@@ -19,8 +19,8 @@ function listServers(servers: ClusterData["servers"]): ServerData[] {
  * - `epoch`: the scenario's `epoch`, or else the upper 32 bits of the zxid
  * - `electionEpoch`: 0 (FastLeaderElection.logicalclock)
  *
- * If the scenario begins with a leader, the running servers have already held one election. Their `electionEpoch` then
- * defaults to 1. An epoch that comes from a zxid is at least the leader's epoch.
+ * Servers that begin with a leader have already been through one election. So their `electionEpoch` defaults to 1, and
+ * an epoch taken from the zxid is raised to the leader's epoch if it is lower.
  *
  * @param describePath describes a path in the scenario, for use in an error message
  */

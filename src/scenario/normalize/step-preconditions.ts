@@ -67,8 +67,8 @@ export function checkStepPreconditions(
         conditions.set(sid, conditionAfterStep[action.kind] ?? condition);
       }
     } else if (action.kind === "command" && commands[action.name]?.stopsServers) {
-      // This command shuts servers down, so later steps may restart them. That works even if the protocol ignores the
-      // command: the simulation then crashes each server just before its restart.
+      // This command stops servers. Mark them as down, so that a later step may restart them. If the protocol
+      // ignores the command, the simulation crashes them just before the restart.
       for (const sid of action.argument as number[]) if (conditions.get(sid) === "up") conditions.set(sid, "down");
     }
   }

@@ -51,8 +51,8 @@ function checkSnapshot(snapshot: bigint, { zxid, log }: Server, path: Path, repo
     return;
   }
   const first = log?.[0];
-  // Report a gap between the snapshot and the log. Skip a log that begins a new epoch, because the zxid before it is
-  // unknown.
+  // No transactions may be missing between the snapshot and the log. This cannot be checked if the log starts with the
+  // first transaction of an epoch, because the previous zxid is then unknown.
   if (first === undefined || counterOf(first) <= 1 || snapshot >= first - 1n) return;
   report({ path, fault: ["snapshotGap", shortZxid(first - 1n), shortZxid(first), shortZxid(snapshot)] });
 }

@@ -68,7 +68,8 @@ export function serversToDescription(
   const written = convertZxidPairs(parsed.map(({ server }) => server));
   const servers = parsed.map((one, at) => {
     const { role } = one.status;
-    // The first leader becomes a "participant". A second one keeps the invalid role "leader", to cause an error.
+    // "leader" is not a valid role in a scenario, so the leader becomes a "participant". If a second server claims to
+    // lead, leave its role as it is, so that validation rejects it.
     if (role === "leader") return { ...written[at], role: one === leader ? "participant" : role };
     return { ...written[at], ...(role && { role }) };
   });

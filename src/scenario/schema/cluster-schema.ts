@@ -76,8 +76,8 @@ const lastZxid = dualSchema(
 );
 
 /**
- * Builds the error for an invalid `role`. If the word is unknown, the error lists all status words, including "leader"
- * and "down".
+ * Builds the error for an invalid `role`. Users may also write a status there, such as "leader" or "down", so the error
+ * for an unknown word lists those too.
  */
 const invalidRoleMessage = issueMessage(({ input }: { input: unknown }) => {
   const isKnown = typeof input !== "string" || parseStatusWords(input) !== undefined;

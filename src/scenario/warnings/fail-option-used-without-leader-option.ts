@@ -3,8 +3,9 @@ import type { Cluster } from "../model/cluster.ts";
 import type { Description } from "../model/unvalidated-scenario.ts";
 
 /**
- * Detects a likely mistake: `--fail` without `--leader`. The user probably thinks that the failed servers never vote.
- * In fact, all servers first elect a leader and synchronize. If their zxids differ, that can change the winner.
+ * Detects a likely mistake: `--fail 3` without `--leader`. The user probably expects an election without S3. In fact,
+ * all servers first elect a leader and copy its data, and only then does S3 crash. If their zxids differed, the next
+ * election can have an unexpected winner.
  *
  * @returns the sids of the servers that fail
  */

@@ -74,8 +74,8 @@ function removeServerFromSteps(steps: readonly Step[], sid: number, kinds: reado
 }
 
 /**
- * Replaces a step that has no servers left after `--what-if`. Usually the step is just dropped. If this step or the
- * step before it has a time limit (`for`), a `wait` step keeps the timing.
+ * `--what-if` can remove the only server from a step, as `3.up` does with `fail: [3]`. The empty step is dropped, or
+ * becomes a `wait` step if dropping it would change the scenario's timing (`for`).
  */
 function replaceEmptyStep({ forMs }: Step, previous: Step | undefined): Step[] {
   if (forMs !== undefined) return [{ action: { kind: "wait", ms: forMs }, forMs }];

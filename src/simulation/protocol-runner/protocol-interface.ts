@@ -59,8 +59,8 @@ export type Effect<M, E> =
   /**
    * Sets a named timer, replacing any running timer of that name. If `ms` is a range, the delay is chosen at random.
    *
-   * `awaited` keeps the scenario step running until the timer fires. It has no effect if the cluster has already been
-   * unchanged for `quietMs`.
+   * A scenario step normally ends once nothing has changed for `quietMs`. If a timer with `awaited` is set before then,
+   * the step also waits for that timer to fire.
    */
   | {
       readonly kind: "timer";
@@ -68,8 +68,8 @@ export type Effect<M, E> =
       readonly ms: number | readonly [min: number, max: number];
       readonly awaited?: true;
       /**
-       * A group name. Timers in one group share one random number, so equal `ms` ranges give equal delays. This applies
-       * only to timers that already run when the simulation starts.
+       * Timers with the same `together` name and the same `ms` range get the same random delay. This works only for the
+       * timers that are already running when the simulation starts.
        */
       readonly together?: string;
     }

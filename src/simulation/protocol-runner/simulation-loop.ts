@@ -114,8 +114,8 @@ export class ActorSimulation<S, M extends Message, E extends UntimedEvent, O> {
   /**
    * Performs a scenario step's action, such as a crash.
    *
-   * It also tells the leader to send any writes that the previous step held back (`reach`). A crash or partition
-   * happens first, so it can stop those writes.
+   * The previous step may have sent writes to only some servers (`reach`). The leader is now told to send them to the
+   * rest. A crash or partition is applied first, so those writes may never arrive.
    */
   #beginStep(action: Action): void {
     // A paused leader cannot send. So before the pause, let it send any writes that the previous step held back.
@@ -344,8 +344,8 @@ export class ActorSimulation<S, M extends Message, E extends UntimedEvent, O> {
       const linesBefore = this.#report.lines;
       this.#now = next;
       this.#runDueEvents();
-      // Count trace lines only while the cluster idles, that is, after the first `quietMs`. Before that, the step may
-      // cause an election, and an election of 1,001 servers has millions of lines.
+      // The line limit is meant for long idle waits, so skip the first `quietMs`. An election may happen in that time,
+      // and with 1,001 servers it alone has millions of lines.
       if (next > begin + quietMs) this.#waitLines += this.#report.lines - linesBefore;
       if (inputs.exceedsLimit(next, this.#inputs, this.#lastChangeMs)) {
         throw new InputError([{ fault: ["waitTooLong", index + 1, ms, maxInputs] }]);

@@ -31,7 +31,8 @@ export function buildSetupSteps(steps: unknown, setupSteps: readonly object[] = 
   const started: readonly unknown[] = steps.flatMap((step) => (isMapping(step) ? [step["start"] ?? []].flat() : []));
   return setupSteps.flatMap((step) =>
     Object.entries(step).flatMap(([name, sids]) => {
-      // If the user wrote `start` steps, add no `start` step, and no `fail` step for a server that the user starts.
+      // The user's own `start` steps take priority. If there are any, drop the generated `start` step, and do not crash
+      // a server that the user starts.
       const others = (sids as readonly unknown[]).filter((sid) => !started.includes(sid));
       return others.length === 0 || (name === "start" && started.length > 0) ? [] : [{ [name]: others }];
     }),

@@ -64,8 +64,8 @@ export function canonicalizeServers(data: Data): Servers {
 }
 
 /**
- * Returns true if an object describes a server, such as `{ sid: 1 }` or `{ myid: 1, zxid: 8 }`. An alias such as `myid`
- * is not enough by itself.
+ * Returns true if an object seems to describe a server. It needs either `sid`, or an alias of `sid` plus another server
+ * field, as in `{ myid: 1, zxid: 8 }`.
  */
 export function looksLikeServer(value: unknown): boolean {
   if (!isMapping(value)) return false;
@@ -117,8 +117,8 @@ function serverMapToList(entries: readonly [string, unknown][], listIndexes: rea
   // In `{zk1: 1, zk2: 2}` the values are probably ids, not zxids.
   const isIds = entries.every(([key, server]) => sidOf(key) === server);
   if (entries.length === 0 || !isBySid || isCount || isIds) return undefined;
-  // If other servers have zxids, as in `{1: 8, 2: null}`, null is a missing zxid. Otherwise it is a server without
-  // fields.
+  // In `{1: 8, 2: null}` the values are zxids, so null means that a zxid is missing. In `{1: null, 2: null}`, the user
+  // only lists the servers.
   const haveZxids = entries.some(([, server]) => server !== null && !isMapping(server));
   const isBareZxid = (server: unknown) => !isMapping(server) && (server !== null || haveZxids);
   return {

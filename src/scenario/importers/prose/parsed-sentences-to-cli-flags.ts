@@ -154,7 +154,8 @@ class FlagBuilder {
    */
   private findLeader(hasStartOrder: boolean): void {
     if (hasStartOrder) {
-      // The text gives a start order, so no server can lead yet. Reject a leader that is named before the first start.
+      // If the text gives a start order, all servers begin down. So reject a claim such as "S3 is the leader" that
+      // comes before the first start.
       const before = this.facts.slice(
         0,
         this.facts.findIndex(({ says }) => says === "start"),
@@ -169,8 +170,8 @@ class FlagBuilder {
       const fails = (other: Fact) =>
         other.says === "event" && other.event === "fail" && other.who.sids.includes(fact.sid);
       if (fact.isOutcome && !this.facts.slice(at).some(fails)) {
-        // Reject "S3 wins. Then S1 crashes." if there is no initial leader. No flag can force S3 to win before that
-        // crash.
+        // Reject "S3 wins. Then S1 crashes." if there is no initial leader. The simulation decides who wins, so S3
+        // might not be the leader when S1 crashes.
         if (this.leader === undefined && this.facts.slice(at).some(isStep)) this.markUnused(fact);
         continue;
       }
@@ -460,8 +461,8 @@ export function collectFacts(sentences: readonly Sentence[], text: string, file:
 /**
  * Converts parsed statements to scenario flags.
  *
- * "If the leader fails, …" is normally ignored. It is simulated as a crash only in an exercise that names a leader,
- * asks a question and has no other event.
+ * A sentence such as "If the leader fails, …" is usually background and is ignored. But if the text names a leader,
+ * asks a question and has no other event, the question must be about that crash, so it is simulated.
  */
 export function factsToFlags(
   sentences: readonly Sentence[],

@@ -77,9 +77,10 @@ function readListWithout(sentences: readonly Sentence[], plain: string, readList
 }
 
 /**
- * Improves the error for a server list that cannot be parsed, by checking whether an unclear sentence is the cause.
+ * A server list may fail to parse only because of a sentence next to it that was not understood. This tries again
+ * without such sentences, so that the error can blame the sentence instead of the list.
  *
- * @throws {InputError} quoting the first unclear sentence, if the list is valid without such sentences
+ * @throws {InputError} quoting the first such sentence, if the list is valid without them
  */
 function rejectUnclearSentence(
   text: string,
@@ -221,8 +222,8 @@ function addMentionedServers(list: Description, facts: readonly Fact[]): Descrip
   const failing = facts.flatMap((fact) => (fact.says === "event" && fact.event === "fail" ? fact.who.sids : []));
   const leads = facts.flatMap((fact) => (fact.says === "leader" ? [fact.sid] : []));
   if (others.length === 0 || others.length > maxProseServers) return list;
-  // An added server is normally down from the start. It runs at first if it is the leader, or if it crashes in a
-  // scenario that has a leader.
+  // Assume that a server missing from the list is down from the start. There are two exceptions: the text calls it the
+  // leader, or the text says that it crashes and a leader is known.
   const hasLeader = leader !== undefined || leads.length > 0;
   const off = others.filter((sid) => !leads.includes(sid) && !(hasLeader && failing.includes(sid)));
   const added = others.map((sid) => ({ sid, ...(!off.includes(sid) && { zxid: unknownZxid }) }));

@@ -9,8 +9,8 @@ import type { Sentence, TextFragment } from "./split-sentences.ts";
 const maxQuotedLength = 60;
 
 /**
- * Returns the text to quote in an error about the word at `offset`. The error cuts off a long quote, so the quote
- * starts near that word.
+ * Chooses the part of a sentence to quote in an error about the word at `offset`. Long quotes are cut off at the end,
+ * so the start of a long sentence is skipped to keep that word visible.
  */
 function fragmentToQuote({ text, at }: TextFragment, offset: number): TextFragment {
   if (text.trim().length <= maxQuotedLength) return { text, at };

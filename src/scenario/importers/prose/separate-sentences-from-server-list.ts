@@ -125,8 +125,8 @@ export function splitProseFromList(text: string): readonly Sentence[] {
 }
 
 /**
- * Returns a sentence's first clause if it is an event, as in "When it crashes, S1 has zxid 8". That clause would
- * otherwise be skipped as the title of a server list.
+ * Finds an event at the start of a server list, such as "When it crashes," in "When it crashes, S1 has zxid 8". The
+ * list parser would mistake those words for a title, and the crash would be lost.
  */
 function leadingEvent({ text, at }: TextFragment): readonly Sentence[] {
   const [title] = /^\D*[,:]/.exec(text) ?? [];

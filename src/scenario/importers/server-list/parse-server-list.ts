@@ -98,7 +98,8 @@ function splitBeforeNames(text: string): readonly ListFragment[] {
   const [first, word] = firstName.exec(text) ?? [];
   if (first === undefined) return [];
   const name = word === undefined ? String.raw`[a-j]\s*[(:=]` : String.raw`${word}[\s_=:#-]*\d`;
-  // In `S1 (1, 8), leader S2 (2, 8)`, do not split between "leader" and "S2". The word could describe either server.
+  // If the list has separators such as commas, do not split at a name that just follows a word. In `S1 (1, 8), leader
+  // S2 (2, 8)`, splitting right before "S2" would make S1 the leader.
   const hasSeparators = /[,;、]/.test(text.replace(/\([^()]*\)/g, ""));
   const before = hasSeparators ? String.raw`(?<=^|[,;、:)\n]\s*|\d\s+|\sand\s+)` : String.raw`(?<![\p{L}\d])`;
   // For speed, `(?=name)` comes first. The slow lookbehind then runs only where a server name starts.

@@ -82,7 +82,7 @@ function hasOtherInformation(around: string, sids: readonly string[]): boolean {
     (of === undefined ? sids.includes(number) : Number(number) === sids.length) ? " " : all,
   );
   const afterFirstVote = others.slice(others.indexOf("\0")).replace(harmlessWords, " ");
-  // Also return true for server names such as A or B. In `A (7, 1)`, A is the server, so the 7 may not be a sid.
+  // Server names such as A or B matter too. In `A (7, 1)`, the letter identifies the server, so the 7 may not be a sid.
   return (
     hasSignificantWords(others) ||
     /\p{L}{2}/u.test(afterFirstVote) ||

@@ -60,8 +60,8 @@ function blanked(text: string): string {
 const spreadsheetError = /^\s*(?:#(?:N\/A\b|[A-Z][A-Z/0_]+[!?])|#{3,}[,;\t])/;
 
 /**
- * Returns an error for each line such as `#3,9`, because it could be a comment or the row of server #3. There is no
- * error if server 3 already has a row.
+ * A line such as `#3,9` could be a comment or the row of server #3. Returns an error for each such line, unless that
+ * server already has another row.
  */
 function findUnclearComments(
   { header, rows }: Table,
@@ -159,7 +159,7 @@ function readOneCellPerLine(lines: readonly string[]): Table | undefined {
       return { cells: own, line: own[0]?.line ?? 1, isSeparated: true };
     });
     const [header, ...servers] = rows;
-    // The first `count` cells should be the whole header. If the next cell is a column name too, try more columns.
+    // If the cell after the supposed header is a column name too, the table has more than `count` columns.
     if (matchColumnName(cells[count]?.text ?? "")) continue;
     const isServer = (row: Row) => header && startsWithSid({ header, rows: [row] });
     if (header && isHeader(header) && servers.every(isServer)) return { header, rows: servers };

@@ -146,9 +146,9 @@ function isRequiredCell(column: Column, isUsed: boolean | undefined): boolean {
 }
 
 /**
- * Marks these columns as unused (undefined):
- * - a yes/no column, such as "down", if one of its cells is not understood
- * - a column of zxid counters (the 8 in `1:8`), if the table has full zxids or has no epochs
+ * Replaces the columns that should not be read with undefined. These are:
+ * - a status column, such as "down", with a cell that is not understood
+ * - a column of zxid counters (the 8 in `1:8`), unless the zxids must be built from it and an epoch column
  */
 function keepUsableColumns(columns: Columns, { rows }: Table): Columns {
   const needsCounter = columns.includes("epoch") && !columns.includes("zxid");

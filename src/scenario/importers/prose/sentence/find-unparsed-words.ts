@@ -101,7 +101,8 @@ function contradictsTextOrder({ words, actions }: WordUsage, index: number): boo
   }
   if (!/^(?:after|once|when|because|since|if|while)$/.test(text)) return false;
   if (text === "while" && words[index - 1]?.text === "a") return false;
-  // In "A after B", B happens first although it is written last. "A, and after B, C" is fine.
+  // "S1 crashes after S2 restarts" names the events in reverse order. "S1 crashes, and after S2 restarts, S3 crashes"
+  // does not, because there "after" opens a clause that leads up to the next event.
   const [start] = rangeAround(words, index, isBoundary);
   const previous = words[index - 1];
   const [, end] = rangeAround(words, index, isClausePunctuation);

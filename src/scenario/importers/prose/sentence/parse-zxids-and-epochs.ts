@@ -43,7 +43,8 @@ export function readFieldValue(state: ParserState, says: "zxid" | "epoch" | "sid
     }
     of = [lastNamedSid];
   }
-  // In "S1 starts with zxid 9", the 9 is not every server's zxid. That would need the word "all".
+  // A single value with no sid attached would apply to every server. Do not record it that way if the sentence is about
+  // particular servers, as in "S1 starts with zxid 9", unless the clause also says "all".
   const isShared =
     state.subject?.sids.length === 1 &&
     clauseAround(state.words, state.currentToken).some(({ kind }) => kind === "all");
