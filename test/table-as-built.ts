@@ -18,7 +18,7 @@ export const tableAsBuiltPlugin: Plugin = {
       format: "esm",
       write: false,
       alias: {
-        "string-width": "./src/build/string-width-replacement.cjs",
+        "string-width": "./src/build/stub-string-width-package.cjs",
         "@colors/colors/safe": "./src/build/stub-colors-package.cjs",
       },
     });

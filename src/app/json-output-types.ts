@@ -16,7 +16,7 @@ import type { ComparisonDocument } from "../render/compare/json.ts";
 import type { ElectionsDocument } from "../render/logs/election-list.ts";
 import type { ExplanationDocument } from "../zookeeper/api/explanation-as-json.ts";
 import type { CheckDocument } from "../zookeeper/model-checking/result-types.ts";
-import type { ReplayDocument } from "../zookeeper/views/common/report-log-vs-algorithm.ts";
+import type { ReplayDocument } from "../zookeeper/views/common/render-log-replay-result.ts";
 import type { ScenariosDocument } from "./protocols/builtin-scenario-list-as-json.ts";
 import type { QuizDocument } from "./teaching/format-quiz.ts";
 import type { LessonDocument, LessonsDocument } from "./teaching/lessons.ts";

@@ -16,8 +16,8 @@ const common = {
   metafile: true,
   plugins: [builtinsPlugin, pagePlugin, schemasPlugin, traditionalPlugin],
   alias: {
-    "string-width": "./src/build/string-width-replacement.cjs",
-    "fast-string-width": "./src/build/string-width-replacement.cjs",
+    "string-width": "./src/build/stub-string-width-package.cjs",
+    "fast-string-width": "./src/build/stub-string-width-package.cjs",
   },
 };
 

@@ -11,14 +11,14 @@ import { Script } from "node:vm";
 import { build } from "esbuild";
 import { lazyMessagesPlugin, otherLanguages } from "./lazy-load-translations.mjs";
 
-const entryPoint = "src/cli/start-node-process.ts";
+const entryPoint = "src/cli/executable-entry-point.ts";
 
 /**
  * The source files of the "quick" bundle, which is always loaded first. It covers `simulate`, `explain`, `table` and
  * `scenarios`, as long as they read no scenario file or log.
  */
 const quick = [
-  /^src\/cli\/(start-node-process|commands\/(simulate|explain|table|scenarios))\.ts$/,
+  /^src\/cli\/(executable-entry-point|commands\/(simulate|explain|print-trace-as-table|scenarios))\.ts$/,
   /^src\/(locales\/en|zookeeper\/api|trace\/read)\//,
   /^src\/zookeeper\/locales\/en\/(?!election-rules|faq|glossary|lessons|misconceptions|model-checking|quiz|quorum-size|source-code)/,
 ];

@@ -7,7 +7,7 @@ import { helpCommand } from "./commands/help.ts";
 import { completionCommand } from "./commands/shell-completion.ts";
 import { languageFromArgv } from "./options/language-option.ts";
 import { inferFormatFromFileName } from "./options/output-format.ts";
-import { createContext } from "./terminal/command-io-and-language.ts";
+import { createContext } from "./terminal/context-passed-to-commands.ts";
 import { protectInputs } from "./terminal/prevent-overwriting-inputs.ts";
 import { reportError } from "./terminal/report-error.ts";
 import { createHelpConfiguration } from "./usage/help-format.ts";
@@ -20,7 +20,7 @@ type AnyCommand = CommandDefinition<unknown, object>;
 const commands: Record<string, () => Promise<AnyCommand>> = {
   simulate: async () => (await import("./commands/simulate.ts")).simulateCommand,
   explain: async () => (await import("./commands/explain.ts")).explainCommand,
-  table: async () => (await import("./commands/table.ts")).tableCommand,
+  table: async () => (await import("./commands/print-trace-as-table.ts")).tableCommand,
   trace: async () => (await import("./commands/trace.ts")).traceCommand,
   diagnose: async () => (await import("./commands/diagnose.ts")).diagnoseCommand,
   status: async () => (await import("./commands/status.ts")).statusCommand,

@@ -1,7 +1,7 @@
 import type { ServerState, StepEvent } from "../trace/format/events.ts";
 import type { AnyEvent, MessageEvent, RoleEvent } from "../trace/format/non-zookeeper-event-types.ts";
 import type { Run } from "./results-per-protocol.ts";
-import type { Summary } from "./run-measurement-types.ts";
+import type { Summary } from "./simulation-metrics-types.ts";
 import { LeadershipTimes } from "./time-with-and-without-leader.ts";
 
 /** The fields that the last line of a trace (the result) has in every protocol. */

@@ -1,6 +1,6 @@
 /** The results of `compare` for each protocol, as plain data. All output formats are rendered from them. */
 
-import type { Summary } from "./run-measurement-types.ts";
+import type { Summary } from "./simulation-metrics-types.ts";
 import type { TwoLeadersUntil } from "./time-with-and-without-leader.ts";
 
 /** The measurements of one run of one protocol. */

@@ -2,7 +2,7 @@ import { initialServerStates } from "../trace/cluster/initial-states.ts";
 import type { AnyEvent, ProtocolTrace, RoleEvent } from "../trace/format/non-zookeeper-event-types.ts";
 import { ActiveTimeClock } from "../trace/trackers/elapsed-time-without-idle-periods.ts";
 import { Reachability } from "../trace/trackers/reachability.ts";
-import type { Summary } from "./run-measurement-types.ts";
+import type { Summary } from "./simulation-metrics-types.ts";
 
 /** The conditions under which a protocol's leader can serve requests. */
 export interface ServiceRequirements {

@@ -1,8 +1,8 @@
 /** The components for a lesson's text, shown before its animation, and its questions, shown afterwards. */
 import { useState } from "preact/hooks";
 import type { PageLesson, PageMessages, PageQuestion } from "../render/animation/html-page-data.ts";
+import { useKeys } from "./browser-history-and-keyboard-hooks.ts";
 import { HtmlElectionTable } from "./election-table-view.tsx";
-import { useKeys } from "./history-and-keyboard-hooks.ts";
 
 interface Props {
   readonly lesson: PageLesson;

@@ -1,6 +1,6 @@
+import type { Style } from "./colour-width-and-language.ts";
 import type { Block } from "./document-element-types.ts";
 import { blocksToMarkdown } from "./markdown.ts";
-import type { Style } from "./output-style.ts";
 import { blocksToText } from "./terminal-text.ts";
 
 /**

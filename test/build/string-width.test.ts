@@ -5,7 +5,7 @@ import fastStringWidth from "fast-string-width";
 import { expect, test } from "vitest";
 
 test("the build's shortcut gives the width that fast-string-width gives, for every character of the basic plane", () => {
-  const entryPoints = [join(import.meta.dirname, "../../src/build/string-width-replacement.cjs")];
+  const entryPoints = [join(import.meta.dirname, "../../src/build/stub-string-width-package.cjs")];
   const [bundle] = buildSync({ entryPoints, bundle: true, globalName: "widthOf", write: false }).outputFiles;
   const widthOf: (text: string) => number = runInThisContext(`(() => { ${bundle?.text}; return widthOf; })()`);
   const texts = Array.from({ length: 0x10000 }, (_, code) => `S1 ${String.fromCharCode(code)}当选`);

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import type { LogMessages } from "../../src/locales/en/log-reading.ts";
+import type { LogMessages } from "../../src/locales/en/log-warnings-and-election-list.ts";
 import { logMessagesOf } from "../../src/locales/index.ts";
 import { languages } from "../../src/locales/languages.ts";
 

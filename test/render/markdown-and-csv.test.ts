@@ -1,12 +1,12 @@
 import { expect, test } from "vitest";
 import { readScenario } from "../../src/app/protocols/parse-scenario-for-any-protocol.ts";
 import { tableMessagesOf } from "../../src/locales/index.ts";
+import { symbolsFor } from "../../src/render/colour-width-and-language.ts";
 import { blocksToMarkdown } from "../../src/render/markdown.ts";
-import { symbolsFor } from "../../src/render/output-style.ts";
 import type { TraceEvent } from "../../src/trace/format/events.ts";
 import { simulate } from "../../src/zookeeper/simulation/simulate.ts";
-import { roundLogToCsv } from "../../src/zookeeper/views/message-tables/csv.ts";
 import { renderMessageTables } from "../../src/zookeeper/views/message-tables/render-message-tables.ts";
+import { roundLogToCsv } from "../../src/zookeeper/views/message-tables/votes-as-csv.ts";
 import { buildRoundLog, roundLogFromYaml } from "./round-fixtures.ts";
 
 test("markup in a title is escaped in Markdown", async () => {

@@ -2,7 +2,7 @@ import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { builtin, normalize } from "../../src/app/protocols/parse-scenario-for-any-protocol.ts";
 import { applyFlags, type ScenarioFlags, type StepFlag } from "../../src/scenario/flags/apply-flags.ts";
-import { flagsFromCluster } from "../../src/scenario/flags/cluster-to-flags.ts";
+import { flagsFromCluster } from "../../src/scenario/flags/scenario-to-cli-flags.ts";
 import { builtinDescription } from "../../src/scenario/importers/builtin-scenarios.ts";
 import { readDescription } from "../../src/scenario/importers/read-scenario-text.ts";
 import type { Cluster } from "../../src/scenario/model/cluster.ts";

@@ -5,7 +5,7 @@ import { gunzipBounded } from "../../archives/archive-size-limit.ts";
 import type { ByteSource } from "../../archives/byte-stream-interface.ts";
 import { archiveKindOf } from "../../archives/detect-archive-type.ts";
 import { type ArchiveKind, isCompressed } from "../../archives/detect-binary-format.ts";
-import { detectTtyChanges, undoTtyChanges } from "../../archives/undo-terminal-newline-conversion.ts";
+import { detectTtyChanges, undoTtyChanges } from "../../archives/repair-archive-damaged-by-tty.ts";
 import { decodeStream, withMinFirstChunk } from "../../text/detect-encoding.ts";
 import { findFilesRecursively, findMatchingFiles, toForwardSlashes } from "./find-log-files.ts";
 import type { Io } from "./io-interface.ts";

@@ -23,8 +23,8 @@ import {
   normalize,
   unknownScenarioErrorCode,
 } from "../protocols/parse-scenario-for-any-protocol.ts";
+import type { Context, Notify } from "./caller-context-type.ts";
 import { findIgnoredFieldNotices } from "./ignored-field-warnings.ts";
-import type { Context, Notify } from "./io-and-warning-callback.ts";
 
 export const defaultScenario = "five-server-restart";
 

@@ -3,8 +3,8 @@
 import { InputError } from "../../errors/input-error.ts";
 import type { ScenarioFlags } from "../../scenario/flags/apply-flags.ts";
 import { applyFlags } from "../../scenario/flags/apply-flags.ts";
-import { flagsFromCluster } from "../../scenario/flags/cluster-to-flags.ts";
 import { flagsToArgv } from "../../scenario/flags/flags-to-argv.ts";
+import { flagsFromCluster } from "../../scenario/flags/scenario-to-cli-flags.ts";
 import { builtinScenarios } from "../../scenario/importers/builtin-scenarios.ts";
 import type { Cluster } from "../../scenario/model/cluster.ts";
 import { serializeCluster } from "../../scenario/normalize/cluster-to-scenario-json.ts";

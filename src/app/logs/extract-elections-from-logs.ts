@@ -25,7 +25,7 @@ import {
 } from "../../zookeeper/log-replay/select-elections-to-show.ts";
 import type { Divergence } from "../../zookeeper/log-replay/server/mismatch-between-log-and-algorithm.ts";
 import { LiveElections } from "../../zookeeper/log-replay/write-trace-of-latest-elections.ts";
-import { renderReplayJson, renderReplayText } from "../../zookeeper/views/common/report-log-vs-algorithm.ts";
+import { renderReplayJson, renderReplayText } from "../../zookeeper/views/common/render-log-replay-result.ts";
 import type { OpenLogs } from "./open-and-identify-logs.ts";
 
 export type { ElectionFilter, ReplayCounters };

@@ -8,7 +8,7 @@ import type { ConfiguredMember } from "../../logs/membership/ensemble-from-confi
 import type { Zone } from "../../logs/time/time-zone.ts";
 import { findFilesRecursively, isSampleName } from "../files/find-log-files.ts";
 import type { Io } from "../files/io-interface.ts";
-import type { Context } from "../input/io-and-warning-callback.ts";
+import type { Context } from "../input/caller-context-type.ts";
 import { loadCluster, readInputChunks } from "../input/load-scenario.ts";
 import type { KnownEnsemble } from "./open-and-identify-logs.ts";
 import type { LogNotice } from "./warnings-about-log-files.ts";

@@ -9,7 +9,7 @@ import { sidsOf } from "../../trace/cluster/sort-server-ids.ts";
 import { findLogsCollectingErrors, openLog } from "../files/find-log-files.ts";
 import type { Io } from "../files/io-interface.ts";
 import { mountArchives } from "../files/read-archives-as-folders.ts";
-import type { Context } from "../input/io-and-warning-callback.ts";
+import type { Context } from "../input/caller-context-type.ts";
 import { findEnsembleConfig } from "./find-zoo-cfg.ts";
 import { type OpenLogs, openLogs } from "./open-and-identify-logs.ts";
 import type { LogContext, LogListener } from "./warnings-about-log-files.ts";

@@ -3,7 +3,7 @@
 import type { LocatedError } from "../../errors/input-error.ts";
 import type { LogWarning } from "../../logs/model/log-record-types.ts";
 import type { LogSource } from "../../logs/read/read-log.ts";
-import type { Context } from "../input/io-and-warning-callback.ts";
+import type { Context } from "../input/caller-context-type.ts";
 
 export type LogNotice =
   /** The ensemble's members were read from the configuration `file`. */

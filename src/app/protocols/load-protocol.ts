@@ -12,6 +12,6 @@ export async function loadProtocol(name: string = zookeeper.name): Promise<Proto
   const registered = Object.hasOwn(protocols, name) ? protocols[name] : undefined;
   if (!registered)
     throw new RangeError(`no protocol ${name}; known: ${[zookeeper.name, ...Object.keys(protocols)].join(", ")}`);
-  const { createActorService } = await import("../../protocols/shared/wire-up-simulation-and-output.ts");
+  const { createActorService } = await import("../../protocols/shared/implement-protocol-interface.ts");
   return createActorService(registered.extension, await registered.load());
 }

@@ -10,7 +10,7 @@ import type {
   TableOptions,
   TracePrinter,
 } from "../../protocols/api/protocol-interface.ts";
-import type { Style } from "../../render/output-style.ts";
+import type { Style } from "../../render/colour-width-and-language.ts";
 import { loadProtocol } from "../protocols/load-protocol.ts";
 import { applyChanges, normalize } from "../protocols/parse-scenario-for-any-protocol.ts";
 import { checkSupportedOptions, findRequestedFeatures } from "../protocols/protocol-specific-options.ts";

@@ -1,8 +1,8 @@
 import type { ScenarioFlags } from "../../scenario/flags/parse-flags.ts";
 import type { Cluster } from "../../scenario/model/cluster.ts";
 import { findScenarioNotices } from "../../scenario/warnings/index.ts";
+import type { Context } from "../input/caller-context-type.ts";
 import { findIgnoredFieldNotices } from "../input/ignored-field-warnings.ts";
-import type { Context } from "../input/io-and-warning-callback.ts";
 import {
   defaultScenario,
   describesCluster,

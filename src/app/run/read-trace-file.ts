@@ -9,7 +9,7 @@ import type { AnyLine, AnyResult } from "../../trace/format/non-zookeeper-event-
 import { isHeader, isResult } from "../../trace/format/non-zookeeper-event-types.ts";
 import type { Io } from "../files/io-interface.ts";
 import { looksLikeLog } from "../files/recognize-log-files.ts";
-import type { Context } from "../input/io-and-warning-callback.ts";
+import type { Context } from "../input/caller-context-type.ts";
 import { readInputChunks, readInputText } from "../input/load-scenario.ts";
 import { loadProtocol } from "../protocols/load-protocol.ts";
 import { eventSchemas } from "../protocols/load-trace-event-schemas.ts";

@@ -6,7 +6,7 @@ import { InputError, type LocatedError } from "../../errors/input-error.ts";
 import { quote } from "../../errors/quote-value-in-error.ts";
 import { isMapping } from "../../parsers/object-type-guards.ts";
 import { renderBlocks } from "../../render/choose-text-or-markdown.ts";
-import type { Style } from "../../render/output-style.ts";
+import type { Style } from "../../render/colour-width-and-language.ts";
 import type { Cluster } from "../../scenario/model/cluster.ts";
 import { defaultNetwork } from "../../scenario/model/defaults.ts";
 import { checkMessagesOf } from "../../zookeeper/locales/translations.ts";

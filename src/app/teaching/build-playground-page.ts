@@ -7,7 +7,7 @@ import type { PageLesson, PageQuestion } from "../../render/animation/html-page-
 import type { Block } from "../../render/document-element-types.ts";
 import { dropShortOnlyRows } from "../../render/election-table/merge-equal-columns.ts";
 import { builtinDescription, builtinScenarios, starterScenarios } from "../../scenario/importers/builtin-scenarios.ts";
-import { plainStyle } from "../run/plain-text-style.ts";
+import { plainStyle } from "../run/default-output-style.ts";
 import { loadPageRenderer } from "../run/render-html-page.ts";
 import { QuizFormatter } from "./format-quiz.ts";
 import type { QuizQuestion } from "./generate-quiz.ts";

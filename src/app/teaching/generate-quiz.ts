@@ -3,7 +3,7 @@
 import { InputError } from "../../errors/input-error.ts";
 import { electionTableMessagesOf } from "../../locales/index.ts";
 import type { Language } from "../../locales/languages.ts";
-import { symbolsFor } from "../../render/output-style.ts";
+import { symbolsFor } from "../../render/colour-width-and-language.ts";
 import { applyFlags } from "../../scenario/flags/apply-flags.ts";
 import { flagsToArgv } from "../../scenario/flags/flags-to-argv.ts";
 import type { TraceEvent } from "../../trace/format/events.ts";

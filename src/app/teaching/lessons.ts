@@ -1,8 +1,8 @@
 /** Builds the lessons of `zk-elect learn`. Each lesson's election table and questions come from a simulation. */
 
 import type { Language } from "../../locales/languages.ts";
+import type { Style } from "../../render/colour-width-and-language.ts";
 import type { Block } from "../../render/document-element-types.ts";
-import type { Style } from "../../render/output-style.ts";
 import { applyFlags } from "../../scenario/flags/apply-flags.ts";
 import { flagsToArgv } from "../../scenario/flags/flags-to-argv.ts";
 import { traceHeader } from "../../simulation/trace-header.ts";

@@ -1,8 +1,8 @@
 import { omitTypeAndVersion } from "../../errors/quote-value-in-error.ts";
 import type { Language } from "../../locales/languages.ts";
 import { renderBlocks } from "../../render/choose-text-or-markdown.ts";
+import type { Style } from "../../render/colour-width-and-language.ts";
 import type { Block } from "../../render/document-element-types.ts";
-import type { Style } from "../../render/output-style.ts";
 import { mythMessagesOf, rulesMessagesOf, sourceTourMessagesOf } from "../../zookeeper/locales/translations.ts";
 import { lookUpPage } from "../../zookeeper/teaching/faq/look-up-answer.ts";
 import type { Counted, RelatedEntry } from "../../zookeeper/teaching/faq/render-answer.ts";

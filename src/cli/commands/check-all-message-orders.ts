@@ -18,7 +18,7 @@ import type { Cluster } from "../../scenario/model/cluster.ts";
 import { addTextOptions, optionValueError, resolveStyle, type TextOptions } from "../options/output-options.ts";
 import { setOption } from "../options/protocol-options.ts";
 import { addScenarioOptions, type ScenarioOptions, toScenarioFlags } from "../options/scenario-options.ts";
-import type { CommandContext } from "../terminal/command-io-and-language.ts";
+import type { CommandContext } from "../terminal/context-passed-to-commands.ts";
 import { ProgressLine } from "../terminal/progress-indicator.ts";
 import { exitCode } from "../terminal/report-error.ts";
 import { createTracePrinter } from "../terminal/trace-printer.ts";

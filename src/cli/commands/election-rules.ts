@@ -2,7 +2,7 @@ import { Command } from "commander";
 import { formatRules, type RulesSubject } from "../../app/teaching/render-election-rules.ts";
 import { InputError } from "../../errors/input-error.ts";
 import { addTextOptions, resolveStyle, type TextOptions } from "../options/output-options.ts";
-import type { CommandContext } from "../terminal/command-io-and-language.ts";
+import type { CommandContext } from "../terminal/context-passed-to-commands.ts";
 import { exitCode } from "../terminal/report-error.ts";
 import { writeOutput } from "../terminal/write-output.ts";
 import type { CommandDefinition } from "./command-interface.ts";

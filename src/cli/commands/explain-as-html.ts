@@ -1,11 +1,11 @@
 import { loadProtocol } from "../../app/protocols/load-protocol.ts";
+import { plainStyle } from "../../app/run/default-output-style.ts";
 import type { ExplainOptions } from "../../app/run/explain-trace.ts";
 import { type ExplainResult, explain, type Source } from "../../app/run/explain-trace.ts";
-import { plainStyle } from "../../app/run/plain-text-style.ts";
 import { collectTrace } from "../../app/run/read-or-simulate-trace.ts";
 import { InputError } from "../../errors/input-error.ts";
 import { languages } from "../../locales/languages.ts";
-import type { CommandContext } from "../terminal/command-io-and-language.ts";
+import type { CommandContext } from "../terminal/context-passed-to-commands.ts";
 import { createPagePrinter } from "../terminal/trace-printer.ts";
 
 type Tools = Parameters<typeof explain>[2];

@@ -17,7 +17,7 @@ import {
 } from "../options/output-options.ts";
 import { addProtocolOptions } from "../options/protocol-options.ts";
 import { addScenarioOptions, type ScenarioOptions, toScenarioFlags } from "../options/scenario-options.ts";
-import type { CommandContext } from "../terminal/command-io-and-language.ts";
+import type { CommandContext } from "../terminal/context-passed-to-commands.ts";
 import { formatStandaloneNotice, withLogNotices } from "../terminal/print-log-warnings.ts";
 import { exitCode } from "../terminal/report-error.ts";
 import { printExplainHints, summarizeEnding } from "../terminal/suggest-next-commands.ts";

@@ -7,7 +7,7 @@ import { helpMessagesOf } from "../../locales/index.ts";
 import type { Language } from "../../locales/languages.ts";
 import { langOption } from "../options/language-option.ts";
 import { outputOption } from "../options/output-options.ts";
-import type { CommandContext } from "../terminal/command-io-and-language.ts";
+import type { CommandContext } from "../terminal/context-passed-to-commands.ts";
 import { exitCode } from "../terminal/report-error.ts";
 import { writeOutput } from "../terminal/write-output.ts";
 import type { CommandDefinition } from "./command-interface.ts";

@@ -14,7 +14,7 @@ import type { Language } from "../../locales/languages.ts";
 import { renderBlocks } from "../../render/choose-text-or-markdown.ts";
 import type { Block } from "../../render/document-element-types.ts";
 import { addTextOptions, resolveStyle, type TextOptions } from "../options/output-options.ts";
-import type { CommandContext } from "../terminal/command-io-and-language.ts";
+import type { CommandContext } from "../terminal/context-passed-to-commands.ts";
 import { type LessonProgress, loadProgress, saveProgress } from "../terminal/lesson-progress.ts";
 import { Screen } from "../terminal/pager.ts";
 import { askQuestions, type PromptSession, printBlocks } from "../terminal/quiz-prompt.ts";

@@ -15,7 +15,7 @@ import { flagsToArgv } from "../../scenario/flags/flags-to-argv.ts";
 import type { Cluster } from "../../scenario/model/cluster.ts";
 import { addTextOptions, optionValueError, resolveStyle, type TextOptions } from "../options/output-options.ts";
 import { addScenarioOptions, type ScenarioOptions, toScenarioFlags } from "../options/scenario-options.ts";
-import type { CommandContext } from "../terminal/command-io-and-language.ts";
+import type { CommandContext } from "../terminal/context-passed-to-commands.ts";
 import { Screen } from "../terminal/pager.ts";
 import { formatStandaloneNotice, withLogNotices } from "../terminal/print-log-warnings.ts";
 import { askQuestions, type PromptSession, printBlocks } from "../terminal/quiz-prompt.ts";

@@ -11,7 +11,7 @@ import { builtinScenarios, starterScenarios } from "../../scenario/importers/bui
 import { serializeCluster } from "../../scenario/normalize/cluster-to-scenario-json.ts";
 import { langOption } from "../options/language-option.ts";
 import { formatParser, outputOption } from "../options/output-options.ts";
-import type { CommandContext } from "../terminal/command-io-and-language.ts";
+import type { CommandContext } from "../terminal/context-passed-to-commands.ts";
 import { exitCode } from "../terminal/report-error.ts";
 import { writeOutput } from "../terminal/write-output.ts";
 import type { CommandDefinition } from "./command-interface.ts";

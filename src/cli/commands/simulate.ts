@@ -9,7 +9,7 @@ import { formatShellCommand } from "../../text/shell-quote.ts";
 import { addTraceOutputOptions, type TraceOutputOptions } from "../options/output-options.ts";
 import { addProtocolOptions } from "../options/protocol-options.ts";
 import { addScenarioOptions, type ScenarioOptions, toScenarioFlags } from "../options/scenario-options.ts";
-import type { CommandContext } from "../terminal/command-io-and-language.ts";
+import type { CommandContext } from "../terminal/context-passed-to-commands.ts";
 import { printSimulateHints, summarizeEnding } from "../terminal/suggest-next-commands.ts";
 import { createTracePrinter, expectationExitCode } from "../terminal/trace-printer.ts";
 import { writeOutput } from "../terminal/write-output.ts";

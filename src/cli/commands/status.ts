@@ -20,7 +20,7 @@ import {
   resolveStyle,
   type TextOptions,
 } from "../options/output-options.ts";
-import type { CommandContext } from "../terminal/command-io-and-language.ts";
+import type { CommandContext } from "../terminal/context-passed-to-commands.ts";
 import { exitCode } from "../terminal/report-error.ts";
 import { writeOutput } from "../terminal/write-output.ts";
 import type { CommandDefinition } from "./command-interface.ts";

@@ -19,7 +19,7 @@ import type { Zone } from "../../logs/time/time-zone.ts";
 import type { Format, TraceOutputOptions } from "../options/output-options.ts";
 import { addTraceOutputOptions, isStdout, optionValueError, traceOutputFormats } from "../options/output-options.ts";
 import { parseTimeOption, zoneOption } from "../options/time-options.ts";
-import type { CommandContext } from "../terminal/command-io-and-language.ts";
+import type { CommandContext } from "../terminal/context-passed-to-commands.ts";
 import { formatStandaloneNotice, LogNotices, withLogNotices } from "../terminal/print-log-warnings.ts";
 import { exitCode } from "../terminal/report-error.ts";
 import { createTracePrinter } from "../terminal/trace-printer.ts";

@@ -7,7 +7,7 @@ import { InputError } from "../../errors/input-error.ts";
 import { quote } from "../../errors/quote-value-in-error.ts";
 import { tableMessagesOf } from "../../locales/index.ts";
 import type { Language } from "../../locales/languages.ts";
-import type { Style } from "../../render/output-style.ts";
+import type { Style } from "../../render/colour-width-and-language.ts";
 import { pictureFormats } from "../../render/picture/picture-formats.ts";
 import { normalizeSidList, toAsciiPunctuation } from "../../scenario/flags/parse-flags.ts";
 import { langOption } from "./language-option.ts";

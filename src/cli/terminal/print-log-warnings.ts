@@ -3,14 +3,14 @@ import type { LogContext, LogListener, LogNotice } from "../../app/logs/warnings
 import type { NoElection } from "../../app/run/logs-to-trace.ts";
 import type { LocatedError } from "../../errors/input-error.ts";
 import { formatProblem } from "../../errors/input-error.ts";
-import type { LogMessages } from "../../locales/en/log-reading.ts";
+import type { LogMessages } from "../../locales/en/log-warnings-and-election-list.ts";
 import { logMessagesOf } from "../../locales/index.ts";
 import type { Language } from "../../locales/languages.ts";
 import type { LogWarning } from "../../logs/model/log-record-types.ts";
 import type { LogSource } from "../../logs/read/read-log.ts";
 import { maskSecretsIn } from "../../text/mask-secrets.ts";
 import { sidsOf } from "../../trace/cluster/sort-server-ids.ts";
-import type { CommandContext } from "./command-io-and-language.ts";
+import type { CommandContext } from "./context-passed-to-commands.ts";
 import { formatLocatedError } from "./print-warnings.ts";
 import { ProgressLine } from "./progress-indicator.ts";
 

@@ -1,4 +1,4 @@
-import type { Notice } from "../../app/input/io-and-warning-callback.ts";
+import type { Notice } from "../../app/input/caller-context-type.ts";
 import type { LocatedError } from "../../errors/input-error.ts";
 import { formatProblem } from "../../errors/input-error.ts";
 import { quote } from "../../errors/quote-value-in-error.ts";

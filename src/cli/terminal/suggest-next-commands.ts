@@ -7,14 +7,14 @@ import type { Example } from "../../locales/en/help.ts";
 import type { NoticeMessages } from "../../locales/en/warnings-and-notes.ts";
 import { noticeMessagesOf } from "../../locales/index.ts";
 import type { Language } from "../../locales/languages.ts";
-import { flagsFromCluster } from "../../scenario/flags/cluster-to-flags.ts";
 import { flagsToArgv } from "../../scenario/flags/flags-to-argv.ts";
+import { flagsFromCluster } from "../../scenario/flags/scenario-to-cli-flags.ts";
 import type { Cluster } from "../../scenario/model/cluster.ts";
 import { formatShellCommand } from "../../text/shell-quote.ts";
 import type { AnyResult } from "../../trace/format/non-zookeeper-event-types.ts";
 import { isStdout } from "../options/output-options.ts";
 import { formatExamples } from "../usage/help-format.ts";
-import type { CommandContext } from "./command-io-and-language.ts";
+import type { CommandContext } from "./context-passed-to-commands.ts";
 
 /** The facts about an election's result that are needed to suggest a command such as `explain --why-not 4`. */
 export interface ElectionEnding {

@@ -1,5 +1,5 @@
+import { plainStyle } from "../../app/run/default-output-style.ts";
 import { createTables, type ProtocolService } from "../../app/run/explain-trace.ts";
-import { plainStyle } from "../../app/run/plain-text-style.ts";
 import { loadPageRenderer } from "../../app/run/render-html-page.ts";
 import { InputError } from "../../errors/input-error.ts";
 import type { PageData } from "../../render/animation/html-page-data.ts";
@@ -8,7 +8,7 @@ import { encodeLine, toJson } from "../../trace/format/encode-as-ndjson.ts";
 import type { Header } from "../../trace/format/events.ts";
 import { type AnyLine, type AnyResult, isHeader } from "../../trace/format/non-zookeeper-event-types.ts";
 import { resolveStyle, type TraceOutputOptions } from "../options/output-options.ts";
-import type { CommandContext } from "./command-io-and-language.ts";
+import type { CommandContext } from "./context-passed-to-commands.ts";
 import { exitCode } from "./report-error.ts";
 
 interface Target {

@@ -1,5 +1,5 @@
 import type { Command, Option } from "commander";
-import { findingKinds } from "../../app/diagnose/finding-kinds.ts";
+import { findingKinds } from "../../app/diagnose/re-export-finding-kinds.ts";
 import { termNames } from "../../app/input/glossary-term-names.ts";
 import { schemaNames } from "../../app/json-schemas.ts";
 import { comparableProtocolNames } from "../../app/protocols/protocol-names.ts";

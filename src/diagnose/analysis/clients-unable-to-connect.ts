@@ -2,10 +2,10 @@
 
 import { findTimestamps } from "../../logs/time/parse-timestamp.ts";
 import { sortUnique } from "../../trace/cluster/sort-server-ids.ts";
-import type { Facts } from "../ensemble-state/ensemble-state.ts";
+import type { Facts } from "../ensemble-state/build-facts-about-ensemble.ts";
 import { determineLeadership } from "../ensemble-state/final-leader-and-followers.ts";
 import type { Evidence, Finding } from "../model/finding.ts";
-import { areAllNotes, type FindingOf } from "../model/finding-accessors.ts";
+import { areAllNotes, type FindingOf } from "../model/read-finding-fields.ts";
 import { portOf } from "../parse/socket-address.ts";
 
 export function isCutOffFromHealthyServers(

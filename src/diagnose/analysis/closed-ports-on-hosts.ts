@@ -1,6 +1,6 @@
 /** Finds hosts where a ZooKeeper port is closed, or is open only on an address that other servers cannot reach. */
 
-import { type Facts, findingFromFiles } from "../ensemble-state/ensemble-state.ts";
+import { type Facts, findingFromFiles } from "../ensemble-state/build-facts-about-ensemble.ts";
 import {
   clientPorts,
   electionPorts,

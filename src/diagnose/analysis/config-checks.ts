@@ -1,7 +1,7 @@
 /** Configuration checks that are used by several rules. */
 
+import { type Facts, findingFromFiles, findingFromLogs } from "../ensemble-state/build-facts-about-ensemble.ts";
 import { cached } from "../ensemble-state/cache-results-shared-by-rules.ts";
-import { type Facts, findingFromFiles, findingFromLogs } from "../ensemble-state/ensemble-state.ts";
 import { type ConfigFile, type ConfigLine, findConfigOwner, isWildcard } from "../evidence/config/zoo-cfg.ts";
 import type { Finding } from "../model/finding.ts";
 import { isLoopbackHost } from "../parse/localhost-addresses.ts";

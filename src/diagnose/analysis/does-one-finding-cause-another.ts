@@ -1,9 +1,9 @@
 /** Predicates that relate two findings. Rules use them to decide whether one finding causes another. */
 
-import { graceMs } from "../ensemble-state/ensemble-state.ts";
+import { graceMs } from "../ensemble-state/build-facts-about-ensemble.ts";
 import type { Finding } from "../model/finding.ts";
-import type { FindingOf } from "../model/finding-accessors.ts";
 import type { FollowCause } from "../model/finding-types/replication-problems.ts";
+import type { FindingOf } from "../model/read-finding-fields.ts";
 
 /** The errors that followers see when their leader steps down or responds too slowly. */
 export const leaderLossErrors: ReadonlySet<FollowCause> = new Set<FollowCause>(["read-timeout", "closed"]);

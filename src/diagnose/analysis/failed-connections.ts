@@ -3,16 +3,16 @@
 import { defaultTiming } from "../../scenario/model/defaults.ts";
 import { sidsOf, sortUnique } from "../../trace/cluster/sort-server-ids.ts";
 import { groupBy } from "../../trace/query/group-array-by-key.ts";
+import { type Facts, findingFromLogs, graceMs } from "../ensemble-state/build-facts-about-ensemble.ts";
 import { findingsOf } from "../ensemble-state/cache-results-shared-by-rules.ts";
 import { findChangedAddress, lastListenLine } from "../ensemble-state/changed-server-addresses.ts";
-import { type Facts, findingFromLogs, graceMs } from "../ensemble-state/ensemble-state.ts";
 import { currentResponses, determineLeadership, lastLogs } from "../ensemble-state/final-leader-and-followers.ts";
 import { peerPorts, serversListedOnHost, serversOnHost } from "../ensemble-state/map-hosts-to-servers.ts";
 import type { FailureCount } from "../evidence/server-log/count-error-messages.ts";
 import { isFragment } from "../evidence/server-log/detect-partial-log.ts";
 import type { FailedConnections, ServerLog } from "../evidence/server-log/server-log-summary.ts";
 import type { Finding } from "../model/finding.ts";
-import { type FindingOf, includesAll } from "../model/finding-accessors.ts";
+import { type FindingOf, includesAll } from "../model/read-finding-fields.ts";
 import { mayBeRefused } from "../parse/java-errors.ts";
 import { hostNameOf, resolvedAddress } from "../parse/socket-address.ts";
 import { classifyTlsError, isKeyStoreError } from "../parse/tls-errors.ts";

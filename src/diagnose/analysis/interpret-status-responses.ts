@@ -1,7 +1,7 @@
 /** Helpers for the rules that read the output of `srvr`, `zkServer.sh status` and similar commands. */
 
 import { sidsOf } from "../../trace/cluster/sort-server-ids.ts";
-import { type Facts, findingFromFiles } from "../ensemble-state/ensemble-state.ts";
+import { type Facts, findingFromFiles } from "../ensemble-state/build-facts-about-ensemble.ts";
 import type { StatusMode, StatusResponse } from "../evidence/status/status-response-type.ts";
 import type { Common, Detail, Severity } from "../model/finding.ts";
 

@@ -2,11 +2,11 @@
 
 import type { Support } from "../../trace/cluster/count-votes-toward-quorum.ts";
 import { sidsOf } from "../../trace/cluster/sort-server-ids.ts";
-import { type Facts, findingFromLogs, partitionWindowMs } from "../ensemble-state/ensemble-state.ts";
+import { type Facts, findingFromLogs, partitionWindowMs } from "../ensemble-state/build-facts-about-ensemble.ts";
 import { determineLeadership } from "../ensemble-state/final-leader-and-followers.ts";
 import type { Finding } from "../model/finding.ts";
+import { isKnownSid } from "../model/placeholder-for-unknown-server-id.ts";
 import type { Occurrence } from "../model/repeated-log-message.ts";
-import { isKnownSid } from "../model/unknown-server-id.ts";
 import { parseSyncedSids } from "../parse/java-errors.ts";
 
 /** Returns the number of servers in a quorum, or 0 if the servers have voting weights that the input does not show. */

@@ -5,10 +5,10 @@
 
 import { parseServerAddress } from "../../container-configs/parse-zoo-cfg-server-line.ts";
 import { groupBy } from "../../trace/query/group-array-by-key.ts";
-import { type Facts, findingFromFiles } from "../ensemble-state/ensemble-state.ts";
+import { type Facts, findingFromFiles } from "../ensemble-state/build-facts-about-ensemble.ts";
 import type { ConfigFile, ConfigLine } from "../evidence/config/zoo-cfg.ts";
 import type { Evidence, Finding } from "../model/finding.ts";
-import type { FindingOf } from "../model/finding-accessors.ts";
+import type { FindingOf } from "../model/read-finding-fields.ts";
 import { decodeAsLatin1, hasTrailingComment, invisibleCharacters } from "../parse/java-properties-quirks.ts";
 import { checkEachConfig, isReleaseBefore } from "./config-checks.ts";
 

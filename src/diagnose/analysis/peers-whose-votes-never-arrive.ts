@@ -3,7 +3,12 @@
 import { defaultTiming } from "../../scenario/model/defaults.ts";
 import { sortUnique } from "../../trace/cluster/sort-server-ids.ts";
 import { groupBy } from "../../trace/query/group-array-by-key.ts";
-import { type Facts, findingFromLogs, graceMs, singleOccurrence } from "../ensemble-state/ensemble-state.ts";
+import {
+  type Facts,
+  findingFromLogs,
+  graceMs,
+  singleOccurrence,
+} from "../ensemble-state/build-facts-about-ensemble.ts";
 import { determineLeadership, isServerGone, lastLogs } from "../ensemble-state/final-leader-and-followers.ts";
 import { findConfigOwner, isWildcard } from "../evidence/config/zoo-cfg.ts";
 import type { ServerLog } from "../evidence/server-log/server-log-summary.ts";
@@ -16,7 +21,7 @@ import {
 } from "../evidence/server-log/time-in-looking-state.ts";
 import type { TimeSpan } from "../evidence/server-log/uptime-tracker.ts";
 import type { Evidence, Finding } from "../model/finding.ts";
-import type { FindingOf } from "../model/finding-accessors.ts";
+import type { FindingOf } from "../model/read-finding-fields.ts";
 import type { Occurrence } from "../model/repeated-log-message.ts";
 
 /**

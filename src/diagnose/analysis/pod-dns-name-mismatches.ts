@@ -5,11 +5,11 @@
 
 import type { Service, StatefulSet } from "../../container-configs/kubernetes-workloads.ts";
 import { sortUnique } from "../../trace/cluster/sort-server-ids.ts";
-import { type Facts, findingFromFiles } from "../ensemble-state/ensemble-state.ts";
+import { type Facts, findingFromFiles } from "../ensemble-state/build-facts-about-ensemble.ts";
 import type { ConfigFile, ConfigServer } from "../evidence/config/zoo-cfg.ts";
 import type { ManifestFile } from "../evidence/kubernetes/manifests.ts";
 import type { Evidence, Finding } from "../model/finding.ts";
-import type { FindingOf } from "../model/finding-accessors.ts";
+import type { FindingOf } from "../model/read-finding-fields.ts";
 import { evidenceAt } from "../model/repeated-log-message.ts";
 
 type Unnamed = FindingOf<"pods-unnamed">;

@@ -1,6 +1,6 @@
 /** Turns each exit of a server process into one finding. An exit with an unknown cause is reported too. */
 
-import { type Facts, findingFromLogs, singleOccurrence } from "../ensemble-state/ensemble-state.ts";
+import { type Facts, findingFromLogs, singleOccurrence } from "../ensemble-state/build-facts-about-ensemble.ts";
 import type {
   ProcessEnd,
   ProcessStart,
@@ -8,7 +8,7 @@ import type {
 } from "../evidence/server-log/process-start-and-exit-tracker.ts";
 import type { Evidence, Finding } from "../model/finding.ts";
 import type { ExitCause } from "../model/finding-types/process-problems.ts";
-import { unknownSid } from "../model/unknown-server-id.ts";
+import { unknownSid } from "../model/placeholder-for-unknown-server-id.ts";
 import { classifyBindError } from "../parse/bind-errors.ts";
 import {
   classifyDiskError,

@@ -2,7 +2,7 @@
 
 import type { EarlierFindings } from "../engine/rule-interface.ts";
 import type { Finding } from "../model/finding.ts";
-import { ofKind } from "../model/finding-accessors.ts";
+import { ofKind } from "../model/read-finding-fields.ts";
 
 /** Returns the servers that earlier findings say are gone or unreachable. */
 export function findServersReportedAbsent({ all, absent }: EarlierFindings): Set<number> {

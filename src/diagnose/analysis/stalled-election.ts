@@ -2,7 +2,12 @@
 
 import { defaultTiming } from "../../scenario/model/defaults.ts";
 import { sidsOf, sortUnique } from "../../trace/cluster/sort-server-ids.ts";
-import { type Facts, findingFromLogs, graceMs, singleOccurrence } from "../ensemble-state/ensemble-state.ts";
+import {
+  type Facts,
+  findingFromLogs,
+  graceMs,
+  singleOccurrence,
+} from "../ensemble-state/build-facts-about-ensemble.ts";
 import {
   determineLeadership,
   isServerGone,
@@ -16,11 +21,11 @@ import type { ServerLog } from "../evidence/server-log/server-log-summary.ts";
 import { lookingDurationMs } from "../evidence/server-log/time-in-looking-state.ts";
 import type { StatusResponse } from "../evidence/status/status-response-type.ts";
 import type { Finding } from "../model/finding.ts";
-import type { FindingOf } from "../model/finding-accessors.ts";
 import type { ConnectCause } from "../model/finding-types/connection-problems.ts";
 import type { LeftOutCause, MissingCause } from "../model/finding-types/replication-problems.ts";
+import { isKnownSid } from "../model/placeholder-for-unknown-server-id.ts";
+import type { FindingOf } from "../model/read-finding-fields.ts";
 import { evidenceOf, type Occurrence } from "../model/repeated-log-message.ts";
-import { isKnownSid } from "../model/unknown-server-id.ts";
 import { mayBeRefused } from "../parse/java-errors.ts";
 import { loopbackPattern } from "../parse/localhost-addresses.ts";
 

@@ -1,7 +1,12 @@
 /** Finds servers that do not start, or that start with the wrong id. */
 
 import type { Setup } from "../../container-configs/look-up-docker-image.ts";
-import { type Facts, findingFromFiles, findingFromLogs, graceMs } from "../ensemble-state/ensemble-state.ts";
+import {
+  type Facts,
+  findingFromFiles,
+  findingFromLogs,
+  graceMs,
+} from "../ensemble-state/build-facts-about-ensemble.ts";
 import { findCommonSetup } from "../evidence/config/container-definitions.ts";
 import { showsMissingMyid } from "../evidence/pasted-text/myid-file-contents.ts";
 import type { FailureCount } from "../evidence/server-log/count-error-messages.ts";

@@ -1,9 +1,9 @@
 /** Builds the findings for data that cannot be loaded and disks that cannot be written. */
 
-import { type Facts, findingFromLogs } from "../ensemble-state/ensemble-state.ts";
+import { type Facts, findingFromLogs } from "../ensemble-state/build-facts-about-ensemble.ts";
 import type { Finding } from "../model/finding.ts";
-import type { FindingOf } from "../model/finding-accessors.ts";
 import type { DiskProblem } from "../model/finding-types/replication-problems.ts";
+import type { FindingOf } from "../model/read-finding-fields.ts";
 import type { Occurrence } from "../model/repeated-log-message.ts";
 import { classifyDatabaseError, exceptionMessageOf } from "../parse/java-errors.ts";
 

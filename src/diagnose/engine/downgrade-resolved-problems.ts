@@ -1,7 +1,7 @@
 /** Turns errors and warnings into notes if the input shows that the fault is over, for example after a restart. */
 
 import { sidsOf } from "../../trace/cluster/sort-server-ids.ts";
-import type { Facts } from "../ensemble-state/ensemble-state.ts";
+import type { Facts } from "../ensemble-state/build-facts-about-ensemble.ts";
 import { closingResponses, determineLeadership, lastLogs } from "../ensemble-state/final-leader-and-followers.ts";
 import type { Finding } from "../model/finding.ts";
 import type { RuleSet } from "./look-up-rules.ts";

@@ -1,6 +1,6 @@
 /** Computes the combined effect of all reported faults on the quorum. */
 
-import type { Facts } from "../ensemble-state/ensemble-state.ts";
+import type { Facts } from "../ensemble-state/build-facts-about-ensemble.ts";
 import { determineLeadership, serversPossiblyServingElsewhere } from "../ensemble-state/final-leader-and-followers.ts";
 import type { Finding } from "../model/finding.ts";
 import type { RuleSet } from "./look-up-rules.ts";

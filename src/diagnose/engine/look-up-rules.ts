@@ -1,7 +1,7 @@
 /** Looks up the rule that produced a finding, and reads the rule's properties with defaults applied. */
 
 import type { Basis, Finding } from "../model/finding.ts";
-import type { Kind } from "../model/finding-accessors.ts";
+import type { Kind } from "../model/read-finding-fields.ts";
 import type { Rank, Recovery, Rule, Tag } from "./rule-interface.ts";
 
 /**

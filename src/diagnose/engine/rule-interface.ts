@@ -1,8 +1,8 @@
 /** The interface that every diagnosis rule implements. `pipeline.ts` shows when each property is used. */
 
-import type { Facts } from "../ensemble-state/ensemble-state.ts";
+import type { Facts } from "../ensemble-state/build-facts-about-ensemble.ts";
 import type { Basis, Finding, Severity } from "../model/finding.ts";
-import type { FindingOf, Kind } from "../model/finding-accessors.ts";
+import type { FindingOf, Kind } from "../model/read-finding-fields.ts";
 
 /** The kinds of input that can reveal a fault. */
 export type Source =

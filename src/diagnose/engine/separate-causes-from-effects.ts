@@ -4,7 +4,7 @@
  */
 
 import type { Finding } from "../model/finding.ts";
-import { includesAll, includesAny } from "../model/finding-accessors.ts";
+import { includesAll, includesAny } from "../model/read-finding-fields.ts";
 import type { AnyRule, RuleSet } from "./look-up-rules.ts";
 import { findRootCauses } from "./root-causes.ts";
 import type { Cause, CauseCondition, CauseContext } from "./rule-interface.ts";

@@ -1,8 +1,8 @@
 /** The order of findings in the report. */
 
-import type { Facts } from "../ensemble-state/ensemble-state.ts";
+import type { Facts } from "../ensemble-state/build-facts-about-ensemble.ts";
 import type { Finding, Severity } from "../model/finding.ts";
-import { includesAny } from "../model/finding-accessors.ts";
+import { includesAny } from "../model/read-finding-fields.ts";
 import type { RuleSet } from "./look-up-rules.ts";
 import type { Rank } from "./rule-interface.ts";
 

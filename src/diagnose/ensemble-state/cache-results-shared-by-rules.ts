@@ -1,8 +1,8 @@
 /** Caches the results of analyses that several rules use, so that each runs once per diagnosis. */
 
 import type { Finding } from "../model/finding.ts";
-import { type FindingOf, type Kind, ofKind } from "../model/finding-accessors.ts";
-import type { Facts } from "./ensemble-state.ts";
+import { type FindingOf, type Kind, ofKind } from "../model/read-finding-fields.ts";
+import type { Facts } from "./build-facts-about-ensemble.ts";
 
 const results = new WeakMap<Facts, Map<unknown, unknown>>();
 

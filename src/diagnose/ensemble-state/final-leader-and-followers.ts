@@ -7,10 +7,10 @@ import { lookingDurationMs } from "../evidence/server-log/time-in-looking-state.
 import type { StatusResponse } from "../evidence/status/status-response-type.ts";
 import type { Leadership } from "../model/diagnosis.ts";
 import type { Evidence } from "../model/finding.ts";
-import { isKnownSid } from "../model/unknown-server-id.ts";
+import { isKnownSid } from "../model/placeholder-for-unknown-server-id.ts";
 import { mayBeRefused, parseSyncedSids } from "../parse/java-errors.ts";
+import { type Facts, graceMs } from "./build-facts-about-ensemble.ts";
 import { findChangedAddress } from "./changed-server-addresses.ts";
-import { type Facts, graceMs } from "./ensemble-state.ts";
 import { findServerAbsence, wasLookingWhileUnreachable } from "./find-down-servers.ts";
 
 /** How far the clocks of servers may differ, in ms. */

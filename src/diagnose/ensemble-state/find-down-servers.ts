@@ -3,7 +3,7 @@ import { minSurvivalMs } from "../../logs/membership/servers-removed-by-reconfig
 import type { ServerLog } from "../evidence/server-log/server-log-summary.ts";
 import type { Evidence } from "../model/finding.ts";
 import type { Occurrence } from "../model/repeated-log-message.ts";
-import type { Facts } from "./ensemble-state.ts";
+import type { Facts } from "./build-facts-about-ensemble.ts";
 
 /** A margin for comparing times in different logs, in ms. Threads log slightly out of order, and clocks differ. */
 const slackMs = 1000;

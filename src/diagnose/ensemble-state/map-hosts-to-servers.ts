@@ -5,7 +5,7 @@ import { sortUnique } from "../../trace/cluster/sort-server-ids.ts";
 import type { ConfigServer } from "../evidence/config/zoo-cfg.ts";
 import type { StatusResponse } from "../evidence/status/status-response-type.ts";
 import { portOf, stripPort } from "../parse/socket-address.ts";
-import type { Facts } from "./ensemble-state.ts";
+import type { Facts } from "./build-facts-about-ensemble.ts";
 import { determineLeadership } from "./final-leader-and-followers.ts";
 
 /** The largest number in a host name, such as the 3 in "zk3", that is assumed to be a server id. */

@@ -7,7 +7,7 @@ import { type ConfigFile, membersOf, selectActiveConfigs, versionOf } from "../e
 import type { ServerLog } from "../evidence/server-log/server-log-summary.ts";
 import type { Member } from "../model/ensemble-member.ts";
 import type { QuorumState } from "../model/finding-types/quorum-state.ts";
-import { isKnownSid } from "../model/unknown-server-id.ts";
+import { isKnownSid } from "../model/placeholder-for-unknown-server-id.ts";
 
 /** The members of the ensemble as far as the input shows them, with methods to count quorums. */
 export class Members {

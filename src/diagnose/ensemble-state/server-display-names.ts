@@ -7,7 +7,7 @@ import { serverLabelFromName, sidFromName } from "../../logs/identity/server-id-
 import { groupBy } from "../../trace/query/group-array-by-key.ts";
 import { stripDeploymentSuffix } from "../evidence/pasted-text/container-and-pod-names.ts";
 import type { ServerName } from "../model/diagnosis.ts";
-import type { Facts } from "./ensemble-state.ts";
+import type { Facts } from "./build-facts-about-ensemble.ts";
 
 /** Returns display names for servers whose id is not confirmed by any log line, myid file or configuration. */
 export function collectServerNames(facts: Facts): ServerName[] {

@@ -7,8 +7,8 @@ import type { Zone } from "../../logs/time/time-zone.ts";
 import { sidsOf, sortUnique } from "../../trace/cluster/sort-server-ids.ts";
 import { groupBy } from "../../trace/query/group-array-by-key.ts";
 import { findCheckableManifests } from "../analysis/pod-dns-name-mismatches.ts";
+import { type Facts, graceMs, hasNoServerEvidence } from "../ensemble-state/build-facts-about-ensemble.ts";
 import { findDuplicateLogs, findDuplicateServerLogs } from "../ensemble-state/duplicate-logs.ts";
-import { type Facts, graceMs, hasNoServerEvidence } from "../ensemble-state/ensemble-state.ts";
 import { determineLeadership, isServerGone } from "../ensemble-state/final-leader-and-followers.ts";
 import { groupLogsByEnsemble } from "../ensemble-state/group-logs-by-ensemble.ts";
 import { beginsProcess, continuesLog, repeatsPreviousFile } from "../ensemble-state/join-rotated-logs.ts";
@@ -30,12 +30,12 @@ import type { StatusResponse } from "../evidence/status/status-response-type.ts"
 import type { Assumed, Diagnosis } from "../model/diagnosis.ts";
 import type { Member } from "../model/ensemble-member.ts";
 import type { Evidence, Finding } from "../model/finding.ts";
-import { isKnownSid, placeholderSid } from "../model/unknown-server-id.ts";
+import { isKnownSid, placeholderSid } from "../model/placeholder-for-unknown-server-id.ts";
 import { arrangeForReport, runRules, runRulesOnMixedLogs } from "../pipeline.ts";
 import { findLeaderChanges } from "../report/leader-changes.ts";
 import { decideVerdict } from "../report/overall-health-verdict.ts";
 import { envVariablesBySetting } from "../report/zoo-cfg-keys-to-env-variables.ts";
-import { ConfigStore } from "./collected-config-files.ts";
+import { ConfigStore } from "./store-config-files-of-ensemble.ts";
 
 /** Returns the server ids in the `[myid:N]` prefixes of the lines. */
 function sidsInLinePrefixes({ text }: TailBuffer): Set<number> {

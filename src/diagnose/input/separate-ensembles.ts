@@ -3,8 +3,8 @@
 import { type ConfigFile, myidBelongsToConfig } from "../evidence/config/zoo-cfg.ts";
 import type { TailBuffer } from "../evidence/server-log/summarize-end-of-log.ts";
 import { findClosestGroup } from "../parse/assign-files-to-ensembles-by-name.ts";
-import { ConfigStore } from "./collected-config-files.ts";
 import { groupConfigsByEnsemble, listedHosts } from "./group-configs-by-server-list.ts";
+import { ConfigStore } from "./store-config-files-of-ensemble.ts";
 
 /** The configurations and related files of one ensemble. */
 export interface ConfiguredEnsemble {

@@ -9,7 +9,7 @@ import type {
 } from "./finding-types/client-problems.ts";
 import type { ConfigFinding } from "./finding-types/config-problems.ts";
 import type { ConnectionFinding } from "./finding-types/connection-problems.ts";
-import type { DataFinding } from "./finding-types/data-loss-and-log-files.ts";
+import type { DataFinding } from "./finding-types/data-and-log-file-problems.ts";
 import type { MachineFinding } from "./finding-types/host-problems.ts";
 import type { LeaderFinding } from "./finding-types/leader-problems.ts";
 import type { ListenerOrAuthFinding } from "./finding-types/listen-addresses-and-authentication.ts";

@@ -2,7 +2,7 @@
 
 import { sidsOf } from "../../trace/cluster/sort-server-ids.ts";
 import { findLeaderByOpenPort } from "../analysis/closed-ports-on-hosts.ts";
-import { type Facts, graceMs, hasNoServerEvidence } from "../ensemble-state/ensemble-state.ts";
+import { type Facts, graceMs, hasNoServerEvidence } from "../ensemble-state/build-facts-about-ensemble.ts";
 import { currentResponses, isServerGone, lastLogs } from "../ensemble-state/final-leader-and-followers.ts";
 import { hasOnlyServiceUnits, sourceFilesOf } from "../evidence/list-of-evidence-parsers.ts";
 import { maxFragmentLines } from "../evidence/server-log/detect-partial-log.ts";

@@ -3,7 +3,7 @@ import { sanitize } from "../../text/strip-control-characters.ts";
 import { replaceIdsWithNames } from "../ensemble-state/server-display-names.ts";
 import type { Diagnosis } from "../model/diagnosis.ts";
 import type { Evidence, Finding } from "../model/finding.ts";
-import { unknownSid } from "../model/unknown-server-id.ts";
+import { unknownSid } from "../model/placeholder-for-unknown-server-id.ts";
 import { rules } from "../rules/index.ts";
 import type { DiagnoseMessages } from "./en/index.ts";
 import { replaceSettingsWithVariables } from "./zoo-cfg-keys-to-env-variables.ts";

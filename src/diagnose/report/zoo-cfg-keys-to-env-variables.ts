@@ -1,6 +1,6 @@
 /** Rewrites zoo.cfg settings as container variables, for images that generate zoo.cfg. */
 import { imageSettingsFor } from "../../container-configs/look-up-docker-image.ts";
-import type { Facts } from "../ensemble-state/ensemble-state.ts";
+import type { Facts } from "../ensemble-state/build-facts-about-ensemble.ts";
 import { findCommonSetup } from "../evidence/config/container-definitions.ts";
 
 /**

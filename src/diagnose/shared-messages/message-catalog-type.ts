@@ -1,6 +1,6 @@
 /** The type of the messages that `diagnose` prints for its findings. Each language provides them. */
 
-import type { FindingOf, Kind } from "../model/finding-accessors.ts";
+import type { FindingOf, Kind } from "../model/read-finding-fields.ts";
 
 /** The texts that `diagnose` prints for each problem in `Kinds`: a heading, an effect and a fix. */
 export type Messages<Kinds extends Kind = Kind> = {

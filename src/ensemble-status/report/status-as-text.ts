@@ -1,5 +1,5 @@
 /** Renders a status, and the changes of `--watch`, as terminal text. */
-import { type Style, symbolsFor } from "../../render/output-style.ts";
+import { type Style, symbolsFor } from "../../render/colour-width-and-language.ts";
 import { widthOf, wrap } from "../../render/text-width.ts";
 import { isServing } from "../query-servers.ts";
 import type { ServerStatus, StatusChange, StatusDocument, StatusNote } from "../status-json-types.ts";

@@ -1,8 +1,8 @@
 import type { Group, NarratedDifference } from "../../compare/protocol-difference-types.ts";
 import type { Row, Runs } from "../../compare/results-per-protocol.ts";
 import type { Support } from "../../trace/cluster/count-votes-toward-quorum.ts";
-import { splitWriteOutcomes } from "../message-helpers/group-protocols-by-lost-writes.ts";
-import { groupByWatchPattern } from "../message-helpers/group-protocols-by-znode-watching.ts";
+import { groupByWatchPattern } from "../message-helpers/data-for-herd-effect-message.ts";
+import { splitWriteOutcomes } from "../message-helpers/data-for-lost-writes-message.ts";
 import { list, plural, pluralForm } from "./grammar.ts";
 
 /** One message function per kind of difference. The type ensures that every language covers every kind. */

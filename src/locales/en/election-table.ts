@@ -6,6 +6,8 @@ import { formatSpan, type Span } from "../message-helpers/format-numbers.ts";
 import { serverLabel } from "../message-helpers/format-server-lists.ts";
 import { parseLinkNames } from "../message-helpers/network-link-names.ts";
 import { type CandidateCount, isOneVoteEach } from "../message-helpers/vote-count-types.ts";
+import { en as service } from "./client-downtime.ts";
+import { formatLinks, formatNetwork } from "./describe-network-links.ts";
 import {
   capitalize,
   duration,
@@ -16,8 +18,6 @@ import {
   pluralForm,
   shortServers,
 } from "./grammar.ts";
-import { formatLinks, formatNetwork } from "./network-links.ts";
-import { en as service } from "./write-outage-durations.ts";
 
 const writes = (count: number) => plural(count, "write");
 const them = (count: number) => pluralForm(count, "it", "them");

@@ -3,10 +3,10 @@
 import { en as compare } from "./compare-command.ts";
 import { en as electionTable } from "./election-table.ts";
 import { en as problems } from "./errors.ts";
-import { en as explanation } from "./explanation.ts";
+import { en as explanation } from "./explanation-headings.ts";
 import { type HelpMessages, en as help, topics } from "./help.ts";
 import { en as page } from "./html-page.ts";
-import { en as logs } from "./log-reading.ts";
+import { en as logs } from "./log-warnings-and-election-list.ts";
 import { en as protocol, protocolElectionTable } from "./non-zookeeper-protocols.ts";
 import { en as tables } from "./vote-tables.ts";
 import { en as hints } from "./warnings-and-notes.ts";

@@ -10,6 +10,7 @@ import {
 import type { Span } from "../message-helpers/format-numbers.ts";
 import { formatServerRanges } from "../message-helpers/format-server-lists.ts";
 import { parseLinkNames } from "../message-helpers/network-link-names.ts";
+import { formatLinks } from "./describe-network-links.ts";
 import {
   capitalize,
   formatNeededSupport,
@@ -20,7 +21,6 @@ import {
   span,
   spellOutCount,
 } from "./grammar.ts";
-import { formatLinks } from "./network-links.ts";
 
 /** Servers grouped by their state, with each group in sid order. */
 export type ServersByState = readonly { readonly state: ServerState; readonly sids: readonly number[] }[];

@@ -1,8 +1,8 @@
 import type { Group } from "../../compare/protocol-difference-types.ts";
 import type { Support } from "../../trace/cluster/count-votes-toward-quorum.ts";
 import type { CompareMessages } from "../en/compare-command.ts";
-import { splitWriteOutcomes } from "../message-helpers/group-protocols-by-lost-writes.ts";
-import { groupByWatchPattern } from "../message-helpers/group-protocols-by-znode-watching.ts";
+import { groupByWatchPattern } from "../message-helpers/data-for-herd-effect-message.ts";
+import { splitWriteOutcomes } from "../message-helpers/data-for-lost-writes-message.ts";
 import { list } from "./grammar.ts";
 
 const fates = { kept: "保留", lost: "丢失", split: "部分保留", open: "尚无定论" };

@@ -5,9 +5,9 @@ import { formatSpan } from "../message-helpers/format-numbers.ts";
 import { serverLabel } from "../message-helpers/format-server-lists.ts";
 import { parseLinkNames } from "../message-helpers/network-link-names.ts";
 import { isOneVoteEach } from "../message-helpers/vote-count-types.ts";
+import { zhCN as service } from "./client-downtime.ts";
+import { linksText, networkText } from "./describe-network-links.ts";
 import { duration, explainUnknownQuorum, list, servers } from "./grammar.ts";
-import { linksText, networkText } from "./network-links.ts";
-import { zhCN as service } from "./write-outage-durations.ts";
 
 const moments = {
   "epoch-accepted": "刚接受新 epoch 就",

@@ -9,8 +9,8 @@ import {
 } from "../message-helpers/describe-scenario-steps.ts";
 import { formatSpan } from "../message-helpers/format-numbers.ts";
 import { parseLinkNames } from "../message-helpers/network-link-names.ts";
+import { linksText } from "./describe-network-links.ts";
 import { formatNeededSupport, formatSupport, servers } from "./grammar.ts";
-import { linksText } from "./network-links.ts";
 
 function votedText(voted: Support, { need }: Support): string {
   if (voted.unit === "groups") return `${voted.of} 组中有 ${voted.have} 组投给它`;

@@ -1,7 +1,7 @@
 /** Reads from a stack trace how far a follower or observer (a "learner") got in connecting to its leader. */
 
 import type { Entry } from "../model/log-record-types.ts";
-import { maxLookaheadLines } from "../scan/line-scanner.ts";
+import { maxLookaheadLines } from "../scan/find-lines-with-keywords.ts";
 import type { LineLookahead } from "./line-parser.ts";
 
 /**

@@ -3,7 +3,7 @@
  * timestamps.
  */
 
-import type { FoundLine } from "../scan/line-scanner.ts";
+import type { FoundLine } from "../scan/find-lines-with-keywords.ts";
 import { ByteTimestampParser, timestampLength } from "../scan/parse-timestamp-from-bytes.ts";
 import type { ParsedLine } from "./line-parser.ts";
 

@@ -13,14 +13,14 @@ import { toSearchableUtf8 } from "../repair/convert-to-utf8.ts";
 import { repairLog } from "../repair/repair-log.ts";
 import { isGeneratedHeadingName } from "../repair/server-headings-in-pasted-logs.ts";
 import { stripMarkup } from "../repair/strip-markup.ts";
-import { chunkBytes, type FoundLine, LineScanner, maxLookaheadLines } from "../scan/line-scanner.ts";
+import { chunkBytes, type FoundLine, LineScanner, maxLookaheadLines } from "../scan/find-lines-with-keywords.ts";
 import type { KeywordIndex } from "../scan/map-keywords-to-log-patterns.ts";
 import type { Timestamp } from "../time/parse-timestamp.ts";
 import { daysFromCivil, type Zone } from "../time/time-zone.ts";
 import { WarningCollector } from "./collect-parse-warnings.ts";
 import { addJoinProgress } from "./how-far-follower-got-in-connecting.ts";
+import { type LineParser, lineParserFor } from "./index-of-log-patterns.ts";
 import { isStackTraceLine, type LineReader, type ParsedLine } from "./line-parser.ts";
-import { type LineParser, lineParserFor } from "./message-pattern-tables.ts";
 import type { LineCache } from "./parsed-line-cache.ts";
 
 /**

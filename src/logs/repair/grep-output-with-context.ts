@@ -1,5 +1,5 @@
 /** Handles the output of `grep -A`, `-B` or `-C`: matching lines with context, and "--" where lines are omitted. */
-import { mapLines } from "./transform-each-line.ts";
+import { mapLines } from "./apply-repair-to-each-line.ts";
 
 /** Checks whether the lines are the output of `grep -A`, `-B` or `-C`, in which "--" marks omitted lines. */
 export function isGrepExcerpt(lines: readonly string[]): boolean {

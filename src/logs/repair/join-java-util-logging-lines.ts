@@ -4,7 +4,7 @@
  */
 
 import { detectChineseEncoding } from "../../text/detect-encoding.ts";
-import { mapLines } from "./transform-each-line.ts";
+import { mapLines } from "./apply-repair-to-each-line.ts";
 
 /** Matches the first line of a java.util.logging entry, which ends with a class and a method and has no level. */
 const heading = /\d:\d\d:\d\d\b.* (?:[\w$]+\.)+[A-Z][\w$]* [\w$<>]+$/;

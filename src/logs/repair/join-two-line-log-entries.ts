@@ -1,5 +1,5 @@
 /** Repairs logs that use two lines per message: a header with the timestamp, and the message below it. */
-import { mapLines } from "./transform-each-line.ts";
+import { mapLines } from "./apply-repair-to-each-line.ts";
 
 const minSplitEntries = 3;
 

@@ -2,7 +2,7 @@
  * Rejoins wrapped log lines when the wrap width is unknown, as in a short excerpt. It tries joining lines, and checks
  * whether the result is a known message.
  */
-import { mapLines } from "./transform-each-line.ts";
+import { mapLines } from "./apply-repair-to-each-line.ts";
 
 /** A log line with fewer characters than this is assumed not to be wrapped. */
 const minLength = 40;

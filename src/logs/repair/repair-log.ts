@@ -5,9 +5,14 @@
 
 import { InputError } from "../../errors/input-error.ts";
 import { parsePromptCommand } from "../../text/detect-shell-prompt.ts";
-import { csvToJsonLines, detectSeparator } from "../exports/read-csv-export.ts";
-import { type ExportedRecords, isJsonDocument, parseJsonDocument, readWholeText } from "../exports/read-json-export.ts";
-import { isYamlExport, parseYamlExport } from "../exports/read-yaml-export.ts";
+import { csvToJsonLines, detectSeparator } from "../exports/read-logs-exported-as-csv.ts";
+import {
+  type ExportedRecords,
+  isJsonDocument,
+  parseJsonDocument,
+  readWholeText,
+} from "../exports/read-logs-exported-as-json.ts";
+import { isYamlExport, parseYamlExport } from "../exports/read-logs-exported-as-yaml.ts";
 import { shortenLongRuns } from "../model/truncate-very-long-words.ts";
 import { findTimestamps } from "../time/parse-timestamp.ts";
 import { detectDuplication, removeDuplicatedLines } from "./duplicated-lines.ts";

@@ -3,7 +3,7 @@
  * above each log names its server.
  */
 
-import { mapLines } from "./transform-each-line.ts";
+import { mapLines } from "./apply-repair-to-each-line.ts";
 
 /** Matches a server name, such as "zk1" or "Server 2", in a heading line above a pasted log. */
 const name =

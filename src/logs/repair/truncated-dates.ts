@@ -2,7 +2,7 @@
  * Repairs log lines that lost their first characters when they were copied. For example, "26-11-22 09:54:13" becomes
  * "2026-11-22 09:54:13". Without the repair, the line would get a wrong date.
  */
-import { mapLines } from "./transform-each-line.ts";
+import { mapLines } from "./apply-repair-to-each-line.ts";
 
 /** Matches a line that starts with a complete date, year first or year last, followed by a time. */
 const completeDate = /^(\W{0,3})((?:\d{4}([-/.])\d\d\3\d\d|\d\d([-/.])\d\d\4\d{4})[ T])\d\d:\d\d:\d\d/;

@@ -2,7 +2,7 @@ import { defineProtocolModule } from "../api/define-protocol.ts";
 import { defaultLeaderTitle } from "../api/protocol-output-interface.ts";
 import { labelZnodeMessage } from "../zookeeper-clients/presenter/sequence-diagram-labels.ts";
 import { curator as protocol } from "./algorithm/protocol-definition.ts";
-import { explain, summarize } from "./explain/explain.ts";
+import { explain, summarize } from "./explain/explain-election.ts";
 import { csvColumns } from "./presenter/csv-columns.ts";
 import { renderCuratorElectionTable } from "./presenter/election-table.ts";
 import { shortExplanation } from "./presenter/render-short-explanation.ts";

@@ -1,6 +1,6 @@
 import { defineProtocolModule } from "../api/define-protocol.ts";
 import { zen } from "./algorithm/protocol-definition.ts";
-import { explain } from "./explain/explain.ts";
+import { explain } from "./explain/explain-election.ts";
 import { summarize } from "./explain/summary-for-comparison.ts";
 import { csvColumns } from "./presenter/csv-columns.ts";
 import { renderZenElectionTable } from "./presenter/election-table/index.ts";

@@ -13,7 +13,7 @@ import { addNetwork, trackNetwork } from "../../render/election-table/network-fa
 import type { ElectionTableRow } from "../../render/election-table/table-types.ts";
 import { buildElectionTableHeading } from "../../render/election-table-heading.ts";
 import { titleOf } from "../../render/headings.ts";
-import { buildFailedExpectationBlocks } from "../../render/report-failed-leader-expectation.ts";
+import { buildFailedExpectationBlocks } from "../../render/report-leader-mismatch.ts";
 import { sanitize } from "../../text/strip-control-characters.ts";
 import { sidsOf } from "../../trace/cluster/sort-server-ids.ts";
 import type { OwnEvent, ProtocolEvent, ProtocolTrace } from "../../trace/format/non-zookeeper-event-types.ts";

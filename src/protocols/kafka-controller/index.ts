@@ -2,7 +2,7 @@ import { defineProtocolModule } from "../api/define-protocol.ts";
 import { labelZnodeMessage } from "../zookeeper-clients/presenter/sequence-diagram-labels.ts";
 import { controllerPath } from "./algorithm/model/znodes.ts";
 import { kafkaController as protocol } from "./algorithm/protocol-definition.ts";
-import { explain } from "./explain/explain.ts";
+import { explain } from "./explain/explain-controller-and-partitions.ts";
 import { summarize } from "./explain/summary-for-comparison.ts";
 import { csvColumns } from "./presenter/csv-columns.ts";
 import { renderKafkaElectionTable } from "./presenter/election-table.ts";

@@ -1,7 +1,7 @@
 import { defineProtocolModule } from "../api/define-protocol.ts";
 import { defaultLeaderTitle, type Presenter } from "../api/protocol-output-interface.ts";
 import { protocol } from "./algorithm/protocol-definition.ts";
-import { explain } from "./explain/explain.ts";
+import { explain } from "./explain/explain-election.ts";
 import type { RaftFact } from "./explain/explanation-types.ts";
 import type { TimedRaftEvent } from "./explain/reconstruct-run-from-trace.ts";
 import { summarize } from "./explain/summary-for-comparison.ts";

@@ -2,6 +2,7 @@ import { addFileToError, TraceError } from "../../errors/invalid-trace-error.ts"
 import { explanationMessagesOf, protocolMessagesOf } from "../../locales/index.ts";
 import type { Language } from "../../locales/languages.ts";
 import { renderBlocks } from "../../render/choose-text-or-markdown.ts";
+import type { Style } from "../../render/colour-width-and-language.ts";
 import type { Block } from "../../render/document-element-types.ts";
 import {
   buildFullExplanationBlocks,
@@ -11,11 +12,10 @@ import {
   buildShortExplanationBlocks,
   type ShortExplanationText,
 } from "../../render/non-zookeeper-protocols/short-explanation.ts";
-import type { Style } from "../../render/output-style.ts";
 import type { Cluster } from "../../scenario/model/cluster.ts";
 import { traceHeader } from "../../simulation/trace-header.ts";
 import { sanitize } from "../../text/strip-control-characters.ts";
-import { expectedLeader } from "../../trace/cluster/expected-leader.ts";
+import { expectedLeader } from "../../trace/cluster/leader-expected-by-scenario.ts";
 import { sidsOf } from "../../trace/cluster/sort-server-ids.ts";
 import {
   isHeader,

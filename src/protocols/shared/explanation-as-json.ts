@@ -1,5 +1,5 @@
 import { escapeJsonForTerminal } from "../../errors/quote-value-in-error.ts";
-import { expectedLeader } from "../../trace/cluster/expected-leader.ts";
+import { expectedLeader } from "../../trace/cluster/leader-expected-by-scenario.ts";
 import type { StepAction } from "../../trace/format/events.ts";
 import type { ProtocolResult, ProtocolTrace } from "../../trace/format/non-zookeeper-event-types.ts";
 import { hexZxid } from "../../zxid.ts";

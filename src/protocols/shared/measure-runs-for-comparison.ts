@@ -3,7 +3,7 @@ import type { Cluster } from "../../scenario/model/cluster.ts";
 import { withSeed } from "../../scenario/normalize/validate-network-settings.ts";
 import { createInitialState } from "../../simulation/protocol-runner/initial-state.ts";
 import { runProtocol } from "../../simulation/protocol-runner/run-protocol.ts";
-import type { RunListener } from "../../simulation/protocol-runner/simulation-callbacks.ts";
+import type { RunListener } from "../../simulation/protocol-runner/simulation-listener-interface.ts";
 import { traceHeader } from "../../simulation/trace-header.ts";
 import type { ProtocolEvent } from "../../trace/format/non-zookeeper-event-types.ts";
 import type { ProtocolModule } from "../api/define-protocol.ts";

@@ -3,7 +3,7 @@ import { defaultLeaderTitle } from "../api/protocol-output-interface.ts";
 import { labelZnodeMessage } from "../zookeeper-clients/presenter/sequence-diagram-labels.ts";
 import { znodeRace as protocol } from "./algorithm/protocol-definition.ts";
 import { leaderPath } from "./algorithm/state-and-option-types.ts";
-import { explain, summarize } from "./explain/explain.ts";
+import { explain, summarize } from "./explain/explain-election.ts";
 import { csvColumns } from "./presenter/csv-columns.ts";
 import { renderRaceElectionTable } from "./presenter/election-table.ts";
 import { shortExplanation } from "./presenter/render-short-explanation.ts";

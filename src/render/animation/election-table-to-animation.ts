@@ -5,7 +5,7 @@ import type { Block } from "../document-element-types.ts";
 import { isLinked } from "../election-table/network-faults.ts";
 import { type ElectionTableRow, labelWithCount } from "../election-table/table-types.ts";
 import type { DiagramMessage } from "../mermaid.ts";
-import { buildSlide } from "../picture/draw-election-slide.ts";
+import { buildSlide } from "../picture/draw-presentation-slide.ts";
 import type { Animation, Flight, Scene } from "./animation-types.ts";
 import { splitIntoCaptions } from "./captions.ts";
 

@@ -1,8 +1,8 @@
 import type { Row } from "../../compare/results-per-protocol.ts";
 import type { CompareMessages } from "../../locales/en/compare-command.ts";
 import type { TableMessages } from "../../locales/index.ts";
+import type { Symbols } from "../colour-width-and-language.ts";
 import type { Cell } from "../document-element-types.ts";
-import type { Symbols } from "../output-style.ts";
 
 export interface ComparisonContext {
   readonly tables: TableMessages;

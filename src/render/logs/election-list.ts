@@ -1,5 +1,5 @@
 import { escapeJsonForTerminal } from "../../errors/quote-value-in-error.ts";
-import type { LogMessages } from "../../locales/en/log-reading.ts";
+import type { LogMessages } from "../../locales/en/log-warnings-and-election-list.ts";
 import type { TableMessages } from "../../locales/index.ts";
 import type { ElectionSummary } from "../../logs/model/election-summary.ts";
 import { sanitize } from "../../text/strip-control-characters.ts";

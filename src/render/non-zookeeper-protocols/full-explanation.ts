@@ -1,6 +1,6 @@
 /** The layout of the full explanation for all protocols except ZooKeeper's own. */
 
-import type { ExplanationMessages } from "../../locales/en/explanation.ts";
+import type { ExplanationMessages } from "../../locales/en/explanation-headings.ts";
 import type { ProtocolMessages } from "../../locales/en/non-zookeeper-protocols.ts";
 import type { TableMessages } from "../../locales/index.ts";
 import { sortUnique } from "../../trace/cluster/sort-server-ids.ts";

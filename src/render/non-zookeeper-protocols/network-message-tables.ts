@@ -2,13 +2,13 @@
 import type { ProtocolMessages } from "../../locales/en/non-zookeeper-protocols.ts";
 import type { TableMessages } from "../../locales/index.ts";
 import { sanitize, stripControlCharacters } from "../../text/strip-control-characters.ts";
-import { expectedLeader } from "../../trace/cluster/expected-leader.ts";
+import { expectedLeader } from "../../trace/cluster/leader-expected-by-scenario.ts";
 import type { ProtocolEvent, ProtocolTrace } from "../../trace/format/non-zookeeper-event-types.ts";
 import { type Segment, viewOf } from "../../trace/query/trace-indexed-by-step-and-type.ts";
+import type { Symbols } from "../colour-width-and-language.ts";
 import type { Block } from "../document-element-types.ts";
 import { groupByState } from "../group-servers-by-state.ts";
 import { buildClusterTitleBlock, buildHeadingBlock } from "../headings.ts";
-import type { Symbols } from "../output-style.ts";
 
 interface RenderContext {
   readonly messages: TableMessages;

@@ -2,7 +2,7 @@
  * Lays out the default, short output of `explain` for protocols such as Raft. The layout matches the one for
  * ZooKeeper's own election.
  */
-import type { ExplanationMessages } from "../../locales/en/explanation.ts";
+import type { ExplanationMessages } from "../../locales/en/explanation-headings.ts";
 import type { TableMessages } from "../../locales/index.ts";
 import type { Block } from "../document-element-types.ts";
 

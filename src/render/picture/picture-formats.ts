@@ -1,10 +1,10 @@
 /** The output formats that render an election table as a picture. */
 
+import type { Style } from "../colour-width-and-language.ts";
 import type { Block } from "../document-element-types.ts";
 import { blocksToMarkdown } from "../markdown.ts";
-import type { Style } from "../output-style.ts";
 import { blocksToText } from "../terminal-text.ts";
-import { buildSlide, slideToSvg } from "./draw-election-slide.ts";
+import { buildSlide, slideToSvg } from "./draw-presentation-slide.ts";
 
 export const pictureFormats = ["svg", "mermaid"] as const;
 export type PictureFormat = (typeof pictureFormats)[number];

@@ -10,7 +10,7 @@ import { maxServers } from "../model/limits.ts";
 import { findLetteredServers } from "../model/server-names.ts";
 import type { Description, PodOrder } from "../model/unvalidated-scenario.ts";
 import { startStepsFor } from "../parse-values/kubernetes-pod-start-order.ts";
-import { convertZxidPairs } from "../parse-values/parse-epoch-counter-pairs.ts";
+import { convertZxidPairs } from "../parse-values/parse-zxid-written-as-pair.ts";
 import {
   type FlagValues,
   parseFlags,

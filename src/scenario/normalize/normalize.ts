@@ -19,11 +19,17 @@ import {
 } from "./initial-leader.ts";
 import { checkProtocolOptions, extractProtocolFields } from "./protocol-options.ts";
 import { rewriteFlagErrors } from "./reword-errors-for-cli-flags.ts";
-import { normalizeServers } from "./servers.ts";
 import { checkStepPreconditions } from "./step-preconditions.ts";
-import { checkCrashPoints, checkCuts, checkWriteTargets, completePartitions, normalizeStep } from "./steps.ts";
 import { checkCommitted } from "./validate-epochs-and-logs.ts";
 import { normalizeNetwork, normalizeTiming } from "./validate-network-settings.ts";
+import {
+  checkCrashPoints,
+  checkCuts,
+  checkWriteTargets,
+  completePartitions,
+  normalizeStep,
+} from "./validate-scenario-steps.ts";
+import { normalizeServers } from "./validate-servers.ts";
 
 /**
  * Validates a scenario and returns its cluster with all defaults applied.

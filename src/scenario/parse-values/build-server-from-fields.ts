@@ -8,7 +8,7 @@ import {
   type StatusColumn,
   statusColumns,
 } from "../model/server-states.ts";
-import { convertZxidPairs } from "./parse-epoch-counter-pairs.ts";
+import { convertZxidPairs } from "./parse-zxid-written-as-pair.ts";
 import { type Column, parseCellValue } from "./table-column-names.ts";
 
 /** One value of a server, such as a table cell. */

@@ -3,7 +3,7 @@ import type { Cluster } from "../model/cluster.ts";
 import { findNotice, type ImportNotice } from "../model/import-warning-types.ts";
 import type { Description, PodOrder } from "../model/unvalidated-scenario.ts";
 import { findAssumedZxids } from "../normalize/default-zxids.ts";
-import { findFailWithoutLeader } from "./fail-option-used-without-leader-option.ts";
+import { findFailWithoutLeader } from "./crash-without-initial-leader.ts";
 import { findFollowersAhead } from "./follower-ahead-of-leader.ts";
 import { findMissingHexPrefix } from "./missing-hex-prefix.ts";
 import { findMissingServers } from "./missing-servers.ts";

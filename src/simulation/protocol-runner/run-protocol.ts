@@ -5,7 +5,7 @@ import { countFirstElectionVoters } from "./count-voters-in-first-election.ts";
 import type { Emit } from "./emit-trace-events.ts";
 import { createInitialState, type InitialState } from "./initial-state.ts";
 import type { Message, Protocol, UntimedEvent } from "./protocol-interface.ts";
-import type { RunListener } from "./simulation-callbacks.ts";
+import type { RunListener } from "./simulation-listener-interface.ts";
 import { ActorSimulation, maxInputs } from "./simulation-loop.ts";
 
 /**

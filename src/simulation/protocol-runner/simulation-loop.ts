@@ -19,7 +19,7 @@ import type {
   Protocol,
   UntimedEvent,
 } from "./protocol-interface.ts";
-import type { RunListener } from "./simulation-callbacks.ts";
+import type { RunListener } from "./simulation-listener-interface.ts";
 import { Timers } from "./timers.ts";
 import { Backlog } from "./undelivered-messages.ts";
 import { ProcessAvailability } from "./which-processes-are-up.ts";

@@ -8,7 +8,7 @@ import { maskSecrets } from "../../text/mask-secrets.ts";
 import type { TraceLine } from "../format/events.ts";
 import type { LineSchema } from "../format/schema.ts";
 import type { FastValidator } from "./fast-validator.ts";
-import type { JsonFragment } from "./split-json-values.ts";
+import type { JsonFragment } from "./split-stream-into-json-values.ts";
 
 /** Parses trace lines and validates each against the schema for its type. */
 export class LineParser {

@@ -14,7 +14,7 @@ import {
   objectSplitter,
   pastedTextSplitter,
   type Splitter,
-} from "./split-json-values.ts";
+} from "./split-stream-into-json-values.ts";
 
 /** Below this many lines, building the fast validators costs more than it saves. */
 const fastValidationThreshold = 5000;

@@ -1,8 +1,8 @@
 import { electionTableMessagesOf } from "../../locales/index.ts";
 import { languages } from "../../locales/languages.ts";
 import type { TracePrinter } from "../../protocols/api/protocol-interface.ts";
+import { symbolsFor } from "../../render/colour-width-and-language.ts";
 import { titleOf } from "../../render/headings.ts";
-import { symbolsFor } from "../../render/output-style.ts";
 import { animationMessagesOf } from "../locales/translations.ts";
 import { buildElectionAnimation } from "../views/animation/election-animation.ts";
 import { collectView } from "./collect-trace-events.ts";

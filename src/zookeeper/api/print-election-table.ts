@@ -1,8 +1,8 @@
 import { electionTableMessagesOf } from "../../locales/index.ts";
 import type { TableOptions, TracePrinter } from "../../protocols/api/protocol-interface.ts";
 import { checkStep } from "../../protocols/api/validate-step-number.ts";
+import { type Style, symbolsFor } from "../../render/colour-width-and-language.ts";
 import { titleOf } from "../../render/headings.ts";
-import { type Style, symbolsFor } from "../../render/output-style.ts";
 import { isPicture, type PrintOptions, printElectionTable } from "../../render/picture/picture-formats.ts";
 import type { ZooKeeperView } from "../../trace/query/zookeeper-trace-type.ts";
 import { type ElectionTableOptions, renderElectionTable } from "../views/election-table/index.ts";

@@ -1,10 +1,10 @@
 import type { TableOptions, TracePrinter } from "../../protocols/api/protocol-interface.ts";
 import { renderBlocks } from "../../render/choose-text-or-markdown.ts";
-import { type Style, symbolsFor } from "../../render/output-style.ts";
+import { type Style, symbolsFor } from "../../render/colour-width-and-language.ts";
 import type { ResultEvent, TraceLine } from "../../trace/format/events.ts";
 import { RoundLogBuilder } from "../rounds/build-voting-round-history.ts";
-import { roundLogToCsv } from "../views/message-tables/csv.ts";
 import { type RoundSelection, renderMessageTables } from "../views/message-tables/render-message-tables.ts";
+import { roundLogToCsv } from "../views/message-tables/votes-as-csv.ts";
 import { checkRounds, checkServers } from "./validate-options.ts";
 
 /** Creates a printer that renders every vote of a trace, round by round, as tables or CSV. */

@@ -2,7 +2,7 @@ import { electionTableMessagesOf } from "../../locales/index.ts";
 import type { ExplainOptions, ExplainResult, ExplainTools, Source } from "../../protocols/api/protocol-interface.ts";
 import { checkStep } from "../../protocols/api/validate-step-number.ts";
 import { renderBlocks } from "../../render/choose-text-or-markdown.ts";
-import { symbolsFor } from "../../render/output-style.ts";
+import { symbolsFor } from "../../render/colour-width-and-language.ts";
 import { roundOf } from "../explain/filter-explanation.ts";
 import type { Explanation } from "../explanation-types/explanation.ts";
 import { explainMessagesOf, shortExplanationMessagesOf, sourceTourMessagesOf } from "../locales/translations.ts";

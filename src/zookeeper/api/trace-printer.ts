@@ -1,5 +1,5 @@
 import type { TableOptions, TracePrinter } from "../../protocols/api/protocol-interface.ts";
-import type { Style } from "../../render/output-style.ts";
+import type { Style } from "../../render/colour-width-and-language.ts";
 import { createDiagramPrinter, createElectionTablePrinter } from "./print-election-table.ts";
 
 /**

@@ -1,7 +1,7 @@
 import { supportOf } from "../../trace/cluster/count-votes-toward-quorum.ts";
 import { initialServerStates } from "../../trace/cluster/initial-states.ts";
 import type { Header, ResultEvent, TraceEvent } from "../../trace/format/events.ts";
-import { condenseThreshold } from "../../trace/query/large-cluster-threshold.ts";
+import { condenseThreshold } from "../../trace/query/max-cluster-size-for-detailed-output.ts";
 import type { Explanation } from "../explanation-types/explanation.ts";
 import { RoundLogBuilder } from "../rounds/build-voting-round-history.ts";
 import { ElectionTracker } from "../timeline/election-tracker.ts";

@@ -9,8 +9,8 @@ import type { Proposal, Section } from "../rounds/voting-round-types.ts";
 import type { ElectionTracker } from "../timeline/election-tracker.ts";
 import { buildRoundFacts } from "./explain-election-round.ts";
 import { buildLoggedFacts, buildPhaseFacts } from "./explain-zab-phases.ts";
-import { countBeforeLine, lastBeforeLine } from "./trackers/binary-search-by-line-number.ts";
 import type { EventIndex } from "./trackers/events-by-server.ts";
+import { countBeforeLine, lastBeforeLine } from "./trackers/find-event-by-trace-line.ts";
 import type { TransactionTracker } from "./trackers/transaction-tracker.ts";
 import { canWin } from "./why-leader-won.ts";
 

@@ -6,11 +6,11 @@ import type { TimedRecord } from "../../logs/timeline/timestamped-log-record.ts"
 import type { TraceEvent, TraceServer } from "../../trace/format/events.ts";
 import { OutageTracker } from "../../trace/trackers/outages.ts";
 import { ElectionSummarizer } from "./election-summary.ts";
-import type { Snapshot } from "./ensemble-snapshot.ts";
 import { Replay } from "./replay.ts";
 import { type AnnotatedRecord, Segmenter, type SegmentSink } from "./segments/split-log-by-election.ts";
 import type { Divergence } from "./server/mismatch-between-log-and-algorithm.ts";
-import type { ElectionTimeouts } from "./server/state-shared-by-all-servers.ts";
+import type { ElectionTimeouts } from "./server/replay-settings-and-callbacks.ts";
+import type { Snapshot } from "./server-states-at-one-moment.ts";
 
 /** Receives the events found in real logs, one election at a time. */
 export interface ElectionListener {

@@ -4,7 +4,7 @@ import type { PeerState, ServerState, Vote } from "../../trace/format/events.ts"
 import { compareVotes, sameVote } from "../election/vote.ts";
 import { InferredJoins } from "./infer-when-server-joined-leader.ts";
 import type { InferredLooking } from "./segments/infer-when-server-is-electing.ts";
-import type { Ballot, ReplayContext } from "./server/state-shared-by-all-servers.ts";
+import type { Ballot, ReplayContext } from "./server/replay-settings-and-callbacks.ts";
 
 /** Infers the state of servers whose logs are missing, from the notifications that other servers received from them. */
 export class InferredServers {

@@ -1,5 +1,5 @@
 import type { LogRecord } from "../../logs/model/log-record-types.ts";
-import type { Ballot, ReplayContext } from "./server/state-shared-by-all-servers.ts";
+import type { Ballot, ReplayContext } from "./server/replay-settings-and-callbacks.ts";
 
 /** A LOOKING server is assumed to join an existing leader within this many ms. */
 const joinsWithinMs = 1000;

@@ -7,13 +7,13 @@ import { applyMembership } from "../../trace/cluster/apply-membership-change.ts"
 import type { ServerResult, ServerState, TraceEvent } from "../../trace/format/events.ts";
 import { QuorumVerifier } from "../election/quorum.ts";
 import type { ServerConfig } from "../election/server-state.ts";
-import type { Snapshot } from "./ensemble-snapshot.ts";
 import { InferredServers } from "./infer-state-of-servers-without-logs.ts";
 import type { AnnotatedRecord } from "./segments/split-log-by-election.ts";
 import { ballotOf, Lookahead } from "./server/log-record-iterator.ts";
 import type { Divergence } from "./server/mismatch-between-log-and-algorithm.ts";
 import { Replica } from "./server/replay-one-server-log.ts";
-import { CastVoteRegistry, type ElectionTimeouts, type ReplayContext } from "./server/state-shared-by-all-servers.ts";
+import { CastVoteRegistry, type ElectionTimeouts, type ReplayContext } from "./server/replay-settings-and-callbacks.ts";
+import type { Snapshot } from "./server-states-at-one-moment.ts";
 
 /**
  * If server clocks differ, a vote can seem to arrive before it was sent. Errors of up to this many ms are corrected.

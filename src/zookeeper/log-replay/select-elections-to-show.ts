@@ -1,6 +1,8 @@
 import type { ElectionSummary } from "../../logs/model/election-summary.ts";
 import type { LogRecord } from "../../logs/model/log-record-types.ts";
 import type { TraceEvent, TraceLine } from "../../trace/format/events.ts";
+import type { ElectionListener } from "./find-elections-in-logs.ts";
+import type { Divergence } from "./server/mismatch-between-log-and-algorithm.ts";
 import {
   buildLogTraceHeader,
   buildLogTraceResult,
@@ -10,9 +12,7 @@ import {
   type EventCounts,
   emptySnapshot,
   type Snapshot,
-} from "./ensemble-snapshot.ts";
-import type { ElectionListener } from "./find-elections-in-logs.ts";
-import type { Divergence } from "./server/mismatch-between-log-and-algorithm.ts";
+} from "./server-states-at-one-moment.ts";
 
 /** Decides which of the elections in the logs are shown. Null means the latest elections. */
 export type ElectionFilter = ((election: ElectionSummary) => boolean) | null;

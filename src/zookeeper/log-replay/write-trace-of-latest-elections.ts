@@ -1,10 +1,10 @@
 import type { ElectionSummary } from "../../logs/model/election-summary.ts";
 import type { LogRecord } from "../../logs/model/log-record-types.ts";
 import type { TraceEvent, TraceLine } from "../../trace/format/events.ts";
-import type { EnsembleInfo, Snapshot } from "./ensemble-snapshot.ts";
 import type { ElectionListener } from "./find-elections-in-logs.ts";
 import { AllElections, SelectedElections } from "./select-elections-to-show.ts";
 import type { Divergence } from "./server/mismatch-between-log-and-algorithm.ts";
+import type { EnsembleInfo, Snapshot } from "./server-states-at-one-moment.ts";
 
 /**
  * Writes a trace of the latest elections in the logs. If the logs are still growing, it then keeps adding new events.

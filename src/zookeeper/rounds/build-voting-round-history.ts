@@ -10,7 +10,7 @@ import type {
   TraceCluster,
   TraceEvent,
 } from "../../trace/format/events.ts";
-import { condenseThreshold } from "../../trace/query/large-cluster-threshold.ts";
+import { condenseThreshold } from "../../trace/query/max-cluster-size-for-detailed-output.ts";
 import { groupIntoRounds } from "./group-votes-into-rounds.ts";
 import { type OnDiscard, ServerProgress } from "./per-server-election-progress.ts";
 import type { Batch } from "./transactions-proposed-together.ts";

@@ -3,7 +3,7 @@
 import type { Support } from "../../trace/cluster/count-votes-toward-quorum.ts";
 import type { Vote } from "../../trace/format/events.ts";
 import type { Proven } from "../explanation-types/references-to-trace-lines.ts";
-import type { VoteRule } from "./main-event-types.ts";
+import type { VoteRule } from "./event-list-item-types.ts";
 
 export type CaptionClaim =
   /**

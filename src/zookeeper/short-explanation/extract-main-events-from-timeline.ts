@@ -5,14 +5,14 @@ import { supportOf } from "../../trace/cluster/count-votes-toward-quorum.ts";
 import { sidsOf, sortUnique } from "../../trace/cluster/sort-server-ids.ts";
 import type { DecideEvent, StateEvent, TallyEvent, TraceEvent, VoteEvent } from "../../trace/format/events.ts";
 import type { Occurrence } from "../../trace/query/event-with-line-number.ts";
-import { condenseThreshold } from "../../trace/query/large-cluster-threshold.ts";
+import { condenseThreshold } from "../../trace/query/max-cluster-size-for-detailed-output.ts";
 import type { ZooKeeperSegment, ZooKeeperView } from "../../trace/query/zookeeper-trace-type.ts";
 import { parseSidList } from "../../trace/trackers/leadership-tracker.ts";
 import type { LeaderOverlap, Timeline } from "../timeline/build-election-timeline.ts";
 import type { LeaderTerm } from "../timeline/leadership-periods.ts";
 import { votersOf } from "../timeline/state-and-vote-history.ts";
+import type { StepClaim, StepStatement, TwoLeadersClaim } from "./event-list-item-types.ts";
 import { describeElection, findElectingDecision, findWait } from "./how-each-leader-was-elected.ts";
-import type { StepClaim, StepStatement, TwoLeadersClaim } from "./main-event-types.ts";
 import { type DraftItem, mergeWindowMs, StatementList } from "./merge-similar-events.ts";
 import { VoteChanges } from "./vote-changes.ts";
 

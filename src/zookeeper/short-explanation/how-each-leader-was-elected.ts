@@ -5,7 +5,7 @@ import type { DecideEvent } from "../../trace/format/events.ts";
 import type { Occurrence } from "../../trace/query/event-with-line-number.ts";
 import type { Timeline } from "../timeline/build-election-timeline.ts";
 import type { LeaderTerm } from "../timeline/leadership-periods.ts";
-import type { StepClaim } from "./main-event-types.ts";
+import type { StepClaim } from "./event-list-item-types.ts";
 
 /** Servers that elect the same leader decide within this many ms of each other, unless messages are very slow. */
 const sameElectionMs = 1000;

@@ -3,7 +3,7 @@ import { sidsOf, sortUnique } from "../../trace/cluster/sort-server-ids.ts";
 import type { Vote, VoteEvent } from "../../trace/format/events.ts";
 import { groupBy } from "../../trace/query/group-array-by-key.ts";
 import type { ZooKeeperView } from "../../trace/query/zookeeper-trace-type.ts";
-import type { VoteRule } from "./main-event-types.ts";
+import type { VoteRule } from "./event-list-item-types.ts";
 import type { StatementList } from "./merge-similar-events.ts";
 
 /** The maximum number of consecutive vote changes to list. A longer series becomes a summary plus the last change. */

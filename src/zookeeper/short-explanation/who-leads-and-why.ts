@@ -6,8 +6,8 @@ import type { ServerState, Vote } from "../../trace/format/events.ts";
 import { groupBy } from "../../trace/query/group-array-by-key.ts";
 import type { Answer, Proven } from "../explanation-types/explanation.ts";
 import type { Timeline } from "../timeline/build-election-timeline.ts";
+import type { TwoLeadersClaim } from "./event-list-item-types.ts";
 import { describeOverlap } from "./extract-main-events-from-timeline.ts";
-import type { TwoLeadersClaim } from "./main-event-types.ts";
 
 export type AnswerClaim =
   /** The server was elected and is leading. `hasQuorum` is false if it has too few followers to serve clients. */

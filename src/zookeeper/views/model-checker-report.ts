@@ -1,9 +1,9 @@
 /** The text output of `zk-elect check`. */
 
 import { electionTableMessagesOf } from "../../locales/index.ts";
+import { type Style, symbolsFor } from "../../render/colour-width-and-language.ts";
 import type { Block } from "../../render/document-element-types.ts";
 import type { ElectionTableRow } from "../../render/election-table/table-types.ts";
-import { type Style, symbolsFor } from "../../render/output-style.ts";
 import { widthOf } from "../../render/text-width.ts";
 import { isBetterVote } from "../../trace/cluster/compare-votes.ts";
 import type { TraceEvent } from "../../trace/format/events.ts";

@@ -4,7 +4,7 @@ import { decodeAllText, readFileHead } from "../../../src/diagnose/input/peek-at
 import { stripTrailingComment } from "../../../src/diagnose/parse/java-properties-quirks.ts";
 import { maxRun, shortenLongRuns } from "../../../src/logs/model/truncate-very-long-words.ts";
 import { toSearchableUtf8 } from "../../../src/logs/repair/convert-to-utf8.ts";
-import { LineScanner } from "../../../src/logs/scan/line-scanner.ts";
+import { LineScanner } from "../../../src/logs/scan/find-lines-with-keywords.ts";
 
 async function* chunksOf(text: string) {
   yield Buffer.from(text);

@@ -7,7 +7,7 @@ import { Document } from "../../../src/diagnose/evidence/pasted-text/split-into-
 import { looksLikeStatusOutput } from "../../../src/diagnose/evidence/status/parse-srvr-stat-mntr-output.ts";
 import { Collector } from "../../../src/diagnose/input/evidence-collector.ts";
 import type { Diagnosis } from "../../../src/diagnose/model/diagnosis.ts";
-import { unknownSid } from "../../../src/diagnose/model/unknown-server-id.ts";
+import { unknownSid } from "../../../src/diagnose/model/placeholder-for-unknown-server-id.ts";
 import { withThreadDetails } from "../../../src/logs/patterns/define-log-pattern.ts";
 import { electionPatterns } from "../../../src/logs/patterns/election-messages.ts";
 import { failurePatterns } from "../../../src/logs/patterns/index.ts";

@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { eventSchemas } from "../../../src/app/protocols/load-trace-event-schemas.ts";
 import { languages } from "../../../src/locales/languages.ts";
-import { explain } from "../../../src/protocols/elasticsearch/explain/explain.ts";
+import { explain } from "../../../src/protocols/elasticsearch/explain/explain-election.ts";
 import type { ZenFact } from "../../../src/protocols/elasticsearch/explain/explanation-types.ts";
 import { summarize } from "../../../src/protocols/elasticsearch/explain/summary-for-comparison.ts";
 import { renderSection } from "../../../src/protocols/elasticsearch/presenter/tables-per-scenario-step.ts";

@@ -7,7 +7,7 @@ import { expect, test } from "vitest";
 import { elasticsearch } from "../../../src/protocols/elasticsearch/index.ts";
 import { protocol as raft } from "../../../src/protocols/raft/algorithm/protocol-definition.ts";
 import { presenter as raftTelling } from "../../../src/protocols/raft/index.ts";
-import { symbolsFor } from "../../../src/render/output-style.ts";
+import { symbolsFor } from "../../../src/render/colour-width-and-language.ts";
 import { widthOf } from "../../../src/render/text-width.ts";
 import { builtinScenarios } from "../../../src/scenario/importers/builtin-scenarios.ts";
 import { runProtocol } from "../../../src/simulation/protocol-runner/run-protocol.ts";

@@ -9,8 +9,8 @@ import { protocol } from "../../../src/protocols/raft/algorithm/protocol-definit
 import type { RaftTrace } from "../../../src/protocols/raft/explain/reconstruct-run-from-trace.ts";
 import { presenter } from "../../../src/protocols/raft/index.ts";
 import { raftExtension } from "../../../src/protocols/raft/schemas/scenario-options.ts";
+import { symbolsFor } from "../../../src/render/colour-width-and-language.ts";
 import { blocksToMarkdown } from "../../../src/render/markdown.ts";
-import { symbolsFor } from "../../../src/render/output-style.ts";
 import type { Cluster } from "../../../src/scenario/model/cluster.ts";
 import { runProtocol } from "../../../src/simulation/protocol-runner/run-protocol.ts";
 import { traceHeader } from "../../../src/simulation/trace-header.ts";

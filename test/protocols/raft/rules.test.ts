@@ -6,7 +6,7 @@ import { describe, expect, test } from "vitest";
 import type { RaftEvent } from "../../../src/protocols/raft/algorithm/events.ts";
 import { step } from "../../../src/protocols/raft/algorithm/handle-server-event.ts";
 import { createInitialServers } from "../../../src/protocols/raft/algorithm/initial-state.ts";
-import type { RaftMessage } from "../../../src/protocols/raft/algorithm/messages.ts";
+import type { RaftMessage } from "../../../src/protocols/raft/algorithm/network-messages.ts";
 import { crash, type RaftOptions, type Server } from "../../../src/protocols/raft/algorithm/server-state.ts";
 import type { Effect, Ensemble, Input } from "../../../src/simulation/protocol-runner/protocol-interface.ts";
 

@@ -11,7 +11,7 @@ import type {
   RaceOptions,
   RaceState,
 } from "../../../src/protocols/znode-race-election/algorithm/state-and-option-types.ts";
-import type { Reply, Request } from "../../../src/protocols/zookeeper-clients/algorithm/messages.ts";
+import type { Reply, Request } from "../../../src/protocols/zookeeper-clients/algorithm/client-server-messages.ts";
 import type { Address, ClusterView } from "../../../src/simulation/protocol-runner/protocol-interface.ts";
 
 import { ActorHarness as AnyOne, threeServers } from "../zookeeper-clients/actor-harness.ts";

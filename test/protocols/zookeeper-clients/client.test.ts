@@ -1,11 +1,11 @@
 import { expect, test } from "vitest";
+import type { Reply } from "../../../src/protocols/zookeeper-clients/algorithm/client-server-messages.ts";
 import {
   type Client,
   clientStep,
   clientWithLeader,
   newClient,
 } from "../../../src/protocols/zookeeper-clients/algorithm/client-session.ts";
-import type { Reply } from "../../../src/protocols/zookeeper-clients/algorithm/messages.ts";
 import { pingIntervalMs } from "../../../src/protocols/zookeeper-clients/algorithm/sessions.ts";
 
 const deliverReply = (client: Client, message: Reply) =>

@@ -1,10 +1,10 @@
-import type { Reply, Request } from "../../../src/protocols/zookeeper-clients/algorithm/messages.ts";
+import type { Reply, Request } from "../../../src/protocols/zookeeper-clients/algorithm/client-server-messages.ts";
 import type { ZnodeEvent } from "../../../src/protocols/zookeeper-clients/algorithm/session-and-watch-trace-events.ts";
 import {
   emptyStore,
   storeStep,
 } from "../../../src/protocols/zookeeper-clients/algorithm/simulated-zookeeper-service.ts";
-import type { Store } from "../../../src/protocols/zookeeper-clients/algorithm/zookeeper-service-state.ts";
+import type { Store } from "../../../src/protocols/zookeeper-clients/algorithm/znodes-and-sessions-state.ts";
 import type { Effect } from "../../../src/simulation/protocol-runner/protocol-interface.ts";
 
 /**

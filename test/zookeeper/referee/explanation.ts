@@ -2,7 +2,7 @@
  * Builds the short explanation and the web page's captions for a trace, and passes them to the checks in this folder.
  */
 import { electionTableMessagesOf } from "../../../src/locales/index.ts";
-import { symbolsFor } from "../../../src/render/output-style.ts";
+import { symbolsFor } from "../../../src/render/colour-width-and-language.ts";
 import type { TraceEvent, TraceLine } from "../../../src/trace/format/events.ts";
 import { ConclusionTracker } from "../../../src/zookeeper/explain/election-result-tracker.ts";
 import { animationMessagesOf, shortExplanationMessagesOf } from "../../../src/zookeeper/locales/translations.ts";

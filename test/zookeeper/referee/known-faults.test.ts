@@ -8,7 +8,7 @@ import { builtin } from "../../../src/app/protocols/parse-scenario-for-any-proto
 import type { Cluster } from "../../../src/scenario/model/cluster.ts";
 import type { TraceLine } from "../../../src/trace/format/events.ts";
 import { en } from "../../../src/zookeeper/locales/en/explain-short.ts";
-import type { StepStatement } from "../../../src/zookeeper/short-explanation/main-event-types.ts";
+import type { StepStatement } from "../../../src/zookeeper/short-explanation/event-list-item-types.ts";
 import { argumentsOf, run } from "../../cli/fake-io.ts";
 import { read } from "../../trace/helpers.ts";
 import { linesOf } from "../explain/build-trace.ts";

@@ -5,7 +5,7 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { en } from "../../../src/locales/en/election-table.ts";
-import { symbolsFor } from "../../../src/render/output-style.ts";
+import { symbolsFor } from "../../../src/render/colour-width-and-language.ts";
 import type { Cluster } from "../../../src/scenario/model/cluster.ts";
 import type { Header, ResultEvent, TraceEvent, TraceLine } from "../../../src/trace/format/events.ts";
 import { TraceView } from "../../../src/trace/query/trace-indexed-by-step-and-type.ts";

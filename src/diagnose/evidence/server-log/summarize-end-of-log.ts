@@ -9,7 +9,7 @@ import { readLog } from "../../../logs/read/read-log.ts";
 import type { Zone } from "../../../logs/time/time-zone.ts";
 import { decodeBytes } from "../../../text/detect-encoding.ts";
 import type { Evidence } from "../../model/finding.ts";
-import { unknownSid } from "../../model/unknown-server-id.ts";
+import { unknownSid } from "../../model/placeholder-for-unknown-server-id.ts";
 
 /** Number of bytes that are kept from the end of a log. */
 const tailBytes = 32 << 10;

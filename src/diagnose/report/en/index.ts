@@ -20,7 +20,7 @@ import { messages as statusMessages } from "../../rules/status/messages.en.ts";
 import { messages as storageMessages } from "../../rules/storage/messages.en.ts";
 import { messages as topologyMessages } from "../../rules/topology/messages.en.ts";
 import { duration, servedAfterRestart, timeOf } from "../../shared-messages/en/common-phrases.ts";
-import { inPast } from "../../shared-messages/en/headings-in-past-tense.ts";
+import { inPast } from "../../shared-messages/en/resolved-problem-headings.ts";
 import type { Messages } from "../../shared-messages/message-catalog-type.ts";
 import { doubtText } from "./inconclusive-diagnosis.ts";
 import { describeUnchecked } from "./settings-not-checked.ts";

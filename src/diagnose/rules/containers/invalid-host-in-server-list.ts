@@ -2,10 +2,10 @@ import { sortUnique } from "../../../trace/cluster/sort-server-ids.ts";
 import { groupBy } from "../../../trace/query/group-array-by-key.ts";
 import { checkEachConfig } from "../../analysis/config-checks.ts";
 import type { Rule } from "../../engine/rule-interface.ts";
-import { type Facts, findingFromFiles } from "../../ensemble-state/ensemble-state.ts";
+import { type Facts, findingFromFiles } from "../../ensemble-state/build-facts-about-ensemble.ts";
 import { type ConfigFile, findConfigOwner, isWildcard } from "../../evidence/config/zoo-cfg.ts";
 import type { Evidence } from "../../model/finding.ts";
-import type { FindingOf } from "../../model/finding-accessors.ts";
+import type { FindingOf } from "../../model/read-finding-fields.ts";
 import { containerLocalAddress } from "../../parse/localhost-addresses.ts";
 
 export const noSuchHostRule: Rule<"no-such-host"> = {

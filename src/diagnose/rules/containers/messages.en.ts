@@ -2,8 +2,8 @@
 
 import { list, plural, pluralForm, servers } from "../../../locales/en/grammar.ts";
 import { Servers, serversAndHosts, verb, withQuorumState } from "../../shared-messages/en/common-phrases.ts";
-import { copiesOf, uniqueReplicaIdsFix } from "../../shared-messages/en/container-replica-phrases.ts";
 import { addStepsForExistingData, oneAtATime } from "../../shared-messages/en/data-recovery-procedures.ts";
+import { copiesOf, uniqueReplicaIdsFix } from "../../shared-messages/en/docker-and-kubernetes-replicas.ts";
 import { numberSteps } from "../../shared-messages/language-independent/data-recovery-steps.ts";
 import {
   formatCorrectedServerList,

@@ -8,8 +8,8 @@ import {
 } from "../../shared-messages/language-independent/format-container-settings.ts";
 import type { Messages } from "../../shared-messages/message-catalog-type.ts";
 import { serversAndHosts, withQuorumState } from "../../shared-messages/zh-CN/common-phrases.ts";
-import { copiesOf, uniqueReplicaIdsFix } from "../../shared-messages/zh-CN/container-replica-phrases.ts";
 import { addStepsForExistingData, oneAtATime } from "../../shared-messages/zh-CN/data-recovery-procedures.ts";
+import { copiesOf, uniqueReplicaIdsFix } from "../../shared-messages/zh-CN/docker-and-kubernetes-replicas.ts";
 
 export const messages: Messages<
   | "bad-variable"

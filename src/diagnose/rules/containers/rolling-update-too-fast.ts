@@ -1,8 +1,8 @@
 import { sortUnique } from "../../../trace/cluster/sort-server-ids.ts";
 import type { Rule } from "../../engine/rule-interface.ts";
-import { type Facts, findingFromFiles } from "../../ensemble-state/ensemble-state.ts";
+import { type Facts, findingFromFiles } from "../../ensemble-state/build-facts-about-ensemble.ts";
 import { determineLeadership } from "../../ensemble-state/final-leader-and-followers.ts";
-import type { FindingOf } from "../../model/finding-accessors.ts";
+import type { FindingOf } from "../../model/read-finding-fields.ts";
 
 export const hastyUpdateRule: Rule<"hasty-update"> = {
   kind: "hasty-update",

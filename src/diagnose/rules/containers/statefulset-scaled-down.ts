@@ -1,10 +1,10 @@
 import { sortUnique } from "../../../trace/cluster/sort-server-ids.ts";
 import { connectionFindings, findLastingFailures, findUnresolvedHosts } from "../../analysis/failed-connections.ts";
 import type { Rule } from "../../engine/rule-interface.ts";
+import { type Facts, findingFromFiles } from "../../ensemble-state/build-facts-about-ensemble.ts";
 import { cached } from "../../ensemble-state/cache-results-shared-by-rules.ts";
-import { type Facts, findingFromFiles } from "../../ensemble-state/ensemble-state.ts";
 import type { Finding } from "../../model/finding.ts";
-import type { FindingOf } from "../../model/finding-accessors.ts";
+import type { FindingOf } from "../../model/read-finding-fields.ts";
 
 export const scaledDownRule: Rule<"scaled-down"> = {
   kind: "scaled-down",

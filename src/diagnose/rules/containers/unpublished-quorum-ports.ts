@@ -2,10 +2,10 @@ import { sortUnique } from "../../../trace/cluster/sort-server-ids.ts";
 import { groupBy } from "../../../trace/query/group-array-by-key.ts";
 import { findHostAddressBindings } from "../../analysis/host-ip-used-in-container.ts";
 import type { Rule } from "../../engine/rule-interface.ts";
-import { type Facts, findingFromFiles } from "../../ensemble-state/ensemble-state.ts";
+import { type Facts, findingFromFiles } from "../../ensemble-state/build-facts-about-ensemble.ts";
 import { peerPorts, serversOnHost, unidentifiedHosts } from "../../ensemble-state/map-hosts-to-servers.ts";
 import { findConfigOwner } from "../../evidence/config/zoo-cfg.ts";
-import { type FindingOf, peersOf } from "../../model/finding-accessors.ts";
+import { type FindingOf, peersOf } from "../../model/read-finding-fields.ts";
 import { isRemoteHost } from "../../parse/localhost-addresses.ts";
 import { ipOf } from "../../parse/socket-address.ts";
 

@@ -9,8 +9,8 @@ import { findStalledElections } from "../../analysis/stalled-election.ts";
 import type { Rule } from "../../engine/rule-interface.ts";
 import { findingsOf } from "../../ensemble-state/cache-results-shared-by-rules.ts";
 import type { Finding } from "../../model/finding.ts";
-import { type FindingOf, includesAll, includesAny } from "../../model/finding-accessors.ts";
 import type { MissingCause } from "../../model/finding-types/replication-problems.ts";
+import { type FindingOf, includesAll, includesAny } from "../../model/read-finding-fields.ts";
 import { mayBeRefused } from "../../parse/java-errors.ts";
 
 export const noQuorumRule: Rule<"no-quorum"> = {

@@ -2,8 +2,8 @@
 
 import { capitalize, list, pluralForm, servers, spellOutCount } from "../../../locales/en/grammar.ts";
 import { first, subject, verb } from "../../shared-messages/en/common-phrases.ts";
-import { copiesOf, uniqueReplicaIdsFix } from "../../shared-messages/en/container-replica-phrases.ts";
 import { moveDataDir, nameServers, oneAtATime, restart } from "../../shared-messages/en/data-recovery-procedures.ts";
+import { copiesOf, uniqueReplicaIdsFix } from "../../shared-messages/en/docker-and-kubernetes-replicas.ts";
 import { numberSteps } from "../../shared-messages/language-independent/data-recovery-steps.ts";
 import { shortenFileLabels } from "../../shared-messages/language-independent/format-addresses.ts";
 import type { Messages } from "../../shared-messages/message-catalog-type.ts";

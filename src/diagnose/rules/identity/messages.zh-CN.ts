@@ -5,8 +5,8 @@ import { numberSteps } from "../../shared-messages/language-independent/data-rec
 import { shortenFileLabels } from "../../shared-messages/language-independent/format-addresses.ts";
 import type { Messages } from "../../shared-messages/message-catalog-type.ts";
 import { firstServerName, subject } from "../../shared-messages/zh-CN/common-phrases.ts";
-import { copiesOf, uniqueReplicaIdsFix } from "../../shared-messages/zh-CN/container-replica-phrases.ts";
 import { moveDataDir, nameServers, oneAtATime, restart } from "../../shared-messages/zh-CN/data-recovery-procedures.ts";
+import { copiesOf, uniqueReplicaIdsFix } from "../../shared-messages/zh-CN/docker-and-kubernetes-replicas.ts";
 
 /** Returns two steps that fix a container's id: apply `correction`, and then remove the old myid file. */
 function recreateMyid(sids: readonly number[], correction: string): string {

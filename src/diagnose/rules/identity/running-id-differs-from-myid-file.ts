@@ -1,11 +1,11 @@
 import { findTimestamps } from "../../../logs/time/parse-timestamp.ts";
 import type { Rule } from "../../engine/rule-interface.ts";
-import { type Facts, findingFromLogs, singleOccurrence } from "../../ensemble-state/ensemble-state.ts";
+import { type Facts, findingFromLogs, singleOccurrence } from "../../ensemble-state/build-facts-about-ensemble.ts";
 import { determineLeadership } from "../../ensemble-state/final-leader-and-followers.ts";
 import type { MyidFile } from "../../evidence/config/myid-file.ts";
 import type { ServerLog } from "../../evidence/server-log/server-log-summary.ts";
 import type { Evidence } from "../../model/finding.ts";
-import type { FindingOf } from "../../model/finding-accessors.ts";
+import type { FindingOf } from "../../model/read-finding-fields.ts";
 import { classifyBindError } from "../../parse/bind-errors.ts";
 
 export const idNotReadRule: Rule<"id-not-read"> = {

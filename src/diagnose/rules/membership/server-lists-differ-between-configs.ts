@@ -3,7 +3,7 @@ import { groupBy } from "../../../trace/query/group-array-by-key.ts";
 import { ownersOf } from "../../analysis/config-checks.ts";
 import { disagreeOnOwnAddress, explainsTwoLeaders } from "../../analysis/does-one-finding-cause-another.ts";
 import type { Rule } from "../../engine/rule-interface.ts";
-import { type Facts, findingFromFiles } from "../../ensemble-state/ensemble-state.ts";
+import { type Facts, findingFromFiles } from "../../ensemble-state/build-facts-about-ensemble.ts";
 import {
   type ConfigFile,
   type ConfigServer,
@@ -12,7 +12,7 @@ import {
   versionOf,
 } from "../../evidence/config/zoo-cfg.ts";
 import type { Evidence, Finding } from "../../model/finding.ts";
-import { type FindingOf, includesAll } from "../../model/finding-accessors.ts";
+import { type FindingOf, includesAll } from "../../model/read-finding-fields.ts";
 
 export const membersDifferRule: Rule<"members-differ"> = {
   kind: "members-differ",

@@ -1,7 +1,7 @@
 import { sortUnique } from "../../../trace/cluster/sort-server-ids.ts";
 import { groupBy } from "../../../trace/query/group-array-by-key.ts";
 import type { Rule } from "../../engine/rule-interface.ts";
-import { type Facts, findingFromFiles } from "../../ensemble-state/ensemble-state.ts";
+import { type Facts, findingFromFiles } from "../../ensemble-state/build-facts-about-ensemble.ts";
 import { closingResponses } from "../../ensemble-state/final-leader-and-followers.ts";
 import {
   isHostServing,
@@ -13,7 +13,7 @@ import {
 import type { Firewall } from "../../evidence/hosts/firewalls.ts";
 import type { FailedConnections } from "../../evidence/server-log/server-log-summary.ts";
 import type { Evidence } from "../../model/finding.ts";
-import { type FindingOf, peersOf } from "../../model/finding-accessors.ts";
+import { type FindingOf, peersOf } from "../../model/read-finding-fields.ts";
 
 export const firewalledRule: Rule<"firewalled"> = {
   kind: "firewalled",

@@ -7,10 +7,10 @@ import {
 import { findSilentPeers } from "../../analysis/peers-whose-votes-never-arrive.ts";
 import { hasLostVoteThread, sharesServer } from "../../analysis/root-causes-shared-by-rules.ts";
 import type { Rule } from "../../engine/rule-interface.ts";
+import type { Facts } from "../../ensemble-state/build-facts-about-ensemble.ts";
 import { findingsOf } from "../../ensemble-state/cache-results-shared-by-rules.ts";
-import type { Facts } from "../../ensemble-state/ensemble-state.ts";
 import type { Finding } from "../../model/finding.ts";
-import { durationMs, type FindingOf, includesAll, peersOf, sidsAndPeers } from "../../model/finding-accessors.ts";
+import { durationMs, type FindingOf, includesAll, peersOf, sidsAndPeers } from "../../model/read-finding-fields.ts";
 
 export const oneWayRule: Rule<"one-way"> = {
   kind: "one-way",

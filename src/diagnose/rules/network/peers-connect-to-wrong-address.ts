@@ -1,8 +1,8 @@
 import { groupBy } from "../../../trace/query/group-array-by-key.ts";
 import type { Rule } from "../../engine/rule-interface.ts";
-import { type Facts, findingFromFiles } from "../../ensemble-state/ensemble-state.ts";
+import { type Facts, findingFromFiles } from "../../ensemble-state/build-facts-about-ensemble.ts";
 import { isHostServing, serversOnHost } from "../../ensemble-state/map-hosts-to-servers.ts";
-import { type FindingOf, peersOf } from "../../model/finding-accessors.ts";
+import { type FindingOf, peersOf } from "../../model/read-finding-fields.ts";
 import { resolvedIpv4Address } from "../../parse/socket-address.ts";
 
 export const otherAddressRule: Rule<"other-address"> = {

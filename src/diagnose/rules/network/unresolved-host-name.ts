@@ -4,7 +4,7 @@ import { sharesServer } from "../../analysis/root-causes-shared-by-rules.ts";
 import type { Rule } from "../../engine/rule-interface.ts";
 import { findingsOf } from "../../ensemble-state/cache-results-shared-by-rules.ts";
 import type { Finding } from "../../model/finding.ts";
-import { includesAll, peersOf, sidsAndPeers } from "../../model/finding-accessors.ts";
+import { includesAll, peersOf, sidsAndPeers } from "../../model/read-finding-fields.ts";
 
 export const unresolvedRule: Rule<"unresolved"> = {
   kind: "unresolved",

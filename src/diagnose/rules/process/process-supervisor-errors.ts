@@ -1,8 +1,8 @@
 import type { Rule } from "../../engine/rule-interface.ts";
-import { type Facts, findingFromFiles } from "../../ensemble-state/ensemble-state.ts";
+import { type Facts, findingFromFiles } from "../../ensemble-state/build-facts-about-ensemble.ts";
 import type { LineContext } from "../../evidence/pasted-text/split-into-lines.ts";
 import type { SupervisorReport } from "../../evidence/processes/process-supervisor-logs.ts";
-import type { FindingOf } from "../../model/finding-accessors.ts";
+import type { FindingOf } from "../../model/read-finding-fields.ts";
 
 export const supervisedRule: Rule<"supervised"> = {
   kind: "supervised",

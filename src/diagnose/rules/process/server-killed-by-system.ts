@@ -2,13 +2,13 @@ import { sortUnique } from "../../../trace/cluster/sort-server-ids.ts";
 import { groupBy } from "../../../trace/query/group-array-by-key.ts";
 import { isBlockedByRefusedReconfig } from "../../analysis/does-one-finding-cause-another.ts";
 import type { Rule } from "../../engine/rule-interface.ts";
-import { type Facts, findingFromFiles } from "../../ensemble-state/ensemble-state.ts";
+import { type Facts, findingFromFiles } from "../../ensemble-state/build-facts-about-ensemble.ts";
 import { determineLeadership } from "../../ensemble-state/final-leader-and-followers.ts";
 import { workloadOf } from "../../evidence/pasted-text/container-and-pod-names.ts";
 import type { SystemKill } from "../../evidence/processes/processes-killed-by-system.ts";
-import { type FindingOf, includesAll } from "../../model/finding-accessors.ts";
 import type { Killer, PodEnsemble } from "../../model/finding-types/process-problems.ts";
-import { isKnownSid } from "../../model/unknown-server-id.ts";
+import { isKnownSid } from "../../model/placeholder-for-unknown-server-id.ts";
+import { type FindingOf, includesAll } from "../../model/read-finding-fields.ts";
 
 export const killedRule: Rule<"killed"> = {
   kind: "killed",

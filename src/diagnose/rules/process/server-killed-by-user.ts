@@ -1,7 +1,7 @@
 import type { Rule } from "../../engine/rule-interface.ts";
-import { type Facts, findingFromFiles } from "../../ensemble-state/ensemble-state.ts";
+import { type Facts, findingFromFiles } from "../../ensemble-state/build-facts-about-ensemble.ts";
 import { determineLeadership } from "../../ensemble-state/final-leader-and-followers.ts";
-import type { FindingOf } from "../../model/finding-accessors.ts";
+import type { FindingOf } from "../../model/read-finding-fields.ts";
 
 export const killedByHandRule: Rule<"killed-by-hand"> = {
   kind: "killed-by-hand",

@@ -12,7 +12,7 @@ import {
   findingFromLogs,
   partitionWindowMs,
   singleOccurrence,
-} from "../../ensemble-state/ensemble-state.ts";
+} from "../../ensemble-state/build-facts-about-ensemble.ts";
 import { determineLeadership } from "../../ensemble-state/final-leader-and-followers.ts";
 import { serversListedOnHost, serversOnHost } from "../../ensemble-state/map-hosts-to-servers.ts";
 import { findOwnServerLine, isOwnWildcard } from "../../evidence/config/zoo-cfg.ts";
@@ -21,10 +21,10 @@ import { isFragment } from "../../evidence/server-log/detect-partial-log.ts";
 import type { ServerLog } from "../../evidence/server-log/server-log-summary.ts";
 import type { ZxidTracker } from "../../evidence/server-log/zxid-tracker.ts";
 import type { Evidence } from "../../model/finding.ts";
-import { type FindingOf, includesAll, sidsAndLeader } from "../../model/finding-accessors.ts";
 import type { FollowCause } from "../../model/finding-types/replication-problems.ts";
+import { isKnownSid } from "../../model/placeholder-for-unknown-server-id.ts";
+import { type FindingOf, includesAll, sidsAndLeader } from "../../model/read-finding-fields.ts";
 import type { Occurrence } from "../../model/repeated-log-message.ts";
-import { isKnownSid } from "../../model/unknown-server-id.ts";
 import { classifyDiskError, classifyFollowError, exceptionMessageOf, leaderHostOf } from "../../parse/java-errors.ts";
 import { portOf, resolvedIpv4Address } from "../../parse/socket-address.ts";
 

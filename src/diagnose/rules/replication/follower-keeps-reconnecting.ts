@@ -1,7 +1,7 @@
 import type { Rule } from "../../engine/rule-interface.ts";
-import { findingFromLogs, partitionWindowMs } from "../../ensemble-state/ensemble-state.ts";
+import { findingFromLogs, partitionWindowMs } from "../../ensemble-state/build-facts-about-ensemble.ts";
 import type { ServerLog } from "../../evidence/server-log/server-log-summary.ts";
-import type { FindingOf } from "../../model/finding-accessors.ts";
+import type { FindingOf } from "../../model/read-finding-fields.ts";
 import { exceptionMessageOf } from "../../parse/java-errors.ts";
 
 export const followerReturnsRule: Rule<"follower-returns"> = {

@@ -1,9 +1,9 @@
 import { sortUnique } from "../../../trace/cluster/sort-server-ids.ts";
 import type { Rule } from "../../engine/rule-interface.ts";
-import { findingFromLogs, partitionWindowMs } from "../../ensemble-state/ensemble-state.ts";
+import { findingFromLogs, partitionWindowMs } from "../../ensemble-state/build-facts-about-ensemble.ts";
 import { isFragment } from "../../evidence/server-log/detect-partial-log.ts";
 import type { ServerLog } from "../../evidence/server-log/server-log-summary.ts";
-import { type FindingOf, includesAny } from "../../model/finding-accessors.ts";
+import { type FindingOf, includesAny } from "../../model/read-finding-fields.ts";
 import type { Occurrence } from "../../model/repeated-log-message.ts";
 
 export const followerSilentRule: Rule<"follower-silent"> = {

@@ -2,11 +2,11 @@ import { sidsOf } from "../../../trace/cluster/sort-server-ids.ts";
 import { groupBy } from "../../../trace/query/group-array-by-key.ts";
 import { leaderLossCauses } from "../../analysis/root-causes-shared-by-rules.ts";
 import type { Rule } from "../../engine/rule-interface.ts";
-import { findingFromLogs } from "../../ensemble-state/ensemble-state.ts";
+import { findingFromLogs } from "../../ensemble-state/build-facts-about-ensemble.ts";
 import { isFragment } from "../../evidence/server-log/detect-partial-log.ts";
 import type { ServerLog } from "../../evidence/server-log/server-log-summary.ts";
 import type { Evidence } from "../../model/finding.ts";
-import { type FindingOf, sidsAndLeader } from "../../model/finding-accessors.ts";
+import { type FindingOf, sidsAndLeader } from "../../model/read-finding-fields.ts";
 import type { Occurrence } from "../../model/repeated-log-message.ts";
 
 export const leaderLostRule: Rule<"leader-lost"> = {

@@ -3,7 +3,7 @@ import { findLeaderLosses } from "../../analysis/lost-contact-with-leader.ts";
 import { isPartOfRepeatedElections } from "../../analysis/root-causes-shared-by-rules.ts";
 import type { Rule } from "../../engine/rule-interface.ts";
 import { findingsOf } from "../../ensemble-state/cache-results-shared-by-rules.ts";
-import { includesAll } from "../../model/finding-accessors.ts";
+import { includesAll } from "../../model/read-finding-fields.ts";
 
 export const quorumLostRule: Rule<"quorum-lost"> = {
   kind: "quorum-lost",

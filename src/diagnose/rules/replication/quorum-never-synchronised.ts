@@ -3,11 +3,11 @@ import { leaderLossErrors } from "../../analysis/does-one-finding-cause-another.
 import { quorumSize } from "../../analysis/lost-contact-with-leader.ts";
 import { findSilentPeers } from "../../analysis/peers-whose-votes-never-arrive.ts";
 import type { Rule } from "../../engine/rule-interface.ts";
+import { findingFromLogs } from "../../ensemble-state/build-facts-about-ensemble.ts";
 import { cached } from "../../ensemble-state/cache-results-shared-by-rules.ts";
-import { findingFromLogs } from "../../ensemble-state/ensemble-state.ts";
 import type { ServerLog } from "../../evidence/server-log/server-log-summary.ts";
 import type { Finding } from "../../model/finding.ts";
-import type { FindingOf } from "../../model/finding-accessors.ts";
+import type { FindingOf } from "../../model/read-finding-fields.ts";
 import { parseSyncedSids } from "../../parse/java-errors.ts";
 
 export const neverSynchronisedRule: Rule<"never-synchronised"> = {

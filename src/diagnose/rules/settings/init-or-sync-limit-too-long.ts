@@ -1,8 +1,8 @@
 import { checkEachConfig } from "../../analysis/config-checks.ts";
 import type { Rule } from "../../engine/rule-interface.ts";
-import { findingFromFiles } from "../../ensemble-state/ensemble-state.ts";
+import { findingFromFiles } from "../../ensemble-state/build-facts-about-ensemble.ts";
 import type { ConfigFile } from "../../evidence/config/zoo-cfg.ts";
-import type { FindingOf } from "../../model/finding-accessors.ts";
+import type { FindingOf } from "../../model/read-finding-fields.ts";
 
 export const longLimitRule: Rule<"long-limit"> = {
   kind: "long-limit",

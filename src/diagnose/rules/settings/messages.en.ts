@@ -2,7 +2,7 @@
 
 import { list, pluralForm, servers, spellOutCount } from "../../../locales/en/grammar.ts";
 import { expandExponent } from "../../../locales/message-helpers/format-numbers.ts";
-import type { FindingOf } from "../../model/finding-accessors.ts";
+import type { FindingOf } from "../../model/read-finding-fields.ts";
 import { duration } from "../../shared-messages/en/common-phrases.ts";
 import { addStepsForExistingData } from "../../shared-messages/en/data-recovery-procedures.ts";
 import type { Messages } from "../../shared-messages/message-catalog-type.ts";

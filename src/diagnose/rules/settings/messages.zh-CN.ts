@@ -2,7 +2,7 @@
 
 import { expandExponent } from "../../../locales/message-helpers/format-numbers.ts";
 import { list, servers } from "../../../locales/zh-CN/grammar.ts";
-import type { FindingOf } from "../../model/finding-accessors.ts";
+import type { FindingOf } from "../../model/read-finding-fields.ts";
 import type { Messages } from "../../shared-messages/message-catalog-type.ts";
 import { duration } from "../../shared-messages/zh-CN/common-phrases.ts";
 import { addStepsForExistingData } from "../../shared-messages/zh-CN/data-recovery-procedures.ts";

@@ -7,14 +7,14 @@ import { classifyExits } from "../../analysis/process-exits.ts";
 import { sharesServer } from "../../analysis/root-causes-shared-by-rules.ts";
 import { containerSetup, findLogsWithTwoProcesses } from "../../analysis/startup-failures.ts";
 import type { Rule } from "../../engine/rule-interface.ts";
+import { type Facts, findingFromFiles, findingFromLogs } from "../../ensemble-state/build-facts-about-ensemble.ts";
 import { findingsOf } from "../../ensemble-state/cache-results-shared-by-rules.ts";
 import { findDuplicateServerLogs } from "../../ensemble-state/duplicate-logs.ts";
-import { type Facts, findingFromFiles, findingFromLogs } from "../../ensemble-state/ensemble-state.ts";
 import { findCommonSetup } from "../../evidence/config/container-definitions.ts";
 import type { FailureCount } from "../../evidence/server-log/count-error-messages.ts";
 import type { ServerLog } from "../../evidence/server-log/server-log-summary.ts";
 import type { Finding } from "../../model/finding.ts";
-import { type FindingOf, includesAll } from "../../model/finding-accessors.ts";
+import { type FindingOf, includesAll } from "../../model/read-finding-fields.ts";
 import { classifyBindError } from "../../parse/bind-errors.ts";
 import { portOf } from "../../parse/socket-address.ts";
 

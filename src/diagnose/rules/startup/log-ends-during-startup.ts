@@ -1,8 +1,13 @@
 import { findServersReportedAbsent } from "../../analysis/servers-reported-as-down.ts";
 import type { Rule } from "../../engine/rule-interface.ts";
-import { type Facts, findingFromLogs, graceMs, singleOccurrence } from "../../ensemble-state/ensemble-state.ts";
+import {
+  type Facts,
+  findingFromLogs,
+  graceMs,
+  singleOccurrence,
+} from "../../ensemble-state/build-facts-about-ensemble.ts";
 import { lastLogs } from "../../ensemble-state/final-leader-and-followers.ts";
-import type { FindingOf } from "../../model/finding-accessors.ts";
+import type { FindingOf } from "../../model/read-finding-fields.ts";
 
 export const startUnfinishedRule: Rule<"start-unfinished"> = {
   kind: "start-unfinished",

@@ -2,8 +2,8 @@
 
 import { list, pluralForm, servers } from "../../../locales/en/grammar.ts";
 import { extractInvalidNumber } from "../../../locales/message-helpers/format-numbers.ts";
-import type { FindingOf } from "../../model/finding-accessors.ts";
 import type { SettingProblem } from "../../model/finding-types/startup-problems.ts";
+import type { FindingOf } from "../../model/read-finding-fields.ts";
 import {
   abortFixes,
   first,

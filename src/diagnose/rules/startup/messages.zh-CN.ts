@@ -2,8 +2,8 @@
 
 import { extractInvalidNumber } from "../../../locales/message-helpers/format-numbers.ts";
 import { list, padAfterChinese, servers } from "../../../locales/zh-CN/grammar.ts";
-import type { FindingOf } from "../../model/finding-accessors.ts";
 import type { SettingProblem } from "../../model/finding-types/startup-problems.ts";
+import type { FindingOf } from "../../model/read-finding-fields.ts";
 import { numberSteps } from "../../shared-messages/language-independent/data-recovery-steps.ts";
 import {
   isPodHost,

@@ -5,10 +5,10 @@ import {
   findingFromFiles,
   findingFromLogs,
   singleOccurrence,
-} from "../../ensemble-state/ensemble-state.ts";
+} from "../../ensemble-state/build-facts-about-ensemble.ts";
 import type { ConfigFile } from "../../evidence/config/zoo-cfg.ts";
 import type { ServerLog } from "../../evidence/server-log/server-log-summary.ts";
-import type { FindingOf } from "../../model/finding-accessors.ts";
+import type { FindingOf } from "../../model/read-finding-fields.ts";
 
 export const noClientPortRule: Rule<"no-client-port"> = {
   kind: "no-client-port",

@@ -1,6 +1,6 @@
 import type { Rule } from "../../engine/rule-interface.ts";
-import { type Facts, findingFromFiles } from "../../ensemble-state/ensemble-state.ts";
-import type { FindingOf } from "../../model/finding-accessors.ts";
+import { type Facts, findingFromFiles } from "../../ensemble-state/build-facts-about-ensemble.ts";
+import type { FindingOf } from "../../model/read-finding-fields.ts";
 
 export const notStartedRule: Rule<"not-started"> = {
   kind: "not-started",

@@ -7,7 +7,7 @@ import {
   unidentifiedResponders,
 } from "../../analysis/interpret-status-responses.ts";
 import type { Rule } from "../../engine/rule-interface.ts";
-import { type Facts, findingFromLogs, singleOccurrence } from "../../ensemble-state/ensemble-state.ts";
+import { type Facts, findingFromLogs, singleOccurrence } from "../../ensemble-state/build-facts-about-ensemble.ts";
 import type { ConnectString } from "../../evidence/clients/connect-strings.ts";
 import type { LoadedConfigPath } from "../../evidence/config/config-path-in-startup-log.ts";
 import type { ConfigFile } from "../../evidence/config/zoo-cfg.ts";
@@ -15,8 +15,8 @@ import { isZooKeeperWorkload } from "../../evidence/pasted-text/container-and-po
 import type { FailureCount } from "../../evidence/server-log/count-error-messages.ts";
 import type { ServerLog } from "../../evidence/server-log/server-log-summary.ts";
 import type { Evidence } from "../../model/finding.ts";
-import type { FindingOf } from "../../model/finding-accessors.ts";
-import { isKnownSid } from "../../model/unknown-server-id.ts";
+import { isKnownSid } from "../../model/placeholder-for-unknown-server-id.ts";
+import type { FindingOf } from "../../model/read-finding-fields.ts";
 import { mayBeRefused } from "../../parse/java-errors.ts";
 
 export const standAloneRule: Rule<"stand-alone"> = {

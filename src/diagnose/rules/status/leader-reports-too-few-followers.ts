@@ -1,9 +1,9 @@
 import { responsesInMode } from "../../analysis/interpret-status-responses.ts";
 import type { Rule } from "../../engine/rule-interface.ts";
-import { findingFromFiles } from "../../ensemble-state/ensemble-state.ts";
+import { findingFromFiles } from "../../ensemble-state/build-facts-about-ensemble.ts";
 import type { Members } from "../../ensemble-state/membership.ts";
 import type { StatusResponse } from "../../evidence/status/status-response-type.ts";
-import type { FindingOf } from "../../model/finding-accessors.ts";
+import type { FindingOf } from "../../model/read-finding-fields.ts";
 
 export const followersMissingRule: Rule<"followers-missing"> = {
   kind: "followers-missing",

@@ -1,13 +1,13 @@
 import { findingFromResponses } from "../../analysis/interpret-status-responses.ts";
 import type { Rule } from "../../engine/rule-interface.ts";
-import type { Facts } from "../../ensemble-state/ensemble-state.ts";
+import type { Facts } from "../../ensemble-state/build-facts-about-ensemble.ts";
 import {
   currentResponses,
   determineLeadership,
   responsesOfServingPeers,
 } from "../../ensemble-state/final-leader-and-followers.ts";
 import type { StatusMode } from "../../evidence/status/status-response-type.ts";
-import type { FindingOf } from "../../model/finding-accessors.ts";
+import type { FindingOf } from "../../model/read-finding-fields.ts";
 
 export const answerRule: Rule<"answer"> = {
   kind: "answer",

@@ -3,13 +3,13 @@ import { epochOf, hexZxid } from "../../../zxid.ts";
 import { classifyExits } from "../../analysis/process-exits.ts";
 import { findLoadFailures } from "../../analysis/startup-failures.ts";
 import type { Rule } from "../../engine/rule-interface.ts";
+import { type Facts, findingFromFiles } from "../../ensemble-state/build-facts-about-ensemble.ts";
 import { findingsOf } from "../../ensemble-state/cache-results-shared-by-rules.ts";
-import { type Facts, findingFromFiles } from "../../ensemble-state/ensemble-state.ts";
 import type { EpochFile } from "../../evidence/data-dir/epoch-files.ts";
 import type { DataFile } from "../../evidence/data-dir/snapshot-and-txn-log-files.ts";
 import type { Evidence } from "../../model/finding.ts";
-import type { FindingOf } from "../../model/finding-accessors.ts";
 import type { DatabaseProblem } from "../../model/finding-types/startup-problems.ts";
+import type { FindingOf } from "../../model/read-finding-fields.ts";
 
 export const databaseRule: Rule<"database"> = {
   kind: "database",

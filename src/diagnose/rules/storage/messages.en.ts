@@ -1,9 +1,9 @@
 /** English messages for the findings about disks and data files. */
 
 import { list, pluralForm, servers } from "../../../locales/en/grammar.ts";
-import type { FindingOf } from "../../model/finding-accessors.ts";
 import type { DiskProblem } from "../../model/finding-types/replication-problems.ts";
 import type { DatabaseProblem } from "../../model/finding-types/startup-problems.ts";
+import type { FindingOf } from "../../model/read-finding-fields.ts";
 import {
   duration,
   first,
@@ -23,7 +23,7 @@ import {
   resyncFromLeader,
   sortDataFiles,
 } from "../../shared-messages/en/data-recovery-procedures.ts";
-import { inPast } from "../../shared-messages/en/headings-in-past-tense.ts";
+import { inPast } from "../../shared-messages/en/resolved-problem-headings.ts";
 import { numberSteps } from "../../shared-messages/language-independent/data-recovery-steps.ts";
 import type { Messages } from "../../shared-messages/message-catalog-type.ts";
 

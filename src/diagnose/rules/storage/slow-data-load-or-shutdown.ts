@@ -1,8 +1,8 @@
 import type { Rule } from "../../engine/rule-interface.ts";
-import { type Facts, findingFromLogs, singleOccurrence } from "../../ensemble-state/ensemble-state.ts";
+import { type Facts, findingFromLogs, singleOccurrence } from "../../ensemble-state/build-facts-about-ensemble.ts";
 import { isFragment } from "../../evidence/server-log/detect-partial-log.ts";
-import type { FindingOf } from "../../model/finding-accessors.ts";
-import { isKnownSid } from "../../model/unknown-server-id.ts";
+import { isKnownSid } from "../../model/placeholder-for-unknown-server-id.ts";
+import type { FindingOf } from "../../model/read-finding-fields.ts";
 
 export const standstillRule: Rule<"standstill"> = {
   kind: "standstill",

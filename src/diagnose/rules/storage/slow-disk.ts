@@ -1,9 +1,9 @@
 import { sidsOf } from "../../../trace/cluster/sort-server-ids.ts";
 import type { Rule } from "../../engine/rule-interface.ts";
-import { findingFromLogs, partitionWindowMs } from "../../ensemble-state/ensemble-state.ts";
+import { findingFromLogs, partitionWindowMs } from "../../ensemble-state/build-facts-about-ensemble.ts";
 import type { ServerLog } from "../../evidence/server-log/server-log-summary.ts";
-import type { FindingOf } from "../../model/finding-accessors.ts";
-import { isKnownSid } from "../../model/unknown-server-id.ts";
+import { isKnownSid } from "../../model/placeholder-for-unknown-server-id.ts";
+import type { FindingOf } from "../../model/read-finding-fields.ts";
 
 export const slowDiskRule: Rule<"slow-disk"> = {
   kind: "slow-disk",

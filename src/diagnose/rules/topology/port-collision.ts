@@ -2,11 +2,11 @@ import { groupBy } from "../../../trace/query/group-array-by-key.ts";
 import { checkEachConfig, settingsByHost } from "../../analysis/config-checks.ts";
 import type { Collision } from "../../analysis/does-one-finding-cause-another.ts";
 import type { Rule } from "../../engine/rule-interface.ts";
-import { type Facts, findingFromFiles } from "../../ensemble-state/ensemble-state.ts";
+import { type Facts, findingFromFiles } from "../../ensemble-state/build-facts-about-ensemble.ts";
 import { type ConfigFile, isWildcard } from "../../evidence/config/zoo-cfg.ts";
 import type { Evidence } from "../../model/finding.ts";
-import type { FindingOf } from "../../model/finding-accessors.ts";
 import type { PortUse } from "../../model/finding-types/config-problems.ts";
+import type { FindingOf } from "../../model/read-finding-fields.ts";
 
 export const portCollisionRule: Rule<"port-collision"> = {
   kind: "port-collision",

@@ -1,7 +1,7 @@
 import { checkEachConfig, checkEnsembleSize } from "../../analysis/config-checks.ts";
 import { ensembleSizeCauses } from "../../analysis/root-causes-shared-by-rules.ts";
 import type { Rule } from "../../engine/rule-interface.ts";
-import { ofKind } from "../../model/finding-accessors.ts";
+import { ofKind } from "../../model/read-finding-fields.ts";
 
 export const tinyEnsembleRule: Rule<"tiny-ensemble"> = {
   kind: "tiny-ensemble",

@@ -1,4 +1,4 @@
-import type { FindingOf } from "../../model/finding-accessors.ts";
+import type { FindingOf } from "../../model/read-finding-fields.ts";
 
 /**
  * Formats a server list in the syntax that a Docker image expects.

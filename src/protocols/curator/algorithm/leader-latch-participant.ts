@@ -9,8 +9,8 @@
  * znode.
  */
 import type { Input } from "../../../simulation/protocol-runner/protocol-interface.ts";
+import type { Reply, Request } from "../../zookeeper-clients/algorithm/client-server-messages.ts";
 import { clientStep, clientWithLeader, type SessionChange } from "../../zookeeper-clients/algorithm/client-session.ts";
-import type { Reply, Request } from "../../zookeeper-clients/algorithm/messages.ts";
 import { initialSession } from "../../zookeeper-clients/algorithm/simulated-zookeeper-service.ts";
 import {
   type Contender,

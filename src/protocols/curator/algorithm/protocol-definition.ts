@@ -14,7 +14,7 @@ import {
   storeStep,
   storeWithLeader,
 } from "../../zookeeper-clients/algorithm/simulated-zookeeper-service.ts";
-import type { Store } from "../../zookeeper-clients/algorithm/zookeeper-service-state.ts";
+import type { Store } from "../../zookeeper-clients/algorithm/znodes-and-sessions-state.ts";
 import { contenderStep, initialPath, initialQueue } from "./leader-latch-participant.ts";
 import {
   type Contender,

@@ -13,7 +13,7 @@ import {
 } from "../../zookeeper-clients/presenter/election-table/rows-about-leader-znode.ts";
 import type { ZnodeElectionTableMessages } from "../../zookeeper-clients/presenter/en/election-table.ts";
 import { znodeMessagesOf } from "../../zookeeper-clients/presenter/translations.ts";
-import { explain } from "../explain/explain.ts";
+import { explain } from "../explain/explain-election.ts";
 import {
   type CuratorFact,
   type CuratorTrace,

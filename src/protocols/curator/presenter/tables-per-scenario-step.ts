@@ -1,6 +1,6 @@
 import type { Language } from "../../../locales/languages.ts";
+import type { Symbols } from "../../../render/colour-width-and-language.ts";
 import type { Block, Cell } from "../../../render/document-element-types.ts";
-import type { Symbols } from "../../../render/output-style.ts";
 import type { Section } from "../../api/protocol-output-interface.ts";
 import {
   type CuratorTrace,

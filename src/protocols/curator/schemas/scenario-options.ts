@@ -3,7 +3,7 @@ import { InputError } from "../../../errors/input-error.ts";
 import type { Cluster } from "../../../scenario/model/cluster.ts";
 import { maxServers } from "../../../scenario/model/limits.ts";
 import type { ProtocolExtension } from "../../../scenario/model/protocol-specific-fields.ts";
-import { findStepCommands, findUnknownSids } from "../../../scenario/normalize/steps.ts";
+import { findStepCommands, findUnknownSids } from "../../../scenario/normalize/validate-scenario-steps.ts";
 import {
   expectedMessage,
   integer,

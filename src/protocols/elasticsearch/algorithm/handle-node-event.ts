@@ -1,9 +1,9 @@
 import type { Address, Input } from "../../../simulation/protocol-runner/protocol-interface.ts";
-import { findMaster } from "./decide-after-ping-round.ts";
 import { answerPing, onPingResponse, sendPings, startPingRound } from "./discover-nodes-by-ping.ts";
 import * as faults from "./fault-detection.ts";
 import { onJoinerGone, onJoinRefused, onJoinRequest, onJoinTimeout, restartPinging, retryJoin } from "./join-master.ts";
-import type { ZenMessage } from "./messages.ts";
+import { findMaster } from "./join-or-elect-master.ts";
+import type { ZenMessage } from "./network-messages.ts";
 import {
   chainSteps,
   changeRole,

@@ -7,7 +7,7 @@ import type {
 } from "../../../simulation/protocol-runner/protocol-interface.ts";
 import { counterOf } from "../../../zxid.ts";
 import type { Reason, ZenEvent } from "./events.ts";
-import type { ZenMessage } from "./messages.ts";
+import type { ZenMessage } from "./network-messages.ts";
 import type { ZenOptions } from "./options.ts";
 import type { Answers } from "./ping-responses.ts";
 

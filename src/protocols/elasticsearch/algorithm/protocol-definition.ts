@@ -2,7 +2,7 @@ import type { Protocol } from "../../../simulation/protocol-runner/protocol-inte
 import type { ZenEvent } from "./events.ts";
 import { outcome, quietMs, status } from "./final-election-result.ts";
 import { step } from "./handle-node-event.ts";
-import type { ZenMessage } from "./messages.ts";
+import type { ZenMessage } from "./network-messages.ts";
 import { crash, createInitialNodes, type Node } from "./node-state.ts";
 import type { ZenOptions } from "./options.ts";
 

@@ -1,7 +1,7 @@
-import type { Summary } from "../../../compare/run-measurement-types.ts";
+import type { Summary } from "../../../compare/simulation-metrics-types.ts";
 import { measureTimeWithoutService } from "../../../compare/time-without-service.ts";
 import { listZenEvents, type ZenTrace } from "./events-to-explanation-entries.ts";
-import { minimumMasterNodesOf } from "./explain.ts";
+import { minimumMasterNodesOf } from "./explain-election.ts";
 
 /**
  * Summarizes an Elasticsearch trace for `compare`.

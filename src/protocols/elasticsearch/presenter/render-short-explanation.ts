@@ -1,7 +1,7 @@
 import { groupBy } from "../../../trace/query/group-array-by-key.ts";
 import type { Presenter, ServerGroupFact } from "../../api/protocol-output-interface.ts";
 import type { ZenEvent } from "../algorithm/events.ts";
-import { explain } from "../explain/explain.ts";
+import { explain } from "../explain/explain-election.ts";
 import type { ZenFact } from "../explain/explanation-types.ts";
 import { fullMessagesOf, messagesOf } from "./translations.ts";
 

@@ -1,7 +1,7 @@
 import type { Language } from "../../../locales/languages.ts";
 import { serverCell } from "../../../locales/message-helpers/format-server-lists.ts";
+import type { Symbols } from "../../../render/colour-width-and-language.ts";
 import type { Block, Cell, CellLine } from "../../../render/document-element-types.ts";
-import type { Symbols } from "../../../render/output-style.ts";
 import { groupBy } from "../../../trace/query/group-array-by-key.ts";
 import type { Range } from "../../../trace/query/trace-indexed-by-step-and-type.ts";
 import type { Section } from "../../api/protocol-output-interface.ts";

@@ -1,7 +1,7 @@
 /** Passes each input of a Kafka broker, such as a message or a timer, to the code that handles it. */
 import type { Address, Input, Step } from "../../../simulation/protocol-runner/protocol-interface.ts";
+import type { Reply } from "../../zookeeper-clients/algorithm/client-server-messages.ts";
 import { type Client, clientStep } from "../../zookeeper-clients/algorithm/client-session.ts";
-import type { Reply } from "../../zookeeper-clients/algorithm/messages.ts";
 import {
   onShutdownReply,
   requestControlledShutdown,
@@ -23,7 +23,7 @@ import { onControllerRpc } from "./handle-controller-requests.ts";
 import { brokerWithLeader } from "./initial-state.ts";
 import { type Broker, changeRole, type Draft, downBroker, type KafkaEffect, takeWriter } from "./model/broker-state.ts";
 import type { KafkaEvent, StateEvent } from "./model/events.ts";
-import type { BrokerMessage, KafkaMessage } from "./model/messages.ts";
+import type { BrokerMessage, KafkaMessage } from "./model/network-messages.ts";
 import { logOf } from "./model/replica-log.ts";
 import { brokerOf, brokersPath, controllerEpochPath, controllerPath, partitionOf } from "./model/znodes.ts";
 import { onFetchResponse, onLeaderDisconnected, repeatFetches } from "./partition-follower.ts";

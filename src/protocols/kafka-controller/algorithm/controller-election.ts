@@ -4,8 +4,8 @@
  * Later versions write both znodes in one transaction.
  */
 
+import type { Reply, Znode } from "../../zookeeper-clients/algorithm/client-server-messages.ts";
 import { ShardedMap } from "../../zookeeper-clients/algorithm/immutable-sharded-map.ts";
-import type { Reply, Znode } from "../../zookeeper-clients/algorithm/messages.ts";
 import { requestControlledShutdown, stopBroker } from "./controlled-shutdown.ts";
 import { addTask } from "./controller.ts";
 import { changeRole, type Draft, emitEvent, sendToZooKeeper } from "./model/broker-state.ts";

@@ -1,7 +1,7 @@
 /** The controller's RPCs to the brokers (ControllerChannelManager, ControllerBrokerRequestBatch). */
 
 import type { ActiveTask, Controller, Draft } from "./model/broker-state.ts";
-import type { AnnouncedPartition, ControllerRpc } from "./model/messages.ts";
+import type { AnnouncedPartition, ControllerRpc } from "./model/network-messages.ts";
 import { statePath } from "./model/znodes.ts";
 
 /**

@@ -6,8 +6,8 @@
  * real controller may open a new session, so Kafka 2.1 and later check /controller_epoch with every write.
  */
 
+import type { Reply, Znode } from "../../zookeeper-clients/algorithm/client-server-messages.ts";
 import { ShardedMap } from "../../zookeeper-clients/algorithm/immutable-sharded-map.ts";
-import type { Reply, Znode } from "../../zookeeper-clients/algorithm/messages.ts";
 import { notifyBrokers } from "./controller-requests-to-brokers.ts";
 import { decidePartitionState } from "./decide-partition-state.ts";
 import {

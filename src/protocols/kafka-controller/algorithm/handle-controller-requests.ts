@@ -1,7 +1,7 @@
 /** How a broker handles the controller's RPCs (ReplicaManager.becomeLeaderOrFollower, stopReplicas). */
 
 import { type Draft, emitEvent, type Replica } from "./model/broker-state.ts";
-import type { AnnouncedPartition, ControllerRpc } from "./model/messages.ts";
+import type { AnnouncedPartition, ControllerRpc } from "./model/network-messages.ts";
 import { makeFollower, sendFetches } from "./partition-follower.ts";
 import { makeLeader } from "./partition-leader.ts";
 

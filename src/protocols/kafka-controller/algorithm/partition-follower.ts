@@ -1,7 +1,7 @@
 /** The follower's side of replication (ReplicaFetcherThread). */
 
 import { type Broker, type Draft, emitEvent, type KafkaEffect, type Replica } from "./model/broker-state.ts";
-import type { AnnouncedPartition, PartitionFetchRequest, PartitionFetchResponse } from "./model/messages.ts";
+import type { AnnouncedPartition, PartitionFetchRequest, PartitionFetchResponse } from "./model/network-messages.ts";
 import { appendBatch, endOfEpoch, lastEpoch, truncateLog } from "./model/replica-log.ts";
 
 /** How long a leader delays its reply to a fetch request if there are no new records (replica.fetch.wait.max.ms). */

@@ -1,7 +1,7 @@
 /**
  * A partition leader: it appends records, answers fetches and maintains the in-sync replicas (kafka.cluster.Partition).
  */
-import type { Znode } from "../../zookeeper-clients/algorithm/messages.ts";
+import type { Znode } from "../../zookeeper-clients/algorithm/client-server-messages.ts";
 import {
   type Broker,
   type Draft,
@@ -11,7 +11,7 @@ import {
   type Replica,
   requestStateWrite,
 } from "./model/broker-state.ts";
-import type { AnnouncedPartition, PartitionFetchRequest, PartitionFetchResponse } from "./model/messages.ts";
+import type { AnnouncedPartition, PartitionFetchRequest, PartitionFetchResponse } from "./model/network-messages.ts";
 import { appendRecords, findDivergence, recordsFrom } from "./model/replica-log.ts";
 import { encodePartitionState, partitionOf, statePath } from "./model/znodes.ts";
 

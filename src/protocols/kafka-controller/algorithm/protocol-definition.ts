@@ -14,7 +14,7 @@ import { initialRecordCounts, initialReplicas } from "./initial-state.ts";
 import { isAtRest } from "./is-cluster-stable.ts";
 import { type Broker, downBroker } from "./model/broker-state.ts";
 import type { KafkaEvent, StateEvent } from "./model/events.ts";
-import type { KafkaMessage } from "./model/messages.ts";
+import type { KafkaMessage } from "./model/network-messages.ts";
 import type { Options } from "./model/options.ts";
 import { createInitialService, type Service, serviceStep } from "./simulated-zookeeper.ts";
 

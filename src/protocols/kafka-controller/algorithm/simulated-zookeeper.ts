@@ -5,10 +5,10 @@ import {
   storeStep,
   storeWithLeader,
 } from "../../zookeeper-clients/algorithm/simulated-zookeeper-service.ts";
-import type { Store } from "../../zookeeper-clients/algorithm/zookeeper-service-state.ts";
+import type { Store } from "../../zookeeper-clients/algorithm/znodes-and-sessions-state.ts";
 import { initialEpoch, initialRecordCounts, initialStoredPartition, persistentPaths } from "./initial-state.ts";
 import type { KafkaEvent, StateEvent } from "./model/events.ts";
-import type { KafkaMessage } from "./model/messages.ts";
+import type { KafkaMessage } from "./model/network-messages.ts";
 import type { Options } from "./model/options.ts";
 import {
   brokerPath,

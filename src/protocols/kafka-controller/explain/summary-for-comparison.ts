@@ -1,4 +1,4 @@
-import type { Summary } from "../../../compare/run-measurement-types.ts";
+import type { Summary } from "../../../compare/simulation-metrics-types.ts";
 import { viewOf } from "../../../trace/query/trace-indexed-by-step-and-type.ts";
 import { measureZnodeOutages } from "../../zookeeper-clients/explain/time-without-leader.ts";
 import { controllerPath } from "../algorithm/model/znodes.ts";

@@ -12,7 +12,7 @@ import type { ZnodeElectionTableMessages } from "../../zookeeper-clients/present
 import { znodeMessagesOf } from "../../zookeeper-clients/presenter/translations.ts";
 import { initialEpoch } from "../algorithm/initial-state.ts";
 import { controllerPath } from "../algorithm/model/znodes.ts";
-import { explain } from "../explain/explain.ts";
+import { explain } from "../explain/explain-controller-and-partitions.ts";
 import type { KafkaFact } from "../explain/explanation-types.ts";
 import { groupByKey } from "../explain/group-identical-partitions.ts";
 import type { AnyEvent, TracedEvent } from "../explain/trace-types.ts";

@@ -4,8 +4,8 @@
  */
 
 import type { Language } from "../../../locales/languages.ts";
+import type { Symbols } from "../../../render/colour-width-and-language.ts";
 import type { Block, Cell } from "../../../render/document-element-types.ts";
-import type { Symbols } from "../../../render/output-style.ts";
 import { sanitize } from "../../../text/strip-control-characters.ts";
 import { sidsOf } from "../../../trace/cluster/sort-server-ids.ts";
 import { lineOf, type Range, viewOf } from "../../../trace/query/trace-indexed-by-step-and-type.ts";

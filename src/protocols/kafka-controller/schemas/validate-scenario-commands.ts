@@ -2,7 +2,7 @@ import { unknownNameErrorCode } from "../../../errors/did-you-mean.ts";
 import type { LocatedError } from "../../../errors/input-error.ts";
 import { formatPath, type Path } from "../../../errors/path-to-invalid-field.ts";
 import type { Cluster } from "../../../scenario/model/cluster.ts";
-import { findStepCommands, findUnknownSids } from "../../../scenario/normalize/steps.ts";
+import { findStepCommands, findUnknownSids } from "../../../scenario/normalize/validate-scenario-steps.ts";
 
 /** Returns an error for each unknown partition name or sid in the scenario's commands. */
 export function validateCommands({ steps, servers }: Cluster, partitions: readonly string[]): LocatedError[] {

@@ -1,10 +1,10 @@
 /** Terms and voting (Raft paper §5.1, §5.2, §5.4.1), and pre-vote (Ongaro's thesis §9.6; PreVote in etcd-io/raft). */
 
-import type { EffectCollector } from "./collect-state-changes-and-messages.ts";
 import type { BallotReason, RaftEvent } from "./events.ts";
 import { endOf, isUpToDate } from "./log.ts";
-import type { VoteRequest, VoteResult } from "./messages.ts";
+import type { VoteRequest, VoteResult } from "./network-messages.ts";
 import { becomeLeader } from "./replication.ts";
+import type { EffectCollector } from "./server-output-builder.ts";
 
 /** Starts an election or a pre-vote (a trial election), because the server has not heard from a leader in time. */
 export function onElectionTimeout(collector: EffectCollector): void {

@@ -1,6 +1,5 @@
 /** The follower's side of log replication: AppendEntries as in figure 2 of the Raft paper (§5.3). */
 
-import type { EffectCollector } from "./collect-state-changes-and-messages.ts";
 import { learnTerm, stepDown } from "./election.ts";
 import {
   append,
@@ -12,7 +11,8 @@ import {
   lengthOf,
   termAt,
 } from "./log.ts";
-import type { AppendEntries } from "./messages.ts";
+import type { AppendEntries } from "./network-messages.ts";
+import type { EffectCollector } from "./server-output-builder.ts";
 
 /** Handles entries or a heartbeat from a leader. */
 export function onAppendEntries(collector: EffectCollector, from: number, message: AppendEntries): void {

@@ -1,10 +1,9 @@
 import type { Input, Step } from "../../../simulation/protocol-runner/protocol-interface.ts";
-import { EffectCollector } from "./collect-state-changes-and-messages.ts";
 import { learnTerm, onElectionTimeout, onVoteRequest, onVoteResult } from "./election.ts";
 import type { RaftEvent } from "./events.ts";
 import { onAppendEntries } from "./follower.ts";
 import { startWithLeader } from "./initial-leader.ts";
-import type { RaftMessage } from "./messages.ts";
+import type { RaftMessage } from "./network-messages.ts";
 import {
   appendClientEntries,
   commitReleasedEntries,
@@ -13,6 +12,7 @@ import {
   releaseHeldEntries,
   sendHeartbeats,
 } from "./replication.ts";
+import { EffectCollector } from "./server-output-builder.ts";
 import type { Server } from "./server-state.ts";
 
 /** Handles one input of a Raft server and returns its new state and effects (figure 2 of the paper). */

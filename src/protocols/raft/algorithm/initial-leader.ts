@@ -1,6 +1,6 @@
-import type { EffectCollector } from "./collect-state-changes-and-messages.ts";
 import { initialCommitIndex, initialTerm } from "./initial-state.ts";
 import { commonPrefixLength, emptyLog, type Log, lengthOf } from "./log.ts";
+import type { EffectCollector } from "./server-output-builder.ts";
 import type { Config, Progress } from "./server-state.ts";
 
 /** Sets up a server as if `leader` had already won an election, with every running voter's vote. */

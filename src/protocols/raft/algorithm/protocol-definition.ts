@@ -4,7 +4,7 @@ import { isAtRest, outcome, status } from "./final-election-result.ts";
 import { step } from "./handle-server-event.ts";
 import { createInitialServers } from "./initial-state.ts";
 import { emptyLog } from "./log.ts";
-import type { RaftMessage } from "./messages.ts";
+import type { RaftMessage } from "./network-messages.ts";
 import { crash, createDownServer, type RaftOptions, type Server } from "./server-state.ts";
 
 /**

@@ -1,8 +1,8 @@
 /** The leader's side of log replication (Raft paper §5.3, §5.4.2 and §8). */
 
-import type { EffectCollector } from "./collect-state-changes-and-messages.ts";
 import { append, endOf, entriesAfter, entriesUpTo, lengthOf, termAt } from "./log.ts";
-import type { AppendEntries, AppendEntriesResult } from "./messages.ts";
+import type { AppendEntries, AppendEntriesResult } from "./network-messages.ts";
+import type { EffectCollector } from "./server-output-builder.ts";
 import type { Progress } from "./server-state.ts";
 
 /** Makes the server leader after it has won a majority of the votes. */

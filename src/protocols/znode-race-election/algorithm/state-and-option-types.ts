@@ -1,8 +1,8 @@
 import type { Effect, Step } from "../../../simulation/protocol-runner/protocol-interface.ts";
+import type { Reply, Request } from "../../zookeeper-clients/algorithm/client-server-messages.ts";
 import type { Client } from "../../zookeeper-clients/algorithm/client-session.ts";
-import type { Reply, Request } from "../../zookeeper-clients/algorithm/messages.ts";
 import type { ZnodeEvent } from "../../zookeeper-clients/algorithm/session-and-watch-trace-events.ts";
-import type { Store } from "../../zookeeper-clients/algorithm/zookeeper-service-state.ts";
+import type { Store } from "../../zookeeper-clients/algorithm/znodes-and-sessions-state.ts";
 
 export interface RaceOptions {
   /** Number of partitions. Each has its own leader and a replica on every server. */

@@ -10,7 +10,7 @@ import { renderFooterSentences } from "../../zookeeper-clients/presenter/electio
 import { buildZnodeRows, ownerAt } from "../../zookeeper-clients/presenter/election-table/rows-about-leader-znode.ts";
 import { znodeMessagesOf } from "../../zookeeper-clients/presenter/translations.ts";
 import { leaderPath } from "../algorithm/state-and-option-types.ts";
-import { explain } from "../explain/explain.ts";
+import { explain } from "../explain/explain-election.ts";
 import { partitionsOf, type RaceFact, type TracedRaceEvent } from "../explain/explanation-types.ts";
 import { shortExplanation } from "./render-short-explanation.ts";
 import { messagesOf } from "./translations.ts";

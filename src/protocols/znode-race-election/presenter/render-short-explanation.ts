@@ -1,6 +1,6 @@
 import { viewOf } from "../../../trace/query/trace-indexed-by-step-and-type.ts";
 import type { Presenter } from "../../api/protocol-output-interface.ts";
-import { explainNonLeaders } from "../../zookeeper-clients/explain/why-others-did-not-win.ts";
+import { explainNonLeaders } from "../../zookeeper-clients/explain/why-participants-lost-election.ts";
 import {
   collectStepStatistics,
   type RaceFact,

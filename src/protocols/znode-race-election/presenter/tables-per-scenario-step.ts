@@ -1,7 +1,7 @@
 import type { Language } from "../../../locales/languages.ts";
 import { serverCell } from "../../../locales/message-helpers/format-server-lists.ts";
+import type { Symbols } from "../../../render/colour-width-and-language.ts";
 import type { Block, Cell } from "../../../render/document-element-types.ts";
-import type { Symbols } from "../../../render/output-style.ts";
 import type { Section } from "../../api/protocol-output-interface.ts";
 import { leaderPath } from "../algorithm/state-and-option-types.ts";
 import {

@@ -1,7 +1,7 @@
 import type { ClusterView } from "../../../simulation/protocol-runner/protocol-interface.ts";
 import type { Client } from "./client-session.ts";
 import { pingIntervalMs, readTimeoutMs } from "./sessions.ts";
-import type { Store } from "./zookeeper-service-state.ts";
+import type { Store } from "./znodes-and-sessions-state.ts";
 
 /**
  * Whether it is certain that no ZooKeeper session will begin or expire. Every running server must have a healthy

@@ -3,7 +3,7 @@
  * Protocols such as Curator pass each message and timer to `clientStep` before they handle it themselves.
  */
 import type { Effect, Input, Message } from "../../../simulation/protocol-runner/protocol-interface.ts";
-import type { Reply, Request } from "./messages.ts";
+import type { Reply, Request } from "./client-server-messages.ts";
 import { pingIntervalMs, pingTimerKey, readTimeoutMs, remainingIntervalRange } from "./sessions.ts";
 
 export interface Client {

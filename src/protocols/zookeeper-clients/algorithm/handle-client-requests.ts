@@ -1,6 +1,6 @@
 /** Handles client requests in the ZooKeeper service. */
 import type { Message } from "../../../simulation/protocol-runner/protocol-interface.ts";
-import type { Reply, Request } from "./messages.ts";
+import type { Reply, Request } from "./client-server-messages.ts";
 import type { ZnodeEvent } from "./session-and-watch-trace-events.ts";
 import { endSession, openSession, touchSession } from "./sessions.ts";
 import {
@@ -13,7 +13,7 @@ import {
   triggerWatches,
   znodeEvent,
 } from "./znode-tree.ts";
-import { type Draft, emitEvent, reply } from "./zookeeper-service-state.ts";
+import { type Draft, emitEvent, reply } from "./znodes-and-sessions-state.ts";
 
 const requestKinds: ReadonlySet<string> = new Set<Request["kind"]>([
   "connect",

@@ -1,5 +1,5 @@
 /** The trace events of the ZooKeeper service. Their field `held` is the total number of watches after the event. */
-import type { WatchEventType } from "./messages.ts";
+import type { WatchEventType } from "./client-server-messages.ts";
 
 export type ZnodeEvent =
   /**

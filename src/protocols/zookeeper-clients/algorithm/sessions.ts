@@ -4,7 +4,7 @@
  */
 import { dropWatches } from "./watches.ts";
 import { deleteZnode } from "./znode-tree.ts";
-import { type Draft, emitEvent, reply, type Session, type StoreEffect } from "./zookeeper-service-state.ts";
+import { type Draft, emitEvent, reply, type Session, type StoreEffect } from "./znodes-and-sessions-state.ts";
 
 /**
  * Returns the time between an idle client's pings, in ms (ClientCnxn.SendThread.run). It is at most a third of the

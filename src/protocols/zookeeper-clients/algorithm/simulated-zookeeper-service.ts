@@ -3,9 +3,9 @@
  * exactly at their timeout. A real session can last up to one tickTime longer (SessionTrackerImpl).
  */
 import type { Input, Message } from "../../../simulation/protocol-runner/protocol-interface.ts";
+import type { Request } from "./client-server-messages.ts";
 import { handleRequest, isRequest } from "./handle-client-requests.ts";
 import { ShardedMap } from "./immutable-sharded-map.ts";
-import type { Request } from "./messages.ts";
 import {
   disconnect,
   endSession,
@@ -17,7 +17,7 @@ import {
 } from "./sessions.ts";
 import { noWatches } from "./watches.ts";
 import { addWatch, addZnode } from "./znode-tree.ts";
-import { draftOf, finishDraft, type Store, type StoreEffect, type StoreStep } from "./zookeeper-service-state.ts";
+import { draftOf, finishDraft, type Store, type StoreEffect, type StoreStep } from "./znodes-and-sessions-state.ts";
 
 /** Creates the state of a ZooKeeper service without sessions. `paths` lists its persistent znodes, parents first. */
 export function emptyStore(paths: readonly string[] = []): Store {

@@ -1,9 +1,9 @@
 /** The znode tree and its watches (DataTree, WatchManager). */
 
-import type { WatchEventType, Znode } from "./messages.ts";
+import type { WatchEventType, Znode } from "./client-server-messages.ts";
 import type { ZnodeEvent } from "./session-and-watch-trace-events.ts";
 import { setWatch, withoutWatch } from "./watches.ts";
-import { type Draft, emitEvent, reply } from "./zookeeper-service-state.ts";
+import { type Draft, emitEvent, reply } from "./znodes-and-sessions-state.ts";
 
 /** Returns a znode's children, in order of creation. */
 export function childrenOf(draft: Draft, path: string): Znode[] {

@@ -9,7 +9,7 @@ import { findEquivalentRelease } from "../../model/zookeeper-versions.ts";
 import { convertUnits } from "../../parse-values/parse-durations-and-percentages.ts";
 import { parseCellValue } from "../../parse-values/table-column-names.ts";
 import { buildSetupSteps, canonicalizeSteps, findTopLevelStep } from "./scenario-step-shorthand.ts";
-import { canonicalizeServers, looksLikeServer } from "./server-aliases.ts";
+import { canonicalizeServers, looksLikeServer } from "./server-field-shorthand.ts";
 import { translateChineseFields } from "./translate-chinese-field-names.ts";
 
 type Data = Record<string, unknown>;

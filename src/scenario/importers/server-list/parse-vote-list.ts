@@ -14,7 +14,7 @@ import {
   votePattern,
 } from "../../parse-values/parse-vote-tuples.ts";
 import { tableToDescription } from "../table/rows-to-servers.ts";
-import { countWordsToDigits, hasSignificantWords } from "./detect-words-that-affect-election.ts";
+import { countWordsToDigits, hasSignificantWords } from "./detect-crash-and-role-keywords.ts";
 
 /** Maximum length of a vote list, in characters. The examples in articles are much shorter. */
 export const maxLength = 10_000;

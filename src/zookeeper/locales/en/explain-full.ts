@@ -1,4 +1,4 @@
-import { en as frame } from "../../../locales/en/explanation.ts";
+import { en as frame } from "../../../locales/en/explanation-headings.ts";
 import {
   capitalize,
   explainUnknownQuorum,

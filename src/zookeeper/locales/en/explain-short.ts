@@ -1,4 +1,5 @@
-import { en as frame } from "../../../locales/en/explanation.ts";
+import { en as service } from "../../../locales/en/client-downtime.ts";
+import { en as frame } from "../../../locales/en/explanation-headings.ts";
 import {
   capitalize,
   duration,
@@ -9,13 +10,12 @@ import {
   pluralForm,
   shortServers,
 } from "../../../locales/en/grammar.ts";
-import { en as service } from "../../../locales/en/write-outage-durations.ts";
 import { parseWriteStep } from "../../../locales/message-helpers/describe-scenario-steps.ts";
 import { formatSpan, formatThousands } from "../../../locales/message-helpers/format-numbers.ts";
 import type { SyncTimeout } from "../../../locales/message-helpers/outage-message-types.ts";
 import type { Support } from "../../../trace/cluster/count-votes-toward-quorum.ts";
 import type { Outage } from "../../../trace/trackers/outages.ts";
-import type { StepClaim, VoteRule } from "../../short-explanation/main-event-types.ts";
+import type { StepClaim, VoteRule } from "../../short-explanation/event-list-item-types.ts";
 import type { AnswerClaim } from "../../short-explanation/who-leads-and-why.ts";
 import type { LossStatement } from "../../short-explanation/why-others-lost.ts";
 

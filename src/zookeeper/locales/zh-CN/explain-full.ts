@@ -1,5 +1,5 @@
 import { formatSpan } from "../../../locales/message-helpers/format-numbers.ts";
-import { zhCN as frame } from "../../../locales/zh-CN/explanation.ts";
+import { zhCN as frame } from "../../../locales/zh-CN/explanation-headings.ts";
 import { explainUnknownQuorum, formatSupport, list, servers } from "../../../locales/zh-CN/grammar.ts";
 import type { GroupSupport, Support } from "../../../trace/cluster/count-votes-toward-quorum.ts";
 import { maxOf } from "../../../trace/cluster/stack-safe-min-max.ts";

@@ -1,6 +1,7 @@
 import { parseWriteStep } from "../../../locales/message-helpers/describe-scenario-steps.ts";
 import { formatSpan, formatThousands } from "../../../locales/message-helpers/format-numbers.ts";
-import { zhCN as frame } from "../../../locales/zh-CN/explanation.ts";
+import { zhCN as service } from "../../../locales/zh-CN/client-downtime.ts";
+import { zhCN as frame } from "../../../locales/zh-CN/explanation-headings.ts";
 import {
   duration,
   explainUnknownQuorum,
@@ -9,7 +10,6 @@ import {
   padBeforeChinese,
   servers,
 } from "../../../locales/zh-CN/grammar.ts";
-import { zhCN as service } from "../../../locales/zh-CN/write-outage-durations.ts";
 import type { Support } from "../../../trace/cluster/count-votes-toward-quorum.ts";
 import type { ShortExplanationMessages } from "../en/explain-short.ts";
 

@@ -3,7 +3,7 @@ import type { ServerState } from "../../election/server-state.ts";
 import type { ElectionEffect } from "../../election/state-machine-input-and-output-types.ts";
 import type { Vote } from "../../election/vote.ts";
 import type { VoteSet } from "../../election/vote-set.ts";
-import type { Ballot } from "./state-shared-by-all-servers.ts";
+import type { Ballot } from "./replay-settings-and-callbacks.ts";
 
 export type DecidedEffect = Extract<ElectionEffect, { kind: "decided" }>;
 

@@ -5,7 +5,7 @@ import type { ElectionEffect } from "../../election/state-machine-input-and-outp
 import type { Notification } from "../../election/vote-notification.ts";
 import { type ReportedServer, TraceReporter } from "../../simulation/emit-trace-events.ts";
 import type { Divergence } from "./mismatch-between-log-and-algorithm.ts";
-import type { ReplayContext } from "./state-shared-by-all-servers.ts";
+import type { ReplayContext } from "./replay-settings-and-callbacks.ts";
 
 /** Emits one replayed server's trace events, each with the log record that it comes from. */
 export class ServerReporter {

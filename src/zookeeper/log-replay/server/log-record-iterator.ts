@@ -1,6 +1,6 @@
 import type { Entry } from "../../../logs/model/log-record-types.ts";
 import type { AnnotatedRecord } from "../segments/split-log-by-election.ts";
-import type { Ballot } from "./state-shared-by-all-servers.ts";
+import type { Ballot } from "./replay-settings-and-callbacks.ts";
 
 type Notification = Extract<Entry, { kind: "notification" }>;
 

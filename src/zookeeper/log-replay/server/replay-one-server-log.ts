@@ -12,11 +12,11 @@ import type { Notification } from "../../election/vote-notification.ts";
 import { type DecidedEffect, inferLoggedDecision } from "./election-decision-from-log.ts";
 import { ServerReporter } from "./emit-server-events.ts";
 import { PhaseReporter } from "./emit-zab-phase-events.ts";
-import { ExpectedVotes } from "./expected-votes.ts";
 import { countNotificationsAhead, endsFinalizeWait } from "./infer-vote-processing-order.ts";
 import { ballotOf, type Lookahead } from "./log-record-iterator.ts";
 import type { Act } from "./mismatch-between-log-and-algorithm.ts";
-import type { Ballot, ReplayContext } from "./state-shared-by-all-servers.ts";
+import type { Ballot, ReplayContext } from "./replay-settings-and-callbacks.ts";
+import { ExpectedVotes } from "./votes-predicted-by-algorithm.ts";
 import { VotesBeforeElection } from "./votes-received-before-election.ts";
 import { findLeaveReason } from "./why-server-stopped-leading-or-following.ts";
 

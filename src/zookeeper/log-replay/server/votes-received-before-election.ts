@@ -2,7 +2,7 @@ import type { Entry } from "../../../logs/model/log-record-types.ts";
 import type { TimedRecord } from "../../../logs/timeline/timestamped-log-record.ts";
 import { sameVote } from "../../election/vote.ts";
 import { ballotOf } from "./log-record-iterator.ts";
-import type { Ballot } from "./state-shared-by-all-servers.ts";
+import type { Ballot } from "./replay-settings-and-callbacks.ts";
 
 type NotificationEntry = Extract<Entry, { kind: "notification" }>;
 

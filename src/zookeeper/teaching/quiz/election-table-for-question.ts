@@ -1,6 +1,6 @@
 import type { ElectionTableMessages } from "../../../locales/en/election-table.ts";
+import type { Symbols } from "../../../render/colour-width-and-language.ts";
 import type { Block } from "../../../render/document-element-types.ts";
-import type { Symbols } from "../../../render/output-style.ts";
 import type { Vote } from "../../../trace/format/events.ts";
 import { TraceView } from "../../../trace/query/trace-indexed-by-step-and-type.ts";
 import type { ZooKeeperView } from "../../../trace/query/zookeeper-trace-type.ts";

@@ -1,7 +1,7 @@
 /** Renders quiz questions in the user's language. */
 import type { ElectionTableMessages } from "../../../locales/en/election-table.ts";
+import type { Symbols } from "../../../render/colour-width-and-language.ts";
 import type { Block } from "../../../render/document-element-types.ts";
-import type { Symbols } from "../../../render/output-style.ts";
 import { firstDifference, isBetterVote, sameVote } from "../../../trace/cluster/compare-votes.ts";
 import { supportOf } from "../../../trace/cluster/count-votes-toward-quorum.ts";
 import { sidsOf } from "../../../trace/cluster/sort-server-ids.ts";

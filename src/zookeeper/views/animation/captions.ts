@@ -6,7 +6,7 @@ import {
   formatElectionTableVote,
   formatElectionTableZxid,
 } from "../common/vote-and-zxid-notation.ts";
-import type { PlannedScene } from "./scene.ts";
+import type { PlannedScene } from "./build-one-scene.ts";
 
 interface Context {
   readonly words: ElectionTableMessages;

@@ -3,10 +3,10 @@
 import type { ElectionTableMessages } from "../../../locales/en/election-table.ts";
 import type { Animation, Moment, Scene } from "../../../render/animation/animation-types.ts";
 import { splitIntoCaptions } from "../../../render/animation/captions.ts";
+import type { Symbols } from "../../../render/colour-width-and-language.ts";
 import { dropShortOnlyRows } from "../../../render/election-table/merge-equal-columns.ts";
 import { addNetwork, trackNetwork } from "../../../render/election-table/network-faults.ts";
-import type { Symbols } from "../../../render/output-style.ts";
-import { buildFailedExpectationBlocks } from "../../../render/report-failed-leader-expectation.ts";
+import { buildFailedExpectationBlocks } from "../../../render/report-leader-mismatch.ts";
 import { sortUnique } from "../../../trace/cluster/sort-server-ids.ts";
 import type { ZooKeeperView } from "../../../trace/query/zookeeper-trace-type.ts";
 import { counterOf } from "../../../zxid.ts";
@@ -17,9 +17,9 @@ import { buildChapters, type Chapter, type Frame, votesIn } from "../election-ta
 import { renderFooter } from "../election-table/footer.ts";
 import { describeOutcome, describeSubject, renderLegend } from "../election-table/header.ts";
 import { buildElectionTable, type RowContext } from "../election-table/render-rows.ts";
+import { buildLabelScene, type PlannedScene, type SceneContext, trackOwnVotes } from "./build-one-scene.ts";
 import { renderCaption } from "./captions.ts";
 import { buildElectionScenes } from "./election-scenes.ts";
-import { buildLabelScene, type PlannedScene, type SceneContext, trackOwnVotes } from "./scene.ts";
 
 type Writes = ReadonlyMap<number, { readonly zxid: bigint }>;
 

@@ -14,8 +14,8 @@ import { formatElectionTableVote, formatElectionTableZxid } from "../common/vote
 import type { Frame, VoteChange } from "../election-table/build-rows.ts";
 import type { CellState } from "../election-table/table-cell-content.ts";
 import { decidingRuleOf } from "../election-table/vote-change-reasons.ts";
+import { buildLabelScene, buildScene, buildTallies, type PlannedScene, type SceneContext } from "./build-one-scene.ts";
 import { sceneSourceCode } from "./java-source-for-each-scene.ts";
-import { buildLabelScene, buildScene, buildTallies, type PlannedScene, type SceneContext } from "./scene.ts";
 import { findCountedVotes } from "./vote-count-per-server.ts";
 import { FlightFinder } from "./votes-in-flight.ts";
 

@@ -3,7 +3,7 @@ import type { Vote } from "../../../trace/format/events.ts";
 import { formatElectionTableVote } from "../common/vote-and-zxid-notation.ts";
 import type { Frame } from "../election-table/build-rows.ts";
 import { type CellState, isSameCellState } from "../election-table/table-cell-content.ts";
-import type { SceneContext } from "./scene.ts";
+import type { SceneContext } from "./build-one-scene.ts";
 
 /** With more servers than this, the animation does not list the votes that each server has counted. */
 const maxServers = 9;

@@ -11,7 +11,7 @@ import { votersOf } from "../../timeline/state-and-vote-history.ts";
 import { formatElectionTableVote } from "../common/vote-and-zxid-notation.ts";
 import type { Frame, VoteChange } from "../election-table/build-rows.ts";
 import { isUnresponsive } from "../election-table/table-cell-content.ts";
-import type { SceneContext } from "./scene.ts";
+import type { SceneContext } from "./build-one-scene.ts";
 
 interface Notification {
   readonly from: number;

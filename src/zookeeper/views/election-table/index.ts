@@ -1,10 +1,10 @@
 import type { ElectionTableMessages } from "../../../locales/en/election-table.ts";
+import type { Symbols } from "../../../render/colour-width-and-language.ts";
 import type { Block } from "../../../render/document-element-types.ts";
 import { maxSlideRows } from "../../../render/election-table/collapse-rows.ts";
 import { addNetwork, trackNetwork } from "../../../render/election-table/network-faults.ts";
 import { buildElectionTableHeading } from "../../../render/election-table-heading.ts";
-import type { Symbols } from "../../../render/output-style.ts";
-import { buildFailedExpectationBlocks } from "../../../render/report-failed-leader-expectation.ts";
+import { buildFailedExpectationBlocks } from "../../../render/report-leader-mismatch.ts";
 import { excerptStep } from "../../../trace/query/state-before-and-after-a-step.ts";
 import type { ZooKeeperView } from "../../../trace/query/zookeeper-trace-type.ts";
 import { trackLastWrites } from "../../explain/trackers/last-zxid-per-server.ts";

@@ -1,11 +1,11 @@
 import type { ElectionTableMessages } from "../../../locales/en/election-table.ts";
+import type { Symbols } from "../../../render/colour-width-and-language.ts";
 import type {
   CellShape,
   ElectionTable,
   ElectionTableCell,
   ElectionTableRow,
 } from "../../../render/election-table/table-types.ts";
-import type { Symbols } from "../../../render/output-style.ts";
 import { sanitize } from "../../../text/strip-control-characters.ts";
 import type { StepAction, Vote } from "../../../trace/format/events.ts";
 import {

@@ -4,7 +4,7 @@ import { sidsOf, sortUnique } from "../../../trace/cluster/sort-server-ids.ts";
 import { maxOf } from "../../../trace/cluster/stack-safe-min-max.ts";
 import type { Vote } from "../../../trace/format/events.ts";
 import { groupBy } from "../../../trace/query/group-array-by-key.ts";
-import { condenseThreshold } from "../../../trace/query/large-cluster-threshold.ts";
+import { condenseThreshold } from "../../../trace/query/max-cluster-size-for-detailed-output.ts";
 import { roundOf } from "../../explain/filter-explanation.ts";
 import type {
   Fact,

@@ -1,5 +1,5 @@
 import type { TableMessages } from "../../../locales/index.ts";
-import type { Symbols } from "../../../render/output-style.ts";
+import type { Symbols } from "../../../render/colour-width-and-language.ts";
 import type { Vote } from "../../../trace/format/events.ts";
 import type { FactFilter } from "../../explain/filter-explanation.ts";
 import type { Comparison, Explanation, Fact } from "../../explanation-types/explanation.ts";

@@ -15,7 +15,7 @@ import { buildChapters, votesIn } from "../election-table/build-rows.ts";
 import { describeWrites } from "../election-table/describe-write-outcomes.ts";
 import { describeIdleCluster } from "../election-table/footer.ts";
 import { timeOfDay } from "../election-table/render-rows.ts";
-import { renderAnswerStatement, renderLossStatement } from "./describe-result.ts";
+import { renderAnswerStatement, renderLossStatement } from "./describe-election-result.ts";
 import { renderStepItems, type StepItem } from "./list-of-events.ts";
 import type { SentenceContext } from "./rendering-options.ts";
 

@@ -1,7 +1,7 @@
 import type { TableMessages } from "../../../locales/index.ts";
 import { serverCell } from "../../../locales/message-helpers/format-server-lists.ts";
+import type { Symbols } from "../../../render/colour-width-and-language.ts";
 import type { Cell, CellLine, Table } from "../../../render/document-element-types.ts";
-import type { Symbols } from "../../../render/output-style.ts";
 import { supportOf } from "../../../trace/cluster/count-votes-toward-quorum.ts";
 import type { TallyEvent, TraceCluster, Vote } from "../../../trace/format/events.ts";
 import type { PhaseMessages } from "../../locales/en/zab-phase-tables.ts";

@@ -6,7 +6,7 @@ import type { ExplainMessages } from "../../locales/en/explain-full.ts";
 import type { ChangeText, WhatIfMessages } from "../../locales/en/what-if.ts";
 import type { Attempt, ChangeFact, SmallestChange, WhyNot } from "../../what-if/result-types.ts";
 import { chooseVoteNotation, formatRoundVote } from "../common/vote-and-zxid-notation.ts";
-import { describeAnswer, describeLoss } from "../explain-full/describe-result.ts";
+import { describeAnswer, describeLoss } from "../explain-full/describe-election-result.ts";
 import { describeChange, formatChangedValue } from "./describe-changes.ts";
 
 export interface WhyNotMessages {

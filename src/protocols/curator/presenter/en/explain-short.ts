@@ -1,7 +1,7 @@
 import { pluralForm, servers, serversInOrder } from "../../../../locales/en/grammar.ts";
 import { formatThousands } from "../../../../locales/message-helpers/format-numbers.ts";
 import type { ServerGroupFact, ShortFactMessages } from "../../../api/protocol-output-interface.ts";
-import type { Absence } from "../../../zookeeper-clients/explain/why-server-is-not-a-candidate.ts";
+import type { Absence } from "../../../zookeeper-clients/explain/why-participant-missed-election.ts";
 import { en as sessions } from "../../../zookeeper-clients/presenter/en/explain-short.ts";
 import type { CuratorFact } from "../../explain/explanation-types.ts";
 

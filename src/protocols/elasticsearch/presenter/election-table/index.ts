@@ -4,7 +4,7 @@ import type { ElectionTableOptions } from "../../../api/protocol-output-interfac
 import { renderProtocolElectionTable } from "../../../election-table/build-table.ts";
 import { ordersByStateVersion } from "../../explain/candidate-ranking.ts";
 import type { ZenTrace } from "../../explain/events-to-explanation-entries.ts";
-import { countEligibleNodes, explain, minimumMasterNodesOf } from "../../explain/explain.ts";
+import { countEligibleNodes, explain, minimumMasterNodesOf } from "../../explain/explain-election.ts";
 import { mastersWithFollowersAt } from "../../explain/two-masters-at-once.ts";
 import type { ZenElectionTableMessages } from "../en/election-table.ts";
 import { messagesOf } from "../translations.ts";

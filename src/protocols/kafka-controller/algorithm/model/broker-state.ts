@@ -3,7 +3,7 @@ import type { Effect } from "../../../../simulation/protocol-runner/protocol-int
 import { type Client, newClient } from "../../../zookeeper-clients/algorithm/client-session.ts";
 import { ShardedMap } from "../../../zookeeper-clients/algorithm/immutable-sharded-map.ts";
 import type { KafkaEvent, PartitionChangeReason, PartitionKeptReason, StateEvent } from "./events.ts";
-import type { KafkaMessage, StateWriteReason } from "./messages.ts";
+import type { KafkaMessage, StateWriteReason } from "./network-messages.ts";
 import type { Options } from "./options.ts";
 import type { Selector } from "./partition-leader-selectors.ts";
 import type { ReplicaLog } from "./replica-log.ts";

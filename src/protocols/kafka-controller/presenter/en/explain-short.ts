@@ -3,7 +3,7 @@ import { formatThousands } from "../../../../locales/message-helpers/format-numb
 import { orderedLabel } from "../../../../locales/message-helpers/format-server-lists.ts";
 import type { StepAction } from "../../../../trace/format/events.ts";
 import type { ShortFactMessages } from "../../../api/protocol-output-interface.ts";
-import type { Absence as Away } from "../../../zookeeper-clients/explain/why-server-is-not-a-candidate.ts";
+import type { Absence as Away } from "../../../zookeeper-clients/explain/why-participant-missed-election.ts";
 import { en as sessions } from "../../../zookeeper-clients/presenter/en/explain-short.ts";
 import type { Alike, KafkaFact, ReplicaState } from "../../explain/explanation-types.ts";
 import { describeDataLoss, words } from "./explain-full.ts";

@@ -4,7 +4,7 @@ import type { ServerStatus } from "../../../../trace/trackers/server-status.ts";
 import { defaultLeaderTitle, type ElectionTableOptions } from "../../../api/protocol-output-interface.ts";
 import { renderProtocolElectionTable } from "../../../election-table/build-table.ts";
 import type { ElectionTableExtension } from "../../../election-table/protocol-specific-rows-interface.ts";
-import { explain } from "../../explain/explain.ts";
+import { explain } from "../../explain/explain-election.ts";
 import {
   analyzeRun,
   initialMembers,

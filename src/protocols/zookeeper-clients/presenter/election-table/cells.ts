@@ -2,7 +2,7 @@ import type { ElectionTableCell } from "../../../../render/election-table/table-
 import type { ServerState } from "../../../../trace/format/events.ts";
 import type { AnyEvent } from "../../../../trace/format/non-zookeeper-event-types.ts";
 import type { TraceView } from "../../../../trace/query/trace-indexed-by-step-and-type.ts";
-import { absenceOf } from "../../explain/why-server-is-not-a-candidate.ts";
+import { absenceOf } from "../../explain/why-participant-missed-election.ts";
 import type { ZnodeElectionTableMessages } from "../en/election-table.ts";
 
 /**

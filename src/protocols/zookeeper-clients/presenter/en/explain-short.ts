@@ -5,7 +5,7 @@ import type { StepAction } from "../../../../trace/format/events.ts";
 import { parseSidList } from "../../../../trace/trackers/leadership-tracker.ts";
 import type { ShortFactMessages } from "../../../api/protocol-output-interface.ts";
 import type { SessionFact } from "../../explain/explanation-types.ts";
-import type { Absence } from "../../explain/why-server-is-not-a-candidate.ts";
+import type { Absence } from "../../explain/why-participant-missed-election.ts";
 
 /** The messages about ZooKeeper sessions that every language must provide for short explanations. */
 export interface SessionShortMessages {

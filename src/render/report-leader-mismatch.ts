@@ -1,4 +1,4 @@
-import { expectedLeader } from "../trace/cluster/expected-leader.ts";
+import { expectedLeader } from "../trace/cluster/leader-expected-by-scenario.ts";
 import type { WholeTrace } from "../trace/query/trace-indexed-by-step-and-type.ts";
 import type { Block } from "./document-element-types.ts";
 

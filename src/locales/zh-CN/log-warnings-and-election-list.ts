@@ -1,4 +1,8 @@
-import { type FormattedAction, informationalWarningKinds, type LogMessages } from "../en/log-reading.ts";
+import {
+  type FormattedAction,
+  informationalWarningKinds,
+  type LogMessages,
+} from "../en/log-warnings-and-election-list.ts";
 import { formatZoneDifference } from "../message-helpers/format-numbers.ts";
 import { padBeforeChinese, servers } from "./grammar.ts";
 

@@ -3,7 +3,7 @@
  */
 
 import { jsonMessageOf } from "../layout/json-log-lines.ts";
-import { type ExportedRecords, recordToLine } from "./read-json-export.ts";
+import { type ExportedRecords, recordToLine } from "./read-logs-exported-as-json.ts";
 
 const key = /^( *)((?:- +)*)(?:'([^']*)'|"([^"]*)"|([A-Za-z@_][^\s:'"{}[\]]*)):(?: +(.*))?$/;
 const textKey = /^ *(?:- +)?["']?(?:textPayload|message|@message|MESSAGE|log|line|text|msg|body)["']?: +\S/m;

@@ -1,4 +1,4 @@
-import type { ExplanationMessages } from "../en/explanation.ts";
+import type { ExplanationMessages } from "../en/explanation-headings.ts";
 import { servers } from "./grammar.ts";
 
 /** Simplified Chinese headings and helpers that the explanations of all protocols share. */

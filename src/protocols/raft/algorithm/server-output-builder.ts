@@ -1,6 +1,6 @@
 import type { Address, Effect } from "../../../simulation/protocol-runner/protocol-interface.ts";
 import type { RaftEvent } from "./events.ts";
-import type { RaftMessage } from "./messages.ts";
+import type { RaftMessage } from "./network-messages.ts";
 import { isRetryingWithoutProgress, isVoter, type Role, type Server, stateOf } from "./server-state.ts";
 
 type StateReason = Extract<RaftEvent, { type: "state" }>["reason"];

@@ -1,5 +1,5 @@
 import type { Outage } from "../../trace/trackers/outages.ts";
-import type { OutageMessages } from "../en/write-outage-durations.ts";
+import type { OutageMessages } from "../en/client-downtime.ts";
 import {
   formatOutagePhases,
   type OutagePhaseMessages,

@@ -1,6 +1,6 @@
 import { fileHeadingKeywords, idKeywords } from "../identity/which-server-wrote-line.ts";
 import type { Pattern } from "../model/log-record-types.ts";
-import type { FoundLine } from "../scan/line-scanner.ts";
+import type { FoundLine } from "../scan/find-lines-with-keywords.ts";
 import { KeywordIndex } from "../scan/map-keywords-to-log-patterns.ts";
 import { LineReader } from "./line-parser.ts";
 import { LineCache } from "./parsed-line-cache.ts";

@@ -2,7 +2,7 @@ import type { AnyEvent } from "../../../trace/format/non-zookeeper-event-types.t
 import { groupBy } from "../../../trace/query/group-array-by-key.ts";
 import { viewOf, type WholeTrace } from "../../../trace/query/trace-indexed-by-step-and-type.ts";
 import type { ServerGroupFact } from "../../api/protocol-output-interface.ts";
-import { type Absence, absenceOf } from "./why-server-is-not-a-candidate.ts";
+import { type Absence, absenceOf } from "./why-participant-missed-election.ts";
 
 /**
  * Explains why each losing server is not the leader at the end. Servers with the same reason are grouped.

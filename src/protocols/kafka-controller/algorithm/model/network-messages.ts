@@ -1,5 +1,5 @@
 /** The messages that brokers exchange with each other and with ZooKeeper. RPCs use the names from Kafka's protocol. */
-import type { Reply, Request } from "../../../zookeeper-clients/algorithm/messages.ts";
+import type { Reply, Request } from "../../../zookeeper-clients/algorithm/client-server-messages.ts";
 import type { PartitionChangeReason } from "./events.ts";
 import type { Selector } from "./partition-leader-selectors.ts";
 import type { Batch } from "./replica-log.ts";

@@ -3,15 +3,15 @@ import type { Block, Cell } from "../../../render/document-element-types.ts";
 import { groupByState } from "../../../render/group-servers-by-state.ts";
 import type { ServerState } from "../../../trace/format/events.ts";
 import { groupBy } from "../../../trace/query/group-array-by-key.ts";
-import { condenseThreshold } from "../../../trace/query/large-cluster-threshold.ts";
+import { condenseThreshold } from "../../../trace/query/max-cluster-size-for-detailed-output.ts";
 import type { FirstDivergence, ServerAction } from "../../explain/first-difference-between-runs.ts";
 import { finalLeaderOf } from "../../explain/first-difference-between-runs.ts";
 import type { Explanation } from "../../explanation-types/explanation.ts";
 import type { ActionText, FirstDifferenceText } from "../../locales/en/what-if.ts";
 import type { ExplainedRun, WhatIf } from "../../what-if/result-types.ts";
 import { chooseVoteNotation, formatRoundVote, type RoundNotation } from "../common/vote-and-zxid-notation.ts";
+import { findWinnerSupporters } from "../explain-full/describe-election-result.ts";
 import { describeTransactionFates } from "../explain-full/describe-kept-and-lost-writes.ts";
-import { findWinnerSupporters } from "../explain-full/describe-result.ts";
 import { formatComparison } from "../explain-full/rendering-options.ts";
 import type { WhyNotMessages } from "./why-server-did-not-win.ts";
 

@@ -17,8 +17,8 @@ import type { ZxidTracker } from "../evidence/server-log/zxid-tracker.ts";
 import type { StatusResponse } from "../evidence/status/status-response-type.ts";
 import type { Assumed } from "../model/diagnosis.ts";
 import type { Common, Detail, Evidence, Severity } from "../model/finding.ts";
+import { isKnownSid } from "../model/placeholder-for-unknown-server-id.ts";
 import type { Occurrence } from "../model/repeated-log-message.ts";
-import { isKnownSid } from "../model/unknown-server-id.ts";
 import type { Members } from "./membership.ts";
 
 /** The last lines of a log, and its server if that is known. */

@@ -1,6 +1,6 @@
 import type { Effect, Step } from "../../../simulation/protocol-runner/protocol-interface.ts";
+import type { Reply, Znode } from "./client-server-messages.ts";
 import type { ShardedMap } from "./immutable-sharded-map.ts";
-import type { Reply, Znode } from "./messages.ts";
 import type { ZnodeEvent } from "./session-and-watch-trace-events.ts";
 import type { Watches } from "./watches.ts";
 

@@ -1,5 +1,5 @@
 import type { Io } from "../../app/files/io-interface.ts";
-import type { Context } from "../../app/input/io-and-warning-callback.ts";
+import type { Context } from "../../app/input/caller-context-type.ts";
 import type { Language } from "../../locales/languages.ts";
 import { resolveLanguage } from "../options/language-option.ts";
 import { formatNotice } from "./print-warnings.ts";

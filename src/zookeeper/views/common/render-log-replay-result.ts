@@ -1,5 +1,5 @@
 import { escapeJsonForTerminal, omitTypeAndVersion } from "../../../errors/quote-value-in-error.ts";
-import type { FormattedAction, LogMessages } from "../../../locales/en/log-reading.ts";
+import type { FormattedAction, LogMessages } from "../../../locales/en/log-warnings-and-election-list.ts";
 import type { TableMessages } from "../../../locales/index.ts";
 import { sanitize } from "../../../text/strip-control-characters.ts";
 import { hexZxid } from "../../../zxid.ts";

@@ -1,7 +1,7 @@
 import type { TableMessages } from "../../../locales/index.ts";
 import type { Support } from "../../../trace/cluster/count-votes-toward-quorum.ts";
 import { sortUnique } from "../../../trace/cluster/sort-server-ids.ts";
-import { condenseThreshold } from "../../../trace/query/large-cluster-threshold.ts";
+import { condenseThreshold } from "../../../trace/query/max-cluster-size-for-detailed-output.ts";
 import type { Answer, Comparison, Explanation, Loss, Part } from "../../explanation-types/explanation.ts";
 import type { ExplainMessages } from "../../locales/en/explain-full.ts";
 import { chooseVoteNotation, formatRoundVote, formatRoundZxid } from "../common/vote-and-zxid-notation.ts";

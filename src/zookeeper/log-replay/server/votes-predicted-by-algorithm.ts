@@ -1,5 +1,5 @@
 import { sameVote } from "../../election/vote.ts";
-import type { Ballot } from "./state-shared-by-all-servers.ts";
+import type { Ballot } from "./replay-settings-and-callbacks.ts";
 
 /**
  * The votes that a server should log next, according to the election algorithm. A server logs its own votes because it

@@ -2,7 +2,7 @@ import { Command } from "commander";
 import { readTraceFile, rejectScenarioName } from "../../app/run/read-trace-file.ts";
 import { InputError } from "../../errors/input-error.ts";
 import { addTraceOutputOptions, type TraceOutputOptions } from "../options/output-options.ts";
-import type { CommandContext } from "../terminal/command-io-and-language.ts";
+import type { CommandContext } from "../terminal/context-passed-to-commands.ts";
 import { createTracePrinter, expectationExitCode } from "../terminal/trace-printer.ts";
 import { writeOutput } from "../terminal/write-output.ts";
 import type { CommandDefinition } from "./command-interface.ts";

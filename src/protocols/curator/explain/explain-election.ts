@@ -1,4 +1,4 @@
-import type { Summary } from "../../../compare/run-measurement-types.ts";
+import type { Summary } from "../../../compare/simulation-metrics-types.ts";
 import { type Step, viewOf } from "../../../trace/query/trace-indexed-by-step-and-type.ts";
 import { parseSidList } from "../../../trace/trackers/leadership-tracker.ts";
 import type { Part, ProtocolExplanation, Statement } from "../../api/protocol-output-interface.ts";
