@@ -230,7 +230,7 @@ async function diagnoseFiles(
     return name === undefined ? ["notLog"] : ["unfilledVariable", name];
   };
   return {
-    diagnosis: downgradeIfFilesUnread(diagnosis, unusableFileErrors),
+    diagnosis: downgradeIfFilesNotUnderstood(diagnosis, unusableFileErrors),
     unusableFileErrors: [
       ...unusableFileErrors,
       ...Array.from(filesThatNeedLogs, (file) => ({ file, fault: faultOf(file) })),
@@ -276,7 +276,7 @@ async function readScenario(text: string, file: string): Promise<unknown> {
  * Without logs or status output, "healthy" is a weak result. If some input files were not understood either, this
  * changes it to "undecided".
  */
-function downgradeIfFilesUnread(diagnosis: Diagnosis, others: readonly LocatedError[]): Diagnosis {
+function downgradeIfFilesNotUnderstood(diagnosis: Diagnosis, others: readonly LocatedError[]): Diagnosis {
   const { logs, answers } = diagnosis.looked;
   const files = others.filter(({ fault: [kind] }) => kind !== "emptyFile").map(({ file = "" }) => file);
   if (diagnosis.verdict.kind !== "healthy" || logs + answers > 0 || files.length === 0) return diagnosis;

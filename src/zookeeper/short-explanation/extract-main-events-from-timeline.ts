@@ -214,7 +214,7 @@ class StepNarrator {
       this.#addOrMergeItem({ kind: "joins", sids: [sid], leader, observes }, occurrence);
       return;
     }
-    if (!observes && (this.#isAboutToLead(occurrence, segment) || this.#addFollower(occurrence))) return;
+    if (!observes && (this.#isLeaderAboutToLead(occurrence, segment) || this.#addFollower(occurrence))) return;
     const isCounted = occurrence.event.supporters.length > 0;
     // The leader's state is known only if the trace has `state` events for that server.
     const isShown = this.#sidsWithStateEvents.has(leader);
@@ -226,7 +226,10 @@ class StepNarrator {
    * Checks whether the server that this follower chose becomes LEADING within 100 ms. If so, the follower needs no line
    * of its own in the explanation.
    */
-  #isAboutToLead({ event: { sid, leader, t }, index }: Occurrence<DecideEvent>, { to }: ZooKeeperSegment): boolean {
+  #isLeaderAboutToLead(
+    { event: { sid, leader, t }, index }: Occurrence<DecideEvent>,
+    { to }: ZooKeeperSegment,
+  ): boolean {
     const term = this.#timeline.terms.find((one) => one.sid === leader && one.began && one.began.index > index);
     if (!term?.began || term.began.index >= to || term.began.event.t - t > mergeWindowMs) return false;
     const isFollowing = this.#timeline.leaderOf(sid, term.began.index) === leader;

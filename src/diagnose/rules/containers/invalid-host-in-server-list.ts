@@ -38,7 +38,7 @@ function findWildcardPeers(
   const ports = new Set(wildcardLines.flatMap(({ endpoints }) => endpoints.map(({ electionPort }) => electionPort)));
   const isOneHost = wildcardLines.length === all.length && ports.size === wildcardLines.length;
   const others = wildcardLines.filter(({ id }) => id !== owner);
-  // Skip containers, which `findUnknownHosts` checks, and ensembles that run on one host.
+  // Skip containers, which `findUnusableHosts` checks, and ensembles that run on one host.
   if (neighbours !== undefined || ignored !== undefined || isOneHost || wildcardLines.length < 2) return [];
   const ids = others.map(({ id }) => id);
   const hosts = [...new Set(others.flatMap(({ endpoints }) => endpoints.map(({ host }) => host)))];
@@ -59,7 +59,7 @@ interface WrongHost {
 
 /** Finds server lines whose host Docker cannot resolve, or resolves to the container itself. */
 function findWrongContainerHosts(facts: Facts): FindingOf<"no-such-host">[] {
-  const wrong = facts.configs.flatMap((config) => findUnknownHosts(config, facts));
+  const wrong = facts.configs.flatMap((config) => findUnusableHosts(config, facts));
   return groupBy(wrong, ({ self }) => String(self)).map((group) => {
     const ids = sortUnique(group.map(({ id }) => id));
     const hosts = [...new Set(group.map(({ host }) => host))];
@@ -77,7 +77,7 @@ function findWrongContainerHosts(facts: Facts): FindingOf<"no-such-host">[] {
   });
 }
 
-function findUnknownHosts(config: ConfigFile, { myids, configs }: Facts): WrongHost[] {
+function findUnusableHosts(config: ConfigFile, { myids, configs }: Facts): WrongHost[] {
   const { neighbours } = config;
   if (!neighbours) return [];
   const known = neighbours === "untold" ? [] : neighbours;

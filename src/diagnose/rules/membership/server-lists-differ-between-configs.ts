@@ -27,7 +27,7 @@ export const membersDifferRule: Rule<"members-differ"> = {
     return groupBy(listed, (config) => String(versionOf(config))).flatMap((configs) => findDifferences(configs, facts));
   },
   servers: { involved: ({ sids, ids }) => [...sids, ...ids], absent: ({ standing }) => standing?.without ?? [] },
-  absorb: addIsolatedServers,
+  absorb: addQuorumState,
   causedBy: [
     {
       kind: "two-leaders",
@@ -58,7 +58,7 @@ export const membersDifferRule: Rule<"members-differ"> = {
  * A server can be unreachable because the files disagree about its address. If so, this adds to the finding whether the
  * other servers still have a quorum.
  */
-function addIsolatedServers(
+function addQuorumState(
   finding: FindingOf<"members-differ">,
   explained: readonly Finding[],
   { members }: Facts,
