@@ -62,7 +62,7 @@ export const clientTlsText = {
           ? "Synchronize the clocks of all hosts (NTP). If the clocks are right, reissue the certificate."
           : "Renew the certificate in the key store of the rejected clients (zookeeper.ssl.keyStore.location), and restart the clients. The servers need no change.";
       case "untrusted":
-        return "Add the CA of the clients' certificate to ssl.trustStore.location on all servers, or give the rejected clients a certificate from a trusted CA.";
+        return "Add the CA that issued the clients' certificate to ssl.trustStore.location on all servers. Or give the rejected clients a certificate from a trusted CA.";
       case "name":
         return "Reissue the certificate with the client's host name as a subject alternative name, or remove ssl.clientHostnameVerification from zoo.cfg on all servers.";
       case "missing":
@@ -84,12 +84,12 @@ export const messages: Messages<
     what: ({ sids, seen, own, begun, alone, fresh }) => {
       const zxids = `The clients have seen zxid ${seen}, but the server's last zxid is ${own}.`;
       if (fresh)
-        return `${Servers(sids)} started with no data, but clients have seen the data that existed before. ${zxids}`;
+        return `${Servers(sids)} started with no data, but clients have already seen the earlier data. ${zxids}`;
       if (begun)
         return `${Servers(sids)} ${verb(sids, "rejects", "reject")} clients, because the clients have already seen a zxid from a newer leader. ${zxids}`;
       return alone
         ? `${servers(sids)} runs standalone. Its clients were previously connected to another server that has different data. ${zxids}`
-        : `Clients have seen newer data than ${servers(sids)} ${verb(sids, "has", "have")}. ${zxids}`;
+        : `Clients have seen data that is newer than the data on ${servers(sids)}. ${zxids}`;
     },
     effect: ({ sids, begun, alone, fresh }) =>
       fresh
@@ -98,7 +98,7 @@ export const messages: Messages<
           ? `${subject(sids)} ${verb(sids, "has", "have")} no transaction from the new epoch yet. Either the server does not follow the new leader, or nothing has been written since the election.`
           : alone
             ? "The server rejects the clients that have seen a newer zxid. A standalone server never receives the writes of other servers."
-            : "The server rejects the clients that have seen newer data, until its own data is just as new.",
+            : "The server rejects the clients that have seen newer data, until the server has caught up.",
     fix: ({ sids, begun, alone, fresh }) =>
       fresh
         ? `If you do not need the old data, restart the clients, so that they forget the old zxid. The quoted lines show the clients' addresses. If an address is 127.0.0.1, an old client process is still running on the server's host. Follow the steps below only if you need the old data. ${restoreLostData()}`
@@ -207,7 +207,7 @@ export const messages: Messages<
         ? clientTlsText.fix(sids, tls)
         : plain
           ? "Make the rejected clients connect to clientPort, or enable TLS in the clients. For TLS, a client needs zookeeper.client.secure=true, zookeeper.clientCnxnSocket=org.apache.zookeeper.ClientCnxnSocketNetty, and a trust store. Health checks that only open a connection should use clientPort too."
-          : "Give the rejected clients a JAAS file (java.security.auth.login.config) whose Client section has a user that the servers know. If you do not need authentication, remove sessionRequireClientSASLAuth and enforce.auth.enabled on all servers.",
+          : "Give the rejected clients a JAAS file (java.security.auth.login.config). The Client section of that file must name a user that the servers know. If you do not need authentication, remove sessionRequireClientSASLAuth and enforce.auth.enabled on all servers.",
   },
   "too-many-connections": {
     what: ({ sids, clients, limit }) =>

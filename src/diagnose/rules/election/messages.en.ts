@@ -29,7 +29,7 @@ const missingCauses: Record<MissingCause, string> = {
   silent: "no votes received",
   local: "no connection at 127.0.0.1",
   mute: "reachable, but does not connect back",
-  unheard: "running and receiving votes, but no replies arrive",
+  unheard: "running and receiving votes, but its own votes do not arrive",
 };
 
 /** Lists missing servers by reason, as in "S3, S4 and S5 (connection refused)". */
@@ -90,7 +90,7 @@ export const messages: Messages<"left-out" | "no-quorum" | "repeated-elections" 
         case "leads":
           return `Wait until the initLimit timeout expires. S${sids[0]} then steps down and follows ${leaderName(leader)}. If that does not happen, restart S${sids[0]}.`;
         case "rounds":
-          return `Restart ${leaderName(leader)} at a quiet time, while all other servers are running. After the election, all servers are in the same election round. Do not change any data. Releases from 3.4.4 on do not have this bug (ZOOKEEPER-1514).`;
+          return `Restart ${leaderName(leader)} at a quiet time, while all other servers are running. After the election, all servers are in the same election round. Do not change any data. ZooKeeper 3.4.4 and later do not have this bug (ZOOKEEPER-1514).`;
         case "waits":
           return `Wait, or restart S${sids[0]}. When S${sids[0]} last sent its vote, there was no leader yet. S${sids[0]} will send its vote again in ${duration(why.asksInMs)}.`;
         default:
@@ -110,8 +110,8 @@ export const messages: Messages<"left-out" | "no-quorum" | "repeated-elections" 
         const held =
           mute.length === 0
             ? ""
-            : `. These servers are waiting for ${servers(mute)}, which ${pluralForm(mute, "does", "do")} not answer`;
-        return `${Servers(looking)} ${look} without success, although there are enough of them for a quorum${held}.`;
+            : `. The election is delayed because ${servers(mute)} ${pluralForm(mute, "does", "do")} not answer`;
+        return `${Servers(looking)} ${look} without success, although enough servers are present for a quorum${held}.`;
       }
       const others = voteless?.sids.filter((sid) => !looking.includes(sid)) ?? [];
       const more =

@@ -127,7 +127,7 @@ const mishaps: Readonly<Record<RecoverableError, MishapMessage>> = {
       resyncFromLeader(sids, { change: "Make the user that runs ZooKeeper the owner of dataLogDir (chown)." }),
   },
   "log-short": {
-    what: (who) => `The transaction logs of ${inSentence(who)} end at an earlier transaction than its last snapshot`,
+    what: (who) => `The last snapshot of ${inSentence(who)} is newer than the last transaction in its transaction logs`,
     effect:
       "Transaction logs were lost or moved, or the server was killed while it was writing a log. The server's data may differ from the data of the other servers.",
     fix: (sids) =>

@@ -21,7 +21,7 @@ import type { Messages } from "../../shared-messages/message-catalog-type.ts";
 function saslFix(sids: readonly number[], peer: number | null, reason: string): string {
   if (/clock skew/i.test(reason)) return clockFix;
   return /digest/i.test(reason)
-    ? `Look up the user and password in the QuorumLearner section of the JAAS file of ${peer === null ? "the rejected server" : `S${peer}`}. On the other servers, the QuorumServer section must have a matching user_NAME entry. Check this for both directions of the connection.`
+    ? `Look up the user and password in the QuorumLearner section of the JAAS file of ${peer === null ? "the rejected server" : `S${peer}`}. On the other servers, the QuorumServer section must have a matching user_NAME entry. Every server also accepts connections, so check the opposite direction too.`
     : `Check whether the keytab of ${nameServers(sids)} is out of date. To do so, run klist -kt KEYTAB and kvno PRINCIPAL, and compare the key versions in their output. Also check whether the host name matches the principal. Then generate the keytab again.`;
 }
 

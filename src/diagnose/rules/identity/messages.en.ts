@@ -35,7 +35,8 @@ export const messages: Messages<
   | "not-in-list"
 > = {
   "addresses-exchanged": {
-    what: ({ sids, peers }) => `${first(sids)} has the addresses of ${servers(peers)} swapped.`,
+    what: ({ sids, peers }) =>
+      `${first(sids)} uses the wrong addresses for ${servers(peers)}: the addresses are swapped.`,
     effect: ({ sids }) =>
       `${subject(sids)} ${verb(sids, "sends", "send")} votes to the wrong server, and ${verb(sids, "tries", "try")} to follow a server that is not the leader. As a result, one of the servers may find no leader.`,
     fix: ({ sids, peers }) =>
@@ -64,7 +65,7 @@ export const messages: Messages<
         return numberSteps([
           "Compare the myid files of all servers (ZOO_MY_ID in containers), and correct any duplicate.",
           "If all ids are unique, the server is connecting to itself. Check whether another server's host name resolves to this server's address (/etc/hosts, DNS).",
-          "Check whether another server has 0.0.0.0 as its own address. That address does not work in ZooKeeper 3.5.0 to 3.5.7, or in 3.6.0.",
+          "Check whether another server has 0.0.0.0 in its own server line. That address does not work in ZooKeeper 3.5.0 to 3.5.7, or in 3.6.0.",
         ]);
       return numberSteps([
         "Correct the myid files (ZOO_MY_ID in containers), so that each id is used once.",
@@ -97,7 +98,7 @@ export const messages: Messages<
     what: ({ hosts }) =>
       `${hosts.length === 1 ? "A server has the id of another server" : "Servers have each other's ids"}: ${list(hosts.map(({ host, id, wanted }) => `${host} has the id ${id} instead of ${wanted}`))}.`,
     effect: () =>
-      "A server with the wrong id takes no part in elections. Either the server cannot listen on the address that is configured for the wrong id, or the other servers mistake it for another server.",
+      "A server with the wrong id takes no part in elections. Either it tries to listen on another server's address and fails, or the other servers confuse it with the real owner of the id.",
     fix: ({ hosts }) =>
       numberSteps([
         `Stop ZooKeeper on ${list(hosts.map(({ host }) => host))}.`,

@@ -49,7 +49,7 @@ export const messages: Messages<
           standing,
         );
       if (how === "missing")
-        return `A server whose configuration lacks ${servers(ids)} ignores the votes of ${servers(ids)}. Such a server also calculates the quorum differently from the other servers.`;
+        return `A server whose configuration does not list ${servers(ids)} ignores the votes of ${servers(ids)}. Such a server also calculates the quorum differently from the other servers.`;
       if (how === "id")
         return "A server ignores votes from ids that are not in its server list, and does not start if its own id is missing.";
       return how === "role"
@@ -99,7 +99,7 @@ export const messages: Messages<
   "observer-counted": {
     what: ({ sids, leader }) => `${first(sids)} is an observer, but S${leader} counts S${sids[0]} as a voting member.`,
     effect: ({ sids }) =>
-      `S${sids[0]} is counted when the quorum size is calculated, but never acknowledges a write. The ensemble therefore tolerates fewer failures.`,
+      `The leader includes S${sids[0]} when it calculates the quorum size, but S${sids[0]} never acknowledges a write. The ensemble therefore tolerates fewer failures.`,
     fix: ({ sids }) =>
       `Add :observer to the end of server.${sids[0]} on all servers, and restart the servers ${oneAtATime}. If S${sids[0]} should vote instead, remove :observer and peerType=observer from the zoo.cfg of S${sids[0]}.`,
   },

@@ -88,7 +88,7 @@ export const messages: Messages<
       reached
         ? `${first(sids)} listens for elections only on ${list(addresses)}, but the other servers connect to ${list(reached)}.`
         : unlisted
-          ? `On one host, the host's own name resolves to an address that no other host can reach: ${list(addresses)}.`
+          ? `A host resolves its own name to an address that no other host can reach: ${list(addresses)}.`
           : `${sids.length === 0 ? "A server" : servers(sids)} ${verb(sids, "listens", "listen")} for elections only on the loopback interface: ${list(addresses)}.`,
     effect: ({ unlisted }) =>
       unlisted
@@ -130,7 +130,7 @@ export const messages: Messages<
       return `${first(sids)} ${silentMs === null ? "has " : ""}received no votes from ${servers(peers)}${time}, although ${servers(peers)} ${running}.`;
     },
     effect: ({ sids, peers, longestWaitMs }) =>
-      `Votes between ${servers([...sids, ...peers])} are probably lost${longestWaitMs > 0 ? `. A server waits longer each time before it resends its vote. This delay has reached ${duration(longestWaitMs)}` : ""}.`,
+      `Votes between ${servers([...sids, ...peers])} are probably lost${longestWaitMs > 0 ? `. A server resends its vote at longer and longer intervals. The interval has reached ${duration(longestWaitMs)}` : ""}.`,
     fix: ({ sids, peers, mutual, isHeard }) =>
       isHeard && !mutual
         ? reconnectFix(peers, sids)
@@ -248,7 +248,7 @@ export const messages: Messages<
           : `${first(sids)} repeatedly drops its connections to ${servers(peers)}. That is normal: between two servers, the server with the higher id must open the connection. However, ${servers(peers)} never ${pluralForm(peers, "connects", "connect")} to ${first(sids)}.`,
     effect: ({ sids, peers }) =>
       peers.length === 0
-        ? "In ZooKeeper 3.5.0 to 3.5.7 and in 3.6.0, a server with a higher id cannot answer a connection from a server whose own address is 0.0.0.0. Later releases are not affected."
+        ? "If a server has 0.0.0.0 as its own address, servers with a higher id cannot connect back to that server. This affects ZooKeeper 3.5.0 to 3.5.7 and 3.6.0. Later releases are not affected."
         : `S${sids[0]} receives no votes from ${servers(peers)}, and cannot join the ensemble.`,
     fix: ({ sids, peers, proven }) => {
       const own = `server.${sids.length === 1 ? sids[0] : "N"}`;

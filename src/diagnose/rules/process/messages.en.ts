@@ -143,7 +143,7 @@ export const messages: Messages<
               : "After each failure, the server is unavailable until it has started and synchronized again.",
     fix: ({ by, unit, pod }) =>
       ({
-        pending: `Check the pod's events${pod ? ` (kubectl describe pod ${pod})` : ""}. Often there are too few nodes to satisfy podAntiAffinity, or the nodes have too little memory. The pod's volume claim may also be unbound, or its volume may be usable only on another node.`,
+        pending: `Check the pod's events${pod ? ` (kubectl describe pod ${pod})` : ""}. Often there are too few nodes for the podAntiAffinity rule, or the nodes have too little memory. Also check the pod's volume. Its claim may be unbound, or the volume may be usable only on another node.`,
         forbidden:
           "Fix the problem that the Kubernetes event names: a quota, a security policy (PodSecurity, SCC), or a missing service account.",
         image:

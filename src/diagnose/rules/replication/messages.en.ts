@@ -82,7 +82,7 @@ export const messages: Messages<
 > = {
   "cannot-commit": {
     what: ({ sids }) =>
-      `${servers(sids)} is the leader, but is not allowed to commit writes. Its configuration designates another server as the leader.`,
+      `${servers(sids)} is the leader, but is not allowed to commit writes. According to its configuration, another server should be the leader.`,
     effect: () => "Clients cannot write or open sessions.",
     fix: ({ sids }) =>
       `Wait until the host name of ${servers(sids)} resolves, then restart ${servers(sids)}. If you never add or remove servers, set reconfigEnabled=false.`,
@@ -92,7 +92,7 @@ export const messages: Messages<
       elected
         ? `The servers cannot follow any leader that they elect. ${servers(elected)} ${verb(elected, "was", "were")} elected, but ${pluralForm(elected, "its quorum port", "their quorum ports")}${portsInBrackets(ports)} cannot be reached.`
         : elsewhere
-          ? `${Servers(sids)} cannot follow ${leaderName(leader)} at ${address}. On another host, the name ${elsewhere.name} has a different address: ${elsewhere.address}.`
+          ? `${Servers(sids)} cannot follow ${leaderName(leader)} at ${address}. On another host, the name ${elsewhere.name} resolves to a different address: ${elsewhere.address}.`
           : `${Servers(sids)} cannot follow ${leaderName(leader)}: ${cause === "other" && reason !== "" ? reason : followProblem(cause, address)}.`,
     effect: ({ sids, observes, elected }) =>
       elected
@@ -125,7 +125,7 @@ export const messages: Messages<
       if (cause === "leader-older" && newer)
         return `The data of ${nameServers(sids)} is newer than the data of ${leaderName(leader)}. ${newerEpochFix(sids)}`;
       if (cause === "unreachable" && wildcardAddress.test(address))
-        return `${address} is a local address on ${servers(sids)}, not the leader's address. Put the real address in server.${leader ?? "N"} in zoo.cfg on all servers, including the leader. In ZooKeeper 3.5.0 to 3.5.7 and in 3.6.0, a server that has 0.0.0.0 in its own server line tells the other servers to connect to 0.0.0.0.`;
+        return `${address} is a local address on ${servers(sids)}, not the leader's address. Put the real address in server.${leader ?? "N"} in zoo.cfg on all servers, including the leader. If a server has 0.0.0.0 in its own server line, it tells the other servers to connect to 0.0.0.0. This happens in ZooKeeper 3.5.0 to 3.5.7 and in 3.6.0.`;
       if (cause === "unreachable")
         return `${address === "" ? "Open the leader's quorum port (2888 by default)" : `Allow ${servers(sids)} to connect to ${address} (firewall, security group)`}. Check that the leader's server line is the same on the leader and its followers. The leader's host name must also resolve to the same address on all these servers.`;
       if (cause === "leader-older") return newerEpochFix(sids);
@@ -148,7 +148,7 @@ export const messages: Messages<
       if (loading)
         return `Leader S${sids[0]} dropped ${whom}: synchronization did not finish within the initLimit timeout.`;
       if (mutual)
-        return `Leader S${sids[0]} received nothing from ${whom} within the syncLimit timeout. Nothing arrived in the opposite direction either.`;
+        return `Leader S${sids[0]} received nothing from ${whom} within the syncLimit timeout. In the opposite direction, ${whom} received nothing from the leader either.`;
       if (ended) return `Leader S${sids[0]} lost its connections to ${whom}.`;
       return late
         ? `Leader S${sids[0]} dropped ${whom}: a write was not acknowledged within the syncLimit timeout.`

@@ -91,7 +91,7 @@ const settingFixes: Readonly<Record<SettingProblem, string>> = {
   port: "Remove whatever follows the port number in the line that the error names. Even a trailing space causes this error.",
   line: "Write one server.N=host:2888:3888 line per server. Use the same lines on all servers.",
   number:
-    "Find the line in zoo.cfg that has the value from the error. Keep only the number, and remove any unit, bracket or trailing comment. If a start script generates zoo.cfg from container variables, correct the variable.",
+    "The error quotes a value. Find that value in zoo.cfg. Keep only the number, and remove any unit, bracket or trailing comment. If a start script generates zoo.cfg from container variables, correct the variable.",
   addresses:
     "Use only one address in each server line, or start all servers with the JVM option -Dzookeeper.multiAddress.enabled=true (all must run 3.6 or later).",
   class:
@@ -139,8 +139,8 @@ const cannotBind: Messages["cannot-bind"] = {
     if (loner) return `${first(sids)} cannot listen on its client port: a standalone server holds that port.`;
     if (swapped)
       return sids.length === 1
-        ? `${first(sids)} has the id of another server. The server cannot listen on the address that is configured for that id, because the address does not belong to the server's host.`
-        : `${Servers(sids)} have the ids of other servers. A server cannot listen on the address that is configured for a wrong id, because the address does not belong to the server's host.`;
+        ? `${first(sids)} probably has the id of another server. It tries to listen on the address in the line server.${sids[0]}, but that address does not belong to its host.`
+        : `${Servers(sids)} probably have the ids of other servers. Each server tries to listen on the address that is configured for its id, but that address does not belong to its host.`;
     if (why === "foreign" && sids.length > 1)
       return `${Servers(sids)} cannot listen on their ${portPurposes[port]}s: the addresses in their server lines${address === "" ? "" : `, such as ${address},`} are not local addresses.`;
     if (why === "unresolved")
@@ -149,7 +149,7 @@ const cannotBind: Messages["cannot-bind"] = {
       "in-use": holder === undefined ? ": the port is in use" : `: ${holder} holds the port`,
       foreign: ": that address does not belong to the host",
       denied: ": permission is denied",
-      family: ": the JVM and the address differ in IP version (IPv4 or IPv6)",
+      family: ": the JVM or the host does not support the IP version of the address (IPv4 or IPv6)",
       other: "",
     }[why];
     return why === "other" && port === "election" && sids.length > 1

@@ -127,7 +127,7 @@ export const messages: Messages<
     what: ({ sids, port, address, why, holder, loner, swapped, serves }) => {
       if (serves) return `${firstServerName(sids)}已经在运行，又启动了一次：客户端端口已被占用。`;
       if (loner) return `${firstServerName(sids)}无法监听自己的客户端端口：该端口被一台单机服务器占用。`;
-      if (swapped) return `${servers(sids)} 用了别的服务器的 ID：对应 server 行中的地址不是本机地址，无法监听。`;
+      if (swapped) return `${servers(sids)} 很可能用了别的服务器的 ID：对应 server 行中的地址不是本机地址，无法监听。`;
       if (why === "foreign" && sids.length > 1)
         return `${servers(sids)} 无法监听自己的${padAfterChinese(portPurposes[port])}：server 行中的地址${address === "" ? "" : `（例如 ${address}）`}不是本机的。`;
       if (why === "unresolved")
@@ -137,7 +137,7 @@ export const messages: Messages<
         "in-use": holder === undefined ? "：端口已被占用" : `：端口已被 ${holder} 占用`,
         foreign: "：这不是本机的地址",
         denied: "：没有权限",
-        family: "：JVM 与该地址的 IP 版本（IPv4、IPv6）不一致",
+        family: "：JVM 或主机不支持该地址的 IP 版本（IPv4 或 IPv6）",
         other: "",
       }[why];
       return why === "other" && port === "election" && sids.length > 1

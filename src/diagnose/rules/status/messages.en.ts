@@ -144,6 +144,6 @@ export const messages: Messages<
     fix: ({ ports }) =>
       ports.includes("client")
         ? "This is probably ZOOKEEPER-3988, a bug in ZooKeeper's Netty connection handling. The bug affects versions 3.6.0 to 3.6.3 and 3.7.0. Upgrade to 3.6.4, 3.7.1 or later. If clients do not use TLS, you can instead set serverCnxnFactory=org.apache.zookeeper.server.NIOServerCnxnFactory."
-        : "No action is needed. To keep the logs quiet, point the load balancer only at the client port, not at 2888 or 3888. From 3.5, a health check can use the AdminServer: http://HOST:8080/commands/ruok.",
+        : "No action is needed. To avoid these log lines, point the load balancer only at the client port, not at 2888 or 3888. From 3.5, a health check can use the AdminServer: http://HOST:8080/commands/ruok.",
   },
 };

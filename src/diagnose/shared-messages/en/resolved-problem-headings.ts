@@ -21,11 +21,13 @@ const verbs: readonly (readonly [now: string, then: string])[] = [
   ["reads", "read"],
   ["report", "reported"],
   ["requires", "required"],
+  ["resolves", "resolved"],
   ["runs?", "ran"],
   ["selects", "selected"],
   ["sends", "sent"],
   ["times out", "timed out"],
   ["treats", "treated"],
+  ["tries", "tried"],
   ["writes", "wrote"],
 ];
 
