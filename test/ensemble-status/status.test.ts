@@ -90,7 +90,7 @@ describe("a healthy ensemble", () => {
       If these are all the members, the ensemble can tolerate 1 more voter failure
       (3 of 3 voters serving).
       If zk3:2181 crashes now, one of these servers wins: zk1:2181 and zk2:2181. Their
-      zxids are equal, so the highest sid decides.
+      zxids are equal, so the server with the highest sid wins.
       This is uncertain. The sids are not known. The ensemble may have more members
       than you listed.
 
@@ -240,7 +240,7 @@ describe("a failure", () => {
       zk3:2181: connected, but no answer within the timeout. The process may be paused
       or overloaded.
       The servers still report a leader. You may not have listed the leader's address.
-      If you did, the leader did not answer or has just failed.
+      If the address is listed, the leader did not answer or has just failed.
 
       A network partition takes about 10 s (syncLimit) to show in this report.
       "

@@ -88,7 +88,7 @@ describe("options from untyped callers", () => {
   });
 
   const wrong: Record<string, () => Promise<unknown>> = {
-    'protocols: unknown protocol "kraft"; use raft instead, because the election in that system is based on raft': () =>
+    'protocols: unknown protocol "kraft"; its election is based on raft, so use raft instead': () =>
       zk.compare(raft, { protocols: ["kraft"] }),
     "runs: expected an integer from 1 to 100000, found 0": () => zk.compare(raft, { runs: 0 }),
     "runs: expected an integer from 1 to 100000, found -5": () => zk.compare(raft, { runs: -5 }),

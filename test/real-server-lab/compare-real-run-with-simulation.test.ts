@@ -48,5 +48,9 @@ test("the verdict is contradiction if a vote breaks the algorithm, whatever the 
 
 test("if a run did not settle, the verdict names the step and does not compare the final leaders", () => {
   expect(judge([5, 4], [5, 4, 4])).toEqual(["unfinished", expect.stringContaining("after step 2"), "(replay)"]);
-  expect(judge([], [5])).toEqual(["unfinished", expect.stringContaining("under the initial leader"), "(replay)"]);
+  expect(judge([], [5])).toEqual([
+    "unfinished",
+    expect.stringContaining("during the election of the initial leader"),
+    "(replay)",
+  ]);
 });

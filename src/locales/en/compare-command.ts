@@ -102,7 +102,7 @@ export const en = {
     `"To step ${steps.join(", ")}" means that the period lasted until that step of the scenario.`,
   /** Says which run the tables show, if `--runs` made several. */
   ofSeed: (seed: number) => `The two tables show the run with seed ${seed}.`,
-  believing: "In brackets: a server that wrongly believes it is still the leader.",
+  believing: "A server in brackets wrongly believes that it is still the leader.",
   /** A note for runs with Raft's default timeout. It warns that the times for etcd would be longer. */
   paperTimeout:
     "The Raft times above use the election timeout of the Raft paper, 150 to 300 ms. etcd waits 1000 to 2000 ms by default. To use etcd's timeout, add:",
@@ -138,10 +138,12 @@ export const en = {
     `Randomness has no effect on ${list(protocols)}: every run has the same leader and the same time without a leader.`,
   /** Lists the number of runs that each leader won. */
   led: (leaders: Runs["leaders"]) =>
-    leaders.map(({ leader, runs }) => `${leader === null ? "no leader" : `leader S${leader}`}: ${runs}`).join(", "),
-  /** Lists what happened to the uncommitted writes, with the number of runs: "write: kept 7, lost 3". */
+    leaders
+      .map(({ leader, runs }) => `${leader === null ? "no leader" : `leader S${leader}`}: ${plural(runs, "run")}`)
+      .join(", "),
+  /** Lists what happened to the uncommitted writes, with the number of runs: "write: kept in 7 runs, lost in 3 runs". */
   became: (writes: Runs["writes"]): string =>
-    `write: ${writes.map(({ write, runs }) => `${en.write[write]} ${runs}`).join(", ")}`,
+    `write: ${writes.map(({ write, runs }) => `${en.write[write]} in ${plural(runs, "run")}`).join(", ")}`,
 
   running: (protocol: string, done: number, total: number) => `${protocol}: ${done} of ${total} runs`,
   leftOut: (protocol: string, why: string) => `note: ${protocol} does not support this scenario and is skipped: ${why}`,

@@ -325,7 +325,7 @@ export const en = {
     ].join("");
     if (unit === "groups") {
       const which = groups.map((sids) => serverLabel(sids)).join(" | ");
-      return `${who} in ${plural(total, "group")} (${which})${aside}. A leader needs votes with more than half of the weight in ${pluralForm(need, "this group", `each of ${need} groups`)}.`;
+      return `${who} in ${plural(total, "group")} (${which})${aside}. A leader must win ${pluralForm(need, "this group", `${need} groups`)}. To win a group, it needs votes with more than half of the group's weight.`;
     }
     return `${who}${aside}, so ${need} vote${pluralForm(need, " is", "s are")} needed.`;
   },
@@ -335,7 +335,7 @@ export const en = {
     counter === 0n
       ? `${epoch}:0 marks the start of epoch ${epoch}; it is not a write.`
       : epoch === 0n
-        ? `0:${counter} is write ${counter}. The number before the colon rises with each new leader.`
+        ? `0:${counter} is write ${counter}. The number before the colon is the epoch of the write.`
         : `${epoch}:${counter} is write ${counter} of epoch ${epoch}; each new leader begins an epoch.`,
   rule: "The higher epoch wins, then the higher zxid (last write), then the higher sid.",
   notServing: (isLog: boolean): string =>
@@ -359,7 +359,7 @@ export const en = {
       peerEpoch: "higher epoch",
       zxid: "higher zxid",
       sid: "same zxid, higher sid",
-      restart: "voting began again in a newer election",
+      restart: "a newer election had begun",
     }[rule];
     const changed = `${shortServers(sids)} changed ${pluralForm(sids, "its vote", "their votes")}`;
     return `${changed}${to === undefined ? "" : ` to S${to}`}: ${why}${numbers === undefined ? "" : ` (${numbers})`}`;
@@ -370,7 +370,7 @@ export const en = {
       peerEpoch: "Votes always changed to a server with a higher epoch",
       zxid: "Votes always changed to a server with a higher zxid",
       sid: `Votes always changed to a higher sid, because the zxids were ${held === "nothing" ? "all 0" : "equal"}`,
-      restart: "Each vote changed because voting began again in a newer election",
+      restart: "Votes changed only because a newer election had begun",
     })[rule],
   overlap: (sids: readonly number[], ms: number, isOver: boolean) =>
     isOver
@@ -432,7 +432,7 @@ export const en = {
     `S${sid} does not start: the epoch in its currentEpoch file is lower than the epoch of its last write (zxid ${zxid}). It exits at once and does not vote.`,
   /** Reports deleted writes that reappear, because the leader still has them in memory and sends them in a snapshot. */
   comesBack: (written: WriteList, leader: number, sids: readonly number[]) =>
-    `Uncommitted ${write(written)} ${pluralForm(written.count, "comes", "come")} back. S${leader} still had ${pluralForm(written.count, "the write", "the writes")} in its data tree, and sends a snapshot of that tree to ${shortServers(sids)}.`,
+    `Uncommitted ${write(written)} ${pluralForm(written.count, "comes", "come")} back. S${leader} still has ${pluralForm(written.count, "the write", "the writes")} in memory, and includes ${them(written.count)} in the snapshot that it sends to ${shortServers(sids)}.`,
   lost: (written: WriteList, sids: readonly number[], doubt: PossiblyConfirmedWrites | undefined) => {
     const lost = `${capitalize(write(written))} ${pluralForm(written.count, "is", "are")} lost: only ${shortServers(sids)} had ${them(written.count)}`;
     return doubt

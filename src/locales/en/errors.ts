@@ -30,7 +30,7 @@ export const en: ErrorMessages = {
   unfilledVariable: (name) =>
     `reads its server list from the variable ${name}, but no .env file in the same folder sets this variable; pass the output of docker compose config instead`,
   isTemplate: (place) =>
-    `is a template in which ${place} is not filled in; pass the zoo.cfg from a server instead. If a server really uses this file, ZooKeeper reads ${place} literally as the value`,
+    `is a template: the placeholder ${place} has not been replaced. Pass the zoo.cfg from a server instead. If a server really uses this file, ZooKeeper takes the text ${place} as the value`,
   isKeeper: (command) =>
     `configures ClickHouse Keeper, which supports ZooKeeper clients but elects its leader with Raft; to see a Raft election, run: ${command}`,
   isDescription: "is a scenario, not a log; use zk-elect explain to see which server it elects",
@@ -85,7 +85,7 @@ export const en: ErrorMessages = {
   fieldOf: (field, owner) => `unknown field ${field}; it belongs in ${owner}`,
   unknownNear: (kind, word, words) => `unknown ${kind} ${word}; ${didYouMean(words)}`,
   electsBy: (system, protocol) =>
-    `unknown protocol ${system}; use ${protocol} instead, because the election in that system is based on ${protocol}`,
+    `unknown protocol ${system}; its election is based on ${protocol}, so use ${protocol} instead`,
   missing: "missing",
   missingField: (expected) => `missing; expected ${formatPart(expected)}`,
   expected: (what, found) => `expected ${formatPart(what)}, found ${formatPart(found)}`,
@@ -187,7 +187,7 @@ export const en: ErrorMessages = {
   pauseFirst: (sids, flags) =>
     `${havingServers(sids)} not been paused; pause ${pluralForm(sids, "it", "them")} first: ${flags}`,
   momentOfMany: (sids) =>
-    `a fail step with the field "at" can crash only one server, but this step lists ${sids.length}`,
+    `this step crashes ${sids.length} servers, but the field "at" works only in a step that crashes one server`,
   reachObserver: (sid, participants) =>
     `server ${sid} is an observer, so it receives no proposals; choose from the participants: ${sidsText(participants)}`,
   restartDown: (sid, word = "restart") => `server ${sid} is down; use ${word} instead`,

@@ -245,8 +245,8 @@ export const en = {
       description: "try every order of messages in an election: who can win, and can two servers lead?",
       arguments: { scenario: `${scenario} (default: three servers without data)` },
       options: {
-        wait: "when a server may stop waiting for votes: any (at any time), own (after all messages to this server have arrived) or all (after all messages to all servers have arrived)",
-        slow: "allow at most k slow connections; other messages arrive in a fixed order (default: 2 if there are five or more voters)",
+        wait: "when a server may stop waiting for votes. any: at any time; own: when no message is on its way to that server; all: when no message is on its way to any server",
+        slow: "allow at most k slow connections; messages on the other connections arrive in a fixed order (default: 2 if there are five or more voters)",
         faults: "maximum number of each kind of fault in a run, such as loss=1,timeout=1,crash=1",
         property: "check only these properties: agreement, one-leader, best-vote",
         states:

@@ -65,7 +65,7 @@ export const en = {
   initialZxid: "Initial zxid",
   runAgain: "Run again",
   badZxid: "This scenario cannot start with that zxid. Enter a zxid such as 9 or 1:9.",
-  skippedChanges: "This link contains changes that cannot be applied, so they were skipped.",
+  skippedChanges: "Some changes to the scenario in this URL could not be applied and were skipped.",
 
   // Labels of the controls that share or export a run.
   share: "Share",

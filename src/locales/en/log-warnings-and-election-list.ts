@@ -26,14 +26,14 @@ const warnings: Record<LogWarning["kind"], (...args: readonly (string | number)[
       : "an incomplete line was skipped; the log may be truncated or still being written",
   "long-line": (count) => `a line is longer than 64 KiB; only its beginning was read${repeatCount(Number(count))}`,
   "not-utf8": (count) => `not valid UTF-8; invalid bytes are shown as question marks${repeatCount(Number(count))}`,
-  "clock-backwards": (ms) => `the clock goes back by ${ms} ms here; the order of the lines is kept`,
+  "clock-backwards": (ms) => `the clock goes back by ${ms} ms here; the lines are still read in file order`,
   "no-server": (count) =>
     `skipped ${plural(Number(count), "line")}, because it is unknown which server wrote this log; put the server's id in the file name, such as zookeeper-1.log`,
   "voted-server": (sid) =>
-    `assumed to be the log of S${sid}, because the first vote in the log is from S${sid}. A server normally receives its own vote first`,
+    `assumed to be the log of S${sid}: the first vote in this log is from S${sid}, and a server normally receives its own vote first`,
   "assumed-server": (sid, name) =>
     name === undefined
-      ? `lines are assumed to be from S${sid}, based only on the text above them`
+      ? `these log lines are assumed to be from S${sid}, only because the text above them names that server`
       : `assumed to be the log of S${sid}, based only on the name (${name})`,
   "same-server": (sid, other) => `this log and ${other} both claim to be from S${sid} at the same time`,
   "unknown-notification": (count) =>
@@ -111,7 +111,7 @@ export const en = {
     `The logs agree with the election algorithm: ${plural(elections, "election")}, ${plural(notifications, "notification")} received, ${plural(votes, "vote")} cast and ${plural(decisions, "decision")}, all as expected.`,
   disagrees: (count: number) => `The logs disagree with the election algorithm in ${plural(count, "place")}:`,
   unknown: (count: number) =>
-    `${plural(count, "place")} in the logs cannot be checked. The logs do not show which votes a server received, or which members the server knew after a membership change.`,
+    `${plural(count, "place")} in the logs cannot be checked. Either the votes that a server received are not in the logs, or its list of members after a membership change is unknown.`,
   divergence: (sid: number, expected: FormattedAction, found: FormattedAction) =>
     `S${sid} ${formatAction(found, "does")}; the election algorithm ${expected.kind === "none" ? "does not expect this" : `expects it to ${formatAction(expected, "to")}`}`,
 };

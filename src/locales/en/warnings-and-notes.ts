@@ -47,7 +47,7 @@ export const en = {
   readAs: (command: string) => `note: read as: ${command}`,
   /** A vote such as (1, 8, 3) has no field names. This note says how its three numbers were read. */
   votesAs: (vote: string, order: string) =>
-    `note: ${vote} is read as ${order}; to use another order, write the field names above the votes`,
+    `note: ${vote} is read as ${order}; if the numbers are in another order, write the field names above the votes`,
   /** Reports the sids that were assigned to servers named by letters: A is S1, B is S2, and so on. */
   lettered: (names: readonly string[], sids: readonly string[]) =>
     `note: ${list(names)} ${pluralForm(names, "is", "are")} called ${list(sids.map((sid) => `S${sid}`))} here; on a tie, the highest sid wins`,
@@ -72,7 +72,7 @@ export const en = {
     `note: --server ${sids.join(",")} only shows ${list(sids.map((sid) => `S${sid}`))} in the default example; to define your own ensemble, use --servers`,
   /** Reports that standard input is an open pipe, but no data arrived. */
   silentPipe: (seconds: number) =>
-    `note: no data on standard input after ${seconds} s, so it is ignored; pass - to wait for it`,
+    `note: standard input is ignored, because no data arrived within ${seconds} s; to wait longer, pass - as the file name`,
   /**
    * Warns that a zxid is read as decimal, although it looks like the hexadecimal number in a file name such as
    * log.100000001.
@@ -81,14 +81,14 @@ export const en = {
     `note: the zxid ${zxid} is read as decimal; if it is hexadecimal, as in the names of transaction log files, write 0x${zxid}`,
   /** Warns that `--fail` was given without a leader, so the servers first elect one and only then fail. */
   failWithoutLeader: (sids: readonly number[]) =>
-    `note: the servers elect a first leader before --fail takes effect. After that election, all servers have the same zxid. To skip the election, use --down ${sids.join(",")} instead, or add --leader SID`,
+    `note: no leader was given, so the servers elect one before --fail takes effect. After this first election, all servers have the same zxid. To skip the first election, use --down ${sids.join(",")} instead, or add --leader SID`,
   /** Warns that a single `start` step starts all its servers at the same time. */
   startsTogether: (sids: readonly number[]) =>
     `note: a single start step starts the servers together; to start them in turn, use one step per server or --start ${sids.join(",")}`,
   /** Explains the order in which Kubernetes starts the servers. There is one message per `PodOrder`. */
   pods: {
     inOrder: (sids: readonly number[]) =>
-      `note: the pods start one after another (podManagementPolicy: OrderedReady). The simulation assumes that a pod becomes ready even without a leader. To start the pods together, use --start ${sids.join("+")}`,
+      `note: the pods start one after another (podManagementPolicy: OrderedReady). The simulation assumes that a pod becomes ready even if the ensemble has no leader yet. To start the pods together, use --start ${sids.join("+")}`,
     firstAlone: (sids: readonly number[]) =>
       `note: only S${sids[0]} starts, because the other pods wait until it is ready (podManagementPolicy: OrderedReady). S${sids[0]} never becomes ready: its readiness probe requires a leader, and a leader needs a quorum. To start the pods together, set podManagementPolicy: Parallel. To simulate that setting, use --start ${sids.join("+")}`,
     joining: (sids: readonly number[]) =>

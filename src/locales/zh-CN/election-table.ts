@@ -193,7 +193,7 @@ export const zhCN: ElectionTableMessages = {
     counter === 0n
       ? `${epoch}:0 是 epoch ${epoch} 的起点，不是写入。`
       : epoch === 0n
-        ? `0:${counter} 是第 ${counter} 次写入；每换一任 Leader，冒号前的数就增大。`
+        ? `0:${counter} 是第 ${counter} 次写入；冒号前的数是这次写入的 epoch。`
         : `${epoch}:${counter} 是 epoch ${epoch} 的第 ${counter} 次写入；每换一任 Leader，epoch 加 1。`,
   network: networkText,
   chosenDelays: "这次运行中的延迟由 zk-elect check 选定。",

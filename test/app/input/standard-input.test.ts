@@ -37,7 +37,7 @@ test.runIf(existsSync("/proc/self/fd"))(
     expect((await slow).out).toContain("S1, S2 and S3 start: S3 becomes the leader.");
     expect(await open).toMatchObject({
       out: (await run(["simulate"])).out,
-      err: expect.stringContaining("no data on standard input after 2 s"),
+      err: expect.stringContaining("standard input is ignored, because no data arrived within 2 s"),
     });
   },
   20_000,

@@ -176,7 +176,7 @@ describe("trace --replay", () => {
     const { code, out } = await run(["trace", "-", "--replay"], { stdin: input });
     expect(code).toBe(0);
     expect(out).toContain(
-      "0 decisions, all as expected.\n1 place in the logs cannot be checked. The logs do not show which votes",
+      "0 decisions, all as expected.\n1 place in the logs cannot be checked. Either the votes that a server received",
     );
   });
 

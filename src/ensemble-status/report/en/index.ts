@@ -31,7 +31,7 @@ const doubts: Record<Doubt, string> = {
   sids: "The sids are not known.",
   members: "The ensemble may have more members than you listed.",
   "not-asked": "Some voters were not contacted. They may be down or have older data.",
-  "not-serving": "The prediction counts only the voters that were seen serving, but the other voters may also vote.",
+  "not-serving": "Some voters were not seen serving clients. The prediction leaves them out, but they may still vote.",
   unsynced: "Not every follower is synchronized with the leader.",
 };
 
@@ -72,14 +72,14 @@ export const texts = {
   elected: (leader: string, next: string, by: "zxid" | "sid", isDoubtful: boolean) =>
     `If ${leader} crashes now, ${next} ${isDoubtful ? "may" : "should"} be elected: ${by === "zxid" ? "it has the highest zxid" : "the zxids are equal, and it has the highest sid"}.`,
   tie: (leader: string, names: Names) =>
-    `If ${leader} crashes now, one of these servers wins: ${list(names)}. Their zxids are equal, so the highest sid decides.`,
+    `If ${leader} crashes now, one of these servers wins: ${list(names)}. Their zxids are equal, so the server with the highest sid wins.`,
   noQuorum: (leader: string) => `If ${leader} crashes now, no quorum is left to elect a leader.`,
   noPrediction: "The next leader cannot be predicted.",
   uncertain: "This is uncertain.",
   doubts,
 
   severalLeadersHint:
-    "An old leader steps down within syncLimit ticks. If you still see several leaders after that time, the addresses belong to different ensembles, or several addresses point to one server.",
+    "An old leader steps down within syncLimit ticks. If several leaders remain after that, check the addresses: they belong to different ensembles, or some point to the same server.",
   notInEnsemble: (names: Names) =>
     `${list(names)}: standalone, so not part of an ensemble. Check the server.N lines in zoo.cfg.`,
   otherLeader: (names: Names) =>
@@ -92,7 +92,7 @@ export const texts = {
   followersMissing: (synced: number, followers: number) =>
     `The leader counts only ${synced} of its ${plural(followers, "follower")} as synchronized.`,
   leaderNotSeen: (sid: number | null) =>
-    `The servers still report a leader${sid === null ? "" : `, S${sid}`}. You may not have listed the leader's address. If you did, the leader did not answer or has just failed.`,
+    `The servers still report a leader${sid === null ? "" : `, S${sid}`}. You may not have listed the leader's address. If the address is listed, the leader did not answer or has just failed.`,
   notAsked: (count: number) =>
     `${plural(count, "member was", "members were")} not asked. zk-elect contacts only the addresses that you pass.`,
   noSids: (refused: boolean): string =>
@@ -114,7 +114,7 @@ export const texts = {
 
   yaml: {
     numbered:
-      "The sids are not known, so the servers are numbered in the given order. If zxids are equal, the real winner may differ.",
+      "The sids are not known, so the servers are numbered in the given order. On a tie of zxids, the real ensemble may elect a different server.",
     assumedSid: "sid assumed",
     assumedZxid: "zxid assumed",
     impossible:

@@ -94,7 +94,7 @@ export const texts: StatusMessages = {
   },
 
   yaml: {
-    numbered: "不知道 sid，所以按给出的顺序编号。zxid 相同时，实际结果可能不同。",
+    numbered: "不知道 sid，所以按给出的顺序编号。zxid 相同时，真实集群可能选出另一台服务器。",
     assumedSid: "sid 是假定的",
     assumedZxid: "zxid 是假定的",
     impossible: "无法生成场景：需要唯一的 Leader 和每个成员的状态；请去掉 --format 再运行 status",

@@ -23,17 +23,17 @@ function describeProblem(problem: LabProblem): string {
     case "large-epoch":
       return `the lab supports epochs up to 2^30; give S${problem.sid} a smaller epoch`;
     case "large-counter":
-      return `the lab makes at most ${problem.max} real writes, which is too few to reach the initial leader's zxid; use smaller zxids, or remove the initial leader`;
+      return `the initial leader's zxid is too high. The lab reaches that zxid by making real writes, and it makes at most ${problem.max}. Use smaller zxids, or remove the initial leader`;
     case "exact-time":
       return `this step must end after exactly ${problem.ms} ms, but the lab always waits until the servers have settled; remove the field "for"`;
     case "never-settles":
-      return "the lab cannot detect the end of this step, because in the simulation a server exits or fails to join a leader; use zk-elect simulate";
+      return "in the simulation of this step, a server exits or fails to join a leader. The lab would not know when the step has ended; use zk-elect simulate";
     case "not-a-follower":
-      return `the lab cannot set up this data on S${problem.sid} while S${problem.leader} is the leader. Give S${problem.sid} the leader's epoch, and a zxid that it could have received from the leader. Do not set log, snapshot or acceptedEpoch`;
+      return `the lab cannot start S${problem.sid} as a follower of S${problem.leader} with the data in the scenario. Give S${problem.sid} the leader's epoch, and a zxid that it could have received from the leader. Do not set log, snapshot or acceptedEpoch`;
     case "leader-without-quorum":
       return "too few servers are running before the first step, so there is no quorum to elect the initial leader";
     case "zxids-change-result":
-      return "this step would have a different result on real servers, because their zxids would differ from the scenario. Real followers copy the leader's writes, and new writes use the leader's epoch. Remove the initial leader, or make it fail first";
+      return "real servers cannot keep the scenario's zxids, so this step would have a different result. The zxids change because followers copy the leader's writes, and new writes get the leader's epoch. Remove the initial leader, or make it fail in the first step";
     case "no-java":
       return `Java was not found in JAVA_HOME or PATH; on Debian or Ubuntu, run: ${install}`;
     case "no-zookeeper":
@@ -75,7 +75,7 @@ export const texts = {
     "The real logs contradict zk-elect's model of the election. Please report this problem, and attach the files that --keep DIR saves.",
   /** Says that the servers timed out in scenario step `step`. Step 0 is the election of the initial leader. */
   unfinished: (step: number) =>
-    `The servers did not settle ${step === 0 ? "under the initial leader" : `after step ${step}`}, so the result is unknown. The machine may be too busy.`,
+    `The servers did not settle ${step === 0 ? "during the election of the initial leader" : `after step ${step}`}, so the result is unknown. The machine may be too busy.`,
   kept: (folder: string) => `configurations, data and logs are in ${folder}`,
   staying: (connectString: string) => `the servers keep running until you press Ctrl-C; connect to ${connectString}`,
 };

@@ -34,7 +34,7 @@ function describeProblem(problem: LabProblem): string {
     case "leader-without-quorum":
       return "第一步之前运行的服务器没有过半，选不出这个 Leader";
     case "zxids-change-result":
-      return "真实的 Follower 会追上 Leader，写入也属于 Leader 的 epoch，这会改变这一步的结果；请去掉初始 Leader，或让它最先宕机";
+      return "真实的服务器无法保持场景中的 zxid，所以这一步的结果会不同。原因是 Follower 会同步 Leader 的写入，新的写入也使用 Leader 的 epoch；请去掉初始 Leader，或让它在第一步宕机";
     case "no-java":
       return `在 JAVA_HOME 和 PATH 中都没有找到 Java；在 Debian 或 Ubuntu 上请运行：${install}`;
     case "no-zookeeper":
