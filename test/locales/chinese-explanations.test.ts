@@ -57,7 +57,7 @@ const cases: [about: string, scenario: string[], en: string, zhCN: string, zhTW:
   [
     "a leader that is cut off by a partition",
     [...leader3, "steps: [{ partition: [[1, 2], [3]] }]"],
-    "S3  not heard: a network partition blocked its vote; its vote would have won (zxid 9 > 8)",
+    "S3  not heard: a network partition blocked its vote. Its vote would have won (zxid 9 > 8)",
     "S3  没有收到它的选票：网络分区把它隔开了（如果收到，它会胜出，zxid 9 > 8）",
     "S3  沒有收到它的選票：網路分割把它隔開了（如果收到，它會勝出，zxid 9 > 8）",
   ],
@@ -92,7 +92,7 @@ const cases: [about: string, scenario: string[], en: string, zhCN: string, zhTW:
   [
     "groups without a quorum",
     groups,
-    "There is no leader: the running servers (S1 and S2) have a majority in 1 of 3 groups, but a quorum needs a majority in 2 groups. Group 1 has a total weight of 1. A majority needs weight 1, and the running servers have weight 1. Group 2 has a total weight of 2. A majority needs weight 2, and the running servers have weight 1. Group 3 has a total weight of 1. A majority needs weight 1, and the running servers have weight 0.",
+    "There is no leader: the running servers (S1 and S2) have a majority in 1 of 3 groups, but a quorum needs a majority in 2 groups. In group 1, the running servers have weight 1 out of 1, and a majority needs 1. In group 2, the running servers have weight 1 out of 2, and a majority needs 2. In group 3, the running servers have weight 0 out of 1, and a majority needs 1.",
     "没有 Leader：在线的服务器（S1、S2）只能凑成 1/3 组，需要 2 组（组 1 的权重为 1/1，需要 1；组 2 的权重为 1/2，需要 2；组 3 的权重为 0/1，需要 1）。",
     "沒有 Leader：在線的伺服器（S1、S2）只能湊成 1/3 組，需要 2 組（組 1 的權重為 1/1，需要 1；組 2 的權重為 1/2，需要 2；組 3 的權重為 0/1，需要 1）。",
   ],

@@ -95,7 +95,7 @@ const deposed = () => roundLogFromEvents(head, states, ...written, ...elected, .
 describe("discovery", () => {
   test("shows the reported epochs, the resulting epoch and the servers that joined later", () => {
     expect(linesBetween(textOf(deposed(), { selection: phases }), "Discovery", "└")).toEqual([
-      "Discovery  epoch 2, because the quorum (S1,S2,S4) had accepted up to epoch 1",
+      "Discovery  epoch 2: the highest accepted epoch in the quorum (S1,S2,S4) was 1",
       "┌──────────┬───────────┬───────────────┬──────────────┬─────────┐",
       "│ server   │ last zxid │ acceptedEpoch │ currentEpoch │ counted │",
       "├──────────┼───────────┼───────────────┼──────────────┼─────────┤",
@@ -216,7 +216,7 @@ describe("synchronization", () => {
     ],
     [
       { mode: "TRUNC", why: "diverged", discarded: ["1:9"], received: ["2:1"] },
-      "TRUNC, 1 write in conflict with leader",
+      "TRUNC, 1 write in conflict with the leader",
     ],
     [
       { mode: "SNAP", why: "too-far", zxid: "2:0", received: ["1:1"] },

@@ -17,7 +17,7 @@ test.each(["en", "zh-CN", "zh-TW"])("the default output in %s fits 80 by 24 with
 });
 
 test.each([
-  ["--wait own", 0, "Bounds: a server does not stop waiting until all messages sent to it have arrived, no faults."],
+  ["--wait own", 0, "Bounds: a server's timer expires only after all messages to that server have arrived, no faults."],
   ["--slow 1", 0, "Bounds: at most 1 slow connection (the other connections deliver in a fixed order), no faults."],
   ["--property best-vote", 0, "holds within the bounds"],
   ["--wait all --faults loss=1,timeout", 0, "at most 1 lost message and 1 timeout."],
@@ -25,7 +25,7 @@ test.each([
   [
     "five-server-restart --latency 1-20",
     0,
-    "The search uses these bounds instead of the scenario's latency and message loss.",
+    "The search ignores the scenario's latency and message loss, and uses its own bounds.",
   ],
   ["five-server-cold-start", 0, "Election in step 3 among S1, S2 and S3: only S3 can win within the search bounds."],
   ["--states 50", 4, "Incomplete: the search stopped after 50 states"],

@@ -199,7 +199,7 @@ describe("FAQ answers agree with simulations", () => {
     const scenario = `servers: [${servers}]\nsteps: [{ start: [1, 2, 4, 5] }]\n`;
     expect(await runAndJoinLines(["simulate", "my.yaml"], scenario)).toContain("S5 becomes the leader");
     expect(await card("groups")).toContain(
-      "With three groups of three servers, two servers in each of two groups are a quorum",
+      "with three groups of three servers, four servers can be a quorum: two from one group and two from another",
     );
   });
 
@@ -221,7 +221,7 @@ describe("--what-if", () => {
   test("reports what changed if the leader stays the same", async () => {
     const more = await runAndJoinLines(["explain", "five-server-restart", "--what-if", "5.up"]);
     expect(more).toContain(
-      "S2 still leads. What changes: the leader's votes were 3 of 5: S1,S2,S4, and are now 4 of 5: S1,S2,S4,S5.",
+      "S2 still leads. What changes: the votes for the leader are now 4 of 5: S1,S2,S4,S5. In the original run, the votes were 3 of 5: S1,S2,S4.",
     );
     expect(more).toContain("S5 ends as FOLLOWING instead of DOWN.");
     const write = await runAndJoinLines(["explain", "five-server-restart", "--what-if", "3.zxid=9"]);

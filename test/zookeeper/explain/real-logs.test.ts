@@ -61,7 +61,7 @@ test.each([
 });
 
 test.each([
-  ["en", "too low for a quorum of the known members"],
+  ["en", "too few for a quorum of the known members"],
   ["zh-CN", "按这里已知的成员，尚未过半"],
   ["zh-TW", "按這裡已知的成員，尚未過半"],
 ])("a decision whose supporters are not a quorum of the known members is flagged: %s", async (language, words) => {

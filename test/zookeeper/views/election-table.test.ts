@@ -151,7 +151,9 @@ test("no leader is said to have served in epoch 0", async () => {
   expect(await runCommand(`${led} --write 2 --lang zh`)).not.toContain("epoch 0");
   expect(await runCommand(`${led} --phases`)).toContain("epoch 1, because the scenario gives no epoch");
   // Servers that have never had a leader have acceptedEpoch 0, so here the 0 is shown.
-  expect(await runCommand("simulate --servers 3 --phases")).toContain("the quorum (S1,S3) had accepted up to epoch 0");
+  expect(await runCommand("simulate --servers 3 --phases")).toContain(
+    "the highest accepted epoch in the quorum (S1,S3) was 0",
+  );
 });
 
 test("Chinese text uses the plural for several writes", async () => {
@@ -175,10 +177,10 @@ test("the step in which a server returns explains why it does not lead", async (
   expect(other).toContain("Why not S5, whose sid is higher? It came back after S4 was elected");
   const whyNot = await text("explain --servers 3 --leader 3 --fail 3 --restart 3 --why-not 3");
   expect(whyNot).toContain("When it came back, S2 was already the leader");
-  expect(whyNot).toContain("It wins if it stays up.");
+  expect(whyNot).toContain("This server wins if it stays up.");
   // For a server that never restarted, the only reason given is that it was down.
   expect(await text("explain --servers 3 --leader 3 --fail 3 --why-not 3")).toContain(
-    "It was down. Smallest change It wins if it is up",
+    "It was down. Smallest change This server wins if it is up",
   );
 });
 

@@ -105,7 +105,7 @@ export const en = {
     "zab-raft": {
       question: "How do Zab and Raft differ?",
       answer:
-        "In Zab, all servers are candidates and change their votes until a majority has the best one, so the newest log wins. In Raft, a server that stops hearing from the leader asks for votes. Each server votes once per term, for the first candidate whose log is not behind its own. A new Zab leader brings a majority up to date before it serves; a Raft leader does so while it serves.",
+        "In Zab, all servers are candidates and change their votes until a majority has the best one, so the newest log wins. In Raft, a server that stops hearing from the leader asks for votes. Each server votes once per term, for the first candidate whose log is not behind its own. A new Zab leader brings a majority up to date before it serves clients. A Raft leader updates its followers while it already serves clients.",
     },
     "zab-paxos": {
       question: "How do Zab and Paxos differ?",
@@ -115,7 +115,7 @@ export const en = {
     older: {
       question: "Can a server with older data lead?",
       answer:
-        "Yes, if the servers with newer data do not vote, because they are down or start too late. A server with older data can also win if it has a higher epoch than the servers with newer data. No confirmed write is lost this way. A majority has each confirmed write, and a leader needs a vote from at least one server of that majority.",
+        "Yes, if the servers with newer data are down or start too late to vote. A server with older data can also win because it has a higher epoch. Even so, no confirmed write is lost. A majority of the servers has each confirmed write, and the leader needs a vote from at least one of those servers.",
     },
     choose: {
       question: "Can I choose the leader?",
@@ -155,7 +155,7 @@ export const en = {
     "same-id": {
       question: "What if two servers have the same id?",
       answer:
-        "Usually the second server cannot take part. It looks up its id in zoo.cfg (server.N) and tries to listen on that address, but the address belongs to the first server. If both servers can listen, the others treat them as one server with one vote. Each time one of the two servers connects, the other server with that id is disconnected. So each myid file must contain the number from that server's own server.N line.",
+        "Usually the second server cannot take part. It looks up its id in zoo.cfg (server.N) and tries to listen on that address, but the address belongs to the first server. If both servers do manage to listen, the rest of the ensemble treats the two as one server with one vote. Whenever one of the two connects, the other one is disconnected. So each myid file must contain the number from that server's own server.N line.",
     },
   },
   epochs: {
@@ -164,7 +164,7 @@ export const en = {
       acceptedEpoch: "the newest epoch that a server has accepted from a leader",
       currentEpoch: "the epoch of the leader that the server last synced with",
       peerEpoch: "in a vote: the currentEpoch of the proposed server",
-      electionEpoch: "counts elections (n.round in logs); never decides who wins",
+      electionEpoch: "the election number (n.round in logs); does not decide who wins",
     },
   },
   more: "Look up a term, such as epoch, quorum or LOOKING",
@@ -211,7 +211,7 @@ export const en = {
         },
         "newer-election": {
           term: "newer",
-          text: "the server adopts the newer election epoch and clears recvset. It compares the received vote with its own initial vote, and sends the better one to all voters",
+          text: "the server joins the newer election and clears its counted votes (recvset). It compares the received vote with its own initial vote, and sends the better one to all voters",
         },
         "older-election": { term: "older", text: "the server ignores the received vote and replies with its own vote" },
         notTimeout: {
@@ -233,7 +233,7 @@ export const en = {
         },
         finalizeWait: {
           term: "finalizeWait",
-          text: "a server that has a quorum for its vote decides only after 200 ms without a notification, because a better vote may be on its way",
+          text: "a server that has a quorum does not decide at once, because a better vote may be on its way. The server decides after 200 ms without a notification",
         },
         decided: {
           term: "LEADING",
@@ -272,11 +272,12 @@ export const en = {
   misunderstandings: {
     "lowest-znode": {
       claim: "The server with the lowest znode number leads.",
-      truth: "That is how applications elect a leader. ZooKeeper's own servers vote, and the newest write wins.",
+      truth:
+        "Only client applications elect a leader with znodes. ZooKeeper's own servers vote, and the newest write wins.",
     },
     "clock-decides": {
       claim: "The logical clock decides who wins.",
-      truth: "The clock only identifies the election. peerEpoch, zxid and sid decide who wins.",
+      truth: "The logical clock only numbers the elections. peerEpoch, zxid and sid decide who wins.",
     },
     "zxid-and-sid-only": {
       claim: "Only zxid and sid count.",
@@ -286,7 +287,7 @@ export const en = {
     "epoch-per-vote": {
       claim: "The epoch rises with each vote.",
       truth:
-        "Changing a vote does not change the electionEpoch. The peerEpoch in a vote is simply the epoch of the proposed server. A new epoch starts only after a leader is elected.",
+        "A new epoch starts only after a leader is elected. When a server changes its vote, its electionEpoch stays the same. The peerEpoch in a vote is simply the epoch of the proposed server.",
     },
     "largest-sid": {
       claim: "The largest sid always wins.",

@@ -78,7 +78,7 @@ function candidatesHave(candidates: readonly string[], support: Support): string
 function groupsText(groups: readonly GroupSupport[] | undefined, holder: string): string {
   const texts = groups?.map(
     ({ group, have, need, of: total }) =>
-      ` Group ${group} has a total weight of ${total}. A majority needs weight ${need}, and ${holder} weight ${have}.`,
+      ` In group ${group}, ${holder} weight ${have} out of ${total}, and a majority needs ${need}.`,
   );
   return texts?.join("") ?? "";
 }
@@ -140,7 +140,7 @@ const lookingBecause: Partial<Record<StateReason, (sids: readonly number[], lost
   "sync-timeout": (sids) =>
     `${servers(sids)} cannot synchronize with ${pluralForm(sids, "its", "their")} leader in time`,
   "leader-behind": (sids, lost) =>
-    `${servers(sids)} ${pluralForm(sids, "has", "have")} a newer epoch or newer data than ${lost === null ? "the leader" : `leader S${lost}`}. So ${servers(sids)} cannot follow that leader,`,
+    `${servers(sids)} ${pluralForm(sids, "has", "have")} a newer epoch or newer data than ${lost === null ? "the leader" : `leader S${lost}`}. So ${servers(sids)} cannot follow ${lost === null ? "the leader" : `S${lost}`},`,
   "zxid-rollover": (sids) =>
     `${servers(sids)} ${pluralForm(sids, "is the leader, runs", "are leaders, run")} out of zxids for this epoch,`,
   left: (sids) => `${servers(sids)} ${pluralForm(sids, "gives", "give")} up`,
@@ -153,7 +153,7 @@ const cutOff: Record<NonNullable<Loss["how"]>, string> = {
   link: "its messages to the leader did not arrive",
   pause: "it was paused",
   loss: "its vote was lost on the way",
-  away: "it was not LOOKING during the election, and was unreachable",
+  away: "it was unreachable during the election, and was not LOOKING",
 };
 
 function lossText({ loss, sign, ahead: number, votes: best, since, better }: LossNumbers): string {
@@ -176,9 +176,9 @@ function lossText({ loss, sign, ahead: number, votes: best, since, better }: Los
         ? "too late: the leader was already elected when this server went LOOKING"
         : loss.leaderBegan === undefined
           ? `too late: its vote is better than the winner's (${sign}). But ${lateText(loss)}`
-          : `too early: its vote is better than the winner's (${sign}). But this server voted at ${loss.began} ms. At that time the other servers still had a leader, so they did not count the vote. A server resends its vote only after a timeout`,
+          : `too early: its vote is better than the winner's (${sign}). But the other servers did not count the vote, because they still had a leader when this server voted (at ${loss.began} ms). A server resends its vote only after a timeout`,
     "cut-off": () =>
-      `not heard: ${loss.how ? cutOff[loss.how] : "cut off"}${sign ? `; its vote would have ${better ? "won" : "lost"} (${sign})` : ""}`,
+      `not heard: ${loss.how ? cutOff[loss.how] : "cut off"}${sign ? `. Its vote would have ${better ? "won" : "lost"} (${sign})` : ""}`,
     short: () => (best ? shortText(best) : "no server votes for it"),
     "no-election": () => "no new leader was elected: the initial leader still leads",
     unknown: () =>
@@ -214,7 +214,7 @@ function describeDecisionWithoutQuorum(
   const decides = `${servers(sids)} ${pluralForm(sids, "decides", "decide")} on ${vote}`;
   if (supporters.length === 0) return `${decides}. The trace does not show which servers formed the quorum.`;
   const treats = `${servers(sids)} ${pluralForm(sids, "counts", "count")} ${votes(support)} for ${vote}, cast by ${servers(supporters)}, and ${pluralForm(sids, "treats", "treat")} this count as a quorum`;
-  return support.guessed ? `${treats}.` : `${treats}. But the count is too low for a quorum of the known members.`;
+  return support.guessed ? `${treats}.` : `${treats}. But these votes are too few for a quorum of the known members.`;
 }
 
 /** The messages of the full explanation, in English. */
@@ -241,7 +241,7 @@ export const en = {
     const count = `${who}: ${votedText(winner)}`;
     if (winner.support.guessed && (by === null || by === "only")) return `${count}, as far as the logs show.`;
     if (winner.support.have < winner.support.need)
-      return `${count}. But that count is too low for a quorum of the known members.`;
+      return `${count}. But these votes are too few for a quorum of the known members.`;
     if (by === null) return `${count}. Some votes are missing from the trace.`;
     return by === "only" ? `${count}. There was no other candidate.` : `${count}. ${capitalize(whyBest(winner, by))}.`;
   },
@@ -326,7 +326,7 @@ export const en = {
     unit === "groups" || guessed
       ? ""
       : `Now ${up} of ${plural(total, "voting server")} ${pluralForm(up, "is", "are")} up${pausedText(paused)}. A quorum is ${need}.`,
-  epochNow: (epoch: number) => `Their votes now carry epoch ${epoch}, the epoch of the previous leader.`,
+  epochNow: (epoch: number) => `The votes now contain epoch ${epoch}, which was the previous leader's epoch.`,
 
   ownVoteEach: (sids: readonly number[]) =>
     `${servers(sids)} each ${pluralForm(sids, "votes", "vote")} for ${pluralForm(sids, "itself", "themselves")}.`,
@@ -449,7 +449,7 @@ export const en = {
     `${servers(sids)} each count at least ${votes(least)} for ${vote}. That is a quorum.`,
   /** A note that is printed after the votes that an observer has received. */
   toldObserver:
-    "When a voter replies to an observer, the voter sends its stored vote (currentVote). While the voter is LOOKING, the stored vote can differ from the vote that it proposes to the other voters.",
+    "An observer may receive a different vote than the voters do. A LOOKING server sends its latest proposal to the voters, but answers an observer with the vote that it has stored in currentVote.",
   inElection: (epoch: number, text: string) => `Election epoch ${epoch}: ${text}`,
   /**
    * States that servers wait for a better vote and none arrives. If `isNamed` is true, writes "S1 waits" instead of "It
@@ -470,7 +470,7 @@ export const en = {
   wouldHaveWon: (sid: number, vote: string, leader: number, elected: string) =>
     `S${sid}'s own vote ${vote} is better than ${elected}, the vote that elected S${leader}. But S${sid}'s vote was not counted in time.`,
   short: (sids: readonly number[], vote: string, support: Support, groups: readonly GroupSupport[] | undefined) =>
-    `Candidate ${vote} has ${votes(support)}, but a quorum is ${support.need}.${groupsText(groups, "the votes for the candidate have")} So ${servers(sids)} ${pluralForm(sids, "stays", "stay")} LOOKING.`,
+    `Candidate ${vote} has ${votes(support)}, but a quorum is ${support.need}.${groupsText(groups, "the candidate's voters have")} So ${servers(sids)} ${pluralForm(sids, "stays", "stay")} LOOKING.`,
   pending: (vote: string, support: Support) =>
     support.guessed
       ? `Candidate ${vote} has ${votes(support)}. The logs do not show how many votes are needed.`
@@ -486,7 +486,7 @@ export const en = {
   unknown: {
     cut: frame.cut,
     silent: (sids: readonly number[]) =>
-      `The logs contain no events from ${servers(sids)}. They show only what the other servers received.`,
+      `The logs contain no events from ${servers(sids)}. The logs show only what the other servers received.`,
     "no-sends": "The logs do not show sent votes, so lost votes cannot be seen.",
     condensed: (servers: number) =>
       `There are ${servers} servers, so individual notifications are not shown. Use --json to see them all.`,
@@ -507,7 +507,7 @@ export const en = {
     ["QuorumCnxManager.RecvWorker", "reads the message on the receiving server and puts it into recvQueue"],
     [
       "Messenger.WorkerReceiver",
-      "puts the message into recvqueue if this server is LOOKING. If the message is from an older election, WorkerReceiver also replies. If this server has already decided, WorkerReceiver replies to senders that are LOOKING. A message from an observer gets a reply, but is not queued",
+      "puts the message into recvqueue if the receiving server is LOOKING. WorkerReceiver also replies if the message is from an older election. A server that has already chosen a leader only replies to senders that are LOOKING. A message from an observer gets a reply, but is not queued",
     ],
     [
       "FastLeaderElection.lookForLeader",

@@ -179,7 +179,7 @@ export const en = {
     "A minority cannot tell whether the other servers are down or only cut off. If both sides of a network split kept working, they could accept different writes. Only one side can have a majority.",
   undecided: ({ candidate, support, isOverdue }: Claim<"undecided">) =>
     isOverdue
-      ? `There is no leader: S${candidate} has ${votesOf(support)}, but no server accepts it as the leader. The ensemble may count votes by groups or weights. To check, pass zoo.cfg together with the logs.`
+      ? `There is no leader: S${candidate} has ${votesOf(support)}, but no server accepts it as the leader. Perhaps the ensemble uses groups or weights, which change the quorum. To check, pass zoo.cfg together with the logs.`
       : `There is no leader yet: S${candidate} has ${votesOf(support)}, and the logs end during the wait for a better vote.`,
   lastSeen: ({ sids, state }: Claim<"last-seen">) =>
     state === "DOWN" ? `${withVerb(sids, "stops", "stop")}.` : `${withVerb(sids, "is", "are")} ${state}.`,

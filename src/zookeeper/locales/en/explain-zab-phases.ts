@@ -86,7 +86,7 @@ export const zab = {
         : `${servers(accepted)} ${pluralForm(accepted, "accepts", "accept")} the new epoch, but S${leader} has not yet received acknowledgements from a quorum.`
     }`,
   refused: (leader: number, from: number, ahead: readonly [string, string] | undefined) =>
-    `S${leader} rejects S${from}, because S${from} has a newer epoch or newer data${ahead ? ` (${ahead[0]} > ${ahead[1]})` : ""}. A leader must have everything that its followers have.`,
+    `S${leader} rejects S${from}, because S${from} has a newer epoch or newer data${ahead ? ` (${ahead[0]} > ${ahead[1]})` : ""}. A leader must be at least as up to date as its followers.`,
   acceptedAhead: (sids: readonly number[], leader: number) =>
     `${servers(sids)} ${pluralForm(sids, "has", "have")} already accepted an epoch (acceptedEpoch) that is higher than the epoch of leader S${leader}. So ${servers(sids)} cannot join as long as S${leader} leads.`,
   epochSign: (epoch: number) => `epoch ${epoch}`,
@@ -114,8 +114,8 @@ export const zab = {
     const last = `The last zxid of ${servers(sids)}${from === undefined ? "" : ` (${from})`}`;
     const reasons: Record<string, string> = {
       "too-far": `${last} is too old. Leader S${leader} can send individual transactions only if they are recent`,
-      "other-epoch": `${last} is not in the log of leader S${leader}. S${leader} has already written in a later epoch and cannot use TRUNC`,
-      unknown: `${last} cannot be used: leader S${leader} cannot send the transactions that follow that zxid`,
+      "other-epoch": `${last} is not in the log of leader S${leader}. S${leader} has already written in a later epoch and cannot use TRUNC to remove the extra transactions`,
+      unknown: `Leader S${leader} cannot send the transactions that come after the last zxid of ${servers(sids)}${from === undefined ? "" : ` (${from})`}`,
     };
     const reason = why === undefined ? undefined : reasons[why];
     const receives = `${pluralForm(sids, "receives", "receive")} leader S${leader}'s snapshot${to === undefined ? "" : `, up to zxid ${to}`} (SNAP)`;
@@ -142,7 +142,7 @@ export const zab = {
   logged: (txns: ZxidListText, leader: number, sids: readonly number[], support: Support) => {
     const enough = support.have >= support.need;
     return enough
-      ? `${Transactions(txns)} ${is(txns)} logged on ${servers(sids)}. ${quorum(support)}. But leader S${leader} does not know this, and has not committed ${theTransactions(txns)}.`
+      ? `${Transactions(txns)} ${is(txns)} logged on ${servers(sids)}. ${quorum(support)}. But leader S${leader} does not know about the quorum, and has not committed ${theTransactions(txns)}.`
       : `${Transactions(txns)} ${is(txns)} logged only on ${servers(sids)}. ${quorum(support)}. Nothing is committed.`;
   },
   survived: (txns: ZxidListText, electors: HoldersAndVoters) =>
@@ -160,11 +160,11 @@ export const zab = {
   kept: (zxid: string, electors: HoldersAndVoters) =>
     `No committed transaction is lost. A quorum (${servers(electors.sids)}) had logged all transactions up to zxid ${zxid}, and any two quorums share a server. ${votersHad("these transactions", electors)} Within one epoch, a server without these transactions has a lower zxid and cannot win.`,
   undone: (txns: ZxidListText, { leader, sids, voters, both }: HoldersAndVoters) =>
-    `${Transactions(txns)} ${was(txns)} logged by ${servers(sids)} and committed, but ${is(txns)} lost. S${leader} won without ${theTransactions(txns)}, because S${leader} has a newer epoch, and the epoch is compared before the zxid.${both.length === 0 ? "" : ` ${votersHad(theTransactions(txns), { leader, sids, voters, both })}`} In ZooKeeper up to 3.8.4 and 3.9.1, a server writes its currentEpoch first, and then the leader's transactions. If the server crashes between these two writes, its epoch is new but its data is old. Later releases write the transactions first (ZOOKEEPER-4643).`,
+    `${Transactions(txns)} ${was(txns)} logged by ${servers(sids)} and committed, but ${is(txns)} lost. S${leader} won without ${theTransactions(txns)}, because S${leader} has a newer epoch, and the epoch is compared before the zxid.${both.length === 0 ? "" : ` ${votersHad(theTransactions(txns), { leader, sids, voters, both })}`} This is a known bug in ZooKeeper up to 3.8.4 and 3.9.1 (ZOOKEEPER-4643). A follower saves its new currentEpoch before it saves the leader's transactions. If the follower crashes in between, it has a new epoch but old data. Later releases save the transactions first.`,
   keptAgain: (zxid: string, { leader, both }: HoldersAndVoters) =>
     `All committed transactions (up to zxid ${zxid}) are kept, because ${servers(both)} had them and voted for S${leader}.`,
   snapshotVotes: (sids: readonly number[], zxid: string, leader: number, epoch: number) =>
-    `${servers(sids)} ${pluralForm(sids, "votes", "vote")} with zxid ${zxid} because ${pluralForm(sids, "it", "they")} received a snapshot from leader S${leader}. This zxid marks the start of epoch ${epoch} and is not a transaction. A server that received no snapshot, only the missing transactions (DIFF), kept the zxid of its last transaction.`,
+    `${servers(sids)} ${pluralForm(sids, "votes", "vote")} with zxid ${zxid} because ${pluralForm(sids, "it", "they")} received a snapshot from leader S${leader}. This zxid marks the start of epoch ${epoch} and is not a transaction. In contrast, a server that received only the missing transactions (DIFF) kept the zxid of its last transaction.`,
 
   fates: {
     lost: (

@@ -77,7 +77,7 @@ export const en: GlossaryMessages = {
     groups: {
       label: "hierarchical quorum",
       what: "servers are divided into groups, such as data centres, and the majority is counted by group",
-      not: "a majority of all servers. With three groups of three servers, two servers in each of two groups are a quorum",
+      not: "a majority of all servers. For example, with three groups of three servers, four servers can be a quorum: two from one group and two from another",
     },
 
     state: {
@@ -124,7 +124,7 @@ export const en: GlossaryMessages = {
     "newer-election": {
       label: "newer election",
       what: "a vote with a higher election epoch than the server's own",
-      not: "an automatic win for the sender. The sender's vote wins only if it is the better vote",
+      not: "an automatic win for the server that sent the vote. The sender's vote wins only if it is the better vote",
     },
     "older-election": { label: "older election", what: "a vote with a lower election epoch than the server's own" },
 
@@ -155,7 +155,7 @@ export const en: GlossaryMessages = {
     },
     validity: {
       what: "a vote is valid if both the sender and the proposed server are voters in this ensemble; otherwise it is ignored",
-      not: "a check that the sender is LOOKING, or a check of the zxid. The only zxid that is rejected is -1",
+      not: "a check that the sender is LOOKING, or a check of the zxid. Servers accept every zxid except -1",
     },
     finalizeWait: { not: "a network delay. The server waits on purpose, so that a better vote can still win" },
     notTimeout: {
@@ -177,7 +177,7 @@ export const en: GlossaryMessages = {
     },
     queueSendMap: {
       what: "holds one unsent message for each other server; a newer message replaces it",
-      not: "a queue of all votes. If a server changes its vote quickly, the earlier vote may never be sent. The first vote that a late server receives is an old one",
+      not: "a queue of all votes. If a server changes its vote quickly, the earlier vote may never be sent. A server that starts late first receives an old vote that was waiting in this queue",
     },
     recvQueue: {
       what: "messages from the network that are waiting for WorkerReceiver; a server puts its own votes here directly",
@@ -190,7 +190,7 @@ export const en: GlossaryMessages = {
 
     ports: {
       what: "a server has three ports. By convention, clients connect to 2181, votes go to 3888, and followers connect to the leader on 2888",
-      not: "a set of ports that every server opens. Only the leader listens on port 2888",
+      not: "the same three open ports on every server. Only the leader listens on port 2888",
     },
 
     recovery: {
@@ -232,7 +232,7 @@ export const en: GlossaryMessages = {
     },
     commit: {
       what: "a majority has logged a write, and clients are told that it succeeded",
-      not: "required for a write to survive a change of leader. The new leader keeps every write that is in its log, committed or not",
+      not: "the only way for a write to survive a change of leader. The new leader keeps every write that is in its log, committed or not",
     },
     "two-phase-commit": {
       label: "two-phase commit",
@@ -281,7 +281,7 @@ export const en: GlossaryMessages = {
     },
     LeaderLatch: {
       what: "a Curator class for leader election, created with new LeaderLatch(client, latchPath, id, closeMode). The client leads until it closes the latch or loses its connection. hasLeadership() tells whether the client leads, and await() waits until it does. The callbacks are isLeader() and notLeader()",
-      not: "guaranteed to call notLeader() when it is closed. The latch calls notLeader() only in the close mode NOTIFY_LEADER. The default mode is SILENT",
+      not: "guaranteed to call notLeader() when it is closed. Closing the latch calls notLeader() only if closeMode is NOTIFY_LEADER. The default closeMode is SILENT",
     },
     LeaderSelector: {
       what: "a Curator class for leading in turns, created with new LeaderSelector(client, path, listener). The client leads while the listener's takeLeadership() runs. When takeLeadership() returns, the next client leads",
@@ -289,7 +289,7 @@ export const en: GlossaryMessages = {
     },
     controller: {
       what: "the Kafka server that chooses the leader of each partition. With ZooKeeper, the first broker to create the znode /controller becomes the controller. Without ZooKeeper, the controllers elect one of themselves with Raft (KRaft)",
-      not: "always the only controller. An old controller may keep running for a while, but it is rejected because its controller epoch is older",
+      not: "always unique. An old controller may keep running for a while, but brokers reject its requests because its controller epoch is older",
     },
     ISR: {
       what: "the replicas of a Kafka partition that keep up with its leader, including the leader. If the leader fails, the controller picks the first of the partition's assigned replicas that is live and in the ISR. The ISR is stored in ZooKeeper or, with KRaft, in the controllers' own log",
@@ -300,21 +300,21 @@ export const en: GlossaryMessages = {
       not: "the way that a partition gets its leader. A partition's leader is still the first assigned replica that is live and in the ISR",
     },
     PartitionLeaderSelector: {
-      what: "the strategy with which Kafka's controller chose a partition's leader, up to Kafka 1.0. The Offline selector picks the first live, in-sync replica. The Reassigned selector does the same among the new replicas. The PreferredReplica selector picks the first of all replicas. The ControlledShutdown selector picks a replica that is not shutting down",
-      not: "always a choice of the preferred replica. One selector (NoOp) even chooses no leader, but Kafka never called it",
+      what: "the strategy with which Kafka's controller chose a partition's leader, up to Kafka 1.0. The Offline selector picks the first live, in-sync replica. The Reassigned selector picks the first live, in-sync replica among the newly assigned replicas. The PreferredReplica selector picks the first assigned replica. The ControlledShutdown selector picks a replica that is not shutting down",
+      not: "a rule that always picks the preferred replica. The NoOp selector picks no leader at all, although Kafka never called that selector",
     },
     candidate: {
       what: "in Raft, a server that asks for votes. A follower becomes a candidate and starts a new term when it stops hearing from its leader. Each server votes for the first candidate whose log is not behind its own, and a majority makes it the leader. The leader accepts and replicates all writes; followers only respond",
       not: "appointed by an administrator. Any server can become a candidate",
     },
     "pre-vote": {
-      what: "in Raft, a candidate asks whether it could win before it starts a new term. This keeps a returning server from forcing a working leader to step down",
+      what: "in Raft, a candidate asks whether it could win before it starts a new term. So a server that reconnects cannot force a working leader to step down",
       not: "a part of ZooKeeper's election. In ZooKeeper, a returning server learns who leads and follows it",
     },
     "zen-discovery": {
       label: "Zen discovery",
       what: "how Elasticsearch elects its master, up to version 6. A node without a master contacts the other nodes, and joins the node with the newest cluster state. On a tie, the lowest id wins. Since version 7, nodes vote once per term, and more than half must agree",
-      not: "safe without configuration. The setting minimum_master_nodes decides how many nodes must join a master",
+      not: "safe without configuration. You must set minimum_master_nodes, which is the number of nodes that a master needs",
     },
     minimum_master_nodes: {
       label: "minimum_master_nodes",

@@ -27,7 +27,7 @@ export const en = {
     "second-to-start": {
       claim: "The second server to start usually leads.",
       truth:
-        "Once a majority is up, the running server with the newest write leads. On a tie, the highest id wins. If servers start in id order, S2 wins among three servers, but S3 wins among five.",
+        "Once a majority is up, the running server with the newest write leads. On a tie, the highest id wins. For example, if new servers start in id order, S2 wins in an ensemble of three, but S3 wins in an ensemble of five.",
     },
     "half-survives": {
       claim: "ZooKeeper works as long as half of the servers are up.",
@@ -36,7 +36,7 @@ export const en = {
     "two-at-least": {
       claim: "An ensemble needs at least two servers.",
       truth:
-        "One server is enough. By default it runs standalone, without an election. Otherwise it elects itself. Two servers are no safer than one, because both must be up for a majority.",
+        "One server is enough. By default, a single server runs standalone, without an election. If standalone mode is off, the server elects itself. Two servers are no safer than one, because both must be up for a majority.",
     },
     "last-one-goes-on": {
       claim: "When the others have failed, the last server keeps serving.",
@@ -54,7 +54,7 @@ export const en = {
     "only-one-elected": {
       claim: "The election guarantees that only one server becomes LEADING.",
       truth:
-        "If messages are slow, two servers can become LEADING. Each of the two counts a majority for itself. But one count includes a vote that the sender has already changed.",
+        "If messages are slow, two servers can become LEADING. Both servers count a majority for themselves. But one of them has counted an outdated vote: that voter has since changed its vote.",
     },
     "majority-ends-it": {
       claim: "The election is over as soon as one server has more than half of the votes.",
@@ -88,7 +88,7 @@ export const en = {
     "zxid-is-checked": {
       claim: "A vote is valid if its zxid is valid.",
       truth:
-        "A vote is valid if both the sender and the proposed server are voters. The only zxid that is rejected is -1.",
+        "A vote is valid if both the sender and the proposed server are voters. Servers accept every zxid except -1.",
     },
     "minority-writes-go": {
       claim: "A new leader discards writes that only a minority has.",
@@ -120,7 +120,7 @@ export const en = {
     "read-only": {
       claim: "During an election, servers answer reads.",
       truth:
-        "During an election, clients must wait. Servers answer reads only with -Dreadonlymode.enabled=true, and only after at least 2 s.",
+        "During an election, clients must wait. Servers answer reads only if -Dreadonlymode.enabled=true is set, and only after the election has lasted at least 2 s.",
     },
     "starts-each-time": {
       claim: "Each election restarts FastLeaderElection.",
@@ -162,7 +162,7 @@ export const en = {
     "kafka-no-herd": {
       claim: "Kafka's controller election has no herd effect.",
       truth:
-        "With ZooKeeper, all brokers watch the znode /controller, and all try to create it when it is deleted. That is a herd effect, but only on one znode, not on one znode per partition. KRaft uses no znodes.",
+        "With ZooKeeper, all brokers watch the znode /controller, and all try to create it when it is deleted. So there is a herd effect, but it is small: brokers compete for one znode, not for one znode per partition. KRaft uses no znodes.",
     },
     "kafka-no-split-brain": {
       claim: "Kafka never has two controllers.",

@@ -9,8 +9,8 @@ function describeDelays({ wait, slow }: CheckBounds): string {
     return `at most ${plural(slow, "slow connection")} (the other connections deliver in a fixed order)`;
   return {
     any: "any delay",
-    own: "a server does not stop waiting until all messages sent to it have arrived",
-    all: "no server stops waiting until all messages in the network have arrived",
+    own: "a server's timer expires only after all messages to that server have arrived",
+    all: "timers expire only after all messages to all servers have arrived",
   }[wait];
 }
 
@@ -44,13 +44,13 @@ export const en = {
   walked: (walks: number, seed: number) =>
     `Incomplete: the search tried only ${count(walks, "random walk")} (seed ${seed}).`,
   bounds: (bounds: CheckBounds) => `Bounds: ${describeDelays(bounds)}, ${describeFaults(bounds)}.`,
-  ignoresNetwork: "The search uses these bounds instead of the scenario's latency and message loss.",
+  ignoresNetwork: "The search ignores the scenario's latency and message loss, and uses its own bounds.",
 
   verdicts: { violated: "VIOLATED", holds: "holds within the bounds", unknown: "no violation found" },
   properties: {
     agreement: "all servers choose the same leader",
     "one-leader": "at most one server is LEADING",
-    "best-vote": "the leader's data is as new as a quorum's",
+    "best-vote": "the leader has the newest data in a quorum",
   } satisfies Record<PropertyName, string>,
 
   run: (property: PropertyName, steps: number, isShortest: boolean) =>
@@ -59,9 +59,10 @@ export const en = {
   decidesEarly: (sid: number, better: number) => `S${sid} decides before any vote for S${better} reaches it.`,
   costsTime:
     "Clients wait longer, but lose no data. A leader without a quorum of followers never commits a write, and gives up after initLimit ticks.",
-  risksData: "The leader's data is not as new as a quorum's, so the leader may lack committed writes.",
+  risksData: "Every quorum has a server with newer data than the leader. So the leader may lack committed writes.",
   traceHint: (property: PropertyName) => `To see how a run ends, add: --counterexample ${property} | zk-elect table`,
-  slowHint: "A property may still fail with more slow connections. Try --walks 100000.",
+  slowHint:
+    "With more slow connections, a property may still be violated. To search for such runs, try --walks 100000.",
   incompleteHint: "To search further, raise --states, or try --slow 2 or --walks 100000.",
 
   noCounterexample: (property: PropertyName) => `no run that violates ${property} was found.`,

@@ -104,7 +104,7 @@ export const en = {
     `${winner ?? "it"} beats ${over.map(({ vote, sign }) => `${vote} because ${sign}`).join(", and it beats ")}`,
   older: (sid: number) => `S${sid} ignores votes from older elections, and changes its vote only for a better one`,
   restarts: (sid: number, election: number, initial: string) =>
-    `Election ${election} is newer, so S${sid} joins it and restarts from its initial vote, ${initial}`,
+    `Election ${election} is newer, so S${sid} joins that election and starts again with its initial vote, ${initial}`,
   because: {
     stays: (leader: number) =>
       `S${leader} is already the leader, and stays the leader until it fails or loses its majority`,
@@ -154,7 +154,7 @@ export const en = {
     "epoch-per-vote": "The election number increases only when a server becomes LOOKING, not with each vote.",
     "clock-stays": "A server that becomes LOOKING starts a new election, so the election number increases.",
     "clock-counts-up":
-      "The election number first increases by one, but then the server joins the newest election that it learns of.",
+      "The server first adds one to its election number. But then the server learns of a newer election, and takes that election's number.",
     "learner-keeps": "Every follower changes its log to match the leader's log, so that servers never disagree.",
     "learner-gives":
       "A leader never copies writes from other servers. Writes that only the joining server has are discarded.",

@@ -35,7 +35,7 @@ export const en = {
   branches: {
     begin: "increments logicalclock, votes for itself (updateProposal) and notifies every voter (sendNotifications)",
     timeout:
-      "if nothing arrived for notTimeout ms, resends its vote and doubles the wait. If its earlier messages were not delivered (haveDelivered), it reconnects instead of resending",
+      "if no vote arrived for notTimeout ms, the server resends its vote and doubles the wait. If its earlier messages were not delivered (haveDelivered), the server reconnects instead of resending",
     invalid: "ignores the vote unless both the sender and the proposed leader are voters (validVoter)",
     newer:
       "a vote from a newer election: the server joins that election and clears recvset. It compares the vote with its own initial vote, and sends the better one",
@@ -43,7 +43,8 @@ export const en = {
     better: "a better vote (totalOrderPredicate): the server adopts it and notifies every voter",
     count: "stores the vote in recvset and counts it (getVoteTracker), whether or not it was adopted",
     wait: "once there is a quorum (hasAllQuorums), waits 200 ms (finalizeWait) for a better vote. Votes that are not better are dropped",
-    decide: "if no better vote arrived, becomes LEADING if its vote is for itself, otherwise FOLLOWING (setPeerState)",
+    decide:
+      "if no better vote arrived, the server decides (setPeerState). It becomes LEADING if it votes for itself, and FOLLOWING otherwise",
     report:
       "a notification from a server that has already decided: it is stored in recvset or outofelection. This server joins a leader once a majority names that leader and the leader reports LEADING (checkLeader)",
   } satisfies Record<JavaBranch, string>,

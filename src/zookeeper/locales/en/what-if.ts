@@ -31,7 +31,7 @@ export interface FirstDifferenceText {
   readonly round: number | undefined;
 }
 
-const leads = (leader: number | null) => (leader === null ? "nobody leads" : `S${leader} leads`);
+const leads = (leader: number | null) => (leader === null ? "there is no leader" : `S${leader} leads`);
 
 const names = { zxid: "zxid", epoch: "epoch", electionEpoch: "electionEpoch", weight: "weight", group: "group" };
 
@@ -84,7 +84,7 @@ function actionText(action: ActionText): string {
     case "changes":
       return `changes its vote to ${action.vote}${action.sign === "" ? "" : `, because ${action.sign}`}`;
     case "election":
-      return `joins election epoch ${action.epoch} and votes ${action.vote}`;
+      return `joins a newer election (election epoch ${action.epoch}) and votes ${action.vote}`;
     case "decides":
       return `decides on S${action.leader}`;
     case "joins":
@@ -110,12 +110,12 @@ function placeText({ step, afterMs, round }: FirstDifferenceText): string {
 
 const noChange: Record<NoChange, string> = {
   log: "The answer is unknown: an election from real logs cannot be rerun with changes.",
-  "no-election": "No change helps: no leader was elected, so there was no election to win.",
+  "no-election": "No change helps: no new leader was elected, so there was no election to win.",
   "cut-off": "No change helps: the other servers cannot receive this server's vote, even if it is the best vote.",
   "no-quorum": "No change helps: this server would have the best vote, but it cannot get a quorum.",
   limit: "No change helps: the winner's epoch and zxid are already the highest possible.",
   "not-found":
-    "No change was found that makes this server win. The search tried other values and another role for this server. It also tried changing whether the server is up, and the start order.",
+    "No change was found that makes this server win. The search tried changing the server's values, its role, whether it is up, and the start order.",
 };
 
 /** The messages of `--what-if` and `--why-not`, in English. */
@@ -131,14 +131,15 @@ export const en = {
     `It was down when S${leader} was elected. When it came back, S${leader} was already the leader. A leader keeps its role until it fails or loses its majority.`,
 
   smallest: "Smallest change",
-  changes: (changes: readonly ChangeText[]) => `It wins if ${list(changes.map(changeText))}.`,
-  moreUp: (count: number) => `${count} more ${pluralForm(count, "server", "servers")} must be up.`,
+  changes: (changes: readonly ChangeText[]) => `This server wins if ${list(changes.map(changeText))}.`,
+  moreUp: (count: number) =>
+    `${count} more ${pluralForm(count, "server", "servers")} must be up for this server to win.`,
   each: "Each of these changes is needed.",
   lesser: (change: ChangeText, instead: string | null, leader: number | null) =>
     `${capitalize(reducedChangeText(change, instead))}, ${leads(leader)}.`,
   none: (reason: NoChange) => noChange[reason],
   tried: (changes: readonly ChangeText[], loss: string) =>
-    `Even if ${list(changes.map(changeText))}, it does not win. ${capitalize(loss)}.`,
+    `This server does not win even if ${list(changes.map(changeText))}. ${capitalize(loss)}.`,
 
   /** States who leads with the changes (`after`), compared with the original run (`before`). */
   outcome: (changes: string, before: number | null, after: number | null) => {
@@ -151,7 +152,8 @@ export const en = {
   differences: {
     all: (texts: readonly string[]) =>
       `What changes: ${texts.map((text, at) => (at === 0 ? text : capitalize(text))).join(". ")}.`,
-    votes: (is: string, was: string) => `the leader's votes were ${was}, and are now ${is}`,
+    votes: (is: string, was: string) =>
+      `the votes for the leader are now ${is}. In the original run, the votes were ${was}`,
     by: (is: string, was: string) => `the election is decided by ${is} instead of ${was}`,
     state: (sids: readonly number[], is: ServerState, was: ServerState) =>
       `${servers(sids)} ${pluralForm(sids, "ends", "end")} as ${is} instead of ${was}`,

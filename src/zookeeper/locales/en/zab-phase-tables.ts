@@ -43,7 +43,7 @@ export const en = {
   newEpoch: (epoch: number, sids: readonly number[], highest: number | undefined) =>
     highest === undefined
       ? `epoch ${epoch}, because the scenario gives no epoch for the quorum (${serverCell(sids)})`
-      : `epoch ${epoch}, because the quorum (${serverCell(sids)}) had accepted up to epoch ${highest}`,
+      : `epoch ${epoch}: the highest accepted epoch in the quorum (${serverCell(sids)}) was ${highest}`,
   noEpoch: (leader: number) => `leader S${leader}: no quorum accepts a new epoch`,
   inOffice: (leader: number, epoch: number | undefined) =>
     epoch === undefined
@@ -69,7 +69,7 @@ export const en = {
   newEpochOnly: (zxid: string, lacks: number | undefined) =>
     `${zxid} only marks the start of an epoch${lacks === undefined ? "" : `; lacks ${transactions(lacks)}`}`,
   ahead: (count: number | undefined) => `${writes(count)} the leader lacks`,
-  diverged: (count: number | undefined) => `${writes(count)} in conflict with leader`,
+  diverged: (count: number | undefined) => `${writes(count)} in conflict with the leader`,
   otherEpoch: (count: number | undefined) =>
     `has ${writes(count)} that the leader lacks, and the leader has written in a later epoch`,
   tooFar: "too far behind to get transactions one by one",

@@ -306,7 +306,8 @@ export const zhCN: ExplainMessages = {
   stopped: (counts) =>
     `${counts.map(({ sids, supporters }) => `${servers(sids)} 计到 ${servers(supporters)} 的选票`).join("，")}，就不再计票。`,
   countedEach: (sids, vote, least) => `${servers(sids)} 各自统计到 ${vote} 至少获得 ${votes(least)}，过半。`,
-  toldObserver: "服务器回复观察者时，用的是保存的选票（currentVote），它可能与 LOOKING 期间提议的选票不同。",
+  toldObserver:
+    "观察者收到的选票可能与其他服务器收到的不同：LOOKING 的服务器把最新的提议发给有投票权的服务器，回复观察者时却使用 currentVote 中保存的选票。",
   inElection: (epoch, text) => `选举轮次 ${epoch}：${text}`,
   waitsOut: (sids, ms, isNamed) =>
     `${isNamed ? `${servers(sids)} ` : ""}${sids.length === 1 ? "再等" : "各等"} ${formatSpan(ms, " 至 ")} ms，以防更优的选票还在路上；没有收到更优的选票。`,

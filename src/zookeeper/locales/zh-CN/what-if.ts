@@ -82,7 +82,7 @@ function placeText({ step, afterMs, round }: FirstDifferenceText): string {
 
 const noChange: Record<NoChange, string> = {
   log: "真实服务器的过程无法重新运行，因此无从得知。",
-  "no-election": "怎么改都不能当选：没有举行选举，也就无从当选。",
+  "no-election": "怎么改都不能当选：没有选出新的 Leader，也就无从当选。",
   "cut-off": "怎么改都不能当选：它自己的数值再怎么变，别人也收不到它的选票。",
   "no-quorum": "怎么改都不能当选：它的选票会是最优的，但得不到过半支持。",
   limit: "怎么改都不能当选：当选者的 epoch 和 zxid 已经是最大值。",

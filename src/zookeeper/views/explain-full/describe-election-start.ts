@@ -142,7 +142,7 @@ function describeStillLooking(facts: readonly Fact[], context: ExplainContext): 
   });
 }
 
-/** Returns "Their votes now carry epoch 2, the epoch of the previous leader", if that is true of all first votes. */
+/** Returns "The votes now contain epoch 2, which was the previous leader's epoch", if that is true of all first votes. */
 function epochTexts(part: Part, before: readonly Part[], { words }: ExplainContext): string[] {
   const epochOf = (facts: readonly Fact[]) => {
     const epochs = new Set(
