@@ -6,6 +6,7 @@ import { languages } from "../../../src/locales/languages.ts";
 import { explain } from "../../../src/protocols/elasticsearch/explain/explain-election.ts";
 import type { ZenFact } from "../../../src/protocols/elasticsearch/explain/explanation-types.ts";
 import { summarize } from "../../../src/protocols/elasticsearch/explain/summary-for-comparison.ts";
+import { en as electionTable } from "../../../src/protocols/elasticsearch/presenter/en/election-table.ts";
 import { renderSection } from "../../../src/protocols/elasticsearch/presenter/tables-per-scenario-step.ts";
 import { fullMessagesOf } from "../../../src/protocols/elasticsearch/presenter/translations.ts";
 import { encodeLine } from "../../../src/trace/format/encode-as-ndjson.ts";
@@ -175,4 +176,11 @@ test("the explanation of a node that needs no other node uses the singular", asy
     );
     expect(out).not.toMatch(/1 must see|\b1 of the \d+ master-eligible nodes must see|\b1 votes/);
   }
+});
+
+test("the lowest id is not given as the only reason if the master also has a newer cluster state", () => {
+  const round = { kind: "round", sids: [1, 2], sees: [1, 2], chosen: 1, why: "first", need: 2 };
+  const reason = (versions: number[]) => electionTable.reasons.round?.({ ...round, versions } as never, () => true);
+  expect(reason([5, 4])).toContain("both the newest cluster state (version 5) and the lowest id");
+  expect(reason([5, 5])).toContain("because it has the lowest id");
 });

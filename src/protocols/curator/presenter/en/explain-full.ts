@@ -51,11 +51,11 @@ export const en: CuratorFullMessages = {
     first: ({ sid, since, znode }) =>
       `S${sid} read the queue and found that its own znode ${znode} has the lowest number. S${sid} became the leader after ${since} ms.`,
     behind: ({ sid, behind }) =>
-      `S${sid} read the queue and set its watch on S${behind}, the server before it in the queue.`,
+      `S${sid} read the queue and found that S${behind} is just before it. S${sid} set a watch on S${behind}'s znode.`,
     stopped: ({ sid, since, silence }) =>
       `S${sid} gave up its leadership ${since} ms into this step, when its connection became SUSPENDED. S${sid} had heard nothing from ZooKeeper for ${silence} ms, which is two thirds of the session timeout.`,
     "led-on": ({ sid, ms }) =>
-      `After its pause, S${sid} acted as the leader for another ${ms} ms, because the application resumed before Curator reported the connection as SUSPENDED. The ${ms} ms are an assumption of the simulation. The real delay depends on the machine (see Curator's Tech Note 10).`,
+      `After its pause, S${sid} acted as the leader for another ${ms} ms. The application resumed before Curator reported the connection as SUSPENDED. The simulation assumes a delay of ${ms} ms. The real delay depends on the machine (see Curator's Tech Note 10).`,
     closed: ({ sid, led }) =>
       led
         ? `S${sid} closed its LeaderLatch. S${sid}'s znode was deleted at once, so S${sid} stopped leading. S${sid} is no longer a candidate, and is shown as OBSERVING.`
@@ -64,7 +64,7 @@ export const en: CuratorFullMessages = {
       const last =
         lastLeader === null
           ? ""
-          : ` In the simulation, S${lastLeader}'s last turn continues until the next event in the scenario.`;
+          : ` The simulation then stops the turns, so S${lastLeader} stays the leader until the next event in the scenario.`;
       return `The servers take turns as leader, in the order ${serversInOrder(order)}. Each turn lasts ${ms} ms. After its turn, a server ${inTurns === "again" ? "goes to the back of the queue" : "does not rejoin the queue"}.${last}`;
     },
     keeps: () =>
@@ -78,7 +78,7 @@ export const en: CuratorFullMessages = {
     names: ({ znode }) =>
       `Real znode names are longer: _c_<uuid>-${znode}. Only the number at the end determines the order of the queue. A list that is sorted by name, such as the output of ls, shows the znodes in a different order.`,
     container: () =>
-      "Curator 5 needs ZooKeeper 3.5 or later. In these versions, the parent of the queue's znodes is a container znode. ZooKeeper deletes a container znode once it is empty.",
+      "Curator 5 needs ZooKeeper 3.5 or later. Curator creates the queue under a container znode. ZooKeeper deletes a container znode when its last child is gone.",
     rounds: ({ inTurns }) =>
       inTurns === "again"
         ? "With autoRequeue, a LeaderSelector creates a new znode at the end of the queue for every turn. The autoRequeue option is on by default in the simulation, but off by default in Curator. Real servers keep taking turns forever. The simulation ends a scenario step once every server has had a turn."

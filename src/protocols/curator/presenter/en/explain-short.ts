@@ -41,7 +41,7 @@ export const en: CuratorShortMessages = {
       const rest =
         asleep === 0 || !isNew("herd")
           ? ""
-          : ` ${asleep === 1 ? "The other server is" : `The other ${asleep} servers are`} not woken, which avoids the herd effect (waking every server at once).`;
+          : ` ${asleep === 1 ? "The other server is" : `The other ${asleep} servers are`} not woken. So there is no herd effect (all servers waking at once).`;
       return `The deletion of S${departed}'s znode wakes ${servers(woken)}, the next ${pluralForm(woken, "server", "servers")} in the queue.${rest}`;
     },
     first: ({ sid }) => `S${sid} is now first in the queue, and becomes the leader.`,

@@ -61,6 +61,8 @@ export const en = {
         return `S${chosen} sees no other master-eligible node, and chooses itself as master: an election needs only one node.`;
       const newest = versions[visibleNodes.indexOf(chosen)] ?? 0;
       const isLowest = chosen === Math.min(...visibleNodes);
+      if (isLowest && newest === Math.max(...versions) && newest > Math.min(...versions))
+        return `${shortServers(visibleNodes)} see each other. S${chosen} is chosen as master: it has both the newest cluster state (version ${newest}) and the lowest id.`;
       return isLowest
         ? `${shortServers(visibleNodes)} see each other, and an election needs ${plural(need, "node")}. S${chosen} is chosen as master, because it has the lowest id.`
         : `${shortServers(visibleNodes)} see each other. S${chosen} is chosen as master, because it has the newest cluster state (version ${newest}).`;

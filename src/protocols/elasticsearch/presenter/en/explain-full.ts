@@ -115,12 +115,12 @@ const facts: FactMessages<ZenFact> = {
   },
 
   unaware: ({ masters }) =>
-    `${shortServers(masters)} remain masters and do not discover each other. A master pings only the nodes in its own cluster (NodesFaultDetection), and each master has removed the nodes on the other side of the split. Only a node that is looking for a master would find both masters, but no node is looking for one.`,
+    `${shortServers(masters)} remain masters and do not discover each other. A master pings only the nodes in its own cluster (NodesFaultDetection). During the network split, each master removed the nodes on the other side from its cluster. A node that had no master would ping all nodes and find both masters. But no node is looking for a master now.`,
   overlaps: () => "Two masters at once",
   overlap: ({ masters, from, to, cut, need, majority, eligible }) =>
     `${shortServers(masters)} were masters at the same time. The overlap began ${from} ms into the run, and ${to === null ? `continues until the ${cut ? "trace" : "run"} ends` : `lasted ${to - from} ms`}. ${
       need < majority
-        ? `minimum_master_nodes is only ${need}. A value of ${majority} (a majority of the ${eligible} nodes) would have allowed a master on only one side of a network partition.`
+        ? `minimum_master_nodes is only ${need}, but a majority of the ${eligible} nodes is ${majority}. With minimum_master_nodes=${majority}, only one side of a network partition could have had a master.`
         : "One master had not yet noticed that the other nodes no longer followed it. Without enough nodes, a master cannot change the cluster state."
     }`,
 
@@ -132,11 +132,11 @@ const facts: FactMessages<ZenFact> = {
       case "paused":
         return "paused";
       case "data-only":
-        return "not master-eligible: the scenario's observers are simulated as data-only nodes";
+        return "not master-eligible: it is an observer in the scenario, so it is simulated as a data-only node";
       case "higher-id":
         return `higher id than S${master}`;
       case "older-state":
-        return `cluster state older than S${master}'s (ids are compared only on a tie)`;
+        return `has an older cluster state than S${master} (ids matter only if the cluster states are equally new)`;
       case "late":
         return `S${master} did not see this node during the election, and no new election is held while S${master} is master`;
       case "unseen":
@@ -145,11 +145,11 @@ const facts: FactMessages<ZenFact> = {
   },
 
   today: () =>
-    "The simulation follows Zen discovery, the election algorithm of Elasticsearch 5.0 to 6.8. Older versions made fewer checks. Up to version 2.4, a master did not wait until enough nodes had acknowledged its cluster state. In version 1.x, a new master also did not wait for nodes to join. Up to version 1.3, a node that lost its master chose a new master from the nodes that it knew, without pinging them. Elasticsearch 7 replaced Zen discovery with a new algorithm (cluster.coordination.Coordinator). The cluster now decides automatically which nodes may vote (the voting configuration). Each node votes once per term, and a master needs votes from more than half of the voting nodes. The setting minimum_master_nodes no longer exists.",
+    "The simulation follows Zen discovery, the election algorithm of Elasticsearch 5.0 to 6.8. Older versions made fewer checks. Up to version 2.4, a master did not wait until enough nodes had acknowledged its cluster state. In version 1.x, a new master also did not wait for nodes to join. Up to version 1.3, a node that lost its master sent no pings. It chose a new master from its own list of nodes. Elasticsearch 7 replaced Zen discovery with a new algorithm (cluster.coordination.Coordinator). The cluster now decides automatically which nodes may vote (the voting configuration). Each node votes once per term, and a master needs votes from more than half of the voting nodes. The setting minimum_master_nodes no longer exists.",
   default: () =>
     "By default, Elasticsearch did not set discovery.zen.minimum_master_nodes. One node was then enough to elect a master, so each side of a network partition could have its own master. The simulation defaults to the recommended value: more than half of the master-eligible nodes. The ranking of candidates changed over time. Up to version 1.3, the node with the lowest id won (to simulate this, add --set elasticsearch.order=id). Versions 1.4 to 2.4 preferred nodes that had been in the cluster before. Versions 5.0 and later prefer the node with the newest cluster state.",
   "left-out": () =>
-    "The simulation leaves out shards and their replicas, which store the data. Real nodes refuse writes while there is no master (discovery.zen.no_master_block). In the simulation, an election begins as soon as the master crashes, as if the master had shut down cleanly and notified its nodes. The simulation uses server ids (sids) as node ids, but real node ids are random strings. In the simulation, only the master sends regular pings, but real nodes also ping the master. When two simulated masters discover each other, the master with the older cluster state steps down. From version 1.4 until a fix in May 2018, the master that received the pings always stayed master instead.",
+    "The simulation leaves out shards and their replicas, which store the data. Real nodes refuse writes while there is no master (discovery.zen.no_master_block). In the simulation, an election begins as soon as the master crashes, as if the master had shut down cleanly and notified its nodes. The simulation uses server ids (sids) as node ids, but real node ids are random strings. In the simulation, only the master sends regular pings, but real nodes also ping the master. When two simulated masters discover each other, the master with the older cluster state steps down. Real Elasticsearch behaved differently from version 1.4 until a fix in May 2018. The master that received the other master's pings always stayed master, even with an older cluster state.",
 };
 
 /** Short texts for table cells that say why a node failed to join a master or to become master. */
@@ -165,7 +165,7 @@ const failures: Record<Extract<ZenFact, { kind: "again" }>["why"], (chosen: numb
 export const en = {
   facts,
   decides:
-    "the node with the newest cluster state (on a tie, the lowest id), if enough nodes see each other (minimum_master_nodes; versions 5.0 to 6.8)",
+    "the node with the newest cluster state (on a tie, the lowest id), if at least minimum_master_nodes nodes see each other (Elasticsearch 5.0 to 6.8)",
 
   each: (who: string, text: string) => `${who}: ${text}`,
   columns: ["node", "sees", "enough?", "chooses", "then"],

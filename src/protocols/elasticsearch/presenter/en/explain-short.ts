@@ -35,7 +35,7 @@ export const en: ShortFactMessages<ZenFact> = {
   joined: () => undefined,
   sides: () => undefined,
   today: () =>
-    "Elasticsearch 7 replaced the simulated algorithm. Since version 7, each node votes once per term, and a master needs more than half of the votes.",
+    "Elasticsearch 7 and later use a different algorithm. Each node votes once per term, and a master needs more than half of the votes.",
   default: () => undefined,
   "left-out": () => undefined,
 };

@@ -47,7 +47,10 @@ export const zhCN: ZenElectionTableMessages = {
       if (why === "named") return `${servers(sids)} 得知 master 是 S${chosen}，于是加入。`;
       if (sees.length === 1) return `S${chosen} 看不到其他有 master 资格的节点，于是选自己：1 个节点就够。`;
       const newest = versions[sees.indexOf(chosen)] ?? 0;
-      return chosen === Math.min(...sees)
+      const isLowest = chosen === Math.min(...sees);
+      if (isLowest && newest === Math.max(...versions) && newest > Math.min(...versions))
+        return `互相可见的 ${servers(sees)} 中，S${chosen} 的集群状态最新（版本 ${newest}），id 也最小。`;
+      return isLowest
         ? `互相可见的 ${servers(sees)} 中，S${chosen} 的 id 最小（选举需要 ${need} 个节点）。`
         : `互相可见的 ${servers(sees)} 中，S${chosen} 的集群状态最新，版本 ${newest}。`;
     },

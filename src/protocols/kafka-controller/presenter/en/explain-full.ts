@@ -42,7 +42,7 @@ function changedText(fact: Changed): string {
   const replicaList = replicas === null ? "the replica list" : `the replica list (${serversInOrder(replicas)})`;
   const epochs = epoch === null ? "" : ` (leader epoch ${epoch})`;
   const prefix = which.count > 1 ? `${partitions(which)}: ` : "";
-  const before = `${prefix}ZooKeeper still lists ${who(was)} as the leader, as stored before the scenario began.`;
+  const before = `${prefix}ZooKeeper still lists ${who(was)} as the leader. This entry was stored before the scenario began.`;
   const now = leader === null ? "Now there is no leader." : `Now S${leader} leads${epochs}.`;
   const change = fromBefore
     ? `${before} ${now}`
@@ -55,7 +55,7 @@ function changedText(fact: Changed): string {
   const rules: Record<Changed["reason"], string> = {
     "in-sync": `${change} ${chosen} is the first broker in ${replicaList} that is live and in sync${by}.`,
     unclean: `${change} No in-sync replica is live, but unclean election is allowed${by}. So the first live broker in ${replicaList} leads. The partition keeps only the records that the new leader has.`,
-    "no-isr-live": `${change} No in-sync replica is live, and out-of-sync replicas are not allowed to lead${by}. The partition is offline until its last in-sync replica returns. Kafka keeps that replica in the in-sync list.`,
+    "no-isr-live": `${change} No in-sync replica is live, and out-of-sync replicas are not allowed to lead${by}. Kafka keeps the last in-sync replica in the in-sync list. The partition is offline until this replica returns.`,
     "no-replica-live": `${change} No broker in ${replicaList} is live${by}.`,
     "replica-gone": `${stays} A replica has failed, and is removed from the in-sync list.`,
     preferred: `${change} ${chosen} is the preferred replica, the first in ${replicaList}. It is live and in sync${by}.`,
@@ -63,7 +63,7 @@ function changedText(fact: Changed): string {
     reassigned:
       was === leader
         ? `${stays} All new replicas are in sync, and the leader is one of them${by}. The old replicas are removed.`
-        : `${change} All new replicas are in sync, and ${chosen} is the first one in ${replicaList} that is live${by}. The old replicas are removed.`,
+        : `${change} All new replicas are in sync. ${chosen} is the first broker in ${replicaList} that is live${by}. The old replicas are removed.`,
     "shutting-down":
       was === leader
         ? `${stays} The broker that is shutting down is removed from the in-sync list.`
@@ -113,7 +113,7 @@ function inSyncText({ partitions: which, by, joined, fell, isr }: Extract<KafkaF
       : []),
     ...(fell.length > 0
       ? [
-          `${servers(fell)} ${pluralForm(fell, "has", "have")} not fetched records from leader S${by} within the time limit.`,
+          `${servers(fell)} ${pluralForm(fell, "has", "have")} not fetched records from leader S${by} within replica.lag.time.max.ms.`,
         ]
       : []),
   ];
@@ -152,7 +152,7 @@ export const words: FactMessages<KafkaFact> = {
       again > 0
         ? ` A watch fires only once, so the brokers set their watches again. When /controller is created again, ${plural(again, "watch fires", "watches fire")}.`
         : "";
-    const comparison = ` More partitions do not need more watches. Without a controller, every follower would watch its partition's leader, and ${count === 1 ? "this partition" : `these ${count} partitions`} would need ${plural(followers, "watch", "watches")}.`;
+    const comparison = ` The number of watches does not grow with the number of partitions. In a design without a controller, every follower would watch its partition's leader. Then ${count === 1 ? "this partition" : `these ${count} partitions`} would need ${plural(followers, "watch", "watches")}.`;
     const atScale =
       count === 0 || count === 1000
         ? ""
@@ -170,7 +170,7 @@ export const words: FactMessages<KafkaFact> = {
     `S${sid} does not know that it has been replaced. It still considers itself the controller (epoch ${epoch}) ${ms !== null ? `for ${ms} ms` : step !== null ? `until step ${step}` : "until the run ends"}.`,
   resigned: ({ sid, epoch, reason }) =>
     reason === "epoch-raised"
-      ? `S${sid} owns /controller, but resigns as controller. After S${sid} read /controller_epoch, another broker raised the epoch.`
+      ? `S${sid} owns /controller, but resigns as controller. Another broker raised /controller_epoch after S${sid} had read it.`
       : `S${sid} ${reason === "shut-down" ? "shuts down" : "learns that its session has expired"}, so it is no longer the controller (epoch ${epoch}).`,
   changed: changedText,
   more: ({ partitions: count }) => `The same applies to ${plural(count, "more partition")}.`,
@@ -219,7 +219,7 @@ export const words: FactMessages<KafkaFact> = {
       ? `${servers(list)} registers in ZooKeeper, with an ephemeral znode under /brokers/ids.`
       : `${servers(list)} register in ZooKeeper, each with an ephemeral znode under /brokers/ids.`,
   "not-started": ({ sid }) =>
-    `S${sid} starts before its previous session has expired, so /brokers/ids/${sid} still exists. S${sid} cannot register, and its process exits. S${sid} must be started again after that session has expired. Kafka 0.9 to 3.9 behave like this, but Kafka 0.8 waits and retries.`,
+    `S${sid} starts before its previous session has expired, so /brokers/ids/${sid} still exists. S${sid} cannot register, and its process exits. S${sid} must be started again after its previous session has expired. Kafka 0.9 to 3.9 behave like this, but Kafka 0.8 waits and retries.`,
   left: ({ sid, remaining }) =>
     remaining === 0
       ? `S${sid} completes its controlled shutdown: it no longer leads any partition.`
@@ -230,11 +230,11 @@ export const words: FactMessages<KafkaFact> = {
   defaults: () =>
     "As in Kafka 2.5 and later, the default session timeout is 18000 ms, and the default replica.lag.time.max.ms is 30000. Before 2.5, these defaults were 6000 and 10000, so a failed broker was detected sooner. Since Kafka 0.11, electing an out-of-sync replica (unclean election) is off by default.",
   rebalance: () =>
-    "The simulation gives the leadership back to preferred replicas only on request. Since version 0.8.2, real Kafka does this automatically (auto.leader.rebalance.enable). Every 300 s, Kafka holds an election if a broker has lost more than 10 % of the partitions that it should lead.",
+    "The simulation gives the leadership back to preferred replicas only on request. Since 0.8.2, real Kafka does this automatically (auto.leader.rebalance.enable). Kafka checks every 300 s. If a broker has lost more than 10 % of the partitions that it should lead, Kafka holds an election.",
   epochs: () =>
-    "Leader epochs are simplified. The simulation adds 1 to the epoch for each change, but real Kafka adds 1 for each stage of a change. For example, since Kafka 2.3, a new controller first removes a failed leader from the in-sync list, and then elects a new leader. In a reassignment, real Kafka adds 1 for each old replica that it removes, and does not reorder the in-sync list.",
+    "Leader epochs are simplified. The simulation adds 1 to the epoch per change. Real Kafka makes some changes in several stages, and adds 1 at each stage. For example, since Kafka 2.3, a new controller first removes a failed leader from the in-sync list, and then elects a new leader. In a reassignment, real Kafka adds 1 per removed replica, and does not reorder the in-sync list.",
   model: () =>
-    "The simulation combines several Kafka versions. As in Kafka 2.0 and earlier, a broker creates /controller, and then raises /controller_epoch unless another broker has changed it. As in 0.11 and later, leader epochs decide where a log is truncated. As in 2.3 and later, a new controller removes failed replicas from the in-sync list. Before 2.3, each partition's leader removed them after replica.lag.time.max.ms. In the simulation, a slow follower is out of sync after replica.lag.time.max.ms. Real Kafka checks only twice in that time, so it can notice a slow follower up to 50 % later. The four rules that pick a leader (selectors) have their class names from Kafka 0.8 to 1.0. Since 1.1, the selectors are functions in PartitionLeaderElectionAlgorithms. No election uses the fifth class, the default NoOpLeaderSelector. A controller can write a partition's state only in the session that owns /controller. The write fails if the state has changed since the controller read it. The simulation leaves out transactions, quotas and what clients do after a failed write. It also leaves out min.insync.replicas, which makes a leader refuse acks=all writes if too few replicas are in sync.",
+    "The simulation combines several Kafka versions. As in Kafka 2.0 and earlier, a broker first creates /controller, and then raises /controller_epoch. This write fails if another broker raised the epoch first. As in 0.11 and later, leader epochs decide where a log is truncated. As in 2.3 and later, a new controller removes failed replicas from the in-sync list. Before 2.3, each partition's leader removed the failed replicas after replica.lag.time.max.ms. In the simulation, a slow follower is out of sync after replica.lag.time.max.ms. Real Kafka can take up to 50 % longer, because it checks only twice in that time. Four rules, called selectors, pick a partition's leader. Their class names come from Kafka 0.8 to 1.0. Since 1.1, the selectors are functions in PartitionLeaderElectionAlgorithms. A fifth class, NoOpLeaderSelector, is a default that no election uses. A controller can write a partition's state to ZooKeeper only while its session owns /controller. The write fails if the state has changed since the controller read it. The simulation leaves out transactions, quotas and what clients do after a failed write. It also leaves out min.insync.replicas, which makes a leader refuse acks=all writes if too few replicas are in sync.",
 };
 
 export const tableWords: KafkaTableMessages = {

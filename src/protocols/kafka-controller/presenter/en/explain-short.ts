@@ -61,7 +61,7 @@ function changedText(fact: Changed, isNew: (rule: string) => boolean): string {
     leader === null
       ? "there is no leader now"
       : was === leader
-        ? `S${leader} ${fromBefore ? "leads, as previously stored in ZooKeeper" : "still leads"}`
+        ? `S${leader} ${fromBefore ? "leads, because ZooKeeper already listed it as the leader" : "still leads"}`
         : was === null
           ? `S${leader} becomes the leader`
           : `S${leader} replaces S${was} as leader`;
@@ -82,7 +82,7 @@ function changedText(fact: Changed, isNew: (rule: string) => boolean): string {
         : "The new replicas are in sync, and the old replicas are removed.",
     "shutting-down":
       was === leader
-        ? "The broker that is shutting down is no longer in sync."
+        ? "The broker that is shutting down is removed from the in-sync list."
         : `S${leader} is the first in-sync broker in ${replicaList} that is not shutting down.`,
   };
   return `${change} ${rules[reason]}`;
@@ -95,7 +95,7 @@ function commandText({ command }: StepAction): string | undefined {
     return `${servers(sids)} ${pluralForm(sids, "shuts", "shut")} down cleanly`;
   }
   if (given["preferred-election"])
-    return "an election is requested, so that each partition's preferred (first) replica becomes the leader";
+    return "an election is requested to make each partition's preferred (first) replica the leader";
   if (!given["reassign"]) return undefined;
   const moves = Object.entries(given["reassign"] as Readonly<Record<string, readonly number[]>>);
   return list(moves.map(([name, sids]) => `partition ${name} is reassigned to ${list(sids.map((sid) => `S${sid}`))}`));
@@ -136,7 +136,7 @@ export const en: KafkaShortMessages = {
     },
     woken: ({ woken, followers, partitions: count }, isNew) =>
       isNew("woken") && count > 100
-        ? `ZooKeeper notifies the ${plural(woken, "broker")} watching /controller. Without a controller, every follower would watch its partition's leader. That would need ${formatThousands(followers)} watches and cause a herd effect.`
+        ? `ZooKeeper notifies the ${plural(woken, "broker")} watching /controller. In a design without a controller, every follower would watch its partition's leader. That design would need ${formatThousands(followers)} watches and cause a herd effect.`
         : undefined,
     race: ({ tried, winner, epoch }) =>
       `${servers(tried)} try to create /controller. S${winner} is first, and becomes the controller (epoch ${epoch}).`,
@@ -173,7 +173,7 @@ export const en: KafkaShortMessages = {
     truncated: ({ sid, records }) => `S${sid} deletes ${plural(records, "record")} that its new leader does not have.`,
     registered: () => undefined,
     "not-started": ({ sid }) =>
-      `S${sid} starts too soon: the znode from its previous session still exists. S${sid} cannot register, and its process exits. S${sid} must be started again after that session has expired.`,
+      `S${sid} starts too soon: the znode from its previous session still exists. S${sid} cannot register, and its process exits. S${sid} must be started again after its previous session has expired.`,
     left: ({ sid, remaining }) =>
       remaining === 0
         ? undefined
@@ -192,7 +192,7 @@ export const en: KafkaShortMessages = {
       case "late":
         return "lost the race";
       case "taken":
-        return "arrived when /controller already existed";
+        return "joined the cluster when /controller already existed";
       case "before":
         return "was the controller until its session ended";
       case "back":

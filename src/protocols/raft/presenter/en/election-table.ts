@@ -70,7 +70,7 @@ export const en = {
       return undefined;
     },
     "won-late": ({ sid, term }) =>
-      `S${sid} wins term ${term}: the votes that it had requested in an earlier step arrive now.`,
+      `S${sid} wins term ${term}: it asked for votes in an earlier step, and the votes arrive only now.`,
     "led-on": ({ sid, beside: otherLeaders }) =>
       `S${sid} has been replaced by ${shortServers(otherLeaders)}, but considers itself the leader until it reads its pending messages. S${sid} cannot commit writes, but may answer reads with stale data.`,
     "steps-down": ({ sid, from }) =>

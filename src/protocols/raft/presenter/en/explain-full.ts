@@ -61,7 +61,7 @@ export const words: FactMessages<RaftFact> = {
         ? ` ${shortServers(behind)} asked for votes earlier, but had ${pluralForm(behind, "an older log", "older logs")}.`
         : "";
     const splitVotes =
-      split > 0 ? ` The previous ${split === 1 ? "term" : `${split} terms`} ended in a split vote.` : "";
+      split > 0 ? ` ${split === 1 ? "An earlier term" : `${split} earlier terms`} ended in a split vote.` : "";
     return `S${leader} leads in term ${term} with ${votes.length} of ${total} votes (${shortServers(votes)}). ${timeout} ${logComparison(leader, end, votes)}${before}${splitVotes}`;
   },
   "leads-late": ({ leader, term, votes, of: total, end }) =>
@@ -71,7 +71,7 @@ export const words: FactMessages<RaftFact> = {
   "too-few": ({ up, of: total, need, terms }) =>
     `There is no leader: a leader needs ${need} of ${total} votes, but ${up === 0 ? "no voter is up" : `only ${plural(up, "voter is", "voters are")} up`}.${terms > 0 ? ` Every election fails.` : ""}`,
   "cut-off": ({ leader, term, need, of: total }) =>
-    `No leader is followed by a majority. S${leader} considers itself the leader of term ${term}, but cannot reach the required ${need} of ${total} voters.`,
+    `No leader is followed by a majority. S${leader} considers itself the leader of term ${term}, but cannot reach a majority (${need} of ${total} voters).`,
   "no-winner": ({ terms, won, split, slow }) => {
     const begun =
       terms === 0
@@ -139,7 +139,7 @@ export const words: FactMessages<RaftFact> = {
   "steps-down": ({ sid, was, term, from }) =>
     `S${sid} led in term ${was}. Now it learns of term ${term} from S${from}, and steps down: the higher term always wins (§5.1).`,
   "no-op": ({ leader, term, index, commits, later, on, of: total }) =>
-    `S${leader} begins term ${term} by appending an empty entry to its log, as entry ${index} (§8). S${leader} needs this entry, because a leader can commit older entries only by committing an entry from its own term (§5.4.2). The empty entry reaches ${shortServers(on)} (${on.length} of ${total} servers). ${commits === undefined ? describeUncommitted(1, later) : `So all entries up to entry ${commits} are committed.`}`,
+    `S${leader} begins term ${term} by appending an empty entry to its log, as entry ${index} (§8). A leader cannot commit entries from earlier terms directly. They are committed together with the first entry of the leader's own term (§5.4.2). The empty entry reaches ${shortServers(on)} (${on.length} of ${total} servers). ${commits === undefined ? describeUncommitted(1, later) : `So all entries up to entry ${commits} are committed.`}`,
   written({ leader, term, entries, on, of: total, need, committed, later }) {
     const count = entries.last - entries.first + 1;
     const appends = `Leader S${leader} appends ${range(entries)} in term ${term}.`;
@@ -156,7 +156,7 @@ export const words: FactMessages<RaftFact> = {
     const count = entries.last - entries.first + 1;
     const discarded = pluralForm(count, "The discarded entry", "The discarded entries");
     const commitNote = wiped
-      ? `${discarded} may have been committed, because the ${pluralForm(wiped, "disk", "disks")} of ${shortServers(wiped)} ${pluralForm(wiped, "was", "were")} wiped. Committed entries are safe only while a majority of the servers keep their disks.`
+      ? `${discarded} may have been committed. Raft can lose committed entries here, because the ${pluralForm(wiped, "disk", "disks")} of ${shortServers(wiped)} ${pluralForm(wiped, "was", "were")} wiped. Committed entries are safe only while a majority of the servers keep their disks.`
       : `${discarded} ${pluralForm(count, "was", "were")} not committed, so no acknowledged write is lost.`;
     return `${shortServers(sids)} ${pluralForm(sids, "discards", "discard")} ${range(entries)} (term ${entries.term}) to match leader S${leader}'s log (§5.3). ${commitNote}`;
   },
@@ -171,12 +171,12 @@ export const words: FactMessages<RaftFact> = {
   down: () => "down",
   "not-up": ({ leader }) => `was not up when S${leader} was elected`,
   "heard-another": ({ leader, other }) =>
-    `was on the same side of the network split as leader S${other}, so it kept following S${other} and did not get S${leader}'s vote request`,
+    `did not get S${leader}'s vote request: it was on leader S${other}'s side of the network split, and kept following S${other}`,
   "out-of-reach": ({ leader }) => `did not get S${leader}'s vote request, and did not hear from the other voters`,
   deposed: ({ term, now }) => `led in term ${term}, until it learned of term ${now}`,
   observer: () => "is an observer: it receives log entries, but never votes or becomes a candidate",
   "log-behind": ({ end, newer, newest, need }) =>
-    `cannot win ${need} votes, because ${shortServers(newer)} ${pluralForm(newer, "has a newer log", "have newer logs")}: its own log ${logEnd(end)}, but the newest log ${logEnd(newest)}`,
+    `cannot win ${need} votes, because ${shortServers(newer)} ${pluralForm(newer, "has a newer log", "have newer logs")}. Its own log ${logEnd(end)}, but the newest log ${logEnd(newest)}`,
   "too-late": ({ leader, asked }) =>
     asked
       ? `had a log that was new enough, but became a candidate too late: S${leader} already had the votes`
@@ -185,14 +185,14 @@ export const words: FactMessages<RaftFact> = {
   "no-majority": ({ need }) => `does not get the required ${need} votes`,
   follows: ({ leader }) => `gets heartbeats from leader S${leader}, so it does not become a candidate`,
   contrast: () =>
-    "In Raft the first candidate wins, unless the votes are split or the candidate's log is too old. In ZooKeeper each server votes for the best candidate that it knows. The best candidate has the highest epoch, then the highest zxid, then the highest sid. That server wins even if it was not the first candidate.",
+    "In Raft the first candidate wins, unless the votes are split or the candidate's log is too old. In ZooKeeper each server votes for the best candidate that it knows. The best candidate has the highest epoch, then the highest zxid, then the highest sid. The best candidate wins even if another server was a candidate first.",
   "contrast-none": () => "ZooKeeper's election also needs a majority, and elects no leader without one.",
   "pre-vote-today": ({ preVote }) =>
     preVote
       ? "The simulation offers pre-vote as an option, as described in the Raft thesis (§9.6). Pre-vote is on by default in etcd since 3.5, and in HashiCorp's Raft library (used by Consul) since 1.7."
       : "The simulation follows the Raft paper. Current systems add a pre-vote: before a server starts a term, it asks whether the others would vote for it (Raft thesis, §9.6). Pre-vote is the default in etcd since 3.5, in HashiCorp's Raft library (used by Consul) since 1.7, and in Kafka's KRaft since 4.0. To simulate pre-vote, add --set raft.preVote=true",
   "left-out": () =>
-    "Snapshots and membership changes are not simulated (§6 and §7 of the Raft paper). Two safeguards are also left out. First, in the Raft paper, a server ignores vote requests completely if it has heard from a leader within the minimum election timeout (§6). Second, in etcd, a leader steps down when it no longer hears from a majority (etcd calls this check quorum).",
+    'Snapshots and membership changes are not simulated (§6 and §7 of the Raft paper). Two safeguards are also left out. The first is in the Raft paper (§6): a server ignores vote requests if it has heard from a leader within the minimum election timeout. The second is etcd\'s "check quorum": a leader steps down when it no longer hears from a majority.',
 };
 
 /** The English messages of Raft's tables. */

@@ -9,10 +9,10 @@ export const en: ShortFactMessages<RaftFact> = {
   ...inTable.reasons,
   leads({ leader, term, votes, of: total, behind, split }) {
     const others = votes.filter((sid) => sid !== leader);
-    if (others.length === 0) return `S${leader} leads: it is the only server with a vote.`;
+    if (others.length === 0) return `S${leader} leads: it is the only voting server.`;
     const why =
       split > 0
-        ? `Earlier terms ended in a split vote, and S${leader} was the first candidate in term ${term}.`
+        ? `${split === 1 ? "An earlier term" : "Earlier terms"} ended in a split vote, and S${leader} was the first candidate in term ${term}.`
         : `S${leader} was the first candidate whose log was new enough.`;
     const earlier =
       behind.length > 0
@@ -50,7 +50,7 @@ export const en: ShortFactMessages<RaftFact> = {
   "out-of-reach": ({ leader }) => `did not get S${leader}'s vote request`,
   deposed: () => "was the leader until it learned of a higher term",
   "log-behind": ({ end, newest }) =>
-    `log too old to win a majority: it ends ${end.term === newest.term ? `at entry ${end.index}, but another log ends at entry ${newest.index}` : `in term ${end.term}, but another log ends in term ${newest.term}`}`,
+    `its log is too old to win a majority: the log ends ${end.term === newest.term ? `at entry ${end.index}, but another log ends at entry ${newest.index}` : `in term ${end.term}, but another log ends in term ${newest.term}`}`,
   "too-late": ({ leader, asked }) =>
     asked
       ? `asked for votes, but S${leader} already had a majority`

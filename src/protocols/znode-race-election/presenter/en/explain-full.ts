@@ -43,16 +43,16 @@ export const en: RaceFullMessages = {
     nobody: ({ down }) =>
       down
         ? "There is no leader: every server is down."
-        : "There is no leader: none of the running servers that can reach ZooKeeper owns the leader znode.",
+        : "There is no leader: the leader znode does not belong to any server that is running and can reach ZooKeeper.",
     herd({ fired, partitions, woken, before, after }) {
       const perServer =
         partitions > 1 && fired === partitions * woken.length
-          ? ` For each of the ${partitions} partitions, one watch fired per server.`
+          ? ` Each woken server had one watch on each of the ${partitions} partitions.`
           : "";
       const held =
         before === after
           ? `Afterwards, ZooKeeper holds ${watches(after)} again.`
-          : `ZooKeeper held ${watches(before)} before this step, and holds ${after} after it.`;
+          : `ZooKeeper held ${watches(before)} before this step, and now holds ${after}.`;
       return `Herd effect: ${watches(fired)} fired and woke ${servers(woken)}.${perServer} ${held}`;
     },
     race({ order, winner }) {

@@ -32,7 +32,7 @@ export const en: RaceShortMessages = {
     herd({ fired, partitions, woken }, isNew) {
       const perServer =
         partitions > 1 && fired === partitions * woken.length
-          ? ` For each of the ${partitions} partitions, one watch fires per server.`
+          ? ` Each woken server had one watch on each of the ${partitions} partitions.`
           : "";
       const name = isNew("herd") && fired > 1 ? " Waking all waiting servers at once is called the herd effect." : "";
       return `${fired === 1 ? "1 watch fires" : `${formatThousands(fired)} watches fire at once`} and ${pluralForm(fired, "wakes", "wake")} ${servers(woken)}.${perServer}${name}`;

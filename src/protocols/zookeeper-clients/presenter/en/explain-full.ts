@@ -23,7 +23,7 @@ export const en: FactMessages<SessionFact> = {
     return `Split brain: S${one} and S${other} both considered themselves the leader ${until === null ? `for ${ms} ms` : `until step ${until}`}.`;
   },
   fence: () =>
-    "Neither leader knows about the other, and no ZooKeeper recipe can prevent such an overlap. If a leader writes to an external system, protect that system with fencing. The leader sends a token with each write, and each new leader has a higher token. The token can be the zxid that created the leader's znode (czxid). The external system rejects a write if it has already seen a higher token.",
+    "Neither leader knows about the other. No election recipe for ZooKeeper can prevent this split brain. If a leader writes to an external system, protect that system with fencing. The leader sends a token with each write, and each new leader has a higher token. The token can be the zxid that created the leader's znode (czxid). The external system rejects a write if it has already seen a higher token.",
   gap: ({ ms, next }) => `There was no leader for ${ms} ms, until S${next} took over.`,
   nothing: () => "Nothing changed.",
   simulated: () =>

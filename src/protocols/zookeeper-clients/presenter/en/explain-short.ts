@@ -51,7 +51,7 @@ export const en: SessionShortMessages = {
     },
     fence: (_, isNew) =>
       isNew("fence")
-        ? "Both leaders may write to an external system, so use fencing. Give each new leader a higher token, such as the creation zxid (czxid) of its znode. The external system then rejects writes that carry an old token."
+        ? "Both leaders may write to an external system. Protect that system with fencing: each leader sends a token with its writes, and a newer leader has a higher token. The token can be the creation zxid (czxid) of the leader's znode. The external system then rejects writes that carry an old token."
         : undefined,
     gap: ({ ms }) => `There was no leader for ${formatThousands(ms)} ms.`,
     simulated: () => undefined,
