@@ -146,9 +146,9 @@ const mishaps: Readonly<Record<RecoverableError, MishapMessage>> = {
   },
   "quota-exceeded": {
     what: (who, about) =>
-      `Clients of ${inSentence(who)} write more data than the quota${about === "" ? "" : ` of ${about}`} allows`,
+      `Clients of ${inSentence(who)} write more znodes or bytes${about === "" ? "" : ` under ${about}`} than the quota allows`,
     effect: "If the quota is a hard limit and quotas are enforced, these writes fail.",
-    fix: "Find the client that writes to the znode with the quota, or raise the quota (setquota in zkCli.sh).",
+    fix: "Find the client that writes under the path that has the quota, or raise the quota (setquota in zkCli.sh).",
   },
   "vote-unread": {
     what: (who, about) => `${who} cannot parse the votes of ${about === "" ? "another server" : `S${about}`}`,

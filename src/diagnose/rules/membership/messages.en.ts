@@ -84,7 +84,7 @@ export const messages: Messages<
         : `The votes of S${stranger} do not count, and the servers disagree about which servers form a quorum. S${stranger} may be unable to join the ensemble, or two leaders may be elected.`,
     fix: ({ sids, stranger }) =>
       isRemoved(sids, stranger)
-        ? `If a reconfiguration removed S${stranger} on purpose, stop S${stranger}. Otherwise add S${stranger} again: connect zkCli.sh to a working server, and run reconfig -add. Or correct the line server.${stranger} in zoo.cfg and in the dynamic configuration file of S${stranger}, and restart S${stranger}.`
+        ? `If a reconfiguration removed S${stranger} on purpose, stop S${stranger}. Otherwise add S${stranger} again: connect zkCli.sh to a working server, and run reconfig -add. Or correct the line server.${stranger} on S${stranger}, and restart S${stranger}. The line is in the dynamic configuration file if there is one, and otherwise in zoo.cfg.`
         : `Make the server lines identical on all servers, starting with ${servers(sids)}. Then restart the servers ${oneAtATime}.`,
   },
   "no-vote": {
@@ -130,7 +130,7 @@ export const messages: Messages<
         : `The member list is unchanged${why === "few" ? "" : ". If the reconfiguration was meant to add a server, that server has no vote"}.`,
     fix: ({ why, joins }) =>
       joins && why === "quorum"
-        ? "Keep all data. Start the missing servers with their old data and the old member list. This restores the quorum without a reconfiguration. Alternatively, update the Kubernetes operator, because the refused request comes from the operator's script. In future, delete one pod at a time, and wait until the new pod is ready."
+        ? "Keep all data. Start the missing servers with their old data and the old member list. This restores the quorum without a reconfiguration. If a Kubernetes operator requests the reconfiguration, you can update the operator instead. In future, delete one pod at a time, and wait until the new pod is ready."
         : {
             off: `Set reconfigEnabled=true on all servers, or change the server lines on all servers. Then restart the servers ${oneAtATime}.`,
             few: "Keep at least two voting members. With standaloneEnabled=false, one voting member is enough.",

@@ -134,7 +134,7 @@ export const messages: Messages<
   },
   "follower-returns": {
     what: ({ sids, follower, count }) =>
-      `S${follower} joined leader S${sids[0]} ${count} times, and disconnected each time.`,
+      `S${follower} repeatedly disconnected from leader S${sids[0]}, and joined ${count} times.`,
     effect: ({ follower }) =>
       `After each disconnection, S${follower} is unavailable until it has synchronized with the leader again.`,
     fix: ({ sids, follower, reason }) =>
@@ -161,9 +161,9 @@ export const messages: Messages<
       if (loading)
         return `Raise initLimit in zoo.cfg on all servers. Synchronization takes longer with a large snapshot, a slow network or a slow disk. Restart the servers ${oneAtATime}. Begin with S${sids[0]}.`;
       if (mutual)
-        return `Check the network from S${sids[0]} to ${whom}. Look for packet loss, and for a firewall or VPN that drops connections. You can also raise syncLimit.`;
+        return `Check the network between S${sids[0]} and ${whom}, in both directions. Look for packet loss, and for a firewall or VPN that drops connections. You can also raise syncLimit.`;
       return followers.length + hosts.length > 1
-        ? `First check the network from S${sids[0]} to ${whom}. Disconnections at regular intervals suggest that a network policy, firewall or NAT drops open connections. Then check whether S${sids[0]} had GC pauses, or the followers were restarted.`
+        ? `First check the network between S${sids[0]} and ${whom}. Disconnections at regular intervals suggest that a network policy, firewall or NAT drops open connections. Then check whether S${sids[0]} had GC pauses, or the followers were restarted.`
         : `Check ${whom} for long pauses (GC, a stopped process), a slow disk or network problems. You can also raise syncLimit.`;
     },
   },

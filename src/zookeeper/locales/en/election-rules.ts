@@ -80,7 +80,7 @@ export const en = {
     tie: {
       question: "What happens in a tie?",
       answer:
-        "A tie cannot last. No two servers have the same id, so one of any two votes is better, and servers adopt the better vote. The votes stay split only if the network is split and no side has a majority.",
+        "A tie cannot last. No two servers have the same id, so one of any two votes is better, and servers adopt the better vote. If the network is split, only a side with a majority can elect a leader.",
     },
     during: {
       question: "What if a server fails during the election?",
@@ -277,7 +277,7 @@ export const en = {
     },
     "clock-decides": {
       claim: "The logical clock decides who wins.",
-      truth: "The logical clock only numbers the elections. peerEpoch, zxid and sid decide who wins.",
+      truth: "The logical clock only numbers elections. peerEpoch, zxid and sid decide them.",
     },
     "zxid-and-sid-only": {
       claim: "Only zxid and sid count.",

@@ -49,7 +49,7 @@ export const en: CuratorFullMessages = {
       return `S${departed}'s znode was deleted. ${woken.length === 1 ? "1 watch" : `${woken.length} watches`} fired and woke ${servers(woken)}, the next ${pluralForm(woken, "server", "servers")} in the queue.${rest}`;
     },
     first: ({ sid, since, znode }) =>
-      `S${sid} read the queue and found that its own znode ${znode} has the lowest number. S${sid} became the leader after ${since} ms.`,
+      `S${sid} read the queue and found that its own znode ${znode} has the lowest number. S${sid} became the leader, ${since} ms into this step.`,
     behind: ({ sid, behind }) =>
       `S${sid} read the queue and found that S${behind} is just before it. S${sid} set a watch on S${behind}'s znode.`,
     stopped: ({ sid, since, silence }) =>
