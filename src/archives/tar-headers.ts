@@ -8,7 +8,9 @@ export interface TarMember<Taken> {
   /** The offset of the file's data in the uncompressed archive. */
   readonly from: number;
   readonly length: number;
-  /** What the `take` callback of `readTarMembers` returned for this file. */
+  /**
+   * The caller's data for this archived file: the result of the `take` callback that was passed to `readTarMembers`.
+   */
   readonly taken: Taken;
   /** True if the archive is truncated in the middle of this file. */
   readonly isTruncated: boolean;

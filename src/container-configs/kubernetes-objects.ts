@@ -50,7 +50,7 @@ function splitDocuments(text: string): string[] {
 export interface Container {
   readonly image: string;
   readonly variables: Variables;
-  /** Whether `command` or `args` changes how the image starts. */
+  /** True if the Kubernetes manifest overrides the container's start command with `command` or `args`. */
   readonly isScripted: boolean;
   /**
    * Whether the container may get settings or a myid file from `envFrom`, an init container, a lifecycle hook or a
@@ -83,7 +83,7 @@ export function extractContainers(
     const own = [...path, "containers", index];
     const list = (Array.isArray(env) ? env : []).map(fieldsOf);
     const all = list.map(
-      // The value of a `valueFrom` variable is not known, so store the placeholder `$(NAME)`.
+      // Kubernetes fills in an environment variable with `valueFrom` only at run time, so use `$(NAME)` as its value.
       ({ name, valueFrom, value = valueFrom === undefined ? "" : `$(${name})` }, at) =>
         [String(name), { value: String(value), line: lineOf([...own, "env", at], part) }] as const,
     );
@@ -98,8 +98,8 @@ export function extractContainers(
 }
 
 /**
- * A start command or a volume can change a container's settings in ways that zk-elect cannot see. Returns an entry that
- * says so, if this container has one.
+ * Returns a "not checked" entry for a Kubernetes container that may get settings from outside its manifest, for example
+ * from a start script or a mounted volume. Returns [] for other containers.
  */
 export function findOutsideSources(name: string, { isScripted, mayHaveMoreSettings }: Container): Unevaluated[] {
   return isScripted || mayHaveMoreSettings ? [{ kind: "script", name }] : [];

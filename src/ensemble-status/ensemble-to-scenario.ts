@@ -41,14 +41,18 @@ export function takeSnapshot(view: EnsembleView): Snapshot | undefined {
 
 type ServerWithoutZxid = Omit<SnapshotServer, "zxid">;
 
-/** Pairs each member with its report. A member that was not asked is assumed to be up. */
+/**
+ * Pairs each ensemble member with its answer to the `status` command. A member that was not queried is assumed to be
+ * up.
+ */
 function matchMembers({
   reports,
   membership,
   notAsked,
   unmatched = [],
 }: EnsembleView): ServerWithoutZxid[] | undefined {
-  // Some members are down and others were not queried, but it is unknown which are which.
+  // Give up if the members without an answer include both stopped and unqueried servers, because they cannot be told
+  // apart.
   if (notAsked > 0 && notAsked < unmatched.length) return undefined;
   const members = membership?.members ?? [];
   const unlistedObservers = reports.flatMap(({ sid, state }): Member[] =>

@@ -44,7 +44,7 @@ export function checkInitialLeader(cluster: Cluster, leader: Server): LabProblem
     (zxid === 0n || epochOf(zxid) === epochOf(leader.zxid)) &&
     log === undefined &&
     snapshot === undefined &&
-    // An observer receives only committed writes. So it can have a zxid only if a quorum has that zxid too.
+    // An observer receives only committed writes, so a quorum of servers must have reached the observer's zxid.
     (role === "participant" || isQuorum(running.filter((other) => other.zxid >= zxid)));
   const impossible = running.filter((server) => !canFollow(server));
   return impossible.map(({ sid }) => ({ path: "servers", kind: "not-a-follower", sid, leader: leader.sid }));
@@ -58,8 +58,8 @@ export function planPrelude(cluster: Cluster, leader: Server): { prelude: Prelud
   const running = findRunningServers(cluster);
   // An elected leader's epoch is at least 1.
   const epoch = Math.max(leader.epoch, 1);
-  // A server that has received no write yet has a zxid that depends on timing. If the scenario has such a server, give
-  // every server one extra write.
+  // Send one extra write if any server would otherwise get none. Without a write, a real server's zxid depends on
+  // timing.
   const extraWrites = running.some(({ zxid }) => counterOf(zxid) === 0) ? 1 : 0;
   const counterFor = (server: Server) => {
     const catchesUp = running.includes(server) && !isCutOffByFirstStep(cluster, server.sid, leader.sid);

@@ -5,7 +5,7 @@ import type { Block } from "./document-element-types.ts";
 interface Heading {
   /** The start of the headline above an election table: the scenario's title, or what caused the election. */
   readonly subject: string | undefined;
-  /** The end of the headline above an election table: the election's result. */
+  /** The election's result, printed at the end of the headline above the election table. */
   readonly outcome: string;
   /** Lines that explain how to read the election table. */
   readonly legend: readonly string[];

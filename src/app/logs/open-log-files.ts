@@ -33,7 +33,10 @@ interface OpenLogFiles {
 }
 
 interface OpenLogOptions {
-  /** The command that the user ran. It is used to suggest one command per ensemble if the logs are mixed. */
+  /**
+   * The zk-elect command that the user ran. If the logs are from several ensembles, the error suggests running it once
+   * per ensemble.
+   */
   readonly command: "trace" | "explain";
   readonly config?: string;
   readonly tz?: Zone;
@@ -64,7 +67,7 @@ export async function openLogFiles(
     unreadableFiles.add(error.file);
     listener.reportError(error);
   };
-  // Do not print warnings yet. If the servers turn out to run standalone, the warnings are not needed.
+  // Warnings about the log files, held back for now. They are dropped if the servers turn out to run standalone.
   let pendingWarnings: LogWarning[] | undefined = [];
   const warn = (warning: LogWarning) => {
     if (unreadableFiles.has(warning.file)) return;

@@ -20,7 +20,7 @@ export function generateRandomElection(seed: number): ScenarioFlags {
       .sort((a, b) => a.at - b.at)
       .map(({ sid }) => sid);
   const hasEpochs = next() < 0.2;
-  // Use at most four servers if the epochs differ. Votes are then printed with their epoch, and five would not fit on a
+  // A quiz scenario with different epochs gets at most four servers, because five votes with epochs do not fit on one
   // line.
   const count = hasEpochs ? pickOne([3, 4]) : pickOne([3, 4, 5, 5, 5]);
   const sids = Array.from({ length: count }, (_, at) => at + 1);

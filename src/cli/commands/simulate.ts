@@ -51,7 +51,7 @@ async function run(scenario: string | undefined, options: SimulateOptions, conte
       isPlayed ? bufferedOutput : output,
       context,
     );
-    // JSON output is printed event by event. All other formats keep the events in memory until the run ends.
+    // All output formats except JSON and NDJSON keep the trace events in memory until the simulation ends.
     const keepsEvents = options.format !== "ndjson" && options.format !== "json";
     const last = simulateTrace(protocolService, cluster, (line) => printer.line(line), keepsEvents);
     if (isPlayed)
@@ -64,7 +64,8 @@ async function run(scenario: string | undefined, options: SimulateOptions, conte
   });
   const hasNoScenarioArguments = scenario === undefined && flagsToArgv(flags, options).length === 0;
   const { messages, rounds, server, phases, lang, output } = options;
-  // Without a scenario, `--server` is probably a typo for `--servers`.
+  // The user passed `--server` (an output filter) but no scenario, and probably meant `--servers`. Print a note about
+  // that.
   if (hasNoScenarioArguments && name === defaultScenario && server && !messages && !rounds && !phases) {
     notify({ kind: "server-of-example", sids: server });
   }

@@ -29,8 +29,8 @@ function parentOf(pid: string): string | undefined {
   return /^PPid:\s*(\d+)/m.exec(textOf(`/proc/${pid}/status`))?.[1];
 }
 
-// The functions below ignore errors from /proc: a process can exit at any time, and other users' processes are not
-// readable.
+// Lists a folder under /proc, or returns [] on any error. Errors are normal there: a process can exit at any time, and
+// other users' processes are not readable.
 
 function entries(folder: string): string[] {
   try {

@@ -23,7 +23,7 @@ const formatsByExtension: Readonly<Record<string, readonly string[]>> = {
 export function resolveFormatName<T extends string>(typed: string, known: readonly T[]): T | undefined {
   const name = typed.toLowerCase();
   const others = Object.hasOwn(formatsByExtension, name) ? (formatsByExtension[name] ?? []) : [];
-  // If the command has no "text" format, treat "text" and "txt" as "table".
+  // The format names "text" and "txt" select the "text" format, or "table" if the command has no "text" format.
   const candidates = [name, ...others, ...(/^te?xt$/.test(name) ? ["text", "table"] : [])];
   return candidates.flatMap((one) => known.find((each) => each === one) ?? [])[0];
 }

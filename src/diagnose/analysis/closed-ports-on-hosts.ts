@@ -23,7 +23,7 @@ export function checkListeningPorts(facts: Facts): Finding[] {
     const { host, listeners, coversPort, evidence } = listing;
     const sids = serversOnHost(host, facts);
     const hosts = unidentifiedHosts([{ host, sids }]);
-    // Skip a host whose server works, and a host that is not in the server list.
+    // Do not check this host's ports if its server already leads or follows, or if no `server.N` line names the host.
     if (
       isHostServing(host, sids, facts) ||
       (sids.length === 0 && facts.configs.some(({ servers }) => servers.size > 0))
@@ -93,7 +93,7 @@ function findExternalAddresses(
       mayBeRefused(cause) && sids.includes(sid) ? (ipv4Of(address) ?? []) : [],
     ),
   );
-  // The peers may have connected to an outdated IP address. Check that the address really belongs to this host.
+  // Check that the IP addresses that other servers tried really belong to this host. They could be outdated.
   const hostHasAddresses = triedAddresses.every((address) => nonLoopbackAddresses.includes(address));
   return hostHasAddresses && !triedAddresses.some((address) => listenAddresses.includes(address))
     ? [...new Set(triedAddresses)]

@@ -83,7 +83,8 @@ function findMismatchedPort(
   const seen = lastListenLine(peer, facts);
   const [, name, address, port] = resolvedAddress.exec(seen?.args["address"] ?? "") ?? [];
   const [, calledName, calledAddress, calledPort] = resolvedAddress.exec(triedAddress) ?? [];
-  // Compare ports only if the name and IP address match. Otherwise a proxy or NAT may be mapping the ports.
+  // The peer must listen on the host name and IP address that were tried. If it does not, a different port may just be
+  // a proxy's or NAT's port mapping.
   const isSameHost = name !== undefined && name === calledName && address === calledAddress;
   return seen && isSameHost && port !== calledPort ? { port: Number(port), seen } : undefined;
 }
@@ -120,8 +121,8 @@ function isCertificateRefusal({ log, peer, cause }: FailedConnection): boolean {
  * Groups similar connection failures, so that each group becomes one finding. Example: S1 and S2 both time out on S3.
  */
 function groupByCause(failed: readonly FailedConnection[], facts: Facts): [FailedConnection, ...FailedConnection[]][] {
-  // Failures with the same key are reported together. For a TLS error, the key ignores whether the logs show the peer
-  // running, because the error itself proves that.
+  // Builds the key by which failed connections are grouped into findings. It includes whether the peer was running,
+  // except for a TLS error, which already proves that.
   const failureKey = ({ log, peer, cause, address, seen }: FailedConnection) =>
     `${isKeyStoreError(seen.first.text) ? "store" : cause} ${cause !== "tls" && isPeerRunning(log, peer, facts)} ${findChangedAddress(peer, address, facts)}`;
   const connectingSids = (peer: number) => sidsOf(failed.filter((one) => one.peer === peer).map(({ log }) => log));
@@ -145,12 +146,14 @@ function isWorthReporting(
   facts: Facts,
   missing: ReadonlySet<number>,
 ): boolean {
-  // Skip a peer that was removed from the ensemble.
+  // Do not report failed connections to a peer that was removed from the ensemble.
   if (facts.lists.isNonMember(peer) && !facts.members.has(peer)) return false;
-  // The peer now answers status commands, so it probably refused connections only while it was not running yet.
+  // Do not report "Connection refused" if the peer now answers commands such as `srvr`. It had probably just not
+  // started yet.
   if (mayBeRefused(cause) && currentResponses(facts).some(({ sid }) => sid === peer)) return false;
   const lasted = (seen.last.ms ?? 0) - firstAttemptMs({ seen, cause });
-  // A vote from an unknown sender arrived after the last failure, so the peer may be reachable again.
+  // The unreachable peer may be back: after the last failed connection, this server received a vote whose sender is
+  // unknown.
   const mayBeBack = log.lastUnknownSenderMs > (seen.last.ms ?? 0);
   const absenceMs = mayBeBack ? 0 : (log.last.ms ?? 0) - (seen.first.ms ?? 0);
   if (cause === "tls") return true;
@@ -160,7 +163,8 @@ function isWorthReporting(
   const isChosenExcerpt = mayBeRefused(cause)
     ? facts.logs.every((one) => isFragment(one) && !Number.isFinite(one.leaderFoundMs))
     : isFragment(log);
-  // If the peer has a log too, report the excerpt only if both logs show a network failure.
+  // Trust a short log excerpt as proof of a connection problem, unless the peer's own log is also given. In that case,
+  // both logs must show a network failure.
   const trustsExcerpt =
     isChosenExcerpt && !facts.logs.some((one) => one.sid === peer && !(networkCauses.has(cause) && isBlocked(one)));
   // Report an unresolved host name if one of these is true:
@@ -172,7 +176,7 @@ function isWorthReporting(
   // Skip a stopped peer that the `no-quorum` finding already reports.
   if (missing.has(peer) && !peerIsRunning) return false;
   if (peerIsRunning && lasted < graceMs) return false;
-  // Skip a peer that was running again later, according to any of the logs.
+  // Do not report failed connections to a stopped peer if any log shows that the peer came back later.
   if (!peerIsRunning && !trustsExcerpt && isBack(peer, seen.last.ms ?? 0, facts)) return false;
   if (!log.hasInfoLines && log.until - (seen.last.ms ?? 0) > maxRetryMs) return false;
   // A short log that ends with "no route to host" was probably cut there on purpose, to show that error.
@@ -216,8 +220,8 @@ function toConnectionFinding(group: readonly [FailedConnection, ...FailedConnect
   const standing = facts.members.standing(peers);
   if (cause === "unresolved") {
     const hosts = [...new Set(group.map((one) => hostNameOf(one.address)))];
-    // Detect a DNS server that does not answer. Skip container and Kubernetes names, because a stopped container causes
-    // the same error.
+    // True if the lookups failed because the DNS server did not answer. Never true for container and Kubernetes host
+    // names, where a stopped container causes the same error.
     const unanswered =
       hosts.every((host) => /\./.test(host) && !/\.svc\b/.test(host)) &&
       seen.every(({ last }) => dnsTimeout.test(last.text));
@@ -243,8 +247,8 @@ function toConnectionFinding(group: readonly [FailedConnection, ...FailedConnect
   const { have, need, guessed } = standing.support;
   const isShortRefusal = ({ log, seen }: FailedConnection) =>
     mayBeRefused(cause) && !log.roles.quorumLost && log.until - (seen.first.ms ?? 0) < graceMs;
-  // A few seconds of "Connection refused" are normal at startup. They are only a warning, unless a leader lost its
-  // quorum.
+  // An unreachable peer is an error if that peer is running, or if no quorum is left without it. A brief "Connection
+  // refused" is normal at startup, so it counts as a missing quorum only if a leader lost its quorum.
   const severity = (have < need && !guessed && !group.every(isShortRefusal)) || runs ? "error" : "warning";
   const moved = findChangedAddress(peer, address, facts);
   const detail = {
@@ -289,7 +293,7 @@ export function findUnresolvedHosts(facts: Facts, reported: readonly FailedConne
     .of("unresolved")
     .filter((one) => !known.has(String(one.args["host"])) && (one.count >= 3 || isInExcerptOrAtEnd(one)));
   const byHost = groupBy(own, ({ args }) => String(args["host"]));
-  // Report several host names in one finding if the same servers fail to resolve them.
+  // Create one finding for all host names that the same servers failed to resolve.
   return groupBy(byHost, (group) => String(sidsOf(group))).map((groups) => {
     const hosts = groups.map(([{ args }]) => String(args["host"]));
     const listed = hosts.map((host) => serversListedOnHost(host, facts));

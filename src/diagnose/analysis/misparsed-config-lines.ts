@@ -75,8 +75,8 @@ interface Mistake {
 /** Returns one finding per type of mistake, because the same mistake often occurs on several lines. */
 function groupMistakes(mistakes: readonly Mistake[]): Finding[] {
   return groupBy(mistakes, ({ what }) => `${what.kind} ${mistakeType(what)}`).map((group) => {
-    // A finding describes one line of its group. Prefer a mistake other than a wrong path, which does not stop the
-    // server.
+    // Choose the faulty zoo.cfg line that the finding describes. A wrong path is the last choice, because it does not
+    // stop the server.
     const { key, what } = group.find((one) => !("want" in one.what && one.what.want === "path")) ?? group[0];
     const keys = [...new Set(group.map((one) => one.key))];
     const evidence = group.map((one) => one.evidence);
@@ -84,10 +84,10 @@ function groupMistakes(mistakes: readonly Mistake[]): Finding[] {
   });
 }
 
-/** Returns a key that is equal for lines with the same mistake. */
+/** Classifies a zoo.cfg mistake, for example as "comment" or "quotes". Lines with the same type share one finding. */
 function mistakeType(what: Mistake["what"]): string {
   if (what.kind === "misread-value") return what.comment ? "comment" : /^["'“]/.test(what.read) ? "quotes" : what.want;
-  // Report keys with the wrong case separately from keys with invisible characters.
+  // A misread zoo.cfg key is either visibly wrong, like `datadir` ("case"), or has invisible characters ("unseen").
   return what.kind === "misread-key" ? (/^[\x21-\x7e]+$/.test(what.read) ? "case" : "unseen") : "";
 }
 
@@ -96,7 +96,7 @@ function findMistake(line: ConfigLine, { settings }: ConfigFile): Mistake | unde
   const evidence = { ...line.evidence, text: raw };
   const meant = findIntendedKey(key) ?? misspeltServer(key, value);
   if (meant !== undefined) return { key: meant, evidence, what: { kind: "misread-key", read: decodeAsLatin1(key) } };
-  // Show invisible characters as Java reads them: as Latin-1 letters.
+  // ZooKeeper reads zoo.cfg as Latin-1, so show a value that has invisible characters as ZooKeeper sees it.
   const read = invisibleCharacters.test(value) ? decodeAsLatin1(value) : value;
   const comment = hasTrailingComment(value);
   const misread = (want: ExpectedValue): Mistake => ({

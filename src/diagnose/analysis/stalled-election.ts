@@ -102,7 +102,7 @@ function hasQuorum({ support }: NoQuorum): boolean {
 
 /** Returns whether a log ends so soon after the server's start that the other servers may not be up yet. */
 function isNewlyStarted({ start, until, round, heard, length = Number.POSITIVE_INFINITY }: ServerLog): boolean {
-  // If the log does not show the server's start, use the election round: round 1 is the first election after a start.
+  // If the log does not show the server's start, treat election round 1 as a sign that the server has just started.
   if (!start) return (round ?? Math.max(...Array.from(heard.values(), (peer) => peer.round))) === 1;
   return until - (start.ms ?? Number.NEGATIVE_INFINITY) < graceMs && length > maxFragmentLines;
 }
@@ -150,15 +150,15 @@ function toNoQuorumFinding(
   const looking = sids.length === 0 ? sortUnique(sidsOf(voters)) : sids;
   const missing = members.participants
     .filter((sid) => !sids.includes(sid))
-    // A missing peer may be configured as `localhost` by mistake. Suspect this only if one server is alone in the
-    // election. Servers that exchange votes may really share a host or use a proxy.
+    // Find out why each voter is missing. Blame a `localhost` address ("local") only if a single server takes part in
+    // the election. Servers that exchange votes may really share a host or use a proxy.
     .map((sid) => ({
       sid,
       why: sids.length === 1 && isRefusedAtLoopback(sid, voters) ? "local" : whyMissing(sid, voters, current),
     }));
   const support = members.supportOf(sids);
-  // Quote the line where each server started LOOKING. If it is no longer LOOKING, quote the start of its longest
-  // election.
+  // As evidence, quote the log line where each server's current election began, or its longest election if it is no
+  // longer LOOKING.
   const seen = voters.flatMap(({ looking, longestLooking }) => {
     const own = looking ?? longestLooking;
     return own ? [singleOccurrence(own.since)] : [];
@@ -197,8 +197,8 @@ function isVoteless(sid: number, { members, lists, configs }: Facts): boolean {
  * its server died.
  */
 function reachesEnd({ until, looking }: ServerLog, endMs: number): boolean {
-  // A LOOKING server logs nothing while it waits for votes. Allow for one more wait, which is twice as long as the
-  // last.
+  // The log may end early by one vote timeout, because a LOOKING server logs nothing while it waits. Each timeout is
+  // twice as long as the previous one.
   return endMs - until <= 2 * (looking?.longestWaitMs ?? 0) + quietMs;
 }
 
@@ -236,7 +236,7 @@ function findAnnouncedLeader(looking: readonly ServerLog[], facts: Facts): numbe
 
 /** Returns whether the LOOKING servers try to reach a peer at a loopback address, and are refused there. */
 function isRefusedAtLoopback(sid: number, looking: readonly ServerLog[]): boolean {
-  // A peer that has sent votes before is reachable at that address, so the address is not the problem.
+  // If any LOOKING server has received a vote from this peer, assume that the peer's address is correct.
   if (looking.some(({ heard }) => heard.has(sid))) return false;
   const failedAttempts = looking.flatMap(({ unreachable }) => unreachable.get(sid) ?? []);
   return (

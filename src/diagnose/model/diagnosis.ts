@@ -103,8 +103,8 @@ export interface Leadership {
   /** The id of the leader, or null if the input shows no leader with a quorum. */
   readonly leader: number | null;
   /**
-   * The winner of an election, if the logs do not show that a quorum follows it. Null if `leader` is set or a server is
-   * still LOOKING.
+   * The id of a server that won an election, but is not shown to have a quorum of followers. Null if `leader` is set or
+   * a server is still LOOKING.
    */
   readonly elected: number | null;
   /** Whether the logs show that the leader still has a quorum when the logs end. */

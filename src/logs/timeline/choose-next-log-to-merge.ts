@@ -36,7 +36,7 @@ export class StreamQueue<T extends { readonly index: number }> {
     return true;
   }
 
-  /** Adds a log to the merge immediately. It must not already be active or pending. */
+  /** Adds a log to the set of logs whose records are being merged by time. The log must not be in this queue yet. */
   activate(stream: T): void {
     this.#active.splice(this.#active.findLastIndex(({ index }) => index < stream.index) + 1, 0, stream);
   }

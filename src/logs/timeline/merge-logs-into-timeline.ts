@@ -29,7 +29,7 @@ export class Timeline {
   readonly #streams: MergeQueue;
   readonly #warn: (warning: LogWarning) => void;
   #isPaused = false;
-  /** True once the first records of every log have been read. */
+  /** True once `open` has read the first records of every log. */
   #isOpen = false;
   /** Maps each sid to the number of ms by which that server's clock is ahead. */
   skew: ReadonlyMap<number, number> = new Map();

@@ -99,7 +99,8 @@ function Label({ flight: { from, to, fate }, start, box: { x, y, width, height }
   const { colour, onColour } = messageStyles[fate];
   const isFilled = onColour !== undefined || text === "";
   return (
-    // Hide the dot of a lost message that has no text. Only its cross remains.
+    // The label of an animated message. It is hidden if the message is lost and has no text, because a cross already
+    // marks the loss.
     <g
       class="flight"
       opacity={fate === "lost" && text === "" ? 0 : 1}
@@ -128,8 +129,8 @@ function Label({ flight: { from, to, fate }, start, box: { x, y, width, height }
 export function FlightLegend({ scene, messages }: { readonly scene: Scene; readonly messages: PageMessages }) {
   const { flights = [] } = scene;
   const fates = [...new Set(flights.map(({ fate }) => fate))];
-  // Protocols other than ZooKeeper have no short message labels, so a message may be drawn without text. Name it in the
-  // legend too.
+  // The name of an animated message, for the legend. Only messages without a short label need it, because they may be
+  // drawn without text.
   const kind = flights.find(({ short }) => short === undefined)?.text;
   return (
     <p class="legend quiet">

@@ -68,8 +68,8 @@ export interface ExplainTools {
   readonly normalize: (description: Description) => Cluster;
   readonly applyChanges: (cluster: Cluster, changes: readonly Change[]) => Cluster;
   /**
-   * Returns the command-line arguments that describe the cluster. If that is not possible, returns the text of a
-   * scenario file.
+   * Returns the zk-elect arguments that recreate this cluster, or a scenario file's text if flags cannot express the
+   * cluster.
    */
   readonly argumentsFor: (cluster: Cluster) => readonly string[] | string;
   /** Tells the user that the trace is cut off after `line`, and that its scenario will be simulated again. */

@@ -199,8 +199,8 @@ function formatShortExplanation(
       // Remove duplicates: several Kafka partitions can produce the same sentence.
       sentences: [...new Set([part.heading, ...part.told.map(({ fact }) => fact)].flatMap(formatFact))],
     }));
-  // Sentences that belong to no scenario step are printed as closing notes. Those with a `label` explain why a server
-  // lost and have their own section, so skip them here.
+  // The explanation ends with the sentences that belong to no scenario step. Sentences with a `label` (why a server
+  // lost) are left out, because they have their own section.
   const closingNotes = parts.flatMap(({ at, told: all }) =>
     at === undefined ? all.filter(({ label }) => !label) : [],
   );

@@ -201,7 +201,10 @@ export class Ensemble {
     this.#endPartition();
   }
 
-  /** Blocks the traffic for which `hold` returns true. Call the returned function to deliver it and stop blocking. */
+  /**
+   * Holds back the network traffic between servers that matches the predicate `hold`. Returns a function that releases
+   * the traffic.
+   */
   hold(hold: Hold): () => void {
     if (!this.#proxies) throw new Error("holding back traffic needs an ensemble with the option `proxied`");
     return this.#proxies.hold(hold);
@@ -217,8 +220,8 @@ export class Ensemble {
     const status = this.#readStatuses().find(({ state }) => state === "LEADING");
     if (!status || count === 0) return;
     const leader = this.server(status.sid);
-    // To know when the writes are done, we need the zxid that they start from. Just after an election, the transaction
-    // log still ends in the old epoch, so also ask the leader with `srvr`.
+    // Ask the leader for its current zxid, to work out the zxid of the last write. Its transaction log alone is not
+    // enough: just after an election, the log still ends in the old epoch.
     const zxidMatch = await this.waitFor("the leader's zxid", async () =>
       /^Zxid: (\w+)/m.exec(await leader.sendCommand("srvr")),
     );

@@ -12,7 +12,10 @@ export interface ComparisonContext {
   readonly signs: Symbols;
 }
 
-/** Formats how long there were two leaders: a duration, "to step N", "to the end" or "never". */
+/**
+ * Formats the `compare` table cell for the time with two leaders: a duration, or when it ended ("to step N", "to the
+ * end"), or "never".
+ */
 export function formatTwoLeadersTime(
   { twoLeadersMs, twoLeadersUntil }: Pick<Row, "twoLeadersMs" | "twoLeadersUntil">,
   { toTheEnd, toStep, never }: Pick<CompareMessages, "toTheEnd" | "toStep" | "never">,

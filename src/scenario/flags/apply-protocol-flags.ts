@@ -15,8 +15,9 @@ interface Setting {
   readonly value: unknown;
 }
 
-/** The two names that `--set` accepts besides protocol options: `--set timing.NAME=…` and `--set release=…`. */
+/** The scenario field that `--set timing.NAME=…` changes. */
 const timing = "timing";
+/** The scenario field that `--set release=…` changes. */
 const release = "release";
 
 /**

@@ -67,7 +67,8 @@ export function normalizeForAnyProtocol(description: Description, extensions: Pr
   const { data, broken, findings } = checkShape(description.data, extensions);
   const report = (finding: ValidationIssue) => findings.push(finding);
 
-  // A check runs only if its fields passed the schema. Otherwise it would add duplicate or misleading errors.
+  // Returns whether these scenario fields passed schema validation. Further checks of invalid fields would add
+  // duplicate or misleading errors.
   const areValid = (...fields: string[]) => !fields.some((field) => broken.has(field));
   const describePath = (path: Path) => describeLocation(description.place(path));
   const servers = areValid("servers") ? normalizeServers(data, describePath, report) : [];

@@ -78,7 +78,8 @@ export function serversToDescription(
   const [down, up] = [sids(true), sids(false)];
   const voters = parsed.filter(({ status }) => status.role !== "observer");
   const looking = voters.filter(({ status }) => status.isLooking && !status.isDown);
-  // Let the LOOKING servers start late and join the leader, but only if the other voters form a majority.
+  // With a leader, LOOKING servers are simulated as starting late and joining it. This needs a majority among the other
+  // voters.
   const hasLeader = hasLeaderElsewhere || leader !== undefined;
   const canJoinLater = hasLeader && (voters.length - looking.length) * 2 > voters.length;
   const steps = [

@@ -68,8 +68,8 @@ export type Effect<M, E> =
       readonly ms: number | readonly [min: number, max: number];
       readonly awaited?: true;
       /**
-       * Timers with the same `together` name and the same `ms` range get the same random delay. This works only for the
-       * timers that are already running when the simulation starts.
+       * A group name for timers that must share one random delay. It applies only to timers that have the same `ms`
+       * range and are already running when the simulation starts.
        */
       readonly together?: string;
     }

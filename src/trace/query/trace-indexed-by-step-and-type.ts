@@ -29,18 +29,19 @@ export interface Range {
 
 /** The trace events of one scenario step, or the events before the first step. */
 export interface Segment<E extends AnyEvent = AnyEvent> extends Range {
-  /** The `step` event that begins this range of events. Undefined before the first step, and in a trace from logs. */
+  /**
+   * The trace event that starts this segment's scenario step. Undefined before the first step, and in a trace made from
+   * logs.
+   */
   readonly step: StepEvent | undefined;
   /** The 1-based number of the scenario step that these events belong to, or 0 if they belong to none. */
   readonly number: number;
   readonly events: readonly E[];
   /** Returns the line number in the trace file of `events[at]`. */
   readonly lineOf: (at: number) => number;
-  /**
-   * The time of the first event in this range, in ms. `end` is the start of the next scenario step, or the end of the
-   * trace.
-   */
+  /** The time of this segment's first trace event, in ms. */
   readonly start: number;
+  /** The time at which the next scenario step starts or the trace ends, in ms. */
   readonly end: number;
   /**
    * The `settled` event, which says that the cluster became stable after the step. Undefined if the step ran for a

@@ -57,7 +57,8 @@ function buildValidator(schema: JsonSchema): FastValidator {
 }
 
 function anyOf(schemas: readonly JsonSchema[]): FastValidator {
-  // Trying several object or array types in turn is unsafe, because a failed check may modify the value. Use valibot.
+  // Leave a union of several object or array types to the valibot library. A failed fast check may modify the value,
+  // which would break the check of the next type.
   if (schemas.filter(({ type }) => type === "object" || type === "array").length > 1) return deferToValibot;
   const checks = schemas.map(buildValidator);
   return (value) => {

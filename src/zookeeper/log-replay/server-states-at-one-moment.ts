@@ -73,17 +73,19 @@ function buildTraceServer(
   const previous = before.servers.find(({ sid }) => sid === member.sid);
   const initial = events.find((event) => event.type === "vote" && event.sid === member.sid && event.by === "initial");
   const initialVote = initial?.type === "vote" && initial.vote.leader !== null ? initial : undefined;
-  // The logs show a server's zxid and epochs only in its votes. Without a vote, they are unknown.
+  // True if the server's zxid and epochs are unknown. Logs show them only in the server's votes.
   const unknown = initialVote === undefined && (previous === undefined || previous.leader === null);
   const ownEvents = events.filter(
     (event) => ("sid" in event && event.sid === member.sid) || (event.type === "receive" && event.from === member.sid),
   );
-  // A server that never appears in the logs may still be running. Only a refused connection proves that it is down.
+  // True if the logs show no vote and no state change of this server. It may still be running, unless a connection to
+  // it was refused.
   const isUnseen = unknown && (previous?.state ?? "DOWN") === "DOWN" && !ownEvents.some(({ type }) => type === "state");
   const isStateKnown = isKnown(member.sid) && !(isUnseen && (ownEvents.length > 0 || !wasRefused(member.sid)));
   const guessedFields = [
     ...(inferred ? ["role"] : []),
-    // ZooKeeper uses weights only together with groups. If the group is unknown, mark the weight as a guess.
+    // List "weight" as guessed if the server's group is unknown, because ZooKeeper uses weights only together with
+    // groups.
     ...(member.weight !== undefined && member.group === undefined ? ["weight"] : []),
     ...(unknown ? ["zxid", "epoch", "electionEpoch"] : []),
     ...(isStateKnown ? [] : ["state"]),
@@ -91,7 +93,8 @@ function buildTraceServer(
   return {
     sid: member.sid,
     zxid: initialVote?.vote.zxid ?? previous?.zxid ?? 0n,
-    // A server without epoch files reports -1, which a scenario does not allow.
+    // A server without epoch files logs the epoch -1. Use 0 instead, because a scenario does not allow a negative
+    // epoch.
     epoch: Math.max(0, initialVote?.vote.peerEpoch ?? previous?.currentEpoch ?? 0),
     electionEpoch: Math.max(0, initialVote ? initialVote.electionEpoch - 1 : (previous?.electionEpoch ?? 0)),
     role: member.role,
@@ -99,7 +102,8 @@ function buildTraceServer(
     ...(member.group !== undefined && { group: member.group }),
     ...(member.member === false && { member: false as const }),
     state: previous?.state ?? "DOWN",
-    // Write this list even if it is empty, because other programs read it.
+    // The names of this server's fields that are only guesses. Other programs read the list, so write it even if it is
+    // empty.
     inferred: guessedFields,
   };
 }

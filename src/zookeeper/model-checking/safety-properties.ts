@@ -31,8 +31,8 @@ export function createLabeller(
     }));
     return isQuorum([...running, ...absent].filter(({ data }) => !isNewer(data, leader)).map(({ sid }) => sid));
   };
-  // No server gets newer data during an election. So a server that is up to date enough for `best-vote` at the start
-  // never needs to be checked again.
+  // Work out in advance which servers can never violate the `best-vote` property, because their data is new enough at
+  // the start. No server gets newer data during an election.
   const atStart = [...servers.map(({ state, data }) => ({ sid: state.self.sid, data })), ...absent];
   const alwaysPasses = servers.map(({ dataOnDisk }) =>
     isQuorum(atStart.filter(({ data }) => !isNewer(data, dataOnDisk)).map(({ sid }) => sid)),

@@ -36,8 +36,8 @@ export class RoundLogBuilder {
   readonly #progress = new Map<number, ServerProgress>();
   readonly #sections: Section[] = [];
   /**
-   * The election under which each server's Zab phases are shown, by sid. It stays the same even if another election
-   * starts meanwhile.
+   * Maps each sid to the output section that shows the server's Zab phases. A new election does not by itself change
+   * that section.
    */
   readonly #homes = new Map<number, NumberedSection>();
   readonly #served = new Set<number>();
@@ -111,7 +111,8 @@ export class RoundLogBuilder {
         if (line.repeats !== undefined) this.#section.repeats = line.repeats;
         break;
     }
-    // Do this last: if this event starts a new scenario step or election, its transactions belong to the new one.
+    // Record the event's transactions last, so that they belong to any scenario step or election that this event has
+    // just started.
     this.#history.add(line);
   }
 
@@ -150,8 +151,8 @@ export class RoundLogBuilder {
   }
 
   /**
-   * The output shows a follower's Zab phases together with its leader's election. If the leader is already serving,
-   * they are shown in the current section instead.
+   * Chooses the output section for the Zab phases of server `sid`: the section of its leader's election, or the current
+   * section if that leader is already serving.
    */
   #begin(sid: number, leader: number): void {
     const leaderSection = sid === leader || this.#served.has(leader) ? undefined : this.#homes.get(leader);
@@ -159,8 +160,7 @@ export class RoundLogBuilder {
   }
 
   /**
-   * Keeps a follower next to its leader in the output. If the leader is shown under a later election, the follower
-   * moves there.
+   * Shows follower `sid` in the same output section as its leader from now on, if the leader's section is a later one.
    */
   #follow(sid: number, leader: number): void {
     const [own, leaderSection] = [this.#homes.get(sid), this.#homes.get(leader)];
@@ -207,8 +207,8 @@ export class RoundLogBuilder {
   }
 
   /**
-   * Checks whether a server has already decided in the current election, and is now starting another. Always false for
-   * a simulation.
+   * Returns whether a server that becomes LOOKING has already chosen a leader in the current election. Always false for
+   * a simulated trace.
    */
   #looksAgain({ sid }: StateEvent): boolean {
     if (this.#header.source !== "log") return false;
@@ -242,7 +242,8 @@ export class RoundLogBuilder {
     section.proposals = this.#looking().map((server) => server.proposal);
     section.standings = this.#history.standings;
     if (!section.step && section.looking.length === 0) {
-      // This part of the trace has no scenario step and no election, so do not show it.
+      // Drop this output section, because it has no scenario step and no election. Also forget which servers were
+      // assigned to it.
       for (const [sid, home] of this.#homes) if (home.section === section) this.#homes.delete(sid);
       return;
     }

@@ -46,8 +46,8 @@ export interface Row {
   /** The votes that the server cast in this round before its last one. Empty for a large ensemble. */
   readonly castBefore: VoteEvent[];
   /**
-   * The notifications that the server handled in this round, in order. To save memory, a large ensemble keeps only the
-   * last one that the server acted on.
+   * The notifications that the server handled in this voting round, in order. For a large ensemble, only the last one
+   * that had an effect is stored, to save memory.
    */
   readonly heard: ReceivedVote[];
   /** The number of notifications from other servers that the server handled. */

@@ -45,7 +45,10 @@ export class ElectionRunner {
    * nothing changes.
    */
   #changes = 0;
-  /** The value of `#changes` when each server last timed out, by server index. */
+  /**
+   * For each server index, the number of state changes (`#changes`) at that server's last timeout. Used to detect a
+   * stuck election.
+   */
   readonly #changesAtLastTimeout: number[];
   /** The last notification that each server received from each sender. Recorded only on a lossy network. */
   readonly #lastReceived = new Map<Node, Map<number, Notification>>();
@@ -69,8 +72,9 @@ export class ElectionRunner {
   }
 
   /**
-   * Restarts the count of notifications and timeouts for a new scenario step. `changes` is true if the step can affect
-   * an election.
+   * Resets the count of election inputs (notifications and timeouts) when a scenario step begins.
+   *
+   * @param changes whether the step can affect an election
    */
   beginStep(changes: boolean): void {
     this.#inputs = 0;

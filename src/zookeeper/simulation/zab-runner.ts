@@ -39,7 +39,7 @@ export interface ZabCallbacks {
   refuse(leader: Node, learner: number): void;
   /** Makes the server start a new election, once it has finished handling the current packet or write. */
   leave(node: Node, reason: StateReason): void;
-  /** Stops a server that has reached the point where the scenario crashes it. */
+  /** Stops a server in the middle of a Zab phase, at the crash point that the scenario specifies. */
   stops(node: Node): void;
   /** Called when the server starts serving in `epoch`, which becomes its vote's peerEpoch. */
   serves(node: Node, epoch: number): void;

@@ -63,7 +63,7 @@ export type Outcome =
 
 export class Timeline {
   readonly view: ZooKeeperView;
-  /** The number of trace events. Pass it as `moment` to ask about the end of the trace. */
+  /** The number of trace events, which is also the index that stands for the end of the trace. */
   readonly end: number;
   #histories: ServerHistories | undefined;
   #unknown: readonly UnknownStretch[] | undefined;
@@ -164,8 +164,8 @@ export class Timeline {
       const moment = (began?.index ?? -1) + 1;
       const shown = leaderships.filter((one) => {
         const { kind } = this.serverAt(one.sid, moment);
-        // A leader that nobody hears from may have crashed. Count it only if a later event shows when it stopped
-        // LEADING.
+        // A leader that no longer appears in the logs ("silent") may have crashed. Count it as a second leader only if
+        // a later event ends its leadership.
         if (kind === "silent") return one.ended !== undefined;
         return kind === "leads" || kind === "elected";
       });
@@ -187,8 +187,8 @@ export class Timeline {
       if (silent) for (const { sid } of silent) tracker.silence(sid);
     });
     tracker.finish();
-    // An outage can seem endless just because the trace is cut short or the leader's log is missing. So also require
-    // the final `result` event to say that there is no leader.
+    // Set `isLost` only if the trace's result also has no leader. An outage can seem endless just because the trace is
+    // truncated or the leader's log is missing.
     return { outages: tracker.outages, isLost: tracker.isInOutage && result?.leader === null };
   }
 

@@ -11,10 +11,14 @@ export interface UnknownStretch {
    * - "gap": one of its state changes is missing.
    */
   readonly reason: "no-events" | "before-log" | "gap";
-  /** The first event index at which the server's state is unknown. `to` is the last one, inclusive. */
+  /** The index of the first trace event before which the server's state is unknown. */
   readonly from: number;
+  /** The index of the last trace event before which the server's state is unknown. */
   readonly to: number;
-  /** The trace line of the event at which the server's state becomes known again. Empty if it never does. */
+  /**
+   * The trace line number at which the server's state becomes known again, as a list of one. Empty if the state stays
+   * unknown.
+   */
   readonly events: readonly number[];
 }
 
@@ -37,8 +41,8 @@ export function findUnknownStretches(view: ZooKeeperView): UnknownStretch[] {
       if (before === undefined && wasAlreadyRunning(event)) {
         stretches.push({ ...end, reason: "before-log", from: 0 });
       } else if (before !== undefined && before !== event.from) {
-        // An index means "just before that event". So + 1 is right after the server's last event, when its state is
-        // still known.
+        // The server's state is still known just after its last event (index + 1), so the unknown period starts at
+        // index + 2.
         const from = (lastSeen.get(sid) ?? 0) + 2;
         if (from <= index) stretches.push({ ...end, reason: "gap", from });
       }

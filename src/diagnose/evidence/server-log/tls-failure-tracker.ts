@@ -12,7 +12,10 @@ export interface FailedHandshake {
   readonly seen: Occurrence;
   /** The text of the exception and of its causes. */
   exceptionText: string;
-  /** True just after the handshake has failed again. The next "Caused by" line then replaces `exceptionText`. */
+  /**
+   * True if this TLS handshake has just failed again, so that the next "Caused by" log line must replace
+   * `exceptionText`.
+   */
   awaitsNewCause: boolean;
   /** The last "Caused by" line of the stack trace, if there is one. */
   reason: Evidence | undefined;

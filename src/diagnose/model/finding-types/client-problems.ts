@@ -6,7 +6,7 @@ export interface ClientFinding {
   readonly kind: "client-log";
   readonly trouble: ClientTrouble;
   readonly servers: readonly string[];
-  /** The protocol that the servers respond with, if it is not ZooKeeper's. Otherwise null. */
+  /** The other protocol that answered the client, if it did not reach a ZooKeeper port. Otherwise null. */
   readonly speaks: ForeignProtocol | null;
   /** Whether the client had a session. A session survives if the client reconnects in time. */
   readonly hadSession: boolean;
@@ -47,8 +47,8 @@ export function isClientFault(trouble: ClientTrouble): trouble is ClientFault {
 }
 
 /**
- * A client cannot reach servers that are running. If the client uses the wrong ports, `listens` lists the correct ones.
- * Otherwise `listens` is empty.
+ * A finding that a client cannot reach ZooKeeper servers that are running. `listens` has the correct ports if the
+ * client uses wrong ones, and is otherwise empty.
  */
 export interface CutOffFinding {
   readonly kind: "client-cut-off";
@@ -67,11 +67,11 @@ export interface AheadFinding {
   readonly seen: string;
   readonly own: string;
   /**
-   * Present if the client has talked to a newly elected leader: `seen` is the first zxid of an epoch that this server
-   * has not reached.
+   * Present if the rejected client's zxid (`seen`) is the start of an epoch that this server has not reached. The
+   * client got that zxid from a newly elected leader.
    */
   readonly begun?: true;
-  /** Present if the server is standalone, and so never receives the data that the clients have seen. */
+  /** Present if the server that rejects the clients is standalone, so it cannot get their newer data from a leader. */
   readonly alone?: true;
   /** Present if the server started with empty data. */
   readonly fresh?: true;

@@ -14,8 +14,8 @@ export const aheadOfLeaderRule: Rule<"ahead-of-leader"> = {
   basis: "observed",
   recovery: ["serving-at-end"],
   check: findFollowersAhead,
-  // The leader does not log which follower was ahead of it. So the problem counts as over only when all running servers
-  // have recovered.
+  // This finding counts as resolved only when all running servers have recovered, because the leader does not log which
+  // follower had the newer epoch.
   servers: { recovered: (_, facts) => sidsOf(facts.logs).filter((sid) => !isServerGone(sid, facts)) },
 };
 

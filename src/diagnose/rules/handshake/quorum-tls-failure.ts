@@ -69,7 +69,8 @@ function findRejectedCertificates(facts: Facts): FindingOf<"tls">[] {
   // Also report certificates that have the wrong host name. The log message gives the host, but no server id.
   const unverified = facts.tallies.of("host-unverified").flatMap((tally): Refusal[] => {
     if (wrongHostName.some(({ loggedBy }) => loggedBy === tally.sid)) return [];
-    // Since 3.9.4, a wrong host name in a client's certificate produces the same log message. Skip that case.
+    // Collect this server's failed TLS handshakes with clients. Since 3.9.4, a wrong host name in a client's
+    // certificate is logged like one in a peer's, and must not be reported here.
     const clients = facts.logs.flatMap(({ stream, tls }) => (stream === tally.stream ? tls.clients : []));
     if (clients.some(({ exceptionText }) => classifyTlsError(exceptionText) === "name")) return [];
     const { sid, args, cause } = tally;
@@ -172,16 +173,16 @@ function isCausedByCertificate(one: Finding, other: FindingOf<"tls">): boolean {
   const excluded = serversExcludedByCertificate(other.certificate);
   const areExcluded = (sids: readonly number[]) => sids.length > 0 && sids.every((sid) => excluded.includes(sid));
   if (one.kind === "unreachable") {
-    // The server with the certificate problem may also have refused connections before it started. That needs no
-    // separate finding.
+    // Treat "Connection refused" as part of the certificate finding if it comes from a server with the certificate
+    // problem. That server may just not have started yet.
     if (one.cause === "refused") return areExcluded(one.peers);
     return one.cause === "other" && (areExcluded(one.sids) || areExcluded(one.peers));
   }
   if (one.kind === "tls")
     return !one.certificate && one.problem === "other" && (areExcluded(one.sids) || areExcluded(one.peers));
   if (one.kind === "cannot-follow") return one.cause === "tls" || (one.cause === "closed" && areExcluded(one.sids));
-  // If it is unknown whose certificate was rejected, assume that it explains any problem on the servers that rejected
-  // it.
+  // `of` lists the owners of the rejected certificates, and `by` the servers that rejected them. If the owners are
+  // unknown, treat any finding about only the `by` servers as a symptom.
   const { of, by } = other.certificate;
   if (of.length === 0 && one.sids.length > 0 && one.sids.every((sid) => by.includes(sid))) return true;
   return areExcluded(one.sids) || ("peers" in one && areExcluded(one.peers));

@@ -13,7 +13,10 @@ const refusals = {
   quorum: "新成员中连上并已同步的不过半",
 };
 
-/** Returns whether a server reports its own id as unknown. This means that it is missing from its own server list. */
+/**
+ * Returns whether the unknown server id (`stranger`) is the reporting server's own, so that it is missing from its own
+ * server list.
+ */
 const isRemoved = (sids: readonly number[], stranger: number) => sids.length === 1 && sids[0] === stranger;
 
 export const messages: Messages<

@@ -41,8 +41,8 @@ export const cannotFollowRule: Rule<"cannot-follow"> = {
   check: (facts) => [...findFailedFollows(facts), ...findOlderLeaderEpochs(facts)],
   basis: "observed",
   needsWholeLog: ({ cause, reason, count, sids }) => {
-    // These failures are normal when a leader stops, and the follower soon recovers. If lines were cut from the log,
-    // the recovery may be among them, so do not report the failure.
+    // A timeout, a closed connection or a single failure is normal when a leader stops. Report these only from a
+    // complete log, because an excerpt may omit the follower's recovery.
     const isSingle = reason === "" && count <= sids.length;
     return cause === "read-timeout" || cause === "closed" || isSingle;
   },
@@ -189,8 +189,8 @@ function findFailedFollows(facts: Facts): FindingOf<"cannot-follow">[] {
   const failed = logs.flatMap((log) => [
     ...[...log.roles.failedFollows].map(([cause, one]) => ({
       ...{ sid: log.sid, cause, ...one },
-      // In a short log excerpt, report even a single failure. Exception: a closed connection, which is normal when a
-      // leader exits.
+      // `isSure` means that one failure to follow the leader is enough for a finding. That holds in a short log
+      // excerpt, except for a closed connection, which is normal when a leader exits.
       isSure: (isFragment(log) && cause !== "closed") || one.isBlocked,
     })),
     ...findOngoingAttempts(log, logs),
@@ -206,7 +206,7 @@ function findFailedFollows(facts: Facts): FindingOf<"cannot-follow">[] {
     if (failure) return failure;
     const sids = group.map(({ sid }) => sid);
     const [called, ...others] = serversListedOnHost(leaderHostOf(reason), facts);
-    // Find out who the leader was. The best clue is the address that the follower connected to.
+    // Identify the leader that these servers failed to follow, preferably by the host name in the error message.
     const leader =
       called !== undefined && others.length === 0 ? called : (commonLeaderOf(group) ?? onlyLeader(logs, sids));
     const seen = group.map((one) => one.seen);
@@ -224,7 +224,8 @@ function findFailedFollows(facts: Facts): FindingOf<"cannot-follow">[] {
       observes: logs.every(({ sid, observes }) => observes || !sids.includes(sid)),
       reason: /^Exception when /.test(reason) ? "" : exceptionMessageOf(reason),
     });
-    // If the leader has no usable address, the likely cause is 0.0.0.0 in a `server.N` line. Quote that line too.
+    // If the leader has no usable address, add the `server.N` lines with 0.0.0.0 to the evidence, because they are the
+    // likely cause.
     const lines =
       cause === "no-address" ? wildcards.flatMap((config) => findOwnServerLine(config, myids, configs) ?? []) : [];
     return { ...finding, evidence: [...finding.evidence, ...lines].slice(0, 4) };

@@ -27,7 +27,7 @@ const minSyncMs = 500;
 function checkTickTime({ settings, servers }: ConfigFile, sids: readonly number[]): FindingOf<"short-ticks">[] {
   const tick = settings.get("tickTime");
   const [tickMs, ticks] = [Number(tick?.value), Number(settings.get("syncLimit")?.value)];
-  // Skip a value of 0, which the `refused-setting` rule reports.
+  // Report only if tickTime × syncLimit is too short but above 0. The `refused-setting` rule reports a value of 0.
   if (!tick || servers.size < 2 || !(tickMs * ticks > 0 && tickMs * ticks < minSyncMs)) return [];
   return [findingFromFiles("error", sids, [tick.evidence], { kind: "short-ticks", tickMs, ms: tickMs * ticks })];
 }

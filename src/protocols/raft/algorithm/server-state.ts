@@ -40,7 +40,10 @@ export interface Progress {
  * The other servers get these entries in the next step.
  */
 export interface HeldEntries {
-  /** Index of the last log entry that all servers may receive. Later entries go only to the servers in `reach`. */
+  /**
+   * Index of the last Raft log entry that the leader may send to every server. Later entries are held back from servers
+   * outside `reach`.
+   */
   readonly index: number;
   readonly reach: readonly number[];
 }
@@ -67,21 +70,17 @@ export interface Server {
   /** The servers that voted for this candidate, including itself. `answered` also includes the servers that refused. */
   readonly votes: readonly number[];
   readonly answered: readonly number[];
-  /**
-   * Number of elections that this server has started in the current scenario step. `unanswered` counts how many times
-   * in a row it got replies from too few voters.
-   */
+  /** Number of elections that this Raft server has started in the current scenario step. */
   readonly electionCount: number;
+  /** Number of elections in a row in which too few voters replied to this Raft server. */
   readonly unanswered: number;
   readonly progress: ReadonlyMap<number, Progress>;
   readonly heldEntries: HeldEntries | null;
 }
 
-/**
- * A server counts as stuck once it exceeds either limit: elections in one scenario step, or elections in a row in which
- * too few voters replied.
- */
+/** A Raft server counts as stuck if it starts more elections than this in one scenario step. */
 const maxElectionsPerStep = 10;
+/** A Raft server counts as stuck if too few voters reply in more than this many elections in a row. */
 const maxUnanswered = 2;
 
 /**

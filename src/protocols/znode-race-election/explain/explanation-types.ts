@@ -62,11 +62,12 @@ export type RaceFact =
 
 /** Statistics for one scenario step of the znode race: the watches, the attempts to create znodes, and the messages. */
 export interface StepStatistics {
-  /** Number of watches in ZooKeeper when the scenario step begins. `after` is the number when it ends. */
+  /** Number of znode watches registered in ZooKeeper when the scenario step begins. */
   readonly before: number;
+  /** Number of znode watches registered in ZooKeeper when the scenario step ends. */
   readonly after: number;
   readonly fired: number;
-  /** The servers whose watches fired. */
+  /** The servers that ZooKeeper notified of a change to a watched znode during this scenario step. */
   readonly woken: readonly number[];
   readonly tried: number;
   readonly refused: number;
@@ -75,7 +76,7 @@ export interface StepStatistics {
   /** The races to create the leader znode of partition 1. A new race starts whenever that znode is deleted. */
   readonly races: readonly Race[];
   readonly messages: number;
-  /** For each partition that got a new leader: the first and the last replica that found out who leads. */
+  /** For each partition with a new leader, when its first and its last replica learned of that leader. */
   readonly views: ReadonlyMap<number, LeaderDiscovery>;
   /** The trace lines of the first and last watch that fired. Empty if none fired. */
   readonly firedLines: readonly number[];

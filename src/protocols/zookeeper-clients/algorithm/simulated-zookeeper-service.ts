@@ -71,7 +71,7 @@ export function storeWithLeader(store: Store, leadership: InitialLeadership): St
 
 /** Handles one input of the ZooKeeper service, such as a client's request or a session's timeout. */
 export function storeStep<M extends Message>(store: Store, input: Input<M>): StoreStep {
-  // Fast path: most inputs are pings, which do not change the store.
+  // Answer a client's ping without copying the ZooKeeper service's state. Most inputs are pings, so this saves time.
   if (input.kind === "message" && input.message.kind === "ping") {
     const { session: number } = input.message as Message as Extract<Request, { kind: "ping" }>;
     const session = store.sessions.get(number);

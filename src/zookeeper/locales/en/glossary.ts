@@ -12,7 +12,7 @@ interface TermText {
   readonly names?: readonly string[];
   /** Search keywords that find this term but are not shown as synonyms. */
   readonly found?: readonly string[];
-  /** The definition. If absent, the text from the rules page is used. */
+  /** The glossary term's definition. If absent, the definition that `zk-elect rules` prints is used. */
   readonly what?: string;
   /** Corrects a misunderstanding. It is printed after "is not", as in "is not: a priority". */
   readonly not?: string;

@@ -8,7 +8,7 @@ interface Term {
   readonly found?: readonly string[];
   /** The Java classes or members that implement the term. */
   readonly java?: readonly string[];
-  /** The arguments to `zk-elect` that demonstrate the term. */
+  /** The arguments of an example `zk-elect` command that demonstrates this glossary term. */
   readonly run: string;
 }
 

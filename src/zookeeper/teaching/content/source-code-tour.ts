@@ -21,7 +21,7 @@ const steps = {
     name: "runFromConfig",
     java: ["QuorumPeerMain.runFromConfig", "QuorumPeerMain.quorumPeer", "QuorumPeer.start"],
   },
-  // Steps in the Java method QuorumPeer.start.
+  // Steps of the source code tour that lie in the Java method QuorumPeer.start.
   loadDataBase: { name: "loadDataBase", java: ["QuorumPeer.loadDataBase", "ZKDatabase.loadDataBase"] },
   startServerCnxnFactory: {
     name: "startServerCnxnFactory",
@@ -40,7 +40,7 @@ const steps = {
     ],
   },
   superStart: { name: "super.start", java: ["QuorumPeer.run"] },
-  // Steps in the Java method QuorumPeer.run.
+  // Steps of the source code tour that lie in the Java method QuorumPeer.run.
   looking: {
     name: "LOOKING",
     java: [

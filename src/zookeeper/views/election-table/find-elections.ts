@@ -5,8 +5,9 @@ import type { ZooKeeperSegment, ZooKeeperView } from "../../../trace/query/zooke
 
 /** One election in a trace: a period in which servers are LOOKING together. */
 export interface Election {
-  /** The index of the election's first trace event. `to` is where the next election or scenario step begins. */
+  /** The index of the election's first trace event. */
   readonly from: number;
+  /** The index of the trace event at which the next election or scenario step begins. */
   to: number;
   /** The time of the election's first event, in ms. */
   readonly start: number;

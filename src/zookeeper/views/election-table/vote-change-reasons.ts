@@ -22,14 +22,19 @@ function classifyZxids(zxids: readonly bigint[]): ZxidKind {
 export interface VoteChangeReason {
   readonly rule: "peerEpoch" | "zxid" | "sid" | "restart";
   readonly sids: readonly number[];
-  /** The candidate that the servers now vote for. Undefined if the note is a summary, or covers several candidates. */
+  /**
+   * The sid that the servers changed their votes to. Undefined if this note covers several candidates or is a summary.
+   */
   readonly to: number | undefined;
-  /** The new and the old vote, for printing "8 > 7". Undefined if the servers compared different values. */
+  /**
+   * The new and the old vote, from which the note prints a comparison such as "8 > 7". Undefined if the values differ
+   * between servers.
+   */
   readonly votes: readonly [Vote, Vote] | undefined;
   readonly zxidKind: ZxidKind;
-  /** True if every vote change in several elections had this reason. The note then says "Votes always changed to …". */
+  /** True if the trace has several elections, and all their vote changes had this same reason. */
   readonly always?: true;
-  /** The trace lines of the new votes. */
+  /** The trace line numbers of the vote changes that this note explains. */
   readonly events: readonly number[];
 }
 
@@ -77,7 +82,7 @@ export function decidingRuleOf({ was, vote }: VoteChange): VoteChangeReason["rul
   return field !== "equal" && isBetterVote(vote, was) ? field : "restart";
 }
 
-/** Returns the two epochs or zxids that decided a vote change, such as "8 7", for grouping similar changes. */
+/** Returns a key for grouping vote changes: the new and the old value of the deciding epoch or zxid, such as "8 7". */
 function comparedValuesKey(change: VoteChange): string {
   const { was, vote } = change;
   const rule = decidingRuleOf(change);

@@ -28,7 +28,8 @@ function captionOf({ leader, members }: LeaderAttempt, context: ZabContext): str
     return zab.newEpoch(
       epoch,
       heard.map(({ sid }) => sid),
-      // An existing leader cannot really have epoch 0. The scenario just did not specify one, so do not print it.
+      // Omit the highest previous epoch if it is 0 although the scenario starts with a leader. That 0 only means that
+      // the scenario gave no epoch.
       highest === 0 && cluster.leader != null ? undefined : highest,
     );
   }
@@ -40,7 +41,7 @@ function captionOf({ leader, members }: LeaderAttempt, context: ZabContext): str
   if (!simulated) return zab.under(leader, knownEpochs[0]);
   if (own) return zab.noEpoch(leader);
   if (knownEpochs[0] === undefined && section.states.get(leader) !== "LEADING") return zab.notReached(leader);
-  // The leader was elected in an earlier scenario step. Check whether it starts serving only in this one.
+  // True if the leader, elected in an earlier scenario step, starts serving clients only in this step.
   const startsServing = section.serving.some(({ sid }) => sid === leader);
   return startsServing ? zab.under(leader, knownEpochs[0]) : zab.inOffice(leader, knownEpochs[0]);
 }

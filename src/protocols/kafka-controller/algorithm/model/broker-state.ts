@@ -44,7 +44,7 @@ export interface LeaderPartitionState {
 /** A unit of work for the controller, which handles one at a time (ControllerEventManager). */
 export type Task =
   | { readonly kind: "failover" }
-  /** The children of /brokers/ids changed. */
+  /** The Kafka controller must handle a change in the list of registered brokers (the children of /brokers/ids). */
   | { readonly kind: "brokers" }
   | { readonly kind: "gone"; readonly brokers: readonly number[] }
   /**
@@ -60,7 +60,7 @@ export type Task =
 /** The task that the controller is working on, with its progress. */
 export interface ActiveTask {
   readonly task: Task;
-  /** The paths of the znodes whose reads or writes ZooKeeper has not answered yet. */
+  /** The znode paths for which the Kafka controller still awaits a reply from ZooKeeper. */
   readonly awaited: ShardedMap<true>;
   /** The brokers found under /brokers/ids so far. Maps each sid to the creation zxid of its znode. */
   readonly found: ReadonlyMap<number, number>;
@@ -121,8 +121,8 @@ export interface Broker {
   readonly epoch: number;
   readonly replicas: ReadonlyMap<string, Replica>;
   /**
-   * The only followers that may receive new records, or null for all followers. A scenario's `write` step can set this
-   * limit, which lasts until the next step.
+   * The followers to which this Kafka broker may send new records, or null for all. A scenario's `write` step sets this
+   * limit until the next step.
    */
   readonly reach: readonly number[] | null;
   /** Followers that have not fetched for replicaLagMs. */

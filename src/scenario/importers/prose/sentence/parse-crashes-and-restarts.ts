@@ -22,7 +22,7 @@ export function readEvent(state: ParserState, event: ServerEventKind): void {
   }
   if (state.isNegated) {
     if (isNamed(subject)) state.refuse();
-    // A sentence such as "The others do not fail" changes nothing, so accept it.
+    // Accept and ignore a negated event in the user's sentence, such as "The others do not fail".
     else if (subject?.any === undefined && subject?.roleOrPronoun !== "it") state.consume();
     state.consumeNegation();
     return;
@@ -45,7 +45,8 @@ export function readEvent(state: ParserState, event: ServerEventKind): void {
     }
   }
   if ((!who && state.isInQuestion) || (who === subject && hasUnparsedSubject(state))) state.refuse();
-  // Record the event, unless the whole sentence is one word such as "down". That is a status in a server list.
+  // Record the crash, restart or pause. Skip input that is just one word, such as "down", because that is a status in a
+  // server list.
   else if (who || state.words.length > 1) {
     const inTurn = state.isNear("inTurn") ? (who?.sids ?? []) : [];
     const each: readonly ServerReference[] =

@@ -22,7 +22,8 @@ export function readStart(state: ParserState): void {
     (subject?.roleOrPronoun === "it" && state.isNear("inTurn")) ||
     state.facts.some((fact) => fact.says === "start" && fact.inOrder && fact.who === subject)
   ) {
-    // Skip the word "start" if a phrase such as "in the order 1, 2, 3" already records the start.
+    // Skip the word "start" in the user's sentence, because a phrase such as "in the order 1, 2, 3" already says which
+    // servers start.
     state.consume();
   } else {
     const isLate =
@@ -40,7 +41,8 @@ export function readStart(state: ParserState): void {
           ? "first"
           : undefined;
     const following = subject && subject.any === undefined ? undefined : parseServerReference(state.words, state.at);
-    // In `3 servers: start 1, then 2`, the sids after "start" say which servers start. "3 servers" is only a count.
+    // If servers are named after "start", they replace the sentence's subject. In `3 servers: start 1, then 2`, "3
+    // servers" is only a count.
     if (following) finishSubject(state);
     const who = following?.found ?? subject;
     state.at = following?.next ?? state.at;
@@ -52,8 +54,8 @@ export function readStart(state: ParserState): void {
       )
     )
       state.consume();
-    // "5 servers start" only gives the number of servers. Reject "5 servers start with S3", because S3 would be
-    // ignored.
+    // Detect numbers after the verb in the user's sentence, as in "5 servers start with S3". Such a sentence is
+    // rejected, because only the count would be used.
     const hasNumbersAfterVerb =
       who === subject &&
       clauseAround(state.words, state.currentToken).some(
