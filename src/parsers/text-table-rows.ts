@@ -5,7 +5,9 @@ interface Separator {
   readonly pattern: RegExp;
   /** True if the separator can also start a row, as `|` does in Markdown. */
   readonly isFrame: boolean;
-  /** Set for punctuation and tabs, which are stronger evidence of a table than spaces. */
+  /**
+   * True if this cell separator is strong evidence that the text is a table. Tabs and punctuation are; spaces are not.
+   */
   readonly isSure?: true;
 }
 

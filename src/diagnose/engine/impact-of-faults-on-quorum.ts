@@ -21,11 +21,13 @@ export function addQuorumImpact(findings: readonly Finding[], facts: Facts, rule
   const reported = new Set(findings.flatMap(rules.absent));
   const absent = participants.filter((sid) => reported.has(sid));
   const withoutAbsent = stateWithout(absent);
-  // A server that leads or follows is not down, even if its election port is unreachable.
+  // The quorum state without the servers that are really down. A server that leads or follows is still running, even if
+  // its election port is unreachable.
   const withoutGone = stateWithout(absent.filter((sid) => !serves(sid)));
   const onlyServing = stateWithout(participants.filter((sid) => !serves(sid)));
   const reachesNoQuorum = withoutAbsent.elsewhere.length > 0 && withoutAbsent.support.have < withoutAbsent.support.need;
-  // If S1 cannot reach S2 and S3, but those two work normally, then S1 is the missing server.
+  // Checks whether an "unreachable" finding comes from a server that is itself cut off. Example: S1 cannot reach S2 and
+  // S3, but both of those are serving.
   const isIsolated = (finding: Finding) =>
     !reachesNoQuorum && finding.kind === "unreachable" && finding.peers.every(serves) && !finding.sids.some(serves);
   return findings.map((finding) => {
@@ -33,7 +35,8 @@ export function addQuorumImpact(findings: readonly Finding[], facts: Facts, rule
       return { ...finding, severity: "warning", serves: true };
     if (finding.kind === "database" && isSeen && leader !== null && !finding.sids.some(serves))
       return { ...finding, leader };
-    // The missing servers have no pods, so they cannot be forming a quorum elsewhere.
+    // In a scaled-down StatefulSet, the missing servers have no pods. So they cannot be running in a separate quorum
+    // (`elsewhere`).
     if (finding.kind === "scaled-down") return { ...finding, standing: { ...withoutAbsent, elsewhere: [] } };
     if (!("standing" in finding) || finding.standing.without.length === 0) return finding;
     return {

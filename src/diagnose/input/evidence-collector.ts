@@ -97,7 +97,8 @@ export class Collector {
   add(read: LogRecord, overlapsOtherLog = false): void {
     this.#byLastFile = undefined;
     const stream = this.#logIdByFileId.get(read.stream) ?? this.#assignLogId(read, overlapsOtherLog);
-    // This restart was not logged, only inferred from votes. Use it only to track when the server was down.
+    // A server start that was only inferred from votes has no log line of its own. Use it only to track the server's
+    // uptime.
     if (read.entry.kind === "start" && read.entry.isInferred) {
       this.#logs.get(stream)?.uptime.add(read);
       return;
@@ -288,8 +289,8 @@ export class Collector {
       ...sourceFilesOf(facts.machines),
     ]);
     const variables = envVariablesBySetting(facts);
-    // A file with only IP addresses or startup exceptions says little. Count it in the report's summary only if there
-    // is no other input.
+    // The exceptions thrown at startup. A file that has only these or IP addresses is counted in the report's summary
+    // only if there is no other input.
     const starts = observations.thrown.filter(({ from }) => from === "start");
     const addressOnlyFiles = new Set([...observations.ownNames, ...facts.machines.addresses, ...starts].map(fileOf));
     return {

@@ -76,16 +76,17 @@ export async function readInputs(
   const dataFile = head === "" ? parseDataFileName(file, true) : undefined;
   if (dataFile) return [{ kind: "data-file", dataFile }];
   if (isPlainManifest(head) && !looksLikeConfig(head) && !looksPasted(head)) {
-    // A Kubernetes manifest can contain text such as "Mode: leader" in its scripts. Do not treat that as a server's
-    // response.
+    // Read the Kubernetes manifest, but drop anything that looks like a server's status. Text such as "Mode: leader"
+    // comes from the manifest's scripts.
     const inputs = (await findEmbeddedInputs(file, head)).filter(({ kind }) => kind !== "status");
     if (inputs.length > 0 || isServerLog(head)) return inputs;
   }
-  // Leave pasted text to `findEmbeddedInputs`. Several configurations in one file also suggest pasted text, except in a
-  // .cfg, .conf or .properties file.
+  // Return undefined for text that a user seems to have pasted together; `findEmbeddedInputs` reads it later. The signs
+  // are surrounding text, or several configurations in a file that is not a configuration file by name.
   if (hasSurroundingText(head) || (!/\.(?:cfg|conf|properties)$/.test(file) && hasMultipleConfigs(head)))
     return undefined;
-  // Read status output as a terminal session, which may also show configurations and other commands.
+  // A file with the output of a command such as `srvr` may be a copied terminal session. Extract every input from it,
+  // including configurations.
   if (looksLikeStatusOutput(head)) return findEmbeddedInputs(file, await decodeAllText(allBytes));
   const merged = await readComposeWithOverride(file, readSibling);
   if (merged) return [merged];

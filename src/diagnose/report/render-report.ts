@@ -77,7 +77,8 @@ function summaryBlock(
   words: DiagnoseMessages,
 ): Block {
   if (verdict.kind === "undecided") return { kind: "line", text: words.looked(null, looked), tone: "quiet" };
-  // Name the leader only if there are server logs. Do not name it if there are two leaders or a standalone server.
+  // The report's summary names the leader only if the input has server logs, and no finding reports two leaders or a
+  // server that is still standalone.
   const namesLeader =
     looked.servers.length > 0 &&
     findings.every(({ kind, past }) => kind !== "two-leaders" && (kind !== "stand-alone" || past));

@@ -10,7 +10,7 @@ interface Props {
   readonly cell: ElectionTableCell;
   readonly column: number;
   readonly layout: ClusterLayout;
-  /** The label that shows the zxid of the server's last write. */
+  /** The text in the server's circle that shows the zxid of its last write. */
   readonly log: string | undefined;
   /** True while the server has a quorum but still waits for a better vote before it decides. */
   readonly isWaiting: boolean;

@@ -33,7 +33,8 @@ export function runScenario(description: unknown, requested: readonly Change[]):
     cluster = changed ?? cluster;
     return changed !== undefined;
   });
-  // The page may already contain the animation for an unchanged scenario. To start fast, simulate only on demand.
+  // Without changes, delay the simulation until the trace is needed. The web page may already contain this scenario's
+  // animation, and then starts faster.
   if (changes.length === 0) return { cluster, changes, trace: () => recordTrace(original) };
   try {
     const trace = recordTrace(cluster);

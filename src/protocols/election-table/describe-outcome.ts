@@ -75,8 +75,8 @@ export function describeLeaderlessTime<E extends OwnEvent>(
 }
 
 /**
- * The election table may show only some scenario steps. Returns a filter for the periods, such as a time without a
- * leader, that end during those steps. A period that never ends counts for the trace's last step.
+ * Returns a predicate that tests whether a period, such as a time without a leader, ends in the scenario steps
+ * `chapters`. A period that never ends belongs to the trace's last step.
  */
 function endsIn<E extends OwnEvent>(
   chapters: readonly StepRows<E>[],

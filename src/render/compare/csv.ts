@@ -47,7 +47,8 @@ function fieldsOf(row: Row, decides: ReadonlyMap<string, string>) {
     protocol,
     leader,
     leading.join(" "),
-    // An empty field means that there was no election; "none" means that no server was eligible.
+    // The CSV cell for the servers that could have been elected. It is empty if there was no election, and "none" if no
+    // server was eligible.
     eligible && (eligible.join(" ") || "none"),
     messages,
     watches,

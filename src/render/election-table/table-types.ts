@@ -28,7 +28,8 @@ export interface ElectionTableRow {
   /** A shorter text for the row's vote count, used if the table's cells are abbreviated. */
   readonly shortCount?: string;
   /**
-   * True for an extra row, such as a row of zxids. It is shown only if the votes are abbreviated and omit those values.
+   * True if the row is shown only when the table's votes are abbreviated. It supplies values that those votes omit,
+   * such as the zxids.
    */
   readonly onlyShort?: boolean;
   /** Whether the row's vote count is enough to decide the election. */
@@ -66,7 +67,10 @@ export interface AdoptedVote {
   readonly to: number;
   /** The comparison that decided between the two votes, such as `zxid 8 > 7`. */
   readonly why: string;
-  /** True for the win with the smallest margin, such as `zxid 8 > 7` next to `zxid 8 > 5`. Pictures highlight it. */
+  /**
+   * True if this vote comparison was the closest in its table row: `zxid 8 > 7` is closer than `zxid 8 > 5`. Pictures
+   * highlight it.
+   */
   readonly closest: boolean;
 }
 

@@ -64,7 +64,8 @@ export function detectTupleOrder(
     return at !== -1 && new Set(votes.map((vote) => vote[at])).size === votes.length;
   });
   const [first, second] = fitting;
-  // Take the first order that fits. With known sids, any other order that fits would give the same servers.
+  // Use the first matching field order, such as (sid, zxid), if it is the only one or the sids are known. With known
+  // sids, all matching orders give the same servers.
   if (sids || !second) return first;
   if (first?.length !== 2 || first[0] !== "sid") return undefined;
   // Both (sid, zxid) and (zxid, sid) fit. Choose the order in which the sids are 1, 2, 3, …. Default to (sid, zxid).

@@ -24,7 +24,8 @@ export function checkShape(data: unknown, extensions: ProtocolExtensions): Shape
     return { data: {}, broken: new Set(["servers"]), findings: [{ path: [], fault }] };
   }
   if (hasTooManySteps(data)) {
-    // The `steps` list is too long, so leave it out. The schema would validate every step before noticing the length.
+    // Validate the scenario without its overlong `steps` list. Otherwise the schema would check every step before
+    // reporting the length.
     const { steps, ...others } = data;
     const rest = checkShape(others, extensions);
     const tooMany: ValidationIssue = { path: ["steps"], fault: ["tooManySteps", maxSteps, steps.length] };

@@ -8,10 +8,11 @@ import type { Cluster } from "../model/cluster.ts";
 import type { Description } from "../model/unvalidated-scenario.ts";
 
 /**
- * Returns the sids to warn about if the first step starts all servers together.
+ * Returns all sids if the scenario's first step starts every server at once, which is the default anyway. The caller
+ * warns about this.
  *
- * A scenario with a `title` gets no warning, because it was probably written with care. Neither does one with `expect`,
- * which already reports a wrong result.
+ * Returns undefined if the scenario has a `title` (it was probably written with care) or `expect` (which already
+ * reports a wrong result).
  */
 export function findRedundantStart(
   { data, implied = [], place }: Description,
@@ -20,7 +21,8 @@ export function findRedundantStart(
   const { steps, title, expect }: Readonly<Record<string, unknown>> = isMapping(data) ? data : {};
   const [first] = Array.isArray(steps) && title === undefined && expect === undefined ? steps : [];
   const start: unknown = isMapping(first) && !implied.includes("steps") ? first["start"] : undefined;
-  // Do not warn about the `--start` flag: its `1+2+3` syntax clearly asks to start the servers together.
+  // Do not warn if the step comes from the command line. The flag `--start 1+2+3` clearly asks to start the servers
+  // together.
   if (!Array.isArray(start) || place(["steps", 0]).path?.startsWith("--")) return undefined;
   const sids = servers.map(({ sid }) => sid);
   return sids.length > 1 && sids.every((sid) => start.includes(sid)) ? sids : undefined;

@@ -11,6 +11,9 @@ export interface RunListener {
   readonly untilRest?: boolean;
   /** Called whenever the simulation uses a random number. If it is never called, every seed gives the same result. */
   readonly onRandomNumber?: () => void;
-  /** Called if there is no leader right after a step's action, such as a crash. `eligible` lists who could lead. */
+  /**
+   * Called if the cluster has no leader right after a scenario step's action, such as a crash. `eligible` lists the
+   * servers that could become leader.
+   */
   readonly onNoLeader?: (eligible: readonly number[]) => void;
 }

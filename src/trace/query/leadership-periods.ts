@@ -61,7 +61,10 @@ export function findLeaderships(
     all.push(leadership);
     return leadership;
   };
-  /** Records the period that has just ended, if it had several leaders or none. */
+  /**
+   * Ends the current period of the trace. Adds it to `overlaps` if it had several leaders, or to `vacancies` if it had
+   * none.
+   */
   const close = (ended: Occurrence | undefined) => {
     if (ended && ended.event.t === (began?.event.t ?? 0)) return;
     if (current.length > 1) overlaps.push({ leaderships: current, began, ended });

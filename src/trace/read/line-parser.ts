@@ -41,7 +41,8 @@ export class LineParser {
     if (!schema) return undefined;
     const check = this.#fastValidators.get(type);
     if (!check) return maskDetail(validate(schema, value, fragment.line));
-    // The fast check may have modified the value before giving up, so parse the text again.
+    // If the fast validator (`check`) rejects the line, validate a freshly parsed copy against the schema. `check` may
+    // have modified `value`.
     return maskDetail(
       (check(value) as TraceLine | undefined) ?? validate(schema, JSON.parse(fragment.text), fragment.line),
     );

@@ -37,7 +37,7 @@ export class ZooKeeperSummary {
 
   finish({ leader }: ResultEvent): ProtocolMeasurements {
     return {
-      // No other server could have won: if every vote arrives, ZooKeeper's choice is deterministic.
+      // Only the elected leader is eligible, because ZooKeeper always picks the same server if every vote arrives.
       eligible: leader === null ? [] : [leader],
       watches: null,
       attempts: { count: this.#rounds.finish(), unit: "round" },
@@ -57,8 +57,8 @@ export class ZooKeeperSummary {
   }
 
   #writeOutcome(leader: number | null): Summary["write"] {
-    // This measures what a leader failure does to writes. If no leader failed, there is nothing to report, even if a
-    // joining server discarded writes.
+    // Report "none" unless a leader failed, because `compare` measures only what a leader failure does to writes.
+    // Writes that a joining server discards do not count.
     if (!this.#lostLeader) return "none";
     if (this.#history.committedLosses.length > 0) return "committed-lost";
     const known = this.#history.batches().filter(({ proposed }) => proposed !== undefined || this.#knowsInitialCommits);

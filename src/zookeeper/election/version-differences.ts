@@ -7,8 +7,8 @@ export interface ReportRules {
   /** Which fields must match for two votes from any election (outofelection) to count as the same. */
   readonly outofelection: VoteEquality;
   /**
-   * A quorum in recvset is not enough to join a leader: that leader must also have said that it is LEADING. This is the
-   * vote set in which checkLeader looks for that notification.
+   * The vote set in which a LOOKING server looks for the leader's own LEADING notification (checkLeader). Without that
+   * notification, a quorum in recvset is not enough to join the leader.
    */
   readonly leaderIn: "recvset" | "outofelection";
 }

@@ -21,7 +21,8 @@ export function explainLosses(elections: ElectionTracker, answer: Answer): Loss[
         : lossWithoutWinner(server, elections, answer),
     )
     .map((loss): Loss => {
-      // A server that has not yet appeared in the logs looks DOWN, but may be running. Report "unknown" for it.
+      // True if the server has not yet appeared in the logs. Its state is recorded as DOWN, but it may be running, so
+      // its reason for losing is "unknown".
       const isUnknown = elections.isUnknownAt(loss.sid, won?.decide.line ?? Number.POSITIVE_INFINITY);
       return isUnknown && loss.criterion === "down" ? { ...loss, criterion: "unknown" } : loss;
     })
@@ -64,8 +65,8 @@ function explainLossToLeader(
   const { vote: winner, leader, supporters, t } = decide.event;
   const standing = standings.get(sid);
   const { decision, state } = standing ?? {};
-  // A server that was DOWN during the election either crashed or had not started yet. Only a crashed one loses for
-  // being "down". The other may just have voted too late.
+  // True if the server was DOWN during the election because it had crashed. A server that had not started yet may
+  // instead have lost by voting too late.
   const crashed = state === "DOWN" && standing?.changed !== undefined && !(isLookingAtLogEnd && later.has(sid));
   // Ignore a vote from a different election, because it never competed with the winner's vote.
   const { electionEpoch } = decide.event;
@@ -82,8 +83,8 @@ function explainLossToLeader(
   const isCompared =
     !cut || supporters.includes(sid) || didVoteArrive(sid, cut, initial?.line ?? 0, { leader, standings, reach });
   if (own && !isBetterVote(own, winner) && isCompared) return { ...partialLoss, criterion: lostBy(own, winner) };
-  // This server voted for the winner or follows it, so the network is not to blame. Without its initial vote, the trace
-  // cannot show why it lost.
+  // The reason for the loss is unknown if the server supports the winner, but its initial vote is not in the trace. The
+  // network cannot be the reason in that case.
   if (!own && (supporters.includes(sid) || decision?.event.leader === leader))
     return { ...partialLoss, criterion: "unknown" };
   if (cut) return { ...partialLoss, criterion: "cut-off", how: cut.how, events: sortLines(...events, cut.line) };
@@ -121,7 +122,7 @@ function didVoteArrive(
   { leader, standings, reach }: Pick<WonElection, "standings" | "reach"> & { readonly leader: number },
 ): boolean {
   if (how === "loss" || voteLine < line) return true;
-  // A server that was paused or not LOOKING did not vote until the election was over.
+  // The vote did not arrive in time: a server that was paused or not LOOKING ("away") did not vote during the election.
   if (how === "pause" || how === "away") return false;
   return [...standings.values()].some((other) => {
     const isUp = other.state !== "DOWN" && !reach.paused.has(other.sid);
@@ -165,14 +166,15 @@ function lossWithoutWinner(server: TraceServer, elections: ElectionTracker, answ
   const { sid } = server;
   const standing = elections.standings.get(sid);
   const best = answer.kind === "none" ? findBestSupportedVote(elections) : null;
-  // In real logs, ignore the vote of a server that is not LOOKING. It may still follow a leader that is gone.
+  // Real logs can show a server that still follows a leader that is gone. So in logs, only a LOOKING server counts as
+  // voting.
   const isVoting = standing?.state === "LOOKING" || elections.header.source !== "log";
   const own = (isVoting && standing?.own) || null;
   const winner = best?.vote ?? null;
   const lines = [...(own && standing?.initial ? [standing.initial.line] : []), ...(best ? [best.line] : [])];
   const partialLoss = { sid, own, winner, comparison: comparisonOf(own, winner), events: sortLines(...lines) };
   const logsShowLeader = elections.header.source === "log" && answer.kind !== "none";
-  // Being down now does not explain the loss, if the server stopped only after the last election.
+  // True if the server changed state only after the last election. If it is down now, that is not why it lost.
   const stoppedAfterElection =
     logsShowLeader && (standing?.changed?.line ?? 0) > elections.lastDecision && elections.lastDecision > 0;
   const disqualification = findDisqualification(
@@ -189,7 +191,7 @@ function lossWithoutWinner(server: TraceServer, elections: ElectionTracker, answ
   if (answer.kind !== "none") return { ...partialLoss, criterion: "unknown" };
   if (!winner || own?.leader === winner.leader) return { ...partialLoss, criterion: "short" };
   const cut = standing && findCut(standing, winner.leader ?? sid, best?.supporters ?? [], elections.reach);
-  // A worse vote explains the loss, unless the network kept this server apart from the best candidate.
+  // The server lost because its vote was worse, unless a partition or a cut link separated it from the best candidate.
   if (own && !isBetterVote(own, winner) && cut?.how !== "partition" && cut?.how !== "link")
     return { ...partialLoss, criterion: lostBy(own, winner) };
   if (cut) return { ...partialLoss, criterion: "cut-off", how: cut.how, events: sortLines(...lines, cut.line) };

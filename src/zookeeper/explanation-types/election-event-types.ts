@@ -80,7 +80,10 @@ export interface ElectionJoinedFact extends InRound {
   readonly received: Vote;
   /** The vote that the server cast after joining the newer election; null if the trace does not show it. */
   readonly vote: Vote | null;
-  /** How the received vote compares with the server's initial vote; absent if the initial vote is unknown. */
+  /**
+   * How the vote from the newer election compares with the receiver's initial vote. Absent if the initial vote is
+   * unknown.
+   */
   readonly comparison: Comparison | undefined;
 }
 

@@ -96,7 +96,8 @@ export class InferredServers {
   }
 
   /**
-   * Emits a `state` event for a server whose log is missing. LOOKING to LOOKING is allowed: it means a new election.
+   * Emits a `state` event for a server whose log is missing, even if its state is unchanged. A change from LOOKING to
+   * LOOKING means a new election.
    */
   #emitState(sid: number, to: ServerState, electionEpoch: number, t: number, record: LogRecord): void {
     const from = this.#context.states.get(sid) ?? "DOWN";

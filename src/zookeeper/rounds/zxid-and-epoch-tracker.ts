@@ -160,7 +160,10 @@ export class HistoryTracker {
     this.#pending.delete(sid);
   }
 
-  /** Sets a server's last zxid from its initial vote, which is more reliable than earlier events. */
+  /**
+   * Updates a server's last zxid when it votes for itself. The zxid in that vote is more reliable than one derived from
+   * earlier events.
+   */
   #voted({ sid, by, vote: { leader, zxid } }: VoteEvent): void {
     if (by !== "initial" || leader !== sid) return;
     this.#note(sid, { lastZxid: zxid });
@@ -269,7 +272,7 @@ export class HistoryTracker {
       const first = epochOf(own) === epochOf(last) ? own + 1n : firstOfEpoch(last);
       const wiped = this.#wiped.filter((sid) => !this.#disk(sid).has([last, last]));
       if (wiped.length > 0) this.#losses.push({ event, range: [first, last], wiped: sortUnique(wiped) });
-      // These writes were committed before the trace began, so `#batches` cannot report their loss.
+      // Record the loss of writes that were committed before the trace began. `#batches` cannot report it.
       else if (last <= this.#committedAtFirst) this.#losses.push({ event, range: [first, last], wiped: [] });
     }
     this.#committedUpTo = own;
@@ -302,7 +305,7 @@ export class HistoryTracker {
     if (range[0] > range[1]) return;
     const shown = this.#batches.commit(range, event);
     if (shown) return;
-    // The trace shows the commit but not the proposal. The servers that acknowledged must have logged the transactions.
+    // The trace has no proposal for these committed transactions, so record one now.
     this.#batches.propose(range, undefined, undefined);
     this.#batches.commit(range, event);
     for (const sid of event.servers) {

@@ -35,8 +35,8 @@ export interface LossReason {
   /** The field in which the server's vote was better than the winner's. Set only if the vote arrived too late. */
   readonly better: "peerEpoch" | "zxid" | "sid" | undefined;
   /**
-   * The latency of the server's link to the leader, in ms. Set if the scenario gives that link its own latency, and the
-   * server's vote arrived too late.
+   * The latency between the losing server and the leader, in ms. Set only if the server's vote arrived too late, and
+   * the scenario gives this link its own latency.
    */
   readonly latency: Loss["latency"] | undefined;
   /** True if the server lost because it voted too early, before the winner became LOOKING. */
@@ -126,8 +126,8 @@ function findCriterion(
 
 function findBetterField(own: Vote, winner: Vote): LossReason["better"] {
   const field = firstDifference(own, winner);
-  // A zxid from a later epoch does not count as better. The server got those writes from the winner, after the
-  // election.
+  // True if the loser's zxid is from a later epoch than the winning vote's. It is not really better: the loser got
+  // those writes from the winner after the election.
   const isFromLaterEpoch = field === "zxid" && epochOf(winner.zxid) < epochOf(own.zxid);
   return field === "equal" || isFromLaterEpoch || !isBetterVote(own, winner) ? undefined : field;
 }

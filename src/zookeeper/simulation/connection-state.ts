@@ -25,7 +25,10 @@ export interface ConnectionToLeader extends ConnectionSide {
 
 /** The connection state of a server that has decided to lead or to follow. */
 export interface RoleConnections {
-  /** When the server decided to lead or follow, in virtual ms. For a leader, when its current Zab stage began. */
+  /**
+   * The virtual time in ms at which the server decided to lead or follow. A leader resets it at the start of each Zab
+   * stage.
+   */
   since: number;
   /** If this server is a learner, its end of the connection to the leader. Null until it has connected. */
   leader: ConnectionToLeader | null;

@@ -160,7 +160,8 @@ export class ElectionTracker {
     if (via === "quorum") this.#hasElected = true;
     const known = this.#elections.get(leader);
     if (sid !== leader) {
-      // A follower that loses its connection may choose the same leader again. That is not a new election.
+      // True if the chosen server is already the leader. A follower that reconnects may choose it again, which is not a
+      // new election.
       const leads = known?.certain === true || this.#leadsSince(leader, electionEpoch);
       const isNew = !leads && known?.decide.event.electionEpoch !== electionEpoch;
       if (via === "quorum" && isNew) this.#won(decide, false);
@@ -168,8 +169,8 @@ export class ElectionTracker {
     }
     const former = this.#former.get(leader);
     if (via === "quorum") this.#won(decide, true);
-    // The followers decided first and told the leader that it won. Their election is already recorded, so only confirm
-    // it.
+    // The leader learned from its followers that it won. The election was recorded when they decided, so only mark it
+    // as `certain`.
     else if (known?.decide.event.electionEpoch === electionEpoch)
       this.#elections.set(leader, { ...known, certain: true });
     else if (former) this.#elections.set(leader, { ...former, returned: decide });
@@ -180,8 +181,8 @@ export class ElectionTracker {
   #leadsSince(leader: number, electionEpoch: number): boolean {
     const { state, changed } = this.#standing(leader);
     if (state !== "LEADING" || this.header.source === "simulation") return state === "LEADING";
-    // In real logs, the winner can be LEADING before its follower logs the decision. If their electionEpochs match, it
-    // is still the same election.
+    // In real logs, the winner can be LEADING before its follower logs the decision. So the winner led earlier only if
+    // it became LEADING in another electionEpoch.
     const server = this.header.cluster.servers.find(({ sid }) => sid === leader);
     return (changed?.event.electionEpoch ?? server?.electionEpoch) !== electionEpoch;
   }

@@ -14,7 +14,7 @@ type Found = Extract<SmallestChange, { kind: "found" }>;
 
 /** The answer to `--why-not`. */
 export interface WhyNotData extends Omit<WhyNot, "before" | "smallest" | "isBack"> {
-  /** True if the server is in fact the leader. */
+  /** True if the server named in `--why-not` is already the leader. */
   readonly leads: boolean;
   /** The smallest change that would make the server the leader, or null if it already is. */
   readonly smallest: (Omit<Found, "after"> & { readonly after: Outcome }) | Exclude<SmallestChange, Found> | null;

@@ -18,7 +18,10 @@ export interface Container {
    * - undefined: it may use the host network.
    */
   readonly network: "own" | "named" | undefined;
-  /** The variables that configure the container's image, or undefined if the image is not known. */
+  /**
+   * The environment variables that configure ZooKeeper in the container's Docker image. Undefined if the image is not
+   * known.
+   */
   readonly setup: Setup | undefined;
   /** The line that defines the container. Set only if the container should join an ensemble but has no server list. */
   readonly missingServerList: Evidence | undefined;

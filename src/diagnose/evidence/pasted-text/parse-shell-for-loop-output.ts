@@ -17,7 +17,7 @@ export interface ShellLoop {
    * `echo`. Undefined if the loop prints no such lines.
    */
   readonly outputByIteration: readonly { readonly heading: number; readonly below: readonly number[] }[] | undefined;
-  /** The indexes of all lines of output. */
+  /** The indexes of all lines that the shell loop printed. */
   readonly outputLines: readonly number[];
 }
 
@@ -50,8 +50,8 @@ function splitOutput(
   for (const { commands } of turns) {
     const [, ...texts] = echo.exec(commands) ?? [];
     const heading = texts.find((text) => text !== undefined)?.trim();
-    // If the headings are numbers, skip the line below each heading. Otherwise myid "2" below heading "1" would look
-    // like the next heading.
+    // The minimum number of lines from one loop iteration's heading to the next. With numeric headings it is 2, so that
+    // the output "2" below heading "1" is not read as a heading.
     const minDistance = /^\d+$/.test(heading ?? "") ? 2 : 1;
     const from = starts.length === 0 ? 0 : (starts.at(-1) as number) + minDistance;
     const start = heading ? all.findIndex((at, place) => place >= from && lines[at]?.trim() === heading) : -1;

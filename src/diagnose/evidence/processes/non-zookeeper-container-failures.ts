@@ -18,7 +18,7 @@ export interface NeighbourFailure {
 /** The line prefixes of Docker Compose and `kubectl logs --prefix`. */
 const prefix = /^(?:([\w.@-]+) +\| ?|\[pod\/([\w.-]+)\/[\w.-]+\] ?)(?=\S)/;
 const zooKeeperName = /zoo|zk/i;
-/** Failures of another container that cannot be ZooKeeper's fault, such as running out of memory. */
+/** The kinds of failure that ZooKeeper cannot have caused in another container, such as Kafka running out of memory. */
 const localFailures: ReadonlySet<string> = new Set([
   ...["no-jvm", "jvm-crashed", "script-failed", "out-of-memory", "disk-error", "thread-died"],
 ]);
@@ -45,7 +45,8 @@ export function readNeighbourFailures(document: Document): NeighbourFailure[] {
       if (entry?.kind !== "failure" || !localFailures.has(entry.signature)) return [];
       const isFatal = entry.signature === "no-jvm" || entry.signature === "jvm-crashed";
       const evidence = document.evidenceAt(at, message);
-      // Do not blame the container if its error mentions ZooKeeper, as Confluent's `cub zk-ready` check does.
+      // An error that mentions ZooKeeper does not count as the cause of the container's exit. Confluent's `cub
+      // zk-ready` check prints such errors.
       return [{ name, endedContainer: (ended || isFatal) && !zooKeeperName.test(message), evidence }];
     });
   });

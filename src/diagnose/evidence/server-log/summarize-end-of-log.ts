@@ -53,7 +53,7 @@ export interface TailSummary {
   readonly errors: readonly LastError[];
   /** The container or pod name from a line prefix such as "zoo1_1  | ", if there is one. */
   readonly name: string | undefined;
-  /** The number of lines, or undefined if the log is long. */
+  /** The number of lines in the log. Undefined if the log is so long that only its end was kept. */
   readonly length: number | undefined;
   /** Whether the log is preceded by the startup banner of zkServer.sh or a Docker image. */
   readonly hasStartBanner: boolean;
@@ -191,8 +191,8 @@ export async function summarizeTail<K extends KnownLog>(
     if (serverLines.length === 0)
       return isWhole && logs.length === 1 ? [{ log, signs: summarizeBareMessages(log.last, lines) }] : [];
     const offset = isWhole ? 0 : findLineOffset(log.last, lines);
-    // The main log parser may have corrected this log's times for clock skew. To apply the same correction here,
-    // compare the two times of a line that both have read.
+    // Find the last line that the main log parser read. The difference between its raw and its parsed time is the clock
+    // skew correction, which is applied below too.
     const known = serverLines.findLast(({ line, at }) => at === log.last.at && line + (offset ?? 0) === log.last.line);
     const clockSkewMs = known ? known.ms - (log.last.ms ?? known.ms) : 0;
     const ms = serverLines.reduce((latest, one) => Math.max(latest, one.ms), Number.NEGATIVE_INFINITY) - clockSkewMs;
@@ -304,8 +304,8 @@ function readError(
 }
 
 /**
- * Only the end of a long log is kept in `lines`, so its line numbers are unknown. Returns how many lines come before
- * it, by searching it for a line whose number is known.
+ * Returns how many lines of a log come before `lines`, which holds only the log's end. Finds this by locating a log
+ * line whose number is known.
  */
 function findLineOffset({ line, at, text }: Evidence, lines: readonly string[]): number | undefined {
   const here = lines.findLastIndex((one) => at !== null && one.includes(at) && one.includes(text.slice(0, 12)));

@@ -94,7 +94,8 @@ export function readStatusResponses(document: Document): StatusResponse[] {
     const { host: prefixHost, text: line } = splitHostPrefix(whole);
     const host = prefixHost ?? loopHostByLine.get(at);
     const mode = parseMode(line);
-    // A line below a row of dashes may be a heading with a host name, so parse the two lines together.
+    // The server that this line names, in a command or a heading. A line below a row of dashes may be such a heading,
+    // so the two lines are parsed together.
     const targetInLine =
       mode === undefined
         ? commandTarget(/^[-=]{3,}$/.test(previousLine) ? `${previousLine} ${line}` : line)
@@ -163,7 +164,7 @@ class ServerSection {
   }
 }
 
-/** Collects the lines of one response. */
+/** Builds a `StatusResponse` from the lines that a server printed for one command, such as `srvr`. */
 class ResponseBuilder {
   mode: StatusMode | undefined;
   config = "";
@@ -233,8 +234,8 @@ export function assignResponsesToServers(
     logs.some(({ sid, first, logsState }) => logsState && sid > 0 && sidFromName(first.file, false) === sid - 1);
   return answers.map((answer) => {
     const { host, evidence, sid } = answer;
-    // If host names count from 0, then zk-0 is server 1, so add 1 below. Do not add it again to an id that is already
-    // corrected, as those from `kubectl get pods` are.
+    // True if the sid is simply the number in the host name, such as 0 for zk-0. Only such a sid needs 1 added if hosts
+    // count from 0; sids from `kubectl get pods` are already corrected.
     const isSidFromHostName = sid !== undefined && sid === sidFromName(host, false);
     const queriedHost = host === "" ? hostInName(evidence.file, new Set(knownHosts.map((one) => one.host))) : host;
     const guessedSid = sid === undefined ? undefined : sid + (areHostsZeroBased && isSidFromHostName ? 1 : 0);

@@ -15,7 +15,10 @@ export type StartupFinding =
       readonly listed: readonly number[];
       readonly setup?: Setup;
       readonly dynamic?: true;
-      /** Present if a reconfiguration was refused. The user may have been trying to add these servers. */
+      /**
+       * Present if ZooKeeper refused a `reconfig` request. That request may have been meant to add the missing ids to
+       * the server list.
+       */
       readonly refused?: true;
       /**
        * Present if a start script computes the wrong server ids for the `count` pods of the StatefulSet `set`. It gives
@@ -27,7 +30,10 @@ export type StartupFinding =
         readonly from: number;
         readonly wanted: number;
       };
-      /** Present if an older list, or the server's own log, shows that the server was a member before. */
+      /**
+       * Present if the server was removed from the ensemble: an older server list, or its own log, shows that it was a
+       * member.
+       */
       readonly removed?: true;
     }
   /**
@@ -113,11 +119,11 @@ export type StartupFinding =
       readonly why: "in-use" | "foreign" | "unresolved" | "denied" | "family" | "other";
       /** Present if the myid files seem to be swapped. For example, `zk1.log` was written by server 2. */
       readonly swapped?: true;
-      /** Present if the server is already serving, and was started a second time. */
+      /** Present if the port is in use because the same server is already running, and was started a second time. */
       readonly serves?: true;
       /**
-       * The environment variable for the server id, if the container does not set it. The container may then be using
-       * another server's id.
+       * The name of the environment variable that should give a container its server id. Present only if that variable
+       * is not set, so the container may be using another server's id.
        */
       readonly unset?: string;
       /**
@@ -126,13 +132,13 @@ export type StartupFinding =
        */
       readonly services?: { readonly names: readonly string[]; readonly list: string; readonly id: string };
       /**
-       * Present if the containers run on different hosts, and each tries to listen on its host's address. `list` names
-       * the variable for the server list.
+       * Present if containers on different hosts each try to listen on their host's address. `list` is the name of the
+       * environment variable that holds the server list.
        */
       readonly apart?: { readonly list: string };
       /** The name and id of the process that holds the port, if a list of listening ports shows it. */
       readonly holder?: string;
-      /** The log file of a standalone server that is already using the port. */
+      /** The log file of the standalone ZooKeeper server that occupies the port on which this server cannot listen. */
       readonly loner?: string;
     }
   | {

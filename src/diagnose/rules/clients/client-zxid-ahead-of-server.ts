@@ -39,8 +39,8 @@ function areBothInEpochZero(text: string): boolean {
 function findClientsAhead({ tallies, logs }: Facts): FindingOf<"client-ahead">[] {
   const all = tallies.of("client-ahead");
   const reported = all.filter(({ sid, first, last }) => {
-    // A server that lags briefly rejects clients too, and a short log cannot show how long that lasted. But being a
-    // whole epoch behind the client is not normal lag, so report it.
+    // True if a short log shows a client whose zxid is in another epoch than the server's. That is more than normal
+    // lag, so it is reported even though its duration is unknown.
     const isEpochGapInExcerpt = logs.some((log) => log.sid === sid && isFragment(log)) && isOtherEpoch(first.text);
     return (
       isEpochGapInExcerpt ||

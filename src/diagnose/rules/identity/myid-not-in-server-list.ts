@@ -55,8 +55,8 @@ function findUnlistedIds(facts: Facts): FindingOf<"not-in-list">[] {
     const detail = { ...kind, id, ids, listed, ...(wasMember(id) && { removed: true as const }) };
     return findingFromLogs("error", ids, group, { ...detail, ...containerSetup(facts, ids) });
   });
-  // Do not report a myid file if the server's log already shows the error, or if the server is running. A server can
-  // keep running after a reconfiguration has removed it.
+  // Checks whether the logs already report that this id is not in the server list, or show the server running. A server
+  // can keep running after a reconfiguration has removed it.
   const isCoveredByLog = (id: number) =>
     inLogs.some((one) => one.ids.includes(id)) || logs.some(({ sid, state }) => sid === id && state);
   const unlistedMyids = configs.some(({ servers }) => servers.size > 0)

@@ -14,12 +14,13 @@ export const lineEndsRule: Rule<"line-ends"> = {
 
 function findWindowsLineEndings(facts: Facts): FindingOf<"line-ends">[] {
   const { configs, strayFolders, isFromWindows } = facts;
-  // If the logs also have Windows line endings, the user probably copied all files through Windows. Then the real
-  // zoo.cfg may be fine.
+  // Skip the CRLF lines of zoo.cfg if the logs have CRLF too. The user probably copied all files through Windows, so
+  // the server's own zoo.cfg may be fine.
   const lines = isFromWindows ? [] : configs.flatMap(({ crlfLine }) => crlfLine ?? []);
   const evidence = [...strayFolders, ...lines];
   if (evidence.length === 0) return [];
-  // Report only a note if the ensemble works. But warn if a Windows line ending has become part of a folder name.
+  // Windows line endings in zoo.cfg are only a note if the ensemble has a leader. They are always a warning if a
+  // carriage return has ended up in a folder name.
   const severity = strayFolders.length === 0 && determineLeadership(facts).isSeen ? "note" : "warning";
   return [findingFromFiles(severity, [], evidence, { kind: "line-ends" })];
 }

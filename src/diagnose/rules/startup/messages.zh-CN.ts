@@ -34,7 +34,7 @@ import {
 
 type StandAlone = FindingOf<"stand-alone">;
 
-/** Returns the configuration change that makes the servers members of one ensemble. */
+/** Returns advice, in Chinese, on the configuration change that turns standalone servers into one ensemble. */
 function describeChange({ unread, listed, image }: StandAlone): string {
   if (unread?.why === "later") return `确认 ${unread.read} 中现在已有 server 行。`;
   if (unread?.why === "elsewhere") return `把 server 行写进 ${unread.read}，或让启动命令改用 ${unread.file}。`;

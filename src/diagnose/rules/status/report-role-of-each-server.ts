@@ -46,10 +46,14 @@ function summarizeResponses(facts: Facts): FindingOf<"answer">[] {
   return [findingFromResponses("note", responses, { kind: "answer", answers })];
 }
 
-/** Returns whether the status responses are worth showing, because the logs alone do not show the leader. */
+/**
+ * Returns whether responses to commands such as `srvr` add anything to the logs. They do only if the logs do not show
+ * the leader.
+ */
 function addsToLogs(facts: Facts): boolean {
   if (facts.logs.length === 0) return true;
-  // Do not repeat status responses that the finding "a server cannot join the ensemble" (`left-out`) already quotes.
+  // Require a response besides those of the serving peers, which the finding "a server cannot join the ensemble"
+  // (`left-out`) already quotes.
   return (
     currentResponses(facts).length > responsesOfServingPeers(facts).length &&
     !determineLeadership({ ...facts, answers: [] }).isSeen

@@ -35,7 +35,7 @@ function sessionEndFacts(view: KafkaView, step: Range, start: number): KafkaStat
     const gone = view
       .ofType("znode", step)
       .filter(({ event: znode }) => znode.change === "deleted" && znode.session === session);
-    // Skip a session without znodes, which belongs to a broker that failed to register.
+    // Skip a session whose end deleted no znodes. It belonged to a Kafka broker that failed to register.
     if (gone.length === 0) return [];
     const controller = gone.some(({ event: znode }) => znode.path === controllerPath);
     const lines = [line, ...gone.map((znode) => znode.line)];

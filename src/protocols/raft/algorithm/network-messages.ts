@@ -4,8 +4,8 @@ interface Common {
   /** The sender's currentTerm. In a PreVote, it is the term that the sender would start. */
   readonly term: number;
   /**
-   * Set if the message belongs to a candidate whose elections keep failing. A scenario step may then end without
-   * waiting for this message or its replies.
+   * Marks a message of a Raft candidate whose elections keep failing. The simulation does not wait for such a message,
+   * or its replies, before it ends a scenario step.
    */
   readonly vain?: true;
 }
@@ -22,7 +22,7 @@ export interface VoteRequest extends Common {
 
 export interface VoteResult extends Common {
   readonly kind: "RequestVoteResult" | "PreVoteResult";
-  /** The term of the request that is being answered. */
+  /** The Raft term of the vote request that this message answers. */
   readonly asked: number;
   readonly voteGranted: boolean;
 }
@@ -40,7 +40,8 @@ export interface AppendEntriesResult extends Common {
   readonly kind: "AppendEntriesResult";
   readonly success: boolean;
   /**
-   * The index up to which the follower's log now matches the leader's. On failure, it is the request's prevLogIndex.
+   * On success, the index of the last entry that the follower's log shares with the leader's. On failure, the
+   * prevLogIndex of the rejected request.
    */
   readonly index: number;
   /**

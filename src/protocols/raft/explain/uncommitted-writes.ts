@@ -17,7 +17,7 @@ import {
 interface UncommittedEntries {
   readonly log: Log;
   readonly first: number;
-  /** The term of the leader that should have committed the entries. */
+  /** The Raft term of the leader that held these uncommitted entries. */
   readonly term: number;
 }
 

@@ -36,7 +36,10 @@ export interface ViewEvent {
   readonly sid: number;
   readonly partition: number;
   readonly leader: number | null;
-  /** The cause: the replica created or read the leader znode, its watch fired, or its session expired. */
+  /**
+   * Why the replica's view of the partition leader changed: it created or read the leader znode, its watch fired, or
+   * its session expired.
+   */
   readonly why: "created" | "read" | "watch" | "session-expired";
 }
 

@@ -123,7 +123,8 @@ export function expiryNoticeFacts<E extends OwnEvent>(
 /** Sorts an explanation's sentences by time. Sentences that have no trace line, or report a split brain, come last. */
 export function sortFacts<F extends { readonly kind: string }>(statements: readonly Statement<F>[]): Statement<F>[] {
   const lineOf = ({ fact, lines }: Statement<F>) => {
-    // A sentence about an expired session may refer to two trace lines: the crash and the expiry. Use the expiry.
+    // The trace line by which a sentence is sorted. For an expired session, use the last line (the expiry), because the
+    // first may be the crash.
     const line = fact.kind === "expired" ? lines.at(-1) : lines[0];
     return fact.kind === "two" ? Number.POSITIVE_INFINITY : (line ?? Number.POSITIVE_INFINITY);
   };

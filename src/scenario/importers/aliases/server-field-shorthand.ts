@@ -175,8 +175,8 @@ function canonicalizeServer(server: Data, { leader }: Data) {
   const contradictsLeader = status.role === "leader" && leader !== undefined && sidOf(leader) !== plain["sid"];
   const name = recognized.find(({ column }) => column === "sid")?.value;
   if (!contradictsLeader) return { parsed: { server: { ...others, ...plain }, status: status }, names, unread, name };
-  // This server claims to be the leader, but the scenario's `leader` field names another one. Keep the server's fields
-  // as written, so that validation reports the conflict.
+  // This server is marked as leader, but the scenario's `leader` field names another server. Keep its role and status
+  // fields as written, so that validation reports the conflict.
   const statusFields = recognized.filter(({ column }) => column === "role" || isStatusColumn(column));
   const asWritten = Object.fromEntries(statusFields.map(({ name, value }) => [name, value]));
   const parsed = { server: { ...others, ...plain, ...asWritten }, status: {} };

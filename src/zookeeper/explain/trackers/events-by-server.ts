@@ -8,7 +8,7 @@ import type {
   VoteEvent,
 } from "../../../trace/format/events.ts";
 
-/** A timeout or an election start on one server. `ms` is the timeout's length, or the election's start time. */
+/** A record of one server's timeout (`ms` is its length), or of the server becoming LOOKING (`ms` is the time). */
 export interface WaitState {
   readonly sid: number;
   readonly ms: number;
@@ -49,8 +49,8 @@ export class EventIndex {
   readonly #states: Map<number, ServerState>;
   readonly #leaderStates = new WeakMap<object, ServerState>();
   /**
-   * For each sid, the last vote that was caused by a notification that `discard` has forgotten. The explanation will
-   * not mention this vote, so it may be forgotten too.
+   * For each sid, the latest vote that the explanation will not cite, because `discard` dropped the notification that
+   * caused it. Such a vote can be dropped too.
    */
   readonly #uncited = new Map<number, VoteEvent>();
   readonly #condensed: boolean;
@@ -178,8 +178,8 @@ export class EventIndex {
     const received = event.by !== "initial" && last && canHaveCaused(last, event) ? last : undefined;
     if (received) this.#castOn.set(received, event);
     const tally = this.#reached.get(sid);
-    // `by` is the notification that brought the better vote. There is none if the server joined a newer election and
-    // voted for itself.
+    // The notification that carried the server's new vote. Undefined if, for example, the server joined a newer
+    // election and voted for itself.
     const by = received && sameVote(received.vote, event.vote) ? received : undefined;
     if (tally && isBetterVote(event.vote, tally.vote)) this.#broken.set(event, { tally, by });
     this.#reached.delete(sid);

@@ -24,12 +24,12 @@ import type { EventAtLine } from "../../timeline/vote-tracker.ts";
 interface Term {
   readonly decide: EventAtLine<DecideEvent>;
   readonly open: readonly Batch[];
-  /** The uncommitted writes that the trace shows a leader proposing or sending to a learner. */
+  /** The uncommitted writes that a leader passed on to other servers, in a proposal or during synchronization. */
   readonly passedOn: readonly ZxidRange[];
   readonly committed: Quorum | undefined;
 }
 
-/** The last committed transaction, and a quorum that has logged it. */
+/** A quorum of servers (`sids`) that has logged the last committed transaction (`zxid`). */
 interface Quorum {
   readonly zxid: bigint;
   readonly sids: readonly number[];

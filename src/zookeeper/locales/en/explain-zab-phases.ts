@@ -59,7 +59,10 @@ export interface HoldersAndVoters {
   readonly both: readonly number[];
 }
 
-/** Says which of the leader's voters had the transactions. `what` is a phrase such as "these transactions". */
+/**
+ * Returns a sentence on which of the servers that elected the leader had some transactions. `what` names them, as in
+ * "these transactions".
+ */
 function votersHad(what: string, { leader, voters, both }: HoldersAndVoters): string {
   return both.length === voters.length
     ? `All servers that elected S${leader} (${servers(voters)}) had ${what}.`
@@ -109,7 +112,10 @@ export const zab = {
       ? `${servers(sids)} ${pluralForm(sids, "has", "have")} ${transactions(discarded)}, which leader S${leader} never had. So ${servers(sids)} ${cuts}${gets}.${keeps}`
       : `${servers(sids)} ${cuts}${gets}, to match leader S${leader}.${keeps}`;
   },
-  /** Describes a SNAP, and why a DIFF or TRUNC was not possible. */
+  /**
+   * Describes a follower or observer that receives the leader's whole snapshot (SNAP). `why` is the reason why a
+   * partial update (DIFF or TRUNC) was not possible.
+   */
   snapshot: ({ sids, leader, from, to, discarded, inTree }: SyncDescription, why: string | undefined) => {
     const last = `The last zxid of ${servers(sids)}${from === undefined ? "" : ` (${from})`}`;
     const reasons: Record<string, string> = {

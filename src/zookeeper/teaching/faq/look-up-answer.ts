@@ -83,12 +83,14 @@ function findAnswerPage(question: string, words: readonly Token[], language: Lan
   const quorumEntry = counts.length > 0 ? findQuorumFaqEntry(entry, counts, words) : undefined;
   const page = (quorumEntry ?? entry) && buildPageForEntry((quorumEntry ?? entry) as FaqEntry, language);
   if (!page) return undefined;
-  // A question that only asks for a definition is unambiguous, so do not append related entries.
+  // If the user asked only for a definition, return its FAQ page without related entries. Such a question is
+  // unambiguous.
   if (!quorumEntry && !faqAnswers.some((answer) => answer.entry === entry)) return page;
   const listed = appendRelatedEntries(page, words, language);
   if (!quorumEntry) return markAsBestMatch(listed, language);
   const computed = prependQuorumAnswers(counts, listed, language);
-  // An unknown word may change the meaning of the question, so label the answer as only the closest match.
+  // If the user's question has a word that the FAQ does not know, the answer may not fit. Label the answer as the
+  // closest match.
   return words.some(({ meanings }) => meanings.size === 0) ? markAsClosestMatch(computed, language) : computed;
 }
 
@@ -98,7 +100,10 @@ function findPageForEntryId(id: string, language: Language): FaqPage | undefined
   return found && buildPageForEntry(found.entry, language);
 }
 
-/** Lists all search words as [word, id] pairs: exact names in `called`, related words in `found`. */
+/**
+ * Lists the words by which an FAQ entry can be looked up, as [word, entry id] pairs. `called` has the entries' exact
+ * names, and `found` has related words.
+ */
 function listAllNames(language: Language) {
   const [rules, terms] = [listRuleNames(rulesMessagesOf(language)), listTermNames(languages.map(glossaryMessagesOf))];
   const javaNames = sourceTourNames.map((name) => [memberOf(name), name] as const);
@@ -142,7 +147,8 @@ function buildUnknownTermError(
   if (fault[0] !== "unknownOf") return fault;
   const alike = findNamesSharingWords(phrase, known);
   if (alike.length > 0) return buildSuggestionError(phrase, alike);
-  // There are too many names to print them all, so list only the main name of each term.
+  // Nothing resembles the phrase, so the error lists the glossary terms. It omits their aliases, which are too many to
+  // print.
   const { rules, epochs } = buildRulesData(rulesMessagesOf(language));
   const terms = listGlossaryEntries(glossaryMessagesOf(language), [...rules, ...epochs]).map(({ term }) => term);
   return ["unknownOf", fault[1], fault[2], ["epoch", ...terms]];

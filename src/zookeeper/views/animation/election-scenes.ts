@@ -73,7 +73,8 @@ function buildOpeningScenes(
   for (const { event, line } of casts) before.set(event.sid, { kind: "looking", line: line - 1 });
   const support = supportOf(view.clusterAt(moment), voters);
   const looking = { kind: "looking", sids: voters, support, events: [view.lineBefore(moment)] } as const;
-  // Show how many servers are LOOKING only for a simulation with a simple majority. Real logs may miss some servers.
+  // The caption counts the LOOKING servers only in a simulation with a simple majority quorum. Real logs may not cover
+  // every server.
   const showsLookingCount = support.unit === "votes" && view.trace.header.source === "simulation";
   const own = buildScene(frame, row + 1, context);
   const votes = { sids: sidsOf(casts.map(({ event }) => event)), events: sortUnique(casts.map(({ line }) => line)) };
@@ -198,7 +199,7 @@ function buildElectedScenes(
     ({ sid, began }) => sid === leader && began && began.index < moment,
   )?.decision;
   const wait = decision && findWait(decision, timeline);
-  // Find the latest time at which all servers are still voting: 1 ms before the first decision.
+  // The latest time that the animation can show for the wait before the decision: 1 ms before the first server decides.
   const lastMs = Math.max(held.t, (view.trace.events[above.moment]?.t ?? 0) - 1);
   const [column = 0] = columnsOf(frame, [leader]);
   const majority: PlannedScene = {

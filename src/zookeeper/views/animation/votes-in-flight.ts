@@ -153,7 +153,8 @@ export class FlightFinder {
     for (const { vote, fate, ...ends } of find()) {
       const [from, to] = [this.#sids.indexOf(ends.from), this.#sids.indexOf(ends.to)];
       if (from < 0 || to < 0 || from === to || vote.leader === null) continue;
-      // For an "I already have a leader" reply, show only the leader. The reply's zxid is outdated and would confuse.
+      // Label an "I already have a leader" reply with only the leader's name, because the zxid in such a reply is
+      // outdated.
       const text = fate === "reply" ? words.server(vote.leader) : formatElectionTableVote(vote, notation);
       flights.set(`${from} ${to}`, { from, to, fate, text, short: String(vote.leader) });
     }

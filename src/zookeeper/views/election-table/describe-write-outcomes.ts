@@ -68,8 +68,8 @@ function describeWriteOutcomes(view: ZooKeeperView, context: Context): string[] 
 }
 
 /**
- * A lost write from before the trace may already have been committed, for example if a quorum had it. Returns the
- * details for the note that says so.
+ * Returns the evidence that a lost write may have been committed before the trace began, such as a quorum having it.
+ * Returns undefined if there is none.
  */
 function findWhyMaybeConfirmed({ mayBeConfirmed: why, had = [], sids }: Fate, { trace }: ZooKeeperView) {
   const empty = trace.header.cluster.servers.filter(({ role, zxid }) => role === "participant" && zxid === 0n);
@@ -97,7 +97,10 @@ function describeWritesLeftInTree(view: ZooKeeperView, context: Context): string
   });
 }
 
-/** Explains a vote with a zxid such as 2:0. No write has this zxid: the server got it with a leader's snapshot. */
+/**
+ * Returns a note for a vote whose zxid has counter 0, such as 2:0 (epoch:counter). Such a zxid is not a write: it came
+ * with a leader's snapshot.
+ */
 function describeSnapshotZxids({ facts }: TransactionTracker, { words, notation }: Context): string[] {
   const votes = facts.flatMap(({ fact }) => (fact.kind === "snapshot-vote" ? [fact] : []));
   const last = votes.filter(({ zxid }) => zxid === votes.at(-1)?.zxid);

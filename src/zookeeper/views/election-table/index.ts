@@ -50,7 +50,8 @@ export function renderElectionTable(whole: ZooKeeperView, options: ElectionTable
     (whole.steps.length > 1 && step !== undefined ? undefined : title) ?? describeSubject(view, all, words);
   const outcome = describeOutcome(view, all, words);
   const [needed, special] = [renderLegend(view, frames, context), describeSpecialCells(view, frames, words)];
-  // A slide has no notes below the table, so its legend also explains the result.
+  // The paragraphs of the election table's legend. On a presentation slide they also explain the result, because a
+  // slide has no notes below the table.
   const paragraphs = isSlide
     ? [words.sentences([needed, special]).trim(), ...describeSlideResult(view, all, words)]
     : [needed, words.rule, special];

@@ -16,7 +16,7 @@ export interface AbandonedChoice {
 }
 
 export interface Repetition {
-  /** The time between two repetitions, in ms. */
+  /** The time after which the same failing elections repeat, in ms. */
   readonly ms: number;
   readonly choices: readonly AbandonedChoice[];
 }

@@ -113,13 +113,13 @@ function renderLosers(
   messages: TableMessages,
   words: ExplainMessages,
 ): Block[] {
-  // If the trace does not show the end of the election, no server has lost yet.
+  // List no losing servers if the trace does not show how the election ended.
   if (
     explanation.answer.kind === "none" &&
     (isCut(explanation) || explanation.answer.unseen || explanation.answer.open)
   )
     return [];
-  // If the logs contain no election, no server lost.
+  // Real logs may contain no election. In that case, list no losing servers.
   const hasElection = explanation.parts.length > 0 && explanation.answer.kind !== "in-office";
   if (explanation.source === "log" && !hasElection) return [];
   const others = explanation.others.filter(({ sid }) => includesSelectedServer([sid], selection));

@@ -177,7 +177,12 @@ export const en = {
     return why === "unreachable" ? `S${chosen}, no answer` : `S${chosen}`;
   },
   times: (count: number) => `${count} times`,
-  /** Describes what `count` nodes did after a ping round, such as "follow S1". `event` is their next trace event. */
+  /**
+   * Returns the table text for what Elasticsearch nodes did after pinging the other nodes, such as "follow S1".
+   *
+   * @param event the nodes' next trace event
+   * @param count the number of nodes
+   */
   came: (event: ZenEvent | undefined, count: number): string => {
     const verb = (stem: string) => (count === 1 ? `${stem}s` : stem);
     if (event === undefined) return `${verb("keep")} pinging`;
