@@ -22,7 +22,7 @@ const inputBlockBytes = 16 << 10;
  */
 const maxHeldBytes = 16 << 20;
 /**
- * A file that is still within the size limit after this many compressed bytes is no longer treated as a suspected bomb.
+ * How many compressed bytes are read to detect a decompression bomb. After that, unpacked data is no longer held back.
  */
 const bombDetectionBytes = alwaysAllowedBytes / maxRatio;
 
@@ -59,8 +59,8 @@ export async function* decompressWithLimit(
         held.push(chunk);
         const isDecided = input.isPacked === false || input.bytesFed > bombDetectionBytes;
         if (isDecided) input.disableRestart();
-        // Yield the unpacked data if the compression ratio so far looks harmless. The ratio leaves out the last input
-        // block, which may not be fully unpacked yet.
+        // Yield the unpacked data unless the file looks like a decompression bomb. The compression ratio leaves out the
+        // last input block, which may not be fully unpacked yet.
         if (
           isDecided ||
           unpackedBytes <= unbufferedBytes ||
@@ -76,14 +76,14 @@ export async function* decompressWithLimit(
     } catch (error) {
       if (!(error instanceof BrokenArchiveError)) throw error;
       yield* held;
-      // A damaged file should yield its intact data before the error. If that data was discarded, leave the error to
-      // the second unpacking below.
+      // Report the damaged archive now, unless unpacked data was discarded. In that case, the file is unpacked again
+      // below, so that the caller gets the intact data before the error.
       if (!isDiscarding) throw error;
     }
     yield* held;
     if (!isDiscarding) return;
-    // False alarm: the file looked like a decompression bomb, so its data was discarded, but it stayed within the
-    // limit. Unpack it a second time, and yield what the caller has not received yet.
+    // Unpack the file again from the start. Its data was discarded as a suspected decompression bomb, but the file
+    // turned out to be within the size limit.
     unpackedBytes = 0;
     for await (const chunk of unpack(input.blocks())) {
       input.disableRestart();

@@ -17,7 +17,8 @@ export type Difference =
   /** The protocols end with different leaders. They are grouped by leader. */
   | { readonly kind: "leaders"; readonly groups: readonly Group<number>[] }
   /**
-   * The protocols in `without` end with no leader. If too few servers are up for a quorum, `short` has the vote counts.
+   * A `compare` result: the protocols listed in `without` end with no leader. `short` has the vote counts if too few
+   * servers are up for a quorum.
    */
   | {
       readonly kind: "nobody";
@@ -26,8 +27,7 @@ export type Difference =
       /** True if enough servers are up, but the network ends partitioned and no side has a majority. */
       readonly split: boolean;
       /**
-       * The protocols that end with no real leader, although some servers still think that they lead. `is` lists those
-       * servers.
+       * The protocols that end with no working leader, grouped by the servers that still consider themselves leader.
        */
       readonly believing: readonly Group<readonly number[]>[];
       /** The protocols that still have a leader because they use an external ZooKeeper service. */
@@ -46,13 +46,13 @@ export type Difference =
       readonly shorter: Group<Span> | null;
       readonly longer: Group<Span> | null;
       /**
-       * The protocols that never lost their leader, so they did not wait for a session to expire. Lists only protocols
-       * that use an external ZooKeeper service.
+       * The protocols that use an external ZooKeeper service but never lost their leader, and so waited for no session
+       * to expire.
        */
       readonly spared: readonly string[];
     }
   /**
-   * Which protocols were without a leader for the shortest time, and which for the longest. `all` is true if every
+   * A `compare` result: the protocols with the shortest and the longest time without a leader. `all` is true if every
    * protocol ends with a leader.
    */
   | {
@@ -76,13 +76,16 @@ export type Difference =
        */
       readonly both: readonly string[];
     }
-  /** Whether each protocol kept or lost the uncommitted writes. `outside` lists the protocols that store no data. */
+  /**
+   * A `compare` result: whether each protocol kept or lost the uncommitted writes. Protocols that store no data are
+   * listed in `outside`.
+   */
   | {
       readonly kind: "writes";
       readonly fates: readonly Group<"kept" | "lost" | "split" | "committed-lost" | "open">[];
       readonly outside: readonly string[];
     }
-  /** The elected leader depends on the random seed, so it varies from run to run. */
+  /** A `compare` result: in these protocols, the elected leader depends on the random seed. */
   | {
       readonly kind: "chance";
       readonly count: number;
@@ -100,7 +103,9 @@ export type Difference =
    */
   | { readonly kind: "watches"; readonly groups: readonly Group<number>[] };
 
-/** How long there were two leaders at once: a time (`ms`), or `until` a later scenario step or the end of the run. */
+/**
+ * How long two leaders existed at once: either a duration in ms, or until a later scenario step or the end of the run.
+ */
 export type Two = { readonly ms: number } | { readonly until: Exclude<TwoLeadersUntil, null> };
 
 /** The kinds of difference between protocols that the tables of `compare` already show. */

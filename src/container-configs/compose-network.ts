@@ -108,6 +108,7 @@ function networksOf({ fields }: ComposeService, project: ComposeProject): string
     const { name, external } = fieldsOf(project.networks[key]);
     return String(name ?? fieldsOf(external)["name"] ?? key);
   });
-  // Give up on a name such as `${NET}` or `app_default`, because it may be another name for the default network.
+  // Treat the Compose networks as unknown if one has a name such as `${NET}` or `app_default`. That may be the default
+  // network under another name.
   return names.some((name) => name.includes("$") || name.endsWith("_default")) ? undefined : names;
 }

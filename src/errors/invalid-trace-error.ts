@@ -10,7 +10,7 @@ export class TraceError extends Error {
   readonly path: string;
   /** The error as a language-neutral code. */
   readonly fault: ErrorCode;
-  /** True if the only problem is that the trace ends early, after its header. The lines before the error are valid. */
+  /** True if the trace is cut off after its header but has no other error. */
   readonly cut: boolean;
 
   constructor(line: number, path: string, fault: ErrorCode, cut = false) {

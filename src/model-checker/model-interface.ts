@@ -4,7 +4,7 @@
 export interface Model {
   /** The initial state. All states have the same length as this array, and that length must be even. */
   readonly initial: Uint16Array;
-  /** The actions are the integers from 0 to `actionCount - 1`. */
+  /** The number of actions that the model checker can try in a state. Actions are numbered from 0. */
   readonly actionCount: number;
   /**
    * Applies `action` to `state` and writes the result to `next`. Returns false if the action is not possible.
@@ -19,15 +19,15 @@ export interface Model {
 export interface Exploration {
   /** The number of distinct states. Undefined for random walks, which do not remember states. */
   readonly states?: number;
-  /** The number of actions applied. */
+  /** The number of state transitions that the model checker made. */
   readonly edges: number;
   /** The depth of the search: the largest number of actions taken from the initial state. */
   readonly depth: number;
   /** True if every reachable state was visited. */
   readonly complete: boolean;
   /**
-   * For each condition that occurred, the shortest known list of actions that leads to it. The key is the condition's
-   * bit in `Model.labelsOf`.
+   * For each condition that the model checker found, such as two leaders, the shortest known list of actions that leads
+   * to it. The key is the condition's bit in `Model.labelsOf`.
    */
   readonly paths: ReadonlyMap<number, readonly number[]>;
 }

@@ -18,7 +18,7 @@ import { runScenario } from "./scenario-edits/simulate-edited-scenario.ts";
 
 /** A simulated scenario, available as an animation, a scenario file and a trace. */
 export interface Run {
-  /** The user's changes that were applied. Impossible changes are left out. */
+  /** The changes that the user made to the scenario on the web page, without those that could not be applied. */
   readonly changes: readonly Change[];
   animation(language: string): Animation;
   /** Returns the scenario file that reproduces the run. */

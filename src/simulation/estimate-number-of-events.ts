@@ -3,8 +3,8 @@ const minSample = 20_000;
 /** Allows for prediction error: a run is refused only if its predicted event count is 5% over the limit. */
 const safetyFactor = 1.05;
 /**
- * For a cluster that never settles: how long to wait before measuring its event rate, and the minimum time to measure.
- * Both are this many times `quietMs`.
+ * The warm-up time before the event rate of a constantly changing cluster is measured, as a multiple of `quietMs`. The
+ * measurement lasts at least as long.
  */
 const quietPeriodsBeforeSampling = 50;
 
@@ -25,8 +25,8 @@ export class WaitForecast {
   /** The time and event count at the cluster's last state change. The event rate is normally measured from there. */
   #sinceLastChange: Sample | undefined;
   /**
-   * A second starting point for measuring the event rate, fixed at the end of the warm-up. It is needed if the cluster
-   * never stops changing (for example, it keeps losing its leader), because `#sinceLastChange` is then reset too often.
+   * The time and event count at the end of the warm-up. The event rate is measured from there if the cluster never
+   * settles, for example because it keeps losing its leader.
    */
   #sinceWarmUp: Sample | undefined;
 
@@ -59,7 +59,8 @@ export class WaitForecast {
     const spanMs = nowMs - sample.startMs;
     const counted = count - sample.startCount;
     if (spanMs < minSpanMs || counted < minSample) return false;
-    // Events come in bursts, so the measured rate can be too high. Add `quietMs` to the duration to lower it.
+    // Compute the events per ms. `quietMs` is added to the duration because a burst of events would make the rate too
+    // high.
     const rate = counted / (spanMs + this.#quietMs);
     return count + rate * (this.#endMs - nowMs) > safetyFactor * this.#limit;
   }

@@ -55,11 +55,11 @@ interface CopiedArguments {
 
 interface SimulateOutputInfo {
   readonly isZooKeeper: boolean;
-  /** Whether the output already shows every message. */
+  /** Whether the output of `simulate` already lists every message between the servers, as with `--messages`. */
   readonly messages: boolean;
   /**
-   * Without arguments, `simulate` runs a default example. This is its cluster, used to show the user which flags would
-   * build the same one.
+   * The cluster of the default example, if `simulate` ran without arguments. A hint shows the flags that build this
+   * cluster.
    */
   readonly fromFlags: Cluster | undefined;
 }

@@ -69,7 +69,7 @@ const synonyms: readonly (readonly string[])[] = [
   ["--protocol", "--protocols"],
 ];
 
-/** Options that are silently dropped for a command that does not define them. */
+/** Command-line options that every command accepts. A command that does not define them ignores them. */
 const ignorableOptions: readonly string[] = ["--ascii", "--no-color"];
 
 /** Other common ways to ask for the version. */

@@ -83,8 +83,8 @@ export function isLeftOut(silence: Finding, other: Finding): boolean {
 }
 
 /**
- * Returns whether a `no-quorum` finding already says that these peers' votes never arrive. A separate `one-way` finding
- * would only repeat it.
+ * Returns whether a `one-way` finding (votes from some peers never arrive) only repeats what a `no-quorum` finding
+ * already reports.
  */
 export function isReportedWithElection(silence: Finding, election: Finding): boolean {
   if (silence.kind !== "one-way" || silence.mutual || election.kind !== "no-quorum") return false;

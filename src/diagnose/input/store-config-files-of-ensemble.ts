@@ -79,7 +79,8 @@ export class ConfigStore {
       if (!myid || hasUnusedId(server, servers)) continue;
       const own = { ...readMyidFile(config.file, myid.text), evidence: source.quote(myid.line), setup, scaled };
       this.myids.push(own);
-      // All replicas of a Compose service get the same myid. Add a second copy, so that the duplicate id is reported.
+      // All replicas of a Compose service get the same myid. Add that myid twice, so that the diagnosis reports a
+      // duplicate id.
       if (copies > 1 && countServerLines(server) > 1) this.myids.push({ ...own, file: `${origin} (${name}.2)` });
     }
   }
@@ -104,8 +105,8 @@ export class ConfigStore {
   }
 
   /**
-   * The variables, scripts and mounted files that the containers use, but that are missing from the input. A mounted
-   * zoo.cfg does not count as missing if the input has any zoo.cfg.
+   * The variables, scripts and mounted files that containers use but the input lacks, so that they cannot be checked.
+   * Any zoo.cfg in the input stands in for a mounted one.
    */
   get unchecked(): Unevaluated[] {
     const hasPlainConfig = this.configs.some(({ origin }) => origin === undefined);

@@ -23,7 +23,7 @@ const aborts: readonly (readonly [AbortProblem, RegExp])[] = [
   ["daemon", /^(?:Error response from daemon|ERROR: for )/],
   ["supervisor", /start operation timed out/],
   ["authority", /^No CA found/],
-  // If there are several arguments, ServerConfig.parse reads the first one as the client port.
+  // The server was started with several arguments, so ServerConfig.parse tried to read a file path as the client port.
   ["arguments", /^(?:\S+: )?For input string: ".*(?:[\\/]|\.(?:cfg|conf|properties))/],
   ["large-id", /Server ID is too large/],
   [

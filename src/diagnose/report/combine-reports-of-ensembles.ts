@@ -34,7 +34,7 @@ export function combineEnsembles(
   return {
     verdict: worstOf(diagnoses),
     service: noLeadership,
-    // Leave the names empty, because the same id can mean a different server in each ensemble.
+    // A combined report has no server names, because the same id can mean a different server in each ensemble.
     names: [],
     looked: {
       logs: sum(({ logs }) => logs),

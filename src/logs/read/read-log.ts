@@ -54,7 +54,10 @@ export interface ReadOptions {
    * one.
    */
   readonly pods?: ReadonlySet<string>;
-  /** Returns a new value for `LogRecord.stream`. Logs that are read together must share this counter. */
+  /**
+   * Returns the next unused id for a log stream (`LogRecord.stream`). Logs that are read together must share this
+   * counter.
+   */
   readonly nextStream: () => number;
   /** Called with the log's warnings, in line order, after it has been read. */
   readonly warn: (warning: LogWarning) => void;
@@ -117,8 +120,8 @@ const untimedSignatures: ReadonlySet<string> = new Set(["caused-by", "script-fai
 type RawLine = Pick<FoundLine, "text" | "ended" | "before" | "after" | "mayHaveException">;
 
 /**
- * If line breaks were lost, one line holds several log messages, and a stack trace below it belongs only to the last.
- * The other messages get this object, which reports no lines above or below.
+ * Stands in for the surrounding lines of a log message that has none. Used if line breaks were lost: a stack trace
+ * below the joined line belongs only to its last message.
  */
 const noNeighbouringLines = {
   ended: true,
@@ -144,8 +147,8 @@ class LogReader {
   private readonly noTime: LineTime;
   private readonly warnings = new WarningCollector();
   /**
-   * The places where the log's time jumps backwards. `known` wrote the line before the jump, and `server` the line
-   * after it.
+   * The places where the log's timestamps jump backwards, each with the servers that wrote the lines before (`known`)
+   * and after (`server`) the jump.
    */
   private readonly backwardJumps: { known: LoggingServer; server: LoggingServer; line: number; backMs: number }[] = [];
 
@@ -178,8 +181,8 @@ class LogReader {
 
   end(): void {
     this.scanner.end();
-    // Some input only looks like a server's log: a list of `server.N=` lines or states without timestamps, or a
-    // client's stack trace. Discard everything found in such input.
+    // Detects a `server.N=` line or a server state without a timestamp. Input with only such lines, or only a client's
+    // stack trace, is not a server log and is discarded.
     const isTable = ({ entry, time }: PendingRecord) => (entry.kind === "member" || entry.kind === "state") && !time;
     if (this.held.length === this.found && (this.held.every(isTable) || this.held.every(isGenericCausedBy))) {
       [this.held, this.found] = [[], 0];
@@ -301,8 +304,8 @@ class LogReader {
   }
 
   /**
-   * Handles an exception in a log that was piped through `sort`. The exception is no longer below its log message, so
-   * its server is unknown and it gets a placeholder.
+   * Returns a placeholder server and the last known time for an exception line in a log that was piped through `sort`.
+   * Sorting separates the exception from the message that identifies its server.
    */
   private placeholderServerAndTime(line: Line): Pick<PendingRecord, "server" | "time"> {
     return { server: this.attribution.placeholderServer(), time: this.attribution.serverOfLine(line).last };
@@ -395,8 +398,8 @@ function isInSortedExceptions(text: string, next: string | undefined): boolean {
 }
 
 /**
- * Checks for a "Caused by" line that does not prove that this is a server's log, because clients print them too. A
- * ConfigException does prove it.
+ * Returns whether a log record is a "Caused by" line that a client could print too. Only a ConfigException must come
+ * from a server.
  */
 function isGenericCausedBy({ entry }: PendingRecord): boolean {
   if (entry.kind !== "failure" || entry.signature !== "caused-by") return false;

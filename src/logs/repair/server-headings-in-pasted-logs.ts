@@ -58,7 +58,7 @@ export function parseServerHeading(line: string): string | undefined {
   if (!first || found.length > 1) return undefined;
   if (command === undefined && !isHeadingDecoration(text.replace(first[0], ""))) return undefined;
   const safeName = fileSafeName.exec(first[0])?.[0];
-  // If the heading has a number but no usable name, as in "Server 2", generate the name "myid-2".
+  // If the heading above a pasted log has only a server number, as in "Server 2", name the log "myid-2".
   return safeName === undefined
     ? `myid-${first[1] ?? first[2]}`
     : `${/^(?:kubectl|oc)\b/.test(text) ? "pod/" : ""}${safeName}`;

@@ -45,7 +45,10 @@ export function createKeywordSearch(words: readonly string[], sample: Uint8Array
 
 const sharedFinders = new WeakMap<readonly string[], KeywordSearch>();
 
-/** Returns a cached keyword search for short logs. For them, tuning a search to the log takes longer than it saves. */
+/**
+ * Returns a cached function that searches bytes for the keywords. It suits short logs, for which building a separate
+ * hash table takes longer than it saves.
+ */
 export function sharedKeywordSearch(words: readonly string[]): KeywordSearch {
   const find = sharedFinders.get(words) ?? createKeywordSearch(words, new Uint8Array(0));
   sharedFinders.set(words, find);

@@ -17,7 +17,7 @@ import { useSize } from "./use-element-size.ts";
 interface Props {
   readonly animation: Animation;
   readonly scene: Scene;
-  /** The scene that supplies the servers' states. While votes are still moving, this is the previous scene. */
+  /** The animation scene whose server states are shown. While votes are still moving, this is the previous scene. */
   readonly shown: Scene;
   readonly messages: PageMessages;
   /** The selected servers, given by their column indexes in the election table. */

@@ -36,7 +36,9 @@ export interface Part<F extends Fact> {
   readonly heading: F;
   /** When this section's scenario step starts, in ms. Times in the section are shown relative to it. */
   readonly at?: number;
-  /** The sentences of this section. A `label`, such as a sid, is printed before its sentence. */
+  /**
+   * The sentences in this section of the explanation. Each may have a label, such as a sid, that is printed before it.
+   */
   readonly told: readonly (Statement<F> & { readonly label?: string })[];
 }
 
@@ -52,8 +54,8 @@ export interface ProtocolExplanation<F extends Fact> {
 export type FactMessages<F extends Fact> = { readonly [K in F["kind"]]: (fact: Extract<F, { kind: K }>) => string };
 
 /**
- * Like `FactMessages`, but for the short explanation. A function can return undefined to omit its sentence. If a
- * function is missing, the sentence of the full explanation is used.
+ * The message functions of a protocol's short explanation, one per kind of `Fact`. A function returns undefined to omit
+ * its sentence. If a function is missing, the full explanation's sentence is used.
  *
  * `isNew(rule)` is true only on the first call for that rule, so that each election rule is explained once.
  */

@@ -19,7 +19,7 @@ interface PartDocument<F extends Fact> {
   readonly step: { readonly index: number; readonly action: StepAction } | null;
   /** Time at which the section's scenario step starts, in ms since the first event of the trace. */
   readonly start?: number;
-  /** This section's heading, as data instead of text. */
+  /** The heading of this explanation section, as a language-neutral object whose `kind` selects the text. */
   readonly heading: F;
   readonly facts: readonly (FactWithLines<F> & {
     /** A label that is printed before the sentence, such as a sid or a partition name. */
@@ -45,7 +45,10 @@ interface ClosingFields<F extends Fact> {
 interface BriefDocument<F extends Fact> extends Envelope {
   /** The main answer: which server leads and by which rule, or why there is no leader. */
   readonly answer: FactWithLines<F>;
-  /** Has one entry if the trace is truncated, and is empty otherwise. `line` is the trace's last usable line. */
+  /**
+   * What the explanation cannot know: one entry if the trace is cut off after `line`, its last usable line. Otherwise
+   * empty.
+   */
   readonly unknown: readonly { readonly kind: "cut"; readonly line: number }[];
   /** The leader that the scenario expects, and whether the expectation was met. */
   readonly expect?: { readonly leader: number | null; readonly met: boolean };

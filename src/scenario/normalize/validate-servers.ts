@@ -56,7 +56,7 @@ export function normalizeServers(
 
 interface Defaults {
   epoch: number | undefined;
-  /** The lowest default epoch. It applies when a server's epoch is taken from its zxid. */
+  /** The minimum for a server's epoch if the scenario gives no epoch, so that it is taken from the zxid. */
   minEpoch: number;
   electionEpoch: number;
   /** The default weight of a server that is in a group. */

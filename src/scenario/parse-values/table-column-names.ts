@@ -95,7 +95,7 @@ export function parseCellValue(field: Field, cell: string, name = ""): unknown {
   const named = field === "sid" ? sidFromName(text) : field === "epoch" ? labelledEpoch.exec(text)?.[1] : undefined;
   const digits = wholeNumber(text) ?? named;
   if (hexadecimal.test(name) && /^[\da-f]+$/i.test(digits ?? text)) return `0x${digits ?? text}`;
-  // Return other values as text. A zxid written as `1-3` becomes `1:3` (epoch:counter).
+  // Return a cell that is not a number as a string. A zxid written as `1-3` becomes `1:3` (epoch:counter).
   if (digits === undefined) return field === "zxid" ? text.replace(/^(\d+)\s?[-–]\s?(\d+)$/, "$1:$2") : cell;
   const number = Number(digits);
   return Number.isSafeInteger(number) ? number : BigInt(digits);

@@ -5,7 +5,9 @@
 import type { Cluster } from "../model/cluster.ts";
 import type { Description } from "../model/unvalidated-scenario.ts";
 
-/** The sids in a table, and the likely size (`of`) of the whole ensemble. */
+/**
+ * Describes a server table that seems incomplete: the `sids` that it lists, and the likely size (`of`) of the ensemble.
+ */
 export interface MissingServers {
   readonly sids: readonly number[];
   readonly of: number;
@@ -26,6 +28,7 @@ export function findMissingServers(
   if (!isTable || leader !== null || !startsAllServers || sids.length < 2) return undefined;
   const [lowestSid = 0, highestSid = 0] = [sids[0], sids.at(-1)];
   const of = highestSid % 2 === 0 ? highestSid + 1 : highestSid;
-  // Warn only if the listed servers are a majority of the guessed size. The guess needs sids that count from 1, not 0.
+  // Report missing servers only if the sids start at 1 or higher, and the table lists a majority of the guessed
+  // ensemble.
   return lowestSid > 0 && of > sids.length && sids.length * 2 > of ? { sids, of } : undefined;
 }

@@ -36,11 +36,10 @@ export interface Outage {
    */
   readonly endedBy: number | null;
   /**
-   * Set if the cluster stayed down until a scenario step, such as a restart, repaired it. Holds that step and the ms
-   * from then until recovery.
+   * The scenario step, such as a restart, that ended the outage, and the ms from that step until recovery.
    *
-   * The time before that step has no meaning, because the scenario does not say how long to wait. If it does say so,
-   * with a `wait` step, this field is absent.
+   * Absent if the cluster recovered by itself, or if a `wait` step gave the outage its length. Without a `wait` step,
+   * the time before the repair is arbitrary.
    */
   readonly revival?: RecoveryStep;
   /** The first phase of the outage: the ms until some server noticed the failure and started an election. */
@@ -52,8 +51,8 @@ export interface Outage {
   /** The ms wasted on leaders that were elected but never served clients. */
   readonly vainMs: number;
   /**
-   * The ms of voting, until the new leader had a quorum. `waitMs` is its wait for a better vote after that. `servingMs`
-   * is the remaining time until it served clients.
+   * The ms of voting until the new leader had a quorum. Two phases follow: the wait for a better vote (`waitMs`), and
+   * the time until the leader serves clients (`servingMs`).
    */
   readonly votesMs: number;
   readonly waitMs: number;
@@ -67,7 +66,7 @@ export interface RecoveryStep {
 
 /** Two moments in a server's latest election: when its vote got a quorum, and when it became the leader. */
 interface ElectionProgress {
-  /** When the server's vote reached a quorum, in ms without idle periods (see `ActiveTimeClock`). */
+  /** When the server's vote reached a quorum, in ms. The idle time at the end of each scenario step is not counted. */
   readonly quorum?: number;
   readonly decided?: number;
   /** The trace timestamp at which the server decided that it is the leader. */
@@ -87,7 +86,9 @@ export class OutageTracker {
   readonly #following = new Map<number, number>();
   readonly #serving = new Set<number>();
   readonly #electionProgress = new Map<number, ElectionProgress>();
-  /** The leader that each server chose during the outage, by sid. "3 5" means S3, chosen in electionEpoch 5. */
+  /**
+   * For each sid, the leader that the server chose during the outage and the electionEpoch, as a string such as "3 5".
+   */
   readonly #choices = new Map<number, string>();
   readonly #failedChoices = new Set<string>();
   /** The times at which newly elected leaders failed before serving clients, during the current outage. */
@@ -97,7 +98,10 @@ export class OutageTracker {
   #isQuorumPossible = true;
   readonly #outages: Outage[] = [];
   #servingLeader: number | undefined;
-  /** When the current outage began. `t` is the trace timestamp, and `at` is the time without idle periods. */
+  /**
+   * When the current outage began: as a trace timestamp (`t`), and on a clock that skips the idle time between scenario
+   * steps (`at`).
+   */
   #outageStart: { readonly at: number; readonly t: number } | undefined;
   /** The timestamp of the latest event. Events with the same timestamp are evaluated together. */
   #t = Number.NEGATIVE_INFINITY;
@@ -140,7 +144,7 @@ export class OutageTracker {
   }
 
   add(event: TraceEvent): void {
-    // Skip message and timeout events. Some callers omit them, and the measured times must be the same either way.
+    // Outages are measured without message and timeout events, so that the result is the same if a caller omits them.
     const { type } = event;
     if (type === "send" || type === "receive" || type === "timeout") return;
     const { t } = event;
@@ -191,15 +195,15 @@ export class OutageTracker {
     this.#following.delete(sid);
     this.#serving.delete(sid);
     this.#electionProgress.delete(sid);
-    // A leader can seem to be serving when a log begins. If it then gives up with "quorum-never", it never served.
+    // A leader that gives up with "quorum-never" never served clients, even if it seemed to when the log began.
     if (reason === "quorum-never" && sid === this.#servingLeader) this.#servingLeader = undefined;
     const { now } = this.#clock;
     if (to === "LOOKING") this.#noticed ??= { at: now, reason };
     const choice = this.#choices.get(sid);
     if (choice === undefined) return;
     this.#choices.delete(sid);
-    // One failed leader makes all its followers give up, but is only one failure. Its own timeout ("quorum-never") is
-    // recorded as well, because that can come much later.
+    // Count a failed leader only once, although each of its followers gives up separately. The leader's own timeout
+    // ("quorum-never") is always recorded, because it can come much later.
     if (this.#failedChoices.has(choice) && reason !== "quorum-never") return;
     this.#failedChoices.add(choice);
     this.#failureTimes.push(now);
@@ -210,7 +214,7 @@ export class OutageTracker {
   }
 
   #handleDecision({ sid, leader, via, t, electionEpoch }: DecideEvent): void {
-    // Choosing a leader can end an outage but never start one, so check again only if no leader is serving.
+    // If no leader is serving, check for the end of the outage. A server's choice of leader never starts an outage.
     if (this.#servingLeader === undefined) this.#changed = true;
     this.#following.set(sid, leader);
     if (via !== "quorum") return;
@@ -268,8 +272,8 @@ export class OutageTracker {
     ];
     const step = this.#needsScenarioStep ? this.#step : undefined;
     const recoveryStep = this.#hadWaitStep ? undefined : step;
-    // Convert the timestamps in `phaseEndTimes` into the durations of the outage's phases. A phase that did not occur
-    // has length 0.
+    // `at` advances through `phaseEndTimes` to give the duration of each phase of the outage. A phase that did not
+    // occur has length 0.
     let { at } = recoveryStep ?? outageStart;
     const [noticedMs = 0, tooFewMs = 0, vainMs = 0, votesMs = 0, waitMs = 0] = phaseEndTimes.map((moment = at) => {
       const begun = at;

@@ -61,8 +61,8 @@ function buildSynchronizedFact(
   const epochWrite = epochs.find(
     (other) => isCurrentEpochOf(other, leader) && other.sid === sid && eventIndex.lineOf(other) > line,
   );
-  // TRUNC can leave removed writes in the learner's data tree. Real logs show this only when the learner starts
-  // serving.
+  // Find the event in which the learner starts serving. In real logs, only this event shows the writes that TRUNC left
+  // in the learner's data tree.
   const broadcastEvent = phases.find(
     (other) =>
       other.sid === sid && other.phase === "broadcast" && eventIndex.lineOf(other) > line && other.detail.inTree,

@@ -103,7 +103,9 @@ function downAfter(part: Part | undefined, before: Part | undefined): readonly n
   return (part ?? before)?.down ?? [];
 }
 
-/** One run may have a scenario step that the other lacks. Looks one step ahead to find out which run that is. */
+/**
+ * Returns which of two compared runs has an extra scenario step at this point, judging by the next step of each run.
+ */
 function findExtraPart(
   [one, nextOne]: readonly Part[],
   [other, nextOther]: readonly Part[],
@@ -241,7 +243,10 @@ function earlier(one: Act | undefined, other: Act | undefined): Act | undefined 
   return (other.round ?? 0) < (one.round ?? 0) ? other : one;
 }
 
-/** Describes a server that did not act at time `t`: its last vote, and whether it was down. */
+/**
+ * Describes a server that neither voted nor decided at time `t` in one of two compared runs. Gives its last vote, and
+ * whether it was down.
+ */
 function describeInaction(sid: number, t: number, { parts, down }: Pair, side: 0 | 1, votes: ActsOf): ServerAction {
   const part = parts[side];
   const cast =

@@ -51,7 +51,7 @@ export class ElectionFinder implements SegmentSink {
     for (const timed of records) this.#segmenter.add(timed);
   }
 
-  /** Signals that the logs have no more records for now. */
+  /** Tells the election finder that the live logs have no new records for now. */
   pause(): void {
     if (this.#segmenter.pause() && this.#begun)
       this.#listener.pause?.(this.#summary.finish(this.#number + 1, undefined));

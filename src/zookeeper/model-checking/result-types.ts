@@ -1,4 +1,4 @@
-/** The safety properties that `zk-elect check` tests. Comments on the types in this file appear in the JSON Schema. */
+/** The names of the safety properties that `zk-elect check` tests. */
 
 export const propertyNames = ["agreement", "one-leader", "best-vote"] as const;
 /**
@@ -24,8 +24,8 @@ export type FaultKind = (typeof faultKinds)[number];
 export interface CheckBounds {
   readonly wait: WaitRule;
   /**
-   * If present, at most this many one-way connections may delay their messages. All other messages arrive in a fixed
-   * order, before any timer expires.
+   * The maximum number of slow one-way connections, which may delay their messages. If present, all other messages
+   * arrive in a fixed order, before any timer expires.
    */
   readonly slow?: number;
   /** The maximum number of lost messages, resend timeouts and crashes in one run. */

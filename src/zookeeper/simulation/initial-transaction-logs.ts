@@ -23,7 +23,7 @@ function historyOf(server: Disk, common: TransactionLog, commitLogCount: number)
   const { zxid, epoch, acceptedEpoch } = server;
   const snapshot = server.snapshot ?? impliedSnapshot(server);
   const log = server.log ? appendToLog(logUpTo(common, beforeLog(server)), runsOf(server.log)) : logUpTo(common, zxid);
-  // The first transaction after a snapshot starts a new log file.
+  // Find the first transactions after the snapshot, because ZooKeeper starts a new transaction log file there.
   const [newest] = logAfter(log, snapshot);
   const [oldest] = log;
   const begins = [oldest, newest].flatMap((run) => run?.first ?? []);

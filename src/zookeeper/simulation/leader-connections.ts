@@ -48,8 +48,8 @@ export class LeaderConnections {
   /** True if a leader has just disconnected a learner, and the learner has not reacted yet. */
   #hasDropped = false;
   /**
-   * Packets about this zxid or later are held back until the next scenario step. This simulates a write that reaches
-   * only some servers.
+   * The first zxid whose packets are held back until the next scenario step, to simulate a write that reaches only some
+   * servers.
    */
   #heldFrom: bigint | null = null;
 
@@ -173,8 +173,8 @@ export class LeaderConnections {
   }
 
   /**
-   * A scenario can block acknowledgements, so that the leader eventually disconnects its learners. Returns the virtual
-   * time of the next such disconnect, in ms. The scenario step may end before then.
+   * Returns the virtual time in ms at which a leader next disconnects a learner whose acknowledgement the scenario
+   * holds back. Returns Infinity if there is none.
    */
   nextAckTimeout(): number {
     let next = Number.POSITIVE_INFINITY;
@@ -240,7 +240,9 @@ export class LeaderConnections {
     }
   }
 
-  /** Ends a write that reached only some servers: the blocked proposals and acknowledgements can now be delivered. */
+  /**
+   * Releases the proposals and acknowledgements that were held back to simulate a write that reaches only some servers.
+   */
   release(): void {
     if (this.#heldFrom === null) return;
     this.#heldFrom = null;
@@ -308,7 +310,7 @@ export class LeaderConnections {
         leadership.givesUpAt = Number.POSITIVE_INFINITY;
         return undefined;
       }
-      // A leader does not notice the loss of its quorum at once. It keeps proposing until its next periodic check.
+      // A leader notices the loss of its quorum only at its next periodic check. Set it to give up then.
       if (leadership.givesUpAt === Number.POSITIVE_INFINITY) {
         leadership.givesUpAt = this.#limits.nextQuorumCheck(leadership, this.#clock.now);
       }
@@ -360,7 +362,7 @@ export class LeaderConnections {
   }
 
   /**
-   * Checks whether a learner's failed attempts to connect are refused at once, instead of timing out. They are if its
+   * Checks whether a learner's connection attempts are refused at once instead of timing out. This is the case if its
    * chosen leader is reachable.
    */
   #isRefused(node: Node): boolean {

@@ -151,7 +151,7 @@ export function parseConfig(name: string, source: SourceText, properties: readon
     // If a key is repeated, ZooKeeper uses only the last line. Keep repeated `server.N` lines anyway, to report them.
     if (lastByKey.get(key) !== property && !key.startsWith("server.")) continue;
     const raw = source.locate(property.line).text;
-    // If the setting comes from an environment variable, quote the variable instead of the generated setting.
+    // Detect a setting that comes from an environment variable, so that the report can quote the variable.
     const isVariable = !/^(?:server|group|weight)\./.test(key) && raw.includes(`_`) && !raw.includes(key);
     const named = evidenceOf(source, property);
     const evidence = isVariable && raw.includes(property.value) ? { ...named, text: raw.trim() } : named;
@@ -228,7 +228,7 @@ export function selectActiveConfigs<T extends Versioned>(configs: readonly T[]):
     const versions = [...own.map(versionOf), ...named.map((version) => BigInt(`0x${version ?? "0"}`))];
     return versions.reduce((highest, each) => (each > highest ? each : highest), 0n);
   };
-  // Compare versions per host, because hosts may be at different versions.
+  // Keep only the newest dynamic configuration file of each host. Hosts may have different configuration versions.
   return configs.filter((config) => !isDynamic(config) || versionOf(config) === latestOn(config.shown?.host));
 }
 

@@ -9,7 +9,8 @@ export interface HostAddress {
   readonly host: string;
   readonly address: string;
   /**
-   * The name of the host that has this address. It equals `host`, unless the address comes from a line of /etc/hosts.
+   * The name of the host that has this IP address: the name in /etc/hosts, or else the host on which `ip addr` or
+   * `ifconfig` ran.
    */
   readonly name: string;
   /**

@@ -105,7 +105,7 @@ function evaluateChain(port: number, chains: ReadonlyMap<string, Chain>, name: s
       return "shut";
     }
     if (target === "RETURN") {
-      // This RETURN rule applies only to some hosts. It is unknown whether they include the other ZooKeeper servers.
+      // This iptables RETURN rule applies only to some hosts, which may or may not include the other ZooKeeper servers.
       if (isPartial) return "unsure";
       break;
     }

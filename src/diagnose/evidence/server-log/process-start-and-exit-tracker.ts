@@ -64,7 +64,7 @@ interface PendingError {
   readonly signature: string;
   readonly errorLine: Evidence;
   reason: string | null;
-  /** Later repetitions of the error, which show that the process was still running. */
+  /** The later log lines that repeat this error. They show that the server process was still running. */
   repeats?: Occurrence;
   /**
    * Whether the server has become a leader or follower since the error. A new role starts new request threads, so the
@@ -95,7 +95,7 @@ export class ProcessTracker {
   /** Whether the server logged an error that explains its last exit. */
   #isLastExitExplained = false;
   #pending: PendingError | undefined;
-  /** A warning that is not fatal itself, but explains a later "Invalid config". */
+  /** A logged warning about the configuration. It may give the reason for a later "Invalid config" error. */
   #configWarning: PendingError | undefined;
   #hasRun = false;
   /** Whether the log contains "Starting quorum peer". That message is missing if the log level is WARN. */
@@ -200,8 +200,8 @@ export class ProcessTracker {
   }
 
   #recordExit(code: number | null, evidence: Evidence): void {
-    // Exit code 0 or no code usually means a normal exit. Treat it as a failure only if the process logged a fatal
-    // error first.
+    // Record a non-zero exit code as a failure. Any other exit is a failure only if the server logged a fatal error
+    // first.
     if (code !== null && code !== 0) this.#recordEnd(code, evidence);
     else if (this.#pending) this.#recordEnd(null, evidence);
     else if (!this.hasExited) this.#isLastExitExplained = false;
@@ -229,7 +229,8 @@ export class ProcessTracker {
       !this.hasExited &&
       /ConfigException: /.test(args["cause"] ?? "")
     ) {
-      // An embedded server logs a configuration exception without a preceding "Invalid config" line.
+      // Treat a ConfigException as an "Invalid config" error. A server embedded in another application logs only the
+      // exception.
       this.#pending = { signature: "invalid-config", errorLine: evidenceOf(record), reason: args["cause"] ?? null };
     } else if (signature === "caused-by" && this.#configWarning && informativeReason(args["cause"] ?? null) === null) {
       // Ignore this "Caused by" line, because the earlier warning in `#configWarning` explains the error better.
@@ -252,7 +253,7 @@ export class ProcessTracker {
       const before = reason === null ? this.#pending : undefined;
       const hasEarlierSpecificReason =
         signature === "invalid-config" && before?.reason && !genericError.test(before.reason);
-      // If an earlier line explains the error, quote that line instead.
+      // Choose the log line to quote for this error. Prefer an earlier line that gives the reason.
       const quotedLine = (hint ?? (hasEarlierSpecificReason ? before : undefined))?.errorLine ?? evidenceOf(record);
       // If an OutOfMemoryError follows another fatal error, treat it as the reason for that error.
       if (signature === "out-of-memory" && this.#pending) this.#pending.reason = reason;

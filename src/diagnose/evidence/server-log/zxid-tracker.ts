@@ -32,7 +32,9 @@ export interface TruncationRemnant {
 export interface OverwrittenData {
   readonly lostZxid: LoggedZxid;
   readonly leader: number;
-  /** The leader's zxid, and the log line in which this server takes over the leader's data. */
+  /**
+   * The zxid of the leader whose data replaced the server's data. Its evidence is the log line of that synchronization.
+   */
   readonly leaderZxid: LoggedZxid;
   /** Whether the server truncated its transaction log. */
   readonly wasTruncated: boolean;
@@ -51,8 +53,8 @@ export class ZxidTracker {
   /** The data that this server lost by synchronizing with a leader whose database was empty. */
   lostToEmptyLeader: OverwrittenData | undefined;
   /**
-   * Data that this server lost by synchronizing with a leader whose data is from an older epoch. That is normal if no
-   * client was served in the newer epoch.
+   * The data that this server lost by synchronizing with a leader from an older epoch. Such a loss is normal if the
+   * server's newer epoch never served clients.
    */
   lostToOlderLeader: OverwrittenData | undefined;
   /** The last zxid that the server logged as its own. */
@@ -97,7 +99,8 @@ export class ZxidTracker {
         this.#recordSync(entry);
         break;
       case "quorum":
-        // The server now leads a quorum, so no other server will restore the transactions that it lost.
+        // The server has become the leader, so its data loss is permanent: no other server will send it the lost
+        // transactions.
         if (this.loss) this.loss.isPermanent = true;
         break;
       case "notification":
@@ -117,7 +120,7 @@ export class ZxidTracker {
       leaderZxid: { zxid: leaderVote.zxid, evidence },
       wasTruncated: mode === "TRUNC",
     };
-    // An empty leader erases only data from before its election. Data from a later epoch came from that leader, so it
+    // Check that the server's data is older than this leader's election. Newer data came from the leader itself, so it
     // is not lost.
     const isOlder =
       epochOf(ownZxid.zxid) <= leaderVote.peerEpoch || (zxid !== null && epochOf(ownZxid.zxid) < epochOf(zxid));
@@ -140,14 +143,14 @@ export class ZxidTracker {
       this.loss ??= { beforeRestart, afterRestart, isPermanent: false };
     this.lastZxid = afterRestart;
     this.#isRestarted = false;
-    // Ignore a zxid with counter 0. It only marks a new epoch (Leader.startZkServer), and has no transaction that could
-    // be lost.
+    // Remember the zxid, to detect data loss at the next restart. A zxid with counter 0 is skipped: it marks a new
+    // epoch, not a transaction (Leader.startZkServer).
     if (!this.loss && counterOf(afterRestart.zxid) !== 0) this.#zxidBeforeRestart = afterRestart;
   }
 
   /**
-   * A server that lost data in a restart gets it back when it syncs, provided that the leader has the data. Clears
-   * `loss` in that case, and otherwise marks it as permanent.
+   * Updates the recorded data loss when the server synchronizes with a leader. The loss is cleared if the leader has
+   * the data, and is otherwise permanent.
    */
   #recordSync({ mode, zxid }: Extract<Entry, { kind: "sync" }>): void {
     const { loss } = this;

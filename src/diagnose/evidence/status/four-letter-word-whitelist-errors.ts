@@ -16,7 +16,9 @@ const command =
   /(?<![\w./-])(?:ruok|mntr|conf|cons|crst|dirs|dump|envi|gtmk|isro|srst|srvr|stat|stmk|wch[cps])(?![\w./-])/g;
 const refusal =
   /not executed because|could not execute|n['o]t allowed|not in (?:the )?['"]?(?:4lw\.commands\.)?whitelist|not enabled/i;
-/** Matches the "is not executed" message that the server itself logs or replies. Other code handles that message. */
+/**
+ * Matches ZooKeeper's own message that a four-letter word "is not executed", as opposed to a monitoring tool's message.
+ */
 const serverMessage = /\bCommand \w+ is not executed|^\s*\w{4} is not executed/;
 
 export function readRefusedCommands(document: Document): RefusedCommands[] {

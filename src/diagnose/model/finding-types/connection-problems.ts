@@ -16,13 +16,13 @@ export type ConnectionFinding =
       /** The port that `peer` really listens on. Present if other servers connect to a different port. */
       readonly port?: number;
       /**
-       * Present if `peer` listens on the right address, but connections are still refused. Something in between, such
-       * as a proxy, must be refusing them.
+       * Present if the peer listens on the right address, but something in front of it, such as a proxy, refuses the
+       * connections.
        */
       readonly fronted?: true;
       /**
-       * Present if the servers in `sids` connect to the servers in `by`, which never connect back. The likely reason is
-       * that `by` still use old IP addresses.
+       * Present if the servers in `sids` connect to the servers in `by`, but get no connection back. The servers in
+       * `by` probably still use old IP addresses.
        */
       readonly uncalled?: { readonly sids: readonly number[]; readonly by: readonly number[] };
       /** Present if the input shows that the firewalls of the peers are off. */
@@ -69,7 +69,7 @@ export type ConnectionFinding =
        * LOOKING.
        */
       readonly silentMs: number | null;
-      /** Whether the peer did receive this server's votes. */
+      /** Whether the peer receives this server's votes, although this server receives nothing from the peer. */
       readonly isHeard: boolean;
       readonly longestWaitMs: number;
     }
@@ -81,8 +81,8 @@ export type ConnectionFinding =
       readonly kind: "server-down";
       readonly since: string | null;
       /**
-       * The time of the last failed connection to the server, or null if connections still fail when the logs end. The
-       * server may be back since then: a log at level WARN would not show its return.
+       * The time of the last failed connection to the missing server, or null if connections still fail when the logs
+       * end. The server may have returned since, which a log at level WARN would not show.
        */
       readonly until: string | null;
       readonly standing: QuorumState;

@@ -76,8 +76,8 @@ export type ProcessFinding =
   /** A command that was meant to start a server failed. `call` is the correct way to call the script. */
   | { readonly kind: "not-started"; readonly why: FailedStartCause; readonly script: string; readonly call: string }
   /**
-   * A rolling update went too fast. It stopped one pod (`ended`) when the previous pod (`started`) had run for only
-   * `age` seconds.
+   * A Kubernetes rolling update stopped the pod `ended` too early. The previously updated pod, `started`, had run for
+   * only `age` seconds.
    */
   | { readonly kind: "hasty-update"; readonly started: string; readonly ended: string; readonly age: number }
   /**
@@ -89,10 +89,10 @@ export type ProcessFinding =
       readonly meant: boolean;
       readonly hosts: readonly string[];
       /**
-       * Present if the input has server lines that the server did not read. `why` gives the reason:
+       * Present if a standalone server did not read the `server.N` lines that are in the input. `why` gives the reason:
        * - `elsewhere`: the lines are in `file`, but the server loaded the file `read`
        * - `later`: the lines were added after startup
-       * - `kept`: the lines are set for a container whose image kept an existing configuration file
+       * - `kept`: the lines are set for a container whose Docker image kept an existing configuration file
        */
       readonly unread?: {
         readonly read: string;
@@ -100,8 +100,8 @@ export type ProcessFinding =
         readonly why: "elsewhere" | "later" | "kept";
       };
       /**
-       * The servers in a client's connect string. Present if this string is the only sign that the user wanted an
-       * ensemble.
+       * The servers in a client's connect string. Present if only this string suggests that the standalone server
+       * should be in an ensemble.
        */
       readonly listed?: readonly string[];
       /**

@@ -68,7 +68,7 @@ function findInLogs(facts: Facts): FindingOf<"ids-moved">[] {
     const { sid: id, stream, args, first } = tally;
     const host = args["host"] ?? "";
     const wanted = idOfHost(host, facts) ?? idFromLoggedAddresses(host, facts);
-    // Skip a host name that several servers log, because they may all run on one machine.
+    // If servers with different ids log the same host name, they may all run on one machine. That is not reported.
     const isShared = latest.some((one) => one !== tally && one.args["host"] === host && one.sid !== id);
     const serves = logs.some((log) => log.stream === stream && log.roles.isSynchronised);
     const isIdDuplicated = latest.some((one) => one !== tally && one.sid === id);

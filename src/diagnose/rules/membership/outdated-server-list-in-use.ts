@@ -70,8 +70,8 @@ function findServersContactingUnlistedPeers({ answers, configs, logs }: Facts): 
 }
 
 /**
- * Since 3.5, servers send their server list to each other, so an old list can replace a correct zoo.cfg. Returns
- * whether that can explain this server's old list. To tell, the input must include its zoo.cfg.
+ * Returns whether this server may have received its outdated server list from a peer. That needs ZooKeeper 3.5 or
+ * later, and the server's own zoo.cfg must be in the input.
  */
 function canReceiveListFromPeer({ sid, isAtLeast36 }: ServerLog, { configs, myids }: Facts): boolean {
   const lists = configs.filter(({ servers }) => servers.size > 1);
@@ -98,7 +98,7 @@ function findOldLists(facts: Facts): FindingOf<"old-list">[] {
     const strangers = sortUnique(new Set(group.flatMap((one) => one.strangers)));
     const seen = group.flatMap(({ log }) => strangers.flatMap((sid) => log.unreachable.get(sid)?.seen ?? []));
     const times = seen.flatMap(({ first, last }) => [first.ms ?? 0, last.ms ?? 0]);
-    // A starting server may use an outdated server list for a short time. Do not report that.
+    // Report nothing if the server used the outdated server list only briefly, which can happen during startup.
     if (seen.length === 0 || (how !== "unread" && Math.max(...times) - Math.min(...times) < graceMs)) return [];
     const sids = sidsOf(group.map(({ log }) => log));
     return [findingFromLogs(isLed ? "warning" : "error", sids, seen, { kind: "old-list", how, strangers, isLed })];

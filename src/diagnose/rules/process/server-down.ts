@@ -91,8 +91,8 @@ function reportGoneServers(
       const mayHaveLeader = leader !== null || !facts.logs.some(({ hasInfoLines }) => hasInfoLines);
       const isRecent =
         lastedMs < (mayHaveLeader || facts.logs.every((log) => !sids.includes(log.sid)) ? minDownMs : graceMs);
-      // A server that is missing only briefly may just be starting. Ignore it, unless it ran earlier and there is no
-      // leader now.
+      // Do not report a server that has been missing only briefly, because it may be starting. The exception is a
+      // server that ran earlier, if there is no leader now.
       if (isRecent && (mayHaveLeader || since === undefined)) return [];
       const severity = have === need && !isRecent ? "warning" : "note";
       return [

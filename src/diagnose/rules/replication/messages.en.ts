@@ -41,8 +41,8 @@ const syncedText = (synced: readonly number[] | null) =>
       : `only ${servers(synced)} ${pluralForm(synced, "was", "were")} synchronized`;
 
 /**
- * Returns "A quorum needs N servers". If N servers were synchronized and the leader still failed, zk-elect has the
- * wrong quorum size, so the sentence is left out.
+ * Returns the sentence "A quorum needs N servers". Returns "" if the leader failed with N servers synchronized, because
+ * N must then be wrong.
  */
 const neededText = ({ need, synced }: { readonly need: number; readonly synced: readonly number[] | null }) =>
   need > 1 && (synced?.length ?? 0) < need ? `. A quorum needs ${need} servers` : "";

@@ -10,8 +10,8 @@ import { addStepsForExistingData } from "../../shared-messages/zh-CN/data-recove
 const usualValues: Readonly<Record<string, number>> = { tickTime: 2000, initLimit: 10, syncLimit: 5 };
 
 /**
- * Returns [problem, fix, effect] for a rejected setting. If `effect` is left out, the report says that the server does
- * not start.
+ * Describes a zoo.cfg setting that ZooKeeper rejects, as [problem, fix, effect]. The default effect is that the server
+ * does not start.
  */
 function describeRefusal({ problem, key, value, other }: FindingOf<"refused-setting">): [string, string, string?] {
   switch (problem) {

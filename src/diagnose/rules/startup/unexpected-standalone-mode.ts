@@ -54,7 +54,7 @@ function findStandaloneByStatus(facts: Facts): FindingOf<"stand-alone">[] {
   const { answers } = facts;
   const standalone = responsesInMode("standalone", facts);
   if (standalone.length === 0) return [];
-  // If the user queried several servers, assume that the standalone server is meant to be in an ensemble with them.
+  // The standalone server was probably meant to be in an ensemble if the user queried several servers.
   const meant =
     standalone.length > 1 ||
     answers.some(({ mode }) => mode === "leader" || mode === "follower") ||
@@ -83,7 +83,7 @@ function findStandaloneByLogs(facts: Facts): FindingOf<"stand-alone">[] {
   const meant = isKnown || others.length > 0;
   const read = readConfigs.find(({ evidence }) => standalone.some(({ first }) => first.file === evidence.file));
   const given = configs.find(({ servers }) => servers.size > 1);
-  // If the input has logs of other servers too, the given zoo.cfg may not belong to the standalone server.
+  // Check that all logs are from standalone servers. Otherwise the zoo.cfg in the input may belong to another server.
   const isOnlyServer = logs.every(({ stream }) => streams.has(stream));
   const unread = read && given && isOnlyServer ? { unread: explainUnreadConfig(given, read) } : {};
   const configsWithoutServers = configs.filter(
@@ -92,8 +92,8 @@ function findStandaloneByLogs(facts: Facts): FindingOf<"stand-alone">[] {
   const unseen = [read?.evidence ?? [], [...(given?.servers.values() ?? [])][0]?.evidence ?? []].flat();
   const lines = "unread" in unread ? unseen : configsWithoutServers.map(({ firstSetting }) => firstSetting);
   const seen = [...standalone, ...[...lines, ...(isKnown ? [] : others)].map(singleOccurrence)];
-  // A standalone server never logs its id. If the log has one from an election, a second process probably wrote to the
-  // same file, so do not use that id.
+  // Detects a server id that a second process probably wrote to the same log file. A standalone server never logs its
+  // own id.
   const isIdOfOtherProcess = ({ sid, last }: FailureCount) =>
     logs.some((log) => log.sid === sid && log.logsState && (log.start?.ms ?? 0) <= (last.ms ?? 0));
   const named = sidsOf(standalone.filter((one) => !isIdOfOtherProcess(one))).filter(isKnownSid);
@@ -108,8 +108,8 @@ function findStandaloneByLogs(facts: Facts): FindingOf<"stand-alone">[] {
 }
 
 /**
- * Guesses the id of a standalone server, which never logs it. Such a server has no election port, so look for the one
- * id that refuses its peers' connections and has no log.
+ * Returns the one server id that refuses connections and has no log. This is probably the standalone server, which
+ * opens no election port and never logs its id.
  */
 function findRefusingServer(logs: readonly ServerLog[]): number[] {
   const refused = logs.flatMap(({ unreachable }) =>

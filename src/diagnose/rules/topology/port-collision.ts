@@ -94,7 +94,10 @@ function findRepeatedPorts(config: ConfigFile, owner: number | undefined): Findi
   );
 }
 
-/** Returns a key such as "1 quorum,1 election", which means that server 1 uses one port for both purposes. */
+/**
+ * Returns the key that identifies a collision between one server's quorum and election ports, such as "1 quorum,1
+ * election".
+ */
 function peerPortsKey(use: AssignedPort | undefined): string {
   return `${use?.id} quorum,${use?.id} election`;
 }
@@ -104,8 +107,8 @@ function hostAndPortOf([first]: readonly AssignedPort[]): string {
 }
 
 /**
- * Returns the `clientPort` setting as a port of the server that uses this zoo.cfg (`owner`). If that server is unknown,
- * a collision is certain only if every `server.N` line has the same port.
+ * Returns the `clientPort` of a zoo.cfg as a port of `owner`, the server that uses the file. If `owner` is unknown,
+ * returns the port only if every `server.N` line uses it too.
  */
 function ownClientPort(
   { settings, servers }: ConfigFile,
@@ -148,8 +151,8 @@ function findSharedClientPorts(facts: Facts): FindingOf<"port-collision">[] {
 }
 
 /**
- * Two servers with the same address collide on several ports, but only the quorum port is reported. Returns whether
- * `other` is that collision, and `one` repeats it for another port.
+ * Returns whether `one` is an election or client port collision between the same servers as the quorum port collision
+ * `other`. Only the quorum port is then reported.
  */
 function isOtherPortOfSameServers(one: Collision, other: Collision): boolean {
   const ids = ({ uses }: Collision, what: string) =>

@@ -68,7 +68,7 @@ export type RaftEvent =
       readonly term: number;
       readonly was: number;
       readonly from: number;
-      /** The kind of message that carried the higher term. */
+      /** The kind of Raft message from which the server learned of the higher term. */
       readonly by: string;
     }
   /** A server appends the entries with indexes `first` to `last` to its log. */

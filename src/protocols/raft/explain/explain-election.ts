@@ -84,7 +84,8 @@ function answerOf({ header, events, result }: RaftTrace, run: RaftRun): RaftStat
 
 function leadsFact(candidacy: Candidacy, step: Step, run: RaftRun): RaftStatement {
   const { event, end, won, line, ballots } = candidacy;
-  // Find the moment at which the winner timed out. With pre-vote, that is the start of its trial election.
+  // Find the candidacy that the Raft winner began when its election timeout expired. With pre-vote, that is its trial
+  // election.
   const timeoutCandidacy = step.candidacies.findLast(
     (one) => one.event.sid === event.sid && one.event.cause === "timeout" && one.line <= line,
   );

@@ -115,7 +115,8 @@ function findUnlistedIds(members: readonly ConfiguredContainer[]): LocatedError[
   return members.flatMap((one): LocatedError[] => {
     const { name, myid, setup } = one;
     const sids = [...rolesIn(one).keys()];
-    // Skip a container whose id is missing. The input may be only a part of the real file.
+    // Report nothing if the container's id is in a `server.N` line, or is not set. The id may be set in a part of the
+    // file that the input lacks.
     if (!myid || setup?.isIdSet === false || sids.includes(Number(myid.text))) return [];
     const id = /^\d+$/.test(myid.text) ? myid.text : quote(myid.text);
     return [{ line: myid.line, fault: ["idNotListed", name, id, sids] }];

@@ -75,10 +75,12 @@ export function isGeneralStatement(text: string, words: readonly Token[]): boole
     hasEvent = true;
     const before = clause.text.slice(0, first.at - clause.at).replace(sequencePhrase, "");
     const after = clause.text.slice(last.at + last.text.length - clause.at);
-    // Remove event phrases such as `can no longer reach`. Their "can" would otherwise look like a general rule.
+    // Remove event phrases such as `can no longer reach` from the clause, so that their "can" is not treated as a sign
+    // of a general statement.
     const others = events.reduce((rest, { text: event }) => rest.replace(event, " "), clause.text);
     const isCondition = condition.test(before) || (chineseTimeClause.test(after) && /\p{Script=Han}/u.test(after));
-    // A number after a general rule is only an example, as in `use an odd number of servers, for example 3`.
+    // A number that follows a general statement is only an example, as in `use an odd number of servers, for example
+    // 3`.
     const isExample = followsRule && events.every(({ kind }) => kind === "number");
     const hasGeneralWording =
       isCondition ||

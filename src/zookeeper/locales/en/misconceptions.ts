@@ -1,6 +1,9 @@
 import type { MythGroup, MythId } from "../../teaching/content/misconceptions.ts";
 
-/** A common wrong claim and its correction. The quiz uses the first sentence of `truth` as the right choice. */
+/**
+ * The text of a common misconception (`claim`) and of its correction (`truth`). The first sentence of `truth` is also a
+ * quiz answer.
+ */
 interface MythText {
   readonly claim: string;
   readonly truth: string;

@@ -64,7 +64,7 @@ function votedText({ voters, voted, support: { need } }: WinnerNumbers): string 
 }
 
 const pausedText = (paused: number) => (paused === 0 ? "" : `，另有 ${paused} 台暂停`);
-/** Explains why a higher zxid or sid did not decide the comparison. */
+/** Chinese sentences that explain why a vote lost although it had the higher zxid or sid. */
 const undecisive = {
   zxid: "zxid 虽更大，但 epoch 已分出高下，不再比较 zxid",
   sid: "sid 虽更大，但前面已分出高下，不再比较 sid",

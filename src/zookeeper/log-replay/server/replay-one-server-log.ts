@@ -31,9 +31,7 @@ export class Replica {
   self: ServerConfig;
   /** The FastLeaderElection state, or null while nothing is known about the process. */
   fle: ServerState | null = null;
-  /**
-   * The server's final vote in its last election. Unlike `fle.current`, it does not change when the new epoch begins.
-   */
+  /** The server's final vote in its last election, with the peerEpoch that it had then. */
   decided: Ballot | null = null;
   currentEpoch: number | undefined;
   /** The server's last logged zxid at the start of its latest election. */
@@ -55,8 +53,8 @@ export class Replica {
   /** Notifications received before the election began and queued for it (FastLeaderElection.recvqueue). */
   #queuedBeforeElection: TimedRecord[] = [];
   /**
-   * A better vote that arrived during finalizeWait and was queued again. `notificationsAhead` counts the notifications
-   * to handle first.
+   * A better vote that arrived during finalizeWait, which the server put back in its queue behind `notificationsAhead`
+   * other notifications.
    */
   #requeued: { readonly record: LogRecord; notificationsAhead: number } | null = null;
   readonly #votesBeforeElection = new VotesBeforeElection();
@@ -212,7 +210,8 @@ export class Replica {
     this.#requeued = null;
     this.#waitingSinceMs = ms;
     this.#isTimeoutOverdue = false;
-    // Check whether the process has just started. Clues: a logged start, an earlier run that ended, or electionEpoch 1.
+    // The process has just started if the server was down and there is one more clue: a logged start, an earlier
+    // election, or electionEpoch 1.
     const isStart = from === "DOWN" && (hasStarted || this.decided !== null || initial?.electionEpoch === 1);
     const { reason, detail } = this.#leaveReason ?? { reason: isStart ? this.#startReason() : "left", detail: "" };
     this.#leaveReason = null;
@@ -282,8 +281,8 @@ export class Replica {
   }
 
   /**
-   * Checks whether a better vote came too late, just after finalizeWait ended. The server then decides without adopting
-   * it.
+   * Checks whether a better vote arrived just after the server's wait for better votes (finalizeWait) ended. The server
+   * does not adopt such a vote.
    */
   #arrivedAfterDecision({ vote, state }: LoggedNotification, ahead: Lookahead): boolean {
     if (!this.fle || state !== "LOOKING") return false;
@@ -346,8 +345,8 @@ export class Replica {
       const proposal = proposalNotification(this.fle);
       const isNewer = notification && before.logicalClock < proposal.electionEpoch;
       if (isNewer && this.self.canVote && !sameVote(before.proposal, proposal.vote)) {
-        // On joining a newer election, lookForLeader updates the electionEpoch first and the vote second.
-        // WorkerReceiver.run may send a reply in between, so accept the old vote with the new electionEpoch in the log.
+        // Also allow the log to show the server's old vote with its new electionEpoch. lookForLeader updates the
+        // electionEpoch before the vote, and WorkerReceiver.run may send a reply in between.
         this.#votes.add({ vote: before.proposal, electionEpoch: proposal.electionEpoch }, true);
       }
       if (!this.#reporter.isDuplicateSid) this.#context.casts.cast(this.sid, proposal, proposal.round, ms);
@@ -407,8 +406,8 @@ export class Replica {
 
   #timeOut(next: number, ms: number): void {
     if (!this.fle || !this.#looking || this.#pendingJoin) return;
-    // A timeout is unexpected once the server has a quorum. But it may have fired earlier and been logged late,
-    // especially on a busy machine.
+    // A server whose vote has a quorum should log no notification timeout. Detect a timeout that fired earlier and was
+    // logged late, as on a busy machine.
     const isLate =
       this.fle.finalizing && (this.#isTimeoutOverdue || ms - this.#lastNotificationMs < this.self.finalizeWait);
     this.#waitingSinceMs = ms;
@@ -542,8 +541,8 @@ export class Replica {
   }
 
   /**
-   * Handles a DIFF, TRUNC or SNAP line. Old releases do not log when a follower starts serving clients, so assume that
-   * it starts now if its leader already has a quorum.
+   * Handles the log line in which a follower synchronizes (DIFF, TRUNC or SNAP). If its leader already has a quorum,
+   * the follower also starts serving clients, which old releases do not log.
    */
   #synchronize(mode: PhaseEvent["detail"]["mode"], ms: number): void {
     this.#isSynchronized = true;

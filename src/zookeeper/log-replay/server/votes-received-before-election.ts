@@ -21,7 +21,10 @@ export class VotesBeforeElection {
     if (heard.state === "LOOKING") this.#kept = [...this.#kept.slice(1 - maxKept), { heard, ms }];
   }
 
-  /** Finds the recently received vote that the server has just adopted as `own`. Removes and returns it. */
+  /**
+   * Removes and returns the recently received vote that equals `own`, the server's new vote. Returns undefined if there
+   * is none.
+   */
   take(own: Ballot, ms: number): NotificationEntry | undefined {
     const late = this.#kept.find(({ heard, ms: heardMs }) => {
       const { vote, electionEpoch } = ballotOf(heard);

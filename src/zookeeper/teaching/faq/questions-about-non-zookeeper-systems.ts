@@ -54,8 +54,8 @@ const systems: readonly OtherSystem[] = [
 ];
 
 /**
- * The topics that the FAQ covers for other systems, such as Kafka. A question on another topic, such as data loss, gets
- * only the closest match.
+ * The question words and topics that the FAQ can answer for systems other than ZooKeeper. Any other topic, such as data
+ * loss, gets only the closest match.
  */
 const coveredMeanings: readonly (keyof FaqMessages | TermId)[] = [
   ...(["filler", "what", "how", "why", "when", "who", "differ", "and", "purpose", "needs", "acts"] as const),

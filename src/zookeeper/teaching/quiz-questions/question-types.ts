@@ -103,7 +103,7 @@ export interface DecisionQuestion extends Asked<DecisionTiming> {
 export interface EpochQuestion extends Asked<number> {
   readonly kind: "epoch";
   readonly leader: number;
-  /** The highest epoch that the leader or its followers had accepted before. */
+  /** The highest epoch that the new leader or its followers had accepted before this election. */
   readonly accepted: number;
 }
 

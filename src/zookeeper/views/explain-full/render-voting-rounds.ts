@@ -109,8 +109,8 @@ function describeServerActions(facts: readonly Fact[], context: ExplainContext):
   const bySid = groupBy(reactions, (fact) => ("sid" in fact ? String(fact.sid) : ""));
   const sentences = bySid.map((own) => {
     const sid = sidsOf(own.flatMap((fact) => ("sid" in fact ? [fact] : [])))[0] ?? 0;
-    // Write each server's sentence with the placeholder sid -1, so that servers that did the same thing get equal
-    // texts.
+    // The grouping key is the server's sentence with -1 in place of its sid, so servers that did the same thing have
+    // the same key.
     return { sid, own, key: describeActions([-1], own, context) };
   });
   return groupBy(
@@ -122,14 +122,18 @@ function describeServerActions(facts: readonly Fact[], context: ExplainContext):
   });
 }
 
-/** Checks whether a sentence can be reused for several servers. Its placeholder sid, -1, must appear exactly once. */
+/**
+ * Checks whether one sentence of the explanation can describe several servers. `key` is the sentence with -1 in place
+ * of the sid, and -1 must appear exactly once.
+ */
 function canBeShared(key: string): boolean {
   return key.split("-1").length === 2;
 }
 
 /** Describes what these servers did in a round, in order. Returns "" if there is nothing to report. */
 function describeActions(sids: readonly number[], facts: readonly Fact[], context: ExplainContext): string {
-  // A server can move to a newer election during a round. Describe its actions before and after each move separately.
+  // Find where the server joined a newer election during this round. Its actions in each election are described
+  // separately.
   const moves = facts.flatMap((fact, at) => (fact.kind === "election-joined" ? [at] : []));
   const bounds = [0, ...moves, facts.length];
   const stretches = bounds.slice(1).map((end, at) => facts.slice(bounds[at], end));
@@ -151,7 +155,7 @@ function describeActionsInOneElection(
       words.waitBroken(sids, formatVote(vote, context), formatVote(better, context), waited),
     ),
   ];
-  // Only `--server` and `--round` show the details: which votes agreed, and when a server reached a quorum.
+  // Only with `--server` or `--round`, also describe which votes agreed and when a server reached a quorum.
   if (selection.server === undefined && selection.round === undefined) return texts;
   const agreed = groupBy(factsOfKind(facts, "agreed"), ({ vote }) => formatVote(vote, context)).map((group) =>
     words.agrees(sids, sendersOf(group), formatVote(group[0].vote, context)),
@@ -253,8 +257,8 @@ function describeLeaderReports(
 ): string[] {
   const reported = factsOfKind(facts, "reported");
   if (reported.length === 0) return [];
-  // If a server in a large ensemble joins a leader, only its last "I already have a leader" reply is recorded. A list
-  // of the replies would be incomplete.
+  // For a large ensemble, only the last "I already have a leader" reply to a joining server is recorded. Omit the list
+  // of replies, which would be incomplete.
   const isCondensed = explanation.unknown.some(({ kind }) => kind === "condensed");
   if (isCondensed && reported.some(({ joined }) => joined)) return [];
   const states = groupBy(reported, ({ state, leader }) => `${state} ${leader}`).map((group) => {

@@ -39,7 +39,7 @@ export function renderShortExplanation(
 ): Block[] {
   const { words, electionTable, step } = options;
   const timeline = timelineOf(view);
-  // Write votes in the same format as the default election table, so that the two outputs can be read side by side.
+  // Collect the votes of the election table, so that the short explanation can format votes in the same way.
   const rows = buildChapters(view).flatMap(({ frames }) => frames.map(votesIn));
   const context = { words, electionTable, view, notation: chooseElectionTableNotation(view, rows) };
   const answer = describeAnswer(conclusion.answer, timeline);
@@ -52,7 +52,7 @@ export function renderShortExplanation(
     return [...heading, ...seen.map(toEntry), { kind: "line", text: words.diagnose }];
   }
   const { expect } = conclusion;
-  // If the end of the election is not in the trace, no server has lost yet.
+  // Check whether the trace leaves the election's result open. If so, no server is described as having lost.
   const isOpen = why !== undefined || (conclusion.answer.kind === "none" && conclusion.answer.open);
   const losses = step === undefined && !isOpen ? describeLosses(conclusion, timeline) : [];
   return [

@@ -40,14 +40,17 @@ export function describeSettledWrites({ batches, serving }: Section, context: Za
     }),
   ];
 
-  /** A write from before real logs begin may have been committed long ago, so it does not count as uncommitted. */
+  /**
+   * Checks whether these writes are known to have been uncommitted. In real logs, a write from before the first line
+   * may have been committed long ago.
+   */
   function wasUncommitted({ proposed }: Batch): boolean {
     return context.simulated || proposed !== undefined;
   }
 
   /**
-   * Checks whether it is known if these writes were committed. For writes from before the trace, only the header's
-   * leader or committed zxid can show that.
+   * Checks whether the trace shows if these writes were committed. For writes from before the trace, its header must
+   * give a leader or a committed zxid.
    */
   function isCommitStatusKnown({ proposed }: Batch): boolean {
     const { leader, committed } = context.cluster;

@@ -24,7 +24,7 @@ export function buildAttemptRows(
 ): ProtocolRow[] {
   const attempts: Ping[][] = [];
   for (const one of listZenEvents(trace, range)) {
-    // A node that hears of an existing master just joins it, which is not an election attempt.
+    // Skip the pings that found an existing Elasticsearch master, because joining a master is not an election attempt.
     if (one.event.type !== "pinged" || one.event.why === "named") continue;
     const ping = one as Ping;
     const last = attempts.at(-1);

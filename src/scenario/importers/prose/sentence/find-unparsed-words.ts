@@ -18,7 +18,9 @@ export interface WordUsage {
 /** A word that could change the election and that the sentence parser did not use. */
 export interface UnparsedWord {
   readonly word: Token;
-  /** True if the word's clause mentions no event, zxid or epoch, as in "S1 has 2 votes". */
+  /**
+   * True if the skipped word is in a remark: a clause that mentions no event, zxid or epoch, such as "S1 has 2 votes".
+   */
   readonly isRemark: boolean;
 }
 
@@ -74,9 +76,12 @@ export function clauseAround(words: readonly Token[], index: number): readonly T
   return words.slice(...rangeAround(words, index, isBoundary));
 }
 
-/** Returns true if the word at `index` is in a question, or in a harmless remark such as "S1 votes for S2". */
+/**
+ * Returns true if the word at `index` is in a question, or in a remark that does not change the scenario, such as "S1
+ * votes for S2".
+ */
 export function isInRemark(words: readonly Token[], index: number): boolean {
-  // Accept the numbers inside a vote, as in "they vote (1, 8) and (2, 9)".
+  // A number inside a vote is part of a remark, as in "they vote (1, 8) and (2, 9)".
   if (words[index + 1]?.text === ")" && words.slice(0, index).some(({ kind }) => kind === "talk")) return true;
   const phrase = words.slice(...rangeAround(words, index, isClausePunctuation));
   return phrase.some(({ kind }) => /^(?:talk|elected|work|ask|whether|data)$/.test(kind));
@@ -101,8 +106,8 @@ function contradictsTextOrder({ words, actions }: WordUsage, index: number): boo
   }
   if (!/^(?:after|once|when|because|since|if|while)$/.test(text)) return false;
   if (text === "while" && words[index - 1]?.text === "a") return false;
-  // "S1 crashes after S2 restarts" names the events in reverse order. "S1 crashes, and after S2 restarts, S3 crashes"
-  // does not, because there "after" opens a clause that leads up to the next event.
+  // Find where the clause starts. "After" reverses the order of events in mid-clause ("S1 crashes after S2 restarts"),
+  // but not at the start ("S1 crashes, and after S2 restarts, S3 crashes").
   const [start] = rangeAround(words, index, isBoundary);
   const previous = words[index - 1];
   const [, end] = rangeAround(words, index, isClausePunctuation);
