@@ -131,8 +131,8 @@ export class RestartableReader {
     await bytes.skip(from - bytes.at);
     yield* bytes.next(to - bytes.at);
     const stopped = [...this.#suspended, bytes].sort((a, b) => a.at - b.at);
-    // Limit the number of paused decompressors. They cannot go backwards, so those near the start of the data are the
-    // most useful.
+    // Keep only the paused decompressors with the lowest offsets. A decompressor cannot seek backwards, so these can
+    // serve the most reads.
     this.#suspended = stopped.slice(0, maxSuspendedReaders);
     for (const one of stopped.slice(maxSuspendedReaders)) await one.close();
   }

@@ -43,7 +43,8 @@ export interface ComposeServer extends ContainerServer {
   /** The container port for each host port. */
   readonly forwarded?: ReadonlyMap<number, number>;
   /**
-   * Set if something outside the input, such as a mounted file or a start command, may add to the container's settings.
+   * Set if the container may have more settings than the Compose file shows, for example from a mounted file or a start
+   * command.
    */
   readonly isOpen?: true;
   /** The number of replicas of the container. A Swarm global service, which runs on every node, counts as 2. */
@@ -155,7 +156,10 @@ function mountsMyid({ fields }: ComposeService): boolean {
   return /\bmyid\b/.test(JSON.stringify(fields["volumes"] ?? ""));
 }
 
-/** Lists what may change a service's settings in unknown ways: unread env files, mounted files and start commands. */
+/**
+ * Lists the sources outside the Compose file that may change a service's settings: unread env files, mounted files and
+ * start commands.
+ */
 function findOutsideSources(service: ComposeService): Unevaluated[] {
   const { name, fields, unreadEnvFiles } = service;
   const sources: Unevaluated[] = unreadEnvFiles.map((file) => ({ kind: "file", name: file }));

@@ -114,10 +114,7 @@ function absorb(causes: readonly Finding[], explained: readonly Finding[], facts
   return causes.map((finding) => rules.of(finding).absorb?.(finding, explained, facts) ?? finding);
 }
 
-/**
- * Runs the rules that must see all other findings first, such as the note about harmless log messages. Then drops
- * redundant findings.
- */
+/** Runs the diagnosis rules that depend on all other findings, and then drops redundant findings. */
 function runLateChecks(causes: readonly Finding[], all: readonly Finding[], facts: Facts): Finding[] {
   const reported = [...causes];
   for (const rule of rules.all) {

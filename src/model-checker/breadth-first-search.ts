@@ -10,7 +10,10 @@ export interface SearchProgress {
 
 export interface SearchOptions {
   readonly maxStates: number;
-  /** Stop at the first state that meets one of these conditions. The bits are those of `Model.labelsOf`. */
+  /**
+   * A bit mask of conditions such as "two leaders" (`Model.labelsOf`). The model checker stops at the first state that
+   * meets one.
+   */
   readonly stopAt?: number;
   readonly onProgress?: ((progress: SearchProgress) => void) | undefined;
 }

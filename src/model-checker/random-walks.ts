@@ -31,8 +31,8 @@ export function walkRandomly(
 }
 
 /**
- * Performs one random walk and returns how many actions it took. Updates `paths` if the walk reaches a condition, such
- * as "two leaders", in fewer actions than any earlier walk.
+ * Applies random actions to the model until none is possible, and returns how many it applied. `paths` keeps the
+ * shortest known path to each condition, such as "two leaders".
  */
 function walkOnce(model: Model, random: () => number, paths: Map<number, readonly number[]>): number {
   let [state, next] = [model.initial.slice(), model.initial.slice()];

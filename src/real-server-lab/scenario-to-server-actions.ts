@@ -47,8 +47,8 @@ export function planLab(cluster: Cluster): Plan {
   const hasOwnTicks = (["tickTime", "initLimit", "syncLimit"] as const).some(
     (name) => cluster.timing[name] !== defaultTiming[name],
   );
-  // The servers need a short syncLimit to notice a pause or a partition quickly. Other scenarios get a long one, which
-  // avoids false timeouts on a busy machine.
+  // If the scenario has a pause or a partition, the real servers need a short syncLimit to notice it quickly. Otherwise
+  // a long syncLimit avoids false timeouts on a busy machine.
   const needsTimeout = cluster.steps.some(({ action }) => action.kind === "pause" || action.kind === "partition");
   const defaultTicks = needsTimeout ? labTicks : { ...labTicks, syncLimit: labTicks.initLimit };
   const isChanged = servers.some(({ zxid }, index) => zxid !== cluster.servers[index]?.zxid);

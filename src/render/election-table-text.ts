@@ -35,8 +35,8 @@ interface TableLayout {
 export function electionTableToText(electionTable: ElectionTable, join: HeaderJoiner, style: TextStyle): string[] {
   const withoutExtraRows = dropShortOnlyRows(electionTable);
   const { tight, narrow, short, shortest } = electionTable.legends ?? {};
-  // A column that several servers share may not show their zxids and epochs. So the extra rows that list those
-  // values are dropped from a merged table only if nothing else fits.
+  // Prepare narrower tables in which servers with equal cells share a column. Keep the extra rows of zxids and epochs
+  // if possible, because a shared column may not show them.
   const adjacentMerged = mergeEqualColumns(electionTable, join, true);
   const allMerged = mergeEqualColumns(electionTable, join, false);
   const mergedWithoutExtraRows = mergeEqualColumns(withoutExtraRows, join, false);
@@ -83,8 +83,8 @@ export function electionTableToText(electionTable: ElectionTable, join: HeaderJo
 }
 
 /**
- * Draws every layout that fits the terminal, and returns the one with the fewest lines. The first layout is preferred:
- * one with different cell texts must be more than two lines shorter to win.
+ * Draws the election table in the layout that fits the terminal and needs the fewest lines. A layout whose cell texts
+ * differ from the first candidate's must save more than two lines to be chosen.
  */
 function drawShortestLayout(candidates: readonly TableLayout[], style: TextStyle): string[] | undefined {
   let best: { readonly lines: string[]; readonly cost: number } | undefined;
@@ -97,14 +97,14 @@ function drawShortestLayout(candidates: readonly TableLayout[], style: TextStyle
 }
 
 /**
- * Returns the table's layout with two spaces between columns. Adds a layout with one space if that is still readable.
+ * Returns the election table's possible layouts: with two spaces between columns and, if the cells stay readable, with
+ * one.
  */
 function withGapVariants(electionTable: ElectionTable, legend?: string): TableLayout[] {
   const widths = columnWidths({ electionTable, gap: margin });
   const hasRoom = electionTable.rows.every(({ cells }) =>
     cells.every(({ text, tight, changed }, at) => {
-      // One space between columns is too little if a cell has several words, or if its `*` would touch the cell on its
-      // left.
+      // Check that the `*` marking a changed vote would not touch the cell on its left if columns were one space apart.
       const isApart = at === 0 || !changed || widthOf(cells[at - 1]?.text ?? "") < (widths[at - 1] ?? 0);
       return isApart && (tight !== undefined || !text.includes(" "));
     }),

@@ -17,7 +17,7 @@ import type { NoElection } from "./logs-to-trace.ts";
 /** The opened input of `explain` or `quiz`. */
 export interface ResolvedSource {
   readonly source: Source;
-  /** The arguments that open the same input again, or undefined if it came from a pipe. */
+  /** The command-line arguments that open this scenario or trace again. Undefined if it was read from a pipe. */
   readonly arguments: readonly string[] | undefined;
 }
 

@@ -104,7 +104,7 @@ async function quizOnOneElection(
   if ("standalone" in resolved) return resolved;
   const { source, arguments: words } = resolved;
   const cluster = source.kind === "cluster" ? source.cluster : undefined;
-  // Build the command-line arguments that rerun the scenario. They are undefined if the input is a trace.
+  // Build the command-line arguments that simulate the quiz's scenario again. A trace cannot be rerun, so it has none.
   const rerunArguments = cluster && (words ?? clusterToArguments(cluster));
   const style = resolveStyle(options, context);
   const display = { language: style.messages.language, ascii: style.ascii };

@@ -32,7 +32,8 @@ export function protectInputs(io: Io): Io {
       const outputFile = io.create(file);
       const commit = () => {
         try {
-          // Check again before saving. The program may have read this file as an input in the meantime.
+          // Check again that the output file is not an input file, because the program may have read it since the first
+          // check.
           check(file);
         } catch (error) {
           outputFile.discard();

@@ -21,7 +21,7 @@ export function checkEachConfig<F>(
 export function findPeerTypeMismatches(facts: Facts): Finding[] {
   const logged = facts.tallies.of("peer-type").flatMap((tally): Finding[] => {
     const votes = tally.args["listed"] === "PARTICIPANT";
-    // Ignore the mismatch if a later reconfiguration turned this observer into a voter.
+    // The log lists the server as an observer. Report nothing if a later reconfiguration made it a voter.
     if (!votes && facts.lists.roleOf(tally.sid) === "participant") return [];
     return [
       findingFromLogs(votes ? "error" : "note", [tally.sid], [tally], {
@@ -88,8 +88,8 @@ export function settingsByHost(key: string, { configs, myids }: Facts) {
     const owner = findConfigOwner(config, myids, configs);
     const host = owner === undefined ? onlyHost(config) : config.servers.get(owner)?.endpoints[0]?.host;
     const setting = config.settings.get(key);
-    // If the other `server.N` lines have real host names, `localhost` only means "this server". It does not identify a
-    // host.
+    // If zoo.cfg lists other servers by real host names, `localhost` could be any machine, so the server's host is
+    // unknown.
     const isAmbiguousLoopback = host !== undefined && isLoopbackHost(host) && onlyHost(config) === undefined;
     if (host === undefined || isWildcard(host) || isAmbiguousLoopback || !setting) return [];
     return [{ owner, host, value: setting.value, evidence: setting.evidence, config }];

@@ -122,7 +122,7 @@ function toLeaderSilentFinding(
     ...(lostAllFollowers && { alone: true as const }),
     ...(ticks !== undefined && ticks > 0 && ticks <= shortSyncLimit && { ticks }),
   });
-  // All followers log the same outages, so adding their counts would count each outage several times.
+  // If the leader lost all its followers, each of them logged the same outages. Use the highest count, not the sum.
   return [lostAllFollowers ? { ...finding, count: Math.max(...silent.map(({ count }) => count)) } : finding];
 }
 

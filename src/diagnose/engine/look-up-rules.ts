@@ -53,9 +53,9 @@ export class RuleSet {
 
   /** Returns the servers that a finding says are gone or unreachable. */
   readonly absent = (finding: Finding): readonly number[] => {
-    // Notes do not count, except `server-down`: that note reports a server that is still down.
+    // A finding with the severity "note" does not report an absent server, unless its kind is `server-down`.
     if (finding.severity === "note" && finding.kind !== "server-down") return [];
-    // Only errors count. A warning means that the server is running again.
+    // A "process-down" finding that is only a warning means that the server is running again, so it is not absent.
     if (this.hasTag(finding, "process-down")) return finding.severity === "error" ? finding.sids : [];
     return this.of(finding).servers?.absent?.(finding) ?? [];
   };

@@ -28,8 +28,8 @@ function normalizeHost(host: string): string {
 }
 
 /**
- * The ways in which a status command can identify its host ("here" is the local host). The user may have queried one
- * server in two ways, such as by name and by address.
+ * The ways in which a user can name the host in a status command: by host name, by IP address, by container id, or not
+ * at all ("here").
  */
 const namingStyles = ["name", "address", "container", "here"] as const;
 
@@ -86,8 +86,8 @@ export function mergeHostAliases(
       const [answer] = server;
       const twin = [...unmatched].find((one) => {
         if (one.mode !== answer.mode || !isSameEpoch(one, answer)) return false;
-        // The user may have queried all servers twice, such as by name and then by IP address. If nothing proves that
-        // two responses are from one server, assume so when both say "leader", or when both rounds of queries gave the
+        // If the host names do not show whether two status responses come from one server, guess. Assume one server if
+        // both say "leader", or if the user queried the ensemble twice (by name and by IP address, say) and got the
         // same modes.
         return isSame(one, answer) ?? (hasSameModes || answer.mode === "leader");
       });
@@ -106,7 +106,7 @@ export function mergeHostAliases(
 /** Merges two status responses of one server. `other` fills in the fields that `answer` lacks. */
 function mergeResponses(answer: StatusResponse, other: StatusResponse, sid: number | undefined): StatusResponse {
   const isLater = other.evidence.file === answer.evidence.file && other.evidence.line > answer.evidence.line;
-  // Quote the later response, because the earlier response may be outdated.
+  // Use the later of the two status responses as evidence, because the earlier one may be outdated.
   const { evidence, since } = isLater ? other : answer;
   return {
     ...answer,
@@ -149,7 +149,7 @@ export function identifyNonServingLeader(
   const voters = membersOf(config).filter(({ role }) => role === "participant");
   const left = voters.filter(({ sid }) => !following.has(sid));
   const isLeft = following.size > 0 && left.length === 1 && left[0]?.sid === notServing.sid;
-  // If no response names its server, assume that each one is from a different server.
+  // Status responses with neither a sid nor a host are assumed to come from different servers.
   const isNameless = answers.every(({ sid, host }) => sid === undefined && host === "");
   const isRest = isNameless && answers.filter(({ mode }) => mode === "follower").length === voters.length - 1;
   if (!isLeft && !(isRest && voters.length > 1)) return answers;

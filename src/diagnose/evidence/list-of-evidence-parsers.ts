@@ -49,7 +49,7 @@ type Results<R extends Readers> = { readonly [Name in keyof R]: Readonly<ReturnT
  * that diagnosis rules can read, such as `facts.kills`.
  */
 const readers = {
-  /** Processes that Kubernetes, Docker, systemd or the kernel ended or could not start. */
+  /** Processes that were killed, or failed to start, according to Kubernetes, Docker, systemd or the kernel. */
   kills: { read: readSystemKills },
   /** Servers that a user killed at a terminal. */
   manualKills: { read: readManualKills },
@@ -115,7 +115,10 @@ const hostReaders = {
 export type HostObservations = Results<typeof hostReaders>;
 export type Observations = Results<typeof readers> & { readonly machines: HostObservations };
 
-/** Runs every reader on a document. Returns undefined if none of them finds anything. */
+/**
+ * Extracts all diagnostic data, such as open ports and killed processes, from a pasted text. Returns undefined if there
+ * is none.
+ */
 export function readObservations(document: Document): Observations | undefined {
   const run = ({ read, seesLogLines }: Reader) => read(seesLogLines ? document : document.withoutLogLines);
   const general = collect(readers, run);
@@ -130,7 +133,7 @@ export function mergeObservations(all: readonly Observations[]): Observations {
   };
 }
 
-/** Calls `listOf` for each reader in a table, and returns the results under the same keys. */
+/** Maps each entry of `table` to the list that `listOf` returns for it, keeping the keys. */
 function collect<R extends Readers>(
   table: R,
   listOf: (reader: Reader, name: keyof R) => readonly unknown[],
@@ -166,7 +169,8 @@ export function sourceFilesOf({ addresses, ...others }: HostObservations): Set<s
 }
 
 /**
- * Returns whether the input shows nothing about the hosts, except perhaps correct unit files of systemd or Supervisor.
+ * Returns true if the user's input has no data about the hosts other than correctly written systemd or Supervisor unit
+ * files.
  */
 export function hasOnlyServiceUnits({ units, ...others }: HostObservations): boolean {
   return isEmpty(others) && units.every(({ exitsImmediately }) => !exitsImmediately);

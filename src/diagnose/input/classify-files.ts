@@ -14,10 +14,7 @@ import { findEmbeddedInputs, type Input, readInputs, type SiblingFileReader } fr
 interface ClassifiedFiles {
   /** Files that may be logs. `tail` keeps the end of each one while it is read. */
   readonly sources: { readonly source: LogSource; readonly tail: TailBuffer }[];
-  /**
-   * What each file contains apart from log lines, such as configurations. A file that also has log lines is in
-   * `sources` too.
-   */
+  /** The content of each input file other than log lines, such as a configuration. */
   readonly inputFiles: { readonly file: string; readonly inputs: readonly Input[] }[];
   readonly pods: Set<string>;
   /** The log files that also contain other content, such as a configuration. */
@@ -120,7 +117,8 @@ export async function unrelatedFileErrorCode(
   { text, isWhole }: TailBuffer,
   readScenario: (text: string, file: string) => Promise<unknown>,
 ): Promise<ErrorCode> {
-  // `text` is also empty if the file ends with a very long line, so check `isWhole` too.
+  // Report an empty file only if all of it was read. The buffered tail is also empty if the file ends with a very long
+  // line.
   if (text === "" && isWhole) return ["emptyFile"];
   const dataDump = detectDataDump(text);
   if (dataDump) return ["isData", dataDump];

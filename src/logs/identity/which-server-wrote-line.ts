@@ -24,8 +24,8 @@ export interface LineTime {
  */
 export interface LoggingServer {
   /**
-   * The number that this server's log records get as `LogRecord.stream`. It is assigned only once we know that this
-   * server is not `previousServer`.
+   * The number that tags this server's log records (`LogRecord.stream`). Undefined while these lines may still belong
+   * to `previousServer`.
    */
   stream: number | undefined;
   readonly clock: YearAndZoneResolver;
@@ -54,7 +54,7 @@ export interface LoggingServer {
   duplicateUntilMs: number;
   /** The server whose log comes just before this one in the same file. The two may turn out to be the same server. */
   readonly previousServer: LoggingServer | undefined;
-  /** True if this server started before the log of `previousServer` ended. The two must then be different servers. */
+  /** True if this server is certainly not `previousServer`, because it started before that server's log ended. */
   readonly differsFromPrevious: boolean;
   /** If two objects turn out to describe the same server, this points to the one that is kept. */
   duplicateOf: LoggingServer | undefined;
@@ -66,7 +66,7 @@ interface PrefixGroup {
   readonly pod: boolean;
   readonly servers: LoggingServer[];
   current: LoggingServer;
-  /** The servers with this prefix whose id is still unknown. */
+  /** The servers whose log lines have this prefix, but have not shown a sid yet. */
   serversWithoutSid: LoggingServer[];
 }
 
@@ -182,7 +182,10 @@ export class ServerAttribution {
     return this.placeholder;
   }
 
-  /** Records the id of the group's current server. If the group already has a server with this id, merges the two. */
+  /**
+   * Sets the sid of the server that wrote the latest log line with this prefix. If that sid is already known, merges
+   * the two servers.
+   */
   private name(group: PrefixGroup, sid: number): void {
     const { current } = group;
     const known = group.servers.find((server) => server.sid === sid);
@@ -204,8 +207,8 @@ export class ServerAttribution {
   private mergeServers(group: PrefixGroup, server: LoggingServer, known: LoggingServer): void {
     server.duplicateOf = known;
     known.last = server.last;
-    // If one server's log simply continues, its clock may have been set back. Use the new time then, even if it is
-    // earlier.
+    // If the merged lines directly continue the known server's log, take their time even if it is earlier: the clock
+    // may have been set back.
     known.latestMs = known === server.previousServer ? server.latestMs : Math.max(known.latestMs, server.latestMs);
     known.duplicateUntilMs = Math.max(known.duplicateUntilMs, server.duplicateUntilMs);
     if (group.current === server) group.current = known;
@@ -220,7 +223,7 @@ export class ServerAttribution {
     const all = [...this.groups.values()]
       .flatMap(({ servers }) => servers)
       .filter((server) => server !== this.placeholder);
-    // If the log has only one server, that server also wrote the lines that could not be attributed.
+    // If only one server wrote to this log, give it the lines whose writer is unknown (those of `placeholder`).
     if (this.placeholder && all.length === 1) this.placeholder.duplicateOf = all[0];
   }
 

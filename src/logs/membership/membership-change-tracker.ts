@@ -8,8 +8,8 @@ type Role = TraceServer["role"];
 export interface UnlistedServer {
   readonly sid: number;
   /**
-   * The version of the configuration that does not list this server, or 0 for a static zoo.cfg. Null for a leader that
-   * resigned because of a reconfiguration.
+   * The version of the ensemble's configuration, which omits this server. It is 0 for a static zoo.cfg, and null if the
+   * server is a leader that resigned after a reconfiguration.
    */
   readonly version: bigint | null;
   readonly record: LogRecord;
@@ -52,11 +52,12 @@ export class MemberTracker {
   add(record: LogRecord, state: PeerState | undefined): void {
     const { entry, sid, ms, tickMs } = record;
     if (entry.kind === "notification") {
-      // The sender must be a member: a server logs no votes from other senders (FastLeaderElection.validVoter).
+      // Record the vote's sender as a member, because ZooKeeper logs votes only from members
+      // (FastLeaderElection.validVoter).
       const role = entry.state === "OBSERVING" ? "observer" : "participant";
       if (entry.from !== sid) this.#markMember(entry.from, role, ms);
     } else if (tickMs === Number.POSITIVE_INFINITY) {
-      // Skip a record without a timestamp, because it may be out of date.
+      // A log record without a timestamp may describe an outdated membership, so skip it.
       return;
     } else if (entry.kind === "learner") {
       if (entry.role !== null) this.#markMember(entry.sid, entry.role, ms);
@@ -67,8 +68,7 @@ export class MemberTracker {
     } else if (entry.kind === "failure" && entry.signature === "handed-over") {
       this.#markNonMember(sid, null, record);
     } else if (entry.kind === "reconfigured" && state !== undefined && state !== "LOOKING") {
-      // Estimate when the membership changed. Followers log the change up to `lagMs` after the leader does. LOOKING
-      // servers are skipped above, because they may only now learn of an old change.
+      // Estimate when the membership changed. A follower logs a reconfiguration up to `lagMs` later than the leader.
       this.changedMs = Math.max(this.changedMs, state === "LEADING" ? ms : ms - lagMs);
     }
   }

@@ -29,7 +29,7 @@ const sameChangeMs = 2000;
 
 /** The known membership during the period between two reconfigurations. */
 interface MembershipPeriod {
-  /** The log record of the reconfiguration that began this period. Undefined for the first period. */
+  /** The log record of the reconfiguration that created this membership. Undefined for the initial membership. */
   readonly record: LogRecord | undefined;
   readonly roles: ReadonlyMap<number, TraceServer["role"]>;
   readonly outsiders: ReadonlySet<number>;

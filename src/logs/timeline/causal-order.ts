@@ -18,8 +18,8 @@ const maxRememberedVotes = 64;
 interface Progress {
   readonly isLooking: boolean;
   /**
-   * When the server last started or finished an election. `finishedElections` counts only the elections that have this
-   * same timestamp.
+   * The log timestamp at which the server last started or finished an election. `finishedElections` restarts at 0 when
+   * it changes.
    */
   readonly ms: number;
   readonly finishedElections: number;
@@ -35,7 +35,7 @@ export class CausalOrder {
   /** The votes that each server has cast so far according to its own log, keyed by sid. */
   readonly #cast = new Map<number, Set<string>>();
   readonly #progress = new Map<number, Progress>();
-  /** The last result of `#countEarlierElections` for each sid. */
+  /** For each sid, how many elections with the same timestamp had ended before that server became LOOKING. */
   readonly #electionsBeforeLooking = new Map<number, number>();
 
   /**
@@ -83,10 +83,9 @@ export class CausalOrder {
   }
 
   /**
-   * Returns the sort key of a server's next log record. The record with the lowest key enters the timeline first.
+   * Returns the sort key that decides which server's log record is merged next, lowest first.
    *
-   * Keys 0, 1 and 2 belong to the first election: its votes, the choice of leader, and the records after that. Keys 3,
-   * 4 and 5 belong to the second election, and so on.
+   * Each election has three consecutive keys: for its votes, for the choice of leader, and for the records after that.
    */
   #rankOf({ records, at }: PendingRecords, all: readonly (readonly [PendingRecords, number])[]): number {
     const record = records[at] as LogRecord;
@@ -104,8 +103,8 @@ export class CausalOrder {
   }
 
   /**
-   * Server `sid` may have missed elections that share its timestamp. If a peer chose a leader before it received any
-   * vote from `sid`, then `sid` started LOOKING after that election. Returns how many elections came first.
+   * Counts the elections that ended before server `sid` became LOOKING, although they have the same timestamp. An
+   * election came earlier if a peer chose a leader before it received any vote from `sid`.
    */
   #countEarlierElections(sid: number, all: readonly (readonly [PendingRecords, number])[]): number {
     let after = 0;
@@ -161,8 +160,8 @@ function upcomingRecords({ records, at, next }: PendingRecords): readonly LogRec
 }
 
 /**
- * Checks whether a server's process is about to stop: it has a few more log records, but none after `ms` (apart from a
- * restart).
+ * Returns whether a server's process stops by the time `ms`, that is, it logs a few more records and none of them is
+ * later. Records after a restart do not count.
  */
 function processEndsBy(coming: PendingRecords, ms: number): boolean {
   const ahead = upcomingRecords(coming);

@@ -45,7 +45,7 @@ export interface ProtocolRow {
   /** Index of the first trace event that this row covers. */
   readonly index: number;
   readonly label: string;
-  /** The row shows the servers' states just before the trace event with this index. Defaults to `index`. */
+  /** The index of the trace event just before which the row's server states are taken. Defaults to `index`. */
   readonly at?: number;
   /** The row's cells, by sid. A server without an entry gets its default cell, such as "follows". */
   readonly cells: ReadonlyMap<number, ElectionTableCell>;

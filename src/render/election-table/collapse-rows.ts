@@ -10,8 +10,8 @@ export interface RowCollapser<C> {
   readonly electsLeader: (chapter: C) => boolean;
   readonly toOneRow: (chapter: C) => C;
   /**
-   * Omits whole scenario steps, if the table is too long even with one row per step. `last` is the index of the last
-   * step that elects a leader, or -1.
+   * Removes whole scenario steps from an election table that is too long even with one row per step. `last` is the
+   * index of the last step that elects a leader, or -1.
    */
   readonly omitSteps: (chapters: readonly C[], last: number) => readonly C[];
 }

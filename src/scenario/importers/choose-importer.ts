@@ -80,8 +80,8 @@ function readListWithProse(text: string, file: string, original: string): Descri
   const read = (input: string) => readProseWithList(withWholeRows(input, file), file, readList);
   const description = read(text);
   if (!description) return undefined;
-  // If the input has a Markdown code block, only that block was read so far. Read the input again with the surrounding
-  // text, which may describe the servers too.
+  // Blank out Markdown code fences and parse again. The first attempt read only the code block, but the text around it
+  // may describe the servers too.
   const unfenced = original.replace(fences, (line) => " ".repeat(line.length));
   return unfenced === original ? description : (read(cleanText(unfenced)) ?? description);
 }

@@ -2,8 +2,8 @@
 import type { LocatedError } from "../../errors/input-error.ts";
 
 /**
- * Errors that the user can fix by adding a flag, as `[new error code, flag to add]`. Example: `--restart` of a running
- * server needs `--fail` first.
+ * Maps a scenario error to a new error code and the flag that must come first. For example, `--restart` of a running
+ * server needs an earlier `--fail`.
  */
 const fixedByEarlierStep = { isUp: ["failFirst", "--fail"], isNotPaused: ["pauseFirst", "--pause"] } as const;
 

@@ -74,8 +74,8 @@ function removeServerFromSteps(steps: readonly Step[], sid: number, kinds: reado
 }
 
 /**
- * `--what-if` can remove the only server from a step, as `3.up` does with `fail: [3]`. The empty step is dropped, or
- * becomes a `wait` step if dropping it would change the scenario's timing (`for`).
+ * Returns the replacement for a scenario step from which `--what-if` removed every server. This is a `wait` step if the
+ * scenario's timing (`for`) needs one, and otherwise nothing.
  */
 function replaceEmptyStep({ forMs }: Step, previous: Step | undefined): Step[] {
   if (forMs !== undefined) return [{ action: { kind: "wait", ms: forMs }, forMs }];

@@ -53,7 +53,7 @@ export async function buildConclusionWithView(
 }
 
 export function simulateAndExplain(cluster: Cluster): ExplainedRun {
-  // Leave out the individual notifications of a large ensemble: they are not needed to compare two runs.
+  // `condenses` omits the individual notifications of a large ensemble, which are not needed to compare two runs.
   const explainer = new Explainer(traceHeader(cluster), { condenses: true });
   const { result, line } = feedCluster(cluster, explainer);
   return { explanation: explainer.finish(result, line), result };
@@ -148,7 +148,7 @@ async function feedTrace(
   } catch (error) {
     // A truncated trace can still be explained up to its end. Rethrow any other error.
     if (!(sink && error instanceof TraceError && error.cut)) throw addFileToError(source.name, error);
-    // Find the last complete line. A "cutLine" error reports the incomplete line, so go back by one.
+    // Find the last complete line of the truncated trace. A "cutLine" error points to the incomplete line after it.
     last = Math.max(last, error.fault[0] === "cutLine" ? error.line - 1 : error.line);
   }
   return { result, line: last };

@@ -19,7 +19,7 @@ interface VoteTotal {
   readonly electionEpoch: number;
   readonly looking: Support;
   readonly decided: Support;
-  /** The next total in a linked list. Its vote has the same leader, but a different zxid or epoch. */
+  /** The next entry in the linked list of vote totals for one candidate. The entries differ in zxid or epoch. */
   readonly next: VoteTotal | undefined;
 }
 
@@ -173,8 +173,8 @@ function isTotalFor(count: VoteTotal, vote: Vote, electionEpoch: number): boolea
 }
 
 /**
- * Checks whether two votes match in the fields that `equality` names. Returns false for "all"; callers test exact
- * matches themselves.
+ * Returns whether two votes match under a relaxed comparison: by leader, or by leader and peerEpoch. Always returns
+ * false if `equality` is "all", which callers check separately.
  */
 function reportsMatch(a: Vote, b: Vote, equality: VoteEquality): boolean {
   if (equality === "all" || a.leader !== b.leader) return false;

@@ -163,8 +163,8 @@ function buildEpochAndCommitFacts(section: Section, { eventIndex, seen }: PartCo
       const { leader, epoch } = detail;
       if (epoch === undefined) return [];
       const sids = sidsOf(phases);
-      // Followers that join a serving leader do not establish a new epoch, so report nothing. If the leader's log is
-      // missing, the two cases look alike, so the epoch is reported.
+      // Report no new epoch if followers merely joined a leader that was already serving. This can be known only if the
+      // trace has the leader's own events.
       if (!sids.includes(leader) && seen.has(leader)) return [];
       return [
         { kind: "established", sid: leader, t, epoch, sids, events: phases.map((phase) => eventIndex.lineOf(phase)) },

@@ -2,7 +2,10 @@ import type { Support } from "../../trace/cluster/count-votes-toward-quorum.ts";
 import type { StateReason } from "../../trace/format/events.ts";
 import type { Fact } from "../explanation-types/explanation.ts";
 
-/** A placeholder for QuorumMaj.containsQuorum or QuorumHierarchical.containsQuorum, whichever the ensemble uses. */
+/**
+ * A placeholder in lists of Java methods. It is replaced by QuorumMaj.containsQuorum or
+ * QuorumHierarchical.containsQuorum, whichever the ensemble uses.
+ */
 const verifier = "QuorumVerifier.containsQuorum";
 const verifiers = { votes: "QuorumMaj.containsQuorum", groups: "QuorumHierarchical.containsQuorum" };
 
@@ -39,7 +42,7 @@ function precedingMethods(fact: Fact): readonly string[] {
 }
 
 const methodsOf: Record<Fact["kind"], readonly string[]> = {
-  // This method is where a running server notices that its connection to the crashed server has closed.
+  // The Java method in which the other servers notice a crash, because their connection to the crashed server closes.
   crashed: ["QuorumCnxManager.RecvWorker.run"],
   looking: ["QuorumPeer.run", "FastLeaderElection.lookForLeader"],
   "still-looking": ["FastLeaderElection.lookForLeader"],

@@ -35,14 +35,14 @@ export class InferredJoins {
     this.#attempts.set(sid, { ballot, leaderBallot, firstMs, lastMs: t, gapMs: t - lastMs, record });
   }
 
-  /** Forgets that a server was looking for the leader, because it has died or moved to another election. */
+  /** Discards a server's attempt to join the leader, because the server has died or moved to another election. */
   forget(sid: number): void {
     this.#attempts.delete(sid);
   }
 
   /**
-   * A LOOKING server keeps resending its vote, and doubles the wait each time. Once the next vote is overdue, this
-   * assumes that the server has joined the leader.
+   * Emits join events for the servers without a log that have stopped resending their vote. A LOOKING server resends at
+   * doubling intervals, so an overdue vote suggests that it has joined the leader.
    */
   emitCompletedJoins(now: number): void {
     for (const [sid, look] of this.#attempts) {

@@ -33,7 +33,7 @@ interface IndexedAction {
 }
 
 const emptyQueue = 0;
-/** Used instead of a `Budget` id if an action would need too many faults or slow connections. */
+/** The `Budget` id that means that an action would exceed the model checker's limit on faults or slow connections. */
 const exceeded = -1;
 
 /**
@@ -139,11 +139,10 @@ export class ElectionModel implements Model {
   }
 
   /**
-   * With `--slow`, messages arrive in a fixed order (by connection index, and before any timer), except on a few "slow"
-   * connections. This marks each connection that an action overtakes as slow, and returns the id of the remaining
-   * `Budget`.
+   * Marks the connections whose messages an action overtakes as slow, and returns the id of the remaining `Budget`.
    *
-   * Example: if connection 2 delivers while connection 0 still holds a message, connection 0 becomes slow.
+   * `--slow` limits how many connections may be slow. All others deliver in index order, and before any timer expires.
+   * So if connection 2 delivers while connection 0 still holds a message, connection 0 is slow.
    *
    * @param connection the connection that delivers, or -1 for a timer
    */
@@ -158,7 +157,10 @@ export class ElectionModel implements Model {
     return after;
   }
 
-  /** Counts one more fault or slow connection. Returns the id of the `Budget` that is left, or `exceeded`. */
+  /**
+   * Deducts one fault or slow connection from what the model checker still allows. Returns the id of the remaining
+   * `Budget`, or `exceeded` if there was none left.
+   */
   #spend(budget: number, on: FaultKind | number): number {
     const { faults, slow, next } = this.#budgets.get(budget);
     let after = next.get(on);

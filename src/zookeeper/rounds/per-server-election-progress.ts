@@ -18,7 +18,7 @@ export class ServerProgress {
   #rows: Row[] = [];
   /** The voting rounds in which the server has voted during the current scenario step or election. */
   readonly #castRounds = new Set<number>();
-  /** The round in which the server's latest vote is shown. */
+  /** The voting round under which the round-by-round table shows the server's latest vote. */
   #castIn = 1;
 
   readonly #onDiscard: OnDiscard | undefined;
@@ -108,10 +108,9 @@ export class ServerProgress {
   }
 
   /**
-   * Returns the round in which to show a received notification. A vote cast in round n is normally shown in round n +
-   * 1.
+   * Returns the voting round under which the table shows a received vote. This is normally the round after it was cast.
    * - A vote from an earlier scenario step is shown in round 2.
-   * - A reply from a server that has decided is shown one round after the receiver's latest vote.
+   * - A reply from a server that already has a leader is shown one round after the receiver's latest vote.
    */
   #roundOf(event: ReceiveEvent, ofThisSection: boolean): number {
     const casts = event.outcome === "adopted" || (event.by === "electionEpoch" && event.rule !== undefined);
@@ -121,8 +120,8 @@ export class ServerProgress {
   }
 
   /**
-   * Returns this server's table row for a round, creating it if needed. For an earlier round, returns the latest row
-   * instead.
+   * Returns this server's table row for a voting round, creating it if needed. If there is already a row for a later
+   * round, returns the last row.
    */
   #row(round: number): Row {
     const last = this.#rows.at(-1);

@@ -16,7 +16,7 @@ export class VoteChanges {
   readonly #pending = new Map<number, number>();
   /** Each server's vote as last shown in the "What happened" list, by sid. */
   readonly #lastListed = new Map<number, Vote>();
-  /** The servers that have moved to a higher electionEpoch since their vote was last listed. */
+  /** The servers that have moved to a higher electionEpoch since the "What happened" list last showed their vote. */
   readonly #joinedNewerElection = new Set<number>();
 
   constructor(view: ZooKeeperView) {
@@ -29,7 +29,7 @@ export class VoteChanges {
   }
 
   /**
-   * Discards a server's vote change that is waiting to be listed.
+   * Discards a server's buffered vote change, so that the "What happened" list does not show it.
    *
    * @param vote the server's vote that was just listed; omit it if the server no longer has a vote
    */

@@ -36,15 +36,15 @@ export const connectFailedPattern = new RegExp(
 export const clientErrorPatterns: readonly (readonly [ClientTrouble, RegExp])[] = [
   // Strimzi's operator logs this message after it has asked every pod and found no leader.
   ["leaderless", /[Zz]ookeeper leader could not be found/],
-  // The following patterns identify a specific cause, so they take precedence over the generic connection errors
-  // further down.
+  // The first matching pattern wins, so specific client errors such as this one come before generic connection errors.
   ["too-long", packetTooLongPattern],
   [
     "unknown-user",
     /KeeperErrorCode = AuthFailed|state changed \(AuthFailed\)|cannot authenticate using the |SASL authentication .*failed(?:: | using login context)|\bAuthFailedError\b|\bzk: authentication failed/,
   ],
   ["forbidden", /KeeperErrorCode = (?:NoAuth|InvalidACL)\b|\bkazoo\S*\.NoAuthError\b|\bzk: not authenticated/],
-  // PrepRequestProcessor rejects a request type that it does not know. Container and TTL nodes were added in 3.5.
+  // The client uses a feature that is too new for the server, such as container or TTL nodes (added in 3.5). The server
+  // then answers "Unimplemented" (PrepRequestProcessor).
   ["too-new", /KeeperErrorCode = Unimplemented\b|\bkazoo\S*\.UnimplementedError\b/],
   ["unresolved", unresolved],
   ["refused", /connection refused|ECONNREFUSED/i],
@@ -61,7 +61,7 @@ export const clientErrorPatterns: readonly (readonly [ClientTrouble, RegExp])[] 
     /^\[zk: \S+\(CONNECTING\) \d+\]|have not heard from server|Timed out waiting (?:for connection|to connect)|exceeded timeout by|ookeeper not connected|Unable to connect to zookeeper server|Connection was not ready in|Could not connect to ZooKeeper|\bzk: could not connect to a server|KazooTimeoutError|\bzk-ready \S.*FAILED/,
   ],
   ["closed", /Session 0x0 for .*closing socket/i],
-  // Curator logs SUSPENDED or LOST only if it was connected before.
+  // Curator logs SUSPENDED or LOST only after it was connected, so these states mean that the connection was closed.
   ["closed", connectionSuspendedPattern],
   [
     "silent",

@@ -37,7 +37,7 @@ const folderRow = /^\s*d[rwxsStT-]{9}\S* .*\s'?([^\s'?]+?)'?(\?|\\r|\$'\\r'|\^M)
  * creates such a folder next to the real dataDir.
  */
 export function findCrlfFolders({ file, text }: Document): Evidence[] {
-  // Split the text again, because `document.lines` would also break a line at a lone carriage return.
+  // Do not use `document.lines`: it also splits at a lone carriage return, which is the character to find here.
   const lines = text.split(/\r?\n/);
   const folders = lines.map((line) => folderRow.exec(line));
   const plain = new Set(folders.flatMap((found) => (found && found[2] === undefined ? [found[1]] : [])));

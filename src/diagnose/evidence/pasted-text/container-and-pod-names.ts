@@ -75,7 +75,8 @@ export function workloadNamedInLine(line: string, isFromZero: boolean): Workload
   if (oldComposeName !== undefined) return containerOf(oldComposeName);
   if (first === undefined || last === undefined) return undefined;
   const named = [last, first].map(containerOf).find(({ sid }) => sid !== undefined);
-  // The container's name has no server id. If the row mentions ZooKeeper, count it as an unnamed server.
+  // If no container name in this `docker ps` row has a server id, but the row mentions ZooKeeper, treat it as an
+  // unnamed server.
   return named ?? (/\bzookeeper\b/.test(line) ? noWorkload : containerOf(last));
 }
 
@@ -86,7 +87,8 @@ export function workloadNamedInLine(line: string, isFromZero: boolean): Workload
 export function parseWorkloadHeading(line: string, isFromZero: boolean): WorkloadName | undefined {
   const [, indent, described] = /^(\s*)Name: +(\S+)/.exec(line) ?? [];
   const pod = described === undefined ? undefined : podOf(described, isFromZero);
-  // An indented "Name:" usually names a volume, so accept it only if it contains a server id.
+  // In `kubectl describe pod` output, an indented "Name:" usually belongs to a volume. Treat it as the pod's name only
+  // if it contains a server id.
   if (pod && (indent === "" || pod.sid !== undefined)) return pod;
   const inspected = inspectCommand.exec(line)?.[1];
   if (inspected !== undefined) return containerOf(inspected);

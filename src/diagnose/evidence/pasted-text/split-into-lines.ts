@@ -33,7 +33,7 @@ export class Document {
   get withoutLogLines(): Document {
     if (!this.#withoutLogLines) {
       const blanked = blankOutLogLines(this.text);
-      // If only empty lines remain, use an empty text, so that later code has no lines to scan.
+      // If the text had only log lines, drop the remaining empty lines, so that the parsers do not scan them.
       const text = /\S/.test(blanked) ? blanked : "";
       this.#withoutLogLines = text === this.text ? this : new Document(this.file, text);
     }
@@ -77,12 +77,15 @@ export class Document {
 }
 
 export interface LineContext {
-  /** The host, or "" if none is named. Unlike `Document.hostAt`, this also accepts headings such as "Server 2". */
+  /**
+   * The host that the line comes from, as named by a prompt, a command or a heading such as "Server 2". Empty if
+   * unknown.
+   */
   readonly host: string;
   readonly isPod: boolean;
   /** The file that a command or a heading names, or "" if there is none. */
   readonly path: string;
-  /** The index of the command or heading above the file's content, such as `cat zoo.cfg`. */
+  /** The index of the line that introduces the pasted file: a heading, or a command such as `cat zoo.cfg`. */
   readonly from: number;
 }
 

@@ -259,8 +259,8 @@ export class RoleTracker {
         this.#selfDeclaredLeader = null;
         break;
       case "state":
-        // If a log starts after the election, the parser may guess the server's role. Such a guess does not mean that
-        // the log has lines such as "FOLLOWING".
+        // Note whether the log has real state lines such as "FOLLOWING". A state that the parser only guessed, because
+        // the log starts after the election, does not count.
         this.#hasStates ||= !entry.isInferred || entry.state === "LOOKING" || this.#vote !== null;
         this.#period = newRolePeriod(entry.state, ms);
         if (entry.state === "LEADING") {
@@ -288,8 +288,8 @@ export class RoleTracker {
         if (entry.phase === "broadcast") this.#markSynchronised();
         break;
       case "sync":
-        // Since 3.6, "Peer state changed" lines show when a follower is in sync. This record is needed only for logs
-        // without them.
+        // Ignore this "sync" entry if the log has "Peer state changed" lines (since 3.6), which already show when a
+        // follower is in sync.
         if (this.#hasPhases) break;
         if (entry.mode === "SNAP" && this.#period) this.#period.isSynchronised = this.#period.isLoadingSnapshot = true;
         else this.#markSynchronised();
@@ -332,8 +332,8 @@ export class RoleTracker {
   #recordLostConnection(handler: string | undefined, isUnnamed: boolean, cause: string, evidence: Evidence): void {
     this.#identifyDropped(this.#learners.sidAt(handler ?? ""));
     if (!/EOFException|Connection reset/.test(cause)) return;
-    // Count only connections that ended before the other side sent its server id. Up to ZooKeeper 3.4.3 the stack trace
-    // is misleading about this, so prefer the address in the thread name.
+    // Count only connections that ended before the other side sent its server id. Check this by the connection's
+    // address if it is known, because the stack trace is misleading up to ZooKeeper 3.4.3.
     if (handler === undefined ? !isUnnamed : this.#learners.hasSentId(handler)) return;
     const areSure = isUnnamed && (this.unidentifiedConnections?.areSure ?? true);
     this.unidentifiedConnections = { ...countOccurrence(this.unidentifiedConnections, evidence), areSure };
@@ -476,7 +476,8 @@ export class RoleTracker {
     }
     // If the log lacks lines such as "FOLLOWING", use "LEADER ELECTION TOOK" as the start of leading or following.
     if (signature === "in-office" && !this.#hasStates) this.#period = newRolePeriod(undefined, evidence.ms ?? 0);
-    // A reconfiguration has made another server the leader, so do not count the loss of the followers as a failure.
+    // This leader handed over to another server in a reconfiguration. Set the flag so that losing its followers is not
+    // recorded as a failure.
     if (signature === "handed-over" && this.#period) this.#period.isFailureRecorded = true;
     if (signature === "suggested-leader") this.#selfDeclaredLeader = Number(args["leader"]);
     if (signature === "synchronised" && this.synchronised.size < maxFollowers)

@@ -146,8 +146,8 @@ export class ServerLog {
   readonly #peers = new Set<number>();
   readonly #contactedPeers = new ContactedPeerTracker();
   /**
-   * The election connections that this server closed before its log showed any state, by peer. They are added to the
-   * first election if the log turns out to start in the middle of one.
+   * For each peer, the election connections that this server closed on purpose before it first logged a state. If that
+   * state is LOOKING, they count towards that election.
    */
   readonly #dropped = new Map<number, Occurrence>();
   /** A new state of the server that so far appears only in "Notification" lines. `ms` is when it first appeared. */
@@ -183,7 +183,7 @@ export class ServerLog {
     this.lastSessionMs = tailSummary.lastSessionMs;
     this.hasElectionStart ||= tailSummary.hasStartBanner;
     this.name = tailSummary.name;
-    // If the log was rotated, its last file may be short although the whole log is long.
+    // A rotated log spans several files. Only the last file's lines were counted, so the log's length is then unknown.
     const isRotated = this.first.file !== this.last.file;
     this.length = isRotated ? undefined : tailSummary.length;
     this.until = Math.max(this.until, ms);
@@ -200,15 +200,15 @@ export class ServerLog {
   }
 
   /**
-   * Call this if the log is grep output. The server may then only seem stuck, because grep removed the end of the
-   * election. Marks the log as incomplete, unless a long election or a failed connection shows a real problem.
+   * Marks a log that was filtered with grep as incomplete, because grep may have removed the end of an election. Does
+   * nothing if a long election or a failed connection shows that the server really is stuck.
    */
   markAsFiltered(): void {
     const { longestWaitMs = longWaitMs } = this.looking ?? {};
     this.hasGaps ||= longestWaitMs < longWaitMs && this.unreachable.size === 0;
   }
 
-  /** Handles a log that ends just after a new process started, before that process logged a state. */
+  /** Records that the server restarted at the very end of its log, before the new process logged any state. */
   #recordRestart(ms: number): void {
     this.isStarting = true;
     this.roles.endTerm(ms);
@@ -290,8 +290,8 @@ export class ServerLog {
       this.hasGaps = true;
     if ((entry.kind === "notification" || entry.kind === "state") && this.looking?.firstVoteMs.size) {
       const { until, longestWaitMs, timeouts } = this.looking;
-      // Estimate the server's current notification timeout, which is twice the last expired one. If that is unknown,
-      // use the maximum timeout.
+      // Estimate how long the LOOKING server now waits for votes: twice its last wait or, if that is unknown, the
+      // maximum notification timeout.
       const waitMs = timeouts || this.hasElectionStart ? 2 * longestWaitMs : defaultTiming.maxNotificationInterval;
       if (ms - until > waitMs + maxExtraSilenceMs) this.hasGaps = true;
     }
@@ -312,7 +312,7 @@ export class ServerLog {
         this.#stopLooking(undefined);
         break;
       case "look":
-        // Without a zxid, this entry is just the line "LOOKING". The "state" case below handles that line.
+        // Skip the plain "LOOKING" log line, which has no zxid. The "state" case handles it.
         if (entry.zxid === null) break;
         this.hasElectionStart = true;
         // Forget earlier connection failures if the log has gaps, because the peers may have reconnected during a gap.
@@ -356,7 +356,7 @@ export class ServerLog {
   }
 
   #startLooking(evidence: Evidence): void {
-    // If the log starts in the middle of an election, all broken connections logged so far belong to that election.
+    // If LOOKING is the first state in the log, connections that broke earlier in the log belong to this election.
     const isFirst = this.state === undefined;
     const before = isFirst ? [...this.broken] : [];
     this.state = "LOOKING";
@@ -415,8 +415,8 @@ export class ServerLog {
         break;
       case "broken":
         if (entry.to === this.sid || (this.broken.size >= maxPeers && !this.broken.has(entry.to))) break;
-        // A peer with a lower id must be a member, because this server connected to it. A higher id proves nothing: any
-        // program can connect and claim such an id (QuorumCnxManager.handleConnection).
+        // A broken connection proves that the peer is a member only if its id is lower, because then this server opened
+        // the connection. Any program can connect and claim a higher id (QuorumCnxManager.handleConnection).
         if (entry.to >= 0 && entry.to < this.sid) this.#registerPeer(entry.to);
         // "Socket closed" is not a failure. The server closed the connection itself, to reconnect or to reconfigure.
         if (/Socket (?:is )?closed/.test(cause)) break;

@@ -5,7 +5,7 @@ import type { TimeSpan } from "./uptime-tracker.ts";
 /** A period in which a server was LOOKING, that is, trying to elect a leader. */
 export interface LookingPeriod {
   readonly since: Evidence;
-  /** The time of the last line of the period, in ms since 1970. */
+  /** The time of the server's last log line while it was LOOKING, in ms since 1970. */
   until: number;
   /** When the first vote of each peer arrived, in ms since 1970. */
   readonly firstVoteMs: Map<number, number>;

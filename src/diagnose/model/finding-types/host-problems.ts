@@ -10,7 +10,7 @@ export type MachineFinding =
       readonly by: FirewallTool;
       readonly hosts: readonly string[];
       readonly ports: readonly number[];
-      /** The quorum and election ports, as far as the input shows them. */
+      /** The ports to open in the firewall: the quorum and election ports, as far as the input shows them. */
       readonly open: readonly number[];
       readonly callers: readonly number[];
       /**

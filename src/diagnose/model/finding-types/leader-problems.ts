@@ -28,11 +28,13 @@ export type LeaderFinding =
   | {
       readonly kind: "reconfig-refused";
       readonly why: (typeof reconfigRefusals)[number] | "quorum";
-      /** Present if servers request the reconfiguration at startup, and exit when it is refused. */
+      /**
+       * Present if servers try to join the ensemble with a reconfiguration at startup, and exit because it is refused.
+       */
       readonly joins?: true;
       /**
-       * The servers that are stuck in LOOKING. They need the new servers for a quorum, but the request to add those was
-       * refused.
+       * The servers that are stuck in LOOKING, because their quorum needs the new servers that the refused
+       * reconfiguration would have added.
        */
       readonly waiting?: readonly number[];
     }
@@ -56,8 +58,8 @@ export type LeaderFinding =
   /** A server's data digest differs from the leader's after the same transactions. */
   | { readonly kind: "digest" }
   /**
-   * A server was stuck for `ms` milliseconds, of which it spent `dataMs` reading or writing data. `left` is true if it
-   * had just stopped leading or following, and so could not vote.
+   * A server was stuck for `ms` milliseconds, including `dataMs` of reading or writing data. `left` is true if this
+   * delayed its vote after it stopped leading or following.
    */
   | { readonly kind: "standstill"; readonly ms: number; readonly dataMs: number | null; readonly left: boolean }
   /** The JVM or its host paused. */

@@ -136,7 +136,7 @@ function isRecoverableErrorExplained({ what }: FindingOf<"mishap">, other: Findi
   return (
     moreSpecificKinds[what].includes(other.kind) ||
     (what === "auth-refused" && other.kind === "mishap" && other.what === "auth-unloaded") ||
-    // If the server's own SASL login failed, the unknown user is the server itself, not a client.
+    // A failed SASL login of the server itself (JAAS or Kerberos) also explains an "unknown user" error.
     (what === "user-unknown" && other.kind === "aborted" && (other.problem === "jaas" || other.problem === "kdc"))
   );
 }

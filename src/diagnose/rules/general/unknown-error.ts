@@ -62,7 +62,7 @@ const closingExceptions =
 
 /** For each server that is not serving, reports the first unknown error at the end of its log. */
 function findFinalErrors({ logs, tallies }: Facts): FindingOf<"unknown-error">[] {
-  // Report nothing for a standalone server, because its log does not show whether it serves.
+  // A standalone server's log does not show whether it is serving, so report nothing for it.
   if (tallies.of("stand-alone").length > 0) return [];
   const last = logs.flatMap(({ sid, lastErrors, roles }) => {
     // Skip failed connections to a leader, which the `cannot-follow` rule handles.
@@ -97,8 +97,8 @@ function findErrorsWhileServing({ logs, tallies }: Facts): FindingOf<"unknown-er
     if (state === undefined || looking || exit) return [];
     const sinceElection = errors.filter((one) => (one.errorLine.ms ?? 0) >= leaderFoundMs);
     const isKnown = (line: number) => sinceElection.some(({ errorLine }) => errorLine.line === line);
-    // `errors` has only the errors near the end of the log. Add earlier errors that do lasting damage, unless the
-    // server has restarted since.
+    // Find errors that do lasting damage, even if they are far from the end of the log. Skip those from before the
+    // server's last start.
     const lasting = tallies.of("lasting-error").flatMap(({ first, last, cause, stream: of }): LastError[] => {
       const isOver = (last.ms ?? 0) < (start?.ms ?? 0) || isKnown(first.line) || isKnown(last.line);
       return of !== stream || isOver

@@ -25,7 +25,8 @@ export const membersDisagreeRule: Rule<"members-disagree"> = {
 
 /** Returns one finding for each server id that other servers log as unknown. */
 function findUnknownMembers({ tallies, lists }: Facts): FindingOf<"members-disagree">[] {
-  // Skip messages from before the last membership change. Skip negative ids too: an observer votes for Long.MIN_VALUE.
+  // Collect the log messages about unknown server ids since the last membership change. Negative ids are not servers:
+  // an observer votes for Long.MIN_VALUE.
   const all = tallies
     .of(...Object.keys(unknownMemberMessages))
     .filter((tally) => unknownSidOf(tally) >= 0 && (tally.last.ms ?? 0) >= lists.changedMs);

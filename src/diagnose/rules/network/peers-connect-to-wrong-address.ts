@@ -28,7 +28,8 @@ function findWrongHostAddresses(facts: Facts): FindingOf<"other-address">[] {
       return isWrong(name, number) ? [{ name, address: number, evidence: seen.first }] : [];
     }),
   );
-  // Check only private addresses in /etc/hosts. A cloud host's public address is valid even though no interface has it.
+  // Find wrong addresses in /etc/hosts. Skip public addresses: a cloud host can be reached at one that none of its
+  // interfaces has.
   const listed = addresses.filter(
     ({ host, name, address }) => host !== name && privateAddress.test(address) && isWrong(name, address),
   );

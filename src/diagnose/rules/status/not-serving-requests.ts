@@ -123,7 +123,8 @@ function findNonServingByLogs(facts: Facts): FindingOf<"not-serving">[] {
   const { tallies, logs } = facts;
   const idle = tallies.of("not-running").filter(({ sid, first, last, count }) => {
     const log = logs.find((one) => one.sid === sid);
-    // If a short log excerpt shows only rejected clients, report the server even if the rejections were brief.
+    // If a short log excerpt contains only rejected client connections, report the server as not serving, however brief
+    // the rejections were.
     if (log && isFragment(log) && log.recordCount === count) return true;
     const isServing = log?.roles.isSynchronised === true && (log.state === "LEADING" || log.state === "FOLLOWING");
     const isNow = (log?.until ?? 0) - (last.ms ?? 0) < maxLagMs;

@@ -85,8 +85,8 @@ function explainStep(trace: CuratorTrace, step: CuratorStep, inTurns: RequeueMod
     ...(inTurns
       ? turnFacts(step, options.turnMs, inTurns)
       : [...wakeUpFacts(step), ...newLeaderFacts(step), ...waitingFacts(step)]),
-    // With LeaderSelector, a few ms without a leader are normal between two turns. Report only the gaps that last
-    // longer than a whole turn, because they mean that a server failed.
+    // Curator's LeaderSelector has no leader for a few ms whenever the next server takes its turn. Report only gaps
+    // longer than a whole turn, which mean that a server failed.
     ...leaderlessGapFacts(trace, step).filter(
       ({ fact }) => !inTurns || (fact.kind === "gap" && fact.ms > options.turnMs),
     ),
@@ -173,8 +173,8 @@ function turnFacts(
     .map(({ event }) => event.sid);
   const last = turnEvents.at(-1)?.event;
   if (order.length === 0) return [];
-  // Real servers would take turns forever. The simulation stops rotating when a server gets its second turn: that
-  // server stays leader until the next scenario step.
+  // With Curator's LeaderSelector, real servers take turns as leader forever. In the simulation, the first server to
+  // get a second turn stays leader until the next scenario step.
   const turnsOfLast = turnEvents.filter(({ event }) => event.change === "begins" && event.sid === last?.sid).length;
   const holds = last?.change === "begins" && turnsOfLast > 1 ? last.sid : null;
   return [{ fact: { kind: "turns", order, ms, holds, inTurns }, lines: turnEvents.map(({ line }) => line) }];
@@ -201,10 +201,11 @@ export function summarize(trace: CuratorTrace): Summary {
 }
 
 /**
- * Whether the event shows that a server checked its place in the queue. After a check, the server does one of these:
- * - becomes leader
- * - watches the znode ahead of its own
- * - fails to read the znode ahead of its own, because that znode was just deleted
+ * Returns whether a Curator server checked if it is first in the queue of znodes. The trace shows only the result of a
+ * check:
+ * - the server becomes leader
+ * - it watches the znode ahead of its own
+ * - it fails to read that znode, which was just deleted
  */
 function isLeadershipCheck(event: TracedCuratorEvent): boolean {
   if (event.type === "state") return event.to === "LEADING";

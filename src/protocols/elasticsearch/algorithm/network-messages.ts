@@ -5,8 +5,8 @@ interface Ping {
   readonly kind: "ping";
   readonly round: number;
   /**
-   * Set if the sender is stuck: its ping rounds keep ending in the same way. The simulation may then end a scenario
-   * step without waiting for this ping or its reply.
+   * Set if the pinging node is stuck, because its ping rounds keep having the same result. The simulation need not wait
+   * for such a ping before it ends a scenario step.
    */
   readonly vain?: true;
 }

@@ -22,8 +22,8 @@ export function explain(trace: KafkaTrace): ProtocolExplanation<KafkaFact> {
   const { events } = trace;
   const { steps } = viewOf(trace);
   const changes = leaderChanges(events);
-  // The explanation notes that real Kafka runs preferred leader elections automatically. If the last scenario step is
-  // such an election, the note goes in that step instead of at the end.
+  // If the scenario ends with a preferred leader election, put the note "Kafka does this automatically" in that step,
+  // not at the end of the explanation.
   const endsWithPreferredElection = isPreferredElection(steps.at(-1)?.step.action ?? {});
   const parts = steps.map((step, index): Part<KafkaFact> => {
     const { from, to, number } = step;

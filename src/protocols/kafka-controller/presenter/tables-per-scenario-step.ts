@@ -111,7 +111,7 @@ interface Row {
   /** The partition's in-sync replicas before the scenario step, and then after each change. */
   readonly isrs: readonly (readonly number[])[];
   readonly leaders: readonly (number | null)[];
-  /** The reason for each change to the partition, in order. */
+  /** The reason for each change to the Kafka partition's leader or replicas, in order. */
   readonly why: readonly string[];
 }
 

@@ -10,8 +10,8 @@ export class EffectCollector {
   server: Server;
   readonly effects: Effect<RaftMessage, RaftEvent>[] = [];
   /**
-   * True if the server is handling a message from a candidate that keeps failing. A scenario step may then end without
-   * waiting for the server's replies.
+   * True if the Raft server is only answering a candidate that keeps failing. The simulation need not wait for such
+   * replies before it ends a scenario step.
    */
   #redundant: boolean;
 

@@ -28,7 +28,7 @@ export interface ClientStep {
   readonly client: Client;
   readonly effects: readonly ClientEffect[];
   readonly sessionChange: SessionChange | null;
-  /** The replies from ZooKeeper that the caller must now handle, in order. */
+  /** The replies from ZooKeeper that the protocol using this client, such as Curator, must now handle in order. */
   readonly replies: readonly Reply[];
 }
 

@@ -7,11 +7,11 @@ import type { ServerReference } from "./sentence/parse-server-reference.ts";
 import type { Fact } from "./sentence/statement-types.ts";
 import type { Sentence } from "./split-sentences.ts";
 
-/** The servers from the input's list or table, which the sentences around it may refer to. */
+/** The servers that the user gave in a list or table, in an input that also describes the scenario in sentences. */
 export interface KnownServers {
   readonly sids: readonly number[];
   readonly leader?: number | undefined;
-  /** The sids of the servers that the list marks as down. */
+  /** The sids of the servers that the user's server list or table marks as down. */
   readonly down: readonly number[];
   /** The unparsed zxid of each server, in the order of `sids`. */
   readonly zxids: readonly unknown[];
@@ -20,7 +20,10 @@ export interface KnownServers {
 
 export interface FlagConversion {
   readonly flags: ScenarioFlags;
-  /** The statements that could not be converted to flags. If there are any, the input must be rejected. */
+  /**
+   * The statements in the user's sentences that could not be converted to scenario flags. Any such statement makes the
+   * input invalid.
+   */
   readonly unused: readonly Fact[];
 }
 
@@ -154,8 +157,8 @@ class FlagBuilder {
    */
   private findLeader(hasStartOrder: boolean): void {
     if (hasStartOrder) {
-      // If the text gives a start order, all servers begin down. So reject a claim such as "S3 is the leader" that
-      // comes before the first start.
+      // If the user's text gives a start order, no server runs at first. So "S3 is the leader" before the first start
+      // is rejected.
       const before = this.facts.slice(
         0,
         this.facts.findIndex(({ says }) => says === "start"),
@@ -166,7 +169,8 @@ class FlagBuilder {
     const firstEvent = this.facts.findIndex(({ says }) => says === "event");
     for (const [at, fact] of this.facts.entries()) {
       if (fact.says !== "leader" || fact.sid === this.leader) continue;
-      // In `S3 was elected. Now S3 crashes.`, the elected server is the initial leader.
+      // Check whether the elected server crashes later, as in `S3 was elected. Now S3 crashes.` If so, it is the
+      // scenario's initial leader.
       const fails = (other: Fact) =>
         other.says === "event" && other.event === "fail" && other.who.sids.includes(fact.sid);
       if (fact.isOutcome && !this.facts.slice(at).some(fails)) {
@@ -201,7 +205,8 @@ class FlagBuilder {
       const isAfterStep = this.steps.length > 0 || fact.who.sids.some((sid) => this.down.has(sid));
       if (isAfterStep || /^(?:leader|newLeader|followers|network)$/.test(fact.who.roleOrPronoun ?? ""))
         this.markUnused(fact);
-      // Reject a text whose first start is "Then S3 starts". It does not say which servers started before S3.
+      // Reject "Then S3 starts" if it is the first start in the user's text, because it is unknown which servers
+      // started before S3.
       const isFirstMention = !this.hasStarted && this.leader === undefined && fact.when === undefined;
       if (fact.isFurther && isFirstMention && fact.who.sids.length > 0) this.markUnused(fact);
       this.hasStarted = true;
@@ -227,7 +232,7 @@ class FlagBuilder {
     this.last = who;
     if (event === "fail" || event === "pause") this.mayHaveNewLeader ||= who.includes(this.leader ?? -1);
     if (event === "fail") {
-      // A clause like `After it crashes` repeats an earlier event, so skip servers that are already down.
+      // Crash only the servers that are still up. A clause such as `After it crashes` only repeats an earlier crash.
       const sids = who.filter((sid) => !isDown(sid));
       if (sids.length === 0) {
         if (fact.isFurther) this.markUnused(fact);
@@ -382,7 +387,8 @@ class FlagBuilder {
     const groups = [...before, ...between, ...after].filter(
       (group, at, all) => group !== "" && all.indexOf(group) === at,
     );
-    // With an initial leader, `--start` lists only the servers that start late. The others are already running.
+    // Build the value of `--start`. If the scenario begins with a leader, list only the servers that start late,
+    // because the others are already running.
     return (this.leader === undefined ? groups : after).join(",") || undefined;
   }
 
@@ -395,7 +401,7 @@ class FlagBuilder {
       const of = fact.of.length > 0 ? fact.of : this.sids;
       const isOne = fact.values.length === 1;
       const isKnown = of.every(this.isMember) && (isOne || fact.values.length === of.length);
-      // Two different values for one server are an error, except in a text like "All zxids are 8. S3 has zxid 9."
+      // Allow a server's own zxid or epoch to override a shared one, as in "All zxids are 8. S3 has zxid 9."
       const overridesSharedValue =
         fact.of.length > 0 &&
         facts
@@ -408,7 +414,7 @@ class FlagBuilder {
       else for (const [at, sid] of of.entries()) values.set(sid, fact.values[isOne ? 0 : at] ?? 0);
     }
     if (this.known) {
-      // The input also has a server list. The sentences may repeat its zxids, but must not contradict them.
+      // The zxids from the user's server list. The user's sentences may repeat them, but must not contradict them.
       const given = this.known.zxids;
       const isUnknown = (zxid: unknown) => zxid === undefined || zxid === unknownZxid;
       const contradictsList = this.sids.some(

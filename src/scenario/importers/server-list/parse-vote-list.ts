@@ -32,7 +32,7 @@ export function readVoteList(text: string, file: string): Description | undefine
     numbers: parseVoteTuple(vote) ?? [],
     at: index,
   }));
-  // Remove duplicates, because later rounds repeat the same votes.
+  // Remove duplicate votes, because a pasted list may show the same vote in several rounds.
   const votes = written.filter(
     ({ numbers }, at) => written.findIndex((other) => other.numbers.join() === numbers.join()) === at,
   );
@@ -82,7 +82,8 @@ function hasOtherInformation(around: string, sids: readonly string[]): boolean {
     (of === undefined ? sids.includes(number) : Number(number) === sids.length) ? " " : all,
   );
   const afterFirstVote = others.slice(others.indexOf("\0")).replace(harmlessWords, " ");
-  // Server names such as A or B matter too. In `A (7, 1)`, the letter identifies the server, so the 7 may not be a sid.
+  // Letters used as server names also count as extra information: in `A (7, 1)`, A names the server, so the 7 may not
+  // be a sid.
   return (
     hasSignificantWords(others) ||
     /\p{L}{2}/u.test(afterFirstVote) ||

@@ -22,7 +22,7 @@ export interface ComparedVote {
   readonly vote: string;
   readonly by: Rule | undefined;
   readonly sign: string;
-  /** The vote that won, as in "X loses to Y". Set only if the sentence has not named it yet. */
+  /** The better vote that this vote lost to. Set only if the explanation's sentence has not named that vote yet. */
   readonly to?: string | undefined;
 }
 
@@ -40,17 +40,21 @@ export interface WinnerNumbers {
   readonly zxid: string;
 }
 
-/** Why one server lost, with its numbers formatted for a sentence. */
+/** The values for the sentence that explains why a server lost the election. */
 export interface LossNumbers {
   readonly loss: Loss;
-  /** The two deciding numbers, such as "7 < 8". The losing server's number comes first. */
+  /** The comparison that made the server lose the election, such as "7 < 8". Its own number comes first. */
   readonly sign: string;
   /**
-   * A vote field in which the loser was better than the winner. Example: "sid" if it had a higher sid but a lower zxid.
+   * A vote field in which the losing server was ahead of the winner, such as "sid" if it had a higher sid but a lower
+   * zxid.
    */
   readonly ahead: "zxid" | "sid" | undefined;
   readonly votes: Support | undefined;
-  /** For a server that was down during the election: whether it has restarted since, or was never started. */
+  /**
+   * Set if the server lost because it was down during the election. Says whether it has restarted since, or was never
+   * started.
+   */
   readonly since: "restarted" | "unstarted" | undefined;
   /** True if the server lost although its vote was better than the winner's. */
   readonly better: boolean;
@@ -447,7 +451,7 @@ export const en = {
   },
   countedEach: (sids: readonly number[], vote: string, least: Support) =>
     `${servers(sids)} each count at least ${votes(least)} for ${vote}. That is a quorum.`,
-  /** A note that is printed after the votes that an observer has received. */
+  /** Explains why an observer can receive a different vote than the voters do. */
   toldObserver:
     "An observer may receive a different vote than the voters do. A LOOKING server sends its latest proposal to the voters, but answers an observer with the vote that it has stored in currentVote.",
   inElection: (epoch: number, text: string) => `Election epoch ${epoch}: ${text}`,
@@ -492,7 +496,10 @@ export const en = {
       `There are ${servers} servers, so individual notifications are not shown. Use --json to see them all.`,
   },
 
-  /** The stages that a notification passes from sender to receiver, each with its untranslated Java name. */
+  /**
+   * The path of a vote through ZooKeeper's code, from sender to receiver. Each entry is a Java name and what happens
+   * there.
+   */
   way: [
     ["FastLeaderElection.sendNotifications", "puts one message (ToSend) for each voting member into sendqueue"],
     [

@@ -61,9 +61,7 @@ export const en = {
   later: "later",
 
   snapshot: "a snapshot",
-  /**
-   * The reasons why a learner gets DIFF, TRUNC or SNAP. A `count` argument is undefined if the trace does not show it.
-   */
+  /** The first of the reasons for a follower's sync mode (DIFF, TRUNC or SNAP): it already has the leader's data. */
   same: "up to date",
   behind: (lacks: number | undefined) => (lacks === undefined ? "lacks transactions" : `lacks ${transactions(lacks)}`),
   newEpochOnly: (zxid: string, lacks: number | undefined) =>

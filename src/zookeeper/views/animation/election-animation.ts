@@ -130,7 +130,7 @@ function renderAnimationLegend(
 /** Returns the opening scene of the animation. Its caption says which servers lack the leader's data. */
 function buildInitialScene(frame: Frame, row: number, context: SceneContext): PlannedScene {
   const scene = buildLabelScene(frame, row, context);
-  // Real logs show a server's zxid only when it votes, so they cannot show who lacks data at the start.
+  // Do not compare the servers' initial data for real logs, which show a server's zxid only when it votes.
   if (context.view.trace.header.source === "log") return scene;
   const moment = { steps: 0 };
   const [leader, rival] = [...frame.cellStates].flatMap(([sid, { kind }]) => (kind === "leads" ? [sid] : []));

@@ -67,7 +67,8 @@ function collapseToOneRow(chapter: Chapter): Chapter {
 function omitStepsToFit(chapters: readonly Chapter[], lastElectionIndex: number, maxRows: number): readonly Chapter[] {
   const end = chapters.length - 1;
   const kept = new Set([0, Math.max(lastElectionIndex, 0), end]);
-  // Add omitted scenario steps back while they fit. Try steps 2 and 3 first, then go backwards from the last step.
+  // Put omitted scenario steps back into the election table while it still fits: first the second and third step, then
+  // the others from the end.
   const next = [1, 2, ...Array.from({ length: end }, (_, back) => end - back)];
   for (const at of next) {
     const more = new Set([...kept, at]);
@@ -77,7 +78,10 @@ function omitStepsToFit(chapters: readonly Chapter[], lastElectionIndex: number,
   return keepSteps(kept, chapters);
 }
 
-/** Keeps the scenario steps whose indexes are in `kept`. A gap of two or more steps becomes one placeholder row. */
+/**
+ * Returns the election table's scenario steps whose indexes are in `kept`. Two or more omitted steps in a row become
+ * one placeholder row, and a single one is shown anyway.
+ */
 function keepSteps(kept: ReadonlySet<number>, chapters: readonly Chapter[]): Chapter[] {
   const found: Chapter[] = [];
   let before = -1;

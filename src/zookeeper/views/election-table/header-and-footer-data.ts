@@ -54,7 +54,7 @@ export type FooterStatement = Proof &
      * These servers were LEADING at the same time, for `ms` milliseconds in total. `isOver` is false if they still are.
      */
     | { readonly kind: "overlap"; readonly sids: readonly number[]; readonly ms: number; readonly isOver: boolean }
-    /** These servers voted for themselves while `leader` was serving, and then joined it. */
+    /** A note that the servers in `sids` voted too late: `leader` was already serving, so they joined it. */
     | {
         readonly kind: "late-votes";
         readonly sids: readonly number[];
@@ -92,7 +92,8 @@ export function findOutcomeStatement(view: ZooKeeperView, chapters: readonly Cha
   const term = terms.findLast(({ sid }) => sid === leader);
   const statement = { kind: "leader", leader, events: sortUnique([term?.began?.line ?? 1, lastLine]) } as const;
   if (outcome.quorum === "missing") {
-    // A leader that nobody hears from may have crashed, so the headline must not say that it is LEADING.
+    // If the logs show nothing more from the leader, it may have crashed, so the election table's headline must not
+    // call it LEADING.
     const isSilent = timeline.serverAt(leader, end).kind === "silent";
     return isSilent ? { kind: "deserted", events: statement.events } : { ...statement, how: "without-majority" };
   }
@@ -153,7 +154,7 @@ function findUnsuccessfulVotes(timeline: Timeline, chapters: readonly Chapter[])
   const passedOver: FooterStatement[] = found ? [{ kind: "passed-over", ...found }] : [];
   const late = findLateVotes(timeline, chapters);
   if (!late) return passedOver;
-  // A server can both start late and have the better vote. Show only one note about it, not two.
+  // Show both notes ("started late" and "had the better vote") only if they concern different servers or leaders.
   if (!found || !late.sids.includes(found.sid) || found.leader !== late.leader) return [late, ...passedOver];
   return found.why.kind === "late" && found.by === "sid" && late.sids.length > 1 ? [late] : passedOver;
 }
@@ -166,7 +167,8 @@ function findLateVotes(
   timeline: Timeline,
   chapters: readonly Chapter[],
 ): Extract<FooterStatement, { kind: "late-votes" }> | undefined {
-  // Skip collapsed table rows, because the note would mention a vote that the user cannot see.
+  // Use only the visible table rows in which servers join a leader, so that the note never mentions a vote that the
+  // user cannot see.
   const frames = chapters.flatMap((chapter) => chapter.frames).filter(({ cause }) => cause.kind === "joined");
   const elections = [...new Set(frames.flatMap(({ election }) => election ?? []))].filter(isJoinOnly);
   const joins = elections.flatMap(({ votes, decisions, decidedIndex }) =>

@@ -33,7 +33,7 @@ export function describePartStart(
     const isFirst = !before.some(({ facts: others }) => others.some(({ kind }) => kind === "looking"));
     const paused = voters.filter(({ sid }) => !part.down.includes(sid) && isPaused(sid, [...before, part])).length;
     const upCountText = (isFirst ? words.needed : words.up)(explanation.quorum, running - paused, paused);
-    // The sentence about how many servers are up can be empty, for example with a hierarchical quorum.
+    // Add the sentence about how many servers are up, unless it is empty, as it can be with a hierarchical quorum.
     texts.push(...(upCountText === "" ? [] : [upCountText]), ...epochTexts(part, before, context));
   }
   return texts;
@@ -55,10 +55,10 @@ function lookingTexts(
   before: readonly Part[],
   { words, messages, signs, explanation }: ExplainContext,
 ): string[] {
-  // Only the first election mentions the other names for "election epoch", such as logicalclock.
+  // Explain the term "election epoch" with its synonyms, such as logicalclock, only in the first election.
   let synonyms = before.some(({ facts }) => factsOfKind(facts, "looking").length > 0) ? "" : signs.electionEpoch;
-  // Servers that became LOOKING at the same time share a sentence. Times in real logs never match exactly, so ignore
-  // them.
+  // Group servers by the time at which they became LOOKING, but only in a simulation. Times in real logs never match
+  // exactly.
   const time = (t: number) => (part.at === undefined ? t : "");
   const groupKey = ({ t, reason, lost, electionEpoch, detail }: LookingFact) =>
     `${time(t)} ${reason} ${lost} ${electionEpoch} ${detail}`;
@@ -66,7 +66,7 @@ function lookingTexts(
     const [{ reason, lost, electionEpoch, detail = "" }] = group;
     const epoch = messages.election(electionEpoch, synonyms);
     synonyms = "";
-    // If the heading already says that these servers start, do not repeat that as their reason for LOOKING.
+    // Omit the reason for LOOKING if the scenario step's heading already says that these servers start or restart.
     const isReasonInHeading = part.step && explanation.parts.length > 1 && (reason === "start" || reason === "restart");
     if (isReasonInHeading) return words.goesLooking(sidsOf(group), epoch);
     const after = spanOf(group.map(({ t }) => t - part.start));
@@ -110,7 +110,7 @@ export function firstDecisionTime({ facts }: Part): number | undefined {
   return times.length === 0 ? undefined : minOf(times);
 }
 
-/** Returns the crashes in real logs that came after a leader was chosen. These servers still took part. */
+/** Returns the crashes in real logs that happened after the leader was chosen, so these servers did take part. */
 export function findCrashesAfterDecision(part: Part): CrashedFact[] {
   const decided = firstDecisionTime(part);
   if (part.at === undefined || decided === undefined) return [];

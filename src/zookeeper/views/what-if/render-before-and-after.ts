@@ -183,8 +183,8 @@ function placeOf(
 }
 
 /**
- * `--what-if` reports the first point at which a server acts differently in the two runs. Describes what it does there
- * in one run, such as changing its vote.
+ * Describes what a server does in one `--what-if` run, such as changing its vote, at the point where the two runs first
+ * differ.
  *
  * @param other what the server does in the other run
  */

@@ -13,7 +13,8 @@ export function readLeader(state: ParserState): void {
   const preceding = state.words.slice(0, state.at - 1).filter(({ kind }) => kind !== "fill");
   // In `S3 is elected as the leader`, the word "elected" has already made S3 the leader, so skip "leader".
   if (preceding.findLast(({ kind }) => kind !== "is")?.kind === "elected" && state.hasPredicate) return;
-  // In `S3 wins the election and is the leader`, "is the leader" is still about S3.
+  // Take the words since the last punctuation mark. In `S3 wins the election and is the leader`, they show that
+  // "leader" describes S3.
   const clause = preceding.slice(
     preceding.findLastIndex(({ kind, text }) => kind === "sign" && /[,:;]/.test(text)) + 1,
   );

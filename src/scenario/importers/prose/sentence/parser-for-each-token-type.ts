@@ -26,8 +26,8 @@ export const tokenHandlers: { readonly [kind in TokenKind]?: (state: ParserState
     if (!state.subject || state.hasPredicate) setSubjectByRole(state, "others");
   },
   all: (state) => {
-    // "All" means the whole ensemble in `S3 leads, all servers restart`. In `S3 and S5 fail, all restart`, it means
-    // only S3 and S5.
+    // Check whether the word "all" means the whole ensemble, as in `S3 leads, all servers restart`. In `S3 and S5 fail,
+    // all restart`, it means only S3 and S5.
     const [before, word] = state.words.slice(Math.max(0, state.at - 2), state.at).slice(-2);
     const isWhole = before?.kind === "kind" || ensembleNouns.test(word?.text ?? "");
     if (!state.subject || (state.hasPredicate && isWhole)) setSubjectByRole(state, "all");
@@ -89,8 +89,8 @@ export const tokenHandlers: { readonly [kind in TokenKind]?: (state: ParserState
   not: readNegation,
   joint: readConjunction,
   talk: (state) => {
-    // Ignore a remark about voting, such as `S3 votes`. Do not ignore `S3 explodes during the election`, which has an
-    // unknown verb.
+    // Mark a sentence about voting, such as `S3 votes`, as safe to ignore. A sentence with an unknown verb, such as `S3
+    // explodes during the election`, is not safe.
     if (!hasUnknownPredicate(state)) state.hasHarmlessVerb = true;
   },
   up: readStillUp,
@@ -137,8 +137,7 @@ function readNegation(state: ParserState): void {
 /** Handles a word that starts a new clause, such as "if", "after" or "then". */
 function readConjunction(state: ParserState): void {
   if (hasUnknownPredicate(state)) state.refuseUnknown();
-  // A question or a "not" ends with its clause. The subject is kept, because the next clause may be about the same
-  // servers.
+  // A new clause of the user's sentence begins, so an earlier question word or "not" no longer applies.
   state.isInQuestion = false;
   state.isNegated = false;
   const isNext =

@@ -45,7 +45,7 @@ export type Fact = FactPosition &
     | {
         readonly says: "start";
         readonly who: ServerReference;
-        /** True if the sentence says that other servers started earlier, as in "then S3 starts". */
+        /** True if the user's sentence implies that other servers started before these, as in "then S3 starts". */
         readonly isFurther?: boolean;
         readonly when?: "first" | "later" | "last";
         readonly inOrder?: true;
@@ -68,7 +68,8 @@ export type Fact = FactPosition &
       }
     | { readonly says: "heal" }
     /**
-     * A statement that cannot be simulated, so the input is rejected. `isRecognized` is false if it uses unknown words.
+     * A statement in the user's text that cannot be simulated. `isRecognized` is false if the parser does not know its
+     * words.
      */
     | { readonly says: "unsupported"; readonly isRecognized: boolean }
   );
