@@ -10,7 +10,7 @@ export interface ZipMember {
   readonly name: Uint8Array;
   /** The offset of the file's local header in the zip archive. */
   readonly at: number;
-  /** The file's compressed size in bytes. `length` is its uncompressed size. */
+  /** The compressed size of the zipped file, in bytes. */
   readonly packed: number;
   readonly length: number;
   /** The file's zip compression method: 0 is uncompressed, and 8 is deflate. */

@@ -56,7 +56,8 @@ export class RunMeter {
   /** Records the possible winners of the next election. Called when a scenario step starts without a leader. */
   vacant(eligible: readonly number[]): void {
     this.#eligibleAtStepStart = eligible;
-    // A paused or unreachable leader still counts as leader until it steps down or another is elected.
+    // Record the possible winners only once the old leader is gone. A paused or unreachable leader has not stepped down
+    // yet.
     if (this.#isLeaderless) this.#eligible = eligible;
   }
 
@@ -143,8 +144,8 @@ export class RunMeter {
   }
 
   /**
-   * Returns the possible winners of the last election. If the recorded list is missing or lacks the actual winner,
-   * returns `atEnd` instead.
+   * Returns the servers that could have won the last election. Falls back to `atEnd`, the servers that could win at the
+   * end of the run, if none were recorded or `leader` is not among them.
    */
   #eligibleOf(leader: number | null, atEnd: readonly number[]): readonly number[] {
     const known = this.#eligible;

@@ -44,7 +44,7 @@ export interface Run extends Summary {
   readonly up: readonly number[];
 }
 
-/** The median or the worst values of the measurements over many runs. */
+/** A protocol's measurements, summarized over many simulation runs: either all medians or all worst values. */
 export interface Numbers {
   /** Time without a leader, in ms. Null means that the run ended without a leader, which ranks as the longest time. */
   readonly withoutLeaderMs: number | null;

@@ -154,8 +154,8 @@ const taskSlot = /\{\{ *\.Task\.Slot *\}\}/g;
 export const maxTasks = 100;
 
 /**
- * Builds a service from its definition and env files. If the definition uses `{{.Task.Slot}}`, builds one service per
- * Swarm replica.
+ * Builds a Docker Compose service from its definition and env files. Returns one service per Swarm replica if the
+ * definition uses the replica number (`{{.Task.Slot}}`).
  */
 function toServices(
   name: string,

@@ -20,16 +20,19 @@ export const serverListVariables: readonly string[] = [
  */
 export interface Unevaluated {
   /**
-   * What may change the settings:
+   * The kind of thing that may change a container's ZooKeeper settings:
    *
-   * - "variable": a variable whose value is set elsewhere.
+   * - "variable": an environment variable whose value is set elsewhere.
    * - "file": a file with variables or a server id.
    * - "config": a mounted configuration file.
-   * - "image": an unknown image.
+   * - "image": an unknown Docker image.
    * - "script": the container's start command.
    */
   readonly kind: "variable" | "file" | "config" | "image" | "script";
-  /** The name of the variable, file or image. For the kinds "config" and "script", this is the container's name. */
+  /**
+   * The name of the environment variable, file or Docker image that may change the settings. If `kind` is "config" or
+   * "script", it is the container's name instead.
+   */
   readonly name: string;
 }
 
@@ -150,7 +153,7 @@ function isMalformed({ key, value }: Pick<Property, "key" | "value">): boolean {
   return key.startsWith("server.") && !parseServerAddress(value);
 }
 
-/** Returns the names of the variables from which an image writes zoo.cfg and myid. */
+/** Returns the names of the environment variables that a Docker image reads to generate zoo.cfg and myid. */
 function namesReadBy({ variables, settings, extraLines, numberedSettings = {} }: ImageProfile): string[] {
   const more = [...Object.values(settings), ...Object.values(numberedSettings)];
   return [variables.id, variables.list, ...more, ...(extraLines ? [extraLines] : [])];

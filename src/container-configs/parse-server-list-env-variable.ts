@@ -13,13 +13,13 @@ interface ListEntry {
   readonly value: string;
 }
 
-/** The reason why an image cannot use the value of its server list variable. */
+/** The reason why a Docker image cannot use the server list in an environment variable such as ZOO_SERVERS. */
 export type ListProblem = "list-format" | "bare-addresses" | "client-port-suffix" | "empty-entry";
 
 interface ServerList {
   /**
-   * The `server.N` settings that the user intended, even if the list has the wrong format. Empty if a placeholder such
-   * as `$SERVERS` hides part of the list.
+   * The `server.N` settings parsed from a variable such as ZOO_SERVERS, even if its format is wrong for the Docker
+   * image. Empty if the value has an unresolved placeholder such as `$SERVERS`.
    */
   readonly entries: readonly ListEntry[];
   readonly problem: ListProblem | undefined;
@@ -61,8 +61,8 @@ function splitList(list: string, format: ImageProfile["listFormat"]): ListEntry[
   const namedSeparator = format?.startsWith("lines") ? /\s+/ : /[\s,]+/;
   const parts = list.split(namedEntry.test(list) ? namedSeparator : /[\s,;]+/).filter(Boolean);
   return parts.map((part, index) => {
-    // The list may also contain other settings, such as `tickTime=2000`. The official Docker image copies them to
-    // zoo.cfg.
+    // Accept any `key=value` entry, such as `tickTime=2000`, because the official Docker image copies it to zoo.cfg
+    // too.
     const [, key, value = ""] = /^([\w.]+|server\.[^=]+)=(.*)$/.exec(part) ?? [];
     if (key !== undefined) return { key, value };
     const [, address = part, id = index + 1] = /^(.*?)(?:::(\d+))?$/.exec(part) ?? [];

@@ -1,23 +1,28 @@
 /** A code for a phrase inside an error message, such as X or Y in "expected X, found Y". */
 export type MessagePart = Readonly<
-  /** Text from the user, a parser or the operating system, which is printed without translation. */
+  /**
+   * Text that an error message includes without translation, because it comes from the user, a parser or the operating
+   * system.
+   */
   | ["written", text: string]
-  /** A reference to a line of the input, counted from 1. */
+  /** In an error message, refers to a line of the input, counted from 1. */
   | ["line", number: number]
   | ["nothing"]
   | ["emptyList"]
   | ["list"]
   | ["object"]
-  /** An object, described by the names of its first fields. `more` is true if it has further fields. */
+  /**
+   * In an error message, describes an object by the names of its first fields. `more` is true if it has further fields.
+   */
   | ["objectWith", fields: readonly string[], more: boolean]
-  /** The name of a JSON type or value, such as `number` or `null`. */
+  /** In an error message, names a JSON type or value, such as `number` or `null`. */
   | ["json", name: string]
   | ["value"]
   | ["fieldName"]
   | ["commaOr", close: string]
   | ["end"]
   | ["clusterDescription"]
-  /** The phrase for an expected YAML field, with an example such as `leader: 3`. */
+  /** In an error message, describes the expected YAML field by an example such as `leader: 3`. */
   | ["field", example: string]
   | ["columnNames", example: string]
   | ["tableRow"]

@@ -12,8 +12,8 @@ export function hashOf(state: Uint32Array): number {
 }
 
 /**
- * Stores the states that a search has visited, each with the state that it was reached from. The arrays are allocated
- * at full size, but use memory only where they have been written.
+ * Stores the states that the model checker has visited, each with its predecessor. The arrays are allocated at full
+ * size, but use memory only where they have been written.
  */
 export class StateStore {
   size = 0;
@@ -78,7 +78,9 @@ export class StateStore {
     return (hash << 2) & ~this.#indexMask;
   }
 
-  /** Returns the slot that holds a state, or else the free slot where it belongs. */
+  /**
+   * Returns the index of the hash table slot that holds `state`, or else of the free slot where it should be inserted.
+   */
   #findSlot(state: Uint32Array, hash: number): number {
     const tag = this.#tagOf(hash);
     for (let slot = hash % this.#slotCount; ; slot = slot + 1 === this.#slotCount ? 0 : slot + 1) {

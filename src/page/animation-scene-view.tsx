@@ -16,7 +16,7 @@ interface Props {
   readonly index: number;
   readonly messages: PageMessages;
   readonly isPlaying: boolean;
-  /** The selected server as written in the URL: its sid, or else its name. */
+  /** The server that the user selected in the animation, as the page's URL names it: by sid, or else by name. */
   readonly server: string | undefined;
   /** A warning to show if the URL holds scenario changes that could not be applied. */
   readonly notice: string | undefined;
@@ -68,7 +68,8 @@ export function Stage({ animation, index, messages, isPlaying, server, notice, .
   };
   const change = (made: Change | undefined) => {
     const isMade = made !== undefined && on.onChange?.(made) === true;
-    // The clicked button disappears, so focus the play button. The space bar then pauses the animation.
+    // Changing the scenario removes the clicked button. Move the focus to the play button, so that the space bar still
+    // works.
     if (isMade) playButton.current?.focus({ preventScroll: true });
     return isMade;
   };

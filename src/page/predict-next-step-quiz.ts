@@ -1,7 +1,7 @@
 import type { Animation, Scene } from "../render/animation/animation-types.ts";
 import type { PageMessages } from "../render/animation/html-page-data.ts";
 
-/** A quiz question that asks the user to predict the next scene of the animation. */
+/** A multiple-choice question that asks the user to predict what happens next in the election animation. */
 export interface Question {
   readonly text: string;
   readonly choices: readonly string[];

@@ -2,9 +2,9 @@
 export interface LabRun {
   /** The leader before the first scenario step, and after each step. The list ends early after a timeout. */
   readonly leaders: readonly (number | null)[];
-  /** The logs of the servers that were started. */
+  /** The log files of the real ZooKeeper servers that the lab started. */
   readonly logs: readonly {
-    /** The path of the log file, relative to the folder that holds all servers. */
+    /** The path of a lab server's log file, relative to the folder that holds the files of all lab servers. */
     readonly file: string;
     readonly text: string;
     /** The number of log lines written during setup, before the first scenario step. */

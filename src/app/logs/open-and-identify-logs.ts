@@ -49,7 +49,7 @@ export interface OpenLogs {
 }
 
 type LogReadingOptions = Pick<ReadOptions, "patterns" | "warn" | "pods"> & {
-  /** Whether to keep log records whose server is unknown. */
+  /** Whether to keep the log records that cannot be assigned to any server. */
   readonly keepsUnnamed: boolean;
 };
 
@@ -118,7 +118,7 @@ export async function openEnsembles(
   });
   const timeline = new Timeline(logs, reading.warn);
   const records = await timeline.open();
-  // A single file is always treated as one ensemble.
+  // Log files are split into ensembles only if there are several files.
   const groups = files.length > 1 ? groupRecordsByEnsemble(records) : undefined;
   if (!groups) return [buildOpenLogs(timeline, records, files, configurationOf(0, [files], undefined))];
   const groupIndexOf = (file: string) => {

@@ -28,7 +28,7 @@ export async function loadPageRenderer(): Promise<PageRenderer> {
 const maxPlainDataLength = 60_000;
 
 interface Files extends Readonly<Record<"player" | "engine" | "style", string>> {
-  /** Compresses a string with gzip and returns it as base64. */
+  /** Compresses the HTML page's JSON data with gzip, and returns it as base64. */
   readonly pack: (text: string) => string;
 }
 

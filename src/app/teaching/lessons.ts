@@ -25,7 +25,7 @@ export interface Lesson {
   /** The name of the built-in scenario that the lesson shows. */
   readonly shows: string;
   readonly electionTable: string;
-  /** A command that shows more about the topic. */
+  /** A zk-elect command that the lesson suggests for learning more about its topic. */
   readonly more: string;
   readonly questions: readonly QuizQuestion[];
 }

@@ -16,7 +16,7 @@ export function zoneOption(): Option {
   return new Option("--tz <zone>").argParser(parseZone);
 }
 
-/** Abbreviations that name several zones. For example, CST is used in both Shanghai and Chicago. */
+/** Matches time zone abbreviations that have several meanings, such as CST (Shanghai or Chicago). */
 const ambiguous = /^(?:AST|BST|CST|GST|IST|SST)$/i;
 
 function parseZone(text: string): Zone {

@@ -5,7 +5,7 @@ import type { ErrorCode } from "../../errors/error-codes.ts";
 const suggestion = String.raw`(?:\n\(Did you mean (?:one of )?(?<near>.*)\?\))?`;
 
 interface MessageParts {
-  /** The name of the option, command or argument in Commander's message. */
+  /** The option, command or argument that an error message of the Commander library names. */
   name?: string;
   near?: string;
   expected?: string;

@@ -13,8 +13,8 @@ export function isCutOffFromHealthyServers(
   facts: Facts,
   reported: readonly Finding[],
 ): boolean {
-  // A wrong port or a connection timeout is a fault even during an election, because a server without a leader still
-  // accepts TCP connections.
+  // A server without a leader still accepts TCP connections. So a client that uses a wrong port or times out has a
+  // fault even during an election.
   const shouldConnect =
     findCorrectClientPorts(client, loggedClientPorts(facts)).length > 0 ||
     client.trouble === "unreached" ||
@@ -34,7 +34,7 @@ function neverConnected({ trouble, hadSession, evidence }: ClientLogFinding, { t
   const [line] = evidence;
   if (hadSession || !line || !/^(?:refused|unreached|silent)$/.test(trouble)) return false;
   const listenLines = tallies.of("client-port").map(({ last }) => last);
-  // Count the client's failure only if it came after the servers opened their ports. Before that, failures are normal.
+  // A client's failed connection counts only if it came after every server had opened its client port.
   return listenLines.length > 0 && listenLines.every((one) => isAfter(line, one));
 }
 

@@ -4,7 +4,7 @@ import type { Facts } from "../ensemble-state/build-facts-about-ensemble.ts";
 import type { Basis, Finding, Severity } from "../model/finding.ts";
 import type { FindingOf, Kind } from "../model/read-finding-fields.ts";
 
-/** The kinds of input that can reveal a fault. */
+/** The kinds of input in which `diagnose` can detect a fault. */
 export type Source =
   | "server logs"
   | "client logs"
@@ -17,36 +17,34 @@ export type Source =
 
 /** A label for a group of rules, so that other rules and the engine can refer to the whole group. */
 export type Tag =
-  /** The finding shows that a server is not running, or runs with an id that its peers do not know. */
+  /** Tags a finding which shows that a server is not running, or runs with an id that its peers do not know. */
   | "process-down"
-  /** The finding shows that other servers cannot connect to a server, or do not receive its votes. */
+  /** Tags a finding which shows that peers cannot connect to a server, or do not receive its votes. */
   | "link-broken"
-  /** The fault prevents a leader and its followers from staying connected. */
+  /** Tags a finding about a fault that prevents a leader and its followers from staying connected. */
   | "blocks-leading"
-  /** The finding shows that servers are missing or have no leader, but not why. */
+  /** Tags a finding that reports missing servers or a missing leader, without giving the cause. */
   | "symptom-only"
   /**
-   * The finding comes from a client's log or from a command run on the host. It shows a server's state but not the
-   * reason.
+   * Tags a finding that comes from a client's log or a shell command, and so shows a server's state but not its cause.
    */
   | "seen-from-outside"
-  /** The finding is a zoo.cfg error that prevents the server from starting. */
+  /** Tags a finding about a zoo.cfg error that prevents the server from starting. */
   | "config-error"
   /**
-   * The finding is about one wrong zoo.cfg line. If only one finding has this tag, the server's startup error is added
-   * to its evidence.
+   * Tags a finding about one wrong zoo.cfg line. If there is only one such finding, it also quotes the server's startup
+   * error.
    */
   | "config-line"
-  /** The finding is the error that a server logs when it rejects its configuration at startup. */
+  /** Tags a finding about the error that a server logs when it rejects its configuration at startup. */
   | "startup-complaint"
   /**
-   * Logs, files and command output can all show this fault. It is reported once per server, with the evidence from all
-   * of them.
+   * Tags a finding that logs, files and command output can each produce. Such findings are merged into one per server.
    */
   | "server-trait"
   /**
-   * The fault often affects all servers, because they use the same Docker image or Helm chart. It is reported only
-   * once.
+   * Tags a finding that is reported once for all servers. Such a fault often comes from a shared Docker image or Helm
+   * chart.
    */
   | "ensemble-wide"
   /**
@@ -55,15 +53,20 @@ export type Tag =
    */
   | "names-first-server";
 
-/** A kind of evidence that a fault is over. The finding then becomes a note in the past tense. */
+/**
+ * A way in which the input can show that a fault has been resolved. `diagnose` then reports the fault as a note in the
+ * past tense.
+ */
 export type Recovery =
-  /** The affected servers were restarted after the fault, and now lead or follow. */
+  /** The fault counts as resolved if the affected servers were restarted afterwards, and now lead or follow. */
   | "restarted"
-  /** Later in the same terminal session, a status command shows that the server works. */
+  /**
+   * The fault counts as resolved if a later status command in the same terminal session shows that the server works.
+   */
   | "later-status"
-  /** The input ends with status output of healthy servers. */
+  /** The fault counts as resolved if the input ends with status output that shows healthy servers. */
   | "closing-status"
-  /** The affected servers lead or follow when the logs end. */
+  /** The fault counts as resolved if the affected servers lead or follow at the end of the logs. */
   | "serving-at-end";
 
 /**
@@ -78,7 +81,7 @@ type PerFinding<F, T> = T | ((finding: F) => T);
 export interface EarlierFindings {
   /** All findings so far, including those that the report omits because another finding explains them. */
   readonly all: readonly Finding[];
-  /** The findings so far that the report will show. */
+  /** The findings of earlier rules that will appear in the `diagnose` report. */
   readonly reported: readonly Finding[];
   /** Returns the servers that a finding says are gone or unreachable. */
   readonly absent: (finding: Finding) => readonly number[];
@@ -86,13 +89,13 @@ export interface EarlierFindings {
 
 /** Extra information for the callbacks that decide whether one finding explains another. */
 export interface CauseContext {
-  /** All other errors and warnings, each of which may be a cause. Notes are never causes. */
+  /** The findings that may have caused the one being checked: all other errors and warnings, but no notes. */
   readonly others: readonly Finding[];
   /** The leader at the end of the logs. */
   readonly leader: number | null;
   /**
-   * The servers that are down, are unreachable or send no votes, according to the other errors. `no-quorum` errors are
-   * ignored.
+   * The servers that other error findings report as down, unreachable or sending no votes. `no-quorum` findings do not
+   * count.
    */
   readonly cutOff: ReadonlySet<number>;
   readonly hasTag: (finding: Finding, tag: Tag) => boolean;
@@ -103,29 +106,37 @@ export interface CauseContext {
 }
 
 export interface CauseCondition<Effect, By> {
-  /** A sentence that says how one problem leads to the other. Shown in docs/findings.md. */
+  /** A sentence for docs/findings.md that says why one finding causes the other. */
   readonly because: string;
-  /** If set, only an error counts as a cause. A warning does not. */
+  /** If set, a finding counts as the cause of another only if its severity is "error". */
   readonly errorsOnly?: true;
-  /** Returns whether `cause` explains `effect`. If omitted, every finding of the listed kinds counts as a cause. */
+  /**
+   * Returns whether the finding `effect` is a symptom of the finding `cause`. If omitted, no extra condition applies.
+   */
   readonly when?: (effect: Effect, cause: By, context: CauseContext) => boolean;
   /**
-   * Returns the servers that each need a cause. Example: a finding about S1 and S2 is left out of the report only if
-   * other findings explain both servers. If omitted, one cause is enough.
+   * Returns the servers that must all be explained by other findings before `effect` is hidden as a mere symptom. If
+   * omitted, any one cause hides `effect`.
    */
   readonly forAll?: (effect: Effect) => readonly number[];
-  /** Returns the servers whose problem `cause` explains. Used together with `forAll`. Default: `cause.sids`. */
+  /**
+   * Returns the servers in the finding `effect` whose problem the finding `cause` explains. Defaults to `cause.sids`.
+   * Used only with `forAll`.
+   */
   readonly covers?: (effect: Effect, cause: By, context: CauseContext) => readonly number[];
 }
 
-/** Says which findings can cause a rule's finding: either one `kind`, or a list of kinds and tags in `anyOf`. */
+/**
+ * Declares which other `diagnose` findings can be the cause of this rule's finding. They are named by one `kind`, or by
+ * several kinds and tags (`anyOf`).
+ */
 export type Cause<Effect> =
   | { [K in Kind]: { readonly kind: K } & CauseCondition<Effect, FindingOf<K>> }[Kind]
   | ({ readonly kind?: undefined; readonly anyOf: readonly (Kind | Tag)[] | "all" } & CauseCondition<Effect, Finding>);
 
 /**
- * Lists the kinds of finding that a rule's finding can cause. This is the reverse of `causedBy`, and saves repeating
- * one cause in many rules.
+ * Declares which kinds of `diagnose` finding are symptoms of this rule's finding, so that their own rules need not each
+ * list it as a cause.
  */
 export interface Consequence<By> {
   readonly kinds: readonly Kind[];
@@ -136,9 +147,9 @@ export interface Consequence<By> {
 export interface Rule<K extends Kind = Kind, F = FindingOf<K>> {
   /** The name of the finding: its `kind` in JSON, its value for `--ignore`, and the name of the rule's file. */
   readonly kind: K;
-  /** A description of the finding. Shown in docs/findings.md. */
+  /** A description of what this `diagnose` rule detects, for docs/findings.md. */
   readonly summary: string;
-  /** The severities that the finding can have while the fault lasts. */
+  /** The severities (error, warning or note) with which this rule can report an unresolved fault. */
   readonly severities: readonly Severity[];
   /** The kinds of input that can reveal the fault. Shown in docs/findings.md. */
   readonly needs: readonly Source[];
@@ -164,8 +175,8 @@ export interface Rule<K extends Kind = Kind, F = FindingOf<K>> {
    */
   readonly rank?: PerFinding<F, Rank>;
   /**
-   * Keeps the findings about one configuration file together in the report, across all rules with the same value here.
-   * Severity and the other sort criteria take precedence.
+   * A sort group for the `diagnose` report. Within a group, findings about the same configuration file are listed
+   * together, unless severity or another sort criterion separates them.
    */
   readonly fileGroup?: "values" | "ensemble";
   readonly tags?: readonly Tag[];
@@ -173,22 +184,29 @@ export interface Rule<K extends Kind = Kind, F = FindingOf<K>> {
   readonly servers?: {
     /** The servers that the finding is about. Default: `sids`. */
     readonly involved?: (finding: F) => readonly number[];
-    /** Servers that are gone or unreachable. Default: none, or `sids` for an error tagged "process-down". */
+    /**
+     * Returns the servers that the finding reports as down or unreachable. By default there are none, except that an
+     * error tagged "process-down" reports its `sids`.
+     */
     readonly absent?: (finding: F) => readonly number[];
     /**
-     * Returns the servers that are down or unreachable, or whose votes do not arrive. Default: the result of `absent`.
+     * Returns the servers that the finding reports as cut off: down, unreachable, or with votes that do not arrive.
+     * Defaults to the `absent` servers.
      */
     readonly cutOff?: (finding: F) => readonly number[];
     /**
-     * Returns the servers to check for recovery. The fault is over if all of them lead or follow when the logs end.
-     * Default: `sids`.
+     * Returns the servers that must all lead or follow at the end of the logs for the fault to count as resolved.
+     * Defaults to the finding's `sids`.
      */
     readonly recovered?: (finding: F, facts: Facts) => readonly number[];
   };
   readonly causedBy?: readonly Cause<F>[];
   readonly explains?: readonly Consequence<F>[];
 
-  /** Returns whether a finding from a log and one from a file describe one fault of the same server. */
+  /**
+   * Returns whether two findings describe the same fault of one server. `logged` was found in a log, and `inFile` in
+   * another file.
+   */
   readonly isSameFault?: (logged: F, inFile: F) => boolean;
   /**
    * Merges `finding` with other findings of the same kind. Returns undefined to drop `finding`, because another finding
@@ -196,15 +214,14 @@ export interface Rule<K extends Kind = Kind, F = FindingOf<K>> {
    */
   readonly merge?: (finding: F, ofSameKind: readonly F[], facts: Facts) => F | undefined;
   /**
-   * The fields to ignore when findings from different files are compared. Findings that are equal in all other fields
-   * are merged.
+   * The fields of a finding that may differ from file to file. Findings that differ only in these fields are merged.
    */
   readonly perFileFields?: readonly string[];
   /**
    * Adds details to a finding, from the input or from other findings. Runs before symptoms are removed from the report.
    */
   readonly enrich?: (finding: F, facts: Facts, all: readonly Finding[]) => F;
-  /** Returns true to prevent `other` from being treated as a cause of `finding`. */
+  /** Returns true if `finding` must never be treated as a symptom of the finding `other`. */
   readonly ignoresAsCause?: (finding: F, other: Finding) => boolean;
   /** Adds details to a finding, using the symptoms that the report omits (`explained`). */
   readonly absorb?: (finding: F, explained: readonly Finding[], facts: Facts) => F;

@@ -51,16 +51,16 @@ export function isServerGone(sid: number, facts: Facts): boolean {
   return logs.some((log) => {
     if (log.sid === sid) return log.exit !== undefined && !isSecondProcess(log);
     const failedConnection = log.unreachable.get(sid);
-    // The server is not down if the leader still had a connection to it after the failed attempt.
+    // Server `sid` is not down if the leader was still connected to it after a peer last failed to reach it.
     if (connectedLeaders.some(({ until }) => until >= (failedConnection?.seen.last.ms ?? 0))) return false;
-    // The connection may have failed because of a network partition or an outdated address. The server may then still
-    // be running.
+    // A failed connection does not prove that the server is down if the network is partitioned or the address has
+    // changed.
     if (
       failedConnection &&
       (isCutOff(log, sid, logs) || findChangedAddress(sid, failedConnection.address, facts) !== null)
     )
       return false;
-    // The server is down only if its own log does not show it running after the failed connection.
+    // Server `sid` is down if a peer failed to connect to it, unless its own log shows that it was still running.
     return (
       failedConnection !== undefined &&
       !logs.some(
@@ -130,8 +130,8 @@ export function closingResponses({ logs, answers }: Pick<Facts, "logs" | "answer
   if (!first || logs.some(({ last }) => last.file !== first.last.file)) return [];
   const line = Math.max(...logs.map(({ last }) => last.line));
   const below = answers.filter(({ evidence }) => evidence.file === first.last.file && evidence.line > line);
-  // A "leader" response alone is enough only if it comes from the server that wrote the log. Otherwise a "follower"
-  // response is needed too.
+  // A "Mode: leader" status response shows recovery only if it comes from the server that wrote the log, or if another
+  // server answers "follower".
   const areFromSameServer = logs.every((log) =>
     below.some(({ since }) => since !== undefined && log.first.line >= since),
   );
@@ -169,7 +169,7 @@ export function responsesOfServingPeers(facts: Pick<Facts, "logs" | "answers" | 
   const isLooking = logs.length > 0 && lastLogs(logs).every(({ looking, exit }) => looking && !exit);
   const leaders = new Set(serving.flatMap(({ mode, sid, host }) => (mode === "leader" ? [sid ?? host] : [])));
   if (!isLooking || serving.length === 0 || leaders.size > 1 || closingResponses(facts).length > 0) return [];
-  // A response may be outdated if it is from a server that is now LOOKING, or that now refuses connections.
+  // A status response may be outdated if the logs show its server as LOOKING, or as refusing connections.
   const isOld = ({ sid, host, evidence }: StatusResponse) =>
     logs.some((log) => {
       if (log.sid === sid || (host === "" && log.last.file === evidence.file)) return true;
@@ -247,10 +247,11 @@ function findLeaderAndFollowers(facts: Facts): Leadership {
     .filter((log) => log.state === "LEADING" && hasFollowers(log, facts) && !isServerGone(log.sid, facts))
     .filter((log) => !isReplacedAsLeader(log, current) && !hasSuccessor(log, current, facts))
     .sort((a, b) => b.until - a.until)[0];
-  // Ignore followers whose logs end before the current leader took over. Allow for clock differences.
+  // A follower's log must reach this time to count: when the current leader took over, minus a margin for clock
+  // differences.
   const sinceMs = (leading?.roles.terms.at(-1)?.from.ms ?? Number.NEGATIVE_INFINITY) - maxClockSkewMs;
-  // A server logs FOLLOWING before it has joined the leader. Count it if it is in sync, or if there is a working leader
-  // and the server does not keep failing to join.
+  // A server logs FOLLOWING before it has joined the leader, so that state is not proof. The server must also be in
+  // sync, or have a working leader and no repeated failures to join.
   const followers = current.filter(
     ({ sid, state, roles, until }) =>
       (state === "FOLLOWING" || state === "OBSERVING") &&
@@ -269,7 +270,8 @@ function findLeaderAndFollowers(facts: Facts): Leadership {
     (log) =>
       log.sid !== leaderSid && (leading ? !endsUnderEarlierLeader(log, leading) : log.roles.leader === leaderSid),
   );
-  // Find followers that only the leader's log shows, because their own logs end before this leader was elected.
+  // The time at which the current leader took over. If a follower's log ends earlier, only the leader's log can show
+  // that follower.
   const beginsMs = leading?.roles.terms.at(-1)?.from.ms ?? Number.NEGATIVE_INFINITY;
   const seenByLeader = current
     .filter(
@@ -293,15 +295,15 @@ function findLeaderAndFollowers(facts: Facts): Leadership {
     leading !== undefined ||
     (leaderSid !== null && memberFollowers.length > 1 && hasQuorum(facts, [leaderSid, ...memberFollowers]));
   const known = new Set([...current.map(({ sid }) => sid), ...answers.flatMap(({ sid }) => sid ?? []), ...quiet]);
-  // A server answers "leader" only while it has a quorum, so a status response can identify the leader too.
+  // Status responses (`srvr`) can identify the leader too, because a server answers "leader" only while it has a
+  // quorum.
   const responses = current.length === 0 ? answers : currentResponses(facts);
   const reportedLeader =
     responses.find(({ mode }) => mode === "leader")?.sid ?? responses.find((one) => one.leader)?.leader ?? null;
-  // If no follower's log confirms the leader, prefer the status responses, which are probably newer than the leader's
-  // log.
+  // The leader is unconfirmed if no follower's log shows it. Status responses (`srvr`) are then preferred, as they are
+  // probably newer.
   const isUnconfirmed = isShown && shown.length === 0 && responses.length > 0 && !isLosingQuorum(leading, facts);
-  // Take the leader and followers from the status responses. The leader is null if its response does not reveal its
-  // server id.
+  // If the logs do not confirm a leader, take the leader and followers from status responses (`srvr`) instead.
   if ((!isShown || isUnconfirmed) && (reportedLeader !== null || (current.length > 0 && responses.length > 0))) {
     const others = responses.flatMap(({ sid, mode }) =>
       mode === "follower" || mode === "observer" ? (sid ?? []) : [],
@@ -324,7 +326,8 @@ function findLeaderAndFollowers(facts: Facts): Leadership {
   return {
     leader: isShown ? leaderSid : null,
     elected: isShown ? null : findElectedServer(current, facts),
-    // The leader is confirmed if it has a known follower. If its log names no followers, a logged quorum is enough.
+    // The leader counts as working if it has a known follower, or if it has a quorum and its log names no followers at
+    // all.
     isSeen: isShown && (following.length > 0 || namedByLeader.length === 0) && !isLosingQuorum(leading, facts),
     following,
     missing: isShown ? missing : [],
@@ -397,10 +400,12 @@ function contradictsFollower({ sid, state, start, isStarting, until }: ServerLog
  */
 export function isReplacedAsLeader({ sid, leaderFoundMs }: ServerLog, logs: readonly ServerLog[]): boolean {
   return logs.some(({ roles: { leaderTimeouts, terms }, start }) => {
-    // If the follower's log does not name the leader that it lost, assume that it was server `sid`.
+    // The time at which this follower last timed out waiting for leader `sid`. A timeout that names no leader counts
+    // too.
     const leftMs =
       (leaderTimeouts && (leaderTimeouts.leader ?? sid) === sid && leaderTimeouts.last.ms) || Number.NEGATIVE_INFINITY;
-    // Ignore a follower that restarted after it lost the leader. It may now lead a different ensemble.
+    // The follower replaced the leader if it became leader after the timeout. A restart after the timeout rules that
+    // out, because the follower may now lead a different ensemble.
     return leftMs > Math.max(leaderFoundMs, start?.ms ?? leaderFoundMs) && (terms.at(-1)?.from.ms ?? leftMs) > leftMs;
   });
 }
@@ -447,7 +452,7 @@ function findMissingSince(missing: readonly number[], facts: Facts): string | nu
 function findElectedServer(current: readonly ServerLog[], facts: Facts): number | null {
   const up = current.filter(({ sid }) => !isServerGone(sid, facts));
   const leaders = up.filter(({ state }) => state === "LEADING").sort((a, b) => b.leaderFoundMs - a.leaderFoundMs);
-  // Ignore leaders whose logs end before the most recent leader was elected.
+  // Keep only the LEADING servers whose logs continue until the newest leader was elected.
   const [leading, ...others] = leaders.filter(({ until }) => until >= (leaders[0]?.leaderFoundMs ?? 0));
   return leading && others.length === 0 && !up.some(({ looking }) => looking) ? leading.sid : null;
 }

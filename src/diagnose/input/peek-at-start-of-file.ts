@@ -3,7 +3,7 @@ import { shortenLongRuns } from "../../logs/model/truncate-very-long-words.ts";
 import { detectUtf16 } from "../../text/detect-encoding.ts";
 
 export interface FileHead {
-  /** The beginning of the file, decoded. */
+  /** The beginning of the input file as text, used to detect the file's type. */
   readonly head: string;
   /** All bytes of the file, including the beginning that `head` already contains. */
   readonly allBytes: AsyncIterable<Uint8Array>;
@@ -14,7 +14,7 @@ export interface FileHead {
 /** Minimum number of bytes that are read to classify a file. A pipe may need several reads to deliver them. */
 const headBytes = 1 << 16;
 
-/** Reads and decodes the beginning of a file. The caller can still read the whole file from the returned `rest`. */
+/** Reads and decodes the beginning of a file. The caller can still read the whole file from the returned `allBytes`. */
 export async function readFileHead(chunks: AsyncIterable<Uint8Array>): Promise<FileHead> {
   const iterator = chunks[Symbol.asyncIterator]();
   const first: Uint8Array[] = [];
@@ -22,7 +22,7 @@ export async function readFileHead(chunks: AsyncIterable<Uint8Array>): Promise<F
     const next = await iterator.next();
     if (next.done) break;
     bytes += next.value.length;
-    // A chunk is valid only until the next one is requested, so copy it.
+    // Copy each chunk except the last, because the next read may overwrite its buffer.
     first.push(bytes < headBytes ? new Uint8Array(next.value) : next.value);
   }
   const [begin] = first;

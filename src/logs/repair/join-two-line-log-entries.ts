@@ -40,7 +40,7 @@ export function joinSplitHeaders(
   return mapLines(chunks, take, () => above ?? "");
 }
 
-/** Removes the words at the start of `line` that `header` also starts with, such as a container name. */
+/** Removes a prefix, such as a container name, from a log line if the preceding `header` line has the same prefix. */
 function stripSharedPrefix(header: string, line: string): string {
   let common = 0;
   while (common < line.length && header[common] === line[common]) common++;

@@ -3,7 +3,7 @@ import type { LogRecord } from "../model/log-record-types.ts";
 /** A record in the merged timeline of all servers. */
 export interface TimedRecord {
   readonly record: LogRecord;
-  /** The time in ms since 1970 (UTC), corrected for clock skew. */
+  /** The time of the log record in ms since 1970 (UTC), corrected for differences between the servers' clocks. */
   readonly ms: number;
   /** Which process wrote the record, if several use the same sid at once: 0 for the first, then 1, 2 and so on. */
   readonly processNumber: number;

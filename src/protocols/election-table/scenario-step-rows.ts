@@ -39,7 +39,8 @@ export function buildStepRows<E extends OwnEvent>(
   const drafts: PlannedRow[] = [
     ...protocolRows,
     ...changes.map(({ index: began, electedAt, elected, formerLeaders }) => {
-      // The row of a new leader must come after the rows of its election, such as Raft's terms.
+      // In the election table, a new leader's row must come after the rows that show its election, such as Raft's
+      // terms.
       const isBetween = protocolRows.some((row) => row.index >= began && row.index < electedAt);
       const index = isBetween ? electedAt : began;
       return {
@@ -59,7 +60,7 @@ export function buildStepRows<E extends OwnEvent>(
     const until = all[at + 1]?.index ?? segment.to;
     return { ...rowOf(draft, until, context), ...(within && { within }), line: view.lineBefore(until) };
   });
-  // The step's last row says who still leads. Drop it if it only repeats the row above.
+  // Drop the scenario step's last table row if there is a leader and the row only repeats the one above.
   if (last && "cells" in last && view.leadersAt(segment.to).length > 0 && isRepeated(rows)) rows.pop();
   return { segment, label, rows, elected: changes.flatMap(({ elected }) => elected).reverse() };
 }

@@ -13,7 +13,7 @@ const portsPerServer = 7;
 const maxAttempts = 50;
 
 export interface PortBlock {
-  /** Returns the ports of the server with this 0-based index. */
+  /** Returns the ports that are reserved for one lab server. `index` counts the servers from 0. */
   portsOf(index: number): Ports;
   release(): void;
 }

@@ -10,9 +10,9 @@ export interface ComparisonDocument extends Pick<Comparison, "differences"> {
   /** The language of the rule descriptions in `rows[].decides`. */
   readonly language: string;
   readonly cluster: Comparison["header"]["cluster"];
-  /** One row per protocol. */
+  /** The results of the comparison, with one row per protocol. */
   readonly rows: readonly (Row & {
-    /** The protocol's election rule, in a few words. */
+    /** A short description of how the protocol decides which server wins an election. */
     readonly decides: string | undefined;
   })[];
 }

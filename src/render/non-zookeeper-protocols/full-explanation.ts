@@ -17,7 +17,10 @@ export interface FullExplanationText {
   readonly answer: TextWithEvidence;
   readonly parts: readonly {
     readonly heading: string;
-    /** The time in ms at which this section's scenario step starts. Absent if the section is not about a step. */
+    /**
+     * The start time in ms of the scenario step that this section of the explanation describes. Absent if it describes
+     * no step.
+     */
     readonly at?: number;
     readonly told: readonly (TextWithEvidence & { readonly label?: string })[];
   }[];
@@ -32,7 +35,7 @@ interface RenderContext {
   readonly messages: TableMessages;
   readonly words: ProtocolMessages;
   readonly explanationMessages: ExplanationMessages;
-  /** Whether to cite the trace lines after each sentence. */
+  /** Whether to follow each sentence of the explanation with the numbers of the trace lines that prove it. */
   readonly source: boolean;
 }
 

@@ -186,7 +186,7 @@ function normalizeFlagValue(name: string, written: string): string {
   if (name === "epoch") return text.replace(/(?<!\w)e(?=\d)/gi, "").replace(/\s+/g, ",");
   if (!sidFlags.includes(name)) return text;
   const sids = replaceNamesWithSids(text)
-    // Accept a partition written as `S1 S2 | S3`, because the program's own output uses that form.
+    // Accept a network partition written as `S1 S2 | S3`, because zk-elect prints it that way.
     .replace(/\s*\|\s*/g, "/")
     .replace(/\s+/g, ",");
   // Expand ranges such as `1-3`. `--start 1-3` is not accepted, because it could mean "together" or "one after

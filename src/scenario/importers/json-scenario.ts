@@ -9,7 +9,7 @@ import { maxZxid } from "../../zxid.ts";
 import type { Description } from "../model/unvalidated-scenario.ts";
 import { inexactZxidErrorCode } from "../schema/invalid-zxid-errors.ts";
 
-/** The fields that hold zxids, or lists of them. */
+/** The scenario fields whose value is a zxid or a list of zxids. */
 const zxidFields: readonly unknown[] = ["zxid", "log", "snapshot", "committed"];
 
 /**

@@ -3,13 +3,15 @@ import { isMapping } from "../../parsers/object-type-guards.ts";
 
 /** Data for the warning that zxids such as `1:8, 2:9, 3:9` were probably meant as sid:zxid, not epoch:counter. */
 export interface SidsAsEpochs {
-  /** The first server's zxid as written, such as "1:8", with the parts before and after the colon. */
+  /** The first server's zxid as the user wrote it. For "1:8", `sid` is "1" and `counter` is "8". */
   readonly first: { readonly text: string; readonly sid: string; readonly counter: string };
-  /** The part after the colon in each server's zxid. */
+  /** The counter of each server's zxid, such as "8" in `1:8`. */
   readonly counters: readonly string[];
 }
 
-/** Detects zxids that all start with their server's sid, such as `1:8` for S1 and `2:9` for S2. */
+/**
+ * Detects a scenario whose zxids look like sid:zxid instead of epoch:counter, such as `1:8` for S1 and `2:9` for S2.
+ */
 export function detectSidsAsEpochs(data: unknown): SidsAsEpochs | undefined {
   const servers = isMapping(data) && Array.isArray(data["servers"]) ? data["servers"] : [];
   const pairs = servers.flatMap((server: unknown) => {

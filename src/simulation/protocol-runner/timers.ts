@@ -4,7 +4,9 @@ interface Timer {
   readonly address: Address;
   readonly name: string;
   readonly due: number;
-  /** When the timer was set, in virtual ms. Defined only if the scenario step must wait for the timer to fire. */
+  /**
+   * The virtual time in ms at which the timer was set. Undefined if the scenario step may end before the timer fires.
+   */
   readonly awaitedSince: number | undefined;
   /** A sequence number. Timers that are due at the same time fire in the order they were set. */
   readonly sequence: number;

@@ -11,11 +11,11 @@ export class Backlog<M> {
 
   /** Keeps a message until it can be delivered. Heartbeats are dropped instead. */
   add(envelope: Envelope<M>): void {
-    // Clear `redundant`: a message that arrives late may change something after all.
+    // A delayed message is no longer marked `redundant`, because it may have an effect by the time it arrives.
     if (!envelope.heartbeat) this.#envelopes.push({ ...envelope, redundant: false });
   }
 
-  /** Removes and returns the messages that can be read now, in order of arrival. */
+  /** Removes and returns the buffered messages that their receivers can now read, in order of arrival. */
   take(canRead: (envelope: Envelope<M>) => boolean): Envelope<M>[] {
     const readable = this.#envelopes.filter(canRead);
     this.#envelopes = this.#envelopes.filter((envelope) => !canRead(envelope));

@@ -150,7 +150,7 @@ function missingHeaderError({ text, line }: JsonFragment): TraceError {
     if (typeof t === "number") return new TraceError(line, "", ["headless", header]);
     if (typeof type === "string") return new TraceError(line, "", ["otherDocument", quote(type)]);
   } catch {
-    // The text is not JSON, so report only that it is not a trace.
+    // Not JSON: fall through to the general "not a trace" error.
   }
   return notATrace(line);
 }

@@ -16,21 +16,21 @@ export class Reachability {
     this.#up = new Set([...states].flatMap(([sid, state]) => (state === "DOWN" ? [] : [sid])));
   }
 
-  /** Applies an event, and returns true if it may have changed the reachability. */
+  /** Processes a trace event, and returns true if it may have changed which servers can reach each other. */
   add(event: AnyEvent): boolean {
     if (event.type === "state") return this.#handleState(event as RoleEvent);
     return event.type === "step" && this.#handleStep(event as StepEvent);
   }
 
   /**
-   * Marks a server as unreachable until its next state change. It is for real logs, where no scenario step announces a
-   * pause or partition.
+   * Marks a server as unreachable until its next state change. Real logs need this, because they have no event for a
+   * pause or a network partition.
    */
   silence(sid: number): void {
     this.#silent.add(sid);
   }
 
-  /** Checks whether a server is up, is not paused, and has not been marked as unreachable with `silence`. */
+  /** Checks whether a server is up, is not paused, and has not been marked as unreachable. */
   isRunning(sid: number): boolean {
     return this.#up.has(sid) && !this.#paused.has(sid) && !this.#silent.has(sid);
   }

@@ -20,7 +20,10 @@ export class ConclusionTracker {
   readonly #heardFrom = new Set<number>();
   #hasSends = false;
   #hasReceives = false;
-  /** The sid that was last added to `seen`. For speed, the same sid is not added twice in a row. */
+  /**
+   * The sid of the last event that had one. It avoids adding the same sid to the `seen` set repeatedly, which is
+   * slower.
+   */
   #lastSid = -1;
 
   constructor(header: Header) {
@@ -31,9 +34,10 @@ export class ConclusionTracker {
   /** Processes the next trace event. `line` is its line number in the trace, where the header is line 1. */
   add(event: TraceEvent, line: number): void {
     if (event.type === "receive") {
-      // `claimed` means that a second process with the same sid received this notification. Skip it.
+      // Skip a notification that was received by a second process with the same sid (`claimed`).
       if (event.claimed) return;
-      // Note whether any vote came from another server. If so, the trace should have `send` events too.
+      // Record that a vote came from another server, to detect later whether the trace lacks the matching `send`
+      // events.
       if (event.from !== event.sid) this.#hasReceives = true;
       if (this.seen.size < this.#header.cluster.servers.length) this.#heardFrom.add(event.from);
     } else if (event.type === "send") {

@@ -257,12 +257,13 @@ export class Replay {
     const ballot = ballotOf(entry);
     const { casts, verifier } = this.#context;
     if (entry.state === "LOOKING") {
-      // A reply to an observer is not a new vote, so do not wait for one. It names the leader that the sender last
-      // chose, even if the sender is LOOKING again (FastLeaderElection.WorkerReceiver.run).
+      // If an observer logged this notification, it may be a reply rather than a new vote. Such a reply names the
+      // sender's last chosen leader, even while the sender is LOOKING (FastLeaderElection.WorkerReceiver.run).
       const answer = verifier.indexOf(sid) === undefined && casts.hasDecidedOn(entry.from, ballot.vote.leader);
       return answer || casts.hasCast(entry.from, ballot);
     }
-    // The sender claims to have a leader. Wait until the sender's own log has been replayed up to that choice.
+    // The notification says that its sender has chosen a leader. Replay it only after the sender's own log has reached
+    // that choice.
     return this.states.get(entry.from) !== "LOOKING" || casts.hasDecided(entry.from, ballot);
   }
 

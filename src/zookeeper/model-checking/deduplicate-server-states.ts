@@ -26,9 +26,9 @@ export interface Transition {
   readonly sends: readonly { readonly to: number | undefined; readonly message: number }[];
 }
 
-/** A special message id that means "no message". Delivering it to a server simulates a timeout. */
+/** The message id that the model checker delivers to a server to simulate a timeout. */
 export const noMessage = 0;
-/** The id that stands for the state of a crashed server. */
+/** The state id that the model checker gives to a crashed server. */
 export const down = 0;
 
 /**
@@ -102,7 +102,7 @@ export class ServerTable {
 const timeout: ElectionInput = { kind: "timeout", delivered: true };
 
 /**
- * Returns a key that is the same for server states that behave alike, so that the search can merge them.
+ * Returns a key that is equal for server states that behave alike, so that the model checker visits them only once.
  *
  * The key ignores round numbers and the timeout length. Once the server has decided, it also ignores received votes.
  */
@@ -110,7 +110,6 @@ export function serverKey(server: ServerState): string {
   const { self, peerState, logicalClock, current } = server;
   const common = `${self.sid} ${peerState} ${logicalClock}`;
   if (peerState !== "LOOKING") return `${common} ${voteKey(current.vote)} ${current.electionEpoch}`;
-  // A VoteSet cannot be turned into a string directly, so list its votes one by one.
   const votes = [server.recvset, server.outofelection].map((set) =>
     self.verifier.voters.map((_, voter) => messageKey(set.get(voter))),
   );

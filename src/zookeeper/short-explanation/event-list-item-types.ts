@@ -36,14 +36,19 @@ export type StepClaim =
       readonly kind: "vote-changed";
       readonly sids: readonly number[];
       readonly vote: Vote;
-      /** The votes that these servers had when the explanation last mentioned them. Empty if it never did. */
+      /**
+       * The previous votes of the servers in `sids`, as the explanation last showed them. Empty if it has shown none.
+       */
       readonly was: readonly Vote[];
       /** Why the new vote replaced the previous one. Undefined for a first or unchanged vote. */
       readonly rule: VoteRule | undefined;
       /** The electionEpoch of the newer election that these servers joined, if they joined one. */
       readonly newerElection: number | undefined;
     }
-  /** A summary of vote changes that are too many to list. */
+  /**
+   * The servers in `sids` changed their votes. This one item replaces the individual changes if there are too many to
+   * list.
+   */
   | { readonly kind: "votes-changed"; readonly sids: readonly number[] }
   /** A server had a quorum for `candidate`, but a better vote arrived `ms` later, before the server decided. */
   | { readonly kind: "wait-broken"; readonly sid: number; readonly candidate: number; readonly ms: number }
@@ -59,7 +64,10 @@ export type StepClaim =
       readonly via: "quorum" | "joined";
       readonly voters: readonly number[];
       readonly support: Support;
-      /** The servers that the leader counted as supporters, although they had already changed their vote. */
+      /**
+       * The servers whose votes the leader counted towards its quorum, although they had since voted for another
+       * server.
+       */
       readonly outdated: readonly number[];
       readonly followers: readonly number[];
     }
@@ -72,7 +80,7 @@ export type StepClaim =
       readonly leader: number;
       readonly leaderState: ServerState | undefined;
       readonly observes: boolean;
-      /** True if the trace shows which votes these servers counted. */
+      /** True if the trace shows the votes that the followers counted before they chose the leader. */
       readonly isCounted: boolean;
     }
   /** Servers learn of an existing leader, and follow or observe it without an election. */
@@ -86,7 +94,9 @@ export type StepClaim =
    * Servers are still LOOKING at the end of a scenario step. `support` is the highest vote count that any of them has.
    */
   | { readonly kind: "no-quorum"; readonly sids: readonly number[]; readonly support: Support }
-  /** Servers go down. Not used for a `fail` step of the scenario, which is already listed. */
+  /**
+   * Servers go down for a reason other than a `fail` step of the scenario, which gets its own item in the explanation.
+   */
   | {
       readonly kind: "down";
       readonly sids: readonly number[];
@@ -116,9 +126,12 @@ export interface TwoLeadersClaim {
 
 export type StepStatement = StepClaim &
   Proven & {
-    /** When the item's first event happened, in ms. */
+    /** The time in ms of the first event that this item of the "What happened" list describes. */
     readonly t: number;
-    /** The log timestamp of the item's first event. Undefined for a simulation. */
+    /**
+     * The log timestamp of the first event that this item of the "What happened" list describes. Undefined for a
+     * simulation.
+     */
     readonly at: string | undefined;
     /** The 1-based number of the scenario step, or 0 in a trace from logs. */
     readonly step: number;

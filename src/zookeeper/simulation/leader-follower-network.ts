@@ -13,7 +13,7 @@ interface LinkDirection {
   readonly channel: Channel;
   /** Packets that the receiver has not read yet because it is paused or unreachable. */
   readonly waiting: Packet[];
-  /** If set, packets for this zxid and later ones are blocked until the next scenario step. */
+  /** The first zxid whose packets are held back on this connection until the next scenario step. Null if none are. */
   heldFrom: bigint | null;
 }
 
@@ -64,7 +64,7 @@ export class QuorumNetwork {
     return { leader, learner, toLeader: stream(learner, leader), toLearner: stream(leader, learner), open: true };
   }
 
-  /** Closes the link. Packets in flight are lost. */
+  /** Closes a simulated connection between a leader and a learner. Packets in flight are lost. */
   close(link: Link): void {
     link.open = false;
     for (const stream of [link.toLeader, link.toLearner]) this.#waiting.delete(stream);
@@ -111,7 +111,8 @@ export class QuorumNetwork {
   }
 
   /**
-   * Holds back the packets for server `to` that are about zxid `from` or later. Pass null as `from` to release them.
+   * Blocks the delivery to server `to` of packets about zxid `from` and later zxids of that epoch. Pass null as `from`
+   * to lift the block.
    */
   hold(link: Link, to: Node, from: bigint | null): void {
     (to === link.leader ? link.toLeader : link.toLearner).heldFrom = from;

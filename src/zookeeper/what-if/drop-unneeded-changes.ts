@@ -6,8 +6,8 @@ import type { Trials } from "./rerun-with-changes.ts";
 import type { ExplainedRun, StartOrder } from "./result-types.ts";
 
 /**
- * An attempt to make the server win with less: in `changes`, one `change` is replaced by the smaller `instead`. If
- * `instead` is null, the change is left out.
+ * A list of scenario changes in which one `change` has been reduced to `instead`, or removed if `instead` is null. It
+ * is used to test whether a smaller change also makes a server win.
  */
 interface ReducedChanges {
   readonly change: Change;
@@ -15,20 +15,26 @@ interface ReducedChanges {
   readonly changes: readonly Change[];
 }
 
-/** Scenario changes that turned out too small to make the server win. `run` is the simulation that shows this. */
+/**
+ * A reduced set of scenario changes with which the `--why-not` server no longer wins. `run` is the simulation that
+ * shows this.
+ */
 interface FailedReduction extends ReducedChanges {
   readonly run: ExplainedRun;
 }
 
-/** The smallest scenario changes that make a server win. `attempts` lists the smaller changes with which it lost. */
+/**
+ * The result of minimizing a `--why-not` suggestion: the smallest scenario `changes` that make the server win, and the
+ * smaller `attempts` that failed.
+ */
 interface Minimal {
   readonly changes: readonly Change[];
   readonly attempts: readonly FailedReduction[];
 }
 
 /**
- * Makes scenario changes as small as possible while the server still wins. Returns undefined if a required simulation
- * cannot run, for example because `maxRuns` is reached.
+ * Reduces scenario changes to the minimum that still makes the `--why-not` server win. Returns undefined if a required
+ * simulation cannot run, for example because the limit `maxRuns` is reached.
  */
 export function minimizeChanges(trials: Trials, changes: readonly Change[]): Minimal | undefined {
   let kept = dropUnneededChanges(trials, changes);
@@ -57,7 +63,10 @@ function proveMinimal(
   return attempts.length === smaller.length ? { changes, attempts } : undefined;
 }
 
-/** Returns `changes` without `removed`. Removing a server's new role also removes its new quorum group. */
+/**
+ * Returns a list of scenario changes without `removed`. If `removed` changes a server's role, that server's change of
+ * quorum group is removed too.
+ */
 function without(changes: readonly Change[], removed: Change): Change[] {
   return changes.filter(
     (change) =>
@@ -66,8 +75,8 @@ function without(changes: readonly Change[], removed: Change): Change[] {
 }
 
 /**
- * Returns `changes` with `change` made slightly smaller, such as a zxid lowered by 1. Returns undefined for a change of
- * quorum group, which cannot be made smaller.
+ * Reduces one scenario change in a list by the smallest amount, for example a zxid by 1. Returns undefined for a change
+ * of quorum group, which cannot be reduced.
  */
 function nextSmaller(trials: Trials, changes: readonly Change[], change: Change): ReducedChanges | undefined {
   if (change.field === "group") return undefined;
@@ -95,9 +104,10 @@ function laterStart(order: StartOrder, originalOrder: StartOrder, sid: number): 
 }
 
 /**
- * Finds the lowest zxid or epoch with which the server still wins, by binary search.
+ * Finds by binary search the lowest zxid or epoch with which the `--why-not` server still wins, and returns `changes`
+ * with that value.
  *
- * @param smaller the change to lower, with a value that is known to win
+ * @param smaller the scenario change to lower, with a value that is known to win
  */
 function findLowestValue(trials: Trials, changes: readonly Change[], smaller: ReducedChanges): readonly Change[] {
   const { change } = smaller;

@@ -5,7 +5,8 @@ import { finalLeaderOf } from "../explain/first-difference-between-runs.ts";
 import type { ExplainedRun } from "./result-types.ts";
 
 /**
- * Functions that change and run a scenario. The caller supplies them, so this folder does not depend on the simulator.
+ * Functions that modify and simulate a scenario. They are passed in, so that the what-if code does not import the
+ * simulator.
  */
 export interface Runner {
   /**
@@ -35,7 +36,10 @@ interface Trial {
  */
 export const maxRuns = 300;
 
-/** Runs a scenario with different sets of changes, and caches the result of each set. */
+/**
+ * Simulates variants of a scenario to find one in which server `sid` wins the election. Caches the result of each
+ * variant.
+ */
 export class Trials {
   readonly cluster: Cluster;
   readonly sid: number;

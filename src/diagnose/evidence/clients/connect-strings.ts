@@ -7,7 +7,7 @@ import { evidenceAt } from "../../model/repeated-log-message.ts";
 import type { Document } from "../pasted-text/split-into-lines.ts";
 
 export interface ConnectString {
-  /** Each server as `zk1:2181` or as a bare name. */
+  /** The servers in a client's connect string, each as `zk1:2181` or as a host name without a port. */
   readonly servers: readonly string[];
   readonly evidence: Evidence;
 }

@@ -31,7 +31,7 @@ export interface HostEntry extends HostsLine {
 /** Matches the usual first line of /etc/hosts, or its path. */
 const mentionsHostsFile = /^[^\S\n]*127\.0\.0\.1\s+\S*localhost\b|\/etc\/hosts\b/m;
 
-/** Returns the entries for all addresses except loopback addresses. */
+/** Returns the /etc/hosts entries found in the input, except those for loopback addresses. */
 export function readHostEntries(document: Document): HostEntry[] {
   if (!mentionsHostsFile.test(document.text)) return [];
   return document.lines.flatMap((line, index): HostEntry[] => {
@@ -62,7 +62,7 @@ export function readLocalHostNames(whole: Document): LocalHostName[] {
     if (!entry) continue;
     const name = document.hostAt(index);
     if (found.has(name) || !entry.names.includes(name)) continue;
-    // Search the whole text for similar host names, because they may appear only in log lines.
+    // Look for similar host names (zk2, if this is zk1) in the whole input, because they may appear only in log lines.
     const hasSimilarHosts = namesSimilarHost(whole.text, name);
     found.set(name, { name, address: entry.address, hasSimilarHosts, evidence: document.evidenceAt(index) });
   }

@@ -7,12 +7,15 @@ import { allowsPort, type Chain, parseIptablesRule } from "./iptables.ts";
 
 export interface Firewall {
   readonly by: FirewallTool;
-  /** The host of the firewall, or "" if the host is not named. */
+  /** The host that the firewall runs on, or "" if the input does not name it. */
   readonly host: string;
   readonly isOn: boolean;
   /** Whether the firewall was switched off at some point. It may have blocked connections until then. */
   readonly wasStopped: boolean;
-  /** Set if the firewall is only assumed to have been on, because the input shows a command that stops it. */
+  /**
+   * Set if the firewall is only guessed to have been on, from a command that stops it, such as `systemctl stop
+   * firewalld`.
+   */
   readonly isGuessed?: true;
   /**
    * Returns true if the firewall lets other hosts connect to the port, and false if it blocks them. Returns undefined
@@ -64,7 +67,8 @@ export function readFirewalls(document: Document): Firewall[] {
 function keepLatest(found: readonly Firewall[]): Firewall[] {
   return found.filter((one, at) => {
     const later = found.slice(at + 1).filter(({ host, by }) => host === one.host && by === one.by);
-    // If the user switched a firewall off, report it as it was before, because it may have caused the fault.
+    // Drop a firewall's "stopped" status if the input also shows it running. The running firewall may have caused the
+    // fault.
     if (!one.isOn && one.wasStopped && found.some(({ host, isOn }) => host === one.host && isOn)) return false;
     return !later.some(({ isOn, wasStopped, isPortOpen: laterIsPortOpen }) =>
       isOn ? laterIsPortOpen !== unknown || one.isPortOpen === unknown : !wasStopped,
@@ -129,7 +133,7 @@ function parseFirewalldZone(
   const settingOf = (key: string) =>
     zoneLines.flatMap((line) => new RegExp(`^\\s+${key}: *(.*)$`).exec(line)?.[1] ?? [])[0] ?? "";
   const [head = ""] = lines.slice(Math.max(0, at - 1), at);
-  // If several zones are listed, only the active ones count.
+  // If `firewall-cmd` lists several zones, skip those that are not marked "active".
   if (!/\bactive\b/.test(head) && lines.filter((line) => /^\s+target: \S/.test(line)).length > 1) return undefined;
   const rules = zoneLines.filter((line) => /\brule\b.*\baccept\b/.test(line));
   const listed = parsePortRanges(settingOf("ports"));

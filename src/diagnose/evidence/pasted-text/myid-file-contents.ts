@@ -6,9 +6,9 @@ import { parseShellLoop, type ShellLoop } from "./parse-shell-for-loop-output.ts
 import type { Document } from "./split-into-lines.ts";
 
 export interface PrintedMyid {
-  /** The line number, starting at 1. */
+  /** The number of the input line that shows the myid file's content, starting at 1. */
   readonly line: number;
-  /** The content of the file, or the error that says it is missing. */
+  /** The content of the myid file, or the "No such file" error that was printed instead. */
   readonly text: string;
   /** The host on which the file was printed, or "" if the host is not named. */
   readonly host: string;
@@ -42,12 +42,13 @@ export function readPrintedMyids(document: Document): PrintedMyid[] {
     return own === undefined ? readIdsOfSeveralHosts(lines, below) : [{ line: (below[0] ?? 0) + 1, text: own, host }];
   });
   const isShownAgain = (one: PrintedMyid) => shown.some((later) => later.line > one.line && later.host === one.host);
-  // Remove duplicates. A line can be read twice: once as the output of a command, and once as the text below a heading.
+  // Keep one myid per line. The same line can match both as the output of `cat myid` and as text below a "myid:"
+  // heading.
   const once = [...new Map(shown.toReversed().map((one) => [one.line, one])).values()].toReversed();
   return once.filter((one) => !showsMissingMyid(one.text) || !isShownAgain(one));
 }
 
-/** Reads the id below a heading that names a myid file. */
+/** Reads the server id that the user pasted below a heading such as "myid:". */
 function readBelowHeading(lines: readonly string[], from: number, host: string): PrintedMyid[] {
   const at = lines.findIndex((line, at) => at >= from && !/^\s*(?:```.*)?$/.test(line));
   const text = at - from > maxLinesBetween ? undefined : parseId(lines[at]);
@@ -60,7 +61,7 @@ const maxLinesBetween = 2;
 /** Returns the server id from the output of `cat myid`. If the output is a "No such file" error, returns that error. */
 function parseId(line = ""): string | undefined {
   const content = translateOsMessages(line.trim());
-  // If the file has no final line break, the next prompt follows the id on the same line.
+  // Accept an id that is directly followed by a shell prompt, as happens if the myid file has no final line break.
   return /^\d{1,15}(?=$|\[[\w.-]+@)/.exec(content)?.[0] ?? (showsMissingMyid(content) ? content : undefined);
 }
 

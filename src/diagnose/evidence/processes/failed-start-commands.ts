@@ -10,9 +10,9 @@ import type { Document } from "../pasted-text/split-into-lines.ts";
 
 export interface FailedStartCommand {
   readonly why: FailedStartCause;
-  /** The name of the script as it was typed, without its folder. */
+  /** The name of the start script that the user tried to run, such as `zkServer.sh`, without its folder. */
   readonly script: string;
-  /** The correct command: the script with the arguments that it needs. */
+  /** The command that the user should have typed, such as `zkServer.sh start`. */
   readonly call: string;
   readonly evidence: Evidence;
 }
@@ -44,7 +44,8 @@ export function readFailedStartCommands(document: Document): FailedStartCommand[
   return lines.flatMap((line, at): FailedStartCommand[] => {
     const why = at < last ? undefined : parseFailure(line);
     if (!why) return [];
-    // A "path not found" error does not name the script, so look for the script in the lines above.
+    // Windows' "path not found" error does not name the failed script, so search the preceding lines for the script's
+    // name.
     const above =
       why === "path"
         ? lines

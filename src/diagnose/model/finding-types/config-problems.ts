@@ -4,13 +4,16 @@ import type { QuorumState } from "./quorum-state.ts";
 
 /** Findings about zoo.cfg and container configurations. */
 export type ConfigFinding =
-  /** A server line is invalid. `keys` lists all such lines; `key` and `value` are from the first. */
+  /**
+   * One or more `server.N` lines in zoo.cfg are invalid. `keys` has the keys of all of them; `key` and `value` quote
+   * the first.
+   */
   | {
       readonly kind: "bad-server-line";
       readonly key: string;
       readonly value: string;
       readonly keys: readonly string[];
-      /** Whether the line has an IPv6 address without brackets. */
+      /** Whether the invalid `server.N` line has an IPv6 address without square brackets. */
       readonly bare: boolean;
     }
   /**
@@ -19,8 +22,8 @@ export type ConfigFinding =
    */
   | { readonly kind: "misread-key"; readonly key: string; readonly keys: readonly string[]; readonly read: string }
   /**
-   * The settings in `keys` have invalid values, such as a number followed by a comment. `read` is the first value as
-   * the server reads it.
+   * The zoo.cfg settings in `keys` have invalid values, such as a number followed by a comment. `read` is the value
+   * that ZooKeeper reads for the first of them.
    */
   | {
       readonly kind: "misread-value";
@@ -30,16 +33,24 @@ export type ConfigFinding =
       readonly want: "number" | "switch" | "path" | "text" | "port";
       /** True if the value is misread because a comment follows it on the same line. */
       readonly comment: boolean;
-      /** Present if this ZooKeeper version treats the invalid value as false instead of rejecting it. */
+      /**
+       * Present if the ZooKeeper version in use reads the setting's invalid value as false, instead of rejecting it.
+       */
       readonly readAsFalse?: true;
     }
-  /** A value, or a combination of settings, that ZooKeeper's parser rejects. `value` and `other` are "" if unused. */
+  /**
+   * ZooKeeper rejects a zoo.cfg value, or a combination of settings. `value` and `other` are "" if they do not apply to
+   * the `problem`.
+   */
   | {
       readonly kind: "refused-setting";
       readonly problem: RefusedProblem;
       readonly key: string;
       readonly value: string;
-      /** A second setting that `key` requires, or a second value that conflicts with `value`. */
+      /**
+       * The other half of a rejected combination: a zoo.cfg setting that `key` requires, or a value that conflicts with
+       * `value`.
+       */
       readonly other: string;
     }
   /**
@@ -55,10 +66,13 @@ export type ConfigFinding =
       /** The environment variable that sets the server id in this Docker image. */
       readonly id: string;
       readonly containers: readonly string[];
-      /** The server addresses that the user probably meant to list. Empty if they cannot be determined. */
+      /**
+       * The server addresses that the user probably meant to put in the environment variable. Empty if they cannot be
+       * determined.
+       */
       readonly addresses: readonly string[];
     }
-  /** The file has Windows line endings, which zkServer.sh does not handle. */
+  /** The configuration file has Windows line endings, which zkServer.sh does not handle. */
   | { readonly kind: "line-ends" }
   /** zoo.cfg has both server lines and dynamicConfigFile, which is not allowed. */
   | { readonly kind: "misplaced-line"; readonly key: string; readonly keys: readonly string[] }
@@ -71,12 +85,12 @@ export type ConfigFinding =
       readonly id: number;
       readonly times: number;
       readonly alone: boolean;
-      /** An unused id that one of the duplicate lines is probably meant to have. */
+      /** An unused server id that one of the duplicate `server.N` lines was probably meant to have. */
       readonly free?: number;
     }
   /**
-   * Server lines have wrong host names. If `self` is true, the names refer to the local host. Otherwise the names match
-   * none of the containers in `known`.
+   * `server.N` lines have wrong host names. The names either refer to the local host (`self` is true), or match none of
+   * the containers in `known`.
    */
   | {
       readonly kind: "no-such-host";
@@ -87,8 +101,8 @@ export type ConfigFinding =
       readonly contained: boolean;
       readonly known: readonly string[];
       /**
-       * The containers that share no Docker network with `hosts`. If present, `ids` lists the server ids of these
-       * containers.
+       * The containers that cannot reach `hosts`, because they share no Docker network with them. If this is present,
+       * `ids` has the server ids of these containers.
        */
       readonly isolated?: readonly string[];
     }
@@ -103,22 +117,27 @@ export type ConfigFinding =
       readonly why: "selector" | "address" | "service";
       readonly set: string;
       readonly service: string;
-      /** The expected labels or Service name of the pods. `has` is what the pods really have. */
+      /**
+       * The labels or Service name that the Kubernetes pods need to get their DNS names. `has` holds the actual value.
+       */
       readonly wanted: string;
       readonly has: string;
       readonly ids: readonly number[];
       readonly hosts: readonly string[];
     }
   /**
-   * Containers should form an ensemble, but have no server list. `id` and `list` name the environment variables that
-   * set the server id and the server list ("" if the image has none).
+   * ZooKeeper containers that should form an ensemble have no server list.
+   * - `id`: the environment variable that sets the server id
+   * - `list`: the environment variable that sets the server list
+   *
+   * A name is "" if the Docker image has no such variable.
    */
   | {
       readonly kind: "no-server-list";
       readonly hosts: readonly string[];
       readonly id: string;
       readonly list: string;
-      /** Present if the containers are replicas of one service. */
+      /** Present if the containers are replicas of one service, and so all start from the same definition. */
       readonly scaled?: Scaled;
     }
   /**
@@ -134,7 +153,7 @@ export type ConfigFinding =
       readonly kind: "ignored-variable";
       readonly name: string;
       readonly wanted: string;
-      /** Present if the container exits when the variable `wanted` is not set. */
+      /** Present if the Docker image requires the environment variable `wanted`, so the container exits without it. */
       readonly isRequired?: true;
       /**
        * Present if the user set one variable per server, but the image expects all servers in one variable.
@@ -148,14 +167,13 @@ export type ConfigFinding =
       readonly kind: "members-differ";
       readonly id: number;
       /**
-       * The ids of all servers whose lines differ between the configuration files. The field `id` repeats the first
-       * one.
+       * The ids of all servers whose `server.N` lines differ between the configuration files. The first equals `id`.
        */
       readonly ids: readonly number[];
       /** How the server lists differ. The value "id" means that the files give the same server different ids. */
       readonly how: "missing" | "role" | "address" | "id";
       readonly files: readonly string[];
-      /** Present if the addresses differ only in their ports. */
+      /** Present if the configuration files give a server addresses that differ only in their ports. */
       readonly ports?: true;
       /**
        * The hosts that have different server ids in different files. `id` is the host's id in `files`, and `other` is
@@ -164,7 +182,10 @@ export type ConfigFinding =
       readonly renamed?: readonly { readonly host: string; readonly id: number; readonly other: number }[];
       /** The correct server line, as the other configuration files have it. Present only if it can be determined. */
       readonly right?: string;
-      /** Whether the ensemble still has a quorum. Present if the different server lists exclude some servers. */
+      /**
+       * Whether the ensemble still has a quorum. Present only if some servers cannot take part because the
+       * configuration files list different servers.
+       */
       readonly standing?: QuorumState;
     }
   /** The pods have an Istio sidecar, but quorumListenOnAllIPs is not set. */
@@ -180,12 +201,12 @@ export type ConfigFinding =
       readonly kind: "old-list";
       readonly how: "unread" | "handed-on" | "dynamic";
       readonly strangers: readonly number[];
-      /** Whether the ensemble has a leader despite the old list. */
+      /** Whether the ensemble has a leader, although some servers use an outdated member list. */
       readonly isLed: boolean;
     }
   /**
-   * A port is used twice on one host. `lines` lists the servers that use the same number for their quorum and election
-   * ports.
+   * The configuration uses one port twice on one host. `lines` has the ids of the `server.N` lines whose quorum port
+   * equals their election port.
    */
   | {
       readonly kind: "port-collision";
@@ -226,7 +247,7 @@ export type ConfigFinding =
   | { readonly kind: "setting-missing"; readonly key: string; readonly keys: readonly string[] }
   | { readonly kind: "commands-closed"; readonly allowed: readonly string[] };
 
-/** The purpose of a port. `id` is null if the server is unknown. */
+/** One use of a port: as the client, quorum or election port of server `id` (null if the server is unknown). */
 export interface PortUse {
   readonly id: number | null;
   readonly what: "client" | "quorum" | "election";

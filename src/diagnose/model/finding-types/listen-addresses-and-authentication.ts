@@ -18,14 +18,17 @@ export type ListenerOrAuthFinding =
       readonly kind: "sasl-refused";
       readonly peer: number | null;
       readonly addresses: readonly string[];
-      /** Whether the rejected server is an observer. Before 3.9.4, an observer with a low id did not authenticate. */
+      /**
+       * Whether the server that failed SASL authentication is an observer. Before ZooKeeper 3.9.4, an observer with a
+       * low id did not authenticate.
+       */
       readonly observes: boolean;
       /**
        * Set if the server was rejected because its Kerberos principal names a host that is in no `server.N` line. The
        * value is that principal.
        */
       readonly principal: string | null;
-      /** The Java error message, if the peer tries to authenticate and fails. */
+      /** The Java error message, if the rejected server attempted SASL authentication and failed. */
       readonly reason: string | null;
     }
   /** A server's log ends before its first election, while the other logs continue. */

@@ -16,7 +16,8 @@ export const reconfigRefusedRule: Rule<"reconfig-refused"> = {
   needs: ["server logs"],
   basis: "observed",
   check: findRefusedReconfigs,
-  // If `reconfig` failed because there was no quorum, print this finding later. Other findings may show the real cause.
+  // If `reconfig` failed for lack of a quorum, list this finding lower in the report, because another finding may show
+  // the cause.
   rank: ({ why }) => (why === "quorum" ? "server" : "host"),
 };
 

@@ -29,8 +29,8 @@ export const notRunningRule: Rule<"not-running"> = {
 };
 
 /**
- * If 3, 5, … servers are running, the ensemble is probably complete. A further host without a ZooKeeper process is then
- * not a problem.
+ * Checks whether the number of running servers is a usual ensemble size (3, 5, …), which suggests that no server is
+ * missing.
  */
 const isUsualEnsembleSize = (running: number) => running >= 3 && running % 2 === 1;
 

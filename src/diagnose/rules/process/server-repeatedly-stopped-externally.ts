@@ -42,7 +42,7 @@ function findSilentRestarts({ lives, configs }: Facts): FindingOf<"stopped-outsi
     kind: "stopped-outside",
     starts: starts.length,
     withinMs: Math.max(...times) - Math.min(...times),
-    // True if more than half of the restarts hit a leader. Each server's first start does not count as a restart.
+    // True if most of the restarts stopped a server that was leading. A server's first start is not a restart.
     led: starts.filter(({ wasLeader }) => wasLeader).length * 2 > starts.length - restarting.length,
     mute: mute !== undefined,
   });

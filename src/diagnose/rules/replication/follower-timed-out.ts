@@ -30,8 +30,8 @@ export const followerSilentRule: Rule<"follower-silent"> = {
 function findSilentFollowers(log: ServerLog, logs: readonly ServerLog[]): FindingOf<"follower-silent">[] {
   const { sid, roles } = log;
   const { followerTimeouts, quorumLost, neverSynchronised, droppedFollowers } = roles;
-  // A closed connection does not prove that a follower timed out. But if the only log is a short excerpt, there is no
-  // better evidence, so use it.
+  // If the only log is a short excerpt, treat the leader's closed connections as follower timeouts, for lack of better
+  // evidence.
   const ended = isFragment(log) && logs.length === 1 ? droppedFollowers.lostTogether : new Map<string, Occurrence>();
   const [closed] = ended.values();
   const nobody = new Set<number>();

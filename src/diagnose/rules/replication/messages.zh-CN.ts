@@ -42,8 +42,8 @@ const syncedText = (synced: readonly number[] | null) => {
 };
 
 /**
- * Returns "A quorum needs N servers" in Chinese. If N servers were synchronized and the leader still failed, zk-elect
- * has the wrong quorum size, so the sentence is left out.
+ * Returns "N servers are needed" in Chinese, where N is the quorum size. Returns "" if N is 1, or if N servers did
+ * synchronize, which means that N must be wrong.
  */
 const neededText = ({ need, synced }: { readonly need: number; readonly synced: readonly number[] | null }) =>
   need > 1 && (synced?.length ?? 0) < need ? `；需要 ${need} 台` : "";

@@ -94,9 +94,9 @@ function findListenerErrors(facts: Facts): FindingOf<"cannot-bind">[] {
   const portOf = ({ signature }: FailureCount) => (signature === "cannot-bind" ? "quorum" : "election");
   const placeOf = (tally: FailureCount) => `${tally.sid} ${portOf(tally)}`;
   const unresolvedListeners = new Set(all.filter(isUnresolved).map(placeOf));
-  // All servers that try to listen on another host's address share one finding.
+  // The ports that failed to bind because the address belongs to another host. They are reported together.
   const foreign = new Set(all.filter(({ cause }) => classifyBindError(cause) === "foreign").map(placeOf));
-  // If a log says why a server cannot listen, that port gets its own finding. Ports without a logged reason share one.
+  // The ports whose bind error has a logged reason. Each gets its own finding, while the remaining ports share one.
   const withLoggedReason = new Set(all.filter(({ signature }) => signature !== "listener-left").map(placeOf));
   const groups = groupBy(all, (tally) => {
     const place = placeOf(tally);

@@ -26,9 +26,11 @@ export const startUnfinishedRule: Rule<"start-unfinished"> = {
  */
 function findUnfinishedStarts(facts: Facts, reported: ReadonlySet<number>): FindingOf<"start-unfinished">[] {
   const current = lastLogs(facts.logs);
-  // If every log ends during startup, the logs were simply collected at that point.
+  // Report nothing if every log ends during startup: the user probably collected the logs while the servers were
+  // starting.
   if (current.every(({ state, exit }) => state === undefined && !exit)) return [];
-  // If all logs cover only a few seconds, one of them may seem to end early just because the clocks differ.
+  // Report nothing if all logs cover only a few seconds, because clock differences could make one log seem to end
+  // early.
   if (current.every(({ first, until }) => until - (first.ms ?? until) < graceMs)) return [];
   // If all logs have the same number of lines, they were cut off, for example with `head`.
   const [length, ...lengths] = new Set(current.map((log) => log.length));

@@ -32,8 +32,8 @@ function findProbes({ tallies, logs }: Facts): FindingOf<"probed">[] {
   const hangsUp = ({ cause }: { readonly cause: string }) => /EOFException|Connection reset/.test(cause);
   const elections = tallies.of("challenge").filter(hangsUp);
   const clients = tallies.of("netty-exception").filter(({ cause }) => /NullPointerException/.test(cause));
-  // A connection to the quorum port that closes without sending a server id is probably a health check. A log at level
-  // WARN omits the ids, so there the stack trace must show that none was sent.
+  // A connection to the quorum port that closes without sending a server id is probably a health check. Logs at level
+  // WARN never show ids, so they count only if a stack trace proves that no id was sent.
   const quorums = logs.flatMap(({ sid, roles: { unidentifiedConnections }, logsState }) =>
     unidentifiedConnections && (logsState || unidentifiedConnections.areSure)
       ? [{ ...unidentifiedConnections, sid }]
@@ -43,7 +43,7 @@ function findProbes({ tallies, logs }: Facts): FindingOf<"probed">[] {
     seen.map((one) => ({ ...one, port }));
   const all = [...at("election", elections), ...at("quorum", quorums), ...at("client", clients)];
   const frequent = groupBy(all, ({ port, sid }) => `${port} ${sid}`).filter(
-    // On the client port, report even a single probe, because it causes a NullPointerException that worries users.
+    // Report even a single health check on the client port, because it logs a NullPointerException that worries users.
     (group) => group[0].port === "client" || group.reduce((sum, { count }) => sum + count, 0) >= minProbes,
   );
   const isOfClients = ({ port }: Probed) => port === "client";

@@ -32,17 +32,17 @@ const verbs: readonly (readonly [now: string, then: string])[] = [
 ];
 
 /**
- * A regular expression for each verb, with the verb's past tense. It does not match after "not" or "to", or inside a
- * host name or path.
+ * Pairs of a regular expression that finds a present-tense verb, and the past tense that replaces it. Verbs after "not"
+ * or "to", or inside a host name or path, do not match.
  */
 const patterns = verbs.map(
   ([now, then]) => [new RegExp(`(?<!\\b(?:not|to) )(?<![\\w./:@-])(?:${now})(?![\\w/@-]|[.:]\\w)`, "g"), then] as const,
 );
 
 /**
- * Returns the text in the past tense.
+ * Rewrites the heading of a `diagnose` finding in the past tense, for a problem that is over.
  *
- * @param quoted text from the log, which is left unchanged
+ * @param quoted the part of `text` that quotes a log, which is left unchanged
  */
 export function inPast(text: string, quoted: string): string {
   const at = quoted === "" ? -1 : text.indexOf(quoted);

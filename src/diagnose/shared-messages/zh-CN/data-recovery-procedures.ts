@@ -64,8 +64,9 @@ export function rebuildFrom(source: number | string, change = ""): string {
 }
 
 /**
- * Returns the steps that form one ensemble from servers with different data. `change` says how to correct their
- * configuration.
+ * Returns Chinese instructions for forming one ensemble from servers that hold different data.
+ *
+ * @param change the instruction that corrects the servers' configuration
  */
 export function joinServers(change: string): string {
   return `ZooKeeper 不能合并多台服务器的数据。请以其中一台的数据为准组建集群：${rebuildFrom(
@@ -106,7 +107,10 @@ export function rescueOverwritten(finding: Overwritten): string {
   return `请立即处理：S${sid} 的旧文件在被自动清理之前还保存着数据。数据丢失之后的写入将只保留在备份中。${steps}${mixed}`;
 }
 
-/** Returns the steps for changing single files in a server's data folders. */
+/**
+ * Returns Chinese instructions to stop a server, back up its data folders, carry out `change`, and start the server
+ * again.
+ */
 function changeFiles(sids: readonly number[], change: string): string {
   const name = nameServers(sids);
   return numberSteps([
@@ -147,7 +151,10 @@ export function restoreFromBackup(sids: readonly number[], { isLogDamaged }: { i
   return `其他服务器都没有这份数据，只能从备份恢复：${changeFiles(sids, `用以前的备份替换${name}的 version-2 目录。${withoutBackup}`)}`;
 }
 
-/** The last steps of a fix that leaves some servers without data. */
+/**
+ * Chinese instructions to start the servers that have data before the empty ones, so that an empty server is not
+ * elected.
+ */
 const startEmptyServersLast = [
   "先启动所有有数据但还没有运行的服务器。再启动没有数据的服务器，数量以刚好过半为准：启动得更多，就可能选出没有数据的 Leader。",
   `等到选出 Leader（${askMode}），再启动其余服务器。`,

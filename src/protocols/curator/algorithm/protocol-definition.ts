@@ -58,8 +58,8 @@ export const curator: Protocol<CuratorState, CuratorMessage, CuratorEvent, Curat
     return Math.max(sessionTimeout, turnMs) + 2 * pingIntervalMs(sessionTimeout);
   },
   outcome,
-  // Whether the simulation can stop early, because no session can begin or expire. Always false for LeaderSelector,
-  // where the servers take turns as leader.
+  // Returns whether the simulation can stop early, because no ZooKeeper session can begin or expire. Curator's
+  // LeaderSelector never stops early, because its servers keep taking turns as leader.
   atRest(view, { options }, latencyMs) {
     const { states } = view;
     const service = states.get("zookeeper");

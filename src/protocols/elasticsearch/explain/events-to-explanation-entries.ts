@@ -98,7 +98,8 @@ function stateFact(
     case "not-in-cluster":
       return master === undefined ? undefined : { kind: "lost", sids: [sid], master, why: reason, ...context };
     default:
-      // Skip unknown reasons. Also skip `stepped-down`, which has its own trace event.
+      // Other reasons get no sentence in the explanation. They are unknown, or (`stepped-down`) have their own trace
+      // event.
       return undefined;
   }
 }
@@ -111,7 +112,10 @@ function addOrMerge(statements: ZenStatement[], fact: ZenFact, line: number): vo
   else statements.push({ fact, lines: [line] });
 }
 
-/** Sentences with the same key are merged into one. The key ignores which nodes acted, when, and how often. */
+/**
+ * Returns a key that is equal for facts that can share one sentence of the explanation. It ignores which nodes acted,
+ * when, and how often.
+ */
 function mergeKey(fact: ZenFact): string {
   return JSON.stringify({ ...fact, sids: null, nodes: null, times: null, afterMs: null });
 }

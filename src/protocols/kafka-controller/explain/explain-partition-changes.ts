@@ -13,7 +13,7 @@ type KafkaStatement = Statement<KafkaFact> & { readonly label?: string };
 
 /** Up to this many partition changes in a scenario step get one sentence each. With more, similar ones are grouped. */
 const maxSeparateChanges = 12;
-/** Maximum number of sentences about changed partitions, when similar changes are grouped. */
+/** Maximum number of sentences that the explanation spends on groups of similar Kafka partition changes. */
 const maxGroups = 8;
 
 /** Reports which partition leaders the controller chose or kept, in a range of trace events. */

@@ -20,8 +20,8 @@ type Data = Record<string, unknown>;
  */
 export function canonicalize(original: Description): Description {
   if (!isMapping(original.data) || !hasTooManySteps(original.data)) return canonicalizeAll(original);
-  // There are more steps than the limit allows, so do not spend time expanding them. Do not throw yet, because flags
-  // may still replace the steps.
+  // The scenario has too many steps, so expand only its other fields. This is not an error yet, because command-line
+  // flags may replace the steps.
   const others = canonicalizeAll({ ...original, data: { ...original.data, steps: [] } });
   return { ...others, data: { ...(others.data as Data), steps: original.data["steps"] } };
 }

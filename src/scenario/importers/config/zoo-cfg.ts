@@ -127,8 +127,8 @@ class ZooCfgReader {
     if (sign !== undefined) {
       this.report(property, ["fullWidthSign", sign, sign.normalize("NFKC")]);
       const meant = Number.parseInt(id, 10);
-      // Add the server despite the error. Otherwise every `group` and `weight` line that names it would be an error
-      // too.
+      // Register the server although its line is invalid, to avoid further errors for the `group` and `weight` lines
+      // that name it.
       if (!Number.isNaN(meant)) this.servers.set(meant, { sid: meant, role: "participant" });
       return;
     }

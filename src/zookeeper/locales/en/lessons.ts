@@ -2,7 +2,7 @@ import type { LessonId } from "../../teaching/content/lessons.ts";
 
 interface LessonText {
   readonly title: string;
-  /** Exactly five lines, each at most 80 columns wide. */
+  /** The text of a lesson: exactly five lines, each at most 80 columns wide. */
   readonly lines: readonly string[];
 }
 

@@ -5,7 +5,10 @@ const maxLateVoteMs = 1000;
 /** A LOOKING server resends its vote within this time, in ms: maxNotificationInterval plus a margin for delivery. */
 const maxResendIntervalMs = 65_000;
 
-/** Whether a server with a missing log is asking who leads for the first time, or is repeating the question. */
+/**
+ * For a server whose log is missing: whether its LOOKING notification begins a search for the leader, or repeats an
+ * earlier one.
+ */
 export type InferredLooking = "first" | "again";
 
 /**

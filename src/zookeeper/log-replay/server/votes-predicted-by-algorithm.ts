@@ -10,7 +10,7 @@ export class ExpectedVotes {
   #last: Ballot | undefined;
 
   /**
-   * Expects a vote to appear in the server's log.
+   * Adds a vote that the election algorithm predicts the server will log.
    *
    * @param optional true if the server may never send this vote; after a timeout, for example, it may reconnect instead
    */
@@ -47,7 +47,8 @@ export class ExpectedVotes {
     if (this.#last && same(this.#last, ballot)) return undefined;
     this.#last = ballot;
     const due = this.#expected.findIndex(({ optional }) => !optional);
-    // The log shows a different vote than expected. Return the expected vote, and stop waiting for it.
+    // The logged vote matches no prediction. Remove the next required vote from the predictions and return it, or null
+    // if there is none.
     return due < 0 ? null : (this.#expected.splice(0, due + 1).at(-1)?.ballot ?? null);
   }
 }

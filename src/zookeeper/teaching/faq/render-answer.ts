@@ -40,7 +40,7 @@ export interface FaqPage {
 /** An FAQ entry that is suggested below the main answer, because it also matches the question. */
 export interface RelatedEntry {
   readonly heading: string;
-  /** The command that shows the entry. */
+  /** The zk-elect command that prints this FAQ entry. */
   readonly command: string;
 }
 
@@ -48,7 +48,7 @@ export interface RelatedEntry {
 export interface Counted extends QuorumCounts {
   readonly answer: string;
   readonly why: string;
-  /** A command that demonstrates the answer. Absent for more than 15 servers. */
+  /** A `simulate` command that demonstrates the answer to the quorum question. Absent for more than 15 servers. */
   readonly command?: string;
 }
 
@@ -82,7 +82,7 @@ export function buildPageForEntry(entry: FaqEntry, language: Language): FaqPage 
   const found = findRulesForTerm(rulesMessagesOf(language), id);
   const questions = found.questions.filter((one) => one.id === id);
   const page = buildPage({ about: { ...found, rules: [], epochs: [], questions }, entries: [], myths: [] }, language);
-  // The page has only one question, so use that as the heading instead of "Common questions".
+  // Remove the "Common questions" heading, because this FAQ page has only one question.
   return questions.length > 0 ? { ...page, blocks: page.blocks.slice(1) } : page;
 }
 
@@ -91,7 +91,7 @@ function joinPages(first: FaqPage, { blocks, data }: FaqPage): FaqPage {
   return { blocks: [...first.blocks, ...blocks], data: { ...data, questions } };
 }
 
-/** Adds computed answers, such as how many of 7 servers may fail, to the top of an FAQ page. */
+/** Adds answers to quorum questions, such as "how many of 7 servers may fail?", to the top of an FAQ page. */
 export function prependQuorumAnswers(
   counts: readonly QuorumCounts[],
   { blocks, data }: FaqPage,

@@ -80,7 +80,8 @@ function buildLeaderQuestion(
   decided: Vote | undefined,
 ): LeaderQuestion[] {
   const { leader } = settled.event;
-  // Ask nothing if the step ends with a paused leader, because it may or may not lead again.
+  // Create no quiz question if the scenario step ends with a paused leader, because "who leads?" then has no clear
+  // answer.
   if (leader === null && view.leadersAt(settled.index).length > 0) return [];
   const looking = candidates.filter(({ isLooking }) => isLooking);
   const [first, ...others] = looking.map(({ vote }) => vote);

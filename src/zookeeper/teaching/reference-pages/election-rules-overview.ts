@@ -113,7 +113,7 @@ interface Misunderstanding {
   readonly claim: string;
   readonly truth: string;
   readonly scenario: string;
-  /** A command that disproves the claim. */
+  /** A zk-elect command whose output disproves the misconception. */
   readonly command: string;
 }
 
@@ -165,7 +165,8 @@ export function renderRulesPage(texts: RulesMessages): Block[] {
 }
 
 /**
- * Returns the parts of the rules page that relate to a term. All lists are empty if the term is unknown.
+ * Returns the entries of the `zk-elect rules` page that match a term, such as "epoch". All lists are empty for an
+ * unknown term.
  *
  * @param names one or more names or search keywords of the term
  */
@@ -200,8 +201,8 @@ export function renderTermRules(
 }
 
 /**
- * Lists the search words for the rules page, as [word, id] pairs. `called` has exact names, and `found` has related
- * words.
+ * Lists the words by which `zk-elect rules` can find an entry, as [word, entry id] pairs. Exact names are in `called`,
+ * and related words are in `found`.
  */
 export function listRuleNames(texts: RulesMessages) {
   const { rules, questions, epochs } = buildRulesData(texts);
@@ -212,8 +213,7 @@ export function listRuleNames(texts: RulesMessages) {
     ],
     found: [
       ...rules.map(({ id, term }) => [id, [term]] as const),
-      // An id such as "majority" is also a search word. Skip ids such as "why-leader", which nobody writes in a
-      // question.
+      // Use a question's id as a search word only if it is a single word, such as "majority" but not "why-leader".
       ...questions.filter(({ id }) => !id.includes("-")).map(({ id }) => [id, [id]] as const),
       ...Object.entries(otherNames),
     ].flatMap(([id, names]) => names.map((name) => [name, id] as const)),

@@ -5,8 +5,8 @@ import type { ZooKeeperView } from "../../../trace/query/zookeeper-trace-type.ts
 import type { Outage } from "../../../trace/trackers/outages.ts";
 
 /**
- * If a silent leader caused this outage, returns the timeouts after which its followers give up. Undefined for real
- * logs, whose settings may differ.
+ * Returns the timeout settings that determine when followers give up on a leader that stopped responding. Undefined if
+ * the outage had another cause, or if the trace is from real logs, which may not use the default settings.
  */
 export function findDetectionTimeout({ reason }: Outage, view: ZooKeeperView): SyncTimeout | undefined {
   return reason === "leader-silent" && view.trace.header.source === "simulation" ? timingOf(view) : undefined;

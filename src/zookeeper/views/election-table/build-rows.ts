@@ -87,10 +87,13 @@ export interface Frame {
   readonly counts: readonly VoteCount[];
   /** The votes that have changed since the table row above. */
   readonly changes: readonly VoteChange[];
-  /** True if this table row also shows the servers' first votes (round 1), to save a row. */
+  /** True if this election table row also shows the servers' first votes, instead of a separate row for round 1. */
   readonly isFirstRound?: true;
   readonly election?: Election;
-  /** The number of this row's voting round in the trace. The table numbers its rounds separately. */
+  /**
+   * The number that the trace gives to this table row's voting round. It may differ from the round number that the
+   * table shows.
+   */
   readonly traceRound?: number;
   /** Each server's last zxid, by sid. If set, the table shows them in an extra row below this one. */
   readonly lastWrites?: ReadonlyMap<number, bigint>;
@@ -100,7 +103,7 @@ export interface VoteChange {
   readonly sid: number;
   readonly was: Vote;
   readonly vote: Vote;
-  /** The trace line of the new vote. */
+  /** The number of the trace line in which the server cast the new vote. */
   readonly line: number;
 }
 
@@ -213,8 +216,8 @@ class FrameBuilder {
     const isAtOnce = next !== undefined && next.first.t - start <= maxReactionMs;
     if (stepCause && !(isAtOnce && (next.kind === "begin" || isJoin(next)))) {
       const frame = this.#snapshot(stepCause, next?.from ?? to);
-      // When a partition heals, for example, LOOKING servers still hold votes from an earlier step. Show those votes as
-      // round 1 before they change.
+      // If the next event is a vote change, show the votes left over from an earlier scenario step as round 1. This
+      // happens when a partition heals, for example.
       frames.push(next?.kind === "change" ? this.#asFirstRound({ ...frame, ...electionOf(next) }) : frame);
       stepCause = undefined;
     }
@@ -312,7 +315,8 @@ function lookingCause({ states }: EventGroup, time: RowTime): FrameCause {
 function decisionCause(eventGroup: EventGroup, time: RowTime): FrameCause {
   const { states, decisions, election } = eventGroup;
   const leading = states.find(({ to }) => to === "LEADING");
-  // A server counts as elected if its own log says so, or if its followers' logs do.
+  // A LEADING server was elected if it counted a quorum of votes ("elected"), or if its followers reported it as leader
+  // ("joined").
   const isElected = leading?.reason === "elected" || leading?.reason === "joined";
   if (leading && (isElected || (election && findElectedLeader(election) === leading.sid)))
     return { kind: "elected", leader: leading.sid };

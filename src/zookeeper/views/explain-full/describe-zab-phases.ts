@@ -73,7 +73,8 @@ function describeLearnerSync(
   const { words, notation } = context;
   const [{ leader, mode, why, from, zxid, discarded, inTree = [], received, written }] = group;
   const sids = sidsOf(group);
-  // Collect the writes that only the learner had. After a TRUNC, that includes those still in its memory (`inTree`).
+  // The writes that only the learner had: those that it discarded and, after a TRUNC, those still in its data tree
+  // (`inTree`).
   const learnerOnlyWrites = [...discarded, ...(mode === "TRUNC" ? inTree : [])];
   const description: SyncDescription = {
     ...{ sids, leader },
@@ -90,7 +91,8 @@ function describeLearnerSync(
   if (texts[0] === "") return "";
   const isStart = mode === "SNAP" && zxid !== undefined && zxid !== 0n && counterOf(zxid) === 0;
   if (isStart) texts.push(words.zab.snapshotZxid(sids, formatZxidInContext(zxid, notation), epochOf(zxid)));
-  // Only a simulation (which sets `why`) shows reliably that the data is not on disk yet.
+  // Say that the learner has not written the data to disk only for a simulation (`why` is set). Real logs do not show
+  // this reliably.
   if (!written && why !== undefined) texts.push(words.zab.notWritten(sids));
   return words.paragraph(texts);
 }

@@ -20,32 +20,38 @@ export class ParserState {
   hasPredicate = false;
   /** True if the parser has read a word such as "not" and has not yet applied it to a verb. */
   isNegated = false;
-  /** Set if a list of servers should come next. The list names the observers, or gives the start order. */
+  /** The kind of server list that the parser expects next in the user's sentence: the observers or the start order. */
   expectedList: "observers" | "order" | undefined;
   /** True if the current clause is a question, so it states nothing about the servers. */
   isInQuestion = false;
-  /** True if the subject has a verb that does not change the scenario, as in "S1 votes" or "S1 syncs". */
+  /** True if the sentence being parsed has a verb that adds nothing to the scenario, as in "S1 votes" or "S1 syncs". */
   hasHarmlessVerb = false;
-  /** True if the parser has read "then" and no event has followed it yet. */
+  /** True if the user's sentence has the word "then", and the parser has not yet read the event that follows it. */
   isAfterThen = false;
   /** True if "too" or "also" follows the subject. In "S5 crashes, and S3 too", this means that S3 crashes. */
   isAfterAlso = false;
-  /** The field that the sentence mentioned last. A later number without a label belongs to this field too. */
+  /**
+   * The scenario field that the user's sentence mentioned last. A later number without a label is a value for this
+   * field too.
+   */
   lastField: "zxid" | "epoch" | undefined;
-  /** The offset in the sentence at which the current subject begins. */
+  /** The character offset in the user's sentence at which the current grammatical subject, such as "S3", begins. */
   subjectOffset = 0;
-  /** The offset in the sentence of the first unknown word near the current subject, or undefined if there is none. */
+  /**
+   * The offset in the user's sentence of the first word near its subject that the parser does not know. Undefined if
+   * there is none.
+   */
   unknownWordOffset: number | undefined;
-  /** The index of the token that the parser is handling. For a phrase, it is the phrase's first token. */
+  /** The index of the token that the sentence parser is handling, or of the first token if it is handling a phrase. */
   currentToken = 0;
-  /** The token index of the most recent negation, such as "not". */
+  /** The token index of the most recent negation, such as "not", in the sentence being parsed. */
   negationIndex = 0;
-  /** The indexes of the tokens that name the sentence's current subject. */
+  /** The indexes of the tokens that form the grammatical subject being parsed, such as "S3" in "S3 crashes". */
   subjectWords: number[] = [];
   readonly consumed = new Set<number>();
   readonly actions: number[] = [];
   readonly claims: number[] = [];
-  /** The index of the next token to read. */
+  /** The index of the next token that the sentence parser will read. */
   at = 0;
   readonly words: readonly Token[];
   readonly hasQuestionMark: boolean;
@@ -55,16 +61,16 @@ export class ParserState {
     this.hasQuestionMark = hasQuestionMark;
   }
 
-  /** Records a statement such as "S3 crashes", and marks its words ("S3" and "crashes") as understood. */
+  /** Records a fact from the user's sentence, such as "S3 crashes", and marks its words as parsed. */
   add(content: Content): void {
     this.consume();
     this.addAboutSubject(content, this.currentToken);
   }
 
   /**
-   * Records a statement such as "S3 crashes". Unlike `add`, it marks only the subject ("S3") as understood.
+   * Records a fact from the user's sentence, such as "S3 crashes", and marks its subject ("S3") as parsed.
    *
-   * @param origin the index of the token that produced the statement
+   * @param origin the index of the token that produced the fact
    */
   addAboutSubject(content: Content, origin = this.subjectWords[0] ?? this.currentToken - 1): void {
     const isAboutOthers = (content.says === "zxid" || content.says === "epoch") && content.of.length === 0;
@@ -77,17 +83,17 @@ export class ParserState {
     this.facts.push({ ...content, at: this.words[origin]?.at ?? 0, end } as Fact);
   }
 
-  /** Records that the sentence says something that cannot be simulated, so that the input is rejected. */
+  /** Marks the user's sentence as unsupported, because it describes something that zk-elect cannot simulate. */
   refuse(): void {
     this.addPredicate({ says: "unsupported", isRecognized: true });
   }
 
-  /** Rejects the input because of unknown words that may matter, as in "S3 explodes". */
+  /** Marks the user's sentence as unsupported because it has an unknown word that may matter, as in "S3 explodes". */
   refuseUnknown(): void {
     this.addPredicate({ says: "unsupported", isRecognized: false });
   }
 
-  /** Marks the tokens just read as understood. A sentence is rejected if an important word stays unmarked. */
+  /** Marks the tokens just read as parsed. The user's sentence is rejected if an important word stays unmarked. */
   consume(): void {
     for (let at = this.currentToken; at < this.at; at++) this.consumed.add(at);
   }
@@ -96,14 +102,18 @@ export class ParserState {
     for (const at of this.subjectWords) this.consumed.add(at);
   }
 
-  /** Marks the most recent "not" as understood, and resets `isNegated`. Call it after handling the negated verb. */
+  /**
+   * Marks the sentence's most recent "not" as parsed, so that it does not negate the next verb too. Call this after
+   * handling a negated verb.
+   */
   consumeNegation(): void {
     if (this.isNegated) this.consumed.add(this.negationIndex);
     this.isNegated = false;
   }
 
   /**
-   * Records a statement about the subject. For a subject such as "five servers", also records the number of servers.
+   * Records what the sentence says about its subject, such as "crash" in "five servers crash". A subject such as "five
+   * servers" also sets the number of servers.
    */
   addPredicate(content: Content): void {
     if (this.subject?.any !== undefined && !this.subject.isPartOfEnsemble && !this.hasPredicate)
@@ -117,7 +127,9 @@ export class ParserState {
     this.isInQuestion = true;
   }
 
-  /** Returns true if a token of this kind is in the same clause and within six tokens of the current position. */
+  /**
+   * Returns true if the clause being parsed has a token of the given kind within six tokens of the parser's position.
+   */
   isNear(kind: TokenKind): boolean {
     const isEnd = ({ kind: other, text }: Token) => other === "joint" || (other === "sign" && /[,:]/.test(text));
     const following = this.words.slice(this.at);
