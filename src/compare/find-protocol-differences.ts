@@ -50,7 +50,7 @@ function findLeaderless(rows: readonly Row[], cluster: TraceCluster): Difference
   ];
 }
 
-/** Whether the run ends with a network partition in which no side has a majority. */
+/** Returns whether a scenario ends with the network split so that no side has a quorum of running servers (`up`). */
 function isSplit(cluster: TraceCluster, up: readonly number[]): boolean {
   const last = stepsOf(cluster).findLast(({ partition, heal }) => partition !== undefined || heal !== undefined);
   const sides = (last?.["partition"] ?? []) as readonly (readonly number[])[];
@@ -79,8 +79,8 @@ function startsInSeveralSteps(cluster: TraceCluster): boolean {
 }
 
 /**
- * Returns true if a leader could be elected only after another scenario step, such as a restart. The time without a
- * leader then says little about the protocol.
+ * Returns true if a protocol's time without a leader was ended by a later scenario step, such as a restart. That time
+ * then depends on the scenario, not on the protocol.
  */
 function isEndedByLaterStep({ withoutServiceUntil, withoutLeaderMs }: Row): boolean {
   return withoutServiceUntil !== null && withoutLeaderMs !== 0;
@@ -186,7 +186,10 @@ function compareEligible(rows: readonly Row[]): Difference[] {
   return [{ kind: "choice", one, several }];
 }
 
-/** Checks that the list of possible winners (`eligible`) can be trusted: every server that won a run must be in it. */
+/**
+ * Returns whether a protocol's list of electable servers (`eligible`) includes every server that won one of its
+ * simulation runs.
+ */
 function isEligibleListComplete({ leader, eligible, runs }: Row): boolean {
   if (leader === null) return false;
   return runs === undefined || runs.leaders.every((led) => led.leader === null || eligible?.includes(led.leader));

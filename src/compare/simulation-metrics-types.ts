@@ -19,8 +19,8 @@ export interface Summary {
    */
   readonly write: "kept" | "lost" | "split" | "committed-lost" | "open" | "none" | "outside";
   /**
-   * How long no leader could serve requests after a failure, in simulated ms. Null if the cluster never recovered. If
-   * the field is missing, `compare` uses the time without a leader.
+   * How long the cluster could not serve requests after a failure, in simulated ms. Null if it never recovered.
+   * Defaults to the time without a leader.
    */
   readonly withoutServiceMs?: number | null;
   /**

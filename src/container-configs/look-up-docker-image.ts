@@ -20,10 +20,10 @@ export function findProfileByIdVariable(id: string | undefined): ImageProfile | 
 const settingsInFixes = ["tickTime", "initLimit", "syncLimit", "maxClientCnxns", "quorumListenOnAllIPs"];
 
 /**
- * A suggested fix for a container should name an environment variable, such as ZOO_TICK_TIME, instead of `tickTime`.
- * Returns the image's variable for each setting that fixes mention.
+ * Maps zoo.cfg settings to a Docker image's environment variables, such as `tickTime` to ZOO_TICK_TIME. Suggested fixes
+ * for containers use these names.
  *
- * @param id the image's server id variable, such as ZOO_MY_ID
+ * @param id the environment variable for the server id, such as ZOO_MY_ID, which identifies the image
  */
 export function imageSettingsFor(id: string): Readonly<Record<string, string>> | undefined {
   const profile = findProfileByIdVariable(id);
@@ -37,10 +37,7 @@ export function imageSettingsFor(id: string): Readonly<Record<string, string>> |
 export interface Setup extends ImageVariables {
   readonly isIdSet: boolean;
   readonly isListSet: boolean;
-  /**
-   * Whether the server list is written without ids. The first entry is then server 1, the second is server 2, and so
-   * on.
-   */
+  /** True if the container's server list has no explicit ids, so its entries are numbered 1, 2, 3, … by position. */
   readonly isNumbered: boolean;
 }
 

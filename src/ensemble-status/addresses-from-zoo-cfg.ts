@@ -30,8 +30,8 @@ export function readZooCfgTargets(text: string, file: string, tls: boolean): Tar
     ]);
   };
   const targets = properties.flatMap(toTarget);
-  // A zoo.cfg has only one clientPort, so several servers on one host can end up with the same address. It is unknown
-  // which of them answers there, so leave out the sid.
+  // Remove the sid from servers that share one client address, because it is unknown which of them answers there. This
+  // happens if several servers on one host use the zoo.cfg's single clientPort.
   return targets.map(({ sid, ...target }) =>
     sid === undefined || targets.filter(({ address }) => address === target.address).length > 1
       ? target

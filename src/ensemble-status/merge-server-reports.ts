@@ -25,7 +25,7 @@ export interface EnsembleView {
   readonly areVotersAssumed: boolean;
   /** At least this many members were not queried, because the user did not give their addresses. */
   readonly notAsked: number;
-  /** At most this many voters were not queried. */
+  /** An upper bound on the number of voting servers that `status` did not query. */
   readonly votersNotAsked: number;
 }
 

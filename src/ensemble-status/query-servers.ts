@@ -24,7 +24,10 @@ export interface ServerReport {
   readonly error?: ResponseError;
   readonly sid?: number | undefined;
   readonly zxid?: bigint;
-  /** True if the server had requests in progress, or if its zxid changed between two responses. */
+  /**
+   * True if the server is processing writes or other requests: some were in progress, or its zxid changed between two
+   * status responses.
+   */
   readonly isBusy?: boolean;
   readonly isConfRefused?: boolean;
   readonly membership?: Membership | undefined;

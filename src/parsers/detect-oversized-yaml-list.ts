@@ -24,7 +24,8 @@ export function blankLongList(text: string, field: string, maxItems: number): Lo
   const start = head.index + head[0].length;
   const isFlow = text[start] === "[";
   const list = isFlow ? measureFlowList(text, start) : measureBlockList(text, start);
-  // Keep a short list. Also keep a list that contains `&`, because it may define a YAML anchor that is used elsewhere.
+  // Leave the YAML unchanged if the list is short, or if it contains `&`, which may define an anchor that is used
+  // elsewhere.
   if (!list || list.count <= maxItems || text.slice(start, list.end).includes("&")) return undefined;
   const placeholder = `${isFlow ? "[]" : "- 0"} `.padEnd(list.end - start - 1);
   return { count: list.count, text: `${text.slice(0, start)}${placeholder}\n${text.slice(list.end)}` };
@@ -50,8 +51,8 @@ function measureFlowList(text: string, start: number): Extent | undefined {
   token.lastIndex = start;
   let [count, depth] = [1, 0];
   for (let found = token.exec(text)?.[0]; found !== undefined; found = token.exec(text)?.[0]) {
-    // Give up at a comment, or at a string with single quotes or escapes. A comma inside it would be counted as the
-    // start of another item.
+    // Stop counting list items at a YAML comment, or at a string with single quotes or escapes. Commas inside these
+    // would make the count wrong.
     if (found === '"' || found === "'" || found === "#") return undefined;
     if (found === "[" || found === "{") depth++;
     else if (found === "," && depth === 1) count++;

@@ -54,7 +54,8 @@ const nextSetting = /[ \t](?:--?[A-Za-z]|[\w.-]{1,80}=)|[\r\n]/g;
  */
 const nextField = /, ["']?[\w.-]{1,80}["']?: |[\r\n]/g;
 const closingQuotes: Readonly<Record<string, RegExp>> = {
-  // Each pattern matches a closing quote. A quote inside a word, as in 'it''s' or "a"b, does not count.
+  // Maps each opening quote to a pattern for its closing quote. A quote inside a word, as in 'it''s' or "a"b, does not
+  // close the value.
   '"': /(?<!\\)"(?![^\s,;)\]}\\"])|[\r\n]/g,
   "'": /(?<![\\'])'(?![^\s,;)\]}"])|[\r\n]/g,
   '\\"': /(?<!\\)\\"|[\r\n]/g,
@@ -90,8 +91,8 @@ function secretAfter(text: string, word: string, start: number): Span | undefine
   const [from, to] = found?.indices?.[1] ?? [];
   if (from === undefined || to === undefined) return undefined;
   if (word !== "value") return { from, to };
-  // Kubernetes may write a variable's value before its name: `value: x, name: DB_PASSWORD`. The two belong together
-  // only if `value` opens its list item. Otherwise the name could be that of the next variable.
+  // In Kubernetes YAML, `value: x` may come before `name: DB_PASSWORD`. Treat x as a secret only if `value` is the
+  // first field of its list item. Otherwise the name may belong to the next variable.
   return /(?:- |\{\s*)["']?$/.test(textBefore(text, start)) && isSecretKey(found?.[2] ?? "") ? { from, to } : undefined;
 }
 
@@ -119,7 +120,8 @@ function valueOfKey(text: string, key: string, start: number): Span | undefined 
   const isOption = key.startsWith("-");
   const prefix = /(?:^|[\r\n])([ \t\ufeff]*(?:[-#] *|export )?)["']?$/.exec(before)?.[1];
   const beginsLine = prefix !== undefined && !isOption;
-  // Find where the value starts: after `=` or `:`, or after a space for command-line options and Java properties.
+  // Find where the secret setting's value starts: after `=` or `:`, or after a space in command-line options and Java
+  // properties.
   const from = after(separator) ?? (isOption || (beginsLine && /\w[._]\w/.test(key)) ? after(spaces) : undefined);
   if (from === undefined || matchAt(javaException, text, from)) return undefined;
   const separatorText = text.slice(end, from);

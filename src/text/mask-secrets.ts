@@ -25,9 +25,8 @@ export function maskSecretsIn<T>(data: T, maskText: (text: string) => string = m
 }
 
 /**
- * An excerpt of `source` may contain a password without the `password=` that gives it away. So this finds the secrets
- * in the whole source, and returns a function that masks them in any excerpt. That function's `offset` is the excerpt's
- * rough position. Returns undefined if there are no secrets.
+ * Returns a function that masks the secrets in any excerpt of `source`, given the excerpt's approximate offset. It
+ * works even if the excerpt lacks the `password=` before a secret. Returns undefined if `source` has no secrets.
  */
 export function createExcerptMasker(source: string): ((excerpt: string, offset: number) => string) | undefined {
   const secrets = findSecrets(source);

@@ -24,7 +24,8 @@ export async function readStatusConfig(
     membership: {
       members: servers,
       votersOnly: false,
-      // Include the timing only if the file sets syncLimit. Otherwise the values are just the simulator's defaults.
+      // Leave out the timing settings unless the zoo.cfg sets syncLimit. Without it, `timing` may hold only the
+      // simulator's defaults.
       ...(hasTiming(text) && { timing: { tickTime, initLimit, syncLimit } }),
     },
   };

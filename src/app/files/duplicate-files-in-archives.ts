@@ -23,7 +23,10 @@ export class ArchiveDuplicateFinder {
   readonly #io: Io;
   readonly #logs: Log[] = [];
   readonly #servers = new Set<string | undefined>();
-  /** The text of each configuration file outside the archives, grouped by the server id in the file's path. */
+  /**
+   * The text of each configuration file that the user passed unpacked (not in an archive), by the server id in its
+   * path.
+   */
   readonly #configs = new Map<number | undefined, string[]>();
 
   /**

@@ -43,7 +43,10 @@ export async function detectLogFile(name: string, io: Io): Promise<{ readonly is
 const describesServers = /^[\s{"]*(?:servers|服务器)"?\s*[:：]/m;
 
 export interface NoElection {
-  /** The log records which show that the servers ran standalone. Empty if the logs could not be read. */
+  /**
+   * Log records that show a server running in standalone mode, which explains why there was no election. Empty if no
+   * log could be read.
+   */
   readonly standalone: readonly LogRecord[];
 }
 

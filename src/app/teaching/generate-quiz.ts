@@ -26,7 +26,7 @@ export interface QuizQuestion extends RenderedQuestion {
 
 interface QuestionFilter {
   readonly kinds?: readonly Question["kind"][];
-  /** Selects only questions that test this common misunderstanding. */
+  /** Restricts the quiz to questions that test this common mistake. */
   readonly mistake?: Mistake | undefined;
   /** Counts of the questions asked so far. They help the quiz to avoid repeating itself. */
   readonly asked?: QuestionCounts;

@@ -87,7 +87,7 @@ function toExitFinding(lives: ProcessTracker, end: ProcessEnd, facts: Facts): Fi
   const finding = { ...classifyExit(lives, end, facts), count: end.seen.count };
   if (end.isSurvived && finding.kind === "ended" && end.seen.count < minExits)
     return { ...finding, thread: true, severity: "note", past: true };
-  // Downgrade to a warning if the exit happened only once or twice and the server has recovered.
+  // A server that exited only once or twice and then recovered gets a warning instead of an error.
   return end.isResolved && end.seen.count < minExits ? { ...finding, severity: "warning" } : finding;
 }
 
@@ -162,7 +162,8 @@ function classifyExitCause(lives: Pick<ProcessTracker, "sid" | "stream">, end: P
       problem: classifySettingError(text),
     });
   }
-  // A standalone server that cannot load its data logs only the exception (ZooKeeperServer.loadData).
+  // "packet-error" can be a startup error too: a standalone server that cannot load its data logs only the exception
+  // (ZooKeeperServer.loadData).
   const isStartupError = end.signature === "aborted" || end.signature === "packet-error";
   if (isStartupError && isDataError(`${said} ${reason}`))
     return toDatabaseFinding(lives, seen, { said: `${said} ${reason}`, reason }, facts);
@@ -237,7 +238,8 @@ function bindDetail(port: "admin" | "metrics" | "client", reason: string) {
   const address =
     adminPort ?? /(?:Failed to bind to|address|Bind for|listen tcp) (\/?[\w.:[\]-]*:\d+)/.exec(reason)?.[1] ?? "";
   const why = classifyBindError(reason);
-  // Docker was denied permission to publish the port. Omit the address, because no ZooKeeper setting is at fault.
+  // "listen tcp" means that Docker, not ZooKeeper, was denied the port. Leave `address` empty, because no ZooKeeper
+  // setting is wrong.
   if (why === "denied" && /listen tcp/.test(reason))
     return { kind: "cannot-bind", port, address: "", inUse: false, why } as const;
   return { kind: "cannot-bind", port, address, inUse: why === "in-use", why } as const;

@@ -75,7 +75,10 @@ export function checkMyids(facts: Facts): Finding[] {
   ];
 }
 
-/** Returns whether a "No such file" error for myid is about `dataDir`. Returns true if either path is unknown. */
+/**
+ * Returns whether the missing myid file in the error message `text` was expected in a configured `dataDir`. Returns
+ * true if either folder is unknown.
+ */
 function isOfDataDir(text: string, configs: Facts["configs"]): boolean {
   const folder = /(\/[^\s'"‘“]*)\/myid/.exec(text)?.[1];
   const folders = configs.flatMap(({ settings }) => settings.get("dataDir")?.value.replace(/\/+$/, "") ?? []);
@@ -85,7 +88,9 @@ function isOfDataDir(text: string, configs: Facts["configs"]): boolean {
 /** The folders in which the common images write the myid file. */
 const imageDataDirs = /^(?:\/data|\/bitnami\/zookeeper\/data|\/var\/lib\/zookeeper\/data)\/$/;
 
-/** Returns the variable from which a container gets its id, if one is set. */
+/**
+ * Returns the name of the environment variable that sets a container's server id, such as ZOO_MY_ID, if there is one.
+ */
 function idVariableOf(sid: number, facts: Facts): { readonly variable?: string } {
   const { setup } = containerSetup(facts, [sid]);
   const [ofPods] = facts.objects.flatMap(({ sets }) => sets.flatMap(({ idVariable }) => idVariable ?? []));
@@ -99,13 +104,14 @@ function toMyidFinding(tally: FailureCount, facts: Facts): Finding {
     return findingFromLogs("error", [sid], [tally], {
       ...{ kind: "myid-missing", cut: pathWithoutBackslashes.test(fullTextOf(tally)) },
       ...(/^(?:\/var)?\/tmp\//.test(args["path"] ?? "") && { swept: true }),
-      // Docker images write myid to a fixed folder. If the server looked elsewhere, the report mentions the image's id
-      // variable, such as ZOO_MY_ID.
+      // If the server looked for myid outside the folders where Docker images write it, name the image's id variable
+      // (such as ZOO_MY_ID) in the finding.
       ...(args["path"] && !imageDataDirs.test(args["path"]) && idVariableOf(sid, facts)),
     });
   // For an empty myid file, the logged id is the string "null".
   const loggedId = String(args["id"]);
-  // The server rejected an id that looks like a valid number. So the file must start with an invisible byte order mark.
+  // If ZooKeeper rejected a myid that looks like a valid number, the file must start with an invisible byte order mark.
+  // Make that mark visible.
   const id = /^\ufeff?\d{1,18}$/.test(loggedId) ? decodeAsLatin1(`\ufeff${loggedId.replace("\ufeff", "")}`) : loggedId;
   return findingFromLogs("error", [sid], [tally], {
     ...{ kind: "myid-not-number", found: id === "null" ? "" : id, ...idVariableOf(sid, facts) },
@@ -119,7 +125,7 @@ export function findLoadFailures(facts: Facts): Finding[] {
   const gaps = tallies.of("log-gap").filter(({ stream }) => !reported.has(stream));
   return [...tallies.of("database"), ...gaps].map((tally) => {
     const { sid } = tally;
-    // Up to 3.4, the server logs the damaged file in a separate line, before the load fails.
+    // ZooKeeper 3.4 and older name a damaged snapshot or transaction log in an earlier log line. Find those lines.
     const damaged = facts.tallies.of("log-damaged", "snapshot-damaged").filter(({ stream }) => stream === tally.stream);
     // If a user retyped the log by hand, the exception may be on the same line as the message.
     const inlineException = /(?:[a-z]\w*\.)+[A-Z]\w*Exception: .*/.exec(tally.first.text)?.[0];

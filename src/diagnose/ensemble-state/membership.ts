@@ -70,7 +70,7 @@ export function determineMembers(
   { echoed, lists, logs, quiet, isWeighted }: LoggedMembership,
 ): Members {
   const { outsiders } = lists;
-  // Drop the members that were removed in a newer version of the server list, according to a leader's log.
+  // Returns `members` without the servers that a leader's log shows as removed in a configuration newer than `version`.
   const without = (members: readonly Member[], version: bigint) =>
     members.filter(({ sid }) => !outsiders.some((one) => one.sid === sid && (one.version ?? 0n) > version));
   if (list) return new Members(without(membersOf(list), versionOf(list)));
@@ -85,10 +85,10 @@ export function determineMembers(
     ...outsiders.map(({ sid }) => sid),
     ...logs.flatMap(({ uncontactedPeers }) => uncontactedPeers),
   ]);
-  // A server contacts every voter in an election, so one that it skips has probably been removed. Observers need not be
-  // contacted, so keep them.
+  // Leave out the servers that seem to have been removed from the ensemble, for example because a peer does not contact
+  // them. Keep observers, because an election need not contact them.
   const seen = [...named].filter((sid) => !removed.has(sid) || lists.roleOf(sid) === "observer");
-  // Trust the member list only if it has at least three servers and a log shows the start of an election.
+  // Assume that the logs name all members if they name at least three servers and show the start of an election.
   const isComplete = named.size > 2 && logs.some(({ hasElectionStart }) => hasElectionStart);
   const inferred = isComplete || isWeighted ? unknownFields : ["role"];
   const observes = (sid: number) => logs.some((log) => log.sid === sid && log.observes);

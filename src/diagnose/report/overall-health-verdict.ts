@@ -25,7 +25,8 @@ export function decideVerdict(
 ): Verdict {
   if (findings.some(({ severity }) => severity !== "note")) return { kind: "problems" };
   const { logs, answers, tallies } = facts;
-  // Only server logs can explain why a client failed. It is not enough that the servers are healthy now.
+  // If a client's log shows a problem, a verdict needs server logs. Servers that are healthy now may not have been
+  // healthy then.
   const hasClientProblem = facts.clients.some(({ trouble }) => trouble !== "none");
   if (logs.length === 0 && (hasClientProblem || (facts.clients.length > 0 && answers.length === 0)))
     return { kind: "undecided", doubt: { why: "client" } };
@@ -49,7 +50,7 @@ export function decideVerdict(
   if (!hasCurrentResponses && facts.isExcerpt) return { kind: "undecided", doubt: { why: "excerpt" } };
   if (logs.length > 0 && logs.every(({ isStarting }) => isStarting))
     return { kind: "undecided", doubt: { why: "starting" } };
-  // A server that is still LOOKING makes the verdict inconclusive, unless it is known to be down.
+  // Checks whether a server is known to be down. Such a server is ignored below, even if its log ends in LOOKING.
   const isKnownDown = ({ sid, exit, until }: ServerLog) =>
     isServerGone(sid, facts) && (exit !== undefined || facts.endMs - until >= graceMs);
   const stillLooking = lastLogs(logs).filter(
@@ -60,7 +61,8 @@ export function decideVerdict(
   const awaited = findServersNotYetStarted(lastLogs(logs), service);
   if (service.isSeen && !hasCurrentResponses && awaited.length > 0)
     return { kind: "undecided", doubt: { why: "awaited", sids: awaited } };
-  // A server answers "leader" only while it has a quorum, so that response shows a healthy ensemble.
+  // A status response of "Mode: leader" shows a healthy ensemble, because a server reports that mode only while it has
+  // a quorum.
   const hasLeaderResponse = (logs.length === 0 || hasCurrentResponses) && answers.some(({ mode }) => mode === "leader");
   if (service.isSeen || hasLeaderResponse || hasOnlyConfigs || isStandalone) return { kind: "healthy" };
   if (logsWithoutElections.length + facts.lives.length > 0 && logs.length === 0)
@@ -69,8 +71,8 @@ export function decideVerdict(
 }
 
 /**
- * The user may have given only the first lines of each log, for example with `head`. A peer that is unreachable so
- * early may just be starting. Returns those peers.
+ * Returns the unreachable peers that may simply not have started yet. Applies only if every log is cut off shortly
+ * after startup, as with `head`.
  */
 function findServersNotYetStarted(current: readonly ServerLog[], { unlogged }: Leadership): readonly number[] {
   const [length, ...lengths] = new Set(current.map((log) => log.length));

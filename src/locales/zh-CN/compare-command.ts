@@ -8,7 +8,10 @@ import { list } from "./grammar.ts";
 const fates = { kept: "保留", lost: "丢失", split: "部分保留", open: "尚无定论" };
 const units = { round: "轮", term: "个 term", attempt: "次", turn: "任" };
 
-/** Formats groups of protocols, for example 「raft、zookeeper 保留；curator 丢失」. */
+/**
+ * Lists which protocols had which result, in Chinese. Example: 「raft、zookeeper 保留；curator 丢失」 ("raft, zookeeper: kept;
+ * curator: lost").
+ */
 function formatProtocolGroups<T>(groups: readonly Group<T>[], text: (is: T) => string): string {
   return groups.map(({ protocols, is }) => `${list(protocols)} ${text(is)}`).join("；");
 }

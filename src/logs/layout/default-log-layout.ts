@@ -46,7 +46,7 @@ export function parseDefaultLayout(text: string): Line | undefined {
   const to = text.indexOf("] - ", from);
   if (to < 0) return undefined;
   const threadAndClass = text.slice(from, to);
-  // Leave lines with a second bracket, such as `[thread][other]`, to the general parser.
+  // This fast parser cannot handle a log line with two bracketed fields, such as `[thread][other]`.
   if (threadAndClass.includes("][")) return undefined;
   const colon = threadAndClass.lastIndexOf(":");
   classAtEnd.lastIndex = colon;

@@ -163,8 +163,8 @@ export type Entry =
 /** Describes how to find one kind of message in a log and how to parse it. */
 export interface Pattern {
   /**
-   * The search keywords for this message, each at least 8 characters long. The message must contain one of them. Rare
-   * keywords make reading faster.
+   * Keywords for finding this log message quickly; it must contain one of them. Each needs at least 8 characters, and
+   * rare ones are faster.
    */
   readonly words: readonly string[];
   /**

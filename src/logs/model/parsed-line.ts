@@ -14,6 +14,6 @@ export interface Line {
   readonly message: string;
   /** True if a level, thread or class precedes the message. The lines of a stack trace have no such header. */
   readonly headed: boolean;
-  /** True if the line's format was recognized, so that the start of `message` is known exactly. */
+  /** True if the log line's layout was recognized, so it is certain where `message` starts. */
   readonly certain: boolean;
 }

@@ -50,12 +50,15 @@ export class StateInference {
   /** The last notification that the server logged in the current election. */
   #last: LogRecord | undefined;
   /**
-   * Received votes that may belong to this election or to the next, because they arrived after a pause. They are held
-   * back until a later record shows which.
+   * Log records of received votes, held back until a later record shows whether they belong to the current election or
+   * the next. Only votes that arrive after a pause are held.
    */
   readonly #held: LogRecord[] = [];
   readonly #voters = new Set<number>();
-  /** The most votes that a candidate has had while the server still kept waiting. A quorum must be larger than this. */
+  /**
+   * The highest vote count known to be short of a quorum, because a candidate had that many votes and the server kept
+   * waiting.
+   */
   #maxMinorityCount = 1;
 
   constructor(sid: number) {
@@ -63,7 +66,10 @@ export class StateInference {
     this.#voters.add(sid);
   }
 
-  /** Learns which kinds of message the log contains. Call it for each record before passing that record to `take`. */
+  /**
+   * Notes which kinds of message the server's log contains, to know which must be inferred. Call it for each record
+   * before `take`.
+   */
   preview(record: LogRecord): void {
     const { entry } = record;
     if (entry.kind === "notification") {
@@ -83,8 +89,8 @@ export class StateInference {
   }
 
   /**
-   * Appends `record` to `all`, and inserts any inferred records before it. A received vote is held back while it is
-   * unclear which election it belongs to.
+   * Appends a log record to `all`, after any records inferred to be missing before it. A received vote is appended
+   * later if its election is not yet clear.
    */
   take(record: LogRecord, all: LogRecord[]): void {
     if (this.#isUnclear(record)) {
@@ -93,8 +99,8 @@ export class StateInference {
     }
     const inferred = this.#inferBefore(record);
     if (inferred.length > 0 || this.#held.length > 0) {
-      // Late votes were held back (`#held`). If the server chose a leader, it did so before they arrived, so output
-      // that decision first.
+      // If a state change such as FOLLOWING was inferred, output it first. It happened before the votes in `#held`
+      // arrived.
       const decided = inferred.splice(0, inferred[0]?.entry.kind === "state" ? 1 : 0);
       all.push(...decided, ...this.#held.splice(0), ...inferred);
     }
@@ -123,7 +129,7 @@ export class StateInference {
         this.#start();
         return [];
       case "interval":
-        // A server logs its minNotificationInterval only at startup, so this message shows that it has started.
+        // Infer a server start from the minNotificationInterval message, which is logged only at startup.
         return entry.which === "max" || this.#logsStart ? [] : [...this.#decide(record), ...this.#startAt(record)];
       case "look": {
         const isRestart = this.#impliesRestart(this.#rounds.get(record));
@@ -147,7 +153,10 @@ export class StateInference {
     }
   }
 
-  /** Infers the start of an election from a LOOKING state, for logs that have only state lines and no votes. */
+  /**
+   * Returns an inferred "New election" record if the server has just become LOOKING. Applies only to logs with no votes
+   * and no "New election" lines.
+   */
   #inferLookFromState(record: LogRecord, state: PeerState): LogRecord[] {
     const startsLooking =
       state === "LOOKING" && this.#state !== "LOOKING" && !this.#logsNewElection && !this.#logsVotes;
@@ -155,16 +164,21 @@ export class StateInference {
     return startsLooking ? [{ ...record, entry: { kind: "look", zxid: null } }] : [];
   }
 
-  /** Call this at the end of the log. Returns the server's inferred final state, and any votes still held back. */
+  /**
+   * Returns the records that remain at the end of a server's log: its inferred final state, and any received votes not
+   * yet output.
+   */
   finish(): LogRecord[] {
-    // The log may end in the middle of an election. Infer a result only if this server voted with the majority.
+    // Whether this server voted with the majority. If not, its log may end in mid-election, so no final state is
+    // inferred.
     const isChosen = this.#vote !== undefined && this.#vote.leader === this.#majority();
     return [...(isChosen ? this.#decide(undefined) : []), ...this.#held];
   }
 
   /** Handles a notification received while the server is not LOOKING. */
   #receiveWhileNotLooking(record: LogRecord, { myState }: Notification): LogRecord[] {
-    // At the start of an election, the logged "my state" can be out of date. Ignore it until the server has voted.
+    // The "my state" field of a logged notification can be stale at the start of an election. Ignore it until the
+    // server has voted.
     const isStaleState = this.#state === "LOOKING" && this.#vote === undefined && myState !== "OBSERVING";
     const isStateChange = this.#state === undefined || this.#state === "LOOKING";
     return this.#logsState || isStaleState || !isStateChange ? [] : [this.#inferState(myState, record)];
@@ -181,8 +195,8 @@ export class StateInference {
       // A waiting server sends the same vote again and again. Do not mistake that for a new election.
       const isSame = this.#vote !== undefined && isEqual(vote, this.#vote);
       if (isSame && isLater) this.#noteStillWaiting();
-      // A server that receives a higher electionEpoch adopts it and may vote for itself again. This looks like a new
-      // election, but the old one continues.
+      // Whether the server is just adopting a higher electionEpoch from a peer. It may then vote for itself again, but
+      // that is not a new election.
       const adoptsEpoch = electionEpoch > this.#round && this.#hasHeard(electionEpoch);
       const isFirst = leader === this.#sid && !isSame && !adoptsEpoch;
       if (isFirst && this.#vote && !this.#logsNewElection)
@@ -196,7 +210,8 @@ export class StateInference {
       this.#vote = vote;
       this.#round = electionEpoch;
     }
-    // The votes are only needed to infer missing lines, so do not store them for a complete log.
+    // Store the vote only if the log lacks state lines or "New election" lines, which must then be inferred from the
+    // votes.
     if (!this.#logsState || !this.#logsNewElection) this.#lastVoteBySender.set(heard.from, heard);
     this.#last = record;
     return inferred;
@@ -223,8 +238,8 @@ export class StateInference {
   /** Checks whether the server's own vote starts an election whose "New election" line is missing. */
   #startsElection({ leader }: Notification["vote"], { tickMs }: LogRecord): boolean {
     if (this.#state === "LOOKING") return true;
-    // The first vote in a rotated log may be from the middle of an election. But if the input has only votes, or no
-    // timestamps, assume that the user copied the election from its start.
+    // A rotated log file may begin in the middle of an election. Input with only votes, or without timestamps, is
+    // assumed to be pasted from the election's start.
     const mayBeginMidElection = this.#logsOtherEntries && tickMs !== Number.POSITIVE_INFINITY;
     return this.#state === undefined
       ? !mayBeginMidElection && leader === this.#sid
@@ -256,15 +271,19 @@ export class StateInference {
     this.#round = 0;
   }
 
-  /** Notes that the server is still waiting for votes, which proves that no candidate has a majority yet. */
+  /**
+   * Records that the top candidate's current vote count is not a quorum, because the server is still waiting for votes.
+   */
   #noteStillWaiting(): void {
     this.#maxMinorityCount = Math.max(this.#maxMinorityCount, this.#topCandidate()[1]);
   }
 
   /**
-   * Works out from the votes which leader the server chose, and returns the missing state record, such as FOLLOWING.
+   * Infers from the logged votes which leader the server chose, and returns the missing state record, such as
+   * FOLLOWING.
    *
-   * @param isSure true if the election has certainly ended; the top candidate then wins with as few as two votes
+   * @param isSure true if the election is known to have ended, so the candidate with the most votes (at least two)
+   * needs no majority
    */
   #decide(next: LogRecord | undefined, isSure = false): LogRecord[] {
     if (this.#logsState || this.#state !== "LOOKING" || !this.#last) return [];
@@ -274,7 +293,7 @@ export class StateInference {
     return [this.#inferState(leader === this.#sid ? "LEADING" : this.#vote ? "FOLLOWING" : "OBSERVING", next)];
   }
 
-  /** Returns the candidate that has a majority of the received votes, if any. */
+  /** Returns the sid that a majority of the voters vote for in the current election, if there is one. */
   #majority(): number | undefined {
     const [leader, count] = this.#topCandidate();
     return count > this.#maxMinorityCount && 2 * count > this.#voters.size ? leader : undefined;

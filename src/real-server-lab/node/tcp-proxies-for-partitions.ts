@@ -25,7 +25,7 @@ interface Connection {
   /** The server that opened the connection. It is known once its first message has arrived. */
   from: number | undefined;
   readonly to: number;
-  /** The port on which the server `to` listens. */
+  /** The real port of the destination server (`to`), to which the proxy forwards this connection. */
   readonly port: number;
   readonly caller: Socket;
   callee: Socket | undefined;

@@ -57,8 +57,8 @@ function describeChanges(
 }
 
 /**
- * One table row can cover many messages. The animation shows only the row's first request and those with the same text,
- * such as a candidate's "RequestVote(term 2)" to each voter.
+ * Returns the messages to animate for one row of the election table: its first request, and all others with the same
+ * text. Example: a candidate's "RequestVote(term 2)" to each voter.
  */
 function findFirstRequests(
   row: ElectionTableRow,
@@ -66,7 +66,8 @@ function findFirstRequests(
   columns: readonly string[],
   messages: readonly DiagramMessage[],
 ): Flight[] {
-  // If the last column is not a server (S1, S2, …), it represents the ZooKeeper service.
+  // The index of the election table's "ZooKeeper" column, or -1. It is the last column, unless that is a server (S1,
+  // S2, …).
   const service = /^S\d/.test(columns.at(-1) ?? "") ? -1 : columns.length - 1;
   const columnOf = (party: Party) => (party === "zookeeper" ? service : columns.indexOf(`S${party}`));
   const requests = messages.filter(

@@ -9,14 +9,14 @@ import type { Block } from "../document-element-types.ts";
 /** The texts of the default, short output of `explain`, already translated and ready to be laid out. */
 export interface ShortExplanationText {
   readonly answer: string;
-  /** One paragraph per step, with the step's number. */
+  /** The explanation's sentences for each scenario step, with the step's number. */
   readonly steps: readonly { readonly number: number; readonly sentences: readonly string[] }[];
   readonly others: readonly { readonly sids: readonly number[]; readonly text: string }[];
   /** Closing notes, for example on what has changed in current releases of the simulated system. */
   readonly notes: readonly string[];
   /** The warning that the trace is truncated. Undefined for a complete trace. */
   readonly cut: string | undefined;
-  /** The expected and the actual leader, if they differ. */
+  /** Set if the scenario expected a different leader from the one that was elected (`found`). */
   readonly unexpected: { readonly expected: number | null; readonly found: number | null } | undefined;
   readonly hasLeader: boolean;
 }

@@ -61,8 +61,8 @@ export function applyFlags(base: Description | undefined, flags: ScenarioFlags):
   const setupSteps = base?.implied?.includes("steps") ? written.steps : undefined;
   const steps = setLeaderAndSteps(data, values, base?.pods ? resetToPodOrder(data, pods, base.off) : setupSteps);
   setNetwork(data, values);
-  // A Compose or Kubernetes file may show that some servers have no running container. Forget that if the user's flags
-  // choose the servers, the leader or the start order.
+  // Keep the information on which servers have containers (from a Compose or Kubernetes file), unless flags override
+  // the servers, the leader or the start order.
   const keepsContainers = keepsStartOrder && !values.servers;
   const notices = base?.notices?.filter(({ kind }) => keepsContainers || kind !== "external-servers");
   const lettered = findLetteredServers(
@@ -91,14 +91,13 @@ function inferServerCount({ zxid = [], epoch = [], steps = [] }: FlagValues): nu
     .filter(({ flag }) => flag === "start" || flag === "partition")
     .flatMap(({ stepArguments }) => stepArguments);
   const sids = new Set((named as (number | number[])[][]).flat(2));
-  // Require every sid from 1 to n. `--start 2,3` does not say whether S1 exists.
+  // Infer the server count only if the flags name every sid from 1 to n. `--start 2,3` does not say whether S1 exists.
   return sids.size > 1 && sids.size === Math.max(...sids) ? [sids.size] : undefined;
 }
 
 /**
- * A scenario from a Kubernetes manifest gets its leader and `start` steps from the order in which the pods start. Flags
- * may have changed the servers since then, so this works both out again. It updates `data.leader` and returns the
- * steps.
+ * Recomputes a scenario's leader and `start` steps from the order in which Kubernetes starts the pods, because flags
+ * may have changed the servers. Sets `data.leader` and returns the steps.
  */
 function resetToPodOrder(data: Data, pods: PodOrder | undefined, off: readonly unknown[] = []): unknown {
   delete data.leader;
@@ -189,7 +188,10 @@ function withField(server: Data, field: "zxid" | "epoch", value: unknown): Data 
   return { ...others, zxid: value };
 }
 
-/** Removes the server's `acceptedEpoch` if it is lower than its epoch, which would be invalid. */
+/**
+ * Removes a server's `acceptedEpoch` from the scenario if it is lower than the server's current epoch, because
+ * validation would reject it.
+ */
 function dropStaleAcceptedEpoch(server: Data, defaultEpoch: unknown): Data {
   const { acceptedEpoch, ...others } = server;
   const zxid = parseZxid(server.zxid ?? 0);
@@ -215,8 +217,8 @@ function setLeaderAndSteps(
   // A server named in `--start` is not running yet, so it cannot be the initial leader.
   else if (isStarted(data.leader)) delete data.leader;
   const adaptedSetupSteps = adaptSetupSteps(data, setupSteps, hadLeader);
-  // If there is no leader and the first step is `--partition`, start the servers after that step. They then hold their
-  // first election in a split network.
+  // If a scenario without a leader begins with `--partition`, start the servers after it, so that their first election
+  // runs in the split network.
   const beginsWithPartition = steps[0]?.flag === "partition" && typeof data.leader !== "number";
   if (beginsWithPartition && !steps.some(({ flag }) => flag === "start")) {
     const starts =
@@ -232,15 +234,16 @@ function setLeaderAndSteps(
 }
 
 /**
- * Fixes an importer's `start` step when the scenario has an initial leader, because the servers then already run.
+ * Adapts the `start` step generated for imported input to a scenario with an initial leader, whose servers are already
+ * running.
  *
- * Example: a table marks S3 as down, so the importer adds `start: [1, 2]`. With `--leader 1`, that becomes `fail: [3]`.
+ * Example: a table marks S3 as down, which generates `start: [1, 2]`. With `--leader 1`, that becomes `fail: [3]`.
  */
 function adaptSetupSteps({ leader, servers }: Data, setupSteps: unknown, hadLeader: boolean): readonly Data[] {
   const steps = Array.isArray(setupSteps) ? setupSteps.filter(isMapping) : [];
   const start = steps.find((step) => Array.isArray(step.start))?.start;
   if (typeof leader !== "number" || !Array.isArray(start)) return steps;
-  // The leader is already running, so do not start it.
+  // Remove the initial leader from the `start` step, because it is already running.
   if (hadLeader) {
     const others = start.filter((sid) => sid !== leader);
     return steps.flatMap((step) => (step.start !== start ? [step] : others.length > 0 ? [{ start: others }] : []));

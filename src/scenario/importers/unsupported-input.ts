@@ -16,7 +16,7 @@ const kinds: readonly (readonly [begin: RegExp, fault: ErrorCode])[] = [
 
 /** Returns an error code if the text is a known kind of input that is not a scenario. */
 export function detectUnsupportedInput(text: string): ErrorCode | undefined {
-  // The check for empty input needs the whole text. The other checks need only the start.
+  // The first pattern detects empty input, so it needs the whole text. The other patterns need only the start.
   return kinds.find(([begin], at) => begin.test(at === 0 ? text : text.slice(0, 2000)))?.[1];
 }
 

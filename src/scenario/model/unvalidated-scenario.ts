@@ -26,7 +26,7 @@ export type PodOrder = "inOrder" | "firstAlone" | "joining";
 export interface Description {
   /** The scenario's parsed, unvalidated data. Integers that are too large for a `number` are bigints. */
   readonly data: unknown;
-  /** Errors already found while parsing the text or the flags. */
+  /** Errors found before validation, while parsing the scenario's text or the command-line flags. */
   readonly faults: readonly LocatedError[];
   /** The scenario fields that were generated instead of written by the user, such as "steps". */
   readonly implied?: readonly string[];
@@ -36,7 +36,7 @@ export interface Description {
    * How Kubernetes starts the pods, if the input was a manifest. The scenario's leader and steps were derived from it.
    */
   readonly pods?: PodOrder;
-  /** The sids of servers that a deployment file lists but does not start. */
+  /** The sids of servers that a Compose or Kubernetes file lists but does not start. */
   readonly off?: readonly number[];
   /** Set if the input was a table. Tables often omit the servers that are down. */
   readonly isTable?: true;

@@ -13,7 +13,7 @@ import type {
 } from "../model/cluster.ts";
 import { defaultCommitLogCount, defaultNetwork, defaultTiming } from "../model/defaults.ts";
 
-/** A server whose `acceptedEpoch` is omitted if it has the default value. */
+/** A server's settings for JSON output. `acceptedEpoch` is optional here, and is omitted if it equals `epoch`. */
 export interface CompactServer extends Omit<Server, "acceptedEpoch"> {
   /** The highest epoch that the server has accepted from a leader. Present only if it differs from `epoch`. */
   acceptedEpoch?: number;

@@ -13,9 +13,11 @@ export function findFailWithoutLeader({ data, place }: Description, cluster: Clu
   const writtenStepCount = isMapping(data) && Array.isArray(data["steps"]) ? data["steps"].length : 0;
   const [start, fail] = cluster.steps.map(({ action }) => action);
   if (cluster.steps.length === writtenStepCount || start?.kind !== "start" || fail?.kind !== "fail") return undefined;
-  // Warn only about the `--fail` flag. Do not warn with `until: elected`, because the servers then never synchronize.
+  // Warn only if the crash comes from the `--fail` flag. With `until: elected` there is no surprise, because the
+  // servers never copy the leader's data.
   if (place(["steps", 0]).path !== "--fail" || cluster.until === "elected") return undefined;
-  // Skip the warning if the scenario also lists servers as `down`. Its author knows that `--fail` is different.
+  // Do not warn if some servers are `down` from the start. The user then evidently knows that `--fail` means a later
+  // crash.
   if (start.sids.length < cluster.servers.length) return undefined;
   return new Set(cluster.servers.map(({ zxid }) => zxid)).size > 1 ? fail.sids : undefined;
 }

@@ -10,7 +10,7 @@ import { findMissingServers } from "./missing-servers.ts";
 import { findRedundantStart } from "./redundant-start-step.ts";
 import { detectSidsAsEpochs } from "./server-id-mistaken-for-epoch.ts";
 
-/** The return type of a warning check, without the undefined that means "nothing found". */
+/** The result type of a function that checks a scenario for a warning, excluding undefined ("nothing found"). */
 type Found<Check extends (...args: never[]) => unknown> = NonNullable<ReturnType<Check>>;
 
 export type ScenarioNotice =

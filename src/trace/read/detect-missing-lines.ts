@@ -9,7 +9,10 @@ interface ServerGap {
   readonly place: number;
 }
 
-/** Some `receive` events are missing: `votes` is the number found, and `of` is the number expected. */
+/**
+ * A gap in the received votes of a trace: `votes` is the number of `receive` events found, and `of` is the number
+ * expected.
+ */
 interface VoteGap {
   readonly votes: number;
   readonly of: number;
@@ -44,14 +47,14 @@ export class GapFinder {
       this.#states = initialServerStates(line.cluster);
       this.#isSimulation = line.source === "simulation";
       this.#isZooKeeper = line.protocol === "zookeeper";
-      // Some other protocols have no observers and run them as ordinary servers, so an observer's initial state is
-      // unknown.
+      // Outside ZooKeeper's protocol, treat an observer's initial state as unknown, because some protocols run
+      // observers as ordinary servers.
       for (const { sid, role } of line.cluster.servers)
         if (!this.#isZooKeeper && role === "observer") this.#states.delete(sid);
     } else if (isResult(line)) {
       for (const { sid, state } of line.servers) this.#recordGapUnless(sid, this.#matchesState(sid, state), place);
       const count = "notifications" in line ? Number(line.notifications) : 0;
-      // If a trace has no `receive` events at all, they were omitted on purpose.
+      // Report missing `receive` events only if the trace has some. A trace with none omits them on purpose.
       if (this.#isSimulation && this.#receiveCount > 0 && this.#receiveCount < count)
         this.#first ??= { votes: this.#receiveCount, of: count };
     } else if (line.type === "receive") {

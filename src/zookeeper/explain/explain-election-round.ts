@@ -78,7 +78,8 @@ function buildReceivedVoteFact(
     };
   }
   if (by === "equal") return { kind: "agreed", ...common, vote, events };
-  // Both servers are LOOKING, so `by` is always a comparison rule. This test only narrows the type.
+  // This test only narrows the type of `by`. Between two LOOKING servers, one of these four fields always decides which
+  // vote wins.
   const rule = by === "peerEpoch" || by === "zxid" || by === "sid" || by === "weight" ? by : undefined;
   const comparison = comparisonOf(vote, against, rule);
   if (outcome === "adopted")

@@ -25,7 +25,7 @@ export interface Part {
   readonly end: number;
   /** The timestamp of the first log line that this section explains. Present only in a trace from logs. */
   readonly at?: string;
-  /** Present if this scenario step repeats the same events forever: the length of one repetition, in ms. */
+  /** The length of one cycle in ms, if the events of this scenario step repeat forever. */
   readonly repeats?: number;
   /** The servers that are DOWN at the end of this scenario step or election, in sid order. */
   readonly down: readonly number[];
@@ -90,7 +90,7 @@ export type Answer =
       readonly kind: "in-office";
       readonly leader: number;
       /**
-       * True if the trace comes from real logs. It is then unknown how the leader was elected, and whether it has a
+       * True if the trace comes from real logs, which do not show how this leader was elected or whether it has a
        * quorum.
        */
       readonly ofLog?: boolean;
@@ -110,10 +110,7 @@ export type Answer =
       readonly open?: true;
       /** The servers that are LOOKING at the end. */
       readonly looking: readonly number[];
-      /**
-       * The voting servers that are running at the end of the trace. `support` compares their number with the quorum
-       * size.
-       */
+      /** The voting servers that are up at the end of the trace. */
       readonly up: readonly number[];
       readonly support: Support;
       readonly groups?: readonly GroupSupport[];
@@ -138,7 +135,7 @@ export type Criterion =
   | "late"
   /** The server's vote did not reach the other servers, because of a partition, a pause or lost messages. */
   | "cut-off"
-  /** The election has no winner. No known vote beat this server, but it did not get elected either. */
+  /** The server was not elected although no known vote beat its own, and the election has no winner. */
   | "short"
   /** There was no election in this trace. */
   | "no-election"
@@ -158,8 +155,8 @@ export interface Loss extends OfServer {
   readonly began?: number;
   readonly decided?: number;
   /**
-   * When the winner became LOOKING, in ms. Present only if the losing server voted too early: the others still had a
-   * leader, so they ignored its vote. `criterion` is "late" in this case too.
+   * When the winner became LOOKING, in ms. Present only if the losing server voted too early, while the others still
+   * had a leader and ignored its vote. This case also has the `criterion` "late".
    */
   readonly leaderBegan?: number;
   /**
@@ -182,7 +179,7 @@ export type Unknown =
   | { readonly kind: "silent"; readonly sids: readonly number[] }
   /** The trace does not show sent votes, so lost votes cannot be detected. */
   | { readonly kind: "no-sends" }
-  /** The ensemble is large, so individual notifications are left out. */
+  /** The explanation omits individual vote notifications, because the ensemble has too many servers. */
   | { readonly kind: "condensed"; readonly servers: number };
 
 /** The full explanation of a trace. */
@@ -191,7 +188,7 @@ export interface Explanation {
   readonly source: "simulation" | "log";
   /** The configured servers, in sid order. */
   readonly servers: readonly TraceServer[];
-  /** The quorum size of this ensemble. Example: for 3 of 5, `need` is 3 and `of` is 5. `have` is always 0. */
+  /** The ensemble's quorum size: `need` out of `of`, such as 3 of 5. The field `have` is unused and always 0. */
   readonly quorum: Support;
   /** The leader at the start of the trace; null if there was none. */
   readonly leader: number | null;

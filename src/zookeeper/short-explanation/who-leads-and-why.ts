@@ -60,7 +60,7 @@ export type AnswerClaim =
    * lasted much longer than finalizeWait.
    */
   | { readonly kind: "undecided"; readonly candidate: number; readonly support: Support; readonly isOverdue: boolean }
-  /** The state in which these servers were last seen. Reported for logs that contain no votes. */
+  /** Says that the servers `sids` were last seen in `state`. Used if the logs contain no votes. */
   | { readonly kind: "last-seen"; readonly sids: readonly number[]; readonly state: ServerState };
 
 export type AnswerStatement = AnswerClaim & Proven;

@@ -16,13 +16,14 @@ export function findFinalLeader(tracker: ElectionTracker): number | null {
 
 /** Returns the server that is LEADING. If there are several, it returns the one that decided last. */
 function findLeaderByStates(tracker: ElectionTracker): number | null {
-  // In real logs, trust only a state that a `state` event shows. The state in the trace header may be outdated.
+  // For real logs, trust a server's state only if an event shows it. The initial state in the trace header may be
+  // outdated.
   const isShown = ({ changed }: VoteTracker) => changed !== undefined || tracker.header.source === "simulation";
   const leading = [...tracker.standings.values()].filter((one) => one.state === "LEADING" && isShown(one));
   const decidedAt = ({ sid, changed }: VoteTracker) => tracker.electionOf(sid)?.decide.line ?? changed?.line ?? 0;
   const [last] = leading.sort((a, b) => decidedAt(b) - decidedAt(a));
   if (last) return last.sid;
-  // If no server is shown as LEADING, the leader's log may be missing. Look for a server that a quorum follows.
+  // The leader's own log may be missing. Among the servers with no logged state, look for one that a quorum follows.
   const withoutStateEvents = [...tracker.standings.values()]
     .filter(({ changed }) => changed === undefined)
     .map(({ sid }) => sid);
@@ -46,7 +47,8 @@ export function isFollowedByQuorum({ header, standings }: ElectionTracker, leade
 export function mayHaveQuorum(tracker: ElectionTracker, leader: number | null): boolean {
   const { header, standings } = tracker;
   if (header.source !== "log") return false;
-  // A leader that is not in the member list uses another configuration. Assume that it has a quorum there.
+  // A leader that is missing from the known member list must use a different configuration, so assume that it has a
+  // quorum.
   if (leader !== null && !header.cluster.servers.some(({ sid, member }) => sid === leader && member !== false))
     return true;
   const isUnknown = (sid: number) => tracker.isUnknownAt(sid, Number.POSITIVE_INFINITY);
@@ -54,12 +56,13 @@ export function mayHaveQuorum(tracker: ElectionTracker, leader: number | null): 
     leader === null ? isUnknown(sid) || standings.get(sid)?.state === "LEADING" : sid === leader;
   const possible = [...standings.values()].filter(({ sid, state, changed, decision }) => {
     if (isUnknown(sid) || mayLead(sid)) return true;
-    // A follower that seems to have crashed may still be running. Count it if the leader is serving, because a leader
-    // stops serving when it loses its quorum.
+    // Logs can wrongly suggest that a follower crashed. Count that follower if the leader has served clients, which a
+    // leader cannot do without a quorum.
     const seemsCrashed = changed?.event.reason === "crash" && changed.event.from === "FOLLOWING";
     if (seemsCrashed) return leader !== null && standings.get(leader)?.hasServed === true;
     const chosen = changed ? decision?.event.leader : header.cluster.leader;
-    // After a reconfiguration, count every follower, because it may have switched leaders without logging that.
+    // Count a follower if it may be following this leader. After a reconfiguration any follower may be, because it can
+    // switch leaders without logging that.
     return state === "FOLLOWING" && (chosen == null || mayLead(chosen) || tracker.hasChangedMembers);
   });
   const support = supportOf(

@@ -79,7 +79,7 @@ function renderViolation(violation: Counterexample, isShortest: boolean, style: 
   const isOneStep = step > 1 && view.steps.length === step;
   const options = { words: electionTable, signs: symbolsFor(style.ascii), title: undefined, full: true };
   const blocks = renderElectionTable(view, { ...options, step: isOneStep ? step : undefined });
-  // To save space, omit the table's first row if it only shows every server as LOOKING.
+  // To save space, hide the election table's first row if all its cells say LOOKING.
   const isShown = (row: ElectionTableRow, at: number) => at > 0 || row.cells.some(({ text }) => text !== "LOOKING");
   return [
     { kind: "subheading", text: words.run(property, steps, isShortest), note },

@@ -24,7 +24,7 @@ import {
 /** The state of a follower or an observer after the election. Immutable. */
 export interface LearnerState {
   readonly leader: number;
-  /** True for a follower, false for an observer. */
+  /** Whether this learner is a voting member: true for a follower, false for an observer. */
   readonly votes: boolean;
   readonly commitLogCount: number;
   readonly order: SyncOrder;
@@ -72,7 +72,7 @@ export function startFollowing(
   commitLogCount: number,
   order: SyncOrder,
 ): LearnerState {
-  // List every field: adding fields after an object spread is very slow in V8.
+  // All fields are created here, because adding a field later, after an object spread, is very slow in V8.
   return {
     leader,
     votes,
@@ -191,13 +191,19 @@ function beginSync(before: LearnerState, packet: Extract<Packet, { kind: "DIFF" 
   return { state, effects: [synchronized] };
 }
 
-/** Returns the transactions that a SNAP deletes (`discarded`), and those that it puts only in memory (`inTree`). */
+/**
+ * Returns how the leader's snapshot (SNAP) changes a learner's data: the transactions lost (`discarded`), and those now
+ * in memory but not in the log (`inTree`).
+ */
 function snapshotChanges(before: History, { log, treeOnly }: Snapshot) {
   const had = mergeLogs(before.log, before.treeOnly);
   return { discarded: subtractLog(subtractLog(had, log), treeOnly), inTree: treeOnly };
 }
 
-/** Returns the transactions that a TRUNC deletes (`discarded`), and those that it leaves in memory (`inTree`). */
+/**
+ * Returns how truncating its log (TRUNC) changes a learner's data: the transactions lost (`discarded`), and those that
+ * remain only in memory (`inTree`).
+ */
 function truncationChanges(before: History, after: History) {
   const inTree = after === before ? emptyLog : logAfter(after.treeOnly, after.zxid);
   return { discarded: subtractLog(subtractLog(before.log, after.log), inTree), inTree };
@@ -214,8 +220,8 @@ function handleNewLeader(state: LearnerState, epoch: number): Result {
   const { history: before, queued, queuedCommit, synced, order, votes } = state;
   const ready = logUpTo(queued, queuedCommit);
   const uncommitted = order.logsUncommittedEarly && votes ? logAfter(queued, lastZxidOf(ready)) : emptyLog;
-  // Older releases write the new epoch before they save the transactions of a DIFF. `base` is what is on disk at
-  // that moment.
+  // `base` is the learner's data on disk when it writes the new epoch. In older releases (`epochFirst`), that does not
+  // yet include the transactions of a DIFF.
   const base = historyAfterSync(state, state.mode === "DIFF" && order.epochFirst ? emptyLog : ready);
   const complete = logTransactions(historyAfterSync(state, ready), uncommitted);
   const history = { ...complete, currentEpoch: epoch };
@@ -240,7 +246,10 @@ function handleNewLeader(state: LearnerState, epoch: number): Result {
   return { state: { ...state, stage: "newleader", history, snapshot: null, queued: left, pendingAck }, effects };
 }
 
-/** Returns the learner's data after it has saved the leader's snapshot, if any, and the transactions in `ready`. */
+/**
+ * Returns a learner's transaction history after synchronization, once it has saved the leader's snapshot (if any) and
+ * the transactions in `ready`.
+ */
 function historyAfterSync(
   { history: before, snapshot, mode, commitLogCount }: LearnerState,
   ready: TransactionLog,
@@ -250,9 +259,11 @@ function historyAfterSync(
   if (mode === "DIFF") return written;
   return {
     ...written,
-    // A TRUNC does not delete the old snapshot, which can have a higher zxid than the new one. The higher zxid counts.
+    // After a TRUNC, the learner's old snapshot stays on disk and may have a higher zxid than the new one. Use the
+    // higher zxid.
     snapshot: mode === "TRUNC" ? max(before.snapshot, written.zxid) : written.zxid,
-    // Transactions that come with a snapshot are applied without being added to committedLog.
+    // After a SNAP, committedLog (the in-memory list of recent commits) is empty, because transactions sent with a
+    // snapshot bypass it.
     ...(mode === "SNAP" && { committedLog: emptyLog }),
   };
 }
@@ -274,7 +285,9 @@ function handleUpToDate(before: LearnerState): Result {
   return { state: applyCommitted(caughtUp, queuedCommit), effects: [...acks, ...effects, { kind: "serves", epoch }] };
 }
 
-/** Logs proposals and acknowledges them. An observer does not acknowledge. */
+/**
+ * Appends the leader's proposals to a learner's transaction log. A follower also sends an ACK; an observer does not.
+ */
 function log(state: LearnerState, more: TransactionLog): Result {
   if (more.length === 0) return withoutEffects(state);
   const history = logTransactions(state.history, more);

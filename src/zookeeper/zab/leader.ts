@@ -46,8 +46,8 @@ export function initialLeader(
   const learners = new Map<number, LearnerView>();
   for (const [follower, view] of followers) {
     const has = view.zxid < zxid ? view.zxid : zxid;
-    // Send no proposals to a follower that is ahead of the leader. They would overwrite the follower's own
-    // transactions.
+    // If a follower is ahead of the leader, mark everything as already sent. New proposals would overwrite the
+    // follower's own transactions.
     const sent = view.zxid > zxid ? maxZxid : has;
     learners.set(follower, { votes: view.votes, stage: "ready", zxid: view.zxid, sent, acked: has });
   }
@@ -67,7 +67,8 @@ export function initialLeader(
   };
   const known = committed ?? lastQuorumAckedZxid(state);
   const processed = known < zxid ? known : zxid;
-  // Apply only the transactions that a quorum has. The rest are only in the log.
+  // The leader's in-memory data includes only the transactions that a quorum has logged. Later ones are only in its
+  // transaction log.
   const memory = { processed, committedLog: logUpTo(history.committedLog, processed) };
   return { ...state, history: { ...history, ...memory }, committed: processed };
 }
@@ -107,7 +108,7 @@ function receive(state: LeaderState, from: number, packet: Packet): Result {
   }
 }
 
-/** Runs the leader's `next` action after `first`, and returns the final state with the effects of both. */
+/** Chains two actions of the leader: applies `next` to the state in `first`, and combines the effects of both. */
 function then(first: Result, next: (state: LeaderState) => Result): Result {
   const { state, effects } = next(first.state);
   return { state, effects: [...first.effects, ...effects] };
@@ -200,7 +201,8 @@ function synchronize(state: LeaderState, to: number): Result {
   const sync: Packet =
     mode === "SNAP" ? { kind: mode, zxid, ...snapshot, why } : { kind: mode, zxid, log: proposals, why };
   const effects: ZabEffect[] = [send(sync)];
-  // A follower also gets the uncommitted proposals (Leader.startForwarding). An observer gets only committed ones.
+  // A serving leader also sends its uncommitted proposals to a joining follower, but not to an observer
+  // (Leader.startForwarding).
   const uncommitted =
     view.votes && state.stage === "broadcast" ? logAfter(history.log, max(last, committed)) : emptyLog;
   if (uncommitted.length > 0) effects.push(send({ kind: "PROPOSAL", log: uncommitted }));
@@ -211,7 +213,8 @@ function synchronize(state: LeaderState, to: number): Result {
 
 function handleNewLeaderAck(state: LeaderState, from: number): Result {
   const view = learnerViewOf(state, from);
-  // Learners also acknowledge UPTODATE, and the leader ignores that (Leader.processAck).
+  // Ignore an ACK from a learner that has finished synchronizing. It acknowledges UPTODATE, which needs no action
+  // (Leader.processAck).
   if (view.stage !== "syncing") return { state, effects: [] };
   const next = withLearnerView(state, from, { ...view, stage: "ready" });
   if (state.stage === "broadcast") return { state: next, effects: [upToDate(from)] };

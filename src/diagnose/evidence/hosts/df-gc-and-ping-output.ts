@@ -69,7 +69,7 @@ export function readPings(document: Document): Ping[] {
 const mentionsHostLoad = /100% +\/|\breal=|\bstopped: |\bPause |ping statistics/;
 
 /**
- * Calls `parse` on each line, and returns the results. Each result also gets the line and the host that it comes from.
+ * Calls `parse` on each line of a host's command output. Returns the results, each with its source line and host name.
  */
 function parseLines<T>(document: Document, parse: (line: string) => T | undefined): (OnHost & T)[] {
   if (!mentionsHostLoad.test(document.text)) return [];

@@ -47,7 +47,10 @@ function isIdentified({ host, config }: StatusResponse): boolean {
   return host !== "" || sidFromName(config, false) !== undefined;
 }
 
-/** Returns whether `later` is a real reply from the same host and port as the first argument. */
+/**
+ * Returns whether the server that was queried for the first status response (same host and port) was reachable in
+ * `later`.
+ */
 function respondsLater({ host, port }: StatusResponse, later: StatusResponse): boolean {
   return host !== "" && later.host === host && later.port === port && later.mode !== "unreachable";
 }
@@ -67,8 +70,8 @@ function latestPerServer(answers: readonly StatusResponse[]): StatusResponse[] {
 }
 
 /**
- * A server's mode can change during a terminal session, such as from follower to leader. Drops the responses with an
- * earlier mode, unless they might come from another server.
+ * Drops a server's status responses that show an outdated mode, such as "follower" before a later "leader". Drops
+ * nothing if any response has an unknown sender.
  */
 function dropOutdated(answers: readonly StatusResponse[]): StatusResponse[] {
   if (!answers.every(isIdentified)) return [...answers];
@@ -77,8 +80,8 @@ function dropOutdated(answers: readonly StatusResponse[]): StatusResponse[] {
 }
 
 /**
- * Labels a response from a host that runs several servers. Takes the server id from the zoo.cfg path, and adds the port
- * to the host name.
+ * Identifies which of several servers on one host sent a status response. The server id comes from the zoo.cfg path,
+ * and the port is added to the host name.
  */
 function identifyOnSharedHost(answer: StatusResponse, configOrPort: string): StatusResponse {
   const sid = sidFromName(answer.config, false);

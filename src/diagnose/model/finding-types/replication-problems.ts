@@ -11,8 +11,8 @@ export type ReplicationFinding =
       readonly support: Support;
       readonly ms: number;
       /**
-       * Missing servers that may have elected a separate leader among themselves. Empty if they are too few for a
-       * quorum.
+       * The servers missing from this election, if they are enough for a quorum and so may have elected their own
+       * leader. Otherwise empty.
        */
       readonly perhaps: readonly number[];
       /**
@@ -22,7 +22,10 @@ export type ReplicationFinding =
       readonly voteless?: { readonly sids: readonly number[]; readonly isStatic: boolean };
       /** Present if the input shows that the firewalls of the missing servers are off. */
       readonly unwalled?: true;
-      /** The quorum and election ports of the missing servers, as far as the input shows them. */
+      /**
+       * The quorum and election ports of the servers that are missing from the election, as far as the input shows
+       * them.
+       */
       readonly open?: readonly number[];
       readonly pinged?: "all" | "none";
     }
@@ -68,16 +71,20 @@ export type ReplicationFinding =
       /** Present if the leader's host name resolves to different IP addresses on different servers. */
       readonly elsewhere?: { readonly name: string; readonly address: string };
       readonly cause: FollowCause;
-      /** Whether one of the followers has newer data than the leader. */
+      /** Whether one of the followers that cannot join the leader has newer data than the leader. */
       readonly newer: boolean;
-      /** Whether the configuration of an affected server has a server line with 0.0.0.0. */
+      /**
+       * Whether a server that cannot follow the leader has the wildcard address 0.0.0.0 in one of its `server.N` lines.
+       */
       readonly wildcard: boolean;
-      /** Whether all affected servers are observers. If so, the ensemble may still have a quorum. */
+      /**
+       * Whether all servers that cannot follow the leader are observers. If so, the ensemble may still have a quorum.
+       */
       readonly observes: boolean;
       readonly reason: string;
       /**
-       * Present if several leaders were elected in turn, and the followers could reach none of them. Lists those
-       * leaders. `ports` lists the ports that were tried.
+       * The leaders that were elected one after another, none of which the followers could reach. Present only if there
+       * were several.
        */
       readonly elected?: readonly number[];
       readonly ports?: readonly number[];
@@ -85,7 +92,7 @@ export type ReplicationFinding =
   /** The servers were split into groups, and each server received messages only from its own group. */
   | {
       readonly kind: "partition";
-      /** The leader when the partition began, or null if there was none yet. */
+      /** The leader when the network partition began, or null if there was none yet. */
       readonly leader: number | null;
       readonly groups: readonly (readonly number[])[];
       /** True if no side of the partition is large enough for a quorum. False otherwise, or if that is unknown. */
@@ -95,11 +102,14 @@ export type ReplicationFinding =
   | {
       readonly kind: "leader-silent";
       readonly leader: number | null;
-      /** Present if only observers lost the leader, so that no election follows. */
+      /**
+       * Present if the only servers that stopped hearing from the leader are observers. No election follows in that
+       * case.
+       */
       readonly observed?: true;
-      /** Present if the leader's own log shows that it lost all followers at once. */
+      /** Present if the leader's own log shows that it was left alone: all its followers disconnected at once. */
       readonly alone?: true;
-      /** The value of syncLimit. Present if it is very low. */
+      /** The configured syncLimit, in ticks. Present only if it is very low. */
       readonly ticks?: number;
     }
   /**
@@ -108,13 +118,16 @@ export type ReplicationFinding =
   | {
       readonly kind: "follower-silent";
       readonly followers: readonly number[];
-      /** The addresses of the followers whose id is not logged. */
+      /** The addresses of the timed-out followers whose server id is not in the leader's log. */
       readonly hosts: readonly string[];
-      /** Whether the connections to several followers closed at about the same time. */
+      /** Whether the leader's connections to several followers closed at about the same time. */
       readonly ended: boolean;
-      /** Whether the followers timed out by not acknowledging writes. */
+      /** Whether the leader dropped the followers because they were too late in acknowledging writes. */
       readonly late: boolean;
-      /** Present if the followers were still synchronizing. The timeout is then initLimit instead of syncLimit. */
+      /**
+       * Present if the followers timed out while still synchronizing with the leader, so initLimit applied instead of
+       * syncLimit.
+       */
       readonly loading?: true;
       /** Whether the followers also received nothing from the leader. That suggests a network problem. */
       readonly mutual: boolean;
@@ -124,8 +137,8 @@ export type ReplicationFinding =
       readonly kind: "follower-returns";
       readonly follower: number;
       /**
-       * The error with which the follower last disconnected, or "" if it logged none. Absent if only the leader's log
-       * shows the problem.
+       * The error that the follower logged when it last disconnected from the leader, or "" if it logged none. Absent
+       * if the reconnections appear only in the leader's log.
        */
       readonly reason?: string;
     }
@@ -141,7 +154,7 @@ export type ReplicationFinding =
       readonly full: boolean;
       readonly problem: DiskProblem;
       readonly reason: string;
-      /** Whether the server keeps running and retrying, instead of exiting. */
+      /** Whether the server keeps running after the disk error and retries, instead of exiting. */
       readonly runs: boolean;
     }
   | { readonly kind: "ahead-of-leader"; readonly reason: string }
@@ -151,8 +164,8 @@ export type ReplicationFinding =
       readonly how: "sender" | "vote" | "target" | "leader";
     }
   /**
-   * A server follows a leader, but is not in the leader's member list. `isStatic` is true if the member lists come only
-   * from zoo.cfg files.
+   * A server follows a leader but has no vote, because the leader's member list does not include it. `isStatic` is true
+   * if the member lists come only from zoo.cfg files.
    */
   | {
       readonly kind: "no-vote";
@@ -200,7 +213,7 @@ export type LeftOutCause =
   | { readonly is: "waits"; readonly asksInMs: number }
   /** The server has an old member list, and connects to servers that were removed. */
   | { readonly is: "old-list"; readonly removed: readonly number[] }
-  /** The server believes that it is the leader. */
+  /** The server has not joined the ensemble's leader, because it believes that it is the leader itself. */
   | { readonly is: "leads" }
   /** The servers that support the leader report different election rounds (n.round in the logs). */
   | { readonly is: "rounds"; readonly rounds: readonly { readonly sid: number; readonly round: number }[] }

@@ -56,7 +56,8 @@ function findClientErrors({ clients, expired }: Facts): FindingOf<"client-log">[
     const expiredSession = group.map((one) => matchExpiredSession(one, expired)).find(Boolean);
     const evidence = [...group.map((one) => one.evidence), ...(expiredSession ? [expiredSession.evidence] : [])];
     const [{ trouble, speaks, hadSession }] = group;
-    // Report an error only if the client's log shows the cause. "No answer from the server" is not a cause.
+    // The finding is an error only if the client's log shows why the client failed. A mere "no answer from the server"
+    // does not.
     const isCauseKnown = isClientFault(trouble);
     const severity = isCauseKnown ? "error" : expiredSession ? "warning" : "note";
     const durations = {
@@ -75,8 +76,8 @@ function findClientErrors({ clients, expired }: Facts): FindingOf<"client-log">[
 }
 
 /**
- * Drops the log of a client that connects through a failing local proxy, as in Strimzi's pods. The proxy's log shows
- * the real problem: the servers are unreachable.
+ * Removes the logs of clients that connect through a local proxy (as in Strimzi's pods), if the proxy's own log shows
+ * that it cannot reach the servers.
  */
 function withoutProxied(clients: readonly ClientLog[]): readonly ClientLog[] {
   const usesLocalProxy = ({ trouble, servers }: ClientLog) =>

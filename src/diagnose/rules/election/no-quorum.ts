@@ -26,7 +26,8 @@ export const noQuorumRule: Rule<"no-quorum"> = {
   check: (facts) => findingsOf("no-quorum", findStalledElections, facts),
   servers: { absent: missingSids },
   enrich: (finding, facts) => ({ ...finding, ...firewallHints(missingSids(finding), facts) }),
-  // Prefer this finding to a `one-way` finding about the same silent server, because this one says more.
+  // Do not treat a `one-way` finding (votes arrive in only one direction) about the same server as the cause. This
+  // finding is more informative.
   ignoresAsCause: (finding, other) => isReportedWithElection(other, finding),
   causedBy: [
     {
@@ -136,7 +137,10 @@ function lacksVoters({ missing, support }: FindingOf<"no-quorum">): boolean {
   return missing.length > 0 && support.have < support.need;
 }
 
-/** Returns whether a missing server is merely silent: its votes do not arrive, but there is no connection error. */
+/**
+ * Returns whether a server is missing from an election because its votes do not arrive, with no connection error
+ * logged.
+ */
 function isUnheard({ why }: { readonly why: MissingCause }): boolean {
   return why === "silent" || why === "mute" || why === "unheard";
 }
@@ -148,8 +152,8 @@ function isStalledByPeer(one: Finding): one is FindingOf<"no-quorum"> {
 }
 
 /**
- * An election can stall while the servers wait for a peer that does not answer (ZOOKEEPER-2164). Returns whether
- * `other` reports such a stall, and `one` is only a side effect of it.
+ * Returns whether the finding `one` is a side effect of the finding `other`: an election that stalls while waiting for
+ * an unresponsive peer (ZOOKEEPER-2164).
  */
 function isCausedByStalledPeer(one: Finding, other: Finding): boolean {
   const isTypicalSymptom =

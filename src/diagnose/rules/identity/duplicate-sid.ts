@@ -80,8 +80,8 @@ function findDuplicateIds(facts: Facts): FindingOf<"duplicate-sid">[] {
     ({ id }) => String(id),
   ).filter((group) => group.length > 1 && !known.has(group[0].id ?? -1));
   const inFiles = duplicateMyids.length === 0 ? [] : [toDuplicateFilesFinding(duplicateMyids.flat(), facts)];
-  // A server that gets a connection with its own id usually has a duplicate. But with 0.0.0.0 in a server line, it may
-  // have connected to itself. Repeatedly dropped connections are a sign of that.
+  // A connection that carries a server's own id suggests a duplicate id. Do not report it if a duplicate was already
+  // found, or if repeated drops suggest that the server connected to itself through 0.0.0.0.
   const hasOtherExplanation =
     known.size + inFiles.length > 0 ||
     logs.some(({ longestLooking, looking }) => hasRepeatedDrops(longestLooking, looking));
@@ -97,8 +97,8 @@ function findDuplicateIds(facts: Facts): FindingOf<"duplicate-sid">[] {
 }
 
 /**
- * The user may paste both a container's definition and the content of its myid file. The same id then appears twice for
- * one server. Returns whether this myid value is such a repeat.
+ * Returns whether a myid value only repeats the id of a container defined in the same input file. Both then describe
+ * one server, so the id is not a duplicate.
  */
 function belongsToContainer({ id, host, evidence }: MyidFile, all: readonly MyidFile[]): boolean {
   return host === "" && all.some((one) => one.setup && one.id === id && one.evidence.file === evidence.file);

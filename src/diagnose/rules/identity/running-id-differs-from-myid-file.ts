@@ -38,7 +38,8 @@ function findUnreadIds(facts: Facts): FindingOf<"id-not-read">[] {
     const [bindFailure] = facts.tallies
       .of("cannot-listen")
       .filter(({ stream, cause }) => stream === log.stream && classifyBindError(cause) === "foreign");
-    // Look for signs that the myid file is right and the running server's id is wrong.
+    // The myid file is probably right if it changed after startup, its id matches this host's `server.N` line, or the
+    // server tried to listen on another host's address.
     const isFileIdCorrect = isChangedAfterStart || isListed || bindFailure !== undefined;
     const how = isChangedAfterStart === false ? "elsewhere" : isFileIdCorrect ? "changed" : "unknown";
     const { isSeen, leader, following } = determineLeadership(facts);

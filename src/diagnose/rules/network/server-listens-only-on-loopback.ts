@@ -109,8 +109,8 @@ function findInServerLines(facts: Facts): FindingOf<"loopback">[] {
     const isLoopback = (one: ConfigServer) => one.endpoints.every(({ host }) => loopbackPattern.test(`${host}:`));
     const isOpen = config.settings.get("quorumListenOnAllIPs")?.value === "true" || config.neighbours !== undefined;
     if (!own || isOpen || others.length === 0 || !isLoopback(own) || others.some(isLoopback)) return [];
-    // Skip a server that leads or follows. The server with the highest id works even on loopback, because it opens all
-    // connections itself.
+    // Do not report a loopback address if the server leads or follows anyway. That can happen to the server with the
+    // highest id, which opens all election connections itself.
     if (isSeen && (own.id === leader || following.includes(own.id))) return [];
     return [own];
   });

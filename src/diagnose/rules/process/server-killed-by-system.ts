@@ -22,7 +22,7 @@ export const killedRule: Rule<"killed"> = {
   basis: "observed",
   tags: ["process-down"],
   check: findKills,
-  // If the process exited by itself, the exit is only a symptom of some other fault.
+  // A process that exited by itself ranks as a symptom, because some other fault made it exit.
   rank: ({ by }) => (by === "itself" ? "symptom" : "server"),
   causedBy: [
     {
@@ -66,7 +66,8 @@ function findKills(facts: Facts): FindingOf<"killed">[] {
   const isRunningAgain = ({ by, name }: SystemKill) =>
     transientKillers.has(by) && name !== "" && answers.some(({ host, mode }) => host === name && mode === "running");
   const reported = kills.map((kill) => {
-    // If the "killed" message names no server, blame the server whose log is in the same file.
+    // If a message about a killed process names no server, assume that it means the server whose log is in the same
+    // file.
     const { file } = kill.evidence;
     const own = kill.name === "" ? logs.filter(({ first }) => first.file === file) : [];
     const listed =
@@ -77,8 +78,8 @@ function findKills(facts: Facts): FindingOf<"killed">[] {
   const isCrashed = reported.some(({ by }) => by === "crashed");
   const isEmulated = reported.some(({ by, evidence }) => by === "emulated" || /^qemu/.test(evidence.text));
   const causeOf = ({ by }: SystemKill) => (by === "crashed" && isEmulated ? "emulated" : by);
-  // Several input lines can be about one killed pod. If this line lacks the pod's details, take them from its row in
-  // `kubectl get pods`.
+  // Returns the Kubernetes pod of a killed server. If this record has none, looks for the pod by name in the other
+  // records, such as rows of `kubectl get pods`.
   const podOf = ({ pod, name }: SystemKill) => pod ?? reported.find((other) => other.pod?.name === name)?.pod;
   const placeOf = (kill: SystemKill) => {
     const pod = podOf(kill);
@@ -103,8 +104,7 @@ function findKills(facts: Facts): FindingOf<"killed">[] {
       code,
       ...(unit !== undefined && others.length === 0 && { unit }),
       pod: firstPodName(group),
-      // If the logs show a working leader, do not report how many pods are ready. The pod list may be from another
-      // time.
+      // Omit the count of ready pods if the logs show a working leader, because the pod list may be from another time.
       ensemble: isSeen ? null : countReadyPods(podOf(group[0]), facts),
     });
   });

@@ -54,7 +54,7 @@ function checkLeader(
   if (!failure) return [];
   const deaf = silent.flatMap((one) => (one.kind === "one-way" ? unheardPeers(sid, one.sids, one.peer) : []));
   const synced = parseSyncedSids(failure.reason);
-  // A follower is late if it connected, but was not yet synchronized when the leader gave up.
+  // The late followers: those that had connected to the leader, but were not yet synchronized when the leader gave up.
   const late = failure.came.filter((one) => one !== sid && !synced?.includes(one));
   const [to] = failure.deserters.values();
   const deserted = to === undefined ? {} : { deserted: { by: sortUnique(failure.deserters.keys()), to } };
@@ -64,8 +64,10 @@ function checkLeader(
 }
 
 /**
- * Returns the servers whose votes do not reach server `sid`, according to one `one-way` finding. In that finding,
- * `sids[0]` receives nothing from `peer`. If the reverse is true too, `sids` also has the peer.
+ * Returns the servers whose votes do not reach server `sid`.
+ *
+ * @param sids the servers of a `one-way` finding: the first receives nothing from `peer`; includes `peer` if both
+ * directions fail
  */
 function unheardPeers(sid: number, sids: readonly number[], peer: number): number[] {
   if (sids[0] === sid) return [peer];

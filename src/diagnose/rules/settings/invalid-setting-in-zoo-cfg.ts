@@ -41,7 +41,8 @@ export const refusedSettingRule: Rule<"refused-setting"> = {
 };
 
 /**
- * These problems get only a warning, because the file may still be valid, for example with another ZooKeeper version.
+ * The zoo.cfg problems that are reported as warnings instead of errors, because the file may be valid, for example with
+ * another ZooKeeper version.
  */
 const uncertainProblems: readonly RefusedProblem[] = ["election-algorithm", "several-addresses", "no-data-dir"];
 
@@ -119,8 +120,8 @@ function checkValues(config: ConfigFile): Refusal[] {
 /** Finds settings that lack another setting they depend on, such as `clientPortAddress` without `clientPort`. */
 function checkPrerequisites(config: ConfigFile): Refusal[] {
   const { settings, isPartial, shown } = config;
-  // A setting counts as missing only if the user gave the whole file. For a setting that is present, this returns
-  // undefined, so that `??` goes on to check its value.
+  // Returns undefined if the zoo.cfg has the setting. Otherwise returns true only if the user gave the whole file,
+  // because an excerpt may just omit the setting.
   const lacks = (key: string) => (settings.has(key) ? undefined : !isPartial && !shown);
   const needs = (key: string, other: string): Refusal[] => [
     { problem: "needs", key, other, evidence: [settings.get(key)?.evidence, settings.get(other)?.evidence] },
@@ -163,7 +164,8 @@ function checkClientAddress(config: ConfigFile, owner: number | undefined): Refu
   const port = numberOf(config, "clientPort");
   const host = settings.get("clientPortAddress")?.value ?? "0.0.0.0";
   const isIpv4 = (name: string) => /^[\d.]+$/.test(name);
-  // Two different host names may mean the same host, so compare only IP addresses.
+  // Checks whether `other` conflicts with clientPortAddress. Host names are not compared, because two names may mean
+  // the same host.
   const isOtherHost = (other = "0.0.0.0") =>
     !isWildcard(host) &&
     !host.includes(":") &&
@@ -184,13 +186,13 @@ function checkMembers(config: ConfigFile): Refusal[] {
   const { settings, servers, isPartial, shown, container } = config;
   const all = [...servers.values()];
   const several = all.find(({ endpoints }) => endpoints.length > 1);
-  // A server line may have several addresses only if the system property zookeeper.multiAddress.enabled is set. Setting
-  // it in zoo.cfg is not enough.
+  // Report a `server.N` line with several addresses. ZooKeeper accepts it only with the system property
+  // zookeeper.multiAddress.enabled, which zoo.cfg cannot set.
   const refusals: Refusal[] =
     several && settings.has("dataDir") && !container
       ? [{ problem: "several-addresses", key: `server.${several.id}`, evidence: [several.evidence] }]
       : [];
-  // Count the voters only in a complete zoo.cfg that has no separate dynamic file.
+  // The checks below count voters, so they need a complete zoo.cfg whose server list is not in a separate dynamic file.
   if (!settings.has("dataDir") || settings.has("dynamicConfigFile") || isPartial) return refusals;
   const voters = all.filter(({ role }) => role === "participant").length;
   const standalone = settings.get("standaloneEnabled");
@@ -223,7 +225,7 @@ function checkGroups({ groups, servers, weights, settings, isPartial, shown }: C
   return [...refuse("group-twice", repeated), ...refuse("group-member", nonVoter)];
 }
 
-/** Reports a missing `dataDir` only for a file that looks complete otherwise. */
+/** Reports a zoo.cfg that has no `dataDir` but otherwise looks complete. */
 function checkDataDir(config: ConfigFile): Refusal[] {
   const { settings, file, firstSetting } = config;
   const usualKeys = ["tickTime", "initLimit", "syncLimit", "clientPort"].filter((key) => settings.has(key));

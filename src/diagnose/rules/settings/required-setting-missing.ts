@@ -26,14 +26,14 @@ function findMissingLimits(
   { tallies }: Facts,
 ): FindingOf<"setting-missing">[] {
   const { file, settings, lines, isPartial } = config;
-  // A file without `dataDir` may be a dynamic configuration file, which never has initLimit or syncLimit. Skip it.
+  // Skip a file without `dataDir`: it may be a zoo.cfg.dynamic, which never has initLimit or syncLimit.
   const dataDir = settings.get("dataDir");
   if (!dataDir || isPartial || !isEnsembleConfig(config)) return [];
-  // Count a key such as `initlimit` as present, even with stray characters before it. Another rule reports misspelled
-  // keys.
+  // Checks for a zoo.cfg key, ignoring case and stray characters before it. Misspelled keys are reported by another
+  // rule.
   const hasKey = (key: string) => lines.some((line) => line.key.toLowerCase().endsWith(key.toLowerCase()));
-  // A pasted zoo.cfg is often shortened. Report a missing limit there only if tickTime is present, or if a log says
-  // "Limit is not set".
+  // Whether a log confirms the missing setting with "initLimit is not set" or "syncLimit is not set". A pasted zoo.cfg
+  // may just have been shortened.
   const isConfirmed = tallies.of("caused-by").some(({ args }) => /Limit is not set/.test(args["cause"] ?? ""));
   if (!isConfirmed && !hasKey("tickTime") && !/\.(?:cfg|conf|properties)$/.test(file)) return [];
   const keys = ["initLimit", "syncLimit"].filter((key) => !hasKey(key));

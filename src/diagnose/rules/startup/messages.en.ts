@@ -76,7 +76,7 @@ const standAlone: Messages["stand-alone"] = {
     if (!meant) return "No action is needed if you want a single server.";
     const change = describeChange(finding);
     if (sids.length + hosts.length > 1) return joinServers(change);
-    // The fix offers two procedures. The first is preferred, because it does not stop the other servers.
+    // Procedure A comes first because it does not stop the other servers.
     return `If the other servers are already an ensemble with the data that you want, use procedure A. Otherwise use procedure B.\nA: ${resyncFromLeader(sids, { hosts, change })}\nB: ${joinServers(change)}`;
   },
 };

@@ -11,14 +11,18 @@ export type CuratorTrace = ProtocolTrace<TracedCuratorEvent>;
 
 export type CuratorFact =
   | SessionFact
-  /** Server `leader` leads because it owns the first znode in the queue. */
+  /** Server `leader` leads because it owns the first znode in Curator's election queue. */
   | { readonly kind: "leads"; readonly leader: number; readonly znode: string; readonly inTurns: RequeueMode | null }
-  /** There is no leader. `down`: all servers are down. `empty`: the queue is empty. */
+  /**
+   * Curator has no leader. `down` is true if all servers are down, and `empty` if no server has a znode in the election
+   * queue.
+   */
   | { readonly kind: "nobody"; readonly down: boolean; readonly empty: boolean }
   /** The servers in Curator's queue when the scenario step begins, in order. */
   | { readonly kind: "line"; readonly sids: readonly number[] }
   /**
-   * Server `gone` lost its znode, so ZooKeeper notified the servers in `woken`. `asleep` counts the rest of the queue.
+   * The znode of server `gone` was deleted, which fired the watches of the servers in `woken`. `asleep` counts the
+   * other servers in Curator's queue.
    */
   | { readonly kind: "woken"; readonly gone: number; readonly woken: readonly number[]; readonly asleep: number }
   | { readonly kind: "first"; readonly sid: number; readonly since: number; readonly znode: string }
@@ -43,8 +47,8 @@ export type CuratorFact =
   /** A note that says when a LeaderLatch gives up leadership by itself. */
   | { readonly kind: "policy" }
   /**
-   * A note that says when a LeaderSelector gives up leadership. `interrupted` is true if a leader was interrupted in
-   * this run.
+   * An explanatory note on when Curator's LeaderSelector gives up leadership. `interrupted` is true if a leader was
+   * interrupted in this run.
    */
   | { readonly kind: "listener"; readonly interrupted: boolean }
   | { readonly kind: "names"; readonly znode: string }

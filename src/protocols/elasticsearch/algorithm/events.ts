@@ -29,9 +29,12 @@ export interface StateEvent {
 export interface PingRoundEvent {
   readonly type: "pinged";
   readonly sid: number;
-  /** The master-eligible nodes that answered, plus this node if it is eligible. The best candidate is first. */
+  /**
+   * The master-eligible nodes that this node sees in the ping round, best candidate first. Includes the node itself if
+   * it is eligible.
+   */
   readonly sees: readonly number[];
-  /** The cluster state version of each node in `sees`. */
+  /** The cluster state version of each master-eligible node found in the ping round, in the same order as `sees`. */
   readonly versions: readonly number[];
   /** The masters that the answering nodes reported. */
   readonly masters: readonly number[];
@@ -100,7 +103,10 @@ export interface AnotherMasterEvent {
   readonly other: number;
   readonly version: number;
   readonly otherVersion: number;
-  /** The sid of the master that must step down, because its cluster state is older. On a tie, `other` steps down. */
+  /**
+   * Which of two rival masters must step down: the sid of the one with the older cluster state. On a tie, it is
+   * `other`.
+   */
   readonly yields: number;
 }
 

@@ -73,8 +73,8 @@ export function createInitialNodes({ servers, leader, options }: Ensemble<ZenOpt
   return new Map(
     servers.map(({ sid, zxid }) => {
       const peers = sids.filter((other) => other !== sid);
-      // The scenario's zxid gives the node's first cluster state version: zxid 0x100000005 means version 5. The minimum
-      // is 1, because 0 means "no cluster state".
+      // Use the counter of the scenario's zxid as the initial cluster state version (0x100000005 gives 5). Version 0 is
+      // avoided, because it means "no cluster state".
       const version = Math.max(1, counterOf(leaderZxid !== undefined && leaderZxid < zxid ? leaderZxid : zxid));
       return [sid, { ...downNodeDefaults, sid, options, peers, eligible, version }];
     }),
@@ -91,7 +91,7 @@ const downNodeDefaults = {
   lastRound: { result: "", times: 0 },
 } as const;
 
-/** Returns a node's state after a crash. Its cluster state version becomes 0, which means "no cluster state". */
+/** Returns an Elasticsearch node's state after a crash: down, and without a cluster state (version 0). */
 export function crash({ sid, options, peers, eligible, round }: Node): Node {
   const { role, nodes, joins, publication, pending, lastRound } = downNodeDefaults;
   return { sid, options, peers, eligible, role, round, version: 0, nodes, joins, publication, pending, lastRound };
@@ -163,8 +163,8 @@ export function withoutEffects(state: Node): ZenStep {
 }
 
 /**
- * Whether the node is stuck: its last three ping rounds all had the same result. The simulation does not wait for the
- * pings of a stuck node.
+ * Returns whether an Elasticsearch node's last three ping rounds all had the same result. The simulation then stops
+ * waiting for its pings.
  */
 export function isRepeatingRounds({ lastRound }: Node): boolean {
   return lastRound.times > 2;

@@ -1,4 +1,7 @@
-/** The sentences of a Kafka explanation, as data that can be printed in any language. */
+/**
+ * Types for the facts that a Kafka explanation reports, such as which broker became controller. Each language turns
+ * them into sentences.
+ */
 import type { StepAction } from "../../../trace/format/events.ts";
 import type { PartitionChangeReason, PartitionKeptReason } from "../algorithm/model/events.ts";
 import type { Selector } from "../algorithm/model/partition-leader-selectors.ts";
@@ -44,11 +47,11 @@ export type KafkaFact =
       readonly controller: boolean;
     }
   /**
-   * How many watches fired during a change of controller.
+   * How many ZooKeeper watches fired when the Kafka controller changed.
    *
-   * - `woken`: the number that fired when the znode /controller was deleted
-   * - `again`: the number that fired when it was created again
-   * - `followers`: how many watches a design without a controller would need, with every follower watching its
+   * - `woken`: the watches fired by deleting the znode /controller
+   * - `again`: the watches fired by creating it again
+   * - `followers`: for comparison, the watches needed if there were no controller and every follower watched its
    * partition's leader
    */
   | {
@@ -92,8 +95,8 @@ export type KafkaFact =
       readonly replicas: readonly number[] | null;
       readonly was: number | null;
       /**
-       * True if this is the partition's first change since the cluster started. `was` is then its leader from before
-       * the start, as stored in ZooKeeper.
+       * True if the Kafka partition's previous leader (`was`) dates from before the cluster started, and was read from
+       * ZooKeeper.
        */
       readonly fromBefore: boolean;
       readonly leader: number | null;
@@ -102,7 +105,10 @@ export type KafkaFact =
       readonly epoch: number | null;
       readonly selector: Selector | null;
       readonly reason: PartitionChangeReason;
-      /** True if the partition's new leader is down or paused, but its ZooKeeper session has not expired yet. */
+      /**
+       * True if the Kafka partition's new leader is down or paused, but still counts as alive because its ZooKeeper
+       * session has not expired.
+       */
       readonly leaderStill: boolean;
       /** The brokers that should take over the partition in a reassignment, but are not running. */
       readonly missing: readonly number[];
@@ -112,7 +118,7 @@ export type KafkaFact =
       readonly kind: "kept";
       readonly partitions: Alike;
       readonly by: number;
-      /** True if the partitions have no leader. */
+      /** True if these Kafka partitions have no leader. */
       readonly offline: boolean;
       readonly selector: Selector;
       readonly reason: PartitionKeptReason;
@@ -124,7 +130,9 @@ export type KafkaFact =
       readonly leaderAndIsr: readonly number[];
       readonly updateMetadata: readonly number[];
       readonly stopReplica: readonly number[];
-      /** True if none of the controller's RPCs had arrived by the end of the scenario step. */
+      /**
+       * True if the Kafka controller's requests to the brokers were all still in transit when the scenario step ended.
+       */
       readonly underway: boolean;
     }
   | {
@@ -145,15 +153,17 @@ export type KafkaFact =
     }
   /** Clients wrote while no partition had a running leader. */
   | { readonly kind: "notWritten" }
-  /** Clients wrote records. `twoLeaders` counts the partitions that had two leaders accepting writes. */
+  /**
+   * Kafka clients wrote records to partitions. `twoLeaders` counts the partitions in which two leaders accepted writes.
+   */
   | {
       readonly kind: "written";
       readonly records: number;
-      /** How many of the records were committed in the same scenario step. */
+      /** How many of the written Kafka records were committed in the scenario step that wrote them. */
       readonly committed: number;
       readonly partitions: number;
       readonly twoLeaders: number;
-      /** How many of the records are committed only in a later scenario step. */
+      /** How many of the written Kafka records were not committed until a later scenario step. */
       readonly later?: number;
     }
   | {
@@ -181,7 +191,7 @@ export type KafkaFact =
   | { readonly kind: "model" }
   | { readonly kind: "epochs" }
   /**
-   * A note that real Kafka automatically gives each partition back to its preferred leader. `asked` is true if the
-   * scenario ends with a `preferred-election` command.
+   * An explanatory note that real Kafka automatically returns each partition to its preferred leader. `asked` is true
+   * if the scenario ends with a `preferred-election` command.
    */
   | { readonly kind: "rebalance"; readonly asked: boolean };

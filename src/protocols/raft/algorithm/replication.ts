@@ -42,8 +42,8 @@ export function appendClientEntries(
 }
 
 /**
- * A scenario's `write` step can withhold new log entries from some servers. This sends those entries when the next step
- * begins. The commit waits for a 0 ms timer, because that step may pause the leader first.
+ * Makes a Raft leader send the log entries that the previous `write` step withheld from some servers. The commit
+ * follows on a 0 ms timer, because the new scenario step may pause the leader first.
  */
 export function releaseHeldEntries(collector: EffectCollector): void {
   if (collector.server.role !== "leader" || collector.server.heldEntries === null) return;
@@ -107,9 +107,9 @@ export function onAppendEntriesResult(collector: EffectCollector, from: number, 
   if (collector.server.role !== "leader" || result.term < collector.server.currentTerm) return;
   const { match, next, probing } = progressOf(collector, from);
   if (!result.success) {
-    // A rejection can arrive late. Normally it is outdated if the follower has already confirmed those entries. But a
-    // restarted follower may have lost confirmed entries. So while the leader is `probing`, it trusts the reply to its
-    // latest request, and no other.
+    // Ignore a stale rejection of AppendEntries. Normally it is stale if the follower has already confirmed those
+    // entries. While `probing`, only the reply to the latest request counts, because a restarted follower may have lost
+    // confirmed entries.
     const stale = probing ? result.index !== next - 1 : result.index <= match;
     if (stale || result.retry === undefined) return;
     const retry = Math.max(1, Math.min(result.retry, result.index));

@@ -86,7 +86,8 @@ function raceFacts(statistics: StepStatistics): Statement<RaceFact>[] {
 }
 
 /**
- * Reports a server that considers itself leader of partition 1 because it found its own znode from an earlier session.
+ * Reports each server that finds its own leader znode from an earlier session, and so considers itself the leader. Only
+ * partition 1 is checked.
  */
 function ownZnodeFacts({ events, lineOf }: RaceStep): Statement<RaceFact>[] {
   return (events as readonly TracedRaceEvent[]).flatMap((event, at): Statement<RaceFact>[] => {

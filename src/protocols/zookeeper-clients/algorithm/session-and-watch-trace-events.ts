@@ -11,7 +11,7 @@ export type ZnodeEvent =
       readonly sid: number;
       readonly session: number;
       readonly change: "opened" | "disconnected" | "expired" | "closed";
-      /** Number of the session's watches that ZooKeeper dropped in this event. */
+      /** The number of watches that ZooKeeper dropped because of this session change. */
       readonly dropped: number;
       readonly held: number;
     }
@@ -37,7 +37,7 @@ export type ZnodeEvent =
       readonly path: string;
       /** Whether the watch is on the znode itself (exists, getData) or on its children. */
       readonly on: "data" | "children";
-      /** `removed` means that the client removed the watch before it fired. */
+      /** What happened to the watch. `removed` means that the client removed it before it fired. */
       readonly change: "set" | "fired" | "removed";
       /** The change that fired the watch. */
       readonly event?: WatchEventType;

@@ -21,8 +21,8 @@ export function readTimeoutMs(timeoutMs: number): number {
 }
 
 /**
- * A scenario can start with clients that are already connected, so their timers are already running. Returns the range
- * of ms that such a timer can have left, given that the client's last ping restarted it.
+ * Returns the least and most time, in ms, left on a timer that a client's last ping restarted. Used if a scenario
+ * begins with the client already connected.
  *
  * @param durationMs the timer's full duration, which must be at least the ping interval
  */
@@ -31,8 +31,8 @@ export function remainingIntervalRange(durationMs: number, timeoutMs: number): r
 }
 
 /**
- * When a scenario starts with a connected client, the time of its last ping is chosen at random. All timers with this
- * key use the same random time, because that one ping started them all.
+ * Returns a key shared by all timers that a session's last ping started. If a scenario begins with the client
+ * connected, timers with the same key get the same random start time.
  */
 export function pingTimerKey(session: number): string {
   return `ping of session ${session}`;

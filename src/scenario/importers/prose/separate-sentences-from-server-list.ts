@@ -30,22 +30,27 @@ export function isProse(text: string): boolean {
   if (/[=|\t]/.test(text)) return false;
   const words = text.trim().split(/\s+/).length;
   const characters = text.match(/\p{Script=Han}/gu)?.length ?? 0;
-  // A glossary entry such as `LOOKING: seeks a leader` counts as prose even if it is short.
+  // Whether the text looks like a glossary entry, such as `LOOKING: seeks a leader`. These need fewer words to count as
+  // prose.
   const isEntry = /:\s*\S/.test(text) && !/\d/.test(text);
   const minLength = isEntry || /[.!?。;:]$/.test(text.trimEnd()) ? 3 : 5;
   return words >= minLength || characters >= minLength || /^\s*[A-Z][a-z]+ [A-Za-z ]+$/.test(text);
 }
 
-/** Returns true if the sentence is not part of the server list: it is a question, an event, or unrelated prose. */
+/**
+ * Returns true if a sentence in the user's input is a question, an event or unrelated prose, rather than part of the
+ * list of servers.
+ */
 function isOutsideList({ text, parsed, generalRuleFacts }: Sentence, textHasVotes = false): boolean {
   const { facts, hasQuestion, hasUnreadEvent, hasUnknownNumbers, mentionsVoting, namedSids } = parsed;
-  // Detect a sentence that does not change the scenario: a general rule, or a remark such as `S1 votes for S2`.
+  // Whether the user's sentence has no effect on the scenario, because it only states a general rule or describes
+  // voting (`S1 votes for S2`).
   const hasNoEffect =
     generalRuleFacts !== undefined ||
     (!hasUnknownNumbers && !hasUnreadEvent && (mentionsVoting || namedSids.length === 0));
   if (facts.length === 0 && !hasQuestion && hasNoEffect) return isProse(text);
-  // Treat a sentence about the leader or an event as prose, even if it also gives sids or zxids. Example: "The SIDs are
-  // 1 to 5, S3 is the leader, and the zxids are in the table below".
+  // A sentence that names the leader or an event may also repeat sids or zxids, and still not be part of the server
+  // list. Example: "The SIDs are 1 to 5, S3 is the leader, and the zxids are in the table below".
   const hasLeaderOrEvent = facts.some(({ says }) => says === "leader" || says === "event");
   const repeatsListData = (says: Fact["says"]) =>
     hasLeaderOrEvent && (textHasVotes || (says === "members" && /下表|table|below/i.test(text)));
@@ -75,7 +80,10 @@ export function isTableRow(written: string): boolean {
   });
 }
 
-/** Returns a function that checks whether a piece of `text` belongs to a table row such as `1;8;leader`. */
+/**
+ * Returns a function that checks whether a fragment of `text` is part of a semicolon-separated table row, such as
+ * `1;8;leader`.
+ */
 function semicolonRowTest(text: string): (part: TextFragment) => boolean {
   let line = { from: 0, to: -1, isRow: false };
   return ({ text: part, at }) => {
@@ -125,8 +133,8 @@ export function splitProseFromList(text: string): readonly Sentence[] {
 }
 
 /**
- * Finds an event at the start of a server list, such as "When it crashes," in "When it crashes, S1 has zxid 8". The
- * list parser would mistake those words for a title, and the crash would be lost.
+ * Extracts an event that precedes a list of servers, such as "When it crashes," in "When it crashes, S1 has zxid 8".
+ * Otherwise those words would be discarded as the list's title.
  */
 function leadingEvent({ text, at }: TextFragment): readonly Sentence[] {
   const [title] = /^\D*[,:]/.exec(text) ?? [];

@@ -98,11 +98,12 @@ function splitBeforeNames(text: string): readonly ListFragment[] {
   const [first, word] = firstName.exec(text) ?? [];
   if (first === undefined) return [];
   const name = word === undefined ? String.raw`[a-j]\s*[(:=]` : String.raw`${word}[\s_=:#-]*\d`;
-  // If the list has separators such as commas, do not split at a name that just follows a word. In `S1 (1, 8), leader
-  // S2 (2, 8)`, splitting right before "S2" would make S1 the leader.
+  // In a list with separators such as commas, a server name right after a word does not start a new item. In `S1 (1,
+  // 8), leader S2 (2, 8)`, "leader" must stay with S2.
   const hasSeparators = /[,;、]/.test(text.replace(/\([^()]*\)/g, ""));
   const before = hasSeparators ? String.raw`(?<=^|[,;、:)\n]\s*|\d\s+|\sand\s+)` : String.raw`(?<![\p{L}\d])`;
-  // For speed, `(?=name)` comes first. The slow lookbehind then runs only where a server name starts.
+  // Find where each server name begins. The lookahead `(?=name)` is only for speed: it keeps the slow lookbehind from
+  // running at every position.
   const begins = [...text.matchAll(new RegExp(`(?=${name})${before}${name}`, "giu"))].map(({ index }) => index);
   const ends = [0, ...begins.slice(1), text.length];
   return begins.map((_, index) => ({ text: text.slice(ends[index], ends[index + 1]), at: ends[index] ?? 0 }));
@@ -121,7 +122,8 @@ function parseFragments(parts: readonly ListFragment[]): readonly ParsedFragment
   const entries: (ListFragment & { readonly phrase: ServerEntry | undefined })[] = [];
   for (const part of all) {
     const phrase = parseServerEntry(part.text);
-    // Every piece of text must name a server. Only the first may be a title instead.
+    // The input is not a server list if any item after the first does not describe a server. The first item may be a
+    // title.
     if (!phrase && entries.length > 0) return undefined;
     entries.push({ ...part, phrase });
   }

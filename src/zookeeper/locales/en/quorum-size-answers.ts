@@ -9,9 +9,9 @@ export interface QuorumCounts {
   readonly needed: number;
   /** The number of servers that can fail while the rest can still elect a leader. */
   readonly mayFail: number;
-  /** The number of failed servers that the question mentions. */
+  /** The number of failed servers in the user's question, such as 2 in "what if 2 of 5 servers fail?". */
   readonly failed?: number;
-  /** True if the question asks how many servers are needed to survive a given number of failures. */
+  /** True if the user asks for the number of servers, as in "how many servers survive 2 failures?". */
   readonly isSought?: true;
 }
 
@@ -20,7 +20,7 @@ interface QuorumAnswer {
   readonly why: string;
 }
 
-/** The quorum answers, in English. */
+/** English answers to a user's questions about quorum sizes. */
 export const en = {
   /** Answers a question about quorum sizes, with the reason. Example: "With 5 servers, 3 are needed and 2 may fail". */
   describe(counts: QuorumCounts): QuorumAnswer {
@@ -57,5 +57,5 @@ function afterFailures({ servers, needed, mayFail }: QuorumCounts, failed: numbe
     : { answer: `With ${failed} of ${plural(servers, "server")} down, there is no leader and no service`, why };
 }
 
-/** The quorum answers that each language must provide. */
+/** The messages that answer questions about quorum sizes. Every language must provide them. */
 export type QuorumAnswerMessages = typeof en;

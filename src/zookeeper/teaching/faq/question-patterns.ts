@@ -10,7 +10,10 @@ export type FaqEntry =
   | { readonly question: QuestionId }
   | { readonly misunderstanding: MisunderstandingId }
   | { readonly myth: MythId }
-  /** Glossary terms. If `question` is set, its answer is printed before them. */
+  /**
+   * An FAQ answer that consists of glossary definitions. If `question` is set, the answer to that question is printed
+   * first.
+   */
   | { readonly terms: readonly string[]; readonly question?: QuestionId };
 
 /**
@@ -20,13 +23,11 @@ export type FaqEntry =
 interface Answer {
   readonly entry: FaqEntry;
   /**
-   * Alternative patterns for the question. For example, "why|purpose majority" requires a word that means `why` or
-   * `purpose`, and a word that means `majority`.
+   * A user's question must match one of these patterns to select this FAQ entry. Example: "why|purpose majority" needs
+   * a word for `why` or `purpose`, and a word for `majority`.
    */
   readonly patterns: readonly string[];
-  /**
-   * Optional word categories, separated by spaces. The question may contain these words besides those in `patterns`.
-   */
+  /** Further word categories that a user's question may contain and still match this FAQ entry, separated by spaces. */
   readonly alsoAllowed?: string;
 }
 

@@ -14,8 +14,8 @@ import {
 const outcomeOrder: readonly LearnerDataOutcome[] = ["gets", "copies", "drops", "keeps", "gives"];
 
 /**
- * The answers to the quiz question "What happens to this learner's data?", such as "drops" for a learner that is ahead.
- * Format: `[right answer, [[misconception, wrong answer], …]]`.
+ * The choices for the quiz question "What happens to this learner's data?", by how the learner's log compares with the
+ * leader's. Format: `[right answer, [[misconception, wrong answer], …]]`.
  */
 const outcomesByReason: Partial<
   Record<SyncReason, readonly [LearnerDataOutcome, readonly (readonly [Mistake, LearnerDataOutcome])[]]>
@@ -57,7 +57,8 @@ export function dataQuestions(view: ZooKeeperView): DataQuestion[] {
     const { leader, why, from } = detail;
     const [right, wrong] = (phase === "synchronization" && why && outcomesByReason[why]) || [];
     const leaderZxid = writes.of(leader, index)?.zxid;
-    // Ask nothing if a TRUNC left the removed writes in the learner's memory (ZOOKEEPER-1549). That is too confusing.
+    // Skip the quiz question if a TRUNC removed writes from the learner's log but left them in memory (ZOOKEEPER-1549).
+    // That case is too confusing.
     if (right === "drops" && !detail.discarded?.length) return [];
     if (!right || !wrong || from === undefined || leaderZxid === undefined || from === leaderZxid) return [];
     const order = (a: LearnerDataOutcome, b: LearnerDataOutcome) => outcomeOrder.indexOf(a) - outcomeOrder.indexOf(b);

@@ -59,7 +59,10 @@ export function chooseElectionTableNotation(
   };
 }
 
-/** Returns the zxids that the output may mention: the initial ones, and the first and last of each batch of writes. */
+/**
+ * Returns the zxids that the election table may show: each server's initial zxid, and the first and last zxid of each
+ * batch of writes.
+ */
 function writesIn(view: ZooKeeperView): bigint[] {
   const written = [...view.ofType("propose"), ...view.ofType("logged")].map(({ event }) => {
     const { zxid, count } = event;
@@ -86,15 +89,15 @@ export function needsEpochs(zxids: readonly bigint[]): boolean {
 
 /** How the round-by-round tables write votes and zxids. If any zxid has an epoch, all are written as epoch:counter. */
 export interface RoundNotation extends Notation {
-  /** The epoch that all votes share; undefined if they differ. */
+  /** The peerEpoch of the votes, if it is the same in all of them. Otherwise undefined. */
   readonly epoch: number | undefined;
   /** True if the zxids are bare counters, as in many articles: zxid 8 with peerEpoch 1, instead of zxid 1:8. */
   readonly short: boolean;
 }
 
 export function chooseSectionNotation(section: Section): RoundNotation {
-  // Only votes that servers compared affect the format. That excludes votes from an older election, and "I already have
-  // a leader" replies.
+  // Collect only the votes that servers compared, because only they decide the notation. Skip votes from an older
+  // election and "I already have a leader" replies.
   const votes = section.rounds.flatMap((round) =>
     round.rows.flatMap((row) => [
       row.held,
@@ -102,7 +105,7 @@ export function chooseSectionNotation(section: Section): RoundNotation {
       ...row.heard.map(({ event }) => (event.state === "LOOKING" && event.outcome !== "replied" ? event.vote : null)),
     ]),
   );
-  // Without voting rounds, the output shows only the votes of the LOOKING servers.
+  // If no voting rounds are shown, choose the notation from the current votes of the LOOKING servers instead.
   return chooseVoteNotation(section.rounds.length > 0 ? votes : section.proposals.map(({ vote }) => vote));
 }
 

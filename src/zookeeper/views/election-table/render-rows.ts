@@ -42,7 +42,7 @@ export function buildElectionTable(frames: readonly Frame[], baseContext: RowCon
   };
 }
 
-/** Returns the number of the last trace line that a table row takes into account. */
+/** Returns the line number of the last trace event that a row of the election table reflects. */
 function lineOf({ cellStates }: Frame): number {
   const [first] = cellStates.values();
   return first?.line ?? 1;
@@ -256,7 +256,10 @@ function writesRow(lastWrites: ReadonlyMap<number, bigint>, { words, notation }:
   };
 }
 
-/** Builds rows with each server's epoch and zxid, for a narrow table that shortens a vote to just "S2". */
+/**
+ * Builds extra rows of the election table with the epoch and zxid of each vote. A narrow table needs them, because it
+ * shortens a vote to just "S2".
+ */
 function buildVoteDetailRows(
   { cause, cellStates, counts }: Frame,
   { words, notation }: RowContext,

@@ -9,7 +9,10 @@ import type { CellState } from "./table-cell-content.ts";
 export interface VoteCount extends Support {
   readonly vote: Vote;
   readonly sids: readonly number[];
-  /** True if these servers form a quorum and can reach each other. False if the quorum size is only a guess. */
+  /**
+   * True if the servers with this vote form a quorum and can reach each other. Always false if the quorum size is only
+   * a guess.
+   */
   readonly isEnough: boolean;
 }
 

@@ -80,12 +80,13 @@ export function describeLoss(
   const { answer, servers } = explanation;
   const notation = chooseVoteNotation([own, winner]);
   const isRule = criterion === "peerEpoch" || criterion === "zxid" || criterion === "sid";
-  // In a large ensemble, all servers that lost by sid share one line. So print "< 9" instead of "3 < 9".
+  // In a large ensemble, all servers that lost because of a lower sid share one output line. It shows only the winner's
+  // sid: "< 9", not "3 < 9".
   const sharesLine = servers.length > condenseThreshold && criterion === "sid";
   const numbers =
     comparison && (sharesLine ? `< ${comparison.sid[1]}` : formatComparedNumbers(comparison, { notation }));
   const sign = (isRule ? numbers : formatComparison(comparison, { notation, messages })) ?? "";
-  // `findUncomparedField` expects the loser's vote in second place.
+  // Swap the two votes, because `findUncomparedField` expects the losing vote second.
   const ahead = comparison && isRule ? findUncomparedField(swapVotes(comparison)) : undefined;
   const best = answer.kind === "none" ? answer.best?.support : undefined;
   const since = criterion === "down" ? findStatusSince(loss.sid, explanation) : undefined;

@@ -1,6 +1,6 @@
 import type { Fact } from "../../explanation-types/explanation.ts";
 
-/** A paragraph of the explanation. `--source` names the Java methods for the kinds of event in `kinds`. */
+/** A paragraph of the full explanation, with the kinds of fact that it describes. */
 export interface ExplanationEntry {
   readonly text: string;
   readonly kinds: readonly Fact["kind"][];

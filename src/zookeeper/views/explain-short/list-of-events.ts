@@ -73,13 +73,12 @@ function isStartedByStep({ sids, from, t }: Statement<"looking">, before: StepSt
 }
 
 /**
- * Returns a function that gives each "What happened" item its label: a step number, a time of day, or an offset such as
- * "+20 ms". Call it in list order.
+ * Returns a function that labels the items of the explanation's "What happened" list with a step number, a time of day,
+ * or an offset such as "+20 ms". Call that function in list order.
  */
 function createLabeller({ words, view: { steps } }: SentenceContext): (statement: StepStatement) => string {
   let logStart: number | undefined;
   return ({ kind, step, t, at }) => {
-    // The time is undefined for log lines that were pasted without a timestamp.
     const time = timeOfDay(at) || undefined;
     if (time !== undefined && (logStart === undefined || t - logStart > maxRelativeMs)) {
       logStart = t;

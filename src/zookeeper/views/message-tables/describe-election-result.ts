@@ -93,7 +93,8 @@ function writtenTexts({ step, batches, written, commits }: Section, context: Sec
   const texts = [
     ...commits.map((commit) => {
       const zxid = formatRoundZxid(commit.zxid, batchNotation(batches));
-      // The `commit` event lacks servers that logged the write after the commit. List those too.
+      // List every server that logged the write. The `commit` event names only those that had logged it by the time of
+      // the commit.
       const loggedBy = batches.findLast(({ committed }) => committed === commit)?.servers ?? commit.servers;
       return messages.commit(commit.count, commit.sid, zxid, votersAmong(cluster, loggedBy));
     }),

@@ -10,7 +10,10 @@ export interface Column {
   readonly cell: (member: AttemptMember) => Cell;
   /** Whether the column's text may wrap. */
   readonly flexible?: true;
-  /** On a narrow terminal, this column is merged into the column headed `into`. The merged column is headed `head`. */
+  /**
+   * Merges this column into another on a narrow terminal. `into` is the other column's heading, and `head` is the
+   * merged column's heading.
+   */
   readonly joins?: { readonly into: string; readonly head: string };
 }
 

@@ -15,7 +15,7 @@ export interface KafkaTableMessages {
   readonly selectors: Readonly<Record<Selector, string>>;
   /** Formats the rule that picked a partition's leader, and the reason. Example: "preferred: first replica". */
   by(selector: Selector, why: string): string;
-  /** Joins several reasons for one table cell. */
+  /** Joins several reasons for a Kafka partition's change into the text of one table cell. */
   reasons(texts: readonly string[]): string;
   readonly keeps: string;
   readonly caughtUp: string;
@@ -23,8 +23,10 @@ export interface KafkaTableMessages {
   more(count: number): string;
   readonly counts: readonly [broker: string, before: string, now: string];
   /**
-   * Reports how many watches fired when /controller was `deleted` and `created`, and how many remain (`held`).
-   * `ofController` adds a remark that one of them is the controller's watch on /brokers/ids.
+   * Returns a message with the number of watches that fired when Kafka's /controller znode was `deleted` and `created`,
+   * and the number still set (`held`).
+   *
+   * @param ofController whether to mention the controller's own watch on /brokers/ids
    */
   watches(deleted: number, created: number, held: number, ofController: boolean): string;
   ended(sid: number, ms: number, controller: boolean): string;

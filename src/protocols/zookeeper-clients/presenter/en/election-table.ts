@@ -5,7 +5,7 @@ import { orderedLabel } from "../../../../locales/message-helpers/format-server-
  * English messages of the election table, shared by the protocols whose servers are clients of a ZooKeeper ensemble.
  */
 export const en = {
-  // Text for the servers' cells in the election table.
+  // The following messages appear in the election table's cells, and show what each server is doing.
   woken: "woken",
   creates: "creates",
   late: "too late",
@@ -18,17 +18,20 @@ export const en = {
   leads: "LEADS",
   controls: "CONTROLS",
 
-  // Text for the column of the election table that shows the ZooKeeper ensemble.
+  // The following messages are for the election table's "ZooKeeper" column.
   service: "ZooKeeper",
   lineOf: "znodes of",
-  /** Names the owner of the leader znode, with the controller epoch if one is given. */
+  /**
+   * Returns the table cell that shows who owns the leader znode, such as "S1's znode", or "S1, epoch 2" for a Kafka
+   * controller.
+   */
   znodeOf: (sid: number | null, epoch?: number) =>
     sid === null ? "no znode" : epoch === undefined ? `S${sid}'s znode` : `S${sid}, epoch ${epoch}`,
   /** Lists the servers in Curator's queue, showing at most `longest` of them. */
   line: (sids: readonly number[], longest: number) =>
     sids.length === 0 ? "no znode" : `${orderedLabel(sids.slice(0, longest))}${sids.length > longest ? " …" : ""}`,
 
-  // Labels for the rows of the election table.
+  // The following messages are row labels of the election table.
   ends: (sid: number, why: "request" | "session-expired" | "session-closed") =>
     why === "session-expired" ? `S${sid}'s session ends` : `S${sid}'s znode deleted`,
   race: (sids: readonly number[]) => `${sids.length} race for it`,

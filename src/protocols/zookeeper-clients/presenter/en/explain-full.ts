@@ -2,7 +2,9 @@ import { en as tables } from "../../../../locales/en/vote-tables.ts";
 import type { FactMessages } from "../../../api/protocol-output-interface.ts";
 import type { SessionFact } from "../../explain/explanation-types.ts";
 
-/** English messages about sessions and split brain, for the full explanations of Curator and znode-race. */
+/**
+ * English sentences about ZooKeeper sessions and split brain, used to explain the `curator` and `znode-race` protocols.
+ */
 export const en: FactMessages<SessionFact> = {
   step: ({ number, of, action }) => tables.step(number, of, action),
   expired({ sid, crashed, since, timeout, znodes }) {

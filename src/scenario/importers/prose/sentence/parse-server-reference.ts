@@ -10,7 +10,10 @@ export interface ServerReference {
   readonly any?: number;
   /** True if the phrase counts only part of the ensemble (`2 followers`), so the number is not the ensemble's size. */
   readonly isPartOfEnsemble?: boolean;
-  /** How many sids come before the last "and": 2 in `1, 2 and 3, 4, 5`. It separates the two sides of a partition. */
+  /**
+   * The number of sids before the last "and" in a list: 2 in `1, 2 and 3, 4, 5`. Used to split the list into the two
+   * sides of a network partition.
+   */
   readonly before?: number;
 }
 
@@ -89,7 +92,8 @@ export function parseServerReference(words: readonly Token[], from: number): Fou
     return { found: { sids: [], any: first.value, ...(isPartOfEnsemble && { isPartOfEnsemble }) }, next };
   }
   const { found: sids, next, before } = parseNumberList(words, from);
-  // Skip a noun for "server" after the sids, such as 服务器 in `SID为3的服务器` ("the server with sid 3").
+  // In Chinese, the word for "server" can follow the sids, as in `SID为3的服务器` ("the server with sid 3"). Find that word,
+  // to skip it.
   const end = words.slice(next, next + 4).findIndex(({ kind }) => kind === "kind");
   const isAttached = end !== -1 && words.slice(next, next + end).every(({ text }) => /^(?:的|所在|id)$/.test(text));
   return { found: { sids, ...(before !== undefined && { before }) }, next: isAttached ? next + end + 1 : next };
