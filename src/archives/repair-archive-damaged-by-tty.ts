@@ -7,7 +7,9 @@ import { looksLikeTar } from "./tar-headers.ts";
 
 const [lineFeed, carriageReturn] = [10, 13];
 const messages = /^(?:tar: [^\n]{1,300}\n)+/;
-/** A terminal changes each LF byte to CR LF. With fewer CR LF pairs than this, an archive is assumed to be intact. */
+/**
+ * The minimum number of CR LF pairs for an archive to count as damaged by a terminal, which changes each LF to CR LF.
+ */
 const minDamagedLines = 4;
 /** The length of a tar archive is always a multiple of this. */
 const blockBytes = 512;

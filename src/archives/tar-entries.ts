@@ -39,7 +39,7 @@ export async function readTarEntries(
   for (;;) {
     const next = await members.next();
     if (next.done) {
-      // If the archive is truncated or damaged, mark its last file as possibly incomplete.
+      // `next.value` is false if the archive is truncated or damaged. The last file read may then be incomplete.
       const last = next.value ? undefined : files.pop();
       return { files: last ? [...files, { ...last, isTruncated: true }] : files, isBroken: !next.value };
     }
@@ -83,7 +83,7 @@ function keyOf(name: Uint8Array): string {
 interface BufferedFile {
   readonly head: Uint8Array;
   readonly more: readonly Uint8Array[];
-  /** The total uncompressed length of the buffered chunks. */
+  /** The uncompressed size in bytes of the part of the file that is kept in memory. */
   readonly length: number;
 }
 

@@ -7,7 +7,7 @@ interface Props {
   readonly language: string;
   readonly messages: PageMessages;
   readonly title: string;
-  /** The name of the current scenario, or the number of the current lesson, starting at 1. */
+  /** What the page shows: a scenario's name, or a lesson's number (starting at 1). */
   readonly show: string | undefined;
   readonly steps: readonly StepEntry[];
   /** The index of the current scene. */

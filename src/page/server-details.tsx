@@ -11,7 +11,7 @@ interface Props {
   readonly scene: Scene;
   readonly selected: number | undefined;
   readonly messages: PageMessages;
-  /** Changes a server's initial zxid, and returns false if the zxid is impossible. */
+  /** Called when the user enters a new initial zxid for the server `name`. Returns false if the zxid is rejected. */
   readonly onZxid: ((name: string, zxid: string) => boolean) | undefined;
 }
 

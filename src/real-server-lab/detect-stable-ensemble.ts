@@ -6,7 +6,7 @@ import type { Member } from "./generate-server-config.ts";
 /** The state of one running server. */
 export interface PeerStatus {
   readonly sid: number;
-  /** Undefined until the server has started its first election. */
+  /** The server's state, such as LOOKING. Undefined until the server has started its first election. */
   readonly state: PeerState | undefined;
   /** For a leader, the followers and observers that are connected to it. */
   readonly learners: readonly number[];
@@ -78,8 +78,8 @@ export function parsePeerStatus(sid: number, log: string): PeerStatus {
 }
 
 /**
- * Returns true if the server has not yet logged the "broadcast" phase, in which it serves clients. Before ZooKeeper
- * 3.6, phases are not logged, so this is always false.
+ * Returns true if a server's latest logged Zab phase is not "broadcast", so it is not serving clients yet. Always false
+ * before ZooKeeper 3.6, which does not log phases.
  */
 export function isBeforeBroadcast(log: string): boolean {
   const last = log.match(/ - Peer state changed: .*/g)?.at(-1);

@@ -24,8 +24,10 @@ export interface Table {
   /** The index of the one column that grows or shrinks to fit the terminal. */
   readonly flexible: number | undefined;
   /**
-   * If the table is too wide, two columns are combined under the heading `head`: in each row, the text of `column` is
-   * printed above the text of `into`. Set `marked` to indent the upper text, leaving room for a `*`.
+   * Two columns to merge if the table is too wide.
+   * - `column`, `into`: in each row, the text of `column` is printed above the text of `into`
+   * - `head`: the merged column's heading
+   * - `marked`: indents the upper text to leave room for a `*`
    */
   readonly joins?: {
     readonly column: number;

@@ -101,7 +101,7 @@ function messagesOfRow(
   const { line = 0, cells } = row;
   const sameLine = rows.filter((other) => other.line === line);
   const owner = sameLine.find(({ count }) => count !== undefined) ?? sameLine[0];
-  // Draw no messages for a row without cells, because it may be a placeholder for omitted scenario steps.
+  // A table row without cells gets no message arrows, because it may stand for omitted scenario steps.
   if (row !== owner || cells.length === 0) return [];
   const after = rows.findLast((other) => other.line !== undefined && other.line < line)?.line ?? 0;
   return messages.filter((message) => message.line > after && message.line <= line);
@@ -127,8 +127,8 @@ function findNextLeader({ rows }: ElectionTable, from: number): number | undefin
 }
 
 /**
- * Picks which arrows to draw when a row has too many: only those from and to one server. That server is `leader` if
- * possible, and otherwise the first sender.
+ * Reduces a crowded sequence diagram row to the arrows from and to one server: `leader` if it has arrows, otherwise the
+ * first sender.
  */
 function selectArrows(all: readonly Arrow[], leader: number | undefined): Arrow[] {
   const lane = all.some(({ from, to }) => from === leader || to === leader) ? leader : all[0]?.from;
@@ -180,7 +180,10 @@ function isSameState({ text, shape }: ElectionTableCell, above: ElectionTableCel
   return text === above?.text || (shape === "follows" && above?.text.startsWith(`${text} `) === true);
 }
 
-/** A crash or a new vote causes messages to be sent. So cells with these shapes are shown above the row's arrows. */
+/**
+ * The kinds of table cell that a sequence diagram shows above a row's message arrows. A crash or a new vote comes first
+ * because it causes the messages.
+ */
 const causeShapes: readonly ElectionTableCell["shape"][] = ["down", "off", "vote"];
 
 /** Returns the cells of the previous row, skipping rows without cells. */

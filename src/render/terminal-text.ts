@@ -195,7 +195,8 @@ function columnWidths(table: Table, short: boolean): number[] {
  * @param natural the width of the column's longest line
  */
 function flexibleColumnWidth(table: Table, column: number, room: number, natural: number): number {
-  // This column cannot shrink enough by itself. Keep its width, and let `narrowColumns` shrink all columns later.
+  // Too little room is left for this column alone to make the table fit. `narrowColumns` will shrink all columns
+  // instead.
   if (room < minFlexible) return natural;
   if (room < natural) {
     return Math.max(

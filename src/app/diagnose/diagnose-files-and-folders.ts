@@ -61,7 +61,7 @@ export function diagnoseInputs(
   ).finally(() => listener.end());
 }
 
-/** Returns true for a YAML file that may have nothing to do with ZooKeeper. Docker Compose files return false. */
+/** Returns true for a YAML file whose name does not look like a Docker Compose or Docker stack file. */
 function isNonComposeYaml(file: string): boolean {
   return /\.ya?ml$/i.test(file) && !/(?:compose|stack)[^/]*$/i.test(file);
 }

@@ -14,13 +14,13 @@ import { openLogs } from "./open-and-identify-logs.ts";
 
 interface LabLogs {
   /**
-   * The trace built from the servers' logs. It omits the election that `lab` runs to set up the initial leader, unless
-   * that was the only election.
+   * The trace built from the logs of the real servers. The election that only sets up the scenario's initial leader is
+   * left out, unless there was no other election.
    */
   readonly lines: readonly TraceLine[];
   /** True if the logs have only the setup election, which `lab` runs to create the scenario's initial leader. */
   readonly hasOnlySetupElection: boolean;
-  /** The result of checking all logged elections against the election algorithm. */
+  /** The counters from checking each logged election against the election algorithm. */
   readonly tally: ReplayCounters;
 }
 

@@ -18,7 +18,7 @@ export async function findCompletions(words: readonly string[], program: Command
 async function candidates(before: readonly string[], partial: string, program: Command): Promise<readonly string[]> {
   const names = program.commands.map((command) => command.name());
   const command = program.commands.find((one) => one.name() === before.find((word) => names.includes(word)));
-  // Global options may come before the command. So until a command is typed, consider the options of all commands.
+  // If the user has not typed a subcommand yet, consider every subcommand's options: global options may come first.
   const options = command?.options ?? [program, ...program.commands].flatMap((one) => one.options);
   const option = options.find((one) => [one.long, one.short].includes(before.at(-1)));
   if (option && !option.isBoolean() && option.required) return valuesOf(option, partial);

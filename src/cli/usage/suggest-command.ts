@@ -18,7 +18,8 @@ export async function addCommandSuggestion(error: unknown, argv: readonly string
   const words = end === -1 ? argv : argv.slice(0, end);
   const withSuggestion = addSuggestion(error, argv, io);
   const isUnknown = error instanceof CommanderError && error.code === "commander.unknownCommand";
-  // One or two unknown words are probably a typo, so prefer "did you mean". Three or more are probably a question.
+  // Keep the "did you mean" suggestion for a mistyped command, unless the user typed three or more words. That many
+  // words are probably a question.
   if (!isUnknown || (withSuggestion !== error && words.length < 3)) return withSuggestion;
   const command = await findCommandFor(words, io);
   if (!command) return withSuggestion;

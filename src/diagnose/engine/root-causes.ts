@@ -35,7 +35,7 @@ export function findRootCauses<T>(
     roots.add(one);
     covered = withConsequences([...covered, one]);
   }
-  // The loop above may have added a symptom before its cause. Remove such symptoms again.
+  // Remove each root cause that turns out to be a symptom of another root cause.
   for (const one of added.slice(0, -1)) {
     roots.delete(one);
     if (withConsequences(roots).size < covered.size) roots.add(one);

@@ -60,9 +60,9 @@ function hasCause(effect: Finding, candidates: readonly Finding[], leader: numbe
   return others.some(explainsEffect) || causedBy.some((cause) => causeApplies(cause, effect, context, rules));
 }
 
-/** Checks one entry of a rule's `causedBy` list. Returns whether a matching finding exists and explains `effect`. */
+/** Returns whether the diagnosis has a finding that matches `cause` and so explains the finding `effect`. */
 function causeApplies(cause: Cause<Finding>, effect: Finding, context: CauseContext, rules: RuleSet): boolean {
-  // The cast is safe, because `isCandidateFor` passes on only findings of the kind that the callbacks expect.
+  // The cast is safe: these callbacks get only findings of the kind that `cause` names (see `isCandidateFor`).
   const { errorsOnly, when, forAll, covers } = cause as CauseCondition<Finding, Finding>;
   const matches = context.others.filter(
     (other) =>

@@ -11,7 +11,7 @@ const overlapMs = 1000;
 export function findDuplicateServerLogs(logs: readonly ServerLog[]): [ServerLog, ServerLog][] {
   const spans = logs.map((log, at) => ({ log, at, begins: log.first.ms ?? 0, ends: log.last.ms ?? 0 }));
   const pairs: [number, number][] = [];
-  // Sweep through the logs by start time, and compare each one only with the logs that have not ended yet.
+  // The logs that have not ended yet when the current log begins. Only these can overlap with it.
   let running: typeof spans = [];
   for (const span of spans.sort((a, b) => a.begins - b.begins)) {
     if (span.ends - span.begins <= overlapMs) continue;
@@ -31,7 +31,7 @@ const minSharedLines = 5;
 /** Finds logs that repeat another log of the same server. The shorter one counts as the copy. */
 export function findDuplicateLogs(logs: readonly ServerLog[]): { copy: ServerLog; of: ServerLog }[] {
   const kept: ServerLog[] = [];
-  /** For each log line, the indexes in `kept` of the logs that contain it. This makes the search for copies fast. */
+  /** An index for finding duplicate logs quickly: maps the text of a log line to the logs in `kept` that contain it. */
   const byLine = new Map<string, number[]>();
   const bySize = [...logs].sort((a, b) => b.recordCount - a.recordCount);
   return bySize.flatMap((copy) => {
@@ -54,8 +54,8 @@ export function findDuplicateLogs(logs: readonly ServerLog[]): { copy: ServerLog
 function isCopy(one: ServerLog, other: ServerLog): boolean {
   if (one.sid !== other.sid) return false;
   if (areInterleaved(one, other)) return false;
-  // Without milliseconds in the timestamps, lines from different servers can be identical by chance. So require all
-  // lines to match.
+  // If timestamps have only whole seconds, two different logs can share lines by chance. So a log counts as a copy only
+  // if the other log has all of its lines.
   if (!hasSubsecondPrecision(one.first.at ?? "")) return [...one.lines].every((line) => other.lines.has(line));
   if (one.first.at === other.first.at && one.first.text === other.first.text) return true;
   let common = 0;

@@ -12,8 +12,8 @@ export function listedHosts({ servers }: ConfigFile): string[] {
 }
 
 /**
- * Groups configurations by ensemble. A configuration with no server lines is included only if another configuration
- * lists its container as a server.
+ * Groups ZooKeeper configurations by the ensemble that they describe. Drops a group in which no configuration lists a
+ * server's host.
  */
 export function groupConfigsByEnsemble(configs: readonly ConfigFile[], myids: readonly MyidFile[]): ConfigFile[][] {
   const variants = labelAlternativeServices(configs, myids);
@@ -37,8 +37,8 @@ function groupBySharedHosts(configs: readonly ConfigFile[]): ConfigFile[][] {
 }
 
 /**
- * Returns the container name and the listed hosts of a configuration. Configurations that share one of these names
- * belong to the same ensemble.
+ * Returns the host names by which a configuration is assigned to an ensemble: its container's name and the hosts in its
+ * server lines.
  */
 function identifyingHosts(config: ConfigFile): string[] {
   const { container, servers } = config;
@@ -55,8 +55,8 @@ function mayBeSameHost(one: string, other: string): boolean {
 }
 
 /**
- * Finds Compose services that have the same server id but never run together, such as services in different profiles.
- * Gives them different labels, so that they count as separate ensembles.
+ * Labels Docker Compose services that share a server id but never run together, as in different Compose profiles.
+ * Services with different labels are diagnosed as separate ensembles.
  */
 function labelAlternativeServices(configs: readonly ConfigFile[], myids: readonly MyidFile[]): Map<ConfigFile, string> {
   const ids = new Map(myids.map(({ file, id }) => [file, id]));

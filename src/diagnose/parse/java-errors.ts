@@ -19,7 +19,7 @@ const classifyConnectException = memoize((cause): ReturnType<typeof classifyConn
   if (/SSL|X509|certificate/i.test(cause)) return "tls";
   if (/timed? ?out|SocketTimeoutException|连接超时|連線逾時/i.test(cause)) return "timeout";
   if (/NoRouteToHost|no route|unreachable|网络不可达/i.test(cause)) return "no-route";
-  // Match the class name too, because the message may be in another language.
+  // "Connection refused" may be logged in another language, so also match the Java class ConnectException.
   if (/refused|ConnectException/i.test(cause)) return "refused";
   return "other";
 });
@@ -64,8 +64,8 @@ export function classifyDatabaseError(reason: string): DatabaseProblem {
   // Thrown by Learner.syncWithLeader and FileTxnLog.truncate.
   if (/Not able to truncate the log|No log files found to truncate/.test(reason)) return "uncut";
   const length = /Unreasonable length ?= ?(-?\d+)/.exec(reason)?.[1];
-  // A negative or huge length means that the file is damaged. Any other length means that a transaction exceeds
-  // jute.maxbuffer.
+  // In an "Unreasonable length" error, a negative or huge length means a damaged file. Any other length means that a
+  // transaction exceeds jute.maxbuffer.
   if (length !== undefined) return Number(length) < 0 || Number(length) > maxTxnBytes ? "cut-short" : "too-long";
   // Thrown by SerializeUtils.deserializeTxn for a transaction that a newer version wrote.
   if (/Unsupported Txn with type/.test(reason)) return "newer";
@@ -97,7 +97,10 @@ export function isDataError(reason: string): boolean {
   return classifyDatabaseError(reason) !== "other";
 }
 
-/** Matches folders that come from a container's image or are mounted from a ConfigMap. */
+/**
+ * Matches an error message about a path, such as /conf or /etc, that is normally part of a Docker image or a Kubernetes
+ * ConfigMap.
+ */
 const imageFolder = /^(?!.*(?:version-2|\/data\b)).*[\s'"‘(]\/(?:conf|config|etc|opt|usr|docker-entrypoint[\w.]*)\//;
 
 /**
@@ -148,6 +151,6 @@ export function exceptionMessageOf(cause: string): string {
 export function parseSyncedSids(reason: string): number[] | null {
   const [, list] = /synced with(?: sids)?: *([\d\s,[\]]*)/.exec(reason) ?? [];
   if (list === undefined) return null;
-  // During a reconfiguration, the message lists two sets of servers. Return the ids from both sets.
+  // Collect every id. During a reconfiguration, the log message has two lists: the old and the new configuration.
   return sortUnique(list.match(/\d+/g)?.map(Number) ?? []);
 }

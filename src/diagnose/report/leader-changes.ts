@@ -18,8 +18,8 @@ export function findLeaderChanges(
   let before: number | null = null;
   let outageStart: LogPoint | undefined;
   let isLoss = false;
-  // An outage normally lasts until the servers serve clients again. If a voter's log is missing, that time is unknown,
-  // so the outage is measured until the new leader has a quorum.
+  // True if the log of a server that voted for the new leader is missing. The outage is then measured until that leader
+  // has a quorum, because the time at which service resumed is unknown.
   let isVoterLogMissing = false;
   for (const election of elections) {
     const { number, start, outcome, established, withoutServiceMs } = election;
@@ -32,7 +32,8 @@ export function findLeaderChanges(
     const { leader } = outcome;
     const hasLeaderLog = sidsWithLog.size === 0 || sidsWithLog.has(leader);
     if (!established && hasLeaderLog) continue;
-    // If the new leader's log is missing, report a change only if another server is known to have led before.
+    // Without the new leader's log, report a leader change only if the previous leader is known to be a different
+    // server.
     if (isLoss && (hasLeaderLog || (before !== null && before !== leader))) {
       const outageMs = isVoterLogMissing ? undefined : withoutServiceMs;
       const recoveryMs = established ? (outageMs ?? established.ms - outageStart.ms) : null;

@@ -5,7 +5,7 @@ import { capitalize, list } from "./grammar.ts";
 /** Describes a network link: "from S1 to S2", "between S1 and S2". */
 export function formatLink({ from, to, both }: LinkName): string {
   if (both && from !== undefined && to !== undefined) return `between S${from} and S${to}`;
-  // Only one end is named, so this means all links of that server, in both directions.
+  // With only one server given, `both` means all links to and from that server.
   if (both) return `to and from S${from ?? to}`;
   return [from === undefined ? [] : [`from S${from}`], to === undefined ? [] : [`to S${to}`]].flat().join(" ");
 }

@@ -29,10 +29,10 @@ interface WriteList {
 }
 
 /**
- * What the zxids in an election stand for:
- * - `writes`: real writes.
- * - `nothing`: no data, so all zxids are 0.
- * - `epoch`: only the start of an epoch, with no write in it.
+ * What the zxids in an election's votes represent:
+ * - `writes`: client writes.
+ * - `nothing`: the servers have no data, so all zxids are 0.
+ * - `epoch`: the start of an epoch in which nothing was written.
  */
 type ZxidMeaning = "writes" | "nothing" | "epoch";
 
@@ -42,9 +42,9 @@ export type BetterBy = "peerEpoch" | "zxid" | "sid";
 /** The reason why a server did not become the leader, although it was the previous leader or had a better vote. */
 export type PassedOverReason =
   /**
-   * The server's situation when the leader was elected:
+   * Why the server lost, by its situation when the leader was elected:
    * - `late`: it had not started.
-   * - `back`: it was down.
+   * - `back`: it was down, and came back later.
    * - `led`: it was a former leader and was down.
    * - `early`: it had voted while the winner was still FOLLOWING.
    * - `leading`: it was LEADING itself.
@@ -83,14 +83,16 @@ function passedOverText(sid: number, leader: number, why: PassedOverReason): str
 /** Explains why some lost writes may already have been confirmed to clients. */
 interface PossiblyConfirmedWrites {
   /**
-   * Why the writes may have been committed: a quorum had them, an observer had them, or (`members`) a majority of the
-   * servers that were not empty had them.
+   * Why the lost writes may have been committed:
+   * - `quorum`: a quorum had them.
+   * - `observer`: an observer had them.
+   * - `members`: a majority of the servers with data had them.
    */
   readonly why: "quorum" | "observer" | "members";
   readonly empty: readonly number[];
   /**
-   * True if no disk was wiped. A real ensemble could then reach the scenario's initial state only through a ZooKeeper
-   * bug.
+   * True if the writes were lost although no disk was wiped. A real ensemble reaches such a scenario's initial state
+   * only through a ZooKeeper bug.
    */
   readonly isOddStart: boolean;
 }
@@ -169,8 +171,8 @@ export const en = {
   /** The heading of a column that stands for several servers, such as "S1-S4". */
   columns: (sids: readonly number[]) => serverLabel(sids),
   /**
-   * The word in a server's table cell for each state. ZooKeeper's own table shows its state names instead, such as
-   * FOLLOWING for `follows`.
+   * The text of an election table cell for each server state. For ZooKeeper's own election, the table shows state names
+   * instead, such as FOLLOWING for `follows`.
    */
   holding: {
     follows: "follows",
@@ -194,13 +196,13 @@ export const en = {
     return `${texts.join(", ")}${counts.length > maxCandidates ? " …" : ""}`;
   },
 
-  /** The number of votes for the leader, on an arrow in a picture. */
+  /** The label of an arrow in the election picture that shows the leader's votes, such as "3 of 5 votes". */
   votes: ({ have, of: total, unit, guessed }: Support) =>
     guessed ? plural(have, "vote") : `${have} of ${total} ${unit}`,
   /** A two-line label for the time in which servers wait for a better vote before they decide. */
   waited: (ms: number): readonly string[] => [`${duration(ms)} pass:`, "no better vote comes"],
 
-  /** The legend that explains the filled shapes in a picture of the election. */
+  /** The legend of the election picture: what a solid blue and a solid orange shape mean. */
   filled: {
     leader: "Solid blue: the leader at the end.",
     comparison: "Solid orange: the closest comparison of two votes.",
@@ -209,7 +211,10 @@ export const en = {
   // Labels for the rows of the election table.
   first: "at first",
   step: stepText,
-  /** Adds "S4 joins" to a row label. If the label already names these servers (`same`), adds only "joins". */
+  /**
+   * Appends "S4 joins" to a row label of the election table. Appends only "joins" if the label already names the
+   * servers (`same`).
+   */
   joins: (text: string, sids: readonly number[], same: boolean) =>
     `${text}${same ? "," : `: ${shortServers(sids)}`} ${pluralForm(sids, "joins", "join")}`,
   /**
@@ -364,7 +369,7 @@ export const en = {
     const changed = `${shortServers(sids)} changed ${pluralForm(sids, "its vote", "their votes")}`;
     return `${changed}${to === undefined ? "" : ` to S${to}`}: ${why}${numbers === undefined ? "" : ` (${numbers})`}`;
   },
-  /** One sentence that replaces the list of vote changes if they all had the same reason. */
+  /** The summary below the election table if servers always changed their votes for the same reason (`rule`). */
   always: (rule: BetterBy | "restart", held: ZxidMeaning) =>
     ({
       peerEpoch: "Votes always changed to a server with a higher epoch",
@@ -402,8 +407,8 @@ export const en = {
   sendsAll: (leader: number, sids: readonly number[], maxMissingWrites: number) =>
     `S${leader} sent ${shortServers(sids)} the writes that they were missing (at most ${maxMissingWrites} per server).`,
   /**
-   * Explains that servers joined a newer election. Adds that the election number, unlike the epoch, does not decide who
-   * wins.
+   * The sentence about servers that voted again because another server was already in a later election (a higher
+   * electionEpoch).
    */
   newerElection: (sids: readonly number[], epoch: number, sidInNewerElection: number | undefined) =>
     `${sidInNewerElection === undefined ? "Another server" : `S${sidInNewerElection}`} was already in election ${epoch}, so ${shortServers(sids)} voted again in election ${epoch}. The election number (electionEpoch, or n.round in logs) does not decide who wins.`,
@@ -413,8 +418,8 @@ export const en = {
   fromSnapshot: (zxid: string, sids: readonly number[], leader: number) =>
     `No write has zxid ${zxid}. ${shortServers(sids)} got this zxid from a snapshot when ${pluralForm(sids, "it", "they")} joined S${leader}.`,
   /**
-   * Explains that the zxids differ only because no client wrote anything in `epoch`. Otherwise they would be equal, and
-   * the server with the highest sid (`wins`) would win.
+   * The sentence for an election that would have been decided by sid if a client had written anything in `epoch`.
+   * `wins` is the server that would then have won.
    */
   afterAnyWrite: (epoch: number, wins: number, isSame: boolean) =>
     `If a client had written anything in epoch ${epoch}, all zxids would be equal, and S${wins} would ${isSame ? "still " : ""}win because its sid is higher.`,
@@ -430,7 +435,10 @@ export const en = {
   /** Reports a server that fails the epoch check at startup, in QuorumPeer.loadDataBase. */
   cannotStart: (sid: number, zxid: string) =>
     `S${sid} does not start: the epoch in its currentEpoch file is lower than the epoch of its last write (zxid ${zxid}). It exits at once and does not vote.`,
-  /** Reports deleted writes that reappear, because the leader still has them in memory and sends them in a snapshot. */
+  /**
+   * The sentence about uncommitted writes that reappear: the leader still has them in memory, and sends them to the
+   * servers `sids` in a snapshot.
+   */
   comesBack: (written: WriteList, leader: number, sids: readonly number[]) =>
     `Uncommitted ${write(written)} ${pluralForm(written.count, "comes", "come")} back. S${leader} still has ${pluralForm(written.count, "the write", "the writes")} in memory, and includes ${them(written.count)} in the snapshot that it sends to ${shortServers(sids)}.`,
   lost: (written: WriteList, sids: readonly number[], doubt: PossiblyConfirmedWrites | undefined) => {
@@ -439,7 +447,7 @@ export const en = {
       ? `${lost}. ${doubtText(doubt, written.count)}`
       : `${lost}, and no client was told that ${pluralForm(written.count, "it", "they")} succeeded.`;
   },
-  /** Reports committed writes that are lost because a server with a newer epoch but older data won. */
+  /** The sentence about committed writes that were lost because the new leader had a newer epoch but older data. */
   undone: (written: WriteList, leader: number, left: readonly number[]) =>
     `${capitalize(write(written))} ${pluralForm(written.count, "is", "are")} lost, though clients were told that ${pluralForm(written.count, "it", "they")} succeeded.${left.length > 0 ? ` Only ${shortServers(left)} still ${pluralForm(left, "has", "have")} ${them(written.count)}.` : ""} S${leader} won without ${pluralForm(written.count, "the write", "the writes")}, because epochs are compared before zxids. This loss can happen if a server saves a new epoch and crashes before it saves the data. The bug is ZOOKEEPER-4643, in releases up to 3.8.4 and 3.9.1.`,
   survived: (written: WriteList, leader: number, sids: readonly number[]) =>

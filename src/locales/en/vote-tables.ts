@@ -25,7 +25,7 @@ import {
 /** Servers grouped by their state, with each group in sid order. */
 export type ServersByState = readonly { readonly state: ServerState; readonly sids: readonly number[] }[];
 
-/** Servers grouped by their new state. If `leader` is set, the message also names the leader that they follow. */
+/** Groups of servers that enter the same new state, each with the leader that they now follow, if any. */
 export type StateTransitions = readonly {
   readonly state: ServerState;
   readonly sids: readonly number[];
@@ -117,7 +117,7 @@ export const en = {
     votes: "votes",
     received: "received",
     holds: "after",
-    /** The heading of a single column that shows the votes both before and after a round. */
+    /** The heading used when a table's "before" and "after" columns of votes are merged into one. */
     heldAndHolds: "before, after",
     tally: "counted",
     best: "best vote received",
@@ -169,7 +169,9 @@ export const en = {
   ownVotes: "each votes for itself",
   votesArrive: "servers compare votes by epoch, then zxid, then sid",
   counting: "The votes are counted",
-  /** The heading of the table that lists the messages a server receives while it joins an existing leader. */
+  /**
+   * The heading of the table of replies and outdated votes that a server receives while it joins an existing leader.
+   */
   answers: "Answers and older votes",
   noChange: "no vote changes",
   noChangeLate: "no vote changes; a server stops counting once it has a quorum",
@@ -196,7 +198,10 @@ export const en = {
   observer: "observer, answered",
   first: "wins, the first vote",
   noVote: "none",
-  /** Shown instead of a vote count when the server learned the leader from other servers' answers. */
+  /**
+   * Replaces the vote count in a table if a server did not count votes, but learned of an existing leader from other
+   * servers' replies.
+   */
   answersInstead: "answers instead",
   quorumReached: "quorum",
   /** Formats a vote count with the servers that were counted: "2 of 5: S1,S4". */
@@ -220,8 +225,8 @@ export const en = {
   decideOn: (sids: readonly number[], leader: number, state: ServerState) =>
     `${servers(sids)} ${pluralForm(sids, "decides", "decide")} on S${leader} as the leader, but S${leader} is ${state === "DOWN" ? "down" : state}.`,
   /**
-   * Summarizes an election that has a winner. `voted` counts all votes for the leader, and `support` only the votes
-   * that arrived before it won.
+   * The summary sentence of an election that has a winner. `voted` counts all votes for the winner. `support` counts
+   * only those that arrived before it won.
    */
   leads: (
     leader: number,

@@ -3,11 +3,14 @@ import type { LogRecord } from "../model/log-record-types.ts";
 
 /** A member of the ensemble, with the properties that affect elections. */
 export type Member = Pick<TraceServer, "sid" | "role" | "weight" | "group" | "member"> & {
-  /** True if this member is known only from log messages, so the member list may be incomplete. */
+  /** True if the server's membership was inferred from logs that may not mention every member. */
   readonly inferred: boolean;
 };
 
-/** The kinds of log message that only a member of the ensemble writes. A non-member exits before it gets that far. */
+/**
+ * The kinds of log message that prove that their writer is a member of the ensemble. A non-member exits before it logs
+ * any of them.
+ */
 const memberOnlyKinds: ReadonlySet<LogRecord["entry"]["kind"]> = new Set([
   "look",
   "notification",
@@ -51,7 +54,7 @@ export class Members {
   /** The time of each server's last start, in ms since 1970. */
   readonly #started = new Map<number, number>();
   /**
-   * True if the logs mention every member. That is certain once a server has started and had time to contact all peers.
+   * True once a server has run long enough to contact all its peers, so that its log mentions every ensemble member.
    */
   #mentionsAllMembers = false;
 
@@ -123,7 +126,8 @@ export class Members {
   list(weightless: ReadonlySet<number>): Member[] {
     if (this.#configured.size > 0) return sorted([...this.#configured.values()]);
     const members = new Map(this.#fromLoggedConfig);
-    // Use the servers that the logs prove to be members. If there are none, use every server that has a log.
+    // Add the servers that the logs prove to be ensemble members. Without any such proof, add every server that has a
+    // log.
     for (const sid of this.#provenMembers.size > 0 ? this.#provenMembers : this.logged) {
       const role = this.#observers.has(sid) ? "observer" : "participant";
       if (!members.has(sid)) members.set(sid, { sid, role, inferred: !this.#mentionsAllMembers });

@@ -6,14 +6,11 @@ const connectAllMs = 10_000;
 /** The maximum number of peers to remember, so that a corrupt log cannot use up the memory. */
 const maxSids = 1000;
 
-/**
- * Tracks which peers a server contacts after a reconfiguration. A reconfiguration closes all election connections, so
- * the server has to connect to each peer again.
- */
+/** Tracks which peers a server has contacted since a reconfiguration closed all its election connections. */
 export class ContactedPeerTracker {
   /**
-   * The peers that the server has heard from or tried to reach since its last reconfiguration. Undefined if there has
-   * been no reconfiguration since the server started.
+   * The sids of the peers that the server has contacted since its last reconfiguration. Undefined if it has not been
+   * reconfigured since it started.
    */
   #contacted: Set<number> | undefined;
 
@@ -27,8 +24,8 @@ export class ContactedPeerTracker {
   }
 
   /**
-   * Returns the peers in `known` that this server has not contacted. They were probably removed from the ensemble,
-   * because a LOOKING server contacts every member.
+   * Returns the peers in `known` that this server has not contacted since a reconfiguration. A LOOKING server contacts
+   * every member, so these peers were probably removed.
    *
    * @param lookingMs how long the server has been LOOKING
    */

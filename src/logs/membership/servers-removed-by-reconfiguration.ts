@@ -1,6 +1,6 @@
 /**
- * Detects servers that stop after a reconfiguration. Normally a broken election connection shows that a server has
- * stopped. A reconfiguration closes these connections, so only the leader's log shows the stop.
+ * Uses the leader's log to detect servers that stop after a reconfiguration. The usual sign of a stop, a broken
+ * election connection, is missing because a reconfiguration closes these connections.
  */
 
 import type { LogRecord } from "../model/log-record-types.ts";
@@ -13,8 +13,8 @@ import type { OrderedRecord } from "../timeline/sort-by-time.ts";
 export const minSurvivalMs = 3000;
 
 /**
- * Drops the "closing socket to learner" records before the first reconfiguration. `findDepartures` needs only the later
- * ones.
+ * Filters out the "closing socket to learner" log records that come before the first reconfiguration. Only later ones
+ * are needed to detect stopped servers.
  */
 export async function* filterDepartureRecords(batches: AsyncGenerator<LogRecord[]>): AsyncGenerator<LogRecord[]> {
   let hasReconfigured = false;
@@ -35,7 +35,7 @@ export async function* filterDepartureRecords(batches: AsyncGenerator<LogRecord[
 export function findDepartures(records: readonly OrderedRecord[]): Map<LogRecord, number> {
   const endMs = records.at(-1)?.ms ?? 0;
   const found = new Map<LogRecord, number>();
-  /** For each sid, whether its process appears again later in the logs. The loop reads the logs backwards. */
+  /** For each sid, whether the same server process is still active after the current log record. */
   const isActiveLater = new Map<number, boolean>();
   for (const { record, ms } of records.toReversed()) {
     const { sid, entry } = record;

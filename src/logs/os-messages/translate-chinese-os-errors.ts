@@ -88,7 +88,8 @@ export function translateOsMessages(text: string): string {
   );
   const [, name = "", rest = ""] = /(java\.net\.\w+Exception): (.*)$/.exec(translated) ?? [];
   const defaultMessage = defaultMessageByException[name];
-  // Keep the exception's message if it is already recognizable English. Some JDKs print it in two languages.
+  // Keep the Java exception's message if it already has a known English phrase. Some JDKs print the message in two
+  // languages.
   if (
     defaultMessage === undefined ||
     /refused|timed out|route|in use|assign|reset|unreachable|denied|forbidden/i.test(rest)

@@ -28,7 +28,7 @@ export class LineCache {
   readonly #read: (line: FoundLine) => ParsedLine | undefined;
   readonly #time = new ByteTimestampParser();
   readonly #slots = new Array<CachedLine | undefined>(1 << slotBits).fill(undefined);
-  /** For each cache slot, the hash of the last line seen. It detects repeats: only a repeated line is cached. */
+  /** The hash of the last log line seen for each cache slot. A line is cached only when its hash is seen again. */
   readonly #hashes = new Int32Array(1 << slotBits);
   readonly #lineBytes = new DataView(new ArrayBuffer(cacheBytes));
   #filled = 0;
@@ -63,8 +63,8 @@ export class LineCache {
   }
 
   /**
-   * Checks that the line has only one timestamp. Lines with two are not cached, because the parser may derive the time
-   * zone from their difference.
+   * Returns whether a log line has only one timestamp, and so can be cached. With two timestamps, the parser may derive
+   * the time zone from their difference.
    */
   #isOnlyStamp(line: FoundLine, { line: { stamp, prefix, thread, message }, cause }: ParsedLine): boolean {
     const { at, local } = this.#time;

@@ -6,7 +6,10 @@ import { mapLines } from "./apply-repair-to-each-line.ts";
 
 /** A log line with fewer characters than this is assumed not to be wrapped. */
 const minLength = 40;
-/** Two lines are never joined if they start with the same text of this length, such as a container name. */
+/**
+ * The number of leading characters to compare between log lines. Lines with the same prefix, such as a container name,
+ * are separate messages.
+ */
 const nameLength = 8;
 /** The maximum number of line breaks that are removed to restore one wrapped log line. */
 const maxBreaks = 4;
@@ -17,10 +20,13 @@ const headerOnly = /\d:\d\d:\d\d.*(?:-|@\d+\]|\b(?:TRACE|DEBUG|INFO|WARN|ERROR))
 const level = /\b(?:TRACE|DEBUG|INFO|WARN|ERROR|FATAL)\b/;
 const frame = /^\s*(?:at [\w$./@-]+\(|\.\.\. \d)/;
 
-/** Parses a log line and returns the result as text, for comparing lines. Returns undefined for an unknown message. */
+/**
+ * Parses a log line into a string that can be compared with the result for another line. Returns undefined if the log
+ * message is not recognized.
+ */
 export type LineInterpreter = (line: string) => string | undefined;
 
-/** The checks that are used to decide whether a line is the rest of a wrapped log line. */
+/** Functions that classify log lines, used to detect a line that continues a wrapped log message. */
 export interface LineClassifier {
   /** True if the line starts a log message or is part of a stack trace, so it does not continue a wrapped line. */
   readonly startsOwnLine: (line: string) => boolean;
@@ -71,7 +77,8 @@ function countContinuations(
   [line = "", ...below]: readonly string[],
   { startsOwnLine, meaningOf }: LineClassifier,
 ): number {
-  // A line that starts with the same container name or date is a new log line.
+  // The first characters of the log line, such as a container name or date. A later line that repeats them starts a new
+  // message.
   const name = line.slice(0, nameLength);
   const end = below.findIndex((next) => !/^\S/.test(next) || next.startsWith(name) || startsOwnLine(next));
   if (line.length < minLength || end === 0 || below.length === 0) return 0;
@@ -82,8 +89,8 @@ function countContinuations(
   if (exception.test(line))
     return frame.test(below[maxJoined] ?? "") ? maxJoined : Number(/^[a-z\d]/.test(next) && !level.test(next));
   const meaning = meaningOf(line);
-  // A line can parse as a known message and still be only its first half. Do not look for the rest if the line has no
-  // timestamp, or if the next line starts with a capital or is just a number.
+  // Treat a recognized log message as complete if it has no timestamp, or if the next line starts with a capital or is
+  // just a number. Otherwise it may be only the first half of a wrapped line.
   if (meaning !== undefined && (!startsOwnLine(line) || /^(?:[A-Z]|\d+$)/.test(next))) return 0;
   for (let breaks = 1; breaks <= maxJoined; breaks++) {
     if (meaningOf(below[breaks - 1] ?? "") !== undefined && !headerOnly.test(line)) return 0;

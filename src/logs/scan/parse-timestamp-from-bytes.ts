@@ -16,7 +16,7 @@ const hyphen = 45;
  * milliseconds is cached.
  */
 export class ByteTimestampParser {
-  /** The bytes of the last timestamp, without the milliseconds. `#second` and `#secondMs` cache its text and value. */
+  /** The bytes of the most recently parsed timestamp, without its milliseconds. */
   readonly #bytes = new DataView(new ArrayBuffer(secondLength));
   #second = "";
   #secondMs = 0;

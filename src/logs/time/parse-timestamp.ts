@@ -177,8 +177,8 @@ function addForwarderDate(own: Timestamp, outer: Timestamp): Timestamp {
   const ofDay = ((outer.local % dayMs) + dayMs) % dayMs;
   const apart = own.local - ofDay;
   const nearest = apart - Math.round(apart / dayMs) * dayMs;
-  // The server and the log forwarder may use different time zones. Assume that whole quarter hours of difference come
-  // from the zones, and that the rest is the forwarding delay.
+  // The time zone difference between the server and the log forwarder, in whole quarter hours. Any remainder is treated
+  // as forwarding delay.
   const zones = Math.round(nearest / quarterMs) * quarterMs;
   return { ...own, local: outer.local + nearest - zones, offset: outer.offset, yearless: outer.yearless };
 }

@@ -5,13 +5,13 @@ import { MonotonicClock } from "../time/keep-timestamps-increasing.ts";
 const maxDeliveryMs = 300;
 /** Logging can lag, so a receiver may log a vote up to this many ms before its sender does. */
 const maxLoggingLagMs = 20;
-/** Two clocks still count as equal if a few votes seem to arrive too early or too late: at most 1 in this many. */
+/** Two servers' clocks count as equal if at most 1 in this many votes seems to arrive too early or too late. */
 const toleranceRatio = 10;
 /** A LOOKING server resends its vote, so a copy may arrive up to this many ms after the vote was cast. */
 const maxResendMs = 600_000;
 /** Clock differences below this many ms are ignored, because they may just be thread or network delays. */
 const minSkewMs = 100;
-/** The maximum number of timestamps that are stored for one vote. */
+/** The maximum number of log timestamps to store per vote when estimating clock differences between servers. */
 const maxSightings = 400;
 const maxCompared = 10_000;
 
@@ -101,8 +101,8 @@ function estimatePairSkew(sightings: Map<string, Sightings>, a: number, b: numbe
   ];
   const differences = [...toA.all, ...toB.all.map((delay) => -delay)].sort((one, other) => one - other);
   if (differences.length === 0) return undefined;
-  // The clocks are equal if nearly all received votes arrived at a plausible time. That test fails if the sender's log
-  // lacks some elections. So it is also enough if nearly all votes in the sender's log arrived promptly.
+  // Two servers' clocks count as equal if nearly all received votes arrived at a plausible time, or nearly all sent
+  // votes arrived promptly. The second test is for a sender's log that lacks some elections.
   const isNearlyAll = (part: number, all: number) => (all - part) * toleranceRatio <= all;
   const isEqual = [toA, toB].every(
     ({ heard, possible, cast, answered }) =>
@@ -132,11 +132,13 @@ function largestCluster(numbers: readonly number[]): readonly number[] {
 }
 
 /**
- * Measures how long votes took from one server to another. `castTimes` comes from the sender's log, and `heard` from
- * the receiver's. The result has:
- * - `all`: every delay, in ms
- * - `cast`: the number of votes cast; `answered`: how many of them arrived promptly
- * - `heard`: the number of votes received; `possible`: how many of them arrived at a plausible time
+ * Measures how long votes took from one server to another.
+ *
+ * @param heard when the receiver logged each vote
+ * @param castTimes when the sender logged each vote
+ * @returns every delay in ms (`all`), and these counts of votes:
+ * - `cast`: sent; `answered`: sent and received promptly
+ * - `heard`: received; `possible`: received at a plausible time
  */
 function measureVoteDelays(
   heard: Sightings | undefined,

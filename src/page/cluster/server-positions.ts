@@ -78,7 +78,8 @@ function hasRoom(points: readonly Point[], minDistance: number): boolean {
 }
 
 function placeServers(count: number, area: Box, radius: number, isGrid: boolean): Point[] {
-  // In a tall area, three servers fit better if their triangle is turned to point left or right.
+  // Three servers in a tall area are drawn as a triangle that points sideways. Its direction depends on whether the
+  // area is the leftmost one.
   const isLeftmost = area.x <= area.width / 2;
   const turn = count === 3 && area.height > area.width ? (isLeftmost ? -Math.PI / 2 : -Math.PI / 6) : 0;
   const width = Math.max(0, area.width - 2 * (radius + padding));

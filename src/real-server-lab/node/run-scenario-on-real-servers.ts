@@ -39,8 +39,8 @@ export async function runPlan(ensemble: Ensemble, plan: Plan, onStep: (index: nu
         leaders.push(leader);
         continue;
       }
-      // The proxies may still be holding back earlier writes. If this step is a crash, pause or partition, perform it
-      // before releasing them, so that they can get lost as in the simulation.
+      // A crash, pause or partition must happen before the held-back writes are released, so that those writes can be
+      // lost as in the simulation.
       const isFault = action.kind === "fail" || action.kind === "pause" || action.kind === "partition";
       if (!isFault) release();
       await perform(ensemble, action);
@@ -61,8 +61,10 @@ export async function runPlan(ensemble: Ensemble, plan: Plan, onStep: (index: nu
 }
 
 /**
- * Sets up a scenario that starts with a leader: elects that leader, then writes until each server has its planned zxid.
- * Followers that need an older zxid are cut off from later writes until the returned function is called.
+ * Brings real servers into the scenario's initial state: elects the planned leader, then writes until each server has
+ * its planned zxid.
+ *
+ * @returns a function that releases the writes held back from followers that need an older zxid
  */
 async function runPrelude(ensemble: Ensemble, { leader, disks, writes }: Prelude): Promise<() => void> {
   // Let the servers talk only to the planned leader until it has won. If it starts slowly, they might elect another.

@@ -10,7 +10,10 @@ export interface Animation {
   readonly subject?: string | undefined;
   /** The animation's full heading, including the election result. */
   readonly title: string;
-  /** A short text on what a vote is and how many votes are needed. It does not reveal who wins. */
+  /**
+   * A short explanation of the election rule for the animation: what a vote is and how many are needed. It does not
+   * name the winner.
+   */
   readonly rule: string;
   /** The column headings of the election table: one per server, plus one for ZooKeeper if the protocol uses it. */
   readonly columns: readonly string[];
@@ -26,7 +29,7 @@ export interface Scene {
   readonly rowCount: number;
   /** The label of the scenario step that this scene starts, if any. The user can jump to such scenes. */
   readonly begins?: string;
-  /** Set if nothing more happens after this scene. The page's heading may then reveal the election result. */
+  /** Set if nothing more happens in the animation after this scene, so the page's heading may reveal the winner. */
   readonly isOver?: true;
   readonly network?: NetworkState | undefined;
   readonly flights?: readonly Flight[];
@@ -46,8 +49,8 @@ export interface Scene {
   /** The place in ZooKeeper's source code that implements what this scene shows. */
   readonly source?: string;
   /**
-   * Each server's last zxid as text, or "" to hide it. This field and the next two are set only for simulations of
-   * ZooKeeper's own election.
+   * Each server's last zxid as text, or "" to hide it. Like `presence` and `moment`, it is set only when ZooKeeper's
+   * own election is simulated.
    */
   readonly writes?: readonly string[];
   readonly presence?: readonly Presence[];
@@ -56,7 +59,7 @@ export interface Scene {
 
 /** A point in time in a simulated run at which the user can insert another scenario step. */
 export interface Moment {
-  /** The number of scenario steps that have started by this moment. */
+  /** The number of scenario steps that have started by this point in the simulated run. */
   readonly steps: number;
   /** How long the current scenario step has been running, in ms. Absent if no step is in progress. */
   readonly ms?: number | undefined;
@@ -95,7 +98,10 @@ export interface Flight {
 
 /** How many votes one candidate has. With hierarchical quorums, it counts groups of servers instead. */
 export interface Tally {
-  /** The candidate's name. Absent if this entry summarizes several candidates that have one vote each. */
+  /**
+   * The name of the server that these votes are for. Absent if the count stands for several candidates with one vote
+   * each.
+   */
   readonly candidate?: string;
   /** The count as text, such as "3 of 5 votes". */
   readonly text: string;

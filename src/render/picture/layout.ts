@@ -9,8 +9,8 @@ export const labelWidth = 216;
 /** Width of the column with the vote counts, if the election table has such a column. */
 export const countWidth = 120;
 /**
- * The gap above a row, in px. It depends on the arrows in the gap: none (`plain`), adopted votes (`taken`), or the
- * votes for a new leader (`elected`).
+ * The gap in px above a row of the election picture, by the arrows drawn in it: none (`plain`), adopted votes
+ * (`taken`), or votes for a new leader (`elected`).
  */
 const gaps = { plain: 10, taken: 54, elected: 78 };
 const maxRowHeight = 56;

@@ -63,7 +63,7 @@ function updateDependentFields(changed: Server, before: Server): Server {
   return { ...(changed.zxid === before.zxid ? changed : others), acceptedEpoch };
 }
 
-/** Finds the change that caused an error in a server's field, and formats it: "--what-if: 4.zxid=9". */
+/** Returns the `--what-if` change that set the server field at an error's path, formatted as "--what-if: 4.zxid=9". */
 function describeChangeAt(
   [list, index, field]: Path,
   servers: readonly Server[],

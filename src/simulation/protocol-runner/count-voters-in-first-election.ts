@@ -2,8 +2,8 @@ import type { Cluster } from "../../scenario/model/cluster.ts";
 import { Links } from "../network-links.ts";
 
 /**
- * Counts the voters in the election that a scenario's first step causes, so that a huge run can be refused early.
- * Returns 0 if the step causes no election, or if the election might not finish.
+ * Returns the number of voters in the election that a scenario's first step causes. This lets the caller reject a huge
+ * simulation before it starts. Returns 0 if there is no such election, or it might not finish.
  *
  * @param up the servers that are up before the first step
  */

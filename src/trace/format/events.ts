@@ -171,7 +171,10 @@ export interface StateEvent extends OfServer {
   readonly reason: StateReason;
   /** The reason for the state change, as written in the server's log. */
   readonly detail?: string;
-  /** The server's last zxid on disk. Set after a crash during synchronization, or if `reason` is "epoch-behind". */
+  /**
+   * The server's last zxid on disk. Set only if the server crashed during synchronization, or exited with the reason
+   * "epoch-behind".
+   */
   readonly zxid?: bigint;
 }
 
@@ -206,11 +209,11 @@ export interface ReceiveEvent extends OfServer {
   readonly outcome: "adopted" | "kept" | "ignored" | "replied" | "joined";
   readonly by: Reason;
   /**
-   * The rule that decided between the sender's vote and the receiver's initial vote. These two are compared only if the
-   * notification is from a newer election.
+   * Set only if the notification is from a newer election: the rule that decided between the sender's vote and the
+   * receiver's initial vote.
    */
   readonly rule?: Rule;
-  /** Set if two processes used the same sid at the same time, and the second one received this notification. */
+  /** Set if this notification was received by a second process that ran with the same sid at the same time. */
   readonly claimed?: true;
 }
 
@@ -324,7 +327,8 @@ export interface ProposeEvent extends OfServer {
   /** The zxid of the last proposed transaction. */
   readonly zxid: bigint;
   /**
-   * Set if the `write` step limits the receivers. Only these followers get the proposals before the next scenario step.
+   * The only followers that get these proposals before the next scenario step. Absent unless the scenario's `write`
+   * step limits the receivers.
    */
   readonly reach?: readonly number[];
 }

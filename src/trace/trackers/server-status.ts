@@ -93,8 +93,8 @@ export function trackServerStatuses(
 }
 
 /**
- * Returns each server's initial state, as the header gives it. A server whose first `state` event has `from: "DOWN"`
- * starts as DOWN instead.
+ * Returns each server's state at the start of a trace. The trace header gives the state, unless the server's first
+ * `state` event shows that it was DOWN.
  */
 function findInitialStates(cluster: TraceCluster, events: readonly AnyEvent[]): Map<number, ServerState> {
   const states = initialServerStates(cluster);
@@ -127,13 +127,17 @@ function presenceAfter({ presence }: ServerStatus, to: ServerState, reason: stri
   return presence === "paused" ? "paused" : "up";
 }
 
-/** Returns a function that tells which servers a given server can reach, and whether they are too few for a quorum. */
+/**
+ * Returns a lookup from a sid to that server's side of a network partition, and whether the server is cut off from a
+ * quorum.
+ */
 function createReachLookup(
   split: NetworkSplit,
   cluster: TraceCluster,
 ): (sid: number) => Pick<ServerStatus, "reaches" | "isCutOff"> {
   if (split.isWhole) return () => ({ isCutOff: false });
-  // Compute `isCutOff` once per side of the partition. The key is the side's array of sids, which its servers share.
+  // Caches `isCutOff` for each side of the network partition. Servers on the same side share one array of sids, which
+  // is the key.
   const isCutOffBySide = new Map<readonly number[], boolean>();
   return (sid) => {
     const [reaches, reached] = [split.sideOf(sid), split.reachedBy(sid)];

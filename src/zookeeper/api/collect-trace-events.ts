@@ -9,7 +9,10 @@ interface CollectedEvents {
   readonly lines: number[];
 }
 
-/** Creates a printer that collects the events selected by `isShown`, and prints them when the result line arrives. */
+/**
+ * Creates a trace printer that collects the events that pass `isShown`. At the end of the trace, it passes them to
+ * `print` as a view.
+ */
 export function collectView(
   isShown: (type: TraceEvent["type"]) => boolean,
   print: (view: ZooKeeperView) => string,

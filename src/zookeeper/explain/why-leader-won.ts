@@ -19,7 +19,8 @@ export function buildAnswer(elections: ElectionTracker): Answer {
     const ofLog = header.source === "log" && { ofLog: true };
     if (ledFromTheStart(leader, elections)) return { kind: "in-office", leader, ...ofLog, events: resultLines };
     const last = elections.standings.get(leader)?.changed;
-    // A gap in a log can make a leader change look like a reconfiguration, so check that the members really changed.
+    // Report that the leader took over through a reconfiguration only if the members really changed. A gap in a log can
+    // look the same.
     return last?.event.reason === "reconfigured" && elections.hasChangedMembers
       ? { kind: "unseen", leader, tookOver: true, events: [last.line, ...resultLines] }
       : { kind: "unseen", leader, events: resultLines };
@@ -37,7 +38,7 @@ export function buildAnswer(elections: ElectionTracker): Answer {
   const field = compareInitialVotes(won, servers);
   const cast = field.sids.flatMap((sid) => won.standings.get(sid)?.initial?.line ?? []);
   const candidates = event.supporters.filter((sid) => servers.some((server) => server.sid === sid && canWin(server)));
-  // Detects a server that the winner counted as a supporter, but that later changed its vote.
+  // True for a server that the winner counted as a supporter, but that then voted for another candidate.
   const hasChangedVote = (sid: number) => !field.sids.includes(sid) && won.standings.get(sid)?.vote !== undefined;
   const by = findDecidingField(
     field,
@@ -51,7 +52,7 @@ export function buildAnswer(elections: ElectionTracker): Answer {
     vote: event.vote,
     supporters: event.supporters,
     support: supportOf(won.cluster, event.supporters),
-    // Do not call the winner the only candidate if another server that could have won voted for it, even briefly.
+    // "only" says that the winner had no rival. That is not true if its supporters include another electable server.
     by: by === "only" && candidates.some((sid) => sid !== leader) ? null : by,
     field,
     inOffice: result?.event.leader === leader || isFollowedByQuorum(elections, leader),
@@ -72,7 +73,7 @@ function ledFromTheStart(leader: number, { header, hasElected }: ElectionTracker
   return !hasElected && !servers.some(({ sid, inferred = [] }) => sid === leader && inferred.includes("state"));
 }
 
-/** Compares the initial votes of all servers that ended up voting for the winner. */
+/** Finds the highest epoch and zxid among the initial votes of the election winner and its supporters. */
 function compareInitialVotes({ decide, standings }: WonElection, servers: readonly TraceServer[]): Field {
   const { vote, leader, electionEpoch } = decide.event;
   const electable = servers.filter(canWin).flatMap(({ sid }) => standings.get(sid) ?? []);
@@ -80,7 +81,8 @@ function compareInitialVotes({ decide, standings }: WonElection, servers: readon
     if (sid === leader) return vote;
     if (sameVote(holds?.event.vote ?? null, vote)) return own;
     if (decision && sameVote(decision.event.vote, vote) && decision.event.electionEpoch === electionEpoch) return own;
-    // The server may have voted for the winner and then started another election, so check its earlier vote too.
+    // Also check the server's vote in its previous election: it may have supported the winner and then become LOOKING
+    // again.
     const held = before?.vote?.event;
     return held && sameVote(held.vote, vote) && held.electionEpoch === electionEpoch ? ownVote(before.initial) : null;
   };
@@ -123,7 +125,7 @@ function buildNoLeaderAnswer(elections: ElectionTracker): Answer {
   const looking = header.cluster.servers.filter(({ sid }) => standings.get(sid)?.state === "LOOKING");
   const best = findBestSupportedVote(elections);
   const groups = groupSupportOf(header.cluster, up);
-  // A log without an election may show that servers follow a leader, without naming that leader.
+  // True if any server follows a leader. A log without an election can show this without naming the leader.
   const follows = [...standings.values()].some(({ state }) => state === "FOLLOWING" || state === "OBSERVING");
   const all = [...standings.values()];
   const votes = all.flatMap(({ vote }) => vote?.event.t ?? []);

@@ -8,7 +8,10 @@ import type { Node } from "../simulation/simulated-server.ts";
 import { Simulation, type SimulationParts } from "../simulation/simulation-loop.ts";
 import type { CheckAction } from "./result-types.ts";
 
-/** Where an election begins: in the scenario step with index `step`, after `events` trace events. */
+/**
+ * The point in a simulation at which an election begins: `step` is the scenario step's index, and `events` is the
+ * number of trace events before it.
+ */
 export interface ElectionPosition {
   readonly step: number;
   readonly events: number;
@@ -22,9 +25,8 @@ interface Message {
 }
 
 /**
- * Simulates a scenario, but lets the `schedule` callback control the messages and timers of one election. The
- * simulation then runs normally until the cluster is stable. Of the later scenario steps, only `start` steps may still
- * run.
+ * Simulates a scenario, with the `schedule` callback controlling the messages and timers of the election at `position`.
+ * Later scenario steps are dropped, except for some `start` steps.
  *
  * @returns the trace, the steps that were performed, and the value that `schedule` returned
  */
@@ -45,8 +47,8 @@ export function runWithManualElection<Value>(
     values.push(schedule(election));
     election.deliverRemaining();
   };
-  // If the scenario begins with a leader, only a later `start` step keeps a server down until then. Keep these steps,
-  // or those servers would be running from the beginning.
+  // Keep the later `start` steps of a scenario that begins with a leader. Without them, the servers that they start
+  // would be up from the beginning.
   const lateStarts = cluster.steps
     .slice(position.step + 1)
     .flatMap(({ action }) => (action.kind === "start" && cluster.leader !== null ? [{ action }] : []));
@@ -124,9 +126,7 @@ export class ManualElection {
     clock.now = ms;
   }
 
-  /**
-   * Performs a crash or restart and adds it to the scenario as a new step. Also records how long the previous step ran.
-   */
+  /** Ends the current scenario step, and then performs a crash or restart as a new step. */
   #addStep(step: Step): void {
     this.#advanceTo(this.parts.clock.now + 1);
     const [t, index] = [this.parts.clock.now, this.#steps.length];

@@ -43,7 +43,10 @@ export class Simulation {
   readonly #clock: Clock = { now: 0 };
   readonly #processes: ElectionRunner;
   #ensembleNeedsUpdate = false;
-  /** True once a server is at the point where the next scenario step crashes it. That ends the current step. */
+  /**
+   * True once a server has reached the point of synchronization at which the next scenario step crashes it. The current
+   * step then ends.
+   */
   #reachedCrashPoint = false;
   /** How many times servers have abandoned their chosen leader in the current scenario step. */
   #abandonedLeaders = 0;
@@ -113,8 +116,8 @@ export class Simulation {
   }
 
   /**
-   * A scenario can crash a server `at` a given point of synchronization. If the server never got there, returns the
-   * step without `at`, so that the trace shows what really happened.
+   * Returns a scenario step as it really happens. A `fail` step loses its crash point (`at`) if the server never
+   * reached that point.
    */
   #effectiveStep(step: Step): Step {
     const { action } = step;
@@ -162,7 +165,8 @@ export class Simulation {
       const current = { vote, electionEpoch: node.startClock, round: 1 };
       node.fle = initialServer(node.self, current);
       node.decided = current;
-      // A server that is already running appends to its current log file, unless it has just taken a snapshot.
+      // A running server keeps appending to its transaction log file. It begins a new file only if its snapshot covers
+      // the whole log.
       const { log, snapshot } = node.history;
       node.history = { ...node.history, beginsFile: lastZxidOf(log) <= snapshot };
       this.#network.open(node.index);
@@ -181,8 +185,8 @@ export class Simulation {
   }
 
   /**
-   * Performs a scenario step's action, and releases the packets that an earlier `write` step held back. A crash or
-   * partition happens before the release, so those packets can still be lost.
+   * Performs a scenario step's action, and releases the packets that an earlier `write` step held back. Any action
+   * other than a write comes first, so a crash or partition can lose those packets.
    */
   #begin(action: Action): void {
     if (action.kind !== "write") {
@@ -193,7 +197,7 @@ export class Simulation {
     this.#ensemble.release();
     this.#runDueEvents();
     this.#act(action);
-    // A write can use up the last zxid of the epoch. The leader then steps down, so check its connections.
+    // Recheck the leader's connections: the leader steps down if this write used up the last zxid of its epoch.
     this.#ensembleNeedsUpdate = true;
   }
 
@@ -241,7 +245,7 @@ export class Simulation {
   }
 
   #start(node: Node, reason: "start" | "restart"): void {
-    // ZooKeeper ignores `command` steps, so a server that such a step stopped is still running here.
+    // The server may still be running: this simulation ignores `command` steps, which stop servers in other protocols.
     if (node.fle) this.#crash(node);
     const { zxid, currentEpoch } = node.history;
     if (this.#cluster.until === "established" && epochOf(zxid) > currentEpoch) {
@@ -262,7 +266,7 @@ export class Simulation {
   }
 
   #wipe(node: Node): void {
-    // ZooKeeper ignores `command` steps, so a server that such a step stopped is still running here.
+    // The server may still be running: this simulation ignores `command` steps, which stop servers in other protocols.
     if (node.fle) this.#crash(node);
     node.history = emptyHistory(this.#cluster.commitLogCount);
     node.decided = null;
@@ -378,7 +382,8 @@ export class Simulation {
       this.#runDueEvents();
       if (this.#abandonedLeaders === givenUp) continue;
       givenUp = this.#abandonedLeaders;
-      // Do not look for a livelock yet: it is normal for each server to abandon a leader once in a scenario step.
+      // Skip the livelock check until servers have abandoned their leaders more often than is normal for one scenario
+      // step.
       if (givenUp <= abandonedLeadersBeforeCheck * this.#nodes.length) continue;
       livelockDetector ??= this.#createLivelockDetector();
       repeats = livelockDetector.check(this.#clock.now);

@@ -54,7 +54,7 @@ export class ServerHistories {
     events.forEach((event, index) => {
       if (event.type === "vote") this.#votes.get(event.sid)?.push(index);
       if (event.type !== "state" && event.type !== "decide" && event.type !== "phase") return;
-      // A server can have a log without being in the configuration. It then starts with no leader.
+      // The default is for a server that has a log but is not in the ensemble's configuration.
       const before = now.get(event.sid) ?? { leader: null, serves: false, lookingSince: -1 };
       const after = roleAfter(before, event, index);
       if (after === before) return;
@@ -114,13 +114,13 @@ function roleAfter(
     case "state":
       if (event.to === "LOOKING") return { leader: null, serves: false, lookingSince: index };
       if (event.reason !== "heard") return role;
-      // The logs skip the events that led to this state. Assume that a LEADING server is serving clients. The leader
-      // that the server chose earlier may be outdated, unless the server has just left LOOKING.
+      // The logs show this state but not how the server reached it. So assume that a LEADING server serves clients, and
+      // forget the server's earlier leader unless it has just left LOOKING.
       return { ...role, serves: event.to === "LEADING", leader: event.from === "LOOKING" ? role.leader : null };
     case "decide":
       return { ...role, leader: event.leader };
     case "phase":
-      // A Zab phase event names the server's leader. In a trace without an election, no other event does.
+      // Take the server's leader from the Zab phase event, because a trace without an election names it nowhere else.
       return { ...role, leader: event.detail.leader, serves: role.serves || event.phase === "broadcast" };
   }
 }

@@ -46,11 +46,11 @@ export function mergeChanges(changes: readonly Change[], others: readonly Change
 }
 
 /**
- * Returns a function that checks whether scenario changes bring a losing server closer to winning. One of these must
- * hold:
- * - It now loses for a different reason.
- * - It now loses to a different vote.
- * - It lacked a quorum, and more servers are now running.
+ * Returns a function that checks whether scenario changes bring a losing server closer to winning. That is the case if
+ * the server now:
+ * - loses for a different reason, or
+ * - loses to a different vote, or
+ * - still lacks a quorum, but more servers are running.
  */
 function makesProgress(trials: Trials, before: Loss) {
   return (changes: readonly Change[]): boolean => {
@@ -99,7 +99,7 @@ function notFound(trials: Trials, changes: readonly Change[], reason: NoChange, 
 /**
  * Returns why `--why-not` found no change that makes the server win.
  *
- * @param tried true if the search had changes left to try, but none of them helped
+ * @param tried true if `--why-not` tried further changes to the scenario, but none of them helped
  */
 function reasonOf({ criterion, winner }: Loss, tried: boolean): NoChange {
   if (criterion === "cut-off" || criterion === "no-election") return criterion;

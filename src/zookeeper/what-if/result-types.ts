@@ -32,13 +32,13 @@ export type ChangeFact = {
 export type StartOrder = readonly (readonly number[])[];
 
 /**
- * A run in which `--why-not` made one of its proposed changes smaller, or left it out. The server loses this run, so
- * the full change is needed.
+ * A simulation with one of the changes that `--why-not` proposes reduced or left out. The server loses in it, which
+ * shows that the full change is needed.
  */
 export interface Attempt {
   /** The proposed change that this run made smaller or left out. */
   readonly change: ChangeFact;
-  /** The value of `change` after it was made smaller, or null if this run left it out. */
+  /** The reduced version of `change` that this simulation used, or null if the change was left out. */
   readonly instead: ChangeFact | null;
   /** All changes of this run, in `--what-if` syntax. Empty for the unchanged scenario. */
   readonly text: string;
@@ -48,7 +48,7 @@ export interface Attempt {
 
 /** Why `--why-not` found no change to the scenario that makes the server win. */
 export type NoChange =
-  /** The input is a log of real servers, which cannot be run again. */
+  /** The input is a log of real servers, so there is no scenario to simulate with changes. */
   | "log"
   /** No leader was elected, so there was no election to win. */
   | "no-election"
@@ -70,7 +70,8 @@ export type SmallestChange =
       /** The result of running the scenario with the changes that make the server win. */
       readonly after: ExplainedRun;
       /**
-       * Runs with slightly smaller changes. The server loses each of them, which shows that the changes are minimal.
+       * Simulations with one of the proposed changes reduced or left out. The server loses in each, which shows that
+       * every change is needed.
        */
       readonly attempts: readonly Attempt[];
     }
@@ -81,7 +82,8 @@ export type SmallestChange =
       readonly changes: readonly ChangeFact[];
       readonly text: string;
       /**
-       * The result of the run with `changes`, including why the server still loses. Absent if there was no such run.
+       * The result of simulating the scenario with `changes`, including why the server still loses. Absent if it was
+       * not simulated.
        */
       readonly after?: Pick<Explanation, "servers" | "answer"> & { readonly loss: Loss };
     };

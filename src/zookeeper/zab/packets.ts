@@ -47,7 +47,8 @@ export type ZabEffect =
   /** The server must start a new election. */
   | { readonly kind: "leave"; readonly reason: "leader-behind" | "zxid-rollover" }
   /**
-   * The server writes an epoch file. If it is a leader choosing a new epoch, `heard` has each server's acceptedEpoch.
+   * The server writes its acceptedEpoch or currentEpoch file. When a leader chooses a new epoch, `heard` lists the
+   * acceptedEpoch values that it considered.
    */
   | {
       readonly kind: "epoch";
@@ -69,7 +70,10 @@ export type ZabEffect =
       readonly from: bigint;
       readonly zxid: bigint;
       readonly discarded: TransactionLog;
-      /** Transactions that end up in the data tree but not in the log, after a TRUNC or from a snapshot. */
+      /**
+       * Transactions that the learner has in its data tree but not in its transaction log, after a TRUNC or from a
+       * snapshot.
+       */
       readonly inTree: TransactionLog;
       readonly received: TransactionLog;
     }

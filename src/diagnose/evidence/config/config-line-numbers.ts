@@ -16,7 +16,8 @@ export class SourceText {
   readonly #parts: readonly { readonly file: string; readonly lines: readonly string[] }[];
 
   constructor(main: NamedText, override?: NamedText) {
-    // Mask secrets in the whole file at once, because a secret's key and value can be on different lines.
+    // Each file's text is masked before it is split into lines, because a secret's key and value can be on different
+    // lines.
     const texts = override ? [main, override] : [main];
     this.#parts = texts.map(({ file, text }) => ({ file, lines: splitLines(maskSecrets(text)) }));
   }

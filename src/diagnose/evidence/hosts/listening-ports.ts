@@ -23,7 +23,9 @@ export interface PortListing {
    * other ports.
    */
   readonly coversPort: (port: number) => boolean;
-  /** The line with the command, or the first line of output if the input lacks the command. */
+  /**
+   * The input line to quote for this port listing: the netstat, ss or lsof command, or else its first line of output.
+   */
   readonly evidence: Evidence;
 }
 
@@ -55,7 +57,8 @@ export function readPortListings(document: Document): PortListing[] {
   let listeners: Listener[] | undefined;
   let firstLine: Evidence | undefined;
   const endListing = (isWhole: boolean) => {
-    // Trust an empty output only if a shell prompt follows it. Otherwise the user may just not have copied the output.
+    // Accept a netstat, ss or lsof command with no listening ports only if a shell prompt follows it (`isWhole`).
+    // Otherwise the user may not have copied its output.
     if (firstLine && listeners && (isWhole || listeners.length > 0))
       found.push({ host, listeners, coversPort: coveredPorts(commandLine, listeners), evidence: firstLine });
     [commandLine, listeners, firstLine] = [undefined, undefined, undefined];
@@ -102,7 +105,8 @@ function coveredPorts(commandLine: string | undefined, listeners: readonly Liste
         );
   const kept = words.filter((word) => !/(?:^| )-v\b|LISTEN/i.test(word)).join(" ");
   const numbers: readonly string[] = kept.match(/\d+/g) ?? [];
-  // A missing port proves nothing, unless the command lists all listening ports.
+  // A port that is absent from the output counts as closed only if the command (such as `netstat -l`) lists all
+  // listening ports.
   const listsAllListeners =
     commandLine !== undefined && includesListeners.test(commandLine) && !filtersRows.test(commandLine);
   if (!listsAllListeners) return (port) => listeners.some((one) => one.port === port);

@@ -47,7 +47,7 @@ export function readManualKills(document: Document): ManualKill[] {
   );
   return commands.slice(-maxKills).flatMap(({ line, at }): ManualKill[] => {
     const host = document.hostAt(at);
-    // Check only the later output of the same host, because the other hosts may still work.
+    // The terminal lines that follow the kill command on the same host. Servers on other hosts may still be running.
     const below = lines.filter((_, other) => other > at && document.hostAt(other) === host);
     if (below.some((one) => serverStarted.test(one)) || !below.some((one) => noResponse.test(one))) return [];
     const above = lines.slice(0, at);
@@ -76,8 +76,8 @@ function numbersIn(line: string): readonly string[] {
 }
 
 /**
- * Finds a command such as `lsof -i:2181` that the user ran before killing a process. Returns the port and the possible
- * process ids (all numbers in the output).
+ * Finds the port lookup, such as `lsof -i:2181`, that a user ran before a kill command. Returns the port, and the
+ * numbers in the lookup's output as possible process ids (`holders`).
  */
 function findPortLookup(line: string, above: readonly string[]): { port: number | null; holders: readonly string[] } {
   const portInCommand = portLookup.exec(line)?.[1];

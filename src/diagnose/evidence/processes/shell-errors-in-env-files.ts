@@ -15,7 +15,10 @@ export interface EnvScriptError {
 
 const shellError =
   /(?:^|[\s|])((?:\/|\.\.?\/)?[^\s:|]*(?:\.env|env\.sh|\/etc\/(?:default|sysconfig)\/[^\s:]+|profile|\.bashrc)): line \d+: (\S.*)$/;
-/** Matches output which shows that zkServer.sh continued after it read its environment files. */
+/**
+ * Matches a startup message of zkServer.sh or the server. Such a message shows that an earlier shell error did not stop
+ * the script.
+ */
 const startContinues =
   /JMX enabled by default|^.{0,80}Using config: |Starting zookeeper \.\.\.(?!.*FAILED)|Reading configuration from: /;
 

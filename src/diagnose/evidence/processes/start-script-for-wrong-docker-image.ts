@@ -5,7 +5,7 @@ export interface ImageMismatch {
   readonly file: string;
   /** The container image, such as "zookeeper:3.4.13", or "" if the text does not show it. */
   readonly image: string;
-  /** The path at which the script expects ZooKeeper, or "" if the text does not show it. */
+  /** The ZooKeeper path in the Java classpath of the container's start script, or "" if the input does not show it. */
   readonly path: string;
 }
 

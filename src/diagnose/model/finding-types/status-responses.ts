@@ -1,20 +1,21 @@
 /** Findings from responses to four-letter words and from the AdminServer. */
 export type StatusFinding =
   /**
-   * A server reports that it is not serving, usually because it has no leader. If `isUp` is false, the server may not
-   * be running at all. `hosts` lists the servers whose id is unknown.
+   * A server answers a status command with "not serving", usually because it has no leader.
+   * - `isUp`: false if the server may not be running at all
+   * - `hosts`: the host names of servers whose id is unknown
    */
   | {
       readonly kind: "not-serving";
       readonly isUp: boolean;
       readonly hosts: readonly string[];
       /**
-       * Present if the server served clients until it restarted, and logged no error. The value is the time of that
-       * restart.
+       * The time of the server's restart. Present only if the server served clients until that restart and logged no
+       * error.
        */
       readonly restartedAt?: string;
     }
-  /** A pod or container is running, but is not ready. `hosts` has the servers whose id is unknown. */
+  /** A server's pod or container is running, but is not ready. Servers whose id is unknown are named in `hosts`. */
   | { readonly kind: "not-ready"; readonly hosts: readonly string[] }
   /**
    * A leader reports that some followers are not synchronized. `synced` is the number of synchronized followers, and
@@ -27,8 +28,10 @@ export type StatusFinding =
       readonly voters: number;
     }
   /**
-   * Servers with the same `zxid` have different numbers of znodes. `nodes` is this server's count, and `usual` is the
-   * count of the leader or of most servers. `hosts` lists the servers whose id is unknown.
+   * A server has a different number of znodes than other servers with the same `zxid`.
+   * - `nodes`: this server's znode count
+   * - `usual`: the count of the leader or of most servers
+   * - `hosts`: the host names of servers whose id is unknown
    */
   | {
       readonly kind: "znodes-differ";
@@ -37,7 +40,7 @@ export type StatusFinding =
       readonly usual: number;
       readonly zxid: string;
     }
-  /** There is no response on these ports. An empty `ports` means the client port. */
+  /** A server does not answer a status command on the given `ports`. An empty list means the client port. */
   | {
       readonly kind: "no-answer";
       readonly hosts: readonly string[];
@@ -45,13 +48,16 @@ export type StatusFinding =
       /** Whether the connections are dropped by the network, rather than refused by the host. */
       readonly blocked: boolean;
       /**
-       * Present if too few servers respond to form a quorum. `sids` lists the remaining voters. `need` is the quorum
-       * size, and `of` is the total number of votes.
+       * Present if the voters that are left are too few for a quorum.
+       * - `sids`: the voters that are left
+       * - `need`: the votes needed for a quorum
+       * - `of`: the total number of votes
        */
       readonly left?: { readonly sids: readonly number[]; readonly need: number; readonly of: number };
     }
   /**
-   * The status that servers report. `host` is the host that was queried, or "" if unknown; `sid` is null if unknown.
+   * The servers' answers to a status command such as `srvr`. In each answer, `host` is the queried host ("" if
+   * unknown), and `sid` is null if unknown.
    */
   | {
       readonly kind: "answer";
@@ -62,7 +68,10 @@ export type StatusFinding =
         /** The server's leader, if reported. */
         readonly leader: number | null;
         readonly zxid: string | null;
-        /** Present if the server leads with leaderServes=no, and so reports that it is not serving. */
+        /**
+         * Present if the server is a leader that accepts no clients (leaderServes=no). Such a leader reports that it is
+         * not serving.
+         */
         readonly mute?: true;
       }[];
     };

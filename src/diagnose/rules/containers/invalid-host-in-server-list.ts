@@ -38,7 +38,8 @@ function findWildcardPeers(
   const ports = new Set(wildcardLines.flatMap(({ endpoints }) => endpoints.map(({ electionPort }) => electionPort)));
   const isOneHost = wildcardLines.length === all.length && ports.size === wildcardLines.length;
   const others = wildcardLines.filter(({ id }) => id !== owner);
-  // Skip containers, which `findUnusableHosts` checks, and ensembles that run on one host.
+  // Do not report 0.0.0.0 in a container's configuration (`findUnusableHosts` checks those), or if all servers run on
+  // one host.
   if (neighbours !== undefined || ignored !== undefined || isOneHost || wildcardLines.length < 2) return [];
   const ids = others.map(({ id }) => id);
   const hosts = [...new Set(others.flatMap(({ endpoints }) => endpoints.map(({ host }) => host)))];
@@ -82,15 +83,16 @@ function findUnusableHosts(config: ConfigFile, { myids, configs }: Facts): Wrong
   if (!neighbours) return [];
   const known = neighbours === "untold" ? [] : neighbours;
   const configsInSameFile = configs.filter((one) => one.origin === config.origin);
-  // If this file defines fewer containers than there are servers, an unknown host may be a container in another file.
+  // The list of container names may be incomplete if this file defines fewer containers than the ensemble has servers.
   const areNamesUnknown = neighbours === "untold" || configsInSameFile.length < config.servers.size;
   const owner = findConfigOwner(config, myids, configs);
-  // Accept IP addresses, qualified names and variables, because they cannot be checked against the container names.
+  // A host in a `server.N` line should be a container's name. IP addresses, qualified names and variables cannot be
+  // checked, so they pass.
   const isKnown = (host: string) => areNamesUnknown || known.includes(host) || /[.:$]/.test(host);
   return [...config.servers.values()].flatMap(({ id, endpoints, evidence }): WrongHost[] => {
     const host = endpoints.map((one) => one.host).find((one) => containerLocalAddress.test(one) || !isKnown(one));
-    // A container may use a local address in its own server line. If the container's id is unknown, allow 0.0.0.0 in
-    // any line.
+    // A local address such as localhost is valid in the container's own `server.N` line. If the container's server id
+    // is unknown, any line with 0.0.0.0 may be its own.
     if (
       host === undefined ||
       (containerLocalAddress.test(host) && (id === owner || (owner === undefined && isWildcard(host))))

@@ -16,7 +16,8 @@ export const harmlessRule: Rule<"harmless"> = {
   basis: "observed",
   stage: "late",
   check: (facts, { reported }) => {
-    // Mention harmless messages only if there is no real problem and no client log.
+    // Point out log lines that only look like errors, unless the diagnosis found a real problem or includes a client's
+    // log.
     if (!areAllNotes(reported) || facts.clients.length > 0) return [];
     return findHarmlessLines(
       [...facts.logsWithoutElections, ...facts.logTails],
@@ -38,7 +39,7 @@ const patterns: readonly (readonly [Harmless, RegExp])[] = [
   ["expiry", /Expiring session 0x[\da-f]+, timeout of \d+ ?ms exceeded/],
   // A connection closed without a session, as after a four-letter word (NIOServerCnxn.closeSock, up to 3.5).
   ["command", /\(no session established for client\)/],
-  // A peer may not have started yet (QuorumCnxManager.initiateConnection).
+  // This connection error is harmless if the other server has not started yet (QuorumCnxManager.initiateConnection).
   ["early", /Cannot open channel to \d+ at election address/],
   // The AdminServer did not start. A member of an ensemble continues without it (QuorumPeer.start, AdminServerFactory).
   ["admin", /Problem starting AdminServer(?! on address)|Unable to (?:start JettyAdminServer|load jetty)/],
@@ -48,7 +49,8 @@ const patterns: readonly (readonly [Harmless, RegExp])[] = [
 const minRepeats = 2;
 
 /**
- * Returns one note for each kind of harmless message in short logs. Skips messages that another finding already quotes.
+ * Finds log lines that look like errors but are harmless, and returns one note per kind. Skips a kind if another
+ * finding already quotes one of its lines.
  *
  * @param hasLeader whether the input shows a leader with a quorum
  */
@@ -72,8 +74,8 @@ function findHarmlessLines(
     const sids = [...new Set(group.flatMap(({ sid }) => sid ?? []))];
     const [{ what, evidence: first }] = group;
     const finding = findingFromFiles("note", sids, [first], { kind: "harmless", what });
-    // A failed connection to a peer (`early`) counts as harmless only in a short excerpt. In a longer log, the peer may
-    // really have stopped.
+    // "Cannot open channel" (`early`) is reported as harmless only in a short log excerpt. In a longer log, the peer
+    // may really have stopped.
     const shouldReport = isShortExcerpt || what === "admin" || (what !== "early" && group.length >= minRepeats);
     const isShown = group.some(({ evidence: { file, line } }) => shown.has(`${file}:${line}`));
     return !shouldReport || isShown ? [] : [{ ...finding, count: group.length }];

@@ -43,7 +43,7 @@ function groupByPeriod(logs: readonly ServerLog[]): ServerLog[][] {
  * empty list.
  */
 function findNonOverlappingLogs({ logs }: Pick<Facts, "logs">): ServerLog[] {
-  // Skip logs without dates. Also skip logs with only warnings, because they can be silent for hours.
+  // Compare only logs that have dates and INFO lines. A log with only warnings can have gaps of hours.
   const dated = logs.filter(
     ({ sid, first, hasInfoLines }) => isKnownSid(sid) && hasInfoLines && (first.ms ?? 0) > firstDatedMs,
   );

@@ -8,7 +8,9 @@ import { numberSteps } from "../../shared-messages/language-independent/data-rec
 import { shortenFileLabels } from "../../shared-messages/language-independent/format-addresses.ts";
 import type { Messages } from "../../shared-messages/message-catalog-type.ts";
 
-/** Returns two steps that fix a container's id: apply `correction`, and then remove the old myid file. */
+/**
+ * Returns instructions for correcting the server id of a container: apply `correction`, then remove the old myid file.
+ */
 function recreateMyid(sids: readonly number[], correction: string): string {
   return numberSteps([
     correction,

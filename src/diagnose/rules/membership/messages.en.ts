@@ -13,7 +13,10 @@ const refusals = {
   quorum: "too few of the new members are connected and up to date",
 };
 
-/** Returns whether a server reports its own id as unknown. This means that it is missing from its own server list. */
+/**
+ * Returns whether the unknown server id (`stranger`) belongs to the server that reports it. That server is then missing
+ * from its own server list.
+ */
 const isRemoved = (sids: readonly number[], stranger: number) => sids.length === 1 && sids[0] === stranger;
 
 export const messages: Messages<

@@ -22,7 +22,7 @@ export const unreachableRule: Rule<"unreachable"> = {
   recovery: ["closing-status"],
   check: (facts) => findingsOf("unreachable", connectionFindings, facts),
   basis: "observed",
-  // A short connection failure is a problem only if the peer never came back. Only a complete log can show that.
+  // If connections to a peer failed only briefly, the complete log is needed to see whether the peer came back.
   needsWholeLog: (finding) => durationMs(finding) < graceMs,
   servers: { involved: sidsAndPeers, absent: peersOf },
   enrich: (finding, facts, all) => ({
@@ -95,8 +95,8 @@ export const unreachableRule: Rule<"unreachable"> = {
 };
 
 /**
- * After IP addresses change, a server may connect to its peers but never get a connection back, because they still use
- * its old address. Returns those peers, so that one finding about the changed address can name them.
+ * Returns extra details for a finding about changed IP addresses: which servers get no connection back, and from which
+ * peers. Those peers probably still use the old address.
  */
 function findPeersNotConnectingBack(
   finding: FindingOf<"unreachable">,
@@ -122,8 +122,8 @@ function isUnreachableAcrossPartition(
 }
 
 /**
- * Returns whether `one` ("S1 cannot reach S2") only mirrors `other` ("S2 cannot reach S1"). The report keeps the
- * finding with more servers, or else the earlier one.
+ * Returns whether the finding `one` ("S1 cannot reach S2") can be dropped because `other` reports the reverse
+ * direction. The finding with more servers is kept, or else the earlier one.
  */
 function coversSameConnections(one: FindingOf<"unreachable">, other: FindingOf<"unreachable">): boolean {
   const isReverse =

@@ -56,8 +56,8 @@ function findUnansweredRequests(facts: Facts): FindingOf<"no-answer">[] {
 }
 
 /**
- * Checks whether the ensemble has lost its quorum because these servers do not respond. If so, returns the remaining
- * voters and the quorum size.
+ * Returns the voters that remain without the `unreachable` servers, if they are too few for a quorum. Otherwise returns
+ * undefined.
  */
 function findRemainingMinority(
   unreachable: readonly StatusResponse[],

@@ -49,8 +49,8 @@ function mergeEmptyLogs(
 }
 
 /**
- * If a server's log shows one data problem and its data folder shows another, they usually have one cause and become
- * one finding. The problems listed here are never merged with a different problem.
+ * Data problems that are never merged with a different problem. Other problems in a server's log and data folder
+ * usually have one cause, so they become one finding.
  */
 const unmergedProblems: ReadonlySet<DatabaseProblem> = new Set([
   "current-epoch",
@@ -115,8 +115,8 @@ function findDataProblem(epochs: readonly EpochFile[], files: readonly DataFile[
       ...{ problem: "cut-short", reason: empty.evidence.file, evidence: [empty.evidence] },
       ...(empty.which === "log" && { empty: [empty.name] }),
     };
-  // Report a missing snapshot only if the epoch files were given too. Otherwise the user probably gave only part of the
-  // folder.
+  // A data folder with only transaction logs lacks its snapshot. But without epoch files, the user probably supplied
+  // only part of the folder.
   const isSnapshotMissing = epochs.length > 0 && files.every(({ which }) => which === "log");
   return isSnapshotMissing
     ? { problem: "no-snapshot", reason: newest.evidence.file, evidence: [newest.evidence] }

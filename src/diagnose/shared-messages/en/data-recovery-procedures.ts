@@ -19,7 +19,7 @@ export function nameServers(sids: readonly number[], hosts: readonly string[] = 
   return list([...(sids.length > 0 ? [servers(sids)] : []), ...hosts]) || "the affected server";
 }
 
-/** The advice that follows "restart the servers", so that the ensemble keeps its quorum. */
+/** A phrase to append to "restart S1 and S2". Restarting one server at a time keeps the quorum. */
 export const oneAtATime = "one at a time (while there is a leader, wait for each server to rejoin)";
 
 /** Returns an instruction such as "restart S1", with advice on how to keep the quorum. */
@@ -53,14 +53,14 @@ export function resyncFromLeader(
 }
 
 /**
- * Returns the steps that copy one server's data to all servers.
+ * Returns instructions for replacing the data of all servers with one server's data.
  *
- * - The other servers must be emptied. A leader compares only zxids, so it would not notice different data
+ * - The user must empty the other servers, because a leader compares only zxids and would not notice different data
  * (`LearnerHandler.syncFollower`).
- * - At first, only the smallest quorum starts. More empty servers could elect an empty leader.
+ * - The user first starts just enough servers for a quorum, so that the empty servers cannot elect one of themselves.
  *
- * @param source the server whose data is kept, or a step that says how to choose it
- * @param change a step to take while all servers are stopped
+ * @param source the server whose data is kept, or an instruction for choosing it
+ * @param change an instruction to follow while all servers are stopped
  */
 export function rebuildFrom(source: number | string, change = ""): string {
   const name = typeof source === "number" ? `S${source}` : "the source server";
@@ -119,7 +119,9 @@ export function rescueOverwritten(finding: Overwritten): string {
   return `Act now: the older files of S${sid} hold the data until they are purged. Writes made since the loss will not be in the restored data, only in the safety copies that you make below.${steps}${mixed}`;
 }
 
-/** Returns the steps for changing single files in a server's data folders. */
+/**
+ * Returns numbered instructions: stop the servers, back up their data folders, make the `change`, and start them again.
+ */
 function changeFiles(sids: readonly number[], change: string): string {
   const name = nameServers(sids);
   return numberSteps([
@@ -144,8 +146,8 @@ export function sortDataFiles(sids: readonly number[]): string {
 }
 
 /**
- * Returns the steps to load a transaction log that lacks some transactions. They use an older release, which does not
- * check for that.
+ * Returns instructions for starting a server whose transaction log has a gap. They use an older ZooKeeper release,
+ * which ignores gaps.
  */
 export function loadLogWithGap(sids: readonly number[]): string {
   return `Releases up to 3.9.3 read such a log to its end and write a new snapshot. The missing transactions stay lost.${changeFiles(sids, `Switch ${nameServers(sids)} to 3.9.3, or to its previous version, for one start.`)}`;
@@ -161,8 +163,8 @@ export function restoreFromBackup(sids: readonly number[], { isLogDamaged }: { i
 }
 
 /**
- * The last steps of a fix that leaves some servers without data. Only a few of those servers start at first, so that
- * they cannot elect a leader without the data.
+ * The final instructions of a fix that leaves some servers without data. Most of these empty servers start last, so
+ * that they cannot elect an empty leader.
  */
 const startEmptyServersLast = [
   "Start every server that has data, if not running. Then start only as many of the empty servers as are needed for a quorum: more could elect a leader without the data.",

@@ -103,8 +103,8 @@ export const withQuorumState = (text: string, standing: QuorumState) => {
 };
 
 /**
- * Returns the firewall command that opens the ports known to be blocked, or else all required ports. If only one
- * required port is known, it is the election port, so the text adds a reminder about the quorum port.
+ * Returns the firewall command that opens `blockedPorts`, or `requiredPorts` if no port is known to be blocked. If
+ * `requiredPorts` has only the election port, adds a reminder to open the quorum port too.
  */
 export const openPortsFix = (
   requiredPorts: readonly number[] = usualPorts,

@@ -136,9 +136,7 @@ export function findWrittenRecords(records: readonly IndexedEvent<"records">[]):
   return { appended, committed, commitEvents, uncommitted: [...waiting.values()].flat() };
 }
 
-/**
- * Some writes are still uncommitted when their scenario step ends (`waiting`). Returns those that are committed later.
- */
+/** Returns the uncommitted Kafka writes in `waiting` that a later event in `after` commits. */
 export function findCommittedLater(
   waiting: readonly IndexedEvent<"records">[],
   after: readonly IndexedEvent<"records">[],

@@ -19,7 +19,7 @@ export function areSessionsStable(
   return (
     sessions.size === up.length &&
     up.every(({ sid, client: { session, suspended, timeoutMs } }) => {
-      // Check that the reply to each ping arrives before the client's read timeout.
+      // A ZooKeeper client keeps its session only if the reply to each ping arrives before its read timeout.
       const inTime = pingIntervalMs(timeoutMs) + 2 * latencyMs < readTimeoutMs(timeoutMs);
       const alive = session !== null && sessions.get(session)?.sid === sid && !suspended;
       return alive && inTime && reachable(sid, "zookeeper");

@@ -78,7 +78,8 @@ function translateKeys(object: Data): Record<string, unknown> {
   return Object.fromEntries(
     Object.entries(object).map(([name, value]) => {
       const other = translateName(name);
-      // If the English field is also present, keep the Chinese name. Validation then reports it as an unknown field.
+      // If a scenario has a field under both its Chinese and its English name, do not translate it. Validation then
+      // reports the Chinese name as unknown.
       return [other !== name && Object.hasOwn(object, other) ? name : other, value];
     }),
   );

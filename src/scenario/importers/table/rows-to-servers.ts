@@ -58,7 +58,7 @@ export function tableToDescription(written: Table, file: string): Description {
     const isDuplicate = matchColumnName(cell.text) && header.cells.slice(0, at).some(({ text }) => text === cell.text);
     if (isDuplicate) report(cell, ["givenTwice", quote(cell.text)]);
     const known = matchColumnName(cell.text)?.column;
-    // Warn only about unknown columns. Skip a column that has no name, is used, or repeats a known field.
+    // Do not warn about a table column that has no heading, is read, or names a known server field.
     if (cell.text === "" || columns[at] || columnFields.some((field) => field === known)) continue;
     const fault = known ? undefined : unknownNameErrorCode("field", cell.text, columnFields);
     if (fault?.[0] === "unknownNear") report(cell, fault);
@@ -78,8 +78,8 @@ export function tableToDescription(written: Table, file: string): Description {
       columns.flatMap((column, at) => {
         const { text = "" } = cells[at] ?? {};
         if (!column || (text === "" && !isRequiredCell(column, isUsed[at]))) return [];
-        // Pass null for an empty epoch cell, so that validation reports it. A default epoch could be wrong, because
-        // merged spreadsheet cells also look empty.
+        // An empty epoch cell becomes null, which validation rejects. The cell may be part of a merged spreadsheet
+        // cell, so a default epoch could be wrong.
         return { column, name: header.cells[at]?.text ?? "", value: text === "" && column === "epoch" ? null : text };
       }),
     );
@@ -104,7 +104,7 @@ export function tableToDescription(written: Table, file: string): Description {
       const cell = (row ?? header).cells[at] ?? (row ?? header).cells[0];
       const place = { file, line: cell?.line ?? header.line, column: cell?.column ?? 1 };
       if (!row) return { ...place, ...pathToLocation(path) };
-      // Name the column in the error. Errors in the sid column do not need this, because they already mention the sid.
+      // Use the column's heading as the error's path, except in the sid column, whose errors already mention the sid.
       const { text = "" } = header.cells[at] ?? {};
       return text === "" || columns[at] === "sid" ? place : { ...place, path: text };
     },
@@ -140,15 +140,18 @@ function expandSidRange(row: Row, at: number): readonly Row[] {
   return sids.map((sid) => ({ ...row, cells: cellsForSid(sid) }));
 }
 
-/** Returns true if every server needs a value in this column. `isUsed` says whether any server has one. */
+/**
+ * Returns true if this column of a user's server table must not have empty cells. `isUsed` is true if any of its cells
+ * has a value.
+ */
 function isRequiredCell(column: Column, isUsed: boolean | undefined): boolean {
   return column === "zxid" || (isUsed === true && ["epoch", "counter", "isUp"].includes(column));
 }
 
 /**
- * Replaces the columns that should not be read with undefined. These are:
- * - a status column, such as "down", with a cell that is not understood
- * - a column of zxid counters (the 8 in `1:8`), unless the zxids must be built from it and an epoch column
+ * Returns the columns of a user's server table, with undefined in place of each column that must be ignored:
+ * - a status column, such as "down", with a cell that cannot be parsed
+ * - a column of zxid counters (the 8 in `1:8`), unless the table has an epoch column and no zxid column
  */
 function keepUsableColumns(columns: Columns, { rows }: Table): Columns {
   const needsCounter = columns.includes("epoch") && !columns.includes("zxid");
@@ -156,7 +159,8 @@ function keepUsableColumns(columns: Columns, { rows }: Table): Columns {
     if (column === "counter") return needsCounter ? column : undefined;
     if (!isStatusColumn(column)) return column;
     const given = rows.map(({ cells }) => cells[at]?.text ?? "");
-    // In a column such as "is up", an empty cell means "no". But if other cells say "no", its meaning is unclear.
+    // An empty cell in an "is up" column normally means that the server is down. That is ambiguous if other cells say
+    // so explicitly.
     const isAmbiguous =
       column === "isUp" && given.includes("") && given.some((text) => text && parseStatusCell(column, text)?.isDown);
     return !isAmbiguous && given.every((text) => parseStatusCell(column, text)) ? column : undefined;
@@ -177,7 +181,8 @@ function serverRows({ rows }: Table, columns: Columns, report: (cell: Cell, faul
   return rows.slice(0, second === -1 ? undefined : second).filter((row) => {
     if (row.cells.some(({ text }) => summaryRowLabel.test(text))) return false;
     if (row.isSeparated || typeof parseCellValue("sid", row.cells[sid]?.text ?? "") === "number") return true;
-    // Ignore ordinary text below the table. Report a setting such as `leader: 3`, because the user expects it to work.
+    // This line below the table is not a server. Report it if it looks like a setting (`leader: 3`), so that it is not
+    // silently ignored.
     const [first] = row.cells;
     if (first && !cell && /^[\w-]+\s*[:=]/.test(first.text)) report(first, unexpectedCellError(first));
     return false;

@@ -6,10 +6,10 @@ interface LastWrite {
 }
 
 /**
- * Tracks the zxid of each server's last transaction.
+ * Tracks the zxid of each server's last transaction throughout a trace.
  *
- * After synchronizing, a server can have a zxid such as `0x200000000`. That is the start of an epoch, not a
- * transaction, so the zxid of its leader's last transaction is used instead.
+ * After synchronizing, a server can have a zxid such as `0x200000000`, which only marks the start of an epoch. The
+ * leader's last transaction is tracked in its place.
  */
 export function trackLastWrites(view: ZooKeeperView): ServerTimeline<LastWrite> {
   const now = new Map(view.trace.header.cluster.servers.map(({ sid, zxid }) => [sid, zxid]));

@@ -2,7 +2,7 @@
 export const en = {
   title: "The rules of ZooKeeper's leader election",
   source: "FastLeaderElection, as implemented in version 3.8",
-  /** The summary for beginners at the top of the page. */
+  /** A summary of the election rules for beginners, shown first on the rules page. */
   first: [
     "Each server first votes for itself: its id (sid) and its last write (zxid).",
     "It adopts any better vote: higher epoch, then higher zxid, then higher sid.",

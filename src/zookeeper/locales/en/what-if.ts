@@ -4,9 +4,9 @@ import type { NoChange } from "../../what-if/result-types.ts";
 
 /** One change to a scenario, with its values formatted for display. */
 export interface ChangeText {
-  /** What was changed. "stays" means that a server no longer goes down during the run. */
+  /** The part of the scenario that was changed. "stays" means that a server no longer goes down during the run. */
   readonly field: "zxid" | "epoch" | "electionEpoch" | "weight" | "group" | "role" | "up" | "stays" | "down" | "start";
-  /** The sid of the changed server, or undefined if the sentence should call it "it". */
+  /** The sid of the server that the change applies to. Undefined if the message refers to that server as "it". */
   readonly other: number | undefined;
   readonly value: string;
   /** The original value; null if there was none. */
@@ -20,12 +20,15 @@ export type ActionText =
   /** The server joined a newer election and cast this vote in it. */
   | { readonly kind: "election"; readonly epoch: number; readonly vote: string }
   | { readonly kind: "decides" | "joins" | "keeps"; readonly leader: number }
-  /** The server was down, cast no vote (`silent`), or chose no leader (`undecided`). */
+  /** The server did not act in this run: it was `down`, cast no vote (`silent`), or chose no leader (`undecided`). */
   | { readonly kind: "down" | "silent" | "undecided" };
 
 /** The moment at which a `--what-if` run first differs from the original run, such as "in round 2 of step 3". */
 export interface FirstDifferenceText {
-  /** The scenario step, counted from 1. Outside any step, `afterMs` is set instead. */
+  /**
+   * The scenario step (counted from 1) in which the two runs first differ. Undefined outside any step; `afterMs` is
+   * then set.
+   */
   readonly step: number | undefined;
   readonly afterMs: number | undefined;
   readonly round: number | undefined;
@@ -54,8 +57,7 @@ function changeText({ field, other, value, was }: ChangeText): string {
 }
 
 /**
- * To show that a suggested change is needed, the output says who leads with a smaller change or none. This builds the
- * start of that sentence, such as "with zxid 7" or "if it is not up".
+ * Describes a smaller version of a change that `--why-not` suggests, such as "with zxid 7" or "if it is not up".
  *
  * @param instead the smaller value, or null if the change is left out
  */
@@ -165,7 +167,7 @@ export const en = {
   columns: {
     asItIs: "original",
     changed: (changes: string) => `with ${changes}`,
-    /** Used instead of a heading such as "with 4.zxid=9" if that is too long for the column. */
+    /** The short heading of the `--what-if` run's column, used if a heading such as "with 4.zxid=9" is too long. */
     long: "changed",
   },
   rows: {

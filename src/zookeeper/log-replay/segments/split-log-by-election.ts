@@ -9,8 +9,8 @@ const maxElectionBatchSize = 50_000;
 const sameLeaderLossMs = 1000;
 
 /**
- * A log record. `inferredLooking` is set if the record shows another server, whose log is missing, asking who the
- * leader is.
+ * A log record, with what it reveals about a server whose own log is missing. `inferredLooking` is set if that server
+ * appears to be LOOKING.
  */
 export interface AnnotatedRecord extends TimedRecord {
   readonly inferredLooking?: InferredLooking;
@@ -18,7 +18,7 @@ export interface AnnotatedRecord extends TimedRecord {
 
 /** Receives log records, one election at a time. */
 export interface SegmentSink {
-  /** Receives the next batch of log records, in chronological order. A long election may arrive in several batches. */
+  /** Receives the next batch of an election's log records, in chronological order. */
   addRecords(records: readonly AnnotatedRecord[]): void;
   /** Signals that the next log records belong to a new election. */
   endSegment(): void;
@@ -35,7 +35,9 @@ export class Segmenter {
   /** The servers that have logged their state since they last started. */
   readonly #hasLoggedState = new Set<number>();
   readonly #lookingTracker: InferredLookingTracker;
-  /** The start time of the current election in ms, if a server with a missing log started it. Otherwise -Infinity. */
+  /**
+   * The time in ms at which a server without a log appeared to start the current election, or -Infinity if none did.
+   */
   #inferredStartMs = Number.NEGATIVE_INFINITY;
   #leader: number | undefined;
   /** True if an election is about to start or in progress. */
@@ -51,15 +53,16 @@ export class Segmenter {
     const inferredLooking = this.#lookingTracker.classifyRecord(timed);
     const opens = this.#startsElection(timed);
     if (!this.#isElectionOpen && (opens || inferredLooking === "first")) {
-      // A server with a missing log may have started voting just before. It probably lost the same leader, so treat
-      // both as one election.
+      // If a server whose log is missing began voting just before this record, both servers probably lost the same
+      // leader. Treat that as one election.
       const isSame = timed.ms - this.#inferredStartMs <= sameLeaderLossMs;
       if (!isSame) {
         this.#flush();
         this.#sink.endSegment();
       }
       this.#inferredStartMs = opens ? Number.NEGATIVE_INFINITY : timed.ms;
-      // A vote from a server with a missing log is not yet an election. That server may just join the existing leader.
+      // Do not open an election just because a server without a log sent a vote. That server may only be joining the
+      // existing leader.
       this.#isElectionOpen = opens;
     }
     this.#trackLooking(timed);
@@ -67,7 +70,9 @@ export class Segmenter {
     if (this.#records.length >= (this.#isElectionOpen ? maxElectionBatchSize : maxIdleBatchSize)) this.#flush();
   }
 
-  /** Flushes the buffered records unless an election is in progress. Returns true if it flushed. */
+  /**
+   * Passes the buffered log records to the sink and returns true. During an election, does nothing and returns false.
+   */
   pause(): boolean {
     if (!this.#isElectionOpen) this.#flush();
     return !this.#isElectionOpen;
@@ -83,8 +88,8 @@ export class Segmenter {
     if (entry.kind === "look" || entry.kind === "left") return true;
     if (entry.kind === "exit" && sid === this.#leader) return true;
     if (entry.kind === "notification") return entry.myState === "LOOKING" && !this.#hasLoggedState.has(sid);
-    // When the leader dies, the others start an election. But if its death shows only when a server starts up, the
-    // whole ensemble was down and no server is electing yet.
+    // The leader's death starts an election, unless a server's startup reveals it. In that case the whole ensemble was
+    // down, so no server is voting yet.
     return entry.kind !== "start" && this.#leader !== undefined && died?.includes(this.#leader) === true;
   }
 
@@ -100,8 +105,8 @@ export class Segmenter {
     if (processNumber === 0) {
       if (entry.kind === "start") this.#hasLoggedState.delete(sid);
       else if (entry.kind === "look" || entry.kind === "state" || entry.kind === "phase") this.#hasLoggedState.add(sid);
-      // A starting server can log notifications just before its LOOKING line, so take those as a sign that it is
-      // LOOKING.
+      // A starting server can log a notification just before it logs that it is LOOKING. Count the server as LOOKING
+      // from that notification.
       const isFirst = entry.kind === "notification" && entry.myState === "LOOKING" && this.#looking.size === 0;
       if (entry.kind === "look" || (isFirst && this.#isElectionOpen && !this.#hasLoggedState.has(sid)))
         this.#looking.add(sid);

@@ -9,8 +9,8 @@ import type { Divergence } from "./mismatch-between-log-and-algorithm.ts";
 export interface ReplayContext {
   verifier: QuorumVerifier;
   /**
-   * Returns the quorum rules that a server uses, and whether it can vote. A server that the others do not list as a
-   * member is assumed to be a voter in its own configuration.
+   * Returns the quorum verifier of server `sid`, and whether that server can vote. A non-member is assumed to be a
+   * voter according to its own configuration.
    */
   electorateOf(sid: number): Pick<ServerConfig, "verifier" | "canVote">;
   readonly timing: ElectionTimeouts;
@@ -20,7 +20,10 @@ export interface ReplayContext {
   /** The epoch that each leader has established, by the leader's sid. */
   readonly established: Map<number, number>;
   decided(ballot: Ballot, t: number, record: LogRecord): void;
-  /** Returns which server, other than `sid`, leads at time `ms`. Looks slightly ahead in the logs. */
+  /**
+   * Returns the sid of a leader other than `sid` at time `ms`, if there is one. Log records shortly after `ms` count
+   * too.
+   */
   leaderBesides(sid: number, ms: number): number | undefined;
   /** Called when a server becomes the leader through a reconfiguration, without an election. */
   handedOver(sid: number, t: number, record: LogRecord): void;
@@ -54,8 +57,8 @@ class Ballots {
   /** Each server's recent votes, oldest first, by sid. */
   readonly bySid = new Map<number, Cast[]>();
   /**
-   * If true, votes are compared only by leader and electionEpoch. This is for a server's final vote, whose peerEpoch
-   * changes when the leader starts its new epoch.
+   * If true, two votes match when they have the same leader and electionEpoch. Final votes need this, because their
+   * peerEpoch changes when the leader starts its epoch.
    */
   readonly #isByLeader: boolean;
 
@@ -69,7 +72,8 @@ class Ballots {
     if (casts.length >= maxKept) casts.splice(0, maxKept / 2);
     const at = this.#indexIn(casts, ballot);
     const known = at < 0 ? undefined : casts.splice(at, 1)[0];
-    // A resent vote keeps the time when it was first sent, because a receiver may have got that first copy.
+    // If the server resends a vote in the same round, keep the original send time: a receiver may have got the first
+    // copy.
     casts.push(known?.round === round ? known : { vote: ballot.vote, electionEpoch: ballot.electionEpoch, round, t });
   }
 
@@ -122,8 +126,8 @@ export class CastVoteRegistry {
   }
 
   /**
-   * Returns the round in which server `from` cast this vote. If the logs do not show it, assumes the earliest possible
-   * round.
+   * Returns the voting round in which server `from` cast `ballot`, or the earliest possible round if the logs do not
+   * show it.
    */
   roundOf(from: number, ballot: Ballot): number {
     return this.#cast.get(from, ballot)?.round ?? this.#earliestPossibleRound(from, ballot);

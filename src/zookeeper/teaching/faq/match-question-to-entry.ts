@@ -12,7 +12,7 @@ import type { Token } from "./tokenize.ts";
 type WordCategory = keyof FaqMessages;
 type Meaning = WordCategory | TermId | "epoch";
 
-/** Word categories, such as `how`, that are allowed in every question. */
+/** Word categories, such as `how`, that may appear in a user's question whichever FAQ entry it matches. */
 const neutralMeanings: readonly Meaning[] = ["filler", "how", "what", "needs", "and", "server", "ensemble"];
 
 /** Word categories that may appear in a request for a definition, such as "what is a zxid". */
@@ -94,13 +94,15 @@ function parsePattern(pattern: string): Pattern {
   return pattern.split(" ").map((part) => part.split("|"));
 }
 
-/** The FAQ entries that may be printed below a calculation such as "3 of 7 servers may fail". */
+/**
+ * The ids of the FAQ entries about quorum sizes. One may be printed below an answer such as "3 of 7 servers may fail".
+ */
 const quorumEntryIds: readonly string[] = ["service", "odd", "majority", "two-at-least", "half-survives"];
 const quorumMeanings: readonly Meaning[] = ["howMany", "majority", "fails", "works", "acts", "needs", "tally", "least"];
 
 /**
- * Returns the FAQ entry to print below a computed quorum size. Returns undefined if the question is not about quorum
- * sizes.
+ * Returns the FAQ entry that accompanies the answer to a question such as "how many of 7 may fail". Returns undefined
+ * if the question is not about quorum sizes.
  *
  * @param entry the entry that the question's words match, if any
  */
@@ -129,7 +131,9 @@ export function findClosestFaqEntry(words: readonly Token[]): FaqEntry | undefin
   return best ?? (terms.length > 0 ? { terms: terms.slice(0, maxTerms) } : undefined);
 }
 
-/** Word categories, such as `paxos`, that are so specific that one such word is enough to choose an FAQ entry. */
+/**
+ * Word categories, such as `paxos`, for which a single word in the user's question is enough to choose an FAQ entry.
+ */
 const specificMeanings = "firstStart ties sites grows speed consistent sequence paxos odd leadsNow uncommitted".split(
   " ",
 );

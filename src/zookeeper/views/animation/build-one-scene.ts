@@ -70,7 +70,8 @@ export function buildScene(
     ...scene,
     writes: [...cellStates].map(([sid, { kind }]) => {
       const zxid = lastWrites.of(sid, moment)?.zxid ?? 0n;
-      // Hide a server's last write if it votes with a different zxid, such as 2:0.
+      // The animation hides a server's last write while the server votes with a different zxid, such as the epoch start
+      // 2:0.
       const voteHasOtherZxid = kind === "vote" && ownVotes.of(sid, moment)?.zxid !== zxid;
       return voteHasOtherZxid ? "" : formatElectionTableZxid(zxid, rows.notation);
     }),

@@ -40,8 +40,8 @@ export function describeSubject(
   chapters: readonly Chapter[],
   words: ElectionTableMessages,
 ): string | undefined {
-  // The headline has room for the cause of only one election. Use the one that elected the leader or, without a leader,
-  // the last one. If several leaders were elected, name no cause.
+  // Choose the election whose cause the headline names: the only one that elected a leader, or the last one if the
+  // trace ends without a leader.
   const elections = chapters.flatMap((chapter) => chapter.elections).filter((one) => !isJoinOnly(one));
   const [won, ...others] = elections.filter((one) => findElectedLeader(one) !== undefined);
   const { outcome } = timelineOf(view);
@@ -95,14 +95,17 @@ export function renderLegend(view: ZooKeeperView, frames: readonly Frame[], { wo
     needed,
     ...memberSentences(view, words),
     ...describeExampleVote(example, { words, notation }),
-    // Zxid 0 is a poor example of the epoch:counter format, so explain the format with the highest zxid.
+    // If the legend's example vote has zxid 0, explain the epoch:counter format with the highest zxid instead.
     ...(example?.zxid === 0n && notation.split && highest > 0n
       ? [words.split(highest >> 32n, highest & 0xffff_ffffn)]
       : []),
   ]);
 }
 
-/** Returns the legend for two rare table cells, if present: a leader that is not serving yet, and an unknown state. */
+/**
+ * Returns the legend sentences for two rare cells of the election table, if it has them: a leader that is not serving
+ * yet, and an unknown state.
+ */
 export function describeSpecialCells(
   view: ZooKeeperView,
   frames: readonly Frame[],
@@ -146,7 +149,8 @@ export function describeExampleVote(vote: Vote | undefined, { words, notation }:
   const [epoch, counter] = [zxid >> 32n, zxid & 0xffff_ffffn];
   const isSplit = notation.split && zxid !== 0n;
   const written = formatElectionTableZxid(zxid, notation);
-  // The table shortens zxid 0x10000000c to 12. Users would not find "12" in their logs, so the legend shows both forms.
+  // The legend adds the hexadecimal zxid if users would not recognize the short form in their logs, as with 12 for
+  // 0x10000000c.
   const isEasyToRecognize = isSplit || epoch === 0n || counter < 10n;
   return [
     words.vote(
@@ -172,7 +176,8 @@ function exampleIn(frames: readonly Frame[]): Vote | undefined {
   const won = cause?.kind === "elected" && votesIn(frames.slice(0, end)).find(({ leader }) => leader === cause.leader);
   if (won) return won;
   const votes = votesIn(frames);
-  // Prefer a vote that several servers share. A server's vote for itself may appear in the table as just "itself".
+  // The legend's example should be a vote that several servers share, because the table may show a server's own vote as
+  // just "itself".
   const sharedVotes = votes.filter((vote) => votes.filter(({ leader }) => leader === vote.leader).length > 1);
   return (sharedVotes.length > 0 ? sharedVotes : votes).reduce<Vote | undefined>(
     (best, vote) => (!best || isBetterVote(vote, best) ? vote : best),

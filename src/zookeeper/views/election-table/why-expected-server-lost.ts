@@ -18,7 +18,7 @@ export interface PassedOver {
    */
   readonly by: BetterBy | undefined;
   readonly why: PassedOverReason;
-  /** The trace lines of the losing server's vote for itself and of the leader's decision. */
+  /** The trace line numbers of two events: the losing server's vote for itself, and the winner's decision. */
   readonly events: readonly number[];
 }
 
@@ -59,8 +59,8 @@ export function findPassedOverServer(timeline: Timeline): PassedOver | undefined
 }
 
 /**
- * Returns a server's vote for itself, to compare with the winner's. If the server missed the election, its next vote is
- * used instead, provided that no leader has changed its data since.
+ * Returns the vote that a losing server cast for itself in the election `won`. If the server missed that election,
+ * returns its next such vote, unless it has joined a leader in between.
  */
 function findOwnVote(
   votes: readonly VoteOccurrence[],
@@ -77,8 +77,8 @@ function findOwnVote(
 }
 
 /**
- * Explains a surprising loss: why a former leader, or a server with a better vote, did not win. Undefined if the loss
- * is no surprise or has no known reason.
+ * Returns why a former leader, or a server with a better vote, lost an election. Returns undefined for any other
+ * server, or if the reason is unknown.
  *
  * @param winnerVote the winner's vote for itself
  */
@@ -111,6 +111,7 @@ function findReason(
   const isEarly =
     winnerVote && own.event.t < winnerVote.event.t && timeline.serverAt(leader, own.index).kind === "follows";
   if (isEarly) return { kind: "early" };
-  // For real logs, do not guess why the leader ignored the vote. It may have had a different server list, for example.
+  // For real logs, give no reason why the winner did not count this server's vote. The logs may not show the cause,
+  // such as a different server list.
   return view.trace.header.source === "log" ? undefined : { kind: "uncounted" };
 }

@@ -8,7 +8,7 @@ import { formatRoundVote, formatRoundZxid, type RoundNotation } from "../common/
 export interface ReceivedVoteText {
   readonly text: string;
   readonly tone: Tone;
-  /** The offset at which the text may wrap: after the sender and its vote. */
+  /** The offset in `text` at which a table cell may wrap, such as after the sender and its vote. */
   readonly breakAt?: number;
 }
 
@@ -49,14 +49,18 @@ export function isUncounted({ by, from }: ReceiveEvent, tally: TallyEvent | unde
   return by === "equal" && tally?.quorum === true && !tally.supporters.includes(from);
 }
 
-/** Describes an "I already have a leader" reply. Omits its epoch if all votes have that epoch. */
+/**
+ * Formats a received notification in which the sender reports its existing leader. The epoch is shown only if it
+ * differs from `notation.epoch`.
+ */
 function reportText({ event }: ReceivedVote, notation: RoundNotation, messages: TableMessages): ReceivedVoteText {
   const { leader, peerEpoch } = event.vote;
   const otherEpoch = peerEpoch === notation.epoch ? undefined : peerEpoch;
   const reported = (epoch?: number) => `S${event.from} ${messages.reports(event.state, leader, epoch)}`;
   const text = reported(otherEpoch);
   const tone = event.outcome === "joined" ? "won" : event.outcome === "ignored" ? "lost" : "agreed";
-  // Let the text wrap before the epoch. The + 1 skips the separator, which is one character in every language.
+  // `breakAt` lets the table cell wrap before the epoch. The + 1 skips the comma, which is one character in every
+  // language.
   return otherEpoch === undefined ? { text, tone } : { text, tone, breakAt: reported().length + 1 };
 }
 

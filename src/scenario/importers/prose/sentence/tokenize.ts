@@ -82,7 +82,10 @@ const lexicon = {
     "观察者|不(?:能|可以|会)?(?:参与|参加)?(?:投票|选举)|[没无]有?(?:投票|选举)权",
   ],
   follower: ["followers?|following|follows?", "跟随者|追随者|从节点|小弟|从服务器"],
-  /** Nouns such as "failure" and "failover". They often appear in titles, so they do not always mean a crash. */
+  /**
+   * Nouns such as "failure" and "failover" in a scenario that a user describes in prose. They may be just a title, so
+   * they do not always mean a crash.
+   */
   failure: [
     "(?:the|a|every|each) (?:crash|failure|outage)|failures?|failover|crash recovery|outages?|crashing|recovery",
     "崩溃恢复|故障(?:恢复|转移)",
