@@ -61,8 +61,8 @@ async function startGunzip(): Promise<Gunzip> {
 function wrapZlibStream(gunzip: ReturnType<typeof createGunzip>): Gunzip {
   let out: Buffer[] = [];
   let broken = false;
-  // Resolves the promise for the current write. The error handler needs this, because zlib skips the callback of a
-  // failed write.
+  // Resolves the promise of the pending zlib write. The error handler calls it, because zlib does not run the callback
+  // of a failed write.
   let resolveWrite = () => {};
   gunzip.on("data", (bytes: Buffer) => out.push(bytes));
   gunzip.on("error", () => {

@@ -10,17 +10,14 @@ export interface ImageVariables {
   /** The name of the image's variable for the server list, such as ZOO_SERVERS. */
   readonly list: string;
   /**
-   * The name of the variable that enables four-letter commands such as `mntr`. Confluent's image uses its JVM options
-   * for this.
+   * The Docker image's environment variable that enables four-letter commands such as `mntr`. For Confluent's image, it
+   * is the variable for JVM options.
    */
   readonly commands: string;
 }
 
 export interface ImageProfile {
-  /**
-   * Matches the official names of this Docker image. A copy under another name does not match, because it may behave
-   * differently.
-   */
+  /** Matches the Docker image's official names only, because a copy under another name may behave differently. */
   readonly image: RegExp;
   readonly variables: ImageVariables;
   /** The format in which the image expects its server list variable. See `parse-server-list-env-variable.ts`. */
@@ -28,26 +25,30 @@ export interface ImageProfile {
   readonly dataDir: string;
   /** For each zoo.cfg setting, the name of the image's environment variable that sets it. */
   readonly settings: Readonly<Record<string, string>>;
-  /** The settings that the image writes if their variables are not set. */
+  /** The default zoo.cfg values that the Docker image uses for environment variables that are not set. */
   readonly defaults: Readonly<Record<string, string>>;
-  /** Boolean settings whose variables also accept "yes" and "1". Any other value means false. */
+  /**
+   * The boolean zoo.cfg settings whose environment variables accept "yes" and "1" as well as "true". Any other value
+   * means false.
+   */
   readonly yesNoSettings?: readonly string[];
   /** The name of the variable for extra zoo.cfg lines, such as ZOO_CFG_EXTRA. Whitespace separates the lines. */
   readonly extraLines?: string;
   /**
-   * The prefix of variables that can set any zoo.cfg setting. Example: with `ZOO_CFG_`, the variable `ZOO_CFG_a_b` sets
-   * `a.b`.
+   * The prefix of the Docker image's environment variables for arbitrary zoo.cfg settings. Example: with the prefix
+   * `ZOO_CFG_`, `ZOO_CFG_a_b` sets `a.b`.
    */
   readonly extraPrefix?: string;
   /**
-   * The variables for numbered settings. Example: `ZOOKEEPER_GROUPS=1:2;3:4` becomes `group.1=1:2` and `group.2=3:4`.
+   * The environment variables that expand to numbered zoo.cfg settings. Example: `ZOOKEEPER_GROUPS=1:2;3:4` becomes
+   * `group.1=1:2` and `group.2=3:4`.
    */
   readonly numberedSettings?: Readonly<Record<string, string>>;
   /** Whether the image reads the value of a variable `NAME` from the file that `NAME_FILE` points to. */
   readonly readsValuesFromFiles?: true;
   /**
-   * True if the container fails to start without a client port, or with a server list but no server id. Other images
-   * use id 1 by default.
+   * True if the Docker image refuses to start without a client port, or without a server id when a server list is
+   * given. Other images default to id 1.
    */
   readonly requiresIdAndPort?: true;
   /**
@@ -149,7 +150,7 @@ export const confluentImage: ImageProfile = {
   heapVariable: "KAFKA_HEAP_OPTS",
 };
 
-/** Images that start ZooKeeper with its sample configuration, and read no variables. */
+/** Docker images that ignore environment variables and run a standalone server with ZooKeeper's sample zoo.cfg. */
 const standaloneImages: ImageProfile = {
   image: /(?:^|\/)(?:wurstmeister|jplock)\/zookeeper\b/,
   variables: { id: "", list: "", commands: "" },

@@ -40,7 +40,10 @@ export interface StatefulSet {
    * `replicas`.
    */
   readonly pods: { readonly count: number; readonly start: number; readonly line: number };
-  /** Set if a start script computes the server id from the number in the pod's name. `from` is the id of pod 0. */
+  /**
+   * Set if the pods' start script computes the server id from the pod number (the 0 in `zk-0`). `from` is the server id
+   * of pod 0.
+   */
   readonly numbered: { readonly from: number; readonly line: number } | undefined;
 }
 
@@ -69,7 +72,8 @@ export async function readWorkloads(text: string): Promise<KubernetesWorkloads> 
   if (!kinds.test(text)) return { sets: [], services: [] };
   const found = (await parseKubernetesObjects(text.replace(commandLine, ""))).map(readWorkload);
   const sets = found.flatMap((one) => one.sets);
-  // With several StatefulSets, it is unclear which one runs the script that sets the server id.
+  // Look for a script that sets the server id only if there is one StatefulSet. With several, it is unclear which one
+  // runs the script.
   const numbered = sets.length === 1 ? findIdOffset(text) : undefined;
   return { sets: sets.map((set) => ({ ...set, numbered })), services: found.flatMap(({ services }) => services) };
 }

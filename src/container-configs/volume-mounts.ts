@@ -13,8 +13,8 @@ export function mayHoldConfig(volumes: unknown): boolean {
 const configFile = /\/(?:zoo\.cfg|zookeeper\.properties\.template)$/;
 
 /**
- * Returns whether a volume supplies zoo.cfg, either as a single file or in a mounted host folder. The image then does
- * not write its own zoo.cfg.
+ * Returns whether a container's mounted volumes supply zoo.cfg, as a file or in a host folder. If so, the Docker image
+ * does not generate a zoo.cfg.
  */
 export function suppliesConfig(volumes: unknown): boolean {
   return (Array.isArray(volumes) ? volumes : []).some((volume) => {

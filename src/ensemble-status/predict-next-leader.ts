@@ -15,7 +15,7 @@ export function predictNextLeader(view: EnsembleView): Prediction {
   const noWinner = { address: null, sid: null, candidates: [], decidedBy: null, doubts };
   if (!snapshot || winner === undefined) return { outcome: "unknown", ...noWinner };
   const elected = snapshot.servers.find(({ sid }) => sid === winner);
-  // Without a quorum nobody wins, so it does not matter if the zxids or sids are uncertain.
+  // For a "no quorum" prediction, drop the doubts about zxids and sids, because they cannot change that result.
   const quorumDoubts = doubts.filter((doubt) => doubt !== "writes" && doubt !== "sids");
   if (!elected) return { outcome: "no-quorum", ...noWinner, doubts: quorumDoubts };
 
@@ -41,11 +41,12 @@ export function predictNextLeader(view: EnsembleView): Prediction {
 }
 
 /**
- * Returns the sid of the next leader, null if none is elected, or undefined if the servers reported an invalid
- * ensemble.
+ * Simulates a crash of the current leader and returns the next leader's sid. Returns null if none is elected, or
+ * undefined if the reported ensemble is invalid.
  */
 function simulateCrash(snapshot: Snapshot): number | null | undefined {
-  // Leave out the servers' timeout settings. They do not matter, because the followers notice a crash at once.
+  // Drop `timing` from the scenario. Timeouts do not affect the prediction, because followers notice a leader's crash
+  // at once.
   const { timing, ...scenario } = toScenarioData(snapshot);
   const data = { ...scenario, until: "elected", steps: [{ fail: [snapshot.leader] }] };
   try {
@@ -59,7 +60,7 @@ function simulateCrash(snapshot: Snapshot): number | null | undefined {
 function findDoubts(view: EnsembleView): Doubt[] {
   const { reports, leader, followers, voters, votersNotAsked } = view;
   const notServing = voters - 1 - followers.length - votersNotAsked;
-  // A voter that does not serve clients may still vote. Treat such voters as down only if the leader does not count
+  // A voter that serves no clients may still vote. Such voters are certainly down only if the leader does not count
   // them as followers, and no server answers "not serving" or "read-only".
   const areConfirmedDown =
     leader?.synced === followers.length &&
@@ -81,8 +82,8 @@ function findDoubts(view: EnsembleView): Doubt[] {
  */
 function mayBeWriting({ leader, followers }: EnsembleView): boolean {
   const zxid = leader?.zxid ?? 0n;
-  // If a follower's zxid differs from the leader's, a write is probably in progress. But just after an election, a
-  // follower's zxid is normally lower.
+  // Checks whether a follower's zxid suggests a write in progress. Right after an election, a zxid below the leader's
+  // is normal and does not count.
   const differs = (own = 0n) => (isEpochStart(zxid) ? own > zxid : own !== zxid);
   return leader?.isBusy === true || followers.some((follower) => follower.isBusy || differs(follower.zxid));
 }

@@ -1,15 +1,15 @@
 /** The state of the page, which lives in the URL fragment: `#show=partition&changes=fail-5@2&scene=5&lang=zh-CN`. */
 
 export interface Address {
-  /** What the page shows: a scenario's name, or a lesson's number, starting at 1. */
+  /** What the HTML page displays: the name of a scenario, or the number of a lesson (starting at 1). */
   readonly show?: string | undefined;
   /** The user's changes to the scenario, such as `fail-5@2`, as written by `formatChanges`. */
   readonly changes?: string | undefined;
-  /** The number of the current scene, starting at 1. If absent, a lesson shows its introductory text. */
+  /** The number of the animation scene on display, starting at 1. If absent, a lesson shows its introduction. */
   readonly scene?: string | undefined;
-  /** The string "questions" if the page shows a lesson's questions. */
+  /** The part of a lesson that the HTML page displays: "questions" for the lesson's questions. */
   readonly part?: string | undefined;
-  /** The selected column of the election table: a server's sid, or a heading such as "ZooKeeper". */
+  /** The column that the user selected in the election table: a server's sid, or a heading such as "ZooKeeper". */
   readonly server?: string | undefined;
   readonly lang?: string | undefined;
 }

@@ -81,7 +81,7 @@ export function extractJsonLines(text: string): string {
   if (!nonJsonStart.test(text)) return text;
   return mapLinesKeepingLength(text, (line) => {
     const [begin, end] = [line.search(/\{\s*"/), line.lastIndexOf("}")];
-    // If the input was cut off before the closing brace, keep the rest of the line.
+    // Keep the JSON object on this line. If its closing brace was cut off, keep everything up to the end of the line.
     return begin === -1 ? "" : line.slice(begin, end > begin ? end + 1 : undefined);
   });
 }
@@ -99,7 +99,7 @@ function stripCodeFence(text: string): string {
   if (!text.includes("```") && !text.includes("~~~")) return text;
   const lines = text.split("\n");
   const fences = lines.flatMap((line, at) => (fence.test(line) ? [at] : []));
-  // In truncated input, the closing fence may be missing.
+  // If the closing Markdown fence was cut off, the code block runs to the end of the text.
   const [begin = 0, end = lines.length] = fences;
   const isBlock = fences.length <= 2 && !lines.some((line, at) => (at < begin || at > end) && hasContent.test(line));
   const isMargin = (at: number) => fences.includes(at) || (isBlock && (at < begin || at > end));

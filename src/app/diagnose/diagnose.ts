@@ -193,7 +193,6 @@ async function diagnoseFiles(
   periodCheck.check();
   const groups = hasStream ? undefined : findMixedEnsembles(diagnoses, files);
   if (groups) {
-    // The files belong to several ensembles, so diagnose each ensemble separately.
     const silent = { warn: () => {}, skew: () => {} };
     const pendingResults = groups.map((group) =>
       diagnoseFiles(group, open, zone, silent, { ignored, since, until, possiblyUnrelatedFiles, mayLackFiles }),
@@ -218,8 +217,8 @@ async function diagnoseFiles(
       unusableFileErrors: [...unusableFileErrors, ...dataFileErrors],
       faults,
     };
-  // Saved `kubectl` output and similar files cannot be diagnosed without a log. If the user passed only such files,
-  // report an error for each.
+  // Collect the files to report as errors if nothing could be diagnosed. Saved `kubectl` output, for example, may be
+  // useless without a log.
   const filesThatNeedLogs =
     unusableFileErrors.length === 0 && hasNoDiagnosableInput(diagnosis)
       ? new Set(inputFiles.map(({ file }) => file))
@@ -239,10 +238,7 @@ async function diagnoseFiles(
   };
 }
 
-/**
- * Diagnoses each ensemble for which the user passed configuration files but no logs. Combines the results with `rest`,
- * the diagnosis of all other files.
- */
+/** Extends the diagnosis `rest` with one diagnosis for each ensemble that has configuration files but no logs. */
 function addConfiguredEnsembles(
   rest: Diagnosis,
   restFiles: readonly string[],
@@ -273,8 +269,8 @@ async function readScenario(text: string, file: string): Promise<unknown> {
 }
 
 /**
- * Without logs or status output, "healthy" is a weak result. If some input files were not understood either, this
- * changes it to "undecided".
+ * Changes a "healthy" verdict to "undecided" if some input files were not understood, and no log or status output
+ * supports the verdict.
  */
 function downgradeIfFilesNotUnderstood(diagnosis: Diagnosis, others: readonly LocatedError[]): Diagnosis {
   const { logs, answers } = diagnosis.looked;
@@ -328,7 +324,7 @@ class PeriodCheck {
     if (record.ms >= (this.#last?.ms ?? Number.NEGATIVE_INFINITY)) this.#last = record;
   }
 
-  /** Records the time at which the logs end. If it is between `--since` and `--until`, the check passes. */
+  /** Counts the logs as covering the `--since`/`--until` period if their end time, `ms`, is inside it. */
   end(ms: number): void {
     this.#hasLineInPeriod ||= Number.isFinite(ms) && this.#isInPeriod(ms);
   }

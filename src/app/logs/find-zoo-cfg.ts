@@ -62,8 +62,8 @@ async function findCommonConfig(
     if (found.every(({ members }) => membersKey(members) === membersKey(first.members))) {
       return { members: first.members, timing: {}, zone, notice: { kind: "config-used", file: first.file } };
     }
-    // The files list different members. This is normal after a `reconfig`, which leaves old dynamic configuration files
-    // behind. Ignore those, and compare again.
+    // The configuration files list different members. Compare only the active files, because `reconfig` leaves outdated
+    // dynamic configuration files behind.
     const [latest, ...others] = selectActiveConfigs(found);
     if (!others.every(({ members }) => membersKey(members) === membersKey(latest?.members ?? []))) {
       return { members: [], timing: {}, zone, notice: { kind: "configs-differ", folder } };

@@ -33,7 +33,7 @@ export async function renderExplanationPage(
   const why: Record<string, string> = {};
   let met = true;
   for (const language of languages) {
-    // A trace can be read only once, but each language needs it. So pass a new stream of the saved lines.
+    // A trace stream can be read only once, so create a new stream from the saved lines for each language.
     const from: Source = source.kind === "cluster" ? source : { ...source, lines: once(numberedLines) };
     const own = await explain(
       from,

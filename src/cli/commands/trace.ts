@@ -70,8 +70,8 @@ async function run(
   const { io } = context;
   if (args.length === 0 && !io.stdinIsPiped) throw new InputError([{ fault: ["noLogs"] }]);
   const isFormatExplicit = command.getOptionValueSource("format") !== "default";
-  // Default to the election table if log files are read and the output is a terminal. Piped logs may never end, so they
-  // default to NDJSON.
+  // On a terminal, the default format is the election table. Logs from standard input are an exception, because they
+  // may never end.
   const showsTable =
     !isFormatExplicit && io.stdout.isTTY && isStdout(options.output) && args.length > 0 && !args.includes("-");
   const format = showsTable ? "table" : options.format;
@@ -171,7 +171,8 @@ async function printElectionTrace(
     options.all ? "all" : wanted,
     (line) => printer.line(line),
     (found, all) => checkElectionsFound(found, all, selection, "--"),
-    // Only NDJSON can be printed while the logs are still being read. Other formats need the whole trace first.
+    // Flush the output while the logs are still being read, but only for NDJSON. Other formats need the whole trace
+    // first.
     format === "ndjson" ? () => output.flush() : undefined,
   );
   if (elections === 0) notices.note(messages.noElection);
@@ -193,8 +194,8 @@ async function printElectionList(job: PrintJob, { io, language }: CommandContext
     output.flush();
   });
   const isNone = tally.elections.length === 0;
-  // Text rows were already printed above, but JSON is printed here. Without any election, the text output stays empty
-  // (no headings), because scripts may count its lines.
+  // Print the election list unless its rows were already streamed. An empty text list gets no headings, because scripts
+  // may count the lines.
   if (printed === 0 && (format || !isNone)) output.write(formatElections(tally, language, format, width));
   notices.end();
   if (isNone) notices.note(notices.messages.noElection);

@@ -63,7 +63,10 @@ function findPartition(pairs: readonly Silence[], facts: Facts): Finding[] {
   return [findingFromLogs("error", sides.flat(), seen, { kind: "partition", leader: null, groups: sides, halved })];
 }
 
-/** Merges findings about one server. Example: "S1 gets no votes from S2" and "S1 gets no votes from S3". */
+/**
+ * Merges a server's missing-vote findings into one. Example: "S1 gets no votes from S2" and "S1 gets no votes from S3"
+ * become one finding with two peers.
+ */
 function mergePeers(group: readonly [Silence, ...Silence[]]): Silence {
   const [first] = group;
   if (group.length === 1) return first;
@@ -81,7 +84,7 @@ function findSilentPairs(facts: Facts): Silence[] {
   const pairs = facts.logs.flatMap((log) => {
     const looking = longerPeriod(log.longestLooking, log.looking);
     if (!looking || looking.hasUnknownSender || lookingDurationMs(looking) < graceMs) return [];
-    // Check only voting members, because a log never shows votes from observers.
+    // Look for missing votes only from voting members, because a log never shows votes from observers.
     return facts.members.participants.flatMap((peer) => {
       const silence = findSilence(peer, log, looking, facts);
       return silence ? [{ log, looking, peer, silence }] : [];
@@ -116,7 +119,7 @@ function findSilentPairs(facts: Facts): Silence[] {
       isHeard: isHeardBy(peer, log.sid, silence, facts),
       longestWaitMs: looking.longestWaitMs,
     } as const;
-    // Quote the last "Notification time out" line, because it shows the longest wait.
+    // Use the last "Notification time out" log line as the evidence, because it shows the longest wait.
     return [{ ...findingFromLogs("error", sids, [seen], detail), evidence: [seen.last] }];
   });
 }
@@ -128,14 +131,15 @@ function findSilentPairs(facts: Facts): Silence[] {
 function findSilence(peer: number, log: ServerLog, looking: LookingPeriod, facts: Facts): TimeSpan | undefined {
   const silence = longestSilence(looking, peer);
   const { from, to } = silence;
-  // The peer must be running if this server repeatedly connected to it and closed the connection again.
+  // Repeatedly dropped connections prove that the peer is running: this server connected to it each time before closing
+  // the connection.
   const isDropped = isDroppedRepeatedly(looking.droppedConnections.get(peer)) && !log.unreachable.has(peer);
   if (peer === log.sid || to - from < graceMs) return undefined;
   if (!isDropped && !wasRunningDuring(silence, peer, log, facts)) return undefined;
-  // Waiting long for a peer's first vote is always a fault. A gap between two votes can be normal.
+  // A long wait for the peer's first vote is always reported, whereas a gap between two of its votes can be normal.
   const isBeforeFirstVote = (looking.firstVoteMs.get(peer) ?? to) >= to;
-  // The longest normal gap between the peer's votes. A peer that has a leader only replies to votes, so it is silent
-  // for as long as this server waits.
+  // The longest gap between the peer's votes that is still normal. A peer that already has a leader only replies, so
+  // its gap can be as long as this server's wait.
   const waitMs = Math.max(
     longestRetryMs(peer, facts),
     looking.peersThatHadLeader.has(peer) ? looking.longestWaitMs : 0,
@@ -149,7 +153,8 @@ function findSilence(peer: number, log: ServerLog, looking: LookingPeriod, facts
  */
 function longestRetryMs(sid: number, { logs }: Facts): number {
   const own = logs.filter((log) => log.sid === sid);
-  // The wait between votes doubles after each timeout. If the log shows no timeout, use the whole time spent LOOKING.
+  // Estimate the next wait between votes as twice the longest logged timeout, because ZooKeeper doubles it. If no
+  // timeout is logged, use the time spent LOOKING.
   const waits = own.flatMap(({ longestLooking, looking }) =>
     [longestLooking, looking].map((one) =>
       one ? Math.max(longestSendGapMs(one), one.timeouts ? 2 * one.longestWaitMs : lookingDurationMs(one)) : 0,

@@ -87,7 +87,7 @@ function findUnlistedPodIds(
   return [findingFromFiles("error", ids, lines, detail)];
 }
 
-/** Builds a `pods-unnamed` finding for servers whose pods get no DNS name. */
+/** Builds the `diagnose` finding which reports that Kubernetes gives no DNS name to the pods of `servers`. */
 function toUnnamedFinding(
   { name, service }: StatefulSet,
   servers: readonly ConfigServer[],

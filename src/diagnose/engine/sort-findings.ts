@@ -23,8 +23,8 @@ export function reportOrder(findings: readonly Finding[], rules: RuleSet): (a: F
     const rank = finding.severity === "error" ? rules.rank(finding) : undefined;
     return rank === "first" ? 0 : rank === "urgent" ? 1 : 2;
   };
-  // A refused reconfiguration may explain why a server is missing from the member list. In that case, sort the refusal
-  // as if it were an error.
+  // If a server is missing from the member list, a refused `reconfig` may be the cause. That finding is then listed
+  // among the errors, whatever its own severity.
   const hasOutsider = findings.some(({ kind }) => kind === "not-in-list" || kind === "members-disagree");
   const weight = ({ kind, severity }: Finding) =>
     severityOrder.indexOf(hasOutsider && kind === "reconfig-refused" ? "error" : severity);
@@ -36,7 +36,8 @@ export function reportOrder(findings: readonly Finding[], rules: RuleSet): (a: F
 /** Reorders the findings so that, for each server, proven causes come before findings that are only inferred. */
 export function putObservedCausesFirst(sorted: readonly Finding[], rules: RuleSet): Finding[] {
   const isObservedCause = (finding: Finding) =>
-    // A warning about a configuration file describes a risk, so it does not count as a cause.
+    // A warning counts as a cause only if it was seen in a log (`first` is set). A warning about a configuration file
+    // only describes a risk.
     (finding.severity === "error" || (finding.severity === "warning" && finding.first !== null)) &&
     rules.basis(finding) === "observed" &&
     rules.rank(finding) !== "symptom" &&

@@ -46,14 +46,14 @@ export function findServerAbsence(
     .sort((a, b) => a.last - b.last)
     .at(-1);
   const refused = others.flatMap(({ unreachable }) => unreachable.get(sid)?.seen ?? []);
-  // Broken connections suggest a crash if the server's own log stops at the same time. This needs log level INFO: at
-  // WARN, a running server may log nothing for hours.
+  // Use the peers' broken connections as evidence of a crash only if the server logs at level INFO. At WARN, a running
+  // server may log nothing for hours.
   const broken = last?.hasInfoLines ? others.flatMap(({ broken: lost }) => lost.get(sid) ?? []) : [];
-  // The last time at which the server was known to be running. Earlier failed connections are ignored.
+  // The last time at which the server is known to have been running, in ms.
   const upMs = Math.max(last?.leaderFoundMs ?? lastMs, lastMs - slackMs);
   const isBeforeLastAlive = (one: Occurrence) => (one.last.ms ?? 0) < upMs;
-  // Also use the leader's messages about disconnected followers. There may be no other evidence if the follower has no
-  // log, or after a reconfiguration.
+  // Collect the leader's log lines about losing this follower. They may be the only sign that it is down, if it has no
+  // log or the ensemble was reconfigured.
   const departed = others.flatMap(({ roles, hasInfoLines }) =>
     (last?.hasInfoLines ?? hasInfoLines) ? (roles.departed.get(sid) ?? []) : [],
   );
@@ -63,7 +63,8 @@ export function findServerAbsence(
   if (last && refused.some((one) => wasLookingWhileUnreachable(last, one))) return undefined;
   const sinceMs = Math.max(lastMs, heard?.last ?? lastMs);
   const fromMs = Number.isFinite(sinceMs) ? sinceMs : (seen[0]?.first.ms ?? endMs);
-  // Do not report a server that has only just disappeared, or that has voted again since.
+  // Do not report the server as down if it disappeared just before the logs end, or if it voted after the connection
+  // errors.
   if (endMs - fromMs < minSurvivalMs || seen.every((one) => (one.last.ms ?? 0) < (heard?.last ?? 0))) return undefined;
   const inOrder = seen.sort((a, b) => (a.first.ms ?? 0) - (b.first.ms ?? 0));
   const lastFailureLine = latestOf(inOrder);
@@ -72,8 +73,8 @@ export function findServerAbsence(
   const mayBeBack =
     !others.some(({ hasInfoLines }) => hasInfoLines) && endMs - (lastFailureLine?.ms ?? 0) >= minSurvivalMs;
   const [first] = inOrder;
-  // The outage starts at the first failed connection. If the server was still logging after that, use the last failed
-  // connection.
+  // The outage starts when a peer first fails to connect to the server. If the server was still logging after that, use
+  // the peer's last failure instead.
   const outageStart = first && (first.first.ms ?? 0) < lastMs ? first.last : first?.first;
   const since = last || heard || mayBeBack ? outageStart : undefined;
   return { since, until: mayBeBack ? lastFailureLine : undefined, seen: inOrder };

@@ -7,7 +7,7 @@ import { splitFileName } from "../parse/assign-files-to-ensembles-by-name.ts";
 import { findDuplicateLogs, findDuplicateServerLogs } from "./duplicate-logs.ts";
 import { rolledLogStem } from "./join-rotated-logs.ts";
 
-/** Returns a key that is equal for the logs of one ensemble. */
+/** A function that maps a log file's path to a key. Files with the same key are taken to be from the same ensemble. */
 type GroupKey = (file: string) => string;
 
 /**
@@ -54,7 +54,7 @@ function findUnconnectedGroups(logs: readonly ServerLog[]): string[][] | undefin
   const isLed = (set: readonly ServerLog[]) => set.some(({ state }) => state === "LEADING" || state === "FOLLOWING");
   if (sets.length < 2 || !sets.every((set) => set.length > 1 && isLed(set))) return undefined;
   const files = sets.map((set) => [...new Set(set.map(({ first }) => first.file))]);
-  // Do not split if one file contains servers of several groups.
+  // Give up on splitting the log files by ensemble if one file belongs to several groups.
   return new Set(files.flat()).size === files.flat().length ? files : undefined;
 }
 
@@ -109,8 +109,7 @@ interface Summary {
 
 function summarize(logs: readonly ServerLog[]): Summary {
   const sids = sortUnique([...new Set(logs.map(({ sid }) => sid))]);
-  // A server contacts every member when it starts an election. A log that includes such a start therefore names all
-  // members.
+  // The full member list is known only if a log shows the start of an election, when a server contacts every member.
   const isKnown = sids.length > 1 && logs.some(({ hasElectionStart }) => hasElectionStart);
   return {
     sids,
@@ -124,7 +123,8 @@ function summarize(logs: readonly ServerLog[]): Summary {
 /** Returns whether any two groups of logs have a server id in common, but different members or addresses. */
 function includesDifferentEnsembles(sets: readonly (readonly ServerLog[])[]): boolean {
   if (sets.length < 2) return false;
-  // Merge groups that have the same servers, such as the logs of different days. This leaves fewer pairs to compare.
+  // Combine the groups of logs that have the same servers, such as logs of different days, so that fewer pairs must be
+  // compared.
   const alike = groupBy(sets.map(summarize), ({ sids, hosts, members }) => JSON.stringify([sids, [...hosts], members]));
   const kinds = alike.map((group) => ({
     ...group[0],

@@ -69,7 +69,8 @@ export function findEnsembleOfLogs(
   logs: readonly { readonly file: string; readonly tail: TailBuffer }[],
 ): ConfiguredEnsemble | undefined {
   if (ensembles.length === 0) return undefined;
-  // Search only the log lines for host names, because a pasted text may also contain the configurations.
+  // Keep only real log lines for the host name search. A pasted text may also contain zoo.cfg lines, which name hosts
+  // too.
   const lines = logs.flatMap(({ tail }) =>
     tail.text.split("\n").filter((line) => /\b(?:INFO|WARN|ERROR)\b/.test(line)),
   );

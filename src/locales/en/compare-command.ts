@@ -110,7 +110,7 @@ export const en = {
   nothing: "-",
   toTheEnd: "to the end",
   never: "never",
-  /** Cell text for a period that lasted until the given step (numbered from 1). */
+  /** A cell of the `compare` table: a period that lasted until scenario step `step` (counted from 1). */
   toStep: (step: number) => `to step ${step}`,
   attempts: (count: number, unit: NonNullable<Row["attempts"]>["unit"]) => plural(count, unit),
   write: {
@@ -125,7 +125,7 @@ export const en = {
   zookeeper: "the server with the highest epoch, then zxid, then sid (ZooKeeper 3.4 to 3.9)",
 
   differences: "What differs",
-  /** Says which run the differences come from, if `--runs` made several. */
+  /** Names the seed of the run whose differences `compare --runs` lists. */
   withSeed: (seed: number) => `with seed ${seed}`,
   difference,
 

@@ -41,7 +41,9 @@ export const en = {
 
   // Labels for the quiz on the HTML page.
   ask: "Quiz me",
-  /** `{name}` is the server, `{own}` its current vote and `{vote}` the vote that it receives. */
+  /**
+   * A quiz question. `{name}` is the server, `{own}` is its current vote, and `{vote}` is the vote that it receives.
+   */
   askVote: "The vote of {name} is {own}, and it receives the vote {vote}. What is its vote now?",
   askLeader: "Who will be the leader?",
   right: "Right.",

@@ -68,8 +68,8 @@ export class MessageFinder {
         const { end = 0, ...found } = messageFrom(text, from, pattern, thread) ?? {};
         // One message can be a prefix of another, so the longest match wins.
         if (!("entry" in found) || end <= longestEnd) continue;
-        // "LOOKING" and `server.N=` also occur in the middle of other text. Accept them as a log message only right
-        // after a level, a thread name or similar.
+        // The log messages "LOOKING" and `server.N=` count only directly after a log header, because the same text also
+        // occurs inside other messages.
         const { kind } = found.entry;
         if ((kind === "state" || kind === "member") && (first < at || !endsLikeHeader(text.slice(0, from)))) continue;
         [longest, longestEnd] = [found, end];
@@ -192,10 +192,11 @@ function endsLikeHeader(before: string): boolean {
     /^\d*:?$/.test(last)
   )
     return true;
-  // A log header can also end in a level, a class or a label, such as `zk1:INFO`, `QuorumPeer` or `pod=zk-0`.
+  // Check whether the last word before the message is a log level, a Java class or a label, such as `zk1:INFO`,
+  // `QuorumPeer` or `pod=zk-0`.
   const own = last.slice(last.lastIndexOf(":", last.length - 2) + 1).replace(/:$/, "");
   if (onlyLevel.test(own) || onlyClass.test(own) || /^[\w.-]+=\S+$/.test(last)) return true;
-  // Also accept a class name followed by a method name, such as `QuorumPeer run`.
+  // A log header can also end in a Java class and method, such as `QuorumPeer run`.
   return onlyClass.test(secondLast) && /^[a-z]\w*$/.test(last);
 }
 
@@ -258,7 +259,10 @@ function* bracketContentsIn(text: string): Generator<string> {
 /** A server name taken from the start of a log line has at most this many words. */
 const maxNameWords = 4;
 
-/** Words that often precede a message but do not identify a server. */
+/**
+ * Words at the start of a log line that must not be taken for a server name, such as log levels, time zones and
+ * weekdays.
+ */
 const commonWords =
   /^(?:stdout|stderr|main|java|caused|by|suppressed|exception|error|in|log|msg|message|level|trace|debug|info|warn|warning|error|fatal|time|timestamp|ts|logger|thread|app|utc|gmt|[a-z]?[ecmpj][sde]?t|mon|tue|wed|thu|fri|sat|sun|[周星期]*[一二三四五六日]|f|p|n|v\d+)$/i;
 

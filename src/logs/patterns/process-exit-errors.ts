@@ -67,7 +67,8 @@ export const exitErrorPatterns: readonly Pattern[] = [
   // A `server.N` line is malformed (QuorumPeerConfig.parseProperties, up to 3.4). The server logs this and then fails
   // to start with a different error message.
   defineFailure("config-hint", [" does not have the form host:port"], /^\S.* does not have the form host:port/),
-  // A start script could not find a configuration file. The server itself only logs that its configuration is invalid.
+  // Matches a start script's error about a missing configuration file. It adds detail to the server's own "invalid
+  // configuration" error.
   defineFailure(
     "config-hint",
     [": No such file or directory"],

@@ -12,7 +12,7 @@ import { LineCache } from "./parsed-line-cache.ts";
 export interface LineParser {
   readonly lines: LineReader;
   readonly patterns: KeywordIndex;
-  /** Parses lines and caches the results. It handles only printable ASCII lines that hold a single log message. */
+  /** A cache of parsed log lines. It covers only printable ASCII lines that contain a single log message. */
   readonly cache: LineCache;
 }
 

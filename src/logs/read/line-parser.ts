@@ -15,7 +15,9 @@ export interface ParsedLine {
   readonly cause: string | undefined;
   /** True if the line's format is unknown, so its message was found by searching for known text. */
   readonly isGuessed: boolean;
-  /** Gives access to a stack trace that is stored inside this log line, as in JSON logs. */
+  /**
+   * Returns the lines of a stack trace that is embedded in this log line, as in JSON logs. Undefined if there is none.
+   */
   readonly below: LineLookahead | undefined;
 }
 
@@ -81,8 +83,8 @@ export class LineReader {
     if (text.indexOf(text.slice(0, 8), minLineLength) < 0) return [text];
     const starts = [0];
     for (const { index } of text.matchAll(joinedEntryStart)) {
-      // A log collector may add its own timestamp, so one message can have two. Split only if the text so far has a
-      // level and a known message.
+      // Split at this timestamp only if the text before it has a log level and a known message. Otherwise it may be a
+      // second timestamp added by a log collector.
       const before = text.slice(starts.at(-1), index);
       if (level.test(before) && this.#messages.hasKeyword(before)) starts.push(index);
     }
@@ -100,8 +102,8 @@ export class LineReader {
     if (!json) return this.#readWithEscapedTrace(text, patterns);
     const { line, ...read } = this.#read(sanitizeLine(json.text), this.#patterns);
     const { continuationLines } = json;
-    // Docker wraps each line of a stack trace in JSON too. Such a line has no timestamp, and must not trigger the
-    // warning about an unknown log layout.
+    // Flag an unknown log layout only for lines with a timestamp. Docker also wraps stack trace lines in JSON, and
+    // those must not trigger the warning.
     const isGuessed = read.isGuessed && line.stamp !== undefined;
     return {
       ...read,
@@ -127,8 +129,8 @@ export class LineReader {
         ? findException(line.message)
         : undefined;
     const known = { line, entry, cause, isGuessed: false, below: undefined };
-    // An error pattern can match in the middle of a line. In an unknown layout, the code below must still find where
-    // the header ends and the message starts.
+    // Return a match at once, unless it is an error message in an unknown log layout. An error pattern can match
+    // mid-line, so the start of the message must still be found.
     if (entry && (line.certain || entry.kind !== "failure")) return known;
     if (line.certain) {
       const found = this.#messages.find(line.message, patterns, line.thread);
@@ -149,7 +151,7 @@ export class LineReader {
    */
   mayBeTruncated(line: Line, entry: Entry | undefined): boolean {
     if (!entry) return true;
-    // Accept an exit message even if its exit code may be incomplete.
+    // Never treat a process exit message as truncated, even though its exit code may be incomplete.
     if (entry.kind === "exit") return false;
     const longer = matchPatterns({ ...line, message: `${line.message}1` }, this.#patterns);
     return longer !== undefined && serializeEntry(longer) !== serializeEntry(entry);
@@ -171,7 +173,8 @@ export class LineReader {
       if (known?.prefix === prefix) return known.cause;
       // Skip empty lines, and lines that have only a symbol or a log viewer's line number.
       if (/^\W*(?:\w|\d+)?\W*$/.test(text)) continue;
-      // Parsing is slow, so first rule out lines from other servers and lines without an exception.
+      // Read the line's Docker Compose container name first, so that lines of other servers are skipped without slow
+      // parsing.
       const name = isGuessed ? undefined : composePrefixOf(text);
       if (name !== undefined && name !== prefix) continue;
       const mayBeException = first !== undefined || /Exception|Error/.test(text);
@@ -199,7 +202,8 @@ export class LineReader {
   #messageOf(text: string, prefix: string, isGuessed: boolean): string | undefined {
     const json = text.includes('{"') ? parseJsonLine(text) : undefined;
     if (json) return json.name === prefix ? parseLine(sanitizeLine(json.text)).message : undefined;
-    // Accept a stack trace line without a prefix. Some log layouts print the prefix only on a message's first line.
+    // Accept a stack trace line that has no container or host name. Some log layouts print that name only on a
+    // message's first line.
     if (bareStackTraceLine.test(text)) return text.trim();
     if (isGuessed) return containsName(prefix, text) ? (findException(text) ?? text) : undefined;
     const line = parseLine(text);

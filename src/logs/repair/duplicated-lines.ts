@@ -20,7 +20,7 @@ export function detectDuplication(lines: readonly string[], startsEntry: StartsE
     if (startsEntry(line) || entries.length === 0) entries.push(line);
     else entries.push(`${entries.pop()}\n${line}`);
   }
-  // Ignore the last log message, because its stack trace may be incomplete.
+  // Leave the last log message out of the duplicate check, because its stack trace may be cut off.
   return arePairs(entries.slice(0, -1)) ? "entries" : undefined;
 }
 
@@ -42,8 +42,7 @@ export function removeDuplicatedLines(
   which: "lines" | "entries",
   startsEntry: StartsEntry,
 ): AsyncGenerator<Uint8Array> {
-  // The last log message with its stack trace, whose copy should come next. `repeatedCount` is how many lines of the
-  // copy have been dropped so far.
+  // The lines of the latest log message and its stack trace. Their duplicate is expected next.
   let entry: string[] = [];
   let repeatedCount = 0;
   const take = (line: string): string => {

@@ -10,7 +10,10 @@ const firstScanBytes = 1 << 20;
  * parsed lines are freed sooner.
  */
 export const chunkBytes = 256 << 10;
-/** How many bytes at the start of a log are used to tune the keyword search. */
+/**
+ * How many bytes at the start of a log are sampled to find its rare byte sequences. The keyword search is faster if it
+ * looks for those.
+ */
 const sampleBytes = 64 << 10;
 /** Lines are truncated after this many bytes. */
 export const maxLineBytes = 64 << 10;
@@ -20,12 +23,15 @@ export const maxLookaheadLines = 16;
 const newline = 10;
 const carriageReturn = 13;
 /**
- * In docker compose output, a container's next log message starts with the same name and date as its last one. This
- * many bytes after the name are compared to recognize it.
+ * How many bytes after the container name are compared to recognize that container's next message in `docker compose`
+ * output. They normally hold the date.
  */
 const sharedPrefixBytes = 12;
 
-/** A line that contains a keyword. The object is reused, so it is valid only during the callback. */
+/**
+ * A log line in which the scanner found a search keyword. The object is reused, so it is valid only during the
+ * scanner's callback.
+ */
 export interface FoundLine {
   /**
    * The buffer that holds the line, from offset `start` to `end`. The line has no line break, and at most
@@ -168,7 +174,7 @@ export class LineScanner {
     const found = this.wordsBefore(ends);
     for (let next = 0; next < found.length; ) {
       const place = found[next] as number;
-      // If the keyword starts with a line break, the match belongs to the line after that break.
+      // Some search keywords start with a line break. Skip it, so that the match is assigned to the following line.
       const begin = this.bytes[place] === newline ? place + 1 : place;
       const end = this.advanceTo(begin);
       const words = clearInPlace(this.line.words);

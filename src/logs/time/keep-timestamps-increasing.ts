@@ -16,7 +16,7 @@ export class MonotonicClock {
     this.#slackMs = slackMs;
   }
 
-  /** Returns the adjusted time of the next record, which is never before `last`. */
+  /** Adjusts the next log record's time, `ms`, so that it is never earlier than the previous record's time (`last`). */
   next(ms: number): number {
     const steady = ms + this.setBackMs;
     if (steady < this.last - this.#slackMs) this.setBackMs += this.last - steady;

@@ -38,8 +38,8 @@ export class MergeQueue {
   readonly #all: Stream[] = [];
   readonly #queue = new StreamQueue<Stream>((stream) => this.#timeOf(stream) as number);
   /**
-   * For each sid, the logs that the merge has not reached yet. Keys are never deleted, because they also show which
-   * servers have a log at all.
+   * Each server's logs that have not started merging yet, by sid. An empty entry is kept, to show that the server has a
+   * log.
    */
   readonly #unstarted = new Map<number, Stream[]>();
   readonly #aheadMs: (sid: number) => number;
@@ -65,7 +65,7 @@ export class MergeQueue {
   /** The upcoming "Connection refused" log records, keyed by the sid of the server that refused. */
   readonly #refused = new Map<number, Set<LogRecord>>();
 
-  /** The index of the log from which the last record was taken. */
+  /** The index of the log file that supplied the most recently merged record. */
   get log(): number {
     return this.#log;
   }
@@ -123,7 +123,8 @@ export class MergeQueue {
     const firstMs = this.#isCoarse ? this.#now : (first.ms as number);
     this.#advance(first);
     first.processNumber ??= this.#startStream(first, record, firstMs);
-    // Ignore the records of a second process that uses the same sid (`processNumber` above 0).
+    // Pass the record to `CausalOrder`, unless it comes from a second process that uses the same sid (`processNumber`
+    // above 0).
     if (this.#isCoarse && first.processNumber === 0) this.#order.note(record);
     if (record.entry.kind === "unreachable") this.#refused.get(record.entry.to)?.delete(record);
     this.#dead.delete(record.sid);
@@ -165,8 +166,8 @@ export class MergeQueue {
   }
 
   /**
-   * Chooses the log whose record comes next, when the timestamps are too coarse to decide. Sets `#now` to that record's
-   * time.
+   * Chooses the next log to merge by cause and effect, because the timestamps are too coarse to order the records. Sets
+   * `#now` to the chosen record's time.
    */
   #firstByCause(): Stream | undefined {
     const open: [Stream, number][] = [];
@@ -174,8 +175,8 @@ export class MergeQueue {
       const ms = this.#timeOf(stream);
       if (ms !== undefined && !this.#waitsForOlderFile(stream, ms)) open.push([stream, ms]);
     }
-    // Link each server's current log file to its next file, so that `CausalOrder` can look ahead into it.
-    // `#waitsForOlderFile` sets this link as a side effect.
+    // This loop runs only for a side effect of `#waitsForOlderFile`: it links each server's current log file to the
+    // next one, so that `CausalOrder` can look ahead.
     for (const sid of this.#currentStreams.keys()) {
       const current = this.#currentStreamOf(sid) as Stream;
       if (current.at === current.records.length) continue;
@@ -190,8 +191,8 @@ export class MergeQueue {
     }
     const [first, shownMs] = this.#order.first(candidates) ?? [undefined, 0];
     if (!first) return undefined;
-    // The record has no exact timestamp, so invent one that keeps the timeline in order, within the logged second. If
-    // it has no timestamp at all, borrow the time from the other logs.
+    // Estimate the record's time in ms: keep the timeline in order, but stay within the logged second. A record without
+    // a timestamp takes its time from the other logs.
     const timed = candidates.filter(([stream]) => isTimed(stream)).map(([, ms]) => ms);
     const earliestMs = isTimed(first) || timed.length === 0 ? this.#now : Math.max(this.#now, Math.min(...timed));
     this.#now = Math.max(shownMs, Math.min(earliestMs, shownMs + tickOf(first) - 1));
@@ -278,7 +279,7 @@ export class MergeQueue {
   #deathsSeenBy(record: LogRecord, ms: number, stream: Stream): readonly number[] {
     const { entry } = record;
     const isLost = entry.kind === "broken" || entry.kind === "unreachable";
-    // A server connects to every peer when it starts up or begins an election, which reveals the peers that are down.
+    // A start or a new election also reveals dead peers, because the server then connects to every peer.
     const begins = stream.processNumber === 0 && (entry.kind === "start" || entry.kind === "look");
     if (!isLost && !begins) return noServers;
     const suspects = isLost ? [entry.to] : this.#refusingServers(stream);
@@ -292,8 +293,8 @@ export class MergeQueue {
   }
 
   /**
-   * Server `by` could not connect to server `sid`. Either `sid` is down, or `by` has a wrong address for it. Assumes a
-   * wrong address if `by` has never reached `sid` while another server is connected to it.
+   * Checks whether a failed connection from server `by` means that server `sid` is down. If `by` has never reached
+   * `sid` but another server is connected to it, `by` probably just has a wrong address.
    */
   #isReallyDown(sid: number, by: number): boolean {
     if (this.#links.get(by)?.has(sid) !== false) return true;
@@ -301,8 +302,8 @@ export class MergeQueue {
   }
 
   /**
-   * When the leader dies, every running server logs that it lost the leader. Returns the servers that do not log this,
-   * and so must be dead too.
+   * Returns the servers that log nothing after the leader died. They must be dead too, because a running server would
+   * log that it lost the leader.
    *
    * @param isLater true if the leader died some time ago; a server whose log has ended then also counts as dead
    */
@@ -333,8 +334,7 @@ export class MergeQueue {
 
   /** Looks ahead in one server's log, and returns the peers that refuse its next connection attempt. */
   #refusingServers({ records, at }: Stream): number[] {
-    // For speed, skip the search if every server that refuses a connection is still logging or already known to be
-    // dead.
+    // Shortcut: skip the look-ahead unless a server that refuses connections could be newly found dead.
     if (![...this.#refused.keys()].some((sid) => this.#mayBeGone(sid))) return [];
     const first = new Map<number, boolean>();
     for (const record of records.slice(at, at + maxAhead)) {
@@ -377,7 +377,9 @@ function tickOf({ records, at }: Stream): number {
   return records[at]?.tickMs ?? 1;
 }
 
-/** Checks whether both logs are in the same file, and the next record of `stream` is on an earlier line. */
+/**
+ * Checks whether two servers' logs share one file, and the next record of `stream` is above the next record of `other`.
+ */
 function isBefore(stream: Stream, other: Stream): boolean {
   return stream.log === other.log && (stream.records[stream.at]?.line ?? 0) < (other.records[other.at]?.line ?? 0);
 }

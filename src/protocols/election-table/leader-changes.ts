@@ -5,10 +5,7 @@ import type { Segment, TraceView } from "../../trace/query/trace-indexed-by-step
 export interface LeaderChange {
   /** Index of the first trace event of this leader change. */
   readonly index: number;
-  /**
-   * Index of the trace event at which the new leader takes over. It is later than `index` if the old leader stepped
-   * down first.
-   */
+  /** Index of the trace event at which the new leader takes over. */
   readonly electedAt: number;
   readonly elected: readonly number[];
   /** The sids of the servers that stopped leading. */

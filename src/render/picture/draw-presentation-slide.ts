@@ -27,7 +27,7 @@ export interface Slide {
   /** The election rule, shown below the title. */
   readonly rule: string;
   readonly electionTable: ElectionTable;
-  /** The reason for the result, shown at the bottom. */
+  /** The text at the bottom of the slide, which explains the election's result. */
   readonly why: string;
 }
 
@@ -89,8 +89,8 @@ export function slideToSvg(slide: Slide, command: string | undefined, language: 
 }
 
 /**
- * Returns the links that are still cut at the end, so that the slide can show them again below the table. Returns none
- * if they were all cut in the last row, which already shows them.
+ * Returns the network links that are still cut in the election table's last row, for listing below the table. Returns
+ * none if that row already shows them all as newly cut.
  */
 function findLastingCuts({ rows }: ElectionTable): readonly CutLink[] {
   const [above, last] = [rows.at(-2), rows.at(-1)];
@@ -99,8 +99,8 @@ function findLastingCuts({ rows }: ElectionTable): readonly CutLink[] {
 }
 
 /**
- * Returns the legend for the solid blue and orange shapes, or "". It is needed only if the picture has both solid and
- * outlined shapes of one colour.
+ * Returns the slide's legend that explains solid versus outlined shapes. Returns "" unless the slide has both kinds in
+ * the same colour.
  */
 function describeFills({ rows }: ElectionTable, language: Language): string {
   const { filled, sentences } = electionTableMessagesOf(language);

@@ -43,7 +43,8 @@ export async function readYamlScenario(text: string, file: string): Promise<Desc
   if (errors.length > 0) {
     throw new InputError(errors.map((error) => ({ file, ...positionAt(text, error.offset), fault: error.fault })));
   }
-  // An ordinary sentence is valid YAML too: a string, or `key: value` if it has a colon.
+  // Use the sentence parser if the input is really prose. YAML accepts a sentence as a string, or as `key: value` if it
+  // has a colon.
   if (typeof data === "string" || isSentenceWithColon(data, text)) return readProseOnly(text, file);
   return {
     // The YAML parser skips a `steps` list that exceeds the limit. Put in a dummy list of the same length, so that

@@ -70,7 +70,7 @@ export function parseStatusWords(cell: string): ReportedStatus | undefined {
   return formerPrefix.test(text) && !status.isDown ? undefined : status;
 }
 
-/** Turns the status "was the leader" into "was the leader, down". It assumes that a crash caused the new election. */
+/** Appends ", down" to a server status such as "was the leader", on the assumption that the former leader crashed. */
 export function markFormerLeaderDown(words: string): string {
   return wasLeader.test(words.toLowerCase()) && !parseStatusWords(words) ? `${words}, down` : words;
 }

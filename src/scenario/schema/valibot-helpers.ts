@@ -18,7 +18,7 @@ type Schema = v.GenericSchema;
  * @param choose picks the schema to validate an input against
  */
 export function dualSchema<Documented extends Schema>(documented: Documented, choose: (input: unknown) => Schema) {
-  // `input` is undefined only while the JSON Schema is generated. JSON and YAML have no undefined.
+  // Return the schema for export if `input` is undefined, which happens only while the JSON Schema is generated.
   return v.lazy<Documented>((input) => (input === undefined ? documented : (choose(input) as Documented)));
 }
 
@@ -55,8 +55,8 @@ export function objectSchema<Entries extends v.ObjectEntries>(
   entries: Entries,
   required: Partial<Record<keyof Entries, MessagePart>> = {},
 ) {
-  // Reject all unknown fields (valibot's strictObject reports only the first). The message is just the list of valid
-  // names, from which `validate-against-schema.ts` builds the error.
+  // A schema that rejects every unknown field, whereas valibot's strictObject reports only the first. Its message lists
+  // the valid names, for `validate-against-schema.ts` to use.
   const unknownField = v.never(
     Object.keys(entries)
       .filter((name) => !name.startsWith("$"))

@@ -13,7 +13,10 @@ export class Reporter<M extends Message, E extends UntimedEvent> {
   readonly #emitsMessages: boolean;
   #messages = 0;
   #lines = 0;
-  /** Caches the last message sent and its JSON content, so that a broadcast to many servers is converted only once. */
+  /**
+   * The last simulated message sent, with its JSON form. Caching it means that a broadcast to many servers is converted
+   * only once.
+   */
   #last: { readonly message: M; readonly json: Pick<MessageEvent, "content"> } | undefined;
 
   constructor(emit: Emit | undefined, emitsMessages: boolean) {

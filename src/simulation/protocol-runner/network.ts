@@ -11,11 +11,14 @@ export interface Envelope<M> {
   readonly from: Address;
   readonly to: Address;
   readonly message: M;
-  /** Heartbeats do not keep a scenario step running, and are dropped if the receiver is unreachable. */
+  /**
+   * True for a heartbeat. A scenario step does not wait for heartbeats, and they are dropped if the receiver is
+   * unreachable.
+   */
   readonly heartbeat: boolean;
   /**
-   * True if the message changes nothing, so a scenario step can end before it arrives. It still appears in the trace,
-   * and is delivered later if the receiver is unreachable.
+   * True if the message changes nothing, so a scenario step need not wait for it. Unlike a heartbeat, it is still
+   * traced, and is held for an unreachable receiver.
    */
   readonly redundant: boolean;
 }
@@ -36,7 +39,11 @@ export class Network<M> {
   /** Number of messages in flight that must be delivered before the current scenario step can end. */
   #awaited = 0;
 
-  /** @param links per-link conditions, or null if all links are the same */
+  /**
+   * Creates the simulated network.
+   *
+   * @param links the conditions of individual links, or null if all links are the same
+   */
   constructor(conditions: Conditions, links: Links | null, onDraw?: () => void) {
     this.#random = createSeededRandom(conditions.seed, onDraw);
     const conditionsOf = links ? (from: Address, to: Address) => links.conditions(from, to) : undefined;

@@ -58,7 +58,8 @@ export class ActorSimulation<S, M extends Message, E extends UntimedEvent, O> {
   readonly #random: () => number;
   readonly #backlog = new Backlog<M>();
   /**
-   * The sids of resumed servers, each scheduled for the time when it handles the messages and timers that it missed.
+   * The resumed servers (by sid) that have yet to handle the messages and timers they missed while paused, ordered by
+   * when they will.
    */
   readonly #catchingUp = new Timeline<number>();
   /** True if the scenario sets conditions for individual links. */
@@ -118,7 +119,8 @@ export class ActorSimulation<S, M extends Message, E extends UntimedEvent, O> {
    * rest. A crash or partition is applied first, so those writes may never arrive.
    */
   #beginStep(action: Action): void {
-    // A paused leader cannot send. So before the pause, let it send any writes that the previous step held back.
+    // Before pausing a leader, let it send the writes that the previous scenario step held back. It cannot send while
+    // paused.
     if (action.kind === "pause") {
       for (const sid of action.sids) if (this.#availability.runs(sid)) this.#dispatch(sid, { kind: "release" });
     }
@@ -186,7 +188,8 @@ export class ActorSimulation<S, M extends Message, E extends UntimedEvent, O> {
   }
 
   #start(sid: number, reason: "start" | "restart"): void {
-    // The server may still be marked as up, if it shut itself down or ignored a stop command. Crash it first.
+    // Before starting a server, crash it if it is still marked as up. That happens if it shut itself down or ignored a
+    // stop command.
     if (this.#availability.isUp(sid)) {
       this.#crash(sid);
       this.#disconnect(sid);
@@ -344,8 +347,8 @@ export class ActorSimulation<S, M extends Message, E extends UntimedEvent, O> {
       const linesBefore = this.#report.lines;
       this.#now = next;
       this.#runDueEvents();
-      // The line limit is meant for long idle waits, so skip the first `quietMs`. An election may happen in that time,
-      // and with 1,001 servers it alone has millions of lines.
+      // Do not count the first `quietMs` of a wait towards the trace line limit. An election may happen then, and one
+      // with 1,001 servers produces millions of lines.
       if (next > begin + quietMs) this.#waitLines += this.#report.lines - linesBefore;
       if (inputs.exceedsLimit(next, this.#inputs, this.#lastChangeMs)) {
         throw new InputError([{ fault: ["waitTooLong", index + 1, ms, maxInputs] }]);

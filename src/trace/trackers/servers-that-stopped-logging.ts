@@ -11,7 +11,10 @@ import type { AnyEvent, RoleEvent } from "../format/non-zookeeper-event-types.ts
  */
 export interface Silence {
   readonly sid: number;
-  /** "unheard": the server was frozen or cut off. "gone": the server later turns out to have crashed. */
+  /**
+   * Why the other servers receive nothing from this server: it was frozen or cut off ("unheard"), or it had crashed
+   * ("gone").
+   */
   readonly kind: "unheard" | "gone";
 }
 
@@ -92,7 +95,7 @@ class FollowedLeaders {
     this.#recordLeadersWithQuorum();
   }
 
-  /** Applies an event. Returns true if it may have changed any server's leader. */
+  /** Updates the servers' leaders from a trace event. Returns true if the event may have changed any of them. */
   add(any: AnyEvent): boolean {
     const event = any as RoleEvent | DecideEvent | PhaseEvent;
     if (event.type === "decide") this.#handleDecision(event);
@@ -145,7 +148,8 @@ class FollowedLeaders {
     this.#leadersThatLostFollower.delete(sid);
     if (reason === "elected") this.#starting.add(sid);
     else this.#starting.delete(sid);
-    // After a reconfiguration, all servers follow the new leader without a `decide` event.
+    // If a reconfiguration made this server leader, record all servers as following it. They emit no `decide` event in
+    // that case.
     if (reason === "reconfigured") for (const other of this.#leaders.keys()) this.#leaders.set(other, sid);
   }
 

@@ -19,7 +19,7 @@ import { checkRounds, checkServers } from "./validate-options.ts";
 
 /** Runs `explain` for a ZooKeeper scenario or trace, and returns the text in the requested format. */
 export async function explain(source: Source, asked: ExplainOptions, tools: ExplainTools): Promise<ExplainResult> {
-  // "document" asks for the JSON that all protocols share. For ZooKeeper, that is the same as "json".
+  // For ZooKeeper, the output formats "document" and "json" are the same.
   const options = asked.format === "document" ? ({ ...asked, format: "json" } as const) : asked;
   if (options.whyNot !== undefined || options.whatIf !== undefined) return explainWithChanges(source, options, tools);
   if (options.brief) return explainBrief(source, options, tools);

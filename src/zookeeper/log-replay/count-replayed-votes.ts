@@ -8,7 +8,7 @@ import type { Divergence } from "./server/mismatch-between-log-and-algorithm.ts"
  * Covers only the elections that the user selected.
  */
 export class ReplayCounters implements ElectionListener {
-  /** The elections in the logs that the user selected. `all` is the total number of elections found. */
+  /** Summaries of the logged elections that the user selected. */
   readonly elections: ElectionSummary[] = [];
   all = 0;
   notifications = 0;

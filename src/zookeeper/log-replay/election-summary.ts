@@ -22,7 +22,11 @@ export class ElectionSummarizer {
   readonly #joined: DecideEvent[] = [];
   #handedOver: { readonly leader: number; readonly point: LogPoint } | undefined;
 
-  /** @param before the sid of the previous leader, if any */
+  /**
+   * Starts the summary of an election.
+   *
+   * @param before the sid of the previous leader, if any
+   */
   constructor(before?: number) {
     this.#previousLeader = before;
   }
@@ -95,7 +99,8 @@ export class ElectionSummarizer {
   #outcome(): ElectionSummary["outcome"] {
     const elected = this.#elected;
     if (elected && elected.sid !== elected.leader && elected.leader === this.#previousLeader) {
-      // A slow server can "elect" the current leader again from old votes. Report this as joining the leader.
+      // A slow server can "elect" the existing leader again from old votes. Count it among the servers that joined that
+      // leader.
       const sids = [elected, ...this.#joined].map(({ sid }) => sid);
       return { kind: "joined", leader: elected.leader, sids: sortUnique(sids) };
     }

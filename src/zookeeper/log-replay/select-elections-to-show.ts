@@ -41,7 +41,9 @@ export class SelectedElections implements ElectionListener {
   readonly #filter: ElectionFilter;
   readonly #onDivergence: (divergence: Divergence) => void;
   #kept: Segment[] = [];
-  /** The most recent election, or the most recent events without one. Shown if the user's filter matches nothing. */
+  /**
+   * The most recent segment of the logs, normally one election. It is shown if the user's filter matches no election.
+   */
   #last: Segment | undefined;
   #before: Snapshot = emptySnapshot;
   #events: SourcedEvent[] = [];
@@ -69,7 +71,8 @@ export class SelectedElections implements ElectionListener {
     this.#events = [];
     this.#last = segment;
     if (!summary) {
-      // These events contain no election, but may show the leader going down. Append them to the last election shown.
+      // This part of the logs has no election, but may show the leader going down. Append its events to the last
+      // selected election.
       const last = this.#filter ? undefined : this.#kept.pop();
       if (last) this.#kept.push({ before: last.before, events: [...last.events, ...segment.events], after });
       return;

@@ -25,8 +25,8 @@ export interface CheckSettings {
   /** Limits when a server's election timer may expire. The default, `any`, allows it at any time. */
   readonly wait?: WaitRule | undefined;
   /**
-   * How many connections may delay their messages. The default is no limit. With five or more voters it is 2, unless
-   * `wait` or `walks` is set.
+   * How many connections may delay their messages during model checking. Default: no limit, or 2 if there are five or
+   * more voters and neither `wait` nor `walks` is set.
    */
   readonly slow?: number | undefined;
   /** The maximum number of lost messages, resend timeouts and crashes in one run. Each defaults to 0. */
@@ -47,7 +47,7 @@ export interface CheckResult extends CheckDocument {
 }
 
 interface CheckControl {
-  /** Whether the search stops at the first violation. A search that stops early is reported as incomplete. */
+  /** Whether model checking stops at the first violated property. The result is then reported as incomplete. */
   readonly stopsAtViolation?: boolean;
   readonly onProgress?: (progress: SearchProgress | { readonly walks: number }) => void;
 }

@@ -24,7 +24,11 @@ export class Batches {
   readonly #open = new Set<Entry>();
   #changed = new Set<Entry>();
 
-  /** @param before the zxid ranges that may be uncommitted when the trace begins */
+  /**
+   * Starts tracking transactions.
+   *
+   * @param before the zxid ranges that may be uncommitted when the trace begins
+   */
   constructor(before: readonly ZxidRange[]) {
     for (const range of before) this.propose(range, undefined, undefined);
     this.#changed.clear();
@@ -134,7 +138,7 @@ export class Batches {
     if (this.#changed.has(entry)) this.#changed.add(rest);
   }
 
-  /** Returns the index of the first batch of transactions that starts after this zxid (binary search). */
+  /** Returns the index of the first transaction batch whose first zxid is above `zxid`, by binary search. */
   #indexAfter(zxid: bigint): number {
     let low = 0;
     let high = this.#entries.length;

@@ -29,15 +29,17 @@ class StepNarrator {
   readonly #timeline: Timeline;
   readonly #view: ZooKeeperView;
   readonly #changes: VoteChanges;
-  /** Finds a leadership period by the index of the trace event in which the leader became LEADING or began to serve. */
+  /**
+   * The periods of leadership, keyed by the index of the trace event at which the leader became LEADING or began to
+   * serve.
+   */
   readonly #terms = new Map<number, LeaderTerm>();
   readonly #overlaps: ReadonlyMap<number, LeaderOverlap>;
   /** Each server's latest count of supporters for its current vote, by sid. */
   readonly #tallies = new Map<number, Occurrence<TallyEvent>>();
   readonly #quorums = new Map<number, Occurrence<TallyEvent>>();
   /**
-   * The line "S1 is LOOKING" for each server that has not voted yet, by sid. The server's first vote is added to it
-   * later.
+   * The explanation's "S1 is LOOKING" items, by sid, that are still waiting for the server's first vote to be added.
    */
   readonly #looking = new Map<number, DraftItem<"looking">>();
   /** The servers that change their state anywhere in the trace. */
@@ -55,8 +57,8 @@ class StepNarrator {
     for (const term of timeline.terms)
       for (const one of [term.began, term.serving]) if (one) this.#terms.set(one.index, term);
     this.#overlaps = new Map(timeline.overlaps.map((overlap) => [overlap.began?.index ?? 0, overlap]));
-    // Only a cluster's very first leader is shown with its time to start serving. Real logs may begin after that
-    // leader.
+    // The explanation shows the time until serving only for a cluster's very first leader. Assume an earlier leader for
+    // real logs, or if the trace starts with a leader.
     this.#hasServed = this.#view.trace.header.source === "log" || timeline.terms.some(({ began }) => !began);
   }
 
@@ -96,7 +98,7 @@ class StepNarrator {
     }
   }
 
-  /** Adds an item to the "What happened" list. Buffered vote changes go in first, to keep the list in order. */
+  /** Adds an item to the explanation's "What happened" list, after any buffered vote changes that came before it. */
   #addItem<Claim extends StepClaim>(claim: Claim, first: Occurrence, lines?: readonly number[]) {
     this.#changes.flush(this.#list);
     return this.#list.add(claim, first, lines);
@@ -208,7 +210,7 @@ class StepNarrator {
   #decide(occurrence: Occurrence<DecideEvent>, segment: ZooKeeperSegment): void {
     const { sid, leader, via } = occurrence.event;
     if (sid === leader) return;
-    // Check whether the server became an observer. The next event is its state change, so look just after that event.
+    // `index + 2` gives the server's state after the state change that directly follows its `decide` event.
     const observes = this.#timeline.stateAt(sid, occurrence.index + 2) === "OBSERVING";
     if (via === "joined") {
       this.#addOrMergeItem({ kind: "joins", sids: [sid], leader, observes }, occurrence);
@@ -216,15 +218,15 @@ class StepNarrator {
     }
     if (!observes && (this.#isLeaderAboutToLead(occurrence, segment) || this.#addFollower(occurrence))) return;
     const isCounted = occurrence.event.supporters.length > 0;
-    // The leader's state is known only if the trace has `state` events for that server.
+    // Show the leader's state only if the trace has `state` events for that server. Otherwise the state is unknown.
     const isShown = this.#sidsWithStateEvents.has(leader);
     const leaderState = isShown ? this.#timeline.stateAt(leader, occurrence.index) : undefined;
     this.#addOrMergeItem({ kind: "follows", sids: [sid], leader, leaderState, observes, isCounted }, occurrence);
   }
 
   /**
-   * Checks whether the server that this follower chose becomes LEADING within 100 ms. If so, the follower needs no line
-   * of its own in the explanation.
+   * Checks whether the leader that a follower chose becomes LEADING within 100 ms. If so, the explanation needs no
+   * separate line for the follower.
    */
   #isLeaderAboutToLead(
     { event: { sid, leader, t }, index }: Occurrence<DecideEvent>,
@@ -234,8 +236,8 @@ class StepNarrator {
     if (!term?.began || term.began.index >= to || term.began.event.t - t > mergeWindowMs) return false;
     const isFollowing = this.#timeline.leaderOf(sid, term.began.index) === leader;
     if (!isFollowing || !findElectingDecision(term, this.#timeline)) return false;
-    // A server's buffered vote change is discarded when it starts following, so list the changes now. In a large
-    // ensemble, once is enough.
+    // Add the buffered vote changes to the explanation now, before this follower's change is discarded. In a large
+    // ensemble, do not add them twice in a row.
     if (!this.#isLarge || this.#list.statements.at(-1)?.kind !== "vote-changed") this.#changes.flush(this.#list);
     return true;
   }
@@ -265,7 +267,10 @@ class StepNarrator {
     this.#hasServed = true;
   }
 
-  /** Adds the next outage to the "What happened" list if it ended before the trace event at `index`. */
+  /**
+   * Adds the next unreported outage to the explanation's "What happened" list, if it ended before the trace event at
+   * `index`.
+   */
   #endOutages(index: number, { step }: ZooKeeperSegment, hasEnded: (t: number) => boolean): void {
     const outage = this.#timeline.service.outages[this.#outagesListed];
     if (!outage || index === 0 || !hasEnded(outage.ended)) return;
@@ -279,7 +284,8 @@ class StepNarrator {
   #finish(segment: ZooKeeperSegment): void {
     const { to, end, settled, events } = segment;
     const isLast = to === this.#timeline.end;
-    // An outage may end exactly when the next scenario step begins. List it under the step whose event ended it.
+    // Find the time of this scenario step's last `phase` or `decide` event. An outage that ends then belongs to this
+    // step, even if the next step begins at the same time.
     const lastT = events.findLast(({ type }) => type === "phase" || type === "decide")?.t;
     this.#endOutages(to, segment, (ended) => isLast || ended < end || ended === lastT);
     this.#changes.flush(this.#list);

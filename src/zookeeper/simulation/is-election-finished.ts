@@ -30,7 +30,8 @@ export function isSettled(
   function hasHeard(node: Node, sender: Node): boolean {
     const newest = newestFor(node, sender);
     if (!newest || !network.isLinkIntact(sender.index, node.index)) return true;
-    // A server that has decided sends only replies. If `node` cannot reach that server, no reply will come.
+    // Do not wait for a `sender` that `node` cannot reach, if that sender is no longer LOOKING. Such a server sends
+    // votes only as replies.
     if (sender.fle?.peerState !== "LOOKING" && !network.isLinkIntact(node.index, sender.index)) return true;
     const last = lastReceived(node, sender);
     return (

@@ -9,7 +9,8 @@ const minRandomRepeats = 50;
 /** The state of all servers at one moment. */
 interface ClusterSample {
   /**
-   * The state of all servers as a string, for detecting repeats. It omits logical clocks and epochs, which only grow.
+   * The state of all servers as a string, for detecting repeats. Logical clocks and epochs are left out, because they
+   * keep growing during a livelock.
    */
   readonly text: string;
   readonly clocks: readonly EpochCounter[];
@@ -17,8 +18,8 @@ interface ClusterSample {
 
 interface EpochCounter {
   /**
-   * Only counters of the same kind in the same network partition are compared. Example: "epoch 0" is the group of the
-   * epochs in partition 0.
+   * The kind of counter and its network partition, such as "epoch 0". The livelock check compares counters only within
+   * one group.
    */
   readonly group: string;
   readonly value: number;
@@ -42,7 +43,10 @@ interface Sighting {
  */
 export class LivelockDetector {
   readonly #nodes: readonly Node[];
-  /** Returns the time in ms until a server abandons its chosen leader, or Infinity if no timeout is pending. */
+  /**
+   * A callback that returns the ms until a follower gives up on its chosen leader, or Infinity if no timeout is
+   * pending.
+   */
   readonly #timeUntilTimeout: (node: Node) => number;
   readonly #componentOf: ReadonlyMap<Node, number>;
   /** How long a cycle must last to count as a livelock, in ms. Set only if latency or loss is random. */

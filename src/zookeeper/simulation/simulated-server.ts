@@ -32,10 +32,14 @@ export interface Node {
   failsAt: SyncMilestone | null;
   /** The server's last zxid on disk after a crash in the middle of synchronization. Null if there was no such crash. */
   zxidAfterCrash: bigint | null;
-  /** The virtual time in ms at which the wait for a notification times out. Infinity if the server is not waiting. */
+  /**
+   * The virtual time in ms at which the server stops waiting for an election notification, or Infinity if it is not
+   * waiting.
+   */
   pollUntil: number;
   /**
-   * The vote with which the server ended its last election. Unlike `fle.current`, it is not updated for a new epoch.
+   * The vote and election epoch with which the server ended its last election. The vote keeps its old epoch after the
+   * leader starts a new one.
    */
   decided: { readonly vote: Vote; readonly electionEpoch: number } | null;
 }

@@ -27,8 +27,8 @@ export interface History {
   readonly files: readonly bigint[];
   readonly beginsFile: boolean;
   /**
-   * The zxid that the server votes with, normally that of its last transaction. A new leader has the start of its epoch
-   * instead, such as 2:0, and passes that on in its snapshots.
+   * The zxid that the server puts in its vote, normally that of its last transaction. For a new leader, and in the
+   * snapshots that it sends, it is the start of the new epoch, such as 2:0.
    */
   readonly zxid: bigint;
   /** In memory: the last zxid applied to the data tree (DataTree.lastProcessedZxid). */

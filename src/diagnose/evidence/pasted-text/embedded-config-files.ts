@@ -7,15 +7,16 @@ import { buildLineContexts, codeFencePattern, type Document, type LineContext, s
 
 export interface EmbeddedFile {
   readonly kind: "config" | "compose" | "manifest" | "myid";
-  /** The number of the file's first line in the surrounding text, starting at 1. */
+  /** The line (counted from 1) of the pasted text at which this embedded file starts. */
   readonly line: number;
   /**
-   * The content of the file, padded at the top with empty lines so that its line numbers match the surrounding text.
+   * The content of the embedded file. Empty lines are added at the top, so that its line numbers match those of the
+   * pasted text.
    */
   readonly text: string;
-  /** For a configuration, the path and the host that the surrounding text names. */
+  /** The file path and host that the pasted text gives for this embedded configuration. */
   readonly shown?: LineContext;
-  /** For a myid file, its host, or "" if the host is not named. */
+  /** The host that a pasted myid file comes from, or "" if the text names no host. Set only for myid files. */
   readonly host?: string;
 }
 
@@ -91,7 +92,8 @@ function findConfigs(lines: readonly string[]): EmbeddedFile[] {
   let from = 0;
   const end = (to: number) => {
     const context = contexts[from];
-    // Two settings are enough for a zoo.cfg if they are alone in a code block and a host is named above it.
+    // True if the settings fill a whole code block below a host name. Two settings are then enough to count as a
+    // zoo.cfg.
     const fillsCodeBlock =
       context !== undefined &&
       context.host !== "" &&
@@ -104,7 +106,7 @@ function findConfigs(lines: readonly string[]): EmbeddedFile[] {
     keys = [];
   };
   for (const [at, line] of lines.entries()) {
-    // A heading such as `# zk2/zoo.cfg` looks like a comment, but it starts the next file.
+    // End the current zoo.cfg at a heading such as `# zk2/zoo.cfg`, even though the heading looks like a comment.
     if (contexts[at]?.from === at) end(at);
     const key = setting.exec(line)?.[1];
     if (key === undefined) {
@@ -125,10 +127,11 @@ function findConfigs(lines: readonly string[]): EmbeddedFile[] {
  * Also handles logs in reverse order.
  */
 function belongsToMemberList(lines: readonly string[], from: number, to: number): boolean {
-  // The log message may start a few lines up, because it may be wrapped or followed by empty lines.
+  // Collect the non-empty lines above the `server.N` block. The log message that introduces the block may start a few
+  // lines up.
   const above = lines.slice(0, from).filter((line) => /\S/.test(line));
-  // The user may have copied only the end of the log message. The `server.N` lines then come first, followed by a log
-  // line.
+  // Treat `server.N` lines at the very top, directly above a log line, as the end of a log message whose start was not
+  // copied.
   if (
     above.length === 0 &&
     logLine.test(lines[to] ?? "") &&

@@ -28,7 +28,7 @@ export interface SystemKill {
   readonly name: string;
   /** The number of restarts, or null if it is not shown. */
   readonly restarts: number | null;
-  /** The exit code if it has a known meaning (see `exitCodes`), and otherwise null. */
+  /** The process's exit code, or null if it is not one of the known `exitCodes`. */
   readonly code: ExitCode | null;
   /** The name of the service, if systemd reports the exit. */
   readonly unit?: string;
@@ -74,8 +74,8 @@ const exitReasonPatterns: readonly (readonly [Killer, RegExp])[] = [
   ],
   // Exit code 143 means SIGTERM. Kubernetes sends it to a container of a running pod only if a health probe fails.
   ["probe", /^\s*Exit Code: +143\b/],
-  // The first matching pattern wins, so "Failed to pull image" is listed before the less informative
-  // "ImagePullBackOff".
+  // Matches a failed Docker image pull. This detailed message must be listed before "ImagePullBackOff", because the
+  // first matching pattern wins.
   [
     "image",
     /Failed to pull image|trying and failing to pull image|manifest (?:for \S+ not found|unknown)|pull access denied/,
@@ -101,7 +101,8 @@ const exitReasonPatterns: readonly (readonly [Killer, RegExp])[] = [
   ],
   ["uncalled", new RegExp(exitCodePattern("126|127"))],
   ["stopped", /exited with code (?:130|143)\b/],
-  // The process exited without being killed. The reason can only be found in the process's own log.
+  // Matches a crashing pod in `kubectl get pods`. "itself" means that the process exited without being killed, so only
+  // its own log has the reason.
   ["itself", /^(?:pod\/)?\S+ +(\d+)\/(?!\1 )\d+ +(?:(?:Init:)?(?:CrashLoopBackOff|Error)|Running +(?:[5-9]|\d{2,}))\b/],
   // The exit codes 0, 130 and 143 do not count, because they mean that a user stopped the container.
   ["itself", /\bExited \((?!0\)|130\)|143\))\d+\) .*(?:second|minute|hour)s? ago/],
@@ -151,7 +152,7 @@ function* linesWithRestartCounts(document: Document): Generator<Line> {
         : { at, line, restartCountText };
     if (restartCountText) exit = undefined;
   }
-  // The output was cut off before the "Restart Count" line, so report the exit code anyway.
+  // Yield a pending "Exit Code" line even if the `kubectl describe` output was cut off before its "Restart Count" line.
   if (exit) yield exit;
 }
 
@@ -176,11 +177,11 @@ export function readSystemKills(document: Document): SystemKill[] {
   const isFromZero = areDeploymentsZeroBased(document.text);
   const listed = readPodLists(document);
   const outdated = findOutdatedRows(document);
-  // Pods in different namespaces may have the same name.
+  // Find the pod names that occur in more than one Kubernetes namespace.
   const sharedNames = groupBy([...listed.values()], ({ name }) => name).filter(
     (group) => new Set(group.map(({ namespace }) => namespace)).size > 1,
   );
-  // If some pods are named after ZooKeeper, a pod such as "pinot-server-0" belongs to another system.
+  // If any pod has "zoo" or "zk" in its name, other pods such as "pinot-server-0" are assumed not to run ZooKeeper.
   const hasZooKeeperPods = readPodNames(document.text).some((pod) => zooKeeperName.test(pod));
   const isShared = (name: string) => sharedNames.some(([one]) => one.name === name);
   for (const { at, line: raw, restartCountText } of linesWithRestartCounts(document)) {
@@ -197,8 +198,8 @@ export function readSystemKills(document: Document): SystemKill[] {
     const inspected = parseDockerInspectName(line);
     const before = inspected && kills.get("");
     if (before) {
-      // `docker inspect` prints the exit status before the container's name. Now that the name is known, add it to the
-      // stored exit.
+      // Move the exit that was stored without a name to this container. `docker inspect` prints the exit status before
+      // the container's name.
       kills.delete("");
       if (inspected.sid !== undefined) kills.set(inspected.name, { ...before, ...inspected });
     }

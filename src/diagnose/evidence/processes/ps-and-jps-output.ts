@@ -7,9 +7,12 @@ export interface HostProcesses {
   /** The host or container whose processes are listed, or "" if it is not named. */
   readonly host: string;
   readonly isRunning: boolean;
-  /** For a container, the ports that it exposes but does not publish. */
+  /** The ports that a Docker container exposes but does not publish to the host. */
   readonly closed?: readonly number[];
-  /** The line that shows the server process, or the last line of the list if no server is running. */
+  /**
+   * The line of the process listing that shows the ZooKeeper server, or the listing's last line if no server is
+   * running.
+   */
   readonly evidence: Evidence;
 }
 
@@ -46,8 +49,8 @@ function readRunningContainers(document: Document): HostProcesses[] {
 }
 
 /**
- * Lets the output of `ps | grep zookeeper` be handled like that of `jps`. A server's line gives "QuorumPeerMain". The
- * line of `grep` itself gives "Jps", because `jps` also lists itself.
+ * Converts a line of `ps | grep zookeeper` to a `jps` program name: "QuorumPeerMain" for a ZooKeeper server, or "Jps"
+ * for the `grep` command itself.
  */
 function parsePsProgram(line: string): string | undefined {
   const running = /^\s*\S+\s+\d+\s.*?\s[\d-]{0,4}\d{1,4}:\d\d(?::\d\d)?\s+(?!\?|pts|tty)(\S.*)$/.exec(line)?.[1];
@@ -69,7 +72,8 @@ export function readHostProcesses(document: Document): HostProcesses[] {
   const endListing = () => {
     const own = rows.find(({ name }) => serverClass.test(name));
     const last = rows.at(-1);
-    // Conclude that no server runs only from a complete list: it includes jps itself, and every process has a name.
+    // Only a complete process list proves that no server is running. It is complete if it includes `jps` itself and
+    // names every process.
     const isWhole = rows.some(({ name }) => name === "Jps") && rows.every(({ name }) => name !== "");
     if (own) found.set(host, { host, isRunning: true, evidence: own.evidence });
     else if (last && isWhole) found.set(host, { host, isRunning: false, evidence: last.evidence });

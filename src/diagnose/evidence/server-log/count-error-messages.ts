@@ -6,9 +6,9 @@ import { countOccurrence, type Occurrence } from "../../model/repeated-log-messa
 export interface FailureCount extends Occurrence {
   readonly signature: string;
   readonly sid: number;
-  /** The number that identifies the server log in which the messages occur. */
+  /** The id of the server log that contains the counted messages (`LogRecord.stream`). */
   readonly stream: number;
-  /** The values in the first occurrence of the message, by name. Examples are an address and a duration. */
+  /** The values parsed from the first occurrence of the log message, such as an address or a duration, by name. */
   readonly args: Readonly<Record<string, string>>;
   readonly cause: string;
 }

@@ -19,7 +19,10 @@ interface DroppedFollower extends Occurrence {
 
 export class DroppedFollowers {
   readonly #hosts = new Map<string, DroppedFollower>();
-  /** The last error on a follower's connection, kept until a later log line shows which follower it was. */
+  /**
+   * The leader's latest "follower connection lost" error. It is kept until a later log line gives the follower's
+   * address.
+   */
   #pendingError: { readonly record: LogRecord; readonly isSilent: boolean } | undefined;
 
   note(record: LogRecord): void {
@@ -44,7 +47,7 @@ export class DroppedFollowers {
     this.#hosts.set(host, { ...seen, hasTimedOut: pendingError.isSilent || before?.hasTimedOut === true, address });
   }
 
-  /** Returns the address of the last dropped connection from a host. */
+  /** Returns the address and port of the last follower connection from `host` that the leader lost. */
   addressOf(host: string): string {
     return this.#hosts.get(host)?.address ?? host;
   }
@@ -54,8 +57,8 @@ export class DroppedFollowers {
   }
 
   /**
-   * The followers that the leader lost at about the same time, by host. Empty if a host keeps closing its connection,
-   * because the connections may then be health checks rather than followers.
+   * The followers that the leader lost at about the same time, by host. Empty if a host disconnects again and again,
+   * because that may be a health check and not a follower.
    */
   get lostTogether(): ReadonlyMap<string, Occurrence> {
     const all = [...this.#hosts];

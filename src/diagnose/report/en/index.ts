@@ -61,7 +61,7 @@ export const texts = {
       .replace(/\bleader S-1\b/gi, "the leader")
       .replace(/\bserver\.-1\b/g, "server.N")
       .replace(/\bS-1\b/g, "the server"),
-  /** Messages for a problem that was corrected before the logs end. */
+  /** The heading, effect and fix that `diagnose` prints for a problem that was corrected before the logs end. */
   past: { what: inPast, effect: servedAfterRestart, fix: "No action is needed. The problem is already resolved." },
   /** Messages for a problem that has ended but may return, because the logs do not show that it was corrected. */
   over: {

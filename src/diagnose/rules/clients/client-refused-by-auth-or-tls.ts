@@ -44,10 +44,10 @@ function findFailedHandshakes(facts: Facts): FindingOf<"client-refused">[] {
       const seen = group.map((one) => one.seen);
       const sids = sidsOf(group.map(({ log }) => log));
       const finding = findingFromLogs("warning", sids, seen, { kind: "client-refused", plain: false, tls });
-      // Quote the "Caused by" line too. It is added separately so that it does not count as another failed handshake.
+      // Add the "Caused by" line to the evidence only now, so that it is not counted as another failed TLS handshake.
       return { ...finding, evidence: [...finding.evidence.slice(0, 3), ...(reason ? [reason] : [])] };
     });
-  // A log at level ERROR shows that a handshake failed, but not the exception. Report those failures too.
+  // Find the failed TLS handshakes that were logged without their exception, as happens at log level ERROR.
   const withoutException = tallies.of("client-handshake").filter(({ stream }) => {
     const log = logs.find((one) => one.stream === stream);
     return log?.tls.clients.length === 0 && tallies.of("netty-exception").every((one) => one.stream !== stream);

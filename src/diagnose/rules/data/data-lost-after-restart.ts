@@ -24,9 +24,10 @@ export const dataLostRule: Rule<"data-lost"> = {
  */
 function findLostData(facts: Facts): FindingOf<"data-lost">[] {
   const { data, members } = facts;
-  // If two servers share an id, it is unknown which of them had the data.
+  // Find the server ids used by two servers at once. Data loss is not reported for them, because it is unknown which
+  // server had the data.
   const duplicateSids = new Set(findDuplicateServerLogs(facts.logs).map(([{ sid }]) => sid));
-  // Compare zxids only between logs with similar names and folders, because other logs may be from another ensemble.
+  // Map each copy of a log to its original file, whose path is used below to tell ensembles apart.
   const originals = new Map(facts.copies.map(({ copy, of }) => [copy.first.file, of.first.file]));
   const fileOf = ({ evidence: { file } }: LoggedZxid) => originals.get(file) ?? file;
   const isSameEnsemble = (sid: number, { beforeRestart, afterRestart }: DataLoss) => {
@@ -39,7 +40,7 @@ function findLostData(facts: Facts): FindingOf<"data-lost">[] {
   if (losses.length === 0) return [];
   const sids = sidsOf(losses);
   const { support } = members.standing(sids);
-  // The data is safe if a quorum of servers still has it. The servers that lost it then copy it from the leader.
+  // The data counts as lost if a loss is permanent, or if the servers that still have the data are not a quorum.
   const isLost = support.have < support.need || losses.some(({ isPermanent }) => isPermanent);
   const lost = losses.map(({ sid, beforeRestart, afterRestart }) => ({
     sid,

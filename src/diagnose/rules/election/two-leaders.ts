@@ -43,7 +43,10 @@ function findTwoLeadersByStatus(facts: Facts): FindingOf<"two-leaders">[] {
   ];
 }
 
-/** Adds the cause to a `two-leaders` finding: the configuration files whose server list differs from the rest. */
+/**
+ * Adds the cause to a finding about two simultaneous leaders: the configuration files whose server list differs from
+ * the other files.
+ */
 function addSecondMemberList(
   finding: FindingOf<"two-leaders">,
   explained: readonly Finding[],
@@ -52,7 +55,7 @@ function addSecondMemberList(
   const differences = ofKind("members-differ", explained).filter((one) => explainsTwoLeaders(one, finding));
   if (differences.length === 0) return finding;
   const files = [...new Set(differences.flatMap((one) => one.files))];
-  // The two leaders use different server lists. Blame a leader only if its list is in a minority of the files.
+  // A leader is blamed for the split only if fewer than half of the configuration files have its server list.
   const isMinority = files.length * 2 < configs.length;
   const sids = isMinority ? finding.leaders.filter((sid) => differences.some((one) => one.sids.includes(sid))) : [];
   const evidence = [...finding.evidence.slice(0, 2), ...differences.flatMap((one) => one.evidence)].slice(0, 4);

@@ -33,11 +33,11 @@ function findSaslRefusals(facts: Facts): FindingOf<"sasl-refused">[] {
   const hosts = [...new Set(addresses.map(ipOf))];
   const refusing = sidsOf(refused);
   const misconfigured = findMisconfiguredServer(facts);
-  // If one server fails SASL with its peers in both directions, that server is the misconfigured one. Leave it to the
-  // `sasl-failed` rule.
+  // If one server both fails its own SASL logins and rejects those of its peers, the `sasl-failed` rule reports it
+  // instead.
   const failed = tallies.of("sasl-failed").filter((one) => isSaslError(one) && one.sid === misconfigured);
   if (failed.length > 1 && refusing.every((sid) => sid === misconfigured)) return [];
-  // The rejected server is probably the one that is still LOOKING and has not logged any rejection itself.
+  // Find the server whose SASL login was rejected. It is probably still LOOKING, and has not rejected any peer itself.
   const candidates = logs.filter(({ sid, looking }) => looking !== undefined && !refusing.includes(sid));
   const onlyCandidate = new Set(sidsOf(candidates)).size === 1 ? (candidates[0]?.sid ?? null) : null;
   const peer = refusing.some((sid) => sid !== misconfigured) ? (misconfigured ?? onlyCandidate) : onlyCandidate;

@@ -86,10 +86,11 @@ function findSwappedAddresses({ logs, tallies }: Facts): FindingOf<"addresses-ex
       );
       return at ? [{ peer, at, own, evidence }] : [];
     });
-    // Look for two peers whose addresses are swapped. A single wrong address may just be a reassigned IP address.
+    // Keep only pairs of peers that are each contacted at the other's address. A single wrong address may just be a
+    // reassigned IP address.
     const pairs = wrong.filter(({ peer, at }) => wrong.some((other) => other.peer === at.sid && other.at.sid === peer));
-    // The server looks for peer A at peer B's address, but A's real address is unknown. Still assume a swap if the
-    // server has a wrong address for B too.
+    // Checks whether the server also contacts peer `at` at a wrong address. That suggests a swap even if the other
+    // peer's real address is unknown.
     const isContactedAtWrongAddress = (at: Listener) => {
       const place = parseSocketAddress(lastFailedAddresses.get(at.sid)?.address ?? "");
       return place !== undefined && !isSameAddress(place, at);

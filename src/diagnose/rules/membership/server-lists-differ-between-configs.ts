@@ -23,7 +23,7 @@ export const membersDifferRule: Rule<"members-differ"> = {
   tags: ["link-broken", "config-line"],
   check: (facts) => {
     const listed = facts.configs.filter(({ servers }) => servers.size > 0);
-    // Compare only server lists with the same version, because a reconfiguration changes the list on purpose.
+    // Compare `server.N` lists only within one configuration version, because `reconfig` changes the list on purpose.
     return groupBy(listed, (config) => String(versionOf(config))).flatMap((configs) => findDifferences(configs, facts));
   },
   servers: { involved: ({ sids, ids }) => [...sids, ...ids], absent: ({ standing }) => standing?.without ?? [] },
@@ -55,8 +55,8 @@ export const membersDifferRule: Rule<"members-differ"> = {
 };
 
 /**
- * A server can be unreachable because the files disagree about its address. If so, this adds to the finding whether the
- * other servers still have a quorum.
+ * Adds to a "server lists differ" finding whether a quorum remains without the servers that the conflicting addresses
+ * make unreachable.
  */
 function addQuorumState(
   finding: FindingOf<"members-differ">,
@@ -78,7 +78,7 @@ interface Difference {
   readonly how: DifferenceKind;
   readonly files: readonly string[];
   readonly right?: string;
-  /** Whether only the ports differ, not the host. */
+  /** True if the conflicting `server.N` lines name the same host and differ only in their ports. */
   readonly ports?: boolean;
   readonly evidence: readonly Evidence[];
 }
@@ -136,7 +136,7 @@ function findRenumbering(
     const [{ server }] = place;
     return id === undefined || other === undefined ? [] : [{ host: server.endpoints[0]?.host ?? "", id, other }];
   });
-  // If a file has no line for one of the hosts, the files differ in more than their ids.
+  // This is not a pure renumbering of servers if one of the compared files lacks a `server.N` line for a host.
   if (renamed.length < moved.length) return undefined;
   const [first] = moved;
   const lineIn = (config: ConfigFile) => first?.find((line) => line.config === config)?.server.evidence;
@@ -183,8 +183,8 @@ function findWrongAddress(
 ): Omit<Difference, "id" | "how"> {
   const { myids, configs, logs } = facts;
   const hasOwn = (group: readonly Line[]) => group.some(({ config }) => findConfigOwner(config, myids, configs) === id);
-  // Assume that the address in most files is right. On a tie, a server that receives no votes probably has the wrong
-  // address in its own file.
+  // Tie-breaker between equally common addresses: a server that receives no votes probably has the wrong address in its
+  // own zoo.cfg.
   const receivesNoVotes = logs.some((log) => log.sid === id && log.looking !== undefined && log.heard.size === 0);
   const weightOf = (group: readonly Line[]) => group.length - (receivesNoVotes && hasOwn(group) ? 0.5 : 0);
   const [minority = [], ...others] = [...groups].sort((a, b) => weightOf(a) - weightOf(b));
@@ -193,8 +193,8 @@ function findWrongAddress(
   const hostsOf = ([line]: readonly Line[]) => line?.server.endpoints.map(({ host }) => host).join();
   const right = majority[0]?.server.evidence.text.trim();
   const isClear = others.length === 1 && weightOf(minority) < weightOf(majority);
-  // Suggest a corrected line only if it is clear which line is right. If a server's own file has a different host for
-  // it than the other files, the server may really have moved.
+  // Suggest a corrected `server.N` line only if one version clearly wins. Suggest none if the server's own file names
+  // another host, because the server may have moved.
   const isRightLineKnown =
     isClear && right !== undefined && (!hasOwn(minority) || hostsOf(minority) === hostsOf(majority));
   return isRightLineKnown ? { ...wrongFiles, right } : wrongFiles;

@@ -23,8 +23,8 @@ function findStandstills({ logs }: Facts): FindingOf<"standstill">[] {
   return logs.flatMap((log): FindingOf<"standstill">[] => {
     const { sid, stalls, hasGaps } = log;
     const { slowestDataAccess, slowestShutdown } = stalls;
-    // A long pause between log lines may only mean that lines were cut out. In a short excerpt, believe the pause only
-    // if the log also mentions slow loading or saving.
+    // A long gap between log lines may only mean that lines were removed. In a log excerpt, trust the gap only if slow
+    // data loading or saving is logged too.
     const canTrustPause = !hasGaps && (slowestDataAccess !== undefined || !isFragment(log));
     const slowShutdown =
       slowestShutdown && canTrustPause && slowestShutdown.ms >= minStandstillMs ? slowestShutdown : undefined;

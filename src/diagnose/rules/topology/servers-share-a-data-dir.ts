@@ -29,7 +29,8 @@ export const sharedFolderRule: Rule<"shared-folder"> = {
 
 /** Finds servers on one host that share a dataDir, and therefore also a myid file. */
 function findSharedDataDirs(facts: Facts): FindingOf<"shared-folder">[] {
-  // Skip containers, which have their own file systems, and relative paths, which depend on the working directory.
+  // Compare only absolute dataDir paths outside containers. A container has its own file system, and a relative path
+  // depends on the working directory.
   const own = settingsByHost("dataDir", facts).filter(
     ({ config, value }) => config.ignored === undefined && /^(?:\/|[a-z]:)/i.test(value),
   );
@@ -37,8 +38,8 @@ function findSharedDataDirs(facts: Facts): FindingOf<"shared-folder">[] {
     (group): FindingOf<"shared-folder">[] => {
       const owners = sortUnique(group.flatMap(({ owner }) => owner ?? []));
       const evidence = group.map((one) => one.evidence);
-      // The user may have passed the same zoo.cfg twice. If a file has no known server id, treat it as a copy of any
-      // file with the same client port.
+      // The client port identifies a zoo.cfg whose server id is unknown, so that a file passed twice is not counted as
+      // two servers.
       const portOf = ({ settings }: ConfigFile) => settings.get("clientPort")?.value;
       const known = new Set(group.flatMap(({ owner, config }) => (owner === undefined ? [] : portOf(config))));
       const others = group.filter(({ owner, config }) => owner === undefined && !known.has(portOf(config)));

@@ -16,12 +16,12 @@ export function numberSteps(steps: readonly string[]): string {
 }
 
 /**
- * To get back data that a leader overwrote, the user must set aside the files that the server wrote afterwards. Returns
- * how to recognize those files:
+ * Returns how to recognize the data files that a server wrote after a leader overwrote its data. The user must move
+ * those files away to recover the old data.
  *
- * - `above`: their zxid is above this one. This works only if the server ran standalone before, because an ensemble's
+ * - `above`: the files have a zxid above this one. Used only if the server ran standalone before, because an ensemble's
  * zxids may repeat.
- * - `since`: they were changed after this time. Null if the log has no timestamps.
+ * - `since`: the files were changed after this time. Null if the log has no timestamps.
  */
 export function findNewFiles({ had, last }: Overwritten): { above: string } | { since: string | null } {
   const zxid = BigInt(had);

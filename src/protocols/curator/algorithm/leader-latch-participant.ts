@@ -57,7 +57,10 @@ export function initialQueue(leader: number, up: readonly number[]): number[] {
   return [leader, ...up.filter((sid) => sid !== leader)];
 }
 
-/** Returns the path of the znode at position `place` (starting at 0) in the initial queue. */
+/**
+ * Returns the path of the znode at position `place` (starting at 0) in Curator's election queue when the scenario
+ * begins.
+ */
 export function initialPath(options: Contender["options"], place: number): string {
   return prefixOf(options) + String(place).padStart(10, "0");
 }
@@ -191,8 +194,8 @@ function requeue(draft: Draft): void {
 }
 
 /**
- * Lets LeaderSelectors take turns again in the new scenario step. The current leader may have had no time limit in the
- * last step, so it gets one now.
+ * Resets a LeaderSelector's turn count for a new scenario step. If the server is leading without a time limit, starts
+ * the timer that ends its turn.
  */
 function onScenarioStepStart(draft: Draft): void {
   const { role, options, turns } = draft.contender;

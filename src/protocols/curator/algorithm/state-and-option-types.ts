@@ -23,8 +23,8 @@ export const defaultSessionTimeoutMs = 40_000;
 export type CuratorMessage = Request | Reply;
 
 /**
- * The state of a server in a Curator election. OBSERVING means that the server has left the election, for example after
- * `close`.
+ * A server's role in a Curator election. Here OBSERVING means that the server has left the election, for example by
+ * calling `close`.
  */
 export type Role = "LOOKING" | "FOLLOWING" | "LEADING" | "OBSERVING" | "DOWN";
 

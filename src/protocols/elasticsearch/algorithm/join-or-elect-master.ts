@@ -16,7 +16,8 @@ export function findMaster(node: Node): ZenStep {
     seen.filter(({ sid }) => isEligible(node, sid)),
     order,
   );
-  // This node is not master, but other nodes may still believe that it is. Ignore their outdated reports.
+  // Collect the masters named in the ping replies. Skip replies that name this node: it is not master, so they are
+  // outdated.
   const reportedMasters = pingAnswers.flatMap(({ master }) => (master === null || master === node.sid ? [] : [master]));
   const masters = [...new Set(reportedMasters)].sort((a, b) => a - b);
   const choice = chooseMaster(masters, pingAnswers, candidates, need);

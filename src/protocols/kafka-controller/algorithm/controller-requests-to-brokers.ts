@@ -41,8 +41,8 @@ export function notifyBrokers(draft: Draft, controller: Controller, work: Active
 }
 
 /**
- * Returns who led the partition before the controller's current task. Returns undefined if the task did not change the
- * partition.
+ * Returns the broker that led a Kafka partition before the controller's current task, or undefined if the task did not
+ * change that partition.
  */
 function previousLeaderOf({ asked }: ActiveTask, partition: string): number | null | undefined {
   return asked.get(statePath(partition))?.previous.leader;

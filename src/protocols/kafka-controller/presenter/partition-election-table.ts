@@ -36,7 +36,8 @@ export function renderPartitionElectionTable(
   const sids = sidsOf(trace.header.cluster.servers);
   const cellsOf = (partitions: Partitions) =>
     names.length > maxPartitionColumns ? countCells(partitions, sids) : leaderCells(partitions, names, own);
-  // Omit the initial row if no broker has started. It would show leaders that are not running.
+  // Check whether any Kafka broker has started. If not, the table omits its initial row, which would show leaders that
+  // are not running.
   const isUp = [...viewOf(trace).servers.at(first.from).values()].some(({ presence }) => presence !== "off");
   const rows: ElectionTableRow[] = isUp ? [{ label: words.first, cells: cellsOf(before) }] : [];
   for (const { step, to } of steps) {

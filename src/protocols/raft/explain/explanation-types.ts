@@ -42,7 +42,7 @@ export type RaftFact =
       readonly of: number;
       readonly ms: number;
       readonly end: End;
-      /** True if the winner was the first candidate in this scenario step. */
+      /** True if the winner was the first server to become a Raft candidate in this scenario step. */
       readonly first: boolean;
       /**
        * The servers that asked for votes before the winner did, but were refused because their logs were out of date.
@@ -96,12 +96,12 @@ export type RaftFact =
     }
   | { readonly kind: "why-not" }
   | { readonly kind: "beside-zookeeper" }
-  /** The leader went down. */
+  /** A statement in Raft's explanation: the leader of `term` went down. */
   | {
       readonly kind: "leader-gone";
       readonly leader: number;
       readonly term: number;
-      /** True if no other voter is running after the leader went down. */
+      /** True if the lost leader was the last running voter. */
       readonly alone: boolean;
     }
   | {
@@ -181,7 +181,7 @@ export type RaftFact =
       readonly need: number;
       /** Whether the entries were written and committed in the same scenario step. */
       readonly committed: boolean;
-      /** The number (from 1) of the later scenario step that commits the entries, if the commit is delayed. */
+      /** If these Raft log entries are committed only in a later scenario step, that step's number (from 1). */
       readonly later?: number;
     }
   /** Clients wrote while there was no leader to accept the write. */
@@ -204,8 +204,8 @@ export type RaftFact =
       readonly term: number;
     }
   /**
-   * Leader `sid` was replaced while it was paused. After resuming, it kept acting as leader for `ms` milliseconds.
-   * `beside` lists the other leaders during that time.
+   * A paused Raft leader, `sid`, was replaced, but kept acting as leader for `ms` milliseconds after resuming. `beside`
+   * lists the other leaders during that time.
    */
   | {
       readonly kind: "led-on";
@@ -214,9 +214,11 @@ export type RaftFact =
       readonly beside: readonly number[];
       readonly ms: number;
     }
-  /** The server is not the leader because it is down. Its sid is in the sentence's `label`. */
+  /** A reason why a server is not the Raft leader: it is down. */
   | { readonly kind: "down" }
-  /** The server was down during the election, but is running now. */
+  /**
+   * A reason why a server is not the Raft leader: it was down when `leader` was elected, although it is running now.
+   */
   | { readonly kind: "not-up"; readonly leader: number }
   | { readonly kind: "heard-another"; readonly leader: number; readonly other: number }
   | { readonly kind: "out-of-reach"; readonly leader: number }

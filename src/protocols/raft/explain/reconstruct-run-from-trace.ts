@@ -63,7 +63,7 @@ function buildRun(trace: RaftTrace): RaftRun {
   const steps = view.segments.map(({ from, to, start, events }): Step => {
     const before = new Map(members);
     const occurrences = events.map((_, at) => view.occurrence(from + at));
-    // Start a new list for each scenario step, so that a delayed vote is reported in the step in which it arrives.
+    // Candidacies are collected per scenario step, so that a delayed vote is reported in the step in which it arrives.
     const candidacies: Candidacy[] = [];
     for (const one of occurrences) {
       recordCandidacyEvent(one, candidacies);
@@ -84,7 +84,7 @@ function buildRun(trace: RaftTrace): RaftRun {
   return { voters, learners, majority, steps, overlaps: view.overlaps };
 }
 
-/** Builds the cluster configuration from a trace header. Its timeouts are dummy values. */
+/** Builds the Raft cluster configuration from a trace header. The timeouts in the result are placeholders. */
 export function configOf({ cluster }: RaftTrace["header"]): Config {
   const { servers, leader = null } = cluster;
   const options: RaftOptions = { electionTimeout: [1, 1], heartbeat: 1, preVote: false };
@@ -113,8 +113,8 @@ export function initialMembers({ header, events }: RaftTrace): Map<number, Membe
 }
 
 /**
- * Returns the initial leader's term, which is normally `term`. Traces from zk-elect 0.1 may start lower, in term 0, so
- * this also checks the first event that has a term.
+ * Returns the Raft term of the initial leader: `term`, or a lower one if the trace's events show it. Traces from
+ * zk-elect 0.1 may start in term 0.
  */
 export function firstTerm(events: readonly Event[], term: number, up: readonly number[]): number {
   const first = events.find((event) => {

@@ -165,7 +165,7 @@ function replicationBlocks({ step, texts, signs }: Context): Block[] {
   const changed = changedLogs(step);
   if (changed.length === 0) return [];
   const cells = ({ before, after }: Changed) => logCells(before, after, { texts, signs });
-  // In a large cluster, servers with identical changes share a row.
+  // In a large cluster, servers whose Raft logs changed in the same way share one table row.
   const groups =
     changed.length > condenseThreshold
       ? groupBy(changed, (one) => JSON.stringify(cells(one)))

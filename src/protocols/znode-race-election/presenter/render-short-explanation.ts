@@ -11,7 +11,7 @@ import type { LossReason } from "./en/explain-short.ts";
 import { messagesOf } from "./translations.ts";
 
 /**
- * The short explanation of znode-race: who created the leader znode first, and how many watches and messages it took.
+ * Renders the short explanation for the znode-race protocol, in which the first server to create the leader znode wins.
  */
 export const shortExplanation: NonNullable<Presenter<TracedRaceEvent, RaceFact>["short"]> = {
   words: (language) => messagesOf(language).short.facts,

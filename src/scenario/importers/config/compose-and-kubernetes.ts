@@ -31,7 +31,8 @@ export async function readContainers(text: string, file: string): Promise<Descri
     const servers = await readCompose(text);
     if (servers.length === 0 && !looksLikeZooCfg(text, file)) await refuseBrokenYaml(text, file);
     const settings = servers.map((server) => server.settings);
-    // Prefer a container with `server.N` lines. A container without them runs standalone.
+    // Take the settings from a container that has `server.N` lines, if any does. A container without them runs a
+    // standalone server.
     const described = settings.find(hasServerLines) ?? settings[0] ?? [];
     return servers.length > 0
       ? applyContainerState(matchContainers(servers, file), propertiesToDescription(described, file))

@@ -67,20 +67,22 @@ export function readProseWithList(text: string, file: string, readList: ReadList
   return undefined;
 }
 
-/** Removes the sentences from the text and parses the rest as a list. Returns undefined if it is not a list. */
+/**
+ * Blanks out `sentences` in the input text, and parses the rest as a list of servers. Returns undefined if the rest is
+ * not such a list.
+ */
 function readListWithout(sentences: readonly Sentence[], plain: string, readList: ReadList): Description | undefined {
-  // A sentence such as `Votes are written (sid, zxid)` explains the list's numbers. So first try to parse the list with
-  // that sentence left in.
+  // First try parsing the server list with a sentence such as `Votes are written (sid, zxid)` left in, because it says
+  // what the list's numbers mean.
   const others = sentences.filter(({ text: one }) => !parseTupleHeading(one));
   const headed = others.length < sentences.length ? tryReadList(blankOut(plain, others), readList) : undefined;
   return headed?.faults.length === 0 ? headed : tryReadList(blankOut(plain, sentences), readList);
 }
 
 /**
- * A server list may fail to parse only because of a sentence next to it that was not understood. This tries again
- * without such sentences, so that the error can blame the sentence instead of the list.
+ * Reports a sentence that was not understood, if it is the only reason why the server list next to it fails to parse.
  *
- * @throws {InputError} quoting the first such sentence, if the list is valid without them
+ * @throws {InputError} quoting the first such sentence
  */
 function rejectUnclearSentence(
   text: string,

@@ -7,9 +7,9 @@ import { columnFields, matchColumnName } from "../../parse-values/table-column-n
 export interface ServerEntry {
   /** The server's values by field name, such as "sid" or "zxid". */
   readonly values: ReadonlyMap<string, string>;
-  /** The numbers in brackets: 1 and 8 in `S1 (1, 8)`. */
+  /** The numbers in brackets after the server's name, such as 1 and 8 in `S1 (1, 8)`. */
   readonly numbers: readonly string[];
-  /** The first words of the entry that were not understood, and their offset. */
+  /** The first text in this server list entry that the parser did not understand, and its offset. */
   readonly unknown?: { readonly text: string; readonly at: number };
 }
 
@@ -63,7 +63,8 @@ export function parseServerEntry(text: string): ServerEntry | undefined {
   rest = rest.replace(namedNumberPattern, (all: string, title: string, given: string) => {
     const own = findColumnSuffix(title);
     const column = columnFields.find((field) => field === matchColumnName(own ?? "")?.column);
-    // Skip a field that is unknown or already set. The sid is an exception: in `zk1 myid=3`, the 3 overrides the 1.
+    // Skip a field that is unknown or already set. Only a sid taken from the server's name can be overridden: `zk1
+    // myid=3` has sid 3.
     if (own === undefined || column === undefined || (values.has(column) && !(column === "sid" && isSidFromName)))
       return all;
     if (column === "sid") isSidFromName = false;
@@ -72,7 +73,8 @@ export function parseServerEntry(text: string): ServerEntry | undefined {
     return all.slice(0, before) + blank(all.slice(before));
   });
   const [zxid = "", hex, given] = bareZxid.exec(rest.slice(end)) ?? matchZxidAfterColon(name, rest.slice(end)) ?? [];
-  // Read `zk1: 8` as a zxid, but not `a: 8`. A name without a digit could be a setting of some other program.
+  // Accept an unlabelled number as the zxid only if the server name has a digit, as in `zk1: 8`. `a: 8` could be
+  // another program's setting.
   if (zxid !== "" && /\d/.test(name ?? "") && !values.has("zxid") && numbers.length === 0) {
     values.set("zxid", hex ?? given ?? "");
     rest = rest.slice(0, end) + blank(zxid) + rest.slice(end + zxid.length);
@@ -97,7 +99,8 @@ export function parseServerEntry(text: string): ServerEntry | undefined {
   }
   const all = markFormerLeaderDown(states.filter((state) => state !== "").join(", "));
   if (all !== "") values.set("state", all);
-  // Words may make sense only together: `was leader` is unknown by itself, but `was leader, crashed` is valid.
+  // Report unknown words only if the whole status fails to parse too. `was leader` is invalid by itself, but `was
+  // leader, crashed` is valid.
   return { values, numbers, ...(unknown && !parseStatusWords(all) && { unknown }) };
 }
 

@@ -159,7 +159,8 @@ function readOneCellPerLine(lines: readonly string[]): Table | undefined {
       return { cells: own, line: own[0]?.line ?? 1, isSeparated: true };
     });
     const [header, ...servers] = rows;
-    // If the cell after the supposed header is a column name too, the table has more than `count` columns.
+    // Reject this column count if the cell after the header is also a column name, because the table must then be
+    // wider.
     if (matchColumnName(cells[count]?.text ?? "")) continue;
     const isServer = (row: Row) => header && startsWithSid({ header, rows: [row] });
     if (header && isHeader(header) && servers.every(isServer)) return { header, rows: servers };

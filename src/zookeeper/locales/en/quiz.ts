@@ -4,8 +4,8 @@ import { groupBy } from "../../../trace/query/group-array-by-key.ts";
 import type { DecisionTiming, LearnerDataOutcome, Mistake } from "../../teaching/quiz-questions/question-types.ts";
 
 /**
- * A received vote, formatted for a question. `election` is set only if the sender and the receiver are in different
- * elections.
+ * A vote that a server receives in a quiz question. `election` is the sender's election epoch, set only if it differs
+ * from the receiver's.
  */
 interface ReceivedVoteText {
   readonly from: number;
@@ -44,7 +44,10 @@ export const en = {
     const already = hasQuorum ? ` That vote has a majority, and S${sid} is waiting for a better one.` : "";
     return `S${sid} votes ${holds}${where}.${already} Then it receives ${listReceivedVotes(heard)}. What is its vote now?`;
   },
-  /** Asks which server leads in the end. `votes` is empty if the election table already shows the initial votes. */
+  /**
+   * A quiz question: which server leads in the end? `votes` lists the initial votes, unless the election table already
+   * shows them.
+   */
   leader: (leads: number | undefined, votes: readonly string[]) => {
     const now = leads === undefined ? "" : `S${leads} leads now. `;
     return `${now}${votes.length === 0 ? "" : `The votes are ${list(votes)}. `}Who leads in the end?`;
@@ -167,9 +170,9 @@ export const en = {
   } satisfies Record<Mistake, string>,
 
   /**
-   * Asks for one change that makes server `sid` the leader.
+   * A quiz question that asks the user for one change to the scenario that makes server `sid` the leader.
    *
-   * @param other another server, used in the syntax examples
+   * @param other another server, used in the example answers
    */
   open: (sid: number, other: number) =>
     `Your turn: which single change makes S${sid} the leader? For example, type ${other}.zxid=5 to set S${other}'s last write, or ${other}.epoch=2 to set its epoch. You can also type ${other}.up, ${other}.down, or a start order such as start=1+2,3.`,

@@ -57,7 +57,9 @@ export function renderExecutedBranches({ parts }: Pick<Explanation, "parts">, te
 /** One step of the tour through ZooKeeper's source. */
 interface TourStepData {
   readonly method: string;
-  /** The name of the step. Absent for a branch of lookForLeader. */
+  /**
+   * The name of this step in the tour of ZooKeeper's source. Absent if the entry describes a branch of lookForLeader.
+   */
   readonly step?: string;
   /** The line in FastLeaderElection.java. Present only for a branch of lookForLeader. */
   readonly line?: number;

@@ -12,7 +12,10 @@ export function groupRepeatedParts(parts: readonly Part[]): (readonly [Part, ...
   return runs.map((run) => run.parts);
 }
 
-/** Returns a string that is equal for elections that differ only in timing. Returns "" for a simulation. */
+/**
+ * Returns a key for finding repeated elections in real logs: elections that differ only in timing get the same key.
+ * Returns "" for a simulation.
+ */
 function keyOf({ step, at, facts, down }: Part): string {
   if (step || at === undefined) return "";
   return JSON.stringify([down, facts.map(withoutTimes).sort()]);
@@ -21,7 +24,7 @@ function keyOf({ step, at, facts, down }: Part): string {
 const ignoredFields: readonly string[] = ["t", "events", "ms", "waits", "waited", "electionEpoch", "round"];
 
 function withoutTimes(fact: Fact): string {
-  // Leave `fact.joined` out of the key, because it depends only on the order in which replies arrive.
+  // The comparison key omits `fact.joined`, which depends only on the order in which replies arrive.
   if (fact.kind === "reported") return `${fact.sid} hears ${fact.from}: ${fact.state} ${fact.leader}`;
   return JSON.stringify(fact, (key, value) => {
     if (ignoredFields.includes(key)) return undefined;

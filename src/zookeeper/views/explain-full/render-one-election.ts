@@ -85,7 +85,9 @@ function legendOf(before: readonly Part[], messages: ExplainContext["messages"])
   return last && describeNotation(chooseVoteNotation(votesOf(last.facts)), messages);
 }
 
-/** Returns the votes that servers compared, to decide whether epochs must be printed. */
+/**
+ * Returns all votes that an election's facts mention, so that the caller can choose a notation with or without epochs.
+ */
 function votesOf(facts: readonly Fact[]) {
   return facts.flatMap((fact) => {
     if (fact.kind === "older-election" || !("vote" in fact)) return [];
@@ -142,7 +144,8 @@ function decisionSentences(decided: readonly DecidedFact[], part: Part, context:
   const { words, messages, explanation } = context;
   const waited = groupBy(
     decided.filter((fact) => fact.waited !== undefined),
-    // Servers that waited equally long share a sentence. Times in real logs never match exactly, so ignore them.
+    // Group the servers by how long they waited, with one sentence per group. For real logs, use a single group,
+    // because the times never match exactly.
     (fact) => (part.at === undefined ? String(fact.waited) : ""),
   );
   const withActiveLeader = decided.filter(({ leaderState }) => leaderState === "LEADING");
@@ -167,8 +170,8 @@ function decisionSentences(decided: readonly DecidedFact[], part: Part, context:
 }
 
 /**
- * A server can win several elections in one scenario step. Checks whether its new epoch came from the election in
- * `decided`.
+ * Checks whether a leader's new epoch resulted from the election in `decided`, and not from another election that it
+ * won in the same scenario step.
  */
 function resultsFromDecisions({ sid, events }: EstablishedFact, decided: readonly DecidedFact[], part: Part): boolean {
   const last = events.at(-1) ?? 0;
@@ -191,7 +194,8 @@ function countedTexts(decided: readonly DecidedFact[], context: ExplainContext):
     const vote = formatVote(facts[0].vote, context);
     const voters = sidsOf(facts).filter((sid) => !observers.includes(sid));
     const voted = supportOf({ servers: explanation.servers }, voters);
-    // Each server stops counting at a quorum, so the winner may have more votes than any server counted.
+    // Check whether the winner got more votes than any one server counted. This happens because each server stops
+    // counting at a quorum.
     const hasUncountedVotes = voted.unit === "votes" && facts.every(({ support }) => support.have < voted.have);
     if (hasUncountedVotes && groups.length <= maxListedSupporterSets && voters.length === facts.length) {
       const counts = groups.map((group) => ({ sids: sidsOf(group), supporters: group[0].supporters }));

@@ -50,8 +50,8 @@ export function toComparedVote(vote: Vote, comparison: Comparison | undefined, c
 }
 
 /**
- * Returns the field in which the losing vote was higher. Example: (5, 7) loses to (2, 8), but has the higher "sid". The
- * losing vote must be the second in the comparison.
+ * Returns a field in which the losing vote was higher, but which did not decide. Example: vote (sid 5, zxid 7) loses to
+ * (sid 2, zxid 8), so this returns "sid". The losing vote must be second in the comparison.
  */
 export function findUncomparedField({ rule, zxid, sid }: Comparison): "zxid" | "sid" | undefined {
   if (rule === "peerEpoch" && zxid[1] > zxid[0]) return "zxid";

@@ -94,7 +94,7 @@ export function renderMessageTables(
   if (sections.length > 1) {
     const last = sections.at(-1);
     const states = groupByState(last?.states ?? new Map());
-    // Real logs may not show the leader's quorum, so accept any server that is LEADING at the end.
+    // Real logs may not show the leader's quorum, so fall back to a server that is LEADING when the logs end.
     const leads = header.source === "log" ? states.find(({ state }) => state === "LEADING")?.sids : undefined;
     blocks.push({ kind: "heading", text: messages.end(result.leader ?? leads?.at(-1) ?? null, states) });
   }
@@ -153,7 +153,8 @@ function lookingText(
     synonyms = "";
     return text;
   };
-  // If all servers have the same election epoch, print it once at the start. Otherwise print it with each group.
+  // Label each group of servers with its election epoch only if the epochs differ. A shared epoch is printed once, at
+  // the start of the line.
   const epochLabel = (epoch: number) => (epochs.length > 1 ? [named(epoch)] : []);
   const parts = epochs.length > 1 ? [] : epochs.map(named);
   // Servers that became LOOKING at the same time are listed together. Times in real logs never match exactly, so ignore
@@ -239,8 +240,8 @@ function roundBlocks(round: Round, section: Section, selection: RoundSelection, 
   const answers = joinsOnly(section) && !first;
   const isLast = round.round === section.rounds.at(-1)?.round;
   const text = answers ? messages.answers : round.casts || !isLast ? messages.round(round.round) : messages.counting;
-  // First votes are normally for the server itself. But if a server's log is missing, its first known vote may be for
-  // another server.
+  // Check whether every server's first vote is for itself. If a server's log is missing, its first known vote may be
+  // for another server.
   const own = first && round.rows.every(({ sid, holds }) => holds?.leader == null || holds.leader === sid);
   const isOld = shown.rows.some(({ heard }) => heard.some(({ event }) => context.isOld(event)));
   const note = answers

@@ -205,7 +205,7 @@ export const tables = {
   legend:
     "A log is shown as the (term, index) of its last entry. The log with the higher term is newer. If the terms are equal, the longer log is newer.",
   columns: { candidate: "candidate", log: "log", answers: "answers", votes: "votes" },
-  /** Formats an answer with the servers that gave it, for example "S1,S2: yes". */
+  /** Formats voters and their answer to a Raft vote request, such as "S1,S2: yes". */
   said: (sids: string, answer: string) => `${sids}: ${answer}`,
   yes: (pre: boolean): string => (pre ? "would vote" : "yes"),
   logBehind: (own: string, its: string, many: boolean) =>

@@ -26,7 +26,8 @@ export function readFieldValue(state: ParserState, says: "zxid" | "epoch" | "sid
     skip();
   }
   if (state.words[state.at]?.kind !== "number") {
-    // No number follows, but the sentence may still compare servers: "S1 has the highest zxid".
+    // The word "zxid" or "epoch" has no number after it. Check whether the sentence compares servers, as in "S1 has the
+    // highest zxid".
     const isCompared = clauseAround(state.words, state.currentToken).some(({ kind }) => kind === "talk");
     if (says !== "sid" && isCompared && !state.isInQuestion && isSpecific(state.subject)) state.add({ says: "data" });
     return;
@@ -43,8 +44,8 @@ export function readFieldValue(state: ParserState, says: "zxid" | "epoch" | "sid
     }
     of = [lastNamedSid];
   }
-  // A single value with no sid attached would apply to every server. Do not record it that way if the sentence is about
-  // particular servers, as in "S1 starts with zxid 9", unless the clause also says "all".
+  // "S1 starts with zxid 9" must not set the zxid of every server. The value is shared by all servers only if the
+  // clause also says "all".
   const isShared =
     state.subject?.sids.length === 1 &&
     clauseAround(state.words, state.currentToken).some(({ kind }) => kind === "all");
@@ -60,7 +61,7 @@ export function readBareNumber(state: ParserState, { value = 0 }: Token): void {
   // In `Server 1 has a zxid of 100, server 2 has 90`, the 90 is a zxid too.
   if (sid !== undefined && more.length === 0 && state.lastField !== undefined && before?.value === sid)
     state.addPredicate({ says: state.lastField, of: [sid], values: [value] });
-  // A number is harmless in `3 votes` or `votes for 3`. Anywhere else, mark it as not understood.
+  // Flag the number as not understood, unless it is next to a word like "votes", as in `3 votes` or `votes for 3`.
   else if (state.words[state.at]?.kind !== "talk" && before?.kind !== "talk") state.hasUnknownNumbers = true;
   else if (!/^(?:zxid|epoch)$/.test(state.words[state.at]?.kind ?? "")) state.consume();
 }

@@ -67,7 +67,8 @@ export function readServerReference(state: ParserState, who: ServerReference, ne
   const before = state.words[state.at - 1];
   const isJoined = before?.kind === "and" || (before?.kind === "sign" && before.text === ",");
   state.at = next;
-  // In `the rack of server 3`, the subject is the rack and not server 3. The rack may hold other servers too.
+  // In a phrase like `the rack of server 3`, do not make server 3 the subject, because the rack may hold other servers
+  // too.
   if (state.subject?.roleOrPronoun === "network" && !state.hasPredicate && before?.text === "of") return;
   if (
     state.subject?.roleOrPronoun === "newLeader" &&
@@ -75,7 +76,7 @@ export function readServerReference(state: ParserState, who: ServerReference, ne
     !state.isInQuestion &&
     who.sids.length === 1
   ) {
-    // The server is named as the election's result, as in `The winner is S3`.
+    // Record the named server as the expected result of the election, as in the sentence `The winner is S3`.
     state.add({ says: "leader", sid: who.sids[0] ?? 0, isOutcome: true });
     state.subject = who;
     state.hasPredicate = true;
@@ -94,7 +95,8 @@ export function readServerReference(state: ParserState, who: ServerReference, ne
     who.sids.length > 0
   ) {
     const [sid = 0] = who.sids;
-    // Read only one server. In `the leader is S3 and S1 crashes`, S1 belongs to the next statement.
+    // Move the parser past the first server name only. In `the leader is S3 and S1 crashes`, S1 belongs to the next
+    // statement.
     state.at = from + 1;
     if (!state.isInQuestion) state.add({ says: "leader", sid });
     if (before?.kind === "is") state.hasPredicate = true;
@@ -110,7 +112,8 @@ export function readServerReference(state: ParserState, who: ServerReference, ne
     state.subject = { ...state.subject, sids: [...new Set([...state.subject.sids, ...who.sids])] };
     return;
   } else if (state.subject && !state.hasPredicate && !isOrderAt(state, next)) {
-    // In `3 servers: 1, 2 and 4`, the list has three sids, so it names all members of the ensemble.
+    // If a count matches the length of a list, as in `3 servers: 1, 2 and 4`, the list names all members of the
+    // ensemble.
     const { subject } = state;
     if (subject.any !== undefined && subject.any === new Set(who.sids).size) {
       state.addPredicate({ says: "members", sids: who.sids });
@@ -127,8 +130,8 @@ export function readServerReference(state: ParserState, who: ServerReference, ne
 }
 
 /**
- * Returns true if the word "order" follows a list of servers, as in "3, 1, 2 in order". `next` is the first token after
- * the list.
+ * Returns whether a list of servers in a sentence is followed by a phrase like "in order", as in "3, 1, 2 in order".
+ * `next` is the index of the token after the list.
  */
 function isOrderAt(state: ParserState, next: number): boolean {
   return state.words.slice(next, next + 2).some(({ kind }) => kind === "inTurn");
@@ -151,7 +154,8 @@ export function finishSubject(state: ParserState): void {
   const lastWord = state.subjectWords.at(-1);
   if (lastWord !== undefined && isInRemark(state.words, lastWord)) state.consumeSubject();
   const last = state.facts.findLast(({ says }) => says !== "count");
-  // After "then" or "also", a subject without a verb shares the previous verb: `S5 crashes, then S3`.
+  // After "then" or "also", a server without its own verb repeats the previous event: in `S5 crashes, then S3`, S3
+  // crashes too.
   const repeatsEvent = state.isAfterThen || state.isAfterAlso;
   if (lacksVerb && repeatsEvent && last?.says === "event") {
     state.addAboutSubject({ says: "event", event: last.event, who: subject, isFurther: true });
@@ -160,7 +164,8 @@ export function finishSubject(state: ParserState): void {
     state.addAboutSubject({ says: "start", who: subject });
   else if (lacksVerb && (state.unknownWordOffset !== undefined || state.isAfterAlso || last?.says === "event"))
     state.addAboutSubject({ says: "unsupported", isRecognized: false });
-  // Reject a group of servers that has no verb, such as "the rest" in "S1 crashes, then the rest".
+  // Detect a group of servers without a verb, such as "the rest" in "S1 crashes, then the rest". Such a sentence is not
+  // supported.
   const isGroup =
     /^(?:followers|others|all|newLeader)$/.test(subject?.roleOrPronoun ?? "") &&
     !state.hasPredicate &&
@@ -178,7 +183,8 @@ export function finishSubject(state: ParserState): void {
     !state.facts.some((fact) => fact.end > state.subjectOffset)
   )
     state.addAboutSubject({ says: "up", who: subject });
-  // Keep unknown words that come before any subject, so that `a fire destroys S3` is rejected.
+  // Forget an unknown word only if a subject has just ended. In `a fire destroys S3`, the unknown words come first, and
+  // the sentence must be rejected.
   if (subject !== undefined) state.unknownWordOffset = undefined;
   state.subject = undefined;
   state.subjectWords = [];
@@ -202,8 +208,8 @@ export function hasUnparsedSubject(state: ParserState): boolean {
   if (subject?.any !== undefined) return false;
   const before = clauseAround(words, currentToken).filter((word) => words.indexOf(word) < currentToken);
   const has = (...kinds: readonly TokenKind[]) => before.some(({ kind }) => kinds.includes(kind));
-  // The parser reads "follower" as all followers. Detect phrases that mean only some of them, such as "a follower" or
-  // "half of the followers".
+  // The parser takes "follower" to mean all followers, so return true for "a follower" or "half of the followers",
+  // which mean only some.
   if (subject?.roleOrPronoun === "followers")
     return (
       has("unit", "talk") ||
@@ -219,7 +225,10 @@ export function hasUnparsedSubject(state: ParserState): boolean {
   return before.some((word) => !connectingKinds.has(word.kind) && !state.actions.includes(words.indexOf(word)));
 }
 
-/** Makes a phrase such as "the leader" or "it" the subject. In "S1 and the leader", both become the subject. */
+/**
+ * Sets the subject of the sentence being parsed to a role or pronoun, such as "the leader" or "it". In "S1 and the
+ * leader", S1 stays part of the subject.
+ */
 export function setSubjectByRole(
   state: ParserState,
   roleOrPronoun: NonNullable<ServerReference["roleOrPronoun"]>,
