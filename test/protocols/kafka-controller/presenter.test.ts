@@ -78,7 +78,7 @@ test("a partition without a leader is not described as keeping its leader", () =
   ];
   const trace = traceOf(clusterOf([9, 9, 9], steps), { partitions });
   expect(explainSteps(trace)[1]?.[0]).toBe(
-    "b still has no leader: the preferred replica is not live (PreferredReplicaPartitionLeaderSelector).",
+    "b still has no leader: the preferred replica is not live (Kafka's rule: PreferredReplicaPartitionLeaderSelector).",
   );
   // The scenario ends with a preferred leader election, so the explanation also says when Kafka runs one automatically.
   expect(explainSteps(trace)[1]?.slice(1)).toEqual([expect.stringContaining("auto.leader.rebalance.enable")]);

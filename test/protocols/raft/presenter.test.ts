@@ -271,7 +271,7 @@ test("a write that a later step commits is not reported as lost", async () => {
   expect((await writtenIn(alone)).join()).toContain("a commit needs 2 servers. The entry is not committed.");
   // The next leader has the written entry, and commits it together with the first entry of its own term.
   expect((await writtenIn([{ write: { n: 1, reach: [2] } }, { fail: [3] }])).join()).toContain(
-    "S2 and S3 (2 of 3 servers) have the entry, but S3 does not get enough acknowledgements. The entry is not committed until step 2.",
+    "S2 and S3 (2 of 3 servers) have the entry, but too few acknowledgements reach S3. The entry is not committed until step 2.",
   );
 });
 

@@ -55,7 +55,7 @@ export const en: CuratorFullMessages = {
     stopped: ({ sid, since, silence }) =>
       `S${sid} gave up its leadership ${since} ms into this step, when its connection became SUSPENDED. S${sid} had heard nothing from ZooKeeper for ${silence} ms, which is two thirds of the session timeout.`,
     "led-on": ({ sid, ms }) =>
-      `After its pause, S${sid} acted as the leader for another ${ms} ms. The application resumed before Curator reported the connection as SUSPENDED. The simulation assumes a delay of ${ms} ms. The real delay depends on the machine (see Curator's Tech Note 10).`,
+      `After its pause, S${sid} acted as the leader for another ${ms} ms. The application resumed before Curator reported the connection as SUSPENDED. The simulation assumes that this report comes ${ms} ms late. The real delay depends on the machine (see Curator's Tech Note 10).`,
     closed: ({ sid, led }) =>
       led
         ? `S${sid} closed its LeaderLatch. S${sid}'s znode was deleted at once, so S${sid} stopped leading. S${sid} is no longer a candidate, and is shown as OBSERVING.`
@@ -64,13 +64,13 @@ export const en: CuratorFullMessages = {
       const last =
         lastLeader === null
           ? ""
-          : ` The simulation then stops the turns, so S${lastLeader} stays the leader until the next event in the scenario.`;
+          : ` Then the simulation stops passing the leadership on, so S${lastLeader} stays the leader until the next event in the scenario.`;
       return `The servers take turns as leader, in the order ${serversInOrder(order)}. Each turn lasts ${ms} ms. After its turn, a server ${inTurns === "again" ? "goes to the back of the queue" : "does not rejoin the queue"}.${last}`;
     },
     keeps: () =>
       "Since Curator 5.4 (CURATOR-644), a LeaderLatch that reconnects in the same session keeps its znode and its place in the queue. Earlier versions created a new znode at the end of the queue. The simulation follows Curator 5.9.",
     policy: () =>
-      "A LeaderLatch stops leading when its connection is SUSPENDED, although its session may still be alive. If you configure SessionConnectionStateErrorPolicy, the latch keeps leading until its session expires (connection state LOST). Every connection is SUSPENDED for a moment whenever ZooKeeper's own ensemble elects a new leader.",
+      "A LeaderLatch stops leading when its connection is SUSPENDED, although its session may still be alive. If you configure SessionConnectionStateErrorPolicy, the latch keeps leading until its session expires (connection state LOST). Every client's connection is SUSPENDED for a moment whenever ZooKeeper's own ensemble elects a new leader.",
     listener: () =>
       "After a connection problem, a LeaderSelector gives up its leadership only if its listener throws CancelLeadershipException. A listener that extends LeaderSelectorListenerAdapter throws this exception. Curator then interrupts your takeLeadership method, which must return. If your listener does not throw the exception, or your method ignores the interrupt, two servers lead at the same time.",
     timeout: ({ ms }) =>

@@ -26,8 +26,8 @@ const again: Record<Extract<ZenFact, { kind: "again" }>["why"], (chosen: number)
   refused: (chosen) => `S${chosen} is not master and refuses the join request`,
   "no-answer": (chosen) => `S${chosen} does not answer in time`,
   crashed: (chosen) => `S${chosen} crashes before it accepts the join request`,
-  "too-few-joins": () => "too few nodes join in time",
-  "failed-to-publish": () => "too few nodes acknowledge the cluster state",
+  "too-few-joins": () => "too few nodes send a join request (a vote) in time",
+  "failed-to-publish": () => "too few nodes acknowledge the new master's cluster state",
 };
 
 const steppedDown: Record<Extract<ZenFact, { kind: "stepped-down" }>["why"], (have: number, need: number) => string> = {
@@ -52,8 +52,8 @@ const facts: FactMessages<ZenFact> = {
         : `S${sid} got ${have} votes, including its own. A node votes for a candidate by sending it a join request.`;
     return `S${sid} is master: ${why} A master needs votes from ${need} of the ${eligible} master-eligible nodes. ${votes}`;
   },
-  stays: ({ sid, nodes: its }) =>
-    `S${sid} is still master, with ${shortServers(its)} in its cluster. No election is held while there is a master.`,
+  stays: ({ sid, nodes: members }) =>
+    `S${sid} is still master, with ${shortServers(members)} in its cluster. No election is held while there is a master.`,
   two: ({ sides, need, majority }) =>
     `There are ${sides.length} masters at once: ${list(sides.map(side))}. ${need < majority ? `minimum_master_nodes is only ${need}, so each side of the split network had enough nodes to have a master. A value of ${majority} would have allowed only one master.` : "One master has not yet noticed that the other nodes no longer follow it."}`,
   nobody: ({ most, need, eligible }) =>
@@ -76,21 +76,21 @@ const facts: FactMessages<ZenFact> = {
   round: (fact) => {
     const { sids, sees: visibleNodes, masters, need, chosen, why, times } = fact;
     const often = times > 1 ? ` ${times} times` : "";
-    const pings = `${shortServers(sids)} ${pluralForm(sids, "pings", "ping")} the other nodes${often}`;
+    const nodesPingOthers = `${shortServers(sids)} ${pluralForm(sids, "pings", "ping")} the other nodes${often}`;
     const seen =
       visibleNodes.length === 0
         ? "no master-eligible node"
         : `${plural(visibleNodes.length, "master-eligible node")} (${serverList(visibleNodes)})`;
-    const pingsAndSees = `${pings} and ${pluralForm(sids, "sees", "see")} ${seen}.`;
+    const pingsAndSees = `${nodesPingOthers} and ${pluralForm(sids, "sees", "see")} ${seen}.`;
     const pingsAgain = `${shortServers(sids)} ${pluralForm(sids, "pings", "ping")} again.`;
-    const joins = `${shortServers(sids)} ${pluralForm(sids, "joins", "join")} S${chosen}`;
+    const nodesJoinChosen = `${shortServers(sids)} ${pluralForm(sids, "joins", "join")} S${chosen}`;
     switch (why) {
       case "named":
         return masters.length === 1
-          ? `${pings}. The replies say that S${chosen} is master, so ${joins}.`
-          : `${pings}. The replies say that ${shortServers(masters)} are masters. ${joins}, the master with the lowest id.`;
+          ? `${nodesPingOthers}. The replies say that S${chosen} is master, so ${nodesJoinChosen}.`
+          : `${nodesPingOthers}. The replies say that ${shortServers(masters)} are masters. ${nodesJoinChosen}, the master with the lowest id.`;
       case "unreachable":
-        return `${pings}. The replies say that S${chosen} is master, but S${chosen} itself does not reply. ${pingsAgain}`;
+        return `${nodesPingOthers}. The replies say that S${chosen} is master, but S${chosen} itself does not reply. ${pingsAgain}`;
       case "first":
         return `${pingsAndSees} An election needs ${plural(need, "node")}. ${shortServers(sids)} ${pluralForm(sids, "chooses", "choose")} ${sids.length === 1 && sids[0] === chosen ? "itself" : `S${chosen}`} as the best candidate.`;
       case "too-few":
@@ -100,10 +100,10 @@ const facts: FactMessages<ZenFact> = {
   again: ({ sids, chosen, why }) =>
     `${shortServers(sids)} ${pluralForm(sids, "pings", "ping")} again: ${again[why](chosen)}.`,
   elected: ({ sid, have, need, afterMs }) =>
-    `S${sid} becomes master ${after(afterMs)}. S${sid} needs ${plural(need, "vote")} and has ${have}, including its own. Enough nodes have acknowledged the cluster state that S${sid} published.`,
+    `S${sid} becomes master ${after(afterMs)}. S${sid} needs ${plural(need, "vote")} and has ${have}, including its own. S${sid} has published a new cluster state, and enough nodes have acknowledged it.`,
   joined: ({ sids, master }) => `${shortServers(sids)} ${pluralForm(sids, "follows", "follow")} master S${master}.`,
   "another-master": ({ sid, other, version, otherVersion, yields }) =>
-    `Master S${sid} gets three pings from another master, S${other}. S${sid} has cluster state version ${version}, and S${other} has version ${otherVersion}. ${version === otherVersion ? `On a tie, the master that sent the pings (S${yields}) must step down.` : `S${yields} must step down, because its cluster state is older.`}`,
+    `Master S${sid} learns of another master, S${other}, after three pings from S${other}. S${sid} has cluster state version ${version}, and S${other} has version ${otherVersion}. ${version === otherVersion ? `On a tie, the master that sent the pings (S${yields}) must step down.` : `S${yields} must step down, because its cluster state is older.`}`,
   sides: ({ sides }) => {
     if (sides.length === 0) return "There is no master.";
     const [only] = sides;
@@ -115,7 +115,7 @@ const facts: FactMessages<ZenFact> = {
   },
 
   unaware: ({ masters }) =>
-    `${shortServers(masters)} remain masters and do not discover each other. A master pings only the nodes in its own cluster (NodesFaultDetection). During the network split, each master removed the nodes on the other side from its cluster. A node that had no master would ping all nodes and find both masters. But no node is looking for a master now.`,
+    `${shortServers(masters)} remain masters and do not discover each other. A master pings only the nodes in its own cluster (Elasticsearch's class NodesFaultDetection). During the network split, each master removed the nodes on the other side from its cluster. A node that had no master would ping all nodes and find both masters. But no node is looking for a master now.`,
   overlaps: () => "Two masters at once",
   overlap: ({ masters, from, to, cut, need, majority, eligible }) =>
     `${shortServers(masters)} were masters at the same time. The overlap began ${from} ms into the run, and ${to === null ? `continues until the ${cut ? "trace" : "run"} ends` : `lasted ${to - from} ms`}. ${

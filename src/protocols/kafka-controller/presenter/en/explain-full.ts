@@ -51,10 +51,10 @@ function changedText(fact: Changed): string {
   const stays = fromBefore
     ? `${before} ${chosen} is live and leads${epochs}.`
     : `${prefix}${chosen} remains the leader${epochs}.`;
-  const by = selector === null || selector === "no-op" ? "" : ` (${selectorClassNames[selector]})`;
+  const by = selector === null || selector === "no-op" ? "" : ` (Kafka's rule: ${selectorClassNames[selector]})`;
   const rules: Record<Changed["reason"], string> = {
     "in-sync": `${change} ${chosen} is the first broker in ${replicaList} that is live and in sync${by}.`,
-    unclean: `${change} No in-sync replica is live, but unclean election is allowed${by}. So the first live broker in ${replicaList} leads. The partition keeps only the records that the new leader has.`,
+    unclean: `${change} No in-sync replica is live, but unclean election is allowed${by}. So the first live broker in ${replicaList} leads, although it is out of sync. The partition keeps only the records that the new leader has.`,
     "no-isr-live": `${change} No in-sync replica is live, and out-of-sync replicas are not allowed to lead${by}. Kafka keeps the last in-sync replica in the in-sync list. The partition is offline until this replica returns.`,
     "no-replica-live": `${change} No broker in ${replicaList} is live${by}.`,
     "replica-gone": `${stays} A replica has failed, and is removed from the in-sync list.`,
@@ -93,7 +93,7 @@ function keptText({ partitions: which, offline, selector, reason }: Extract<Kafk
     "no-target-in-sync": "no new replica is live and in sync",
     "no-other-in-sync": "no other replica is live and in sync",
   };
-  return `${partitions(which)} ${stays}: ${why[reason]}${reason === "leader-live" ? "" : ` (${selectorClassNames[selector]})`}.`;
+  return `${partitions(which)} ${stays}: ${why[reason]}${reason === "leader-live" ? "" : ` (Kafka's rule: ${selectorClassNames[selector]})`}.`;
 }
 
 function describeSentRpcs(fact: Extract<KafkaFact, { kind: "told" }>): string {
@@ -113,7 +113,7 @@ function inSyncText({ partitions: which, by, joined, fell, isr }: Extract<KafkaF
       : []),
     ...(fell.length > 0
       ? [
-          `${servers(fell)} ${pluralForm(fell, "has", "have")} not fetched records from leader S${by} within replica.lag.time.max.ms.`,
+          `${servers(fell)} ${pluralForm(fell, "has", "have")} not fetched records from leader S${by} within the time limit for staying in sync (replica.lag.time.max.ms).`,
         ]
       : []),
   ];
@@ -170,14 +170,14 @@ export const words: FactMessages<KafkaFact> = {
     `S${sid} does not know that it has been replaced. It still considers itself the controller (epoch ${epoch}) ${ms !== null ? `for ${ms} ms` : step !== null ? `until step ${step}` : "until the run ends"}.`,
   resigned: ({ sid, epoch, reason }) =>
     reason === "epoch-raised"
-      ? `S${sid} owns /controller, but resigns as controller. Another broker raised /controller_epoch after S${sid} had read it.`
+      ? `S${sid} owns /controller, but resigns as controller. S${sid} cannot raise /controller_epoch, because another broker raised the epoch after S${sid} had read it.`
       : `S${sid} ${reason === "shut-down" ? "shuts down" : "learns that its session has expired"}, so it is no longer the controller (epoch ${epoch}).`,
   changed: changedText,
   more: ({ partitions: count }) => `The same applies to ${plural(count, "more partition")}.`,
   kept: keptText,
   told: describeSentRpcs,
   fenced: ({ from, by, rpcs, epoch, current }) =>
-    `${plural(rpcs, "RPC")} from S${from} ${pluralForm(rpcs, "arrives", "arrive")} with the old controller epoch ${epoch}. ${servers(by)} ${pluralForm(by, "has", "have")} already seen epoch ${current}, and ${pluralForm(by, "refuses", "refuse")} the ${pluralForm(rpcs, "RPC", "RPCs")} (StaleControllerEpoch). Nothing changes.`,
+    `${plural(rpcs, "RPC")} from S${from} ${pluralForm(rpcs, "arrives", "arrive")} with the old controller epoch ${epoch}. ${servers(by)} ${pluralForm(by, "has", "have")} already seen epoch ${current}, and ${pluralForm(by, "refuses", "refuse")} the ${pluralForm(rpcs, "RPC", "RPCs")} with the error StaleControllerEpoch. Nothing changes.`,
   inSync: inSyncText,
   notWritten: () => "Client writes are not accepted: no partition has a running leader.",
   written: ({ records, committed, partitions: count, twoLeaders, later = 0 }) => {
@@ -230,7 +230,7 @@ export const words: FactMessages<KafkaFact> = {
   defaults: () =>
     "As in Kafka 2.5 and later, the default session timeout is 18000 ms, and the default replica.lag.time.max.ms is 30000. Before 2.5, these defaults were 6000 and 10000, so a failed broker was detected sooner. Since Kafka 0.11, electing an out-of-sync replica (unclean election) is off by default.",
   rebalance: () =>
-    "The simulation gives the leadership back to preferred replicas only on request. Since 0.8.2, real Kafka does this automatically (auto.leader.rebalance.enable). Kafka checks every 300 s. If a broker has lost more than 10 % of the partitions that it should lead, Kafka holds an election.",
+    "The simulation gives leadership back to preferred replicas only on request. Since 0.8.2, real Kafka checks every 300 s (auto.leader.rebalance.enable). It holds an election if a broker has lost more than 10 % of the partitions for which it is the preferred (first) replica.",
   epochs: () =>
     "Leader epochs are simplified. The simulation adds 1 to the epoch per change. Real Kafka makes some changes in several stages, and adds 1 at each stage. For example, since Kafka 2.3, a new controller first removes a failed leader from the in-sync list, and then elects a new leader. In a reassignment, real Kafka adds 1 per removed replica, and does not reorder the in-sync list.",
   model: () =>

@@ -75,7 +75,7 @@ function changedText(fact: Changed, isNew: (rule: string) => boolean): string {
     "no-replica-live": `No broker in ${replicaList} is live.`,
     "replica-gone": "The failed replica is removed from the in-sync list.",
     preferred: `S${leader} is the preferred replica, the first in ${replicaList}.`,
-    reassigning: "The reassignment waits until the new replicas are in sync.",
+    reassigning: "The move to other brokers waits until the new replicas are in sync.",
     reassigned:
       was === leader
         ? "The old replicas are removed."
@@ -95,7 +95,7 @@ function commandText({ command }: StepAction): string | undefined {
     return `${servers(sids)} ${pluralForm(sids, "shuts", "shut")} down cleanly`;
   }
   if (given["preferred-election"])
-    return "an election is requested to make each partition's preferred (first) replica the leader";
+    return "Kafka is asked to make each partition's preferred (first) replica the leader";
   if (!given["reassign"]) return undefined;
   const moves = Object.entries(given["reassign"] as Readonly<Record<string, readonly number[]>>);
   return list(moves.map(([name, sids]) => `partition ${name} is reassigned to ${list(sids.map((sid) => `S${sid}`))}`));
@@ -136,7 +136,7 @@ export const en: KafkaShortMessages = {
     },
     woken: ({ woken, followers, partitions: count }, isNew) =>
       isNew("woken") && count > 100
-        ? `ZooKeeper notifies the ${plural(woken, "broker")} watching /controller. In a design without a controller, every follower would watch its partition's leader. That design would need ${formatThousands(followers)} watches and cause a herd effect.`
+        ? `ZooKeeper notifies the ${plural(woken, "broker")} watching /controller. In a design without a controller, every follower would watch its partition's leader. That design would need ${formatThousands(followers)} watches, and many would fire at once (the herd effect).`
         : undefined,
     race: ({ tried, winner, epoch }) =>
       `${servers(tried)} try to create /controller. S${winner} is first, and becomes the controller (epoch ${epoch}).`,
@@ -182,7 +182,7 @@ export const en: KafkaShortMessages = {
     defaults: () => undefined,
     rebalance: ({ asked }, isNew) =>
       asked && isNew("rebalance")
-        ? "Real Kafka also checks every 300 s whether the preferred replicas should lead again (auto.leader.rebalance.enable). The simulation has no such check."
+        ? "Real Kafka also checks every 300 s whether each partition's preferred (first) replica should lead again (auto.leader.rebalance.enable). The simulation has no such check."
         : undefined,
     epochs: () => undefined,
     model: () => undefined,

@@ -44,9 +44,10 @@ export const en = {
     candidacy({ sid, term, pre, encouraged, ms, no, votes, need, won, first, rivals, silent, of }, isNew) {
       if (pre) {
         const [alive] = no.filter(({ why }) => why === "leader-alive");
-        if (alive && isNew(`alive ${sid}`)) return `S${sid} starts no new term, because S${alive.leader} still leads.`;
+        if (alive && isNew(`alive ${sid}`))
+          return `S${sid} loses the pre-vote and starts no new term, because S${alive.leader} still leads.`;
         return silent.length > of - need && isNew(`alone ${sid}`)
-          ? `S${sid} cannot reach a majority, so it starts no new term. As a result, S${sid} will not disrupt the other servers when it reconnects.`
+          ? `S${sid} cannot reach a majority, so it starts no new term. When S${sid} reconnects, it has no new term that would force a leader to step down.`
           : undefined;
       }
       if (won) {
@@ -65,7 +66,7 @@ export const en = {
         return `Term ${term} has no winner: ${shortServers([sid, ...rivals])} were candidates at the same time, and split the votes.`;
       }
       if (silent.length > of - need && isNew("silent")) {
-        return `S${sid} cannot reach a majority (${need} servers), so it keeps starting new terms without winning an election.`;
+        return `S${sid} cannot reach the ${need} servers needed for a majority, so it keeps starting new terms without winning an election.`;
       }
       return undefined;
     },
@@ -74,24 +75,27 @@ export const en = {
     "led-on": ({ sid, beside: otherLeaders }) =>
       `S${sid} has been replaced by ${shortServers(otherLeaders)}, but considers itself the leader until it reads its pending messages. S${sid} cannot commit writes, but may answer reads with stale data.`,
     "steps-down": ({ sid, from }) =>
-      `S${sid} steps down because S${from} is in a higher term: the higher term always wins.`,
+      `S${sid} steps down as leader, because it learns that S${from} is in a higher term.`,
     written({ leader, entries: written, on, of, need, committed, later }) {
       const isOne = written.first === written.last;
-      const what = `Leader S${leader}'s ${entries(written)} ${isOne ? "is" : "are"}`;
-      const have = `${shortServers(on)} (${on.length} of ${of} servers) ${pluralForm(on, "has", "have")} ${isOne ? "the entry" : "the entries"}`;
-      if (committed) return `${what} committed: ${have}.`;
-      const why = on.length < need ? `only ${have}` : `${have}, but S${leader} does not get enough acknowledgements`;
+      const entriesAre = `Leader S${leader}'s ${entries(written)} ${isOne ? "is" : "are"}`;
+      const serversHaveEntries = `${shortServers(on)} (${on.length} of ${of} servers) ${pluralForm(on, "has", "have")} ${isOne ? "the entry" : "the entries"}`;
+      if (committed) return `${entriesAre} committed: ${serversHaveEntries}.`;
+      const why =
+        on.length < need
+          ? `only ${serversHaveEntries}`
+          : `${serversHaveEntries}, but too few acknowledgements reach S${leader}`;
       return later === undefined
-        ? `${what} not committed: ${why}.`
-        : `${what} not committed until step ${later}. At first, ${why}.`;
+        ? `${entriesAre} not committed: ${why}.`
+        : `${entriesAre} not committed until step ${later}. At first, ${why}.`;
     },
     "not-written": () => "Client writes are not accepted: there is no leader.",
-    discards: ({ sids, entries: lost, leader, wiped }, isNew) => {
+    discards: ({ sids, entries: lostEntries, leader, wiped }, isNew) => {
       if (!isNew(`log ${sids}`)) return undefined;
-      const deletes = `${shortServers(sids)} ${pluralForm(sids, "deletes", "delete")}`;
+      const serversDelete = `${shortServers(sids)} ${pluralForm(sids, "deletes", "delete")}`;
       return wiped
-        ? `${deletes} ${entries(lost)} to match leader S${leader}'s log. Even committed entries may be lost, because the ${pluralForm(wiped, "disk", "disks")} of ${shortServers(wiped)} ${pluralForm(wiped, "was", "were")} wiped.`
-        : `${deletes} uncommitted ${entries(lost)} to match leader S${leader}'s log.`;
+        ? `${serversDelete} ${entries(lostEntries)} to match leader S${leader}'s log. Even committed entries may be lost, because the ${pluralForm(wiped, "disk", "disks")} of ${shortServers(wiped)} ${pluralForm(wiped, "was", "were")} wiped.`
+        : `${serversDelete} uncommitted ${entries(lostEntries)} to match leader S${leader}'s log.`;
     },
     "caught-up": ({ sids }, isNew) =>
       !isNew(`log ${sids}`)

@@ -65,17 +65,17 @@ export const words: FactMessages<RaftFact> = {
     return `S${leader} leads in term ${term} with ${votes.length} of ${total} votes (${shortServers(votes)}). ${timeout} ${logComparison(leader, end, votes)}${before}${splitVotes}`;
   },
   "leads-late": ({ leader, term, votes, of: total, end }) =>
-    `S${leader} leads in term ${term} with ${votes.length} of ${total} votes (${shortServers(votes)}). S${leader} had requested these votes in an earlier step. ${logComparison(leader, end, votes)}`,
+    `S${leader} leads in term ${term} with ${votes.length} of ${total} votes (${shortServers(votes)}). S${leader} had requested these votes in an earlier scenario step. ${logComparison(leader, end, votes)}`,
   "still-leads": ({ leader, term }) =>
     `S${leader} leads in term ${term}, as it did from the beginning: no other server won an election.`,
   "too-few": ({ up, of: total, need, terms }) =>
     `There is no leader: a leader needs ${need} of ${total} votes, but ${up === 0 ? "no voter is up" : `only ${plural(up, "voter is", "voters are")} up`}.${terms > 0 ? ` Every election fails.` : ""}`,
   "cut-off": ({ leader, term, need, of: total }) =>
-    `No leader is followed by a majority. S${leader} considers itself the leader of term ${term}, but cannot reach a majority (${need} of ${total} voters).`,
+    `No leader is followed by a majority. S${leader} considers itself the leader of term ${term}, but cannot reach a majority. A majority is ${need} of ${total} voters.`,
   "no-winner": ({ terms, won, split, slow }) => {
     const begun =
       terms === 0
-        ? "There is no leader, and no new term was started."
+        ? "There is no leader, and no server started a new term."
         : `There is no leader after ${plural(terms, "term")}.`;
     const why = slow
       ? ` Votes may take ${slow.roundTrip} ms to come back, but the election timeout is only ${slow.timeout.join(" to ")} ms. So candidates time out before their votes arrive. Raft requires messages to take far less time than the election timeout (§5.6 of the Raft paper).`
@@ -92,7 +92,7 @@ export const words: FactMessages<RaftFact> = {
   "beside-zookeeper": () => "Compared with ZooKeeper",
 
   "leader-gone": ({ leader, term, alone }) =>
-    `Leader S${leader} of term ${term} is gone${alone ? ", and no other voter is up." : ". The followers are not notified. Each follower waits for a heartbeat until its own random timeout expires (§5.2)."}`,
+    `Leader S${leader} of term ${term} is gone${alone ? ", and no other voter is up." : ". The followers are not notified. Each follower waits for a heartbeat until its own random timeout expires (Raft paper, §5.2)."}`,
   candidacy: ({ sid, term, pre, encouraged, ms, end, yes, no, silent, votes, need, of: total, won, first, rivals }) => {
     const when = encouraged
       ? ""
@@ -122,7 +122,7 @@ export const words: FactMessages<RaftFact> = {
     const attempts = pre
       ? `Before term ${first}: ${keep} repeating the pre-vote`
       : `Terms ${first} to ${last}: ${keep} asking for votes`;
-    return `${attempts}, but ${unanswered ? `cannot reach a majority (${need} servers)` : "no candidate gets a majority"}.`;
+    return `${attempts}, but ${unanswered ? `cannot reach the ${need} servers needed for a majority` : "no candidate gets a majority"}.`;
   },
   late: ({ candidate, pre, first, last, yes, no }) => {
     const when = pre ? `before term ${last}` : first === last ? `in term ${last}` : `in terms ${first} to ${last}`;
@@ -137,9 +137,9 @@ export const words: FactMessages<RaftFact> = {
   "won-late": ({ sid, term, votes, of: total }) =>
     `S${sid} now has ${votes.length} of ${total} votes in term ${term} (${shortServers(votes)}), and becomes the leader.`,
   "steps-down": ({ sid, was, term, from }) =>
-    `S${sid} led in term ${was}. Now it learns of term ${term} from S${from}, and steps down: the higher term always wins (§5.1).`,
+    `S${sid} led in term ${was}. Now it learns of term ${term} from S${from}, and steps down, as a leader must when it sees a higher term (Raft paper, §5.1).`,
   "no-op": ({ leader, term, index, commits, later, on, of: total }) =>
-    `S${leader} begins term ${term} by appending an empty entry to its log, as entry ${index} (§8). A leader cannot commit entries from earlier terms directly. They are committed together with the first entry of the leader's own term (§5.4.2). The empty entry reaches ${shortServers(on)} (${on.length} of ${total} servers). ${commits === undefined ? describeUncommitted(1, later) : `So all entries up to entry ${commits} are committed.`}`,
+    `S${leader} begins term ${term} by appending an empty entry to its log, as entry ${index} (Raft paper, §8). A leader cannot commit entries from earlier terms directly. They are committed together with the first entry of the leader's own term (§5.4.2). The empty entry reaches ${shortServers(on)} (${on.length} of ${total} servers). ${commits === undefined ? describeUncommitted(1, later) : `So all entries up to entry ${commits} are committed.`}`,
   written({ leader, term, entries, on, of: total, need, committed, later }) {
     const count = entries.last - entries.first + 1;
     const appends = `Leader S${leader} appends ${range(entries)} in term ${term}.`;
@@ -147,7 +147,7 @@ export const words: FactMessages<RaftFact> = {
     if (committed) return `${appends} ${have}, so ${pluralForm(count, "it is", "they are")} committed.`;
     return on.length < need
       ? `${appends} Only ${have}, but a commit needs ${need} servers. ${describeUncommitted(count, later)}`
-      : `${appends} ${have}, but S${leader} does not get enough acknowledgements. ${describeUncommitted(count, later)}`;
+      : `${appends} ${have}, but too few acknowledgements reach S${leader}. ${describeUncommitted(count, later)}`;
   },
   "not-written": () => "Client writes are not accepted: there is no leader.",
   "caught-up": ({ sids, last }) =>
@@ -158,15 +158,15 @@ export const words: FactMessages<RaftFact> = {
     const commitNote = wiped
       ? `${discarded} may have been committed. Raft can lose committed entries here, because the ${pluralForm(wiped, "disk", "disks")} of ${shortServers(wiped)} ${pluralForm(wiped, "was", "were")} wiped. Committed entries are safe only while a majority of the servers keep their disks.`
       : `${discarded} ${pluralForm(count, "was", "were")} not committed, so no acknowledged write is lost.`;
-    return `${shortServers(sids)} ${pluralForm(sids, "discards", "discard")} ${range(entries)} (term ${entries.term}) to match leader S${leader}'s log (§5.3). ${commitNote}`;
+    return `${shortServers(sids)} ${pluralForm(sids, "discards", "discard")} ${range(entries)} (term ${entries.term}) to match leader S${leader}'s log (Raft paper, §5.3). ${commitNote}`;
   },
   quiet: ({ leader, term }) =>
     leader === undefined ? "Nothing changes." : `Nothing changes: S${leader} leads in term ${term}.`,
   "two-leaders": ({ old, oldTerm, leader, term }) =>
-    `S${leader} leads in term ${term}, but S${old} does not know this and still considers itself the leader of term ${oldTerm}. Without a majority, S${old} cannot commit writes. Before S${old} answers a read, it should check that a majority still follows it (§8).`,
+    `S${leader} leads in term ${term}, but S${old} does not know this and still considers itself the leader of term ${oldTerm}. Without a majority, S${old} cannot commit writes. Before S${old} answers a read, it should check that a majority still follows it (Raft paper, §8).`,
 
   "led-on": ({ sid, term, beside: otherLeaders, ms }) =>
-    `After its pause, S${sid} acted as the leader of term ${term} for another ${ms} ms, although ${shortServers(otherLeaders)} had replaced it. S${sid} had not read its pending messages yet. S${sid} could not commit writes, but could have answered reads with stale data. To prevent stale reads, a leader must check before each read that a majority still follows it (§8).`,
+    `After its pause, S${sid} acted as the leader of term ${term} for another ${ms} ms, although ${shortServers(otherLeaders)} had replaced it. S${sid} had not read its pending messages yet. S${sid} could not commit writes, but could have answered reads with stale data. To prevent stale reads, a leader must check before each read that a majority still follows it (Raft paper, §8).`,
 
   down: () => "down",
   "not-up": ({ leader }) => `was not up when S${leader} was elected`,
@@ -176,13 +176,13 @@ export const words: FactMessages<RaftFact> = {
   deposed: ({ term, now }) => `led in term ${term}, until it learned of term ${now}`,
   observer: () => "is an observer: it receives log entries, but never votes or becomes a candidate",
   "log-behind": ({ end, newer, newest, need }) =>
-    `cannot win ${need} votes, because ${shortServers(newer)} ${pluralForm(newer, "has a newer log", "have newer logs")}. Its own log ${logEnd(end)}, but the newest log ${logEnd(newest)}`,
+    `cannot get the ${need} votes needed to win, because ${shortServers(newer)} ${pluralForm(newer, "has a newer log", "have newer logs")}. Its own log ${logEnd(end)}, but the newest log ${logEnd(newest)}`,
   "too-late": ({ leader, asked }) =>
     asked
       ? `had a log that was new enough, but became a candidate too late: S${leader} already had the votes`
       : `had a log that was new enough, but S${leader} timed out first and asked for votes`,
-  stale: ({ term, now }) => `was the leader in term ${term}, but the newer term ${now} has another leader`,
-  "no-majority": ({ need }) => `does not get the required ${need} votes`,
+  stale: ({ term, now }) => `was the leader in term ${term}, but another server leads in the newer term ${now}`,
+  "no-majority": ({ need }) => `does not get the ${need} votes needed to become the leader`,
   follows: ({ leader }) => `gets heartbeats from leader S${leader}, so it does not become a candidate`,
   contrast: () =>
     "In Raft the first candidate wins, unless the votes are split or the candidate's log is too old. In ZooKeeper each server votes for the best candidate that it knows. The best candidate has the highest epoch, then the highest zxid, then the highest sid. The best candidate wins even if another server was a candidate first.",

@@ -13,7 +13,7 @@ export const en: ShortFactMessages<RaftFact> = {
     const why =
       split > 0
         ? `${split === 1 ? "An earlier term" : "Earlier terms"} ended in a split vote, and S${leader} was the first candidate in term ${term}.`
-        : `S${leader} was the first candidate whose log was new enough.`;
+        : `S${leader} was the first candidate whose log was new enough to win.`;
     const earlier =
       behind.length > 0
         ? ` ${shortServers(behind)} asked for votes earlier, but had ${pluralForm(behind, "an older log", "older logs")}.`
@@ -21,7 +21,7 @@ export const en: ShortFactMessages<RaftFact> = {
     return `S${leader} leads with ${votes.length} of ${total} votes (${shortServers(votes)}). ${why}${earlier}`;
   },
   "leads-late": ({ leader, votes, of: total }) =>
-    `S${leader} leads with ${votes.length} of ${total} votes (${shortServers(votes)}). S${leader} had requested these votes in an earlier step.`,
+    `S${leader} leads with ${votes.length} of ${total} votes (${shortServers(votes)}). S${leader} had requested these votes in an earlier scenario step.`,
   "still-leads": ({ leader, term }) => `S${leader} still leads, in term ${term}: no other server won an election.`,
   "too-few": ({ up, of: total, need }) =>
     `There is no leader: ${need} of ${total} votes are needed, but ${up === 0 ? "no voter is" : `only ${up} ${pluralForm(up, "voter is", "voters are")}`} up.`,

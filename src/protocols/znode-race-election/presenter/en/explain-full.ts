@@ -34,11 +34,11 @@ export const en: RaceFullMessages = {
   facts: {
     ...sessions,
     leads({ leader, tried, partitions, led }) {
-      const leads = partitions === 1 ? `S${leader} leads` : `S${leader} leads partition 1`;
+      const serverLeads = partitions === 1 ? `S${leader} leads` : `S${leader} leads partition 1`;
       const total = partitions === 1 ? "" : ` In total, S${leader} leads ${led} of the ${partitions} partitions.`;
-      if (tried === 0) return `${leads}: it never lost the leader znode.${total}`;
-      if (tried === 1) return `${leads}: no other server tried to create the leader znode.${total}`;
-      return `${leads}: ${tried} servers tried to create the leader znode, and S${leader}'s request reached ZooKeeper first. The order of the requests is random, so a different --seed may give a different winner.${total}`;
+      if (tried === 0) return `${serverLeads}: it never lost the leader znode.${total}`;
+      if (tried === 1) return `${serverLeads}: no other server tried to create the leader znode.${total}`;
+      return `${serverLeads}: ${tried} servers tried to create the leader znode, and S${leader}'s request reached ZooKeeper first. The order of the requests is random, so a different --seed may give a different winner.${total}`;
     },
     nobody: ({ down }) =>
       down
@@ -65,7 +65,7 @@ export const en: RaceFullMessages = {
       return `The requests to create /partition-1/leader arrived in the order ${serversInOrder(order)}. ${won}`;
     },
     "own-znode": ({ sid }) =>
-      `The leader znode from S${sid}'s earlier session still exists. S${sid} reads its own name in that znode, and so considers itself the leader.`,
+      `The leader znode from S${sid}'s earlier session still exists. S${sid} finds itself named as the leader in that znode, and so considers itself the leader.`,
     spread({ won, tried, refused }) {
       if (won.length === 0)
         return `Across all partitions, the servers sent ${tried} requests to create a leader znode, and all failed.`;
@@ -78,7 +78,7 @@ export const en: RaceFullMessages = {
       return `For ${ms} ms, the servers disagreed about who the leader was. S${first} already knew that it had won, but S${last} had not yet read the leader znode.${most}`;
     },
     load: ({ messages, held, replicas, partitions }) =>
-      `The race for leadership needed ${messages} messages. ZooKeeper now holds ${watches(held)}. ${partitions === 1 ? "Each replica has one watch" : `Each of the ${partitions} partitions has ${plural(replicas, "replica")}, and each replica has one watch`}.`,
+      `The race to become leader took ${messages} messages between the servers and ZooKeeper. ZooKeeper now holds ${watches(held)}. ${partitions === 1 ? "Each replica has one watch" : `Each of the ${partitions} partitions has ${plural(replicas, "replica")}, and each replica has one watch`}.`,
     choice: () =>
       "ZooKeeper's own recipe for leader election avoids the herd effect. The clients form a queue of znodes, and each client watches only the znode just before its own. Curator's LeaderLatch uses this recipe (--protocol curator).",
     kafka: () =>

@@ -23,11 +23,11 @@ export const en: RaceShortMessages = {
   facts: {
     ...sessions.facts,
     leads({ leader, tried, partitions, led }) {
-      const leads = partitions === 1 ? `S${leader} leads` : `S${leader} leads partition 1`;
+      const serverLeads = partitions === 1 ? `S${leader} leads` : `S${leader} leads partition 1`;
       const total = partitions === 1 ? "" : ` In total, S${leader} leads ${led} of the ${partitions} partitions.`;
-      if (tried === 0) return `${leads}: it never lost the leader znode.${total}`;
-      if (tried === 1) return `${leads}: no other server tried to create the leader znode.${total}`;
-      return `${leads}: ${formatThousands(tried)} servers tried to create the leader znode, and S${leader} was first. The order of the requests is random, so a different --seed may give a different winner.${total}`;
+      if (tried === 0) return `${serverLeads}: it never lost the leader znode.${total}`;
+      if (tried === 1) return `${serverLeads}: no other server tried to create the leader znode.${total}`;
+      return `${serverLeads}: ${formatThousands(tried)} servers tried to create the leader znode, and S${leader} was first. The order of the requests is random, so a different --seed may give a different winner.${total}`;
     },
     herd({ fired, partitions, woken }, isNew) {
       const perServer =
@@ -53,9 +53,9 @@ export const en: RaceShortMessages = {
     load: ({ messages, replicas, partitions }) =>
       partitions === 1
         ? undefined
-        : `The race for leadership needs ${formatThousands(messages)} messages, and the servers set ${formatThousands(partitions * replicas)} new watches.`,
+        : `The race to create the leader znodes takes ${formatThousands(messages)} messages, and the servers set ${formatThousands(partitions * replicas)} new watches.`,
     choice: () =>
-      "To avoid the herd effect, use a queue in which each server watches only the server before it. Curator uses such a queue (--protocol curator).",
+      "To avoid waking all servers at once (the herd effect), use a queue in which each server watches only the server before it. Curator uses such a queue (--protocol curator).",
     kafka: () => undefined,
   },
   why: (why) => {

@@ -28,7 +28,7 @@ export const en: SessionShortMessages = {
   facts: {
     step: ({ action }) => en.step(action),
     expired({ sid, crashed, since, timeout, znodes }, isNew) {
-      const gone =
+      const andZnodesDeleted =
         znodes === 0
           ? ""
           : znodes === 1
@@ -37,8 +37,8 @@ export const en: SessionShortMessages = {
       const when = crashed
         ? `${formatThousands(since)} ms after the crash`
         : `${formatThousands(since)} ms into the step`;
-      if (!isNew("session")) return `S${sid}'s session expires ${when}${gone}.`;
-      return `ZooKeeper ${crashed ? "does not notice a crash at once. It " : ""}waits ${formatThousands(timeout)} ms for a heartbeat. S${sid}'s session expires ${when}${gone}.`;
+      if (!isNew("session")) return `S${sid}'s session expires ${when}${andZnodesDeleted}.`;
+      return `ZooKeeper ${crashed ? "does not notice a crash at once. It " : ""}waits ${formatThousands(timeout)} ms for a heartbeat. S${sid}'s session expires ${when}${andZnodesDeleted}.`;
     },
     learned: ({ sid, since, led }) =>
       led
