@@ -93,9 +93,9 @@ export const messages: Messages<
     },
     effect: ({ sids, begun, alone, fresh }) =>
       fresh
-        ? "The server rejects the clients that have seen the earlier data, every time they connect. Other clients are not affected."
+        ? "The server rejects every client that has seen the server's earlier data, each time that client connects. Other clients are not affected."
         : begun
-          ? `${subject(sids)} ${verb(sids, "has", "have")} no transaction from the new epoch yet. Either the server does not follow the new leader, or nothing has been written since the election.`
+          ? `${subject(sids)} ${verb(sids, "has", "have")} no transaction from the new leader's epoch yet. Either the server does not follow the new leader, or nothing has been written since the election.`
           : alone
             ? "The server rejects the clients that have seen a newer zxid. A standalone server never receives the writes of other servers."
             : "The server rejects the clients that have seen newer data, until the server has caught up.",
@@ -160,7 +160,8 @@ export const messages: Messages<
       if (expiredMs !== undefined)
         return "The client's ephemeral nodes are deleted. The client must open a new session and create those nodes again.";
       if (trouble === "none") return "The client's log shows no problem.";
-      if (trouble === "too-new" || trouble === "forbidden") return "The client is connected, but the request fails.";
+      if (trouble === "too-new" || trouble === "forbidden")
+        return "The client is connected, but the server rejects the client's request.";
       if (trouble === "paused") return "The client's sessions have expired, and their ephemeral nodes are deleted.";
       return hadSession ? "The session expires unless the client reconnects in time." : noSession;
     },

@@ -38,7 +38,7 @@ export const messages: Messages<
 > = {
   "ahead-of-leader": {
     what: ({ sids }) => `A follower has newer data than leader S${sids[0]}.`,
-    effect: () => "The leader rejects that follower.",
+    effect: () => "The leader rejects the follower that has the newer data.",
     fix: ({ sids }) =>
       `If you restored data by hand, check that the restored data is the same on all servers. Then force an election:${electNewestData(sids)}`,
   },
@@ -71,7 +71,8 @@ export const messages: Messages<
     fix: ({ sids }) => resyncFromLeader(sids),
   },
   "other-epoch": {
-    what: ({ sids, from }) => `S${from} sends leader S${sids[0]} an acknowledgement for the wrong epoch.`,
+    what: ({ sids, from }) =>
+      `S${from} sends leader S${sids[0]} an acknowledgement for the wrong epoch (leadership term).`,
     effect: ({ from }) => `The acknowledgement of S${from} does not count, so the leader may not reach a quorum.`,
     fix: ({ from }) =>
       `First ${restart([from])}. Follow the steps below only if the error returns. ${resyncFromLeader([from])}`,
@@ -100,7 +101,7 @@ export const messages: Messages<
   "zxid-rollover": {
     what: ({ sids }) => `Leader S${sids[0]} used up all the zxids (transaction ids) that are available in one epoch.`,
     effect: () =>
-      "The leader steps down to start a new epoch. This causes a short election every 4,294,967,295 transactions.",
+      "The leader steps down to start a new epoch. An epoch has room for 4,294,967,295 transactions, so a short election occurs each time that number is reached.",
     fix: () =>
       "No action is needed. To choose the time of the next election yourself, restart the leader before the zxids run out again. All other servers must be up during that restart.",
   },

@@ -86,13 +86,13 @@ export const messages: Messages<"left-out" | "no-quorum" | "repeated-elections" 
         case "old-list":
           return `S${sids[0]} has an outdated member list.${numberSteps([`Back up the dynamic configuration file of S${sids[0]}.`, `Copy the server lines from the newest dynamic file of a working server into the dynamic file of S${sids[0]}.`, `Restart S${sids[0]}.`])}`;
         case "few":
-          return `${why.unheard.length === 0 ? "" : `Start ${servers(why.unheard)}, or find out why no votes from ${servers(why.unheard)} arrive. `}The next election should resolve the problem. That election starts only after the initLimit timeout, so a large initLimit causes a long wait. Usually, initLimit=10 is enough.`;
+          return `${why.unheard.length === 0 ? "" : `Start ${servers(why.unheard)}, or find out why no votes from ${servers(why.unheard)} arrive. `}The next election should resolve the problem, but it starts only after the initLimit timeout. A large initLimit therefore causes a long wait. Usually, initLimit=10 is enough.`;
         case "leads":
           return `Wait until the initLimit timeout expires. S${sids[0]} then steps down and follows ${leaderName(leader)}. If that does not happen, restart S${sids[0]}.`;
         case "rounds":
           return `Restart ${leaderName(leader)} at a quiet time, while all other servers are running. After the election, all servers are in the same election round. Do not change any data. ZooKeeper 3.4.4 and later do not have this bug (ZOOKEEPER-1514).`;
         case "waits":
-          return `Wait, or restart S${sids[0]}. When S${sids[0]} last sent its vote, there was no leader yet. S${sids[0]} will send its vote again in ${duration(why.asksInMs)}.`;
+          return `Wait, or restart S${sids[0]}. When S${sids[0]} last sent its vote, there was no leader yet. S${sids[0]} will send its vote again in ${duration(why.asksInMs)}, and should learn from the replies who the leader is.`;
         default:
           return `Check that S${sids[0]} and ${leader === null ? "the other servers" : `S${leader}`} can reach each other's election and quorum ports, and have the same server lines.`;
       }

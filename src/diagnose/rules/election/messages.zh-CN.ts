@@ -89,7 +89,7 @@ export const messages: Messages<"left-out" | "no-quorum" | "repeated-elections" 
         case "rounds":
           return `在空闲时重新启动 ${leaderName(leader)}，其余服务器都要在运行：重新选举之后，各台的轮次就一致了。不要动数据。3.4.4 及以后的版本没有这个问题（ZOOKEEPER-1514）。`;
         case "waits":
-          return `等待，或重启 S${sids[0]}。S${sids[0]} 上次发出选票时还没有 Leader，${duration(why.asksInMs)}后才会再次发送。`;
+          return `等待，或重启 S${sids[0]}。S${sids[0]} 上次发出选票时还没有 Leader，${duration(why.asksInMs)}后才会再次发送，届时应能从回复中得知谁是 Leader。`;
         default:
           return `检查 S${sids[0]} 与${leader === null ? "其他服务器" : ` S${leader} `}能否互相连到选举端口和 quorum 端口，服务器列表是否一致。`;
       }

@@ -34,7 +34,8 @@ const mishaps: Readonly<Record<RecoverableError, MishapMessage>> = {
   },
   "members-stale": {
     what: (who) => `${who} received a member list that is older than its own list`,
-    effect: "A server that restarted with old files calculates the quorum from an outdated member list.",
+    effect:
+      "A server that restarted with old configuration files uses an outdated member list to decide which servers form a quorum.",
     fix: (sids) =>
       `Compare the zoo.cfg.dynamic files of all servers. The newest file has the highest number at the end of its name. On ${nameServers(sids)}, back up the old file, and then replace the old file with the newest file. Then ${restart(sids)}.`,
   },
@@ -51,7 +52,7 @@ const mishaps: Readonly<Record<RecoverableError, MishapMessage>> = {
   },
   "snapshot-damaged": {
     what: (who, about) => `${who} cannot read a snapshot${about === "" ? "" : ` (${about})`}`,
-    effect: "The server starts from an older snapshot.",
+    effect: "The server skips the unreadable snapshot, and loads its data from an older snapshot.",
     fix: repairFix,
   },
   "init-short": {
@@ -62,7 +63,7 @@ const mishaps: Readonly<Record<RecoverableError, MishapMessage>> = {
   },
   "syncs-limited": {
     what: (who) => `${who} rejects followers, because too many followers are synchronizing at once`,
-    effect: "The rejected followers retry until they are accepted.",
+    effect: "The rejected followers retry until the leader accepts them.",
     fix: "Start the followers one at a time, or let more followers synchronize at once. In ZooKeeper 3.5, raise leader.maxConcurrentSnapshots. From 3.6, raise leader.maxConcurrentSnapSyncs and leader.maxConcurrentDiffSyncs.",
   },
   unpurged: {
@@ -83,14 +84,14 @@ const mishaps: Readonly<Record<RecoverableError, MishapMessage>> = {
   },
   "settings-lost": {
     what: (_, about) => `The shell cannot read ${about === "" ? "a settings file" : about}`,
-    effect: "The server starts without the settings in that file, such as the heap size.",
+    effect: "The server starts without the settings from the unreadable file, such as the heap size.",
     fix: (sids) =>
       `In the settings file, correct the line that the error names. The mistake may also be in an earlier line. Quote values that contain spaces, and put no spaces around =. Then ${restart(sids)}.`,
   },
   "keys-unread": {
     what: (who) => `${who} cannot read a key store or trust store`,
     effect:
-      "The server keeps using the keys that it loaded before. TLS connections will fail after the next restart. If the server has not loaded any keys yet, TLS connections already fail now.",
+      "If the server loaded its TLS keys earlier, it keeps using them, and TLS connections will fail after the next restart. Otherwise, TLS connections already fail now.",
     fix: "Check the path, password, type and permissions of the store that was changed last. Connections between servers use ssl.quorum.keyStore and ssl.quorum.trustStore. Client connections use ssl.keyStore and ssl.trustStore. To replace a store safely, write a new file first, and then rename that file to the old name (mv).",
   },
   "keys-unwatched": {
@@ -122,7 +123,7 @@ const mishaps: Readonly<Record<RecoverableError, MishapMessage>> = {
     what: (who, about) =>
       `${who} cannot remove ${about || "a transaction log"}. That file has transactions that the leader discarded`,
     effect:
-      "After a restart, the server loads the discarded transactions again. Its data then differs from the data of the other servers.",
+      "After a restart, the server reloads the transactions that the leader discarded. Its data then differs from the data of the other servers.",
     fix: (sids) =>
       resyncFromLeader(sids, { change: "Make the user that runs ZooKeeper the owner of dataLogDir (chown)." }),
   },
@@ -141,7 +142,7 @@ const mishaps: Readonly<Record<RecoverableError, MishapMessage>> = {
   },
   "snapshots-skipped": {
     what: (who) => `${who} is still writing a snapshot when the next snapshot is due`,
-    effect: "The server skips the snapshot. Its transaction logs grow, and its next start takes longer.",
+    effect: "The server skips the snapshot that is due. Its transaction logs grow, and its next start takes longer.",
     fix: "Use a faster disk, put dataLogDir on a separate disk, or raise snapCount.",
   },
   "quota-exceeded": {
@@ -159,12 +160,12 @@ const mishaps: Readonly<Record<RecoverableError, MishapMessage>> = {
     what: (who, about) =>
       `${who} has clients that use a protocol older than ZooKeeper 3.4${about === "" ? "" : ` (${about})`}`,
     effect:
-      "ZooKeeper 3.9.0 to 3.9.2 sends these old clients a response that is one byte too long. This probably makes some of the clients reconnect repeatedly.",
+      "ZooKeeper 3.9.0 to 3.9.2 sends these old clients a response that is one byte too long. The extra byte probably makes some of the clients reconnect repeatedly.",
     fix: "Upgrade the servers to 3.9.3 or later, or upgrade these clients.",
   },
   "login-ended": {
     what: (who) => `${who} cannot renew its Kerberos ticket`,
-    effect: "Once the ticket expires, SASL authentication to and from this server fails.",
+    effect: "Once the Kerberos ticket expires, SASL authentication to and from this server fails.",
     fix: (sids) =>
       `Check that the server can reach the Kerberos server (KDC): run kinit with the server's keytab. Check that the clocks of the server and the KDC agree. Use a keytab (useKeyTab=true in the JAAS file), not only a ticket cache. Then ${restart(sids)}.`,
   },
@@ -193,7 +194,7 @@ export const messages: Messages<"harmless" | "log-copy" | "mishap" | "other-time
       what === "expiry"
         ? "The clients' ephemeral znodes are removed. The server is not affected."
         : what === "early"
-          ? "There is no harm if the unreachable servers start later. Each server connects to the others when it starts."
+          ? "The failed connections are harmless if the unreachable servers start later. Each server connects to the others when it starts."
           : what === "admin"
             ? "Elections and clients are not affected. Only the AdminServer's HTTP commands are unavailable."
             : "The server and other clients are not affected.",
@@ -229,7 +230,7 @@ export const messages: Messages<"harmless" | "log-copy" | "mishap" | "other-time
   "other-times": {
     what: ({ spans }) =>
       `The logs cover periods that do not overlap: ${list(spans.map(({ sid, from, to }) => `S${sid} from ${from} to ${to}`))}.`,
-    effect: () => "These logs cannot be compared with each other.",
+    effect: () => "The logs have no period in common, so they cannot be compared with each other.",
     fix: () => "Collect the logs of all servers for the same period.",
   },
   "unknown-error": {

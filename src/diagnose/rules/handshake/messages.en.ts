@@ -152,7 +152,7 @@ export const messages: Messages<
     what: ({ sids, speaks, port, clients }) =>
       `A program${clients.length === 0 ? "" : ` at ${list(clients)}`} sends ${speaks === "text" ? "data in " : ""}${protocolNames[speaks]} to the ${port} port of ${servers(sids)}.`,
     effect: ({ port }) =>
-      `That program gets no response, and each attempt is logged.${port === "client" ? " Other clients are not affected." : ""}`,
+      `The program that connects gets no response, and the server logs each attempt.${port === "client" ? " Other clients are not affected." : ""}`,
     fix: ({ speaks, port }) => {
       if (port === "client" && speaks === "tls")
         return "Connect to the client port without TLS. To use TLS, set secureClientPort, and connect to the secure port instead.";

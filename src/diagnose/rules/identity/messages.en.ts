@@ -86,7 +86,7 @@ export const messages: Messages<
     effect: ({ sids, file, how }) =>
       how === "unknown"
         ? `Either the myid file belongs to another server, or the file was changed and the server still runs as S${sids[0]}.`
-        : `The server uses the address of S${sids[0]} and votes as S${sids[0]}. No server runs as S${file}.`,
+        : `The server uses the address of S${sids[0]} and votes as S${sids[0]}. No server runs as S${file}, the id in the myid file.`,
     fix: ({ sids, host, how }) => {
       const where = host === "" ? "" : ` on ${host},`;
       if (how === "changed")
@@ -100,7 +100,7 @@ export const messages: Messages<
     what: ({ hosts }) =>
       `${hosts.length === 1 ? "A server has the id of another server" : "Servers have each other's ids"}: ${list(hosts.map(({ host, id, wanted }) => `${host} has the id ${id} instead of ${wanted}`))}.`,
     effect: () =>
-      "A server with the wrong id takes no part in elections. Either it tries to listen on another server's address and fails, or the other servers confuse it with the real owner of the id.",
+      "A server with the wrong id takes no part in elections. It may try to listen on another server's address, and fail. Otherwise, the other servers confuse it with the real owner of the id.",
     fix: ({ hosts }) =>
       numberSteps([
         `Stop ZooKeeper on ${list(hosts.map(({ host }) => host))}.`,

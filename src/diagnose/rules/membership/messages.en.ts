@@ -52,11 +52,11 @@ export const messages: Messages<
           standing,
         );
       if (how === "missing")
-        return `A server whose configuration does not list ${servers(ids)} ignores the votes of ${servers(ids)}. Such a server also calculates the quorum differently from the other servers.`;
+        return `A server whose configuration does not list ${servers(ids)} ignores the votes of ${servers(ids)}. Such a server also disagrees with the other servers about which servers form a quorum.`;
       if (how === "id")
         return "A server ignores votes from ids that are not in its server list, and does not start if its own id is missing.";
       return how === "role"
-        ? "The servers disagree about who counts towards a quorum."
+        ? "The servers disagree about which servers can vote and count towards a quorum."
         : `Some servers may connect to ${servers(ids)} at the wrong address.`;
     },
     fix: ({ sids, files, right, how, renamed = [] }) => {

@@ -92,7 +92,7 @@ export const messages: Messages<
           : `${sids.length === 0 ? "A server" : servers(sids)} ${verb(sids, "listens", "listen")} for elections only on the loopback interface: ${list(addresses)}.`,
     effect: ({ unlisted }) =>
       unlisted
-        ? "If the server line uses the host's own name, the server probably listens only on the unreachable address. The server then receives no votes."
+        ? "If the server line uses the host's own name, the server probably listens only on an address that other hosts cannot reach. The server then receives no votes."
         : "The other servers cannot connect to the address on which the server listens, so their votes do not arrive.",
     fix: ({ sids, reached }) =>
       reached
@@ -152,10 +152,10 @@ export const messages: Messages<
       `A network partition probably separated ${groups.map((group) => servers(group)).join(" from ")}${leader === null ? ". Neither side receives votes from the other" : `. Leader S${leader} kept only the followers on its own side`}.`,
     effect: ({ halved }) =>
       halved
-        ? "Neither side has a quorum, so no client is served until the network is restored."
-        : "Only a side with a quorum can elect a leader and serve clients.",
+        ? "Neither side of the partition has a quorum, so no client is served until the network is restored."
+        : "A side of the partition can elect a leader and serve clients only if that side has a quorum.",
     fix: ({ leader }) =>
-      `Check the network between the two sides (switch, firewall, route)${leader === null ? "" : ". A pause of the leader is not the cause. A paused leader would lose all its followers, but this leader kept some"}.`,
+      `Check the network between the two sides of the partition (switch, firewall, route)${leader === null ? "" : ". A pause of the leader is not the cause. A paused leader would lose all its followers, but this leader kept some"}.`,
   },
   unreachable: {
     what: ({ sids, peer, peers, cause, peerRuns, movedTo, port, uncalled }) =>
@@ -227,7 +227,7 @@ export const messages: Messages<
         return `The DNS server of ${servers(sids)} does not answer. Check the nameserver line in /etc/resolv.conf. Also check that the DNS server (CoreDNS in Kubernetes) is running.`;
       if (hosts.some(isPodHost))
         return numberSteps([
-          "Check that those pods exist (kubectl get pods).",
+          "Check that the pods named in the server lines exist (kubectl get pods).",
           "Set publishNotReadyAddresses: true in the headless Service, and podManagementPolicy: Parallel in the StatefulSet. Otherwise a pod's name does not resolve until the pod is ready, and the pod is not ready until there is a quorum.",
           "If both settings are already present, check that the host name ends with the cluster's domain. The file /etc/resolv.conf in any pod shows that domain.",
         ]);

@@ -95,7 +95,7 @@ export const messages: Messages<
         : thread
           ? /Worker(?:Receiver|Sender)\b/.test(said ?? "")
             ? "The server can no longer exchange votes, so it cannot find a leader until it is restarted."
-            : "The process may keep running, but may not work correctly."
+            : "The server process may keep running without the failed thread, but may not work correctly."
           : "The server serves no clients, and does not count towards a quorum.",
     fix: ({ sids, said, flaw }) =>
       /^#? ?SIG/.test(said ?? "")
@@ -133,7 +133,7 @@ export const messages: Messages<
     },
     effect: ({ by, sids, restarts, severity, ensemble }) =>
       by === "emulated" && severity !== "error"
-        ? "The server runs slowly, and Java may crash (exit code 139)."
+        ? "Under CPU emulation, the server runs slowly, and Java may crash (exit code 139)."
         : ensemble
           ? readyText(ensemble)
           : isUnstarted(by) || by === "stopped" || by === "uncalled"
@@ -190,7 +190,7 @@ export const messages: Messages<
   },
   neighbour: {
     what: ({ name, reason }) => `${name}, which is not ZooKeeper, exited: ${reason}.`,
-    effect: () => "ZooKeeper is not the cause.",
+    effect: () => "ZooKeeper is not the cause of the other program's exit.",
     fix: ({ reason }) =>
       /memory|reserve/i.test(reason)
         ? "Give the container's host more memory, or reduce the heap size of the program that exited (KAFKA_HEAP_OPTS for Kafka)."
@@ -269,7 +269,8 @@ export const messages: Messages<
   },
   supervised: {
     what: ({ by, problem, servers: count, list: managed }) => {
-      if (problem === "nameless") return `${by} does not know its own host name. Its server list is ${managed}.`;
+      if (problem === "nameless")
+        return `${by} does not know its own host name. Its server list (id:host) is ${managed}.`;
       if (problem === "together") return `${by} stopped ${count} servers at about the same time.`;
       return `${by} reports that ${count === 1 ? "a server is" : `${count} servers are`} not serving.`;
     },
@@ -292,7 +293,8 @@ export const messages: Messages<
   "unit-returns": {
     what: ({ by }) =>
       `${by === "systemd" ? "systemd" : "Supervisor"} runs zkServer.sh start, but that command exits as soon as it has launched the server.`,
-    effect: () => "The service manager assumes that the server has exited, and kills or restarts the server.",
+    effect: () =>
+      "When zkServer.sh exits, the service manager assumes that the server has exited too, and kills or restarts the server.",
     fix: ({ by }) =>
       by === "systemd"
         ? "Add Type=forking to the [Service] section of the unit, or use zkServer.sh start-foreground. Then run systemctl daemon-reload."

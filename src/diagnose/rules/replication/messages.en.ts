@@ -119,7 +119,7 @@ export const messages: Messages<
       if (cause === "gap")
         return `Check that the servers other than the leader are a quorum. Then restart ${leaderName(leader)}, so that the leader reloads its transactions from disk. ZooKeeper 3.9.3 has a bug that causes missing transactions, so upgrade all servers to 3.9.4 or later.`;
       if (cause === "other" && reason === "")
-        return `The exception below the quoted line is missing from the input. Provide the full log of ${servers(sids)}, and the log of ${leaderName(leader)} for the same time.`;
+        return `The input lacks the exception that follows the quoted log line. Provide the full log of ${servers(sids)}, and the log of ${leaderName(leader)} for the same time.`;
       if (cause === "other")
         return "Fix the problem that the exception names, and check what the leader logged at that time.";
       if (cause === "leader-older" && newer)
@@ -155,7 +155,7 @@ export const messages: Messages<
         : `Leader S${sids[0]} received nothing from ${whom} within the syncLimit timeout.`;
     },
     effect: ({ followers, hosts }) =>
-      `${followers.length + hosts.length > 1 ? "Those followers" : "That follower"} must reconnect and synchronize again.`,
+      `${followers.length + hosts.length > 1 ? "The disconnected followers" : "The disconnected follower"} must reconnect and synchronize again.`,
     fix: ({ sids, followers, hosts, loading, mutual }) => {
       const whom = lostFollowers(followers, hosts, "that follower");
       if (loading)

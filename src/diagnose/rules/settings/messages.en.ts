@@ -25,7 +25,7 @@ function describeRefusal({ problem, key, value, other }: FindingOf<"refused-sett
       return [
         `electionAlg=${value} selects an election algorithm that ZooKeeper 3.6 removed.`,
         "Remove electionAlg from zoo.cfg on all servers.",
-        "A server of version 3.6 or later does not start.",
+        "With this electionAlg, a server of version 3.6 or later does not start.",
       ];
     case "needs":
       return key.endsWith("Address")
@@ -55,7 +55,7 @@ function describeRefusal({ problem, key, value, other }: FindingOf<"refused-sett
       return [
         `${key} has several addresses.`,
         "Check that all servers start with -Dzookeeper.multiAddress.enabled=true, or keep one address per server line.",
-        "The server does not start unless its JVM has the option -Dzookeeper.multiAddress.enabled=true.",
+        "With several addresses in a server line, the server does not start unless its JVM has the option -Dzookeeper.multiAddress.enabled=true.",
       ];
     case "group-twice":
       return [
@@ -120,7 +120,7 @@ export const messages: Messages<
   "line-ends": {
     what: () => "zoo.cfg has Windows line endings (CRLF).",
     effect: () =>
-      "The server reads zoo.cfg correctly. On Linux, however, zkServer.sh status fails even while the server is running. Up to version 3.5.2, zkServer.sh stop fails too.",
+      "The server reads zoo.cfg correctly. On Linux, however, the Windows line endings make zkServer.sh status fail even while the server is running. Up to version 3.5.2, zkServer.sh stop fails too.",
     fix: () => "Convert the line endings (sed -i 's/\\r$//' zoo.cfg), and run zkServer.sh status again.",
   },
   "long-limit": {
@@ -143,7 +143,7 @@ export const messages: Messages<
         : `ZooKeeper reads the key ${key} as "${read}", and does not know a setting with that name.`,
     effect: ({ keys }) =>
       keys.every((key) => /^server\./.test(key))
-        ? `The server ignores ${list(keys)}, so it calculates the quorum from an incomplete member list.`
+        ? `The server ignores ${list(keys)}, so it uses an incomplete member list to decide which servers form a quorum.`
         : `The server behaves as if ${list(keys)} were not set.`,
     fix: ({ key, keys, read }) =>
       /^[\x21-\x7e]+$/.test(read)
@@ -164,9 +164,9 @@ export const messages: Messages<
     },
     effect: ({ want, readAsFalse, keys }) =>
       readAsFalse
-        ? "This version of ZooKeeper treats the value as false. From version 3.7, the server does not start."
+        ? "This version of ZooKeeper treats the invalid value as false. From version 3.7, such a value prevents the server from starting."
         : want === "switch" && !keys.some((key) => /^(?:standalone|reconfig)Enabled$/.test(key))
-          ? "From ZooKeeper 3.7, the server does not start. Older versions treat the value as false."
+          ? "From ZooKeeper 3.7, the invalid value prevents the server from starting. Older versions treat the value as false."
           : want === "path"
             ? "The server uses the wrong path, so it does not find the files in the folder that you meant."
             : want === "port"
@@ -196,7 +196,7 @@ export const messages: Messages<
     effect: ({ severity, timeoutMs, otherTickMs }) =>
       severity === "error"
         ? `A follower with the shorter tickTime waits only ${timeoutMs} ms for a ping from the leader. A leader with the longer tickTime sends a ping only every ${otherTickMs / 2} ms. The follower therefore keeps disconnecting.`
-        : "The servers use different timeouts, because timeouts are measured in ticks. The default limits for session timeouts also differ between the servers.",
+        : "Timeouts are multiples of tickTime, so the servers use different timeouts. The default limits for session timeouts also differ between the servers.",
     fix: ({ otherTickMs }) => `Use the same tickTime on all servers, such as tickTime=${otherTickMs}.`,
   },
   "setting-missing": {
@@ -206,7 +206,7 @@ export const messages: Messages<
   },
   "short-ticks": {
     what: ({ tickMs }) => `tickTime is only ${tickMs} ms. The unit is milliseconds, not seconds.`,
-    effect: ({ ms }) => `The leader and its followers disconnect after only ${ms} ms without a message.`,
+    effect: ({ ms }) => `The leader and a follower disconnect if no message arrives for just ${ms} ms.`,
     fix: () => "Set tickTime=2000 on all servers.",
   },
 };

@@ -116,7 +116,9 @@ const settingFixes: Readonly<Record<SettingProblem, string>> = {
 /** Returns the fix for a start command that looks for ZooKeeper in a folder that the Docker image does not have. */
 function imageMismatchFix({ image, path }: { readonly image: string; readonly path: string }): string {
   const missing = `The image${image === "" ? "" : ` (${image})`} has no ZooKeeper ${path === "" ? "in the folder that the start script uses" : `at ${path}`}.`;
-  const since = path.includes("apache-zookeeper") ? " Only images of version 3.5.5 or later use that folder." : "";
+  const since = path.includes("apache-zookeeper")
+    ? " Only images of version 3.5.5 or later have an apache-zookeeper folder."
+    : "";
   return `${missing}${since} Use the image tag that comes with the Helm chart or start script, or use a chart that matches the image. Also check that no volume is mounted over that folder.`;
 }
 
@@ -266,7 +268,7 @@ export const messages: Messages<
       sids.length === 0
         ? "No client port is configured."
         : `${servers(sids)} ${pluralForm(sids, "has", "have")} no client port.`,
-    effect: () => "The server runs, but clients cannot connect.",
+    effect: () => "The server runs, but without a client port, clients cannot connect.",
     fix: () =>
       "Set clientPort=2181 in zoo.cfg, or add ;2181 to the end of every server line (in Docker, to each entry of ZOO_SERVERS).",
   },

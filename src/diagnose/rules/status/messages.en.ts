@@ -82,7 +82,7 @@ export const messages: Messages<
       const spare = synced + 1 - (Math.floor(voters / 2) + 1);
       return spare > 0
         ? `The ensemble can tolerate ${plural(spare, "more failure")}.`
-        : "The next failure stops the ensemble.";
+        : "If one more server fails, the ensemble stops serving clients.";
     },
     fix: () =>
       "Check each of the other servers with echo srvr | nc HOST 2181. Read the log of any server that is not a follower.",

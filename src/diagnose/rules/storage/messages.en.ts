@@ -112,7 +112,7 @@ export const messages: Messages<"database" | "disk-failed" | "disk-full" | "no-d
           : `${first(sids)} cannot load its data: ${databaseProblems[problem]}${quotesException.has(problem) && reason !== "" ? ` (${reason})` : ""}.`,
       effect: ({ problem }) =>
         problem === "epoch-large"
-          ? "The server starts, but its next epoch number does not fit into a zxid. If this server helps to elect a leader, no server can follow the new leader."
+          ? "The server starts, but its next epoch number does not fit into a zxid. If this server helps to elect a leader, the new leader's epoch is too large, and no server can follow that leader."
           : "The server does not start.",
       fix: ({ sids, problem, leader, empty, alone }) => {
         const name = nameServers(sids);
@@ -154,7 +154,7 @@ export const messages: Messages<"database" | "disk-failed" | "disk-full" | "no-d
       what: ({ sids }) =>
         `${Servers(sids)} cannot vote: ${pluralForm(sids, "its database is", "their databases are")} empty, and db.autocreate=false forbids voting without data.`,
       effect: () =>
-        "The servers can reach each other, but cannot elect a leader. A quorum needs the votes of the servers that have no data.",
+        "The servers can reach each other, but cannot elect a leader. The servers without data cannot vote, and the remaining servers are too few for a quorum.",
       fix: () =>
         `If the servers should have data, do not initialize anything. Check that dataDir is the right folder, and that its disk is mounted. Follow these steps only for a new ensemble:${initializeEnsemble()}`,
     },

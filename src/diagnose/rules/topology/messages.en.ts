@@ -46,7 +46,8 @@ export const messages: Messages<
   },
   "observer-votes": {
     what: ({ sids }) => `${first(sids)} has peerType=observer, but its server line lacks :observer.`,
-    effect: () => "The server line takes precedence over peerType, so the server votes and counts towards the quorum.",
+    effect: () =>
+      "The server line takes precedence over peerType=observer, so the server is not an observer. It votes and counts towards the quorum.",
     fix: () => "In the zoo.cfg of all servers, add :observer after the election port in the observer's server line.",
   },
   "port-collision": {
@@ -56,7 +57,7 @@ export const messages: Messages<
         : `Port ${port} of ${host} is assigned ${all.length > 2 ? `${all.length} times` : "twice"}: ${list(all.map((use) => `as ${portUseText(use)}`))}.`,
     effect: ({ lines }) =>
       lines
-        ? "Depending on the ZooKeeper version, the server either does not start or cannot open both ports."
+        ? "Depending on the ZooKeeper version, the server either does not start, or can open only one of its quorum and election ports."
         : "A port can be opened only once. A server therefore fails to start, or cannot take part in elections.",
     fix: ({ lines, port }) =>
       lines
@@ -74,12 +75,13 @@ export const messages: Messages<
     effect: ({ participants }) =>
       participants === 2
         ? "A quorum needs both servers. If either fails, no clients are served."
-        : "If that server fails, no clients are served.",
+        : "If the only voting server fails, no clients are served.",
     fix: () => "Use three voting servers.",
   },
   "weightless-group": {
     what: ({ group, ids }) => `Every server of group ${group} (${servers(ids)}) has weight 0.`,
-    effect: () => "The group does not count in elections, and none of its servers can become the leader.",
+    effect: () =>
+      "A group with a total weight of 0 does not count in elections, and none of its servers can become the leader.",
     fix: () => "Give at least one server in the group a weight above 0, or make these servers observers.",
   },
 };

@@ -197,7 +197,7 @@ export const abortFixes: Readonly<Record<AbortProblem, string>> = {
     "Correct the systemd unit. If the unit runs zkServer.sh start, use Type=forking, and set PIDFile= to the file zookeeper_server.pid in dataDir. Or use Type=simple with zkServer.sh start-foreground.",
   "own-name": "Add the host's own name and address to /etc/hosts.",
   "large-id":
-    "Give the server a smaller id, in its myid file and in the server.N lines on all servers. If you do not need TTL nodes, you can remove zookeeper.extendedTypesEnabled instead.",
+    "Give the server a smaller id, in its myid file and in the server.N lines on all servers. The setting zookeeper.extendedTypesEnabled limits the id. If you do not need TTL nodes (znodes that expire), you can remove that setting instead.",
   authority:
     "The server's certificate is not signed by any CA certificate in its pod. Check in the log of the Kubernetes operator whether the certificates are being renewed. With Strimzi, the secrets CLUSTER-cluster-ca-cert and CLUSTER-zookeeper-nodes must match.",
   other: "Correct the problem that the quoted line names, then start the server again.",

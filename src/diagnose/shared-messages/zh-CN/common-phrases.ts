@@ -179,7 +179,7 @@ export const abortFixes: Readonly<Record<AbortProblem, string>> = {
     "改正 systemd 的 unit：用 Type=forking，PIDFile= 与 zkServer.sh start 写的一致（dataDir 中的 zookeeper_server.pid）；或用 Type=simple 和 zkServer.sh start-foreground。",
   "own-name": "把本机的主机名和地址写进 /etc/hosts。",
   "large-id":
-    "给该服务器换一个更小的 ID：修改其 myid 文件，以及所有服务器上的 server.N；如果不需要带 TTL 的节点，也可以去掉 zookeeper.extendedTypesEnabled。",
+    "给该服务器换一个更小的 ID：修改其 myid 文件，以及所有服务器上的 server.N。zookeeper.extendedTypesEnabled 会限制 ID 的大小；如果不需要带 TTL 的节点，也可以去掉该设置。",
   authority:
     "服务器的证书不是由 Pod 中任何一个 CA 证书签发的：在 operator 的日志中查看是否正在更新证书（使用 Strimzi 时，CLUSTER-cluster-ca-cert 和 CLUSTER-zookeeper-nodes 这两个 secret 要相互匹配）。",
   other: "解决所引行中提到的问题，再启动服务器。",
