@@ -131,7 +131,7 @@ describe("the reported differences", () => {
         lasting("kafka-controller", 2),
       ),
     ).toEqual([
-      "With raft and kafka-controller, the other servers reject the old leader. With znode-race, an old leader can still write to other systems, so those systems must reject its writes (fencing). With elasticsearch, both masters keep working if minimum_master_nodes is less than a majority.",
+      "With raft and kafka-controller, the other servers reject the old leader. With znode-race, an old leader can still write to other systems, so those systems must reject its writes (fencing). With elasticsearch, the old and the new master both keep working if the minimum_master_nodes setting is less than a majority of the nodes.",
     ]);
     // The overlap is brief, because the old master steps down regardless of minimum_master_nodes.
     expect(describeDifferences(row("zookeeper"), row("elasticsearch", { twoLeadersMs: 4 }))).toEqual([]);
@@ -147,7 +147,7 @@ describe("the reported differences", () => {
       "Writes that were not committed when the leader failed are kept with zookeeper, lost with raft.",
     ]);
     expect(describeDifferences(row("raft"), row("zookeeper", { write: "committed-lost" }))).toEqual([
-      "Committed writes are lost with zookeeper.",
+      "In this scenario, committed writes are lost with zookeeper.",
     ]);
   });
 
@@ -175,7 +175,7 @@ describe("the reported differences", () => {
       { leader: null, runs: 1 },
     ];
     expect(describeDifferences(row("zookeeper"), row("raft", { runs: { ...runs, leaders } }))).toEqual([
-      "The leader varies from run to run with raft: see the counts below.",
+      "The leader varies from run to run with raft: the counts below show how often each server won.",
     ]);
     // The leader varies, so the differences must not claim that only S2 was eligible.
     const several = row("znode-race", { eligible: [1, 2] });

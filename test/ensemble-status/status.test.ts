@@ -87,7 +87,7 @@ describe("a healthy ensemble", () => {
         ?    LEADING    0x100000007  zk3:2181
         ?    OBSERVING  0x100000007  zk4:2181
 
-      If these are all the members, the ensemble can tolerate 1 more voter failure
+      If there are no other members, the ensemble can tolerate 1 more voter failure
       (3 of 3 voters serving).
       If zk3:2181 crashes now, one of these servers wins: zk1:2181 and zk2:2181. Their
       zxids are equal, so the server with the highest sid wins.

@@ -237,7 +237,7 @@ describe("invalid flags", () => {
     ],
     [
       { servers: "2", zxid: "-" },
-      ['--zxid: "-" stands for the highest zxid of the other servers, but no other server has a zxid'],
+      ['--zxid: "-" stands for the highest zxid of the other servers, but no zxid is given for any other server'],
     ],
     [{ servers: "3", steps: [partition("1,4/2")] }, ["--partition: no server 4; servers are 1 to 3"]],
     [{ servers: "1,2,2" }, ["--servers: server 2 is in this list twice"]],

@@ -46,9 +46,18 @@ test.each([
 });
 
 test.each([
-  ["", "--what-if: expected a change such as 4.zxid=9, 5.up or start=1,2+3, found nothing"],
-  ["four", '--what-if: expected a change such as 4.zxid=9, 5.up or start=1,2+3, found "four"'],
-  ["-1.zxid=2", '--what-if: expected a change such as 4.zxid=9, 5.up or start=1,2+3, found "-1.zxid=2"'],
+  [
+    "",
+    "--what-if: expected a change such as 4.zxid=9, 5.up (the server is up) or start=1,2+3 (start order), found nothing",
+  ],
+  [
+    "four",
+    '--what-if: expected a change such as 4.zxid=9, 5.up (the server is up) or start=1,2+3 (start order), found "four"',
+  ],
+  [
+    "-1.zxid=2",
+    '--what-if: expected a change such as 4.zxid=9, 5.up (the server is up) or start=1,2+3 (start order), found "-1.zxid=2"',
+  ],
   ["4.zxd=9", '--what-if: unknown field "zxd"; did you mean zxid?'],
   ["4.color=9", '--what-if: unknown field "color"; known: zxid, epoch, electionEpoch, weight, group, role, up, down'],
   ["4.zxid", "--what-if: 4.zxid: missing; expected a value"],

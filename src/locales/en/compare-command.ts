@@ -23,7 +23,7 @@ function formatProtocolGroups<T>(groups: readonly Group<T>[], text: (is: T) => s
 }
 
 function shortText({ unit, have, need, of: total }: Support): string {
-  const what = unit === "groups" ? "groups have a majority within the group" : "servers are up";
+  const what = unit === "groups" ? "server groups have a majority of their votes available" : "servers are up";
   return `${have} of ${total} ${what}, and ${need} are needed`;
 }
 
@@ -47,7 +47,9 @@ const difference: DifferenceMessages = {
           ]
         : []),
       ...(both.length > 0
-        ? [`With ${list(both)}, both masters keep working if minimum_master_nodes is less than a majority.`]
+        ? [
+            `With ${list(both)}, the old and the new master both keep working if the minimum_master_nodes setting is less than a majority of the nodes.`,
+          ]
         : []),
     ].join(" "),
   writes: ({ fates: groups }) => {
@@ -58,11 +60,11 @@ const difference: DifferenceMessages = {
             `Writes that were not committed when the leader failed are ${formatProtocolGroups(uncommitted, (fate) => fates[fate])}.`,
           ]
         : []),
-      ...(committed.length > 0 ? [`Committed writes are lost with ${list(committed)}.`] : []),
+      ...(committed.length > 0 ? [`In this scenario, committed writes are lost with ${list(committed)}.`] : []),
     ].join(" ");
   },
   chance: ({ protocols }) =>
-    `The leader varies from run to run with ${list(protocols.map(({ protocol }) => protocol))}: see the counts below.`,
+    `The leader varies from run to run with ${list(protocols.map(({ protocol }) => protocol))}: the counts below show how often each server won.`,
   watches: ({ groups }) => {
     const [herding, queueing] = groupByWatchPattern(groups);
     return `With ${list(herding)}, all servers watch one znode, and all wake up when it is deleted (herd effect). With ${list(queueing)}, each server watches only the znode of the server before it in the queue.`;
@@ -94,15 +96,15 @@ export const en = {
     eligible: '"-" means that the leader was not replaced',
     write: "writes that were not committed when the leader failed",
     writes: {
-      none: '"-" means that there were no such writes',
-      outside: '"elsewhere" means that the protocol only elects a leader and does not store writes',
+      none: '"-" means that no leader failed with uncommitted writes',
+      outside: '"elsewhere" means that writes are stored outside the protocol, which only elects a leader',
     },
   },
   ofSteps: (steps: readonly number[]) =>
     `"To step ${steps.join(", ")}" means that the period lasted until that step of the scenario.`,
   /** Says which run the tables show, if `--runs` made several. */
   ofSeed: (seed: number) => `The two tables show the run with seed ${seed}.`,
-  believing: "A server in brackets wrongly believes that it is still the leader.",
+  believing: "A server shown in brackets wrongly believes that it is still the leader.",
   /** A note for runs with Raft's default timeout. It warns that the times for etcd would be longer. */
   paperTimeout:
     "The Raft times above use the election timeout of the Raft paper, 150 to 300 ms. etcd waits 1000 to 2000 ms by default. To use etcd's timeout, add:",

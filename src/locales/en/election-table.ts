@@ -66,7 +66,7 @@ function passedOverText(sid: number, leader: number, why: PassedOverReason): str
     case "led":
       return `It came back after S${leader} was elected, so its own vote changes nothing. ${staysLeader}`;
     case "early":
-      return `The vote of S${sid} came too early, while S${leader} was still FOLLOWING. S${leader} was then elected without counting that vote.`;
+      return `The vote of S${sid} reached S${leader} too early, while S${leader} was still FOLLOWING. S${leader} was later elected without counting that vote.`;
     case "leading":
       return `S${sid} was still LEADING and waiting for followers, so it did not vote when S${leader} was elected.`;
     case "uncounted":
@@ -101,9 +101,9 @@ function doubtText({ why, empty, isOddStart }: PossiblyConfirmedWrites, count: n
   const theWrites = pluralForm(count, "the write", "the writes");
   switch (why) {
     case "observer":
-      return `An observer had ${theWrites}, and observers get only committed writes. So clients were told that ${theWrites} succeeded. A real ensemble cannot reach this scenario's initial state.`;
+      return `An observer had ${theWrites}, and observers get only committed writes. So clients were told that ${theWrites} succeeded. The state in which this scenario starts cannot occur in a real ensemble.`;
     case "quorum":
-      return `A quorum had ${theWrites}, so clients may have been told that ${pluralForm(count, "it", "they")} succeeded.${isOddStart ? " A real ensemble reaches this scenario's initial state only through a bug such as ZOOKEEPER-4643." : ""}`;
+      return `A quorum had ${theWrites}, so clients may have been told that ${pluralForm(count, "it", "they")} succeeded.${isOddStart ? " In a real ensemble, the state in which this scenario starts occurs only through a bug such as ZOOKEEPER-4643." : ""}`;
     case "members":
       return `${shortServers(empty)} had no data. If ${pluralForm(empty, "it is a new member", "they are new members")}, the old members had already committed ${theWrites} and reported success to clients.`;
   }
@@ -130,7 +130,8 @@ interface FailedLeaderChoice {
 function failedChoiceText({ sids, leader, reason, isCutOff }: FailedLeaderChoice): string {
   const who = shortServers(sids);
   if (leader === undefined) return `${who} ${pluralForm(sids, "looks", "look")} for a leader again`;
-  if (sids.includes(leader)) return `${who} ${pluralForm(sids, "is", "are")} elected, but too few servers follow`;
+  if (sids.includes(leader))
+    return `${who} ${pluralForm(sids, "is", "are")} elected, but too few servers become followers`;
   const startsAgain = `${pluralForm(sids, "starts", "start")} a new election`;
   if (reason !== "leader-unreachable") {
     return `${who} ${pluralForm(sids, "follows", "follow")} S${leader}, ${pluralForm(sids, "loses", "lose")} that leader, and ${startsAgain}`;
@@ -330,7 +331,7 @@ export const en = {
     ].join("");
     if (unit === "groups") {
       const which = groups.map((sids) => serverLabel(sids)).join(" | ");
-      return `${who} in ${plural(total, "group")} (${which})${aside}. A leader must win ${pluralForm(need, "this group", `${need} groups`)}. To win a group, it needs votes with more than half of the group's weight.`;
+      return `${who} in ${plural(total, "group")} (${which})${aside}. A leader must win ${pluralForm(need, "this group", `${need} groups`)}. It wins a group if its voters there have more than half of the group's weight.`;
     }
     return `${who}${aside}, so ${need} vote${pluralForm(need, " is", "s are")} needed.`;
   },
@@ -338,10 +339,10 @@ export const en = {
     `${vote} is a vote for S${leader}, whose zxid is ${zxid}${epoch === undefined ? "" : ` and whose epoch is ${epoch}`}.`,
   split: (epoch: bigint, counter: bigint) =>
     counter === 0n
-      ? `${epoch}:0 marks the start of epoch ${epoch}; it is not a write.`
+      ? `The zxid ${epoch}:0 marks the start of epoch ${epoch}; it is not a write.`
       : epoch === 0n
-        ? `0:${counter} is write ${counter}. The number before the colon is the epoch of the write.`
-        : `${epoch}:${counter} is write ${counter} of epoch ${epoch}; each new leader begins an epoch.`,
+        ? `The zxid 0:${counter} is write ${counter}. The number before the colon is the epoch of the write.`
+        : `The zxid ${epoch}:${counter} is write ${counter} of epoch ${epoch}; each new leader begins an epoch.`,
   rule: "The higher epoch wins, then the higher zxid (last write), then the higher sid.",
   notServing: (isLog: boolean): string =>
     isLog
@@ -422,7 +423,7 @@ export const en = {
    * `wins` is the server that would then have won.
    */
   afterAnyWrite: (epoch: number, wins: number, isSame: boolean) =>
-    `If a client had written anything in epoch ${epoch}, all zxids would be equal, and S${wins} would ${isSame ? "still " : ""}win because its sid is higher.`,
+    `If a client had written anything in epoch ${epoch}, the voters would all have that write's zxid, and S${wins} would ${isSame ? "still " : ""}win because its sid is higher.`,
   deleted: (written: WriteList, sids: readonly number[], doubt: PossiblyConfirmedWrites | undefined) => {
     const deletes = `${shortServers(sids)} ${pluralForm(sids, "deletes", "delete")} ${write(written)}`;
     return doubt

@@ -109,7 +109,7 @@ export const en: ErrorMessages = {
   noRound: (round, last) => `no round ${round}; ${last === 0 ? "no vote was cast" : `the last one is ${last}`}`,
   noServer: (sid, known) =>
     `no server ${sid}; ${"first" in known ? pluralForm(known.first, "the only server is", "servers are") : "servers are"} ${sidsText(known)}`,
-  noOtherZxid: '"-" stands for the highest zxid of the other servers, but no other server has a zxid',
+  noOtherZxid: '"-" stands for the highest zxid of the other servers, but no zxid is given for any other server',
   sameId: (id, containers, variable, isUnset) =>
     `${list(containers)} have the same id, ${id}${isUnset ? ` (the default if ${variable} is not set)` : ""}; give each its own ${variable}`,
   idNotListed: (container, id, sids) =>
@@ -133,7 +133,7 @@ export const en: ErrorMessages = {
   epochBegins: (epoch, expected, zxid) =>
     `expected ${expected} as the first transaction of epoch ${epoch}, found ${zxid}`,
   otherThanLog: (zxid, last) =>
-    `${zxid} is not the last zxid in the server's log; set the zxid field to ${last}, or remove the field`,
+    `${zxid} is not the last zxid in the server's transaction log; set the zxid field to ${last}, or remove the field`,
   snapshotAhead: (snapshot, zxid) => `the snapshot goes up to zxid ${snapshot}, but the server's last zxid is ${zxid}`,
   snapshotGap: (expected, first, snapshot) =>
     `the snapshot ends at zxid ${snapshot}, but the log begins at ${first}, which leaves a gap; the snapshot must reach at least ${expected}`,
@@ -153,7 +153,8 @@ export const en: ErrorMessages = {
     `a replication factor of ${factor} needs that many servers, but the cluster has ${brokers}`,
 
   // Errors in Elasticsearch's initial master.
-  tooFewEligible: (need, have) => `an initial master needs ${need} master-eligible nodes, but the cluster has ${have}`,
+  tooFewEligible: (need, have) =>
+    `electing the initial master needs ${need} master-eligible nodes, but the cluster has ${have}`,
 
   // Errors in a zoo.cfg file.
   notInZooCfg: "is not a zoo.cfg setting; use a flag or a scenario file instead",

@@ -53,7 +53,7 @@ export function spellOutCount(count: number): string {
 /** Returns a sentence that explains why the logs do not show the quorum size. */
 export function explainUnknownQuorum(voters: number, guessed: NonNullable<Support["guessed"]>): string {
   return guessed === "weights"
-    ? "The servers have weights, so only their configuration shows how many votes are needed."
+    ? "The servers' votes have weights, so the number of votes needed is unknown without the configuration."
     : `The logs name ${plural(voters, "server")}, but there may be more, so the number of votes needed is unknown.`;
 }
 

@@ -122,7 +122,8 @@ export const en = {
       arguments: { input },
       options: {
         "why-not": "explain why this server lost, and what would make it win",
-        "what-if": 'compare the result before and after a change, such as "4.zxid=9" or "5.up"',
+        "what-if":
+          'compare the result before and after a change, such as "4.zxid=9" (give S4 zxid 9) or "5.up" (S5 is up)',
         server: "explain from the viewpoint of these servers, such as 1,4",
         round: "explain only these rounds, such as 2 or 1-2",
         full: "show every vote and every comparison",

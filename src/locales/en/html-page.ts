@@ -50,7 +50,7 @@ export const en = {
   wrong: "Wrong.",
 
   // Labels of the controls that change the scenario. `{name}` is the selected server.
-  tryIt: "Click a server to change what happens to it at this point.",
+  tryIt: "Click a server to change what happens to it at this point in the run.",
   start: "Start {name}",
   fail: "Fail {name}",
   restart: "Restart {name}",
@@ -72,7 +72,7 @@ export const en = {
   // Labels of the controls that share or export a run.
   share: "Share",
   link: "Link to this moment",
-  command: "Command for the same run",
+  command: "Command that repeats this run",
   copy: "Copy",
   copied: "Copied",
   saveScenario: "Save scenario",

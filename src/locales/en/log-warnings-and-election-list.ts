@@ -35,7 +35,8 @@ const warnings: Record<LogWarning["kind"], (...args: readonly (string | number)[
     name === undefined
       ? `these log lines are assumed to be from S${sid}, only because the text above them names that server`
       : `assumed to be the log of S${sid}, based only on the name (${name})`,
-  "same-server": (sid, other) => `this log and ${other} both claim to be from S${sid} at the same time`,
+  "same-server": (sid, other) =>
+    `this log and ${other} both claim to be from S${sid}, and they cover overlapping times`,
   "unknown-notification": (count) =>
     `skipped a notification in an unknown format${repeatCount(Number(count))}; please report it`,
   guessed: (at) =>

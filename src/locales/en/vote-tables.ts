@@ -98,8 +98,8 @@ const stateReasons: Record<StateReason, string> = {
   "quorum-never": "never had a quorum",
   "sync-timeout": "not synchronized in time",
   "leader-behind": "ahead of its leader",
-  "epoch-behind": "epoch older than its last zxid",
-  "zxid-rollover": "no zxid left in its epoch",
+  "epoch-behind": "epoch older than its last write",
+  "zxid-rollover": "zxid counter overflowed",
   elected: "elected",
   joined: "joined",
   left: "gave up",
@@ -174,7 +174,7 @@ export const en = {
    */
   answers: "Answers and older votes",
   noChange: "no vote changes",
-  noChangeLate: "no vote changes; a server stops counting once it has a quorum",
+  noChangeLate: "no vote changes; a server stops counting votes once it has a quorum",
 
   wins: (sign: string) => `wins, ${sign}`,
   loses: (sign: string) => `loses, ${sign}`,
@@ -187,7 +187,7 @@ export const en = {
   weightless: "loses, weight 0",
   rule: { peerEpoch: "epoch", zxid: "zxid", sid: "sid" },
   newerElection: (epoch: number, comparison: string) => `newer election epoch ${epoch}; ${comparison}`,
-  olderElection: (epoch: number) => `older election epoch ${epoch}, answered`,
+  olderElection: (epoch: number) => `older election epoch ${epoch}, reply sent`,
   ignored: {
     observer: "ignored",
     member: "ignored, not a voting member",
@@ -211,13 +211,13 @@ export const en = {
   told: (leader: number) => `S${leader} leads`,
 
   triedAgain: (sids: readonly number[], from: number, to: number) =>
-    `${servers(sids)} received no new votes for ${from === to ? `${from} ms` : `${from} to ${to} ms`} and tried again.`,
+    `${servers(sids)} received no new votes for ${from === to ? `${from} ms` : `${from} to ${to} ms`} and tried again to exchange votes.`,
   finalized: (ms: number) => `${ms} ms pass without a better vote.`,
   become: (becoming: StateTransitions) =>
     `${becoming.map(({ state, sids, leader }) => are(sids, leader === undefined ? state : `${state} S${leader}`)).join("; ")}.`,
   joins: (sids: readonly number[], leader: number, reporters: readonly number[]) =>
     `${servers(sids)} ${pluralForm(sids, "joins", "join")} leader S${leader}, based on the ${pluralForm(reporters, "answer", "answers")} of ${servers(reporters)}.`,
-  established: (epoch: number) => `Epoch ${epoch} begins: a quorum follows the leader.`,
+  established: (epoch: number) => `Epoch ${epoch} begins: a quorum now follows the leader.`,
   commit: (count: number, leader: number, zxid: string, on: readonly number[]) =>
     `Leader S${leader} commits ${plural(count, "transaction", "transactions")}, up to zxid ${zxid}, on ${servers(on)}.`,
   nothingCommitted: "There is no active leader, so nothing is written.",
@@ -242,7 +242,7 @@ export const en = {
   follows: (sids: readonly number[], leader: number, reporters: readonly number[]) =>
     `${servers(sids)} ${pluralForm(sids, "joins", "join")} leader S${leader}, based on the ${pluralForm(reporters, "answer", "answers")} of ${servers(reporters)}. There is no new election.`,
   undecided: (sids: readonly number[] | undefined, vote: string, support: Support, ms: number) =>
-    `${sids ? `${servers(sids)} ${pluralForm(sids, "finds", "find")} no leader` : `No leader after ${ms} ms`}: the vote ${vote} has the support of ${formatSupport(support)}, but needs ${formatNeededSupport(support)}.`,
+    `${sids ? `${servers(sids)} ${pluralForm(sids, "finds", "find")} no leader` : `No leader after ${ms} ms`}: the vote ${vote} has the support of ${formatSupport(support)}, but a quorum is ${formatNeededSupport(support)}.`,
   pending: (vote: string, support: Support, ms: number, waitMs: number) =>
     `No decision yet after ${ms} ms. The vote ${vote} has a quorum (${formatSupport(support)}), but the ${waitMs} ms wait for a better vote is not over.`,
   noLeader: (sids: readonly number[]) => `No leader: ${servers(sids)} ${pluralForm(sids, "is", "are")} LOOKING.`,

@@ -50,7 +50,7 @@ export const en = {
     `note: ${vote} is read as ${order}; if the numbers are in another order, write the field names above the votes`,
   /** Reports the sids that were assigned to servers named by letters: A is S1, B is S2, and so on. */
   lettered: (names: readonly string[], sids: readonly string[]) =>
-    `note: ${list(names)} ${pluralForm(names, "is", "are")} called ${list(sids.map((sid) => `S${sid}`))} here; on a tie, the highest sid wins`,
+    `note: ${list(names)} ${pluralForm(names, "is", "are")} called ${list(sids.map((sid) => `S${sid}`))} here; if votes tie, the server with the highest number (sid) wins`,
   /** The heading above the scenarios for beginners in `zk-elect scenarios`. */
   beginWith: "Start here:",
   /** Says which zxid was assumed for servers that have none in the scenario. */

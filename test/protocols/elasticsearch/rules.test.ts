@@ -226,7 +226,7 @@ describe("a scenario", () => {
     const text =
       "protocol: elasticsearch\nservers: 3\nleader: 1\nelasticsearch: { minimumMasterNodes: 4 }\nsteps: [{ fail: [1] }]\n";
     expect((await problemsOf(text, "a.yaml")).join("\n")).toContain(
-      "elasticsearch.minimumMasterNodes: an initial master needs 4 master-eligible nodes, but the cluster has 3",
+      "elasticsearch.minimumMasterNodes: electing the initial master needs 4 master-eligible nodes, but the cluster has 3",
     );
   });
 });

@@ -98,7 +98,7 @@ test("letters as server names map to sids in alphabetical order, with a note", a
   const files = { "a.csv": "node,zxid\nA,8\nB,8\nC,8\n", "b.yaml": "servers: [A, B, C]\nleader: B\n" };
   for (const words of [["a.csv"], ["b.yaml"], ["--servers", "A,B,C", "--leader", "B", "--fail", "A"]]) {
     expect((await run(["simulate", ...words], { files })).err).toBe(
-      "zk-elect: note: A, B and C are called S1, S2 and S3 here; on a tie, the highest sid wins\n",
+      "zk-elect: note: A, B and C are called S1, S2 and S3 here; if votes tie, the server with the highest number (sid) wins\n",
     );
   }
 });

@@ -143,7 +143,7 @@ test("errors point to the cell that causes them", async () => {
   expect(await problemsOf("sid,rolle,zxid\n1,,8\n1,,x\n2,,8,9\n", "f")).toEqual([
     'f:1:5: unknown field "rolle"; did you mean role?',
     'f:3:4: zxid: expected a zxid (an integer, "0x…" or "epoch:counter"), found "x"',
-    'f:4:6: expected a row with a cell for each column, found "9"',
+    'f:4:6: expected a table row with as many cells as the header row, found "9"',
   ]);
   expect(await problemsOf("sid,zxid\n1-3,8\n3,7\n", "f")).toEqual(["f:3:1: sid 3 is already used by line 2"]);
   expect(await problemsOf("sid\tzxid\nzk-1\t8\nzk-1\t8\n", "f")).toEqual(["f:3:1: sid 1 is already used by line 2"]);
@@ -151,7 +151,7 @@ test("errors point to the cell that causes them", async () => {
     'f:3:5: role: expected participant or observer, found "leader"',
   ]);
   expect(await problemsOf("| sid | zxid |\n| 1 | 8 |\n\nquorum: 1\n", "f")).toEqual([
-    'f:4:1: expected a row with a cell for each column, found "quorum: 1"',
+    'f:4:1: expected a table row with as many cells as the header row, found "quorum: 1"',
   ]);
   expect(await problemsOf("|sid|zxid|\n|1|8|\n\nLater:\n|sid|zxid|\n|1|9|\n", "f")).toEqual([
     "f:5:2: found a second table; expected only one per file",
@@ -160,7 +160,7 @@ test("errors point to the cell that causes them", async () => {
     'f:2:8: zxid: expected a zxid (an integer, "0x…" or "epoch:counter"), found "x"',
   ]);
   expect(await problemsOf("sid,zxid,,epoch\n1,8,1\n", "f")).toEqual([
-    'f:2:5: expected a row with a cell for each column, found "1"',
+    'f:2:5: expected a table row with as many cells as the header row, found "1"',
   ]);
   expect(await problemsOf(",sid,zxid\n0,1,8\n1,2,8\n", "f")).toEqual([]);
   expect(await problemsOf("sid,zxid,zxid\n1,8,9\n", "f")).toEqual(['f:1:10: field "zxid" is given twice']);
@@ -265,5 +265,7 @@ test("a state can have several words, and an unknown state lists the valid ones"
 test("names that do not match the id column get a note", async () => {
   const files = { "a.md": "| 服务器 | myid | zxid |\n|--|--|--|\n| A | 3 | 5 |\n| B | 1 | 5 |\n| zk2 | 2 | 7 |\n" };
   const { err } = await run(["simulate", "a.md"], { files });
-  expect(err).toBe("zk-elect: note: A and B are called S3 and S1 here; on a tie, the highest sid wins\n");
+  expect(err).toBe(
+    "zk-elect: note: A and B are called S3 and S1 here; if votes tie, the server with the highest number (sid) wins\n",
+  );
 });

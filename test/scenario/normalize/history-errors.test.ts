@@ -47,13 +47,13 @@ const cases: { [what: string]: { text: string; problems: string[] } } = {
   "a zxid that is not the last of the log": {
     text: 'servers: [{ sid: 1, zxid: 8, log: ["1:7", "1:8"] }]',
     problems: [
-      "1:27: servers[0].zxid: 8 is not the last zxid in the server's log; set the zxid field to 1:8, or remove the field",
+      "1:27: servers[0].zxid: 8 is not the last zxid in the server's transaction log; set the zxid field to 1:8, or remove the field",
     ],
   },
   "a zxid that differs from the snapshot when the log is empty": {
     text: 'servers: [{ sid: 1, zxid: "1:6", log: [], snapshot: "1:5" }]',
     problems: [
-      "1:27: servers[0].zxid: 1:6 is not the last zxid in the server's log; set the zxid field to 1:5, or remove the field",
+      "1:27: servers[0].zxid: 1:6 is not the last zxid in the server's transaction log; set the zxid field to 1:5, or remove the field",
     ],
   },
   "snapshots beyond the last zxid": {

@@ -30,12 +30,16 @@ const doubts: Record<Doubt, string> = {
   writes: "Writes may be in progress, so the servers may vote with newer zxids.",
   sids: "The sids are not known.",
   members: "The ensemble may have more members than you listed.",
-  "not-asked": "Some voters were not contacted. They may be down or have older data.",
-  "not-serving": "Some voters were not seen serving clients. The prediction leaves them out, but they may still vote.",
+  "not-asked": "zk-elect did not contact some voters. They may be down or have older data.",
+  "not-serving":
+    "Some voters were not seen serving clients. The prediction of the next leader leaves them out, but they may still vote.",
   unsynced: "Not every follower is synchronized with the leader.",
 };
 
-const assumptions = { members: "If these are all the members, ", majority: "With a majority quorum, " };
+const assumptions = {
+  members: "If there are no other members, ",
+  majority: "If a quorum is a simple majority, ",
+};
 
 export const texts = {
   columns: { sid: "sid", state: "state", zxid: "zxid", address: "address" },
@@ -63,7 +67,7 @@ export const texts = {
     if (serving === null) return `There are ${voters} voters. How many of them are serving is not known.`;
     const count = `${serving} of ${plural(voters, "voter")}`;
     if (mayFail === null)
-      return `${count} ${pluralForm(serving, "is", "are")} known to be serving. A quorum could not be confirmed.`;
+      return `${count} ${pluralForm(serving, "is", "are")} known to be serving. zk-elect could not confirm that the ensemble has a quorum.`;
     const ensemble = assumes ? `${assumptions[assumes]}the ensemble` : "The ensemble";
     return mayFail === 0
       ? `${ensemble} cannot tolerate another voter failure (${count} serving).`
@@ -83,7 +87,7 @@ export const texts = {
   notInEnsemble: (names: Names) =>
     `${list(names)}: standalone, so not part of an ensemble. Check the server.N lines in zoo.cfg.`,
   otherLeader: (names: Names) =>
-    `${list(names)}: following another leader, or already in a later epoch. Either the leader has just changed, or the servers belong to different ensembles.`,
+    `${list(names)}: following a different leader than the one in this report, or already in a later epoch. Either the leader has just changed, or the servers belong to different ensembles.`,
   membersDiffer: "The servers list different voters. Compare their configurations with zk-elect diagnose.",
   membersMismatch:
     "The servers' answers do not match the member list. Check that the addresses and zoo.cfg belong to one ensemble.",

@@ -23,17 +23,17 @@ function describeProblem(problem: LabProblem): string {
     case "large-epoch":
       return `the lab supports epochs up to 2^30; give S${problem.sid} a smaller epoch`;
     case "large-counter":
-      return `the initial leader's zxid is too high. The lab reaches that zxid by making real writes, and it makes at most ${problem.max}. Use smaller zxids, or remove the initial leader`;
+      return `the initial leader's zxid is too high. The lab reaches that zxid by making real writes, and it makes at most ${problem.max} writes. Use smaller zxids, or remove the initial leader`;
     case "exact-time":
       return `this step must end after exactly ${problem.ms} ms, but the lab always waits until the servers have settled; remove the field "for"`;
     case "never-settles":
-      return "in the simulation of this step, a server exits or fails to join a leader. The lab would not know when the step has ended; use zk-elect simulate";
+      return "the lab cannot run this step. In the simulation, a server exits or fails to join a leader, so the lab would not know when the step has ended; use zk-elect simulate";
     case "not-a-follower":
       return `the lab cannot start S${problem.sid} as a follower of S${problem.leader} with the data in the scenario. Give S${problem.sid} the leader's epoch, and a zxid that it could have received from the leader. Do not set log, snapshot or acceptedEpoch`;
     case "leader-without-quorum":
       return "too few servers are running before the first step, so there is no quorum to elect the initial leader";
     case "zxids-change-result":
-      return "real servers cannot keep the scenario's zxids, so this step would have a different result. The zxids change because followers copy the leader's writes, and new writes get the leader's epoch. Remove the initial leader, or make it fail in the first step";
+      return "on real servers this step would have a different result, because their zxids would differ from the scenario's. Real followers copy the leader's writes, and new writes get the leader's epoch. Remove the initial leader, or make it fail in the first step";
     case "no-java":
       return `Java was not found in JAVA_HOME or PATH; on Debian or Ubuntu, run: ${install}`;
     case "no-zookeeper":
