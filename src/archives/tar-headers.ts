@@ -78,8 +78,8 @@ export async function* readTarMembers<Taken>(
       const { hasSparseMap } = extended;
       if (type === "1") yield { name, target: extended.target ?? untilZero(header.subarray(157, 257)) };
       extended = {};
-      // Types 1 to 6 (links, devices, directories, FIFOs) should have no data. But some tar programs declare a size,
-      // and a few also write the data.
+      // Tar entries of types 1 to 6 (links, devices, directories, FIFOs) may declare a size. Only some tar programs
+      // then write that much data.
       optionalDataBytes = /[1-6]/.test(type) ? length : 0;
       if (optionalDataBytes > 0) continue;
       const end = bytes.at + length;

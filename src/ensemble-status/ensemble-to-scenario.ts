@@ -25,8 +25,8 @@ export interface Snapshot {
 export function takeSnapshot(view: EnsembleView): Snapshot | undefined {
   const { leader, followers, membership, unmatched } = view;
   if (leader?.zxid === undefined) return undefined;
-  // If a server reported no zxid, give it the highest zxid of the followers. The leader's zxid would be too high just
-  // after an election.
+  // Sort the followers' zxids: the highest is assumed for any server that reported none. The leader's zxid would be too
+  // high just after an election.
   const zxids = followers.flatMap(({ zxid }) => zxid ?? []).sort(compareZxids);
   const assumedZxid = zxids.at(-1) ?? leader.zxid;
   const servers = (unmatched ? matchMembers(view) : listGivenServers(view))?.map((server) => ({
@@ -51,8 +51,7 @@ function matchMembers({
   notAsked,
   unmatched = [],
 }: EnsembleView): ServerWithoutZxid[] | undefined {
-  // Give up if the members without an answer include both stopped and unqueried servers, because they cannot be told
-  // apart.
+  // If some members were not queried and others did not answer, it is unknown which of them are down.
   if (notAsked > 0 && notAsked < unmatched.length) return undefined;
   const members = membership?.members ?? [];
   const unlistedObservers = reports.flatMap(({ sid, state }): Member[] =>
@@ -66,7 +65,10 @@ function matchMembers({
   });
 }
 
-/** Treats the queried servers as the whole ensemble. If their sids are unknown, they are numbered from 1. */
+/**
+ * Lists the servers that `status` queried, treating them as the whole ensemble. Servers with unknown sids get
+ * consecutive numbers.
+ */
 function listGivenServers(view: EnsembleView): ServerWithoutZxid[] | undefined {
   const { reports, voters } = view;
   const givenVoters = reports.filter(({ state }) => state !== "OBSERVING").length;

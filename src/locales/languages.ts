@@ -17,10 +17,7 @@ interface LanguageEntry<Code> {
    * match, the last one wins.
    */
   readonly called: RegExp;
-  /**
-   * The language's messages. Without them, the `fallback` language is used. Example: zh-TW uses zh-CN, converted to
-   * traditional characters.
-   */
+  /** The messages in this language. If absent, the messages of the `fallback` language are used. */
   readonly texts?: MessageModule<en.SharedMessages>;
   readonly fallback?: Code;
   readonly script?: "traditional";

@@ -44,7 +44,8 @@ export function checkInitialLeader(cluster: Cluster, leader: Server): LabProblem
     (zxid === 0n || epochOf(zxid) === epochOf(leader.zxid)) &&
     log === undefined &&
     snapshot === undefined &&
-    // An observer receives only committed writes, so a quorum of servers must have reached the observer's zxid.
+    // An observer receives only committed writes, so its zxid is possible only if a quorum has that zxid or a newer
+    // one.
     (role === "participant" || isQuorum(running.filter((other) => other.zxid >= zxid)));
   const impossible = running.filter((server) => !canFollow(server));
   return impossible.map(({ sid }) => ({ path: "servers", kind: "not-a-follower", sid, leader: leader.sid }));
@@ -58,8 +59,8 @@ export function planPrelude(cluster: Cluster, leader: Server): { prelude: Prelud
   const running = findRunningServers(cluster);
   // An elected leader's epoch is at least 1.
   const epoch = Math.max(leader.epoch, 1);
-  // Send one extra write if any server would otherwise get none. Without a write, a real server's zxid depends on
-  // timing.
+  // Plan one extra write if any running server has a zxid counter of 0. A real server's zxid depends on timing until it
+  // gets a write.
   const extraWrites = running.some(({ zxid }) => counterOf(zxid) === 0) ? 1 : 0;
   const counterFor = (server: Server) => {
     const catchesUp = running.includes(server) && !isCutOffByFirstStep(cluster, server.sid, leader.sid);
@@ -91,8 +92,8 @@ export function planPrelude(cluster: Cluster, leader: Server): { prelude: Prelud
 }
 
 /**
- * A follower that lags behind catches up as soon as the scenario begins, unless the first step cuts it off from the
- * leader. Returns whether that step does so, by a crash or a partition.
+ * Returns whether the scenario's first step cuts follower `sid` off from the leader, by a crash or a partition. If not,
+ * a lagging follower catches up as soon as the scenario begins.
  */
 function isCutOffByFirstStep({ steps }: Cluster, sid: number, leader: number): boolean {
   const action = steps[0]?.action;

@@ -57,7 +57,7 @@ export function findLogsCollectingErrors(
       faults.push(...error.faults);
     }
   }
-  // Search all valid arguments again in one call, so that a file that matches two arguments is returned only once.
+  // With several arguments, find their log files in one call, so that no file is listed twice.
   return {
     files: found.size === 1 ? [...found.values()].flat() : findLogs([...found.keys()], io, isCompanion),
     faults,
@@ -132,8 +132,7 @@ function filesOf(argument: string, io: Io, isCompanion: CompanionFileFilter): st
     const inUse = all.filter((file) => !isSampleName(file));
     const selected = inUse.length > 0 ? inUse : all;
     if (hasLog) return selected;
-    // No log file was found, so search the directory again. This time accept text files and unsupported archives too,
-    // because they may contain logs.
+    // The directory has no log file, so also accept its text files and unsupported archives, which may contain logs.
     const known = new Set(selected);
     return findFilesRecursively(
       arg,

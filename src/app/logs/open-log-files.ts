@@ -33,10 +33,7 @@ interface OpenLogFiles {
 }
 
 interface OpenLogOptions {
-  /**
-   * The zk-elect command that the user ran. If the logs are from several ensembles, the error suggests running it once
-   * per ensemble.
-   */
+  /** The zk-elect command that the user ran. It is quoted in the error about logs from several ensembles. */
   readonly command: "trace" | "explain";
   readonly config?: string;
   readonly tz?: Zone;
@@ -67,7 +64,7 @@ export async function openLogFiles(
     unreadableFiles.add(error.file);
     listener.reportError(error);
   };
-  // Warnings about the log files, held back for now. They are dropped if the servers turn out to run standalone.
+  // Hold back warnings about the log files, because they are not shown if the logs are from standalone servers.
   let pendingWarnings: LogWarning[] | undefined = [];
   const warn = (warning: LogWarning) => {
     if (unreadableFiles.has(warning.file)) return;

@@ -23,7 +23,7 @@ export interface QuestionDocument extends Omit<QuizQuestion, "electionTable" | "
   readonly question: string;
   /** The numbers of the trace lines that prove the answer. The header is line 1. */
   readonly events: readonly number[];
-  /** The command that simulates the election in the question. */
+  /** The command line that simulates the election that this quiz question is about. */
   readonly command?: string;
   /**
    * The letter of the user's answer from `--answers`, or null if the question was skipped. `right` says whether the

@@ -20,8 +20,7 @@ export function generateRandomElection(seed: number): ScenarioFlags {
       .sort((a, b) => a.at - b.at)
       .map(({ sid }) => sid);
   const hasEpochs = next() < 0.2;
-  // A quiz scenario with different epochs gets at most four servers, because five votes with epochs do not fit on one
-  // line.
+  // Choose the number of servers in the quiz. With epochs, use at most four, so that all votes fit on one line.
   const count = hasEpochs ? pickOne([3, 4]) : pickOne([3, 4, 5, 5, 5]);
   const sids = Array.from({ length: count }, (_, at) => at + 1);
   const lowest = 5 + randomBelow(90);

@@ -93,7 +93,8 @@ function findExternalAddresses(
       mayBeRefused(cause) && sids.includes(sid) ? (ipv4Of(address) ?? []) : [],
     ),
   );
-  // Check that the IP addresses that other servers tried really belong to this host. They could be outdated.
+  // True if this host has every IP address to which other servers tried to connect. If not, they may be using an
+  // outdated address.
   const hostHasAddresses = triedAddresses.every((address) => nonLoopbackAddresses.includes(address));
   return hostHasAddresses && !triedAddresses.some((address) => listenAddresses.includes(address))
     ? [...new Set(triedAddresses)]

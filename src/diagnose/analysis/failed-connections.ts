@@ -37,8 +37,8 @@ export function findLastingFailures(facts: Facts): FailedConnection[] {
     [...log.unreachable].map(([peer, unreachable]): FailedConnection => ({ log, peer, ...unreachable })),
   );
   const lasting = failed.filter((one) => !isCertificateRefusal(one) && isWorthReporting(one, facts, missing));
-  // A bad host name can look like a brief failure, because a server stops retrying once it finds a leader. So report a
-  // brief failure too, if another server keeps failing on the same name.
+  // Returns whether a failed host name lookup matches one that is already reported. The failure may look brief only
+  // because a server stops retrying once it finds a leader.
   const hasSameBadName = (one: FailedConnection) =>
     one.cause === "unresolved" &&
     lasting.some(({ cause, peer, address }) => cause === "unresolved" && peer === one.peer && address === one.address);
@@ -83,8 +83,8 @@ function findMismatchedPort(
   const seen = lastListenLine(peer, facts);
   const [, name, address, port] = resolvedAddress.exec(seen?.args["address"] ?? "") ?? [];
   const [, calledName, calledAddress, calledPort] = resolvedAddress.exec(triedAddress) ?? [];
-  // The peer must listen on the host name and IP address that were tried. If it does not, a different port may just be
-  // a proxy's or NAT's port mapping.
+  // Compare the ports only if the host name and IP address match. Otherwise a proxy or NAT may be mapping one port to
+  // the other.
   const isSameHost = name !== undefined && name === calledName && address === calledAddress;
   return seen && isSameHost && port !== calledPort ? { port: Number(port), seen } : undefined;
 }
@@ -121,8 +121,7 @@ function isCertificateRefusal({ log, peer, cause }: FailedConnection): boolean {
  * Groups similar connection failures, so that each group becomes one finding. Example: S1 and S2 both time out on S3.
  */
 function groupByCause(failed: readonly FailedConnection[], facts: Facts): [FailedConnection, ...FailedConnection[]][] {
-  // Builds the key by which failed connections are grouped into findings. It includes whether the peer was running,
-  // except for a TLS error, which already proves that.
+  // Returns a key that is the same for connections that failed for the same reason.
   const failureKey = ({ log, peer, cause, address, seen }: FailedConnection) =>
     `${isKeyStoreError(seen.first.text) ? "store" : cause} ${cause !== "tls" && isPeerRunning(log, peer, facts)} ${findChangedAddress(peer, address, facts)}`;
   const connectingSids = (peer: number) => sidsOf(failed.filter((one) => one.peer === peer).map(({ log }) => log));
@@ -152,8 +151,8 @@ function isWorthReporting(
   // started yet.
   if (mayBeRefused(cause) && currentResponses(facts).some(({ sid }) => sid === peer)) return false;
   const lasted = (seen.last.ms ?? 0) - firstAttemptMs({ seen, cause });
-  // The unreachable peer may be back: after the last failed connection, this server received a vote whose sender is
-  // unknown.
+  // True if a vote from an unknown sender arrived after the last failed connection. The sender may be the peer that was
+  // unreachable.
   const mayBeBack = log.lastUnknownSenderMs > (seen.last.ms ?? 0);
   const absenceMs = mayBeBack ? 0 : (log.last.ms ?? 0) - (seen.first.ms ?? 0);
   if (cause === "tls") return true;
@@ -163,8 +162,8 @@ function isWorthReporting(
   const isChosenExcerpt = mayBeRefused(cause)
     ? facts.logs.every((one) => isFragment(one) && !Number.isFinite(one.leaderFoundMs))
     : isFragment(log);
-  // Trust a short log excerpt as proof of a connection problem, unless the peer's own log is also given. In that case,
-  // both logs must show a network failure.
+  // True if a short log excerpt is enough to report the failed connection. If the user also gave the peer's log, both
+  // logs must show a network failure.
   const trustsExcerpt =
     isChosenExcerpt && !facts.logs.some((one) => one.sid === peer && !(networkCauses.has(cause) && isBlocked(one)));
   // Report an unresolved host name if one of these is true:
@@ -173,13 +172,13 @@ function isWorthReporting(
   // - An election is stuck, and this peer is missing from it.
   if (cause === "unresolved") return trustsExcerpt || seen.count >= 3 || missing.has(peer);
   const peerIsRunning = isPeerRunning(log, peer, facts);
-  // Skip a stopped peer that the `no-quorum` finding already reports.
+  // Do not report failed connections to a stopped peer if the `no-quorum` finding already lists that peer as missing.
   if (missing.has(peer) && !peerIsRunning) return false;
   if (peerIsRunning && lasted < graceMs) return false;
   // Do not report failed connections to a stopped peer if any log shows that the peer came back later.
   if (!peerIsRunning && !trustsExcerpt && isBack(peer, seen.last.ms ?? 0, facts)) return false;
   if (!log.hasInfoLines && log.until - (seen.last.ms ?? 0) > maxRetryMs) return false;
-  // A short log that ends with "no route to host" was probably cut there on purpose, to show that error.
+  // True if a short log ends with "no route to host". The user probably cut the log there to show that error.
   const endsWithError = cause === "no-route" && log.last.line === seen.last.line && log.length !== undefined;
   return trustsExcerpt || endsWithError || lasted >= graceMs || absenceMs >= minAbsenceMs;
 }
@@ -220,8 +219,8 @@ function toConnectionFinding(group: readonly [FailedConnection, ...FailedConnect
   const standing = facts.members.standing(peers);
   if (cause === "unresolved") {
     const hosts = [...new Set(group.map((one) => hostNameOf(one.address)))];
-    // True if the lookups failed because the DNS server did not answer. Never true for container and Kubernetes host
-    // names, where a stopped container causes the same error.
+    // True if the host name lookups failed because the DNS server did not answer. Container and Kubernetes names are
+    // excluded, because a stopped container causes the same error.
     const unanswered =
       hosts.every((host) => /\./.test(host) && !/\.svc\b/.test(host)) &&
       seen.every(({ last }) => dnsTimeout.test(last.text));
@@ -247,8 +246,8 @@ function toConnectionFinding(group: readonly [FailedConnection, ...FailedConnect
   const { have, need, guessed } = standing.support;
   const isShortRefusal = ({ log, seen }: FailedConnection) =>
     mayBeRefused(cause) && !log.roles.quorumLost && log.until - (seen.first.ms ?? 0) < graceMs;
-  // An unreachable peer is an error if that peer is running, or if no quorum is left without it. A brief "Connection
-  // refused" is normal at startup, so it counts as a missing quorum only if a leader lost its quorum.
+  // An unreachable peer is an error if that peer is running, or if there is no quorum without it. A brief "Connection
+  // refused" from a peer that is not running is normal at startup, so it is only a warning.
   const severity = (have < need && !guessed && !group.every(isShortRefusal)) || runs ? "error" : "warning";
   const moved = findChangedAddress(peer, address, facts);
   const detail = {

@@ -44,7 +44,7 @@ const electionMs = 1000;
 const startupElectionMs = 5000;
 
 /**
- * A LOOKING server writes a log line after each timeout. If that line is more than this many ms late, the log counts as
+ * The margin, in ms, by which a LOOKING server's next timeout message may be late before its log counts as having
  * ended.
  */
 const quietMs = 2000;
@@ -89,7 +89,8 @@ export function findStalledElections(facts: Facts): Finding[] {
   const nonMembers = looking.filter(({ sid }) => isVoteless(sid, facts));
   const [first, ...rest] = [voters, observers, nonMembers].find(({ length }) => length > 0) ?? [];
   const found = first && toNoQuorumFinding([first, ...rest], current, facts);
-  // Report nothing if a quorum has only just come together, because the election may still succeed.
+  // True if enough servers for a quorum have only just joined the election. It may still succeed, so it is not reported
+  // as stuck.
   const isNew = found && hasQuorum(found) && quorumPresentMs(lookingAtEnd, found.looking, facts) < startupElectionMs;
   return found && !isNew && !isCompletedByNewcomers(found, current, facts) ? [found] : [];
 }
@@ -133,7 +134,7 @@ function quorumPresentMs(searching: readonly ServerLog[], sids: readonly number[
   return until - (quorumReachedMs ?? until);
 }
 
-/** Returns whether a server both fails to reach a peer and reports the status "not serving" or "not ready". */
+/** Returns whether a server has an unreachable peer, and its status response says "not serving" or "not ready". */
 function reportsNotServing({ sid, unreachable }: ServerLog, { answers, logs }: Facts): boolean {
   const isOwn = (asked: number | undefined) => asked === sid || (asked === undefined && logs.length === 1);
   const isIdle = ({ mode }: StatusResponse) => mode === "not-serving" || mode === "unready";
@@ -150,15 +151,14 @@ function toNoQuorumFinding(
   const looking = sids.length === 0 ? sortUnique(sidsOf(voters)) : sids;
   const missing = members.participants
     .filter((sid) => !sids.includes(sid))
-    // Find out why each voter is missing. Blame a `localhost` address ("local") only if a single server takes part in
-    // the election. Servers that exchange votes may really share a host or use a proxy.
+    // Add the reason why each voter is missing from the election. A `localhost` address counts as the reason only if no
+    // servers exchange votes. If some do, they may really share a host or use a proxy.
     .map((sid) => ({
       sid,
       why: sids.length === 1 && isRefusedAtLoopback(sid, voters) ? "local" : whyMissing(sid, voters, current),
     }));
   const support = members.supportOf(sids);
-  // As evidence, quote the log line where each server's current election began, or its longest election if it is no
-  // longer LOOKING.
+  // For each server, find the log line at which it became LOOKING, to quote it as evidence.
   const seen = voters.flatMap(({ looking, longestLooking }) => {
     const own = looking ?? longestLooking;
     return own ? [singleOccurrence(own.since)] : [];
@@ -177,7 +177,7 @@ function toNoQuorumFinding(
   const voteless = nonMembers.length === 0 ? {} : { voteless: { sids: nonMembers, isStatic } };
   const detail = { kind: "no-quorum", looking, missing, support, ms, perhaps, ...voteless } as const;
   const finding = findingFromLogs("error", looking, [...refused, ...waits, ...seen], detail);
-  // Quote only one of the log lines that say a server is not a member.
+  // Take the first log line that says a server is not an ensemble member, to quote it as evidence.
   const unlistedLines = unlisted.slice(0, 1).map(({ record }) => evidenceOf(record));
   const evidence = [...finding.evidence.slice(0, 2), ...unlistedLines, ...finding.evidence.slice(2)].slice(0, 4);
   return { ...finding, evidence, count: refused.reduce((sum, { count }) => sum + count, 0) || finding.count };
@@ -197,8 +197,8 @@ function isVoteless(sid: number, { members, lists, configs }: Facts): boolean {
  * its server died.
  */
 function reachesEnd({ until, looking }: ServerLog, endMs: number): boolean {
-  // The log may end early by one vote timeout, because a LOOKING server logs nothing while it waits. Each timeout is
-  // twice as long as the previous one.
+  // A LOOKING server logs nothing while it waits for votes, so allow a gap of one timeout. That timeout is at most
+  // twice the longest one so far.
   return endMs - until <= 2 * (looking?.longestWaitMs ?? 0) + quietMs;
 }
 
@@ -301,9 +301,8 @@ function toIdleLeaderFinding({ sid, last, leaderFoundMs }: ServerLog, leader: nu
 }
 
 /**
- * Explains why a server cannot join the leader, if the received votes show it. There are two possible reasons:
- * - The votes for the leader are from different election rounds.
- * - Too few votes for the leader arrived.
+ * Explains why a LOOKING server cannot join the existing leader: it received too few votes for that leader, or those
+ * votes are from different election rounds.
  */
 function explainByVotes(
   { sid: own, looking }: ServerLog,
@@ -322,10 +321,7 @@ function explainByVotes(
   return { is: "few", followers: sids.filter((sid) => sid !== leader), unheard };
 }
 
-/**
- * Detects a server that does not know about the new leader yet. It last sent its vote before the leader was elected,
- * and is waiting to send it again.
- */
+/** Detects a server that is still LOOKING only because it has not resent its vote since the leader was elected. */
 function explainByWait(
   { looking }: ServerLog,
   leader: number | null,

@@ -17,7 +17,7 @@ export function toDatabaseFinding(
   { said, reason }: { readonly said: string; readonly reason: string },
   { tallies }: Facts,
 ): Finding {
-  // The fix differs for a standalone server, because no other server has a copy of its data.
+  // True if the server runs standalone. It then needs a different fix, because no other server has a copy of its data.
   const isStandalone = tallies.of("stand-alone").some((one) => one.stream === stream);
   return findingFromLogs("error", [sid], seen, {
     kind: "database",
@@ -44,8 +44,8 @@ export function toDiskFinding(
 }
 
 /**
- * Returns the first disk error anywhere in a log file, or null. This helps if the user sorted the log, which moves
- * exceptions away from their messages.
+ * Returns the first disk error anywhere in a log file, or null. The whole file is searched because sorting a log
+ * separates exceptions from their messages.
  */
 export function findDetachedDiskError({ first: { file } }: Occurrence, { tallies }: Facts): string | null {
   return tallies.of("disk-error").find(({ first }) => first.file === file)?.first.text ?? null;

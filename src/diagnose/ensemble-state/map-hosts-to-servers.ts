@@ -17,7 +17,8 @@ export function serversOnHost(host: string, facts: Facts): number[] {
   const listed = serversListedOnHost(host, facts);
   if (listed.length > 0 || host === "") return listed;
   const named = sidFromName(host, false);
-  // Without a server list, accept only a small number as the id: zk3 is server 3, but node102 is not server 102.
+  // True if the number in the host name is probably a server id. It must be small: zk3 is server 3, but node102 is not
+  // server 102.
   const isLikely = named !== undefined && named <= maxSidInName && configs.every(({ servers }) => servers.size === 0);
   return named !== undefined && (isLikely || members.has(named)) ? [named] : [];
 }

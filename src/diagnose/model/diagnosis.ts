@@ -87,13 +87,19 @@ export type Doubt =
   | { readonly why: "awaited"; readonly sids: readonly number[] }
   /** A client established a session, but there is no output from the server itself. */
   | { readonly why: "served" }
-  /** The input shows only ports, processes or firewalls. `leader` is the only host that listens on the quorum port. */
+  /**
+   * The diagnosis is inconclusive because the input shows only ports, processes or firewalls. `leader` is the only host
+   * that listens on the quorum port.
+   */
   | { readonly why: "machines"; readonly leader: string | null }
   /** The input is the log of a supervisor program, not of the server. */
   | { readonly why: "supervisor"; readonly by: Supervisor; readonly serves: boolean }
   /** The input has only files from a data directory. */
   | { readonly why: "data" }
-  /** The configurations show no problem, but the input also has `files` that were not recognized. */
+  /**
+   * The diagnosis is inconclusive because the configurations show no problem, but some input `files` were not
+   * recognized.
+   */
   | { readonly why: "unread"; readonly files: readonly string[] }
   /** The logs are from several ensembles. `groups` lists the files of each. */
   | { readonly why: "mixed"; readonly groups: readonly (readonly string[])[] };
@@ -107,14 +113,16 @@ export interface Leadership {
    * a server is still LOOKING.
    */
   readonly elected: number | null;
-  /** Whether the logs show that the leader still has a quorum when the logs end. */
+  /** True if the logs show a leader that still has a quorum at their end. */
   readonly isSeen: boolean;
   readonly following: readonly number[];
   /** The servers in `following` that are observers. Present only if there are any. */
   readonly observing?: readonly number[];
   /** Members that neither lead nor follow, according to their own logs or those of other servers. */
   readonly missing: readonly number[];
-  /** When the first of the `missing` servers disappeared. Null unless the time is known for all of them. */
+  /**
+   * The time at which the first of the members in `missing` disappeared. Null if that time is unknown for any of them.
+   */
   readonly missingSince: string | null;
   /** Members for which no log was given. */
   readonly unlogged: readonly number[];
@@ -125,7 +133,7 @@ export interface Leadership {
  * elections.
  */
 export interface LeaderChange {
-  /** The number of the election that ended this leader change. */
+  /** The number of the election that chose the new leader. */
   readonly election: number;
   /** The timestamp at which the ensemble stopped serving. */
   readonly at: string;

@@ -296,7 +296,7 @@ export const en: ErrorMessages = {
   keyWithoutCert: "--key needs --cert",
   unusableKey: (code) => `cannot use --cert with this key (${code}); expected a matching key without a passphrase`,
 
-  // Errors in a trace file.
+  // Error messages for an invalid trace file.
   headless: (header) =>
     `the trace is missing its header line, ${header}; keep the first and last lines when you filter a trace`,
   otherDocument: (type) => `is JSON of type ${type}, not a trace; to create a trace, run zk-elect simulate --json`,

@@ -2,7 +2,7 @@ import type { Difference, Group } from "../../compare/protocol-difference-types.
 
 type Fate = Extract<Difference, { kind: "writes" }>["fates"][number]["is"];
 
-/** Splits protocols into those that lost committed writes (`committed`) and all others (`uncommitted`). */
+/** Splits the compared protocols into those that lost committed writes (`committed`) and all others (`uncommitted`). */
 export function splitWriteOutcomes(groups: readonly Group<Fate>[]) {
   const uncommitted = groups.filter(
     (group): group is Group<Exclude<Fate, "committed-lost">> => group.is !== "committed-lost",

@@ -13,8 +13,8 @@ export interface Ensemble {
   /** The ensemble's membership over time, if reconfigurations change it. */
   readonly history?: MemberHistory | undefined;
   /**
-   * The servers that stopped after a reconfiguration. Maps the leader's log record about closing the connection to that
-   * server's sid.
+   * The sids of servers that stopped after a reconfiguration. Each key is the log record in which the leader closes its
+   * connection to that server.
    */
   readonly departures?: ReadonlyMap<LogRecord, number>;
 }
@@ -37,8 +37,8 @@ export function inferEnsemble(
   latest: readonly ConfiguredMember[] = configured,
 ): Ensemble {
   const members = seen.list(configured.length > 0 ? new Set() : findZeroWeightServers(records));
-  // Return a fixed member list if the logs show no reconfiguration. Do the same for an ensemble with `group.N` lines,
-  // because logs do not show groups.
+  // Build no membership history if the logs show no reconfiguration, or if the ensemble has `group.N` lines. Logs do
+  // not show groups.
   if (!isReconfigured(records) || latest.some(({ group }) => group !== undefined)) return { members };
   const all = sortByTime(records, (sid) => skew.get(sid) ?? 0);
   const history = buildMemberHistory(all, latest.length > 0 ? membershipOf(latest) : undefined);

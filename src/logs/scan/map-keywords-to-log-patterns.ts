@@ -5,8 +5,8 @@ const maxWords = 8;
 const maxTrieNodes = 1000;
 
 /**
- * A cached lookup result: the patterns to try on a line that has these keywords. `next` leads to the results for lines
- * with one more keyword.
+ * A node of the trie that caches which message patterns to try for a set of keywords in a log line. Each child in
+ * `next` adds one keyword.
  */
 interface TrieNode {
   readonly keywordIndexes: ReadonlySet<number>;
@@ -31,7 +31,7 @@ export class KeywordIndex {
   }
 
   /**
-   * Returns the patterns that use any of the given keywords. The patterns keep their order of priority.
+   * Returns the log message patterns that use any of the given keywords, in order of priority.
    *
    * @param found the keywords in a log line, as indexes into `words`
    */

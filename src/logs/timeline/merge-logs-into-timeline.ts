@@ -19,7 +19,7 @@ interface Log {
   readonly index: number;
   readonly batches: RecordBatches;
   done: boolean;
-  /** The number of this log's records that are buffered. */
+  /** The number of records that have been read from this log and are still held in memory. */
   held: number;
 }
 
@@ -34,8 +34,8 @@ export class Timeline {
   /** Maps each sid to the number of ms by which that server's clock is ahead. */
   skew: ReadonlyMap<number, number> = new Map();
   /**
-   * The clock differences to show to the user, in ms, keyed by sid. In logs without dates, a difference of whole days
-   * is left out: it only means that one log began after midnight.
+   * Each server's clock skew as shown to the user, in ms, by sid. For logs without dates, whole days are left out,
+   * because they only mean that one log began after midnight.
    */
   clocksApart: ReadonlyMap<number, number> = new Map();
 

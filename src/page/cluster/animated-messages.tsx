@@ -20,7 +20,7 @@ import {
 
 interface MessageStyle {
   readonly colour: Colour;
-  /** The text colour of a message's label, if the label is filled. If absent, the label has only an outline. */
+  /** The text colour on an animated message's filled label. If absent, the label has only an outline. */
   readonly onColour?: Colour;
   /** The symbol at the end of a message's line. If absent, the line ends at the message's label. */
   readonly end?: "arrow" | "bar" | "cross";
@@ -99,8 +99,7 @@ function Label({ flight: { from, to, fate }, start, box: { x, y, width, height }
   const { colour, onColour } = messageStyles[fate];
   const isFilled = onColour !== undefined || text === "";
   return (
-    // The label of an animated message. It is hidden if the message is lost and has no text, because a cross already
-    // marks the loss.
+    // Hide the label of a lost message if it has no text, because a cross already marks the loss.
     <g
       class="flight"
       opacity={fate === "lost" && text === "" ? 0 : 1}
@@ -129,8 +128,8 @@ function Label({ flight: { from, to, fate }, start, box: { x, y, width, height }
 export function FlightLegend({ scene, messages }: { readonly scene: Scene; readonly messages: PageMessages }) {
   const { flights = [] } = scene;
   const fates = [...new Set(flights.map(({ fate }) => fate))];
-  // The name of an animated message, for the legend. Only messages without a short label need it, because they may be
-  // drawn without text.
+  // Find a message type to name in the legend. Only an animated message without a short label needs this, because it
+  // may be drawn without text.
   const kind = flights.find(({ short }) => short === undefined)?.text;
   return (
     <p class="legend quiet">

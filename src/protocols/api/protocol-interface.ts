@@ -80,7 +80,10 @@ export interface ExplainResult {
   readonly text: string;
   /** False if the scenario has an expectation that was not met. */
   readonly met: boolean;
-  /** The final leader and server states. Set only if the input was a cluster and the short explanation was printed. */
+  /**
+   * The final leader and server states of the simulation. Present only for the short explanation of a scenario, not of
+   * an existing trace.
+   */
   readonly outcome?: Pick<AnyResult, "leader" | "servers">;
 }
 

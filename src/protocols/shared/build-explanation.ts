@@ -80,7 +80,8 @@ export async function explainActorProtocol(
   // `--source` needs the full explanation, because the short one cannot cite trace lines.
   if (presenter.short && !options.full && !options.source) {
     const short = presenter.short.words(language);
-    // In a truncated trace any server might still win, so do not explain why a server lost.
+    // Explain why the other servers lost, but only if the trace is complete. In a truncated trace, any server might
+    // still win.
     const others = located.trace.result ? presenter.short.others(located.trace, language) : [];
     const shortText = {
       ...formatShortExplanation(explanation, { all, short }, located.trace, step),
@@ -199,8 +200,8 @@ function formatShortExplanation(
       // Remove duplicates: several Kafka partitions can produce the same sentence.
       sentences: [...new Set([part.heading, ...part.told.map(({ fact }) => fact)].flatMap(formatFact))],
     }));
-  // The explanation ends with the sentences that belong to no scenario step. Sentences with a `label` (why a server
-  // lost) are left out, because they have their own section.
+  // Collect the notes that end the explanation: the sentences that belong to no scenario step. Those with a `label` say
+  // why a server lost, and are printed elsewhere.
   const closingNotes = parts.flatMap(({ at, told: all }) =>
     at === undefined ? all.filter(({ label }) => !label) : [],
   );

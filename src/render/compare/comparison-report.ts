@@ -50,7 +50,7 @@ function outcomeLegend(rows: readonly Row[], { columns, meaning, ...words }: Com
   ];
 }
 
-/** Returns the scenario step numbers that the table mentions, as in "to step 3". */
+/** Returns the scenario step numbers that the `compare` table mentions, such as the 3 in "to step 3". */
 function referencedSteps(rows: readonly Row[]): number[] {
   const named = rows.flatMap(({ withoutServiceUntil, twoLeadersUntil }) => [withoutServiceUntil, twoLeadersUntil]);
   return sortUnique(named.filter((step) => typeof step === "number"));

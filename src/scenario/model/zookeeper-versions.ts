@@ -1,8 +1,8 @@
 import type { Release } from "./cluster.ts";
 
 /**
- * Groups the ZooKeeper versions that are simulated alike. Example: `[[4, 1], "3.8.0"]` means that 3.8.x up to 3.8.4,
- * and 3.9.x up to 3.9.1, are simulated as 3.8.0.
+ * Maps ranges of ZooKeeper versions to the release that is simulated for them.
+ * For example, `[[4, 1], "3.8.0"]` means that 3.8.0 to 3.8.4 and 3.9.0 to 3.9.1 are simulated as 3.8.0.
  */
 const releaseRanges: readonly (readonly [upTo: readonly [eight: number, nine: number], first: Release])[] = [
   [[4, 1], "3.8.0"],

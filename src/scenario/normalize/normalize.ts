@@ -115,7 +115,8 @@ export function normalizeForAnyProtocol(description: Description, extensions: Pr
 export const maxReportedErrors = 100;
 
 function throwIfInvalid(description: Description, findings: readonly ValidationIssue[]): void {
-  // Prefer errors in fields that the user wrote. Errors in generated fields are usually caused by them.
+  // Keep the errors in scenario fields that the user wrote. Errors in generated fields are usually just consequences of
+  // those.
   const written = findings.filter(({ path }) => !description.implied?.some((field) => field === path[0]));
   const relevant = written.length > 0 ? written : findings;
   const reported = relevant.slice(0, maxReportedErrors).map((finding) => locateIssue(finding, description));

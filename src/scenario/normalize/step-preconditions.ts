@@ -56,7 +56,7 @@ export function checkStepPreconditions(
     if (action.kind === "partition") {
       for (const [group, sids] of action.groups.entries()) checkSidList([...path, group], sids, conditions, report);
     } else if (action.kind === "cut") {
-      // A `cut` step is validated separately, in `checkCuts`.
+      // Nothing to do here: `checkCuts` validates a `cut` step.
     } else if (action.kind === "write") {
       checkSidList([...path, "reach"], action.reach ?? [], conditions, report);
     } else if ("sids" in action) {
@@ -67,8 +67,8 @@ export function checkStepPreconditions(
         conditions.set(sid, conditionAfterStep[action.kind] ?? condition);
       }
     } else if (action.kind === "command" && commands[action.name]?.stopsServers) {
-      // Mark the servers that this protocol command stops as down, so that a later scenario step may restart them. If
-      // the protocol ignores the command, the simulation crashes them just before that restart.
+      // This command stops servers, so mark them as down to let a later scenario step restart them. If the protocol
+      // ignores the command, the simulation crashes them just before that restart.
       for (const sid of action.argument as number[]) if (conditions.get(sid) === "up") conditions.set(sid, "down");
     }
   }

@@ -11,7 +11,7 @@ import {
 import { convertZxidPairs } from "./parse-zxid-written-as-pair.ts";
 import { type Column, parseCellValue } from "./table-column-names.ts";
 
-/** One value of a server, such as a table cell. */
+/** One name/value pair that describes a server in the user's input, such as its zxid in a table row. */
 export interface ServerField {
   readonly column: Column;
   /** The name of a server's field or table column, as the user wrote it. */
@@ -68,8 +68,8 @@ export function serversToDescription(
   const written = convertZxidPairs(parsed.map(({ server }) => server));
   const servers = parsed.map((one, at) => {
     const { role } = one.status;
-    // "leader" is not a valid role in a scenario, so the leader becomes a "participant". If a second server claims to
-    // lead, leave its role as it is, so that validation rejects it.
+    // A scenario has no "leader" role, so convert it to "participant". A second leader keeps the invalid role, so that
+    // validation rejects it.
     if (role === "leader") return { ...written[at], role: one === leader ? "participant" : role };
     return { ...written[at], ...(role && { role }) };
   });
@@ -78,8 +78,8 @@ export function serversToDescription(
   const [down, up] = [sids(true), sids(false)];
   const voters = parsed.filter(({ status }) => status.role !== "observer");
   const looking = voters.filter(({ status }) => status.isLooking && !status.isDown);
-  // With a leader, LOOKING servers are simulated as starting late and joining it. This needs a majority among the other
-  // voters.
+  // If there is a leader, simulate the LOOKING servers as starting late and joining it. That works only if the other
+  // voters are a majority.
   const hasLeader = hasLeaderElsewhere || leader !== undefined;
   const canJoinLater = hasLeader && (voters.length - looking.length) * 2 > voters.length;
   const steps = [

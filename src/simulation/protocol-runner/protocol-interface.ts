@@ -37,7 +37,9 @@ export type Input<M> =
   | { readonly kind: "write"; readonly count: number; readonly reach?: readonly number[] }
   /** A protocol-specific command from a scenario step. It is sent to every running process. */
   | { readonly kind: "command"; readonly name: string; readonly argument: unknown }
-  /** A new scenario step has begun. If a leader held back writes from some servers (`reach`), it sends them now. */
+  /**
+   * Tells a leader that a new scenario step has begun, so it must send any writes that it held back from some servers.
+   */
   | { readonly kind: "release" };
 
 /**
@@ -68,15 +70,15 @@ export type Effect<M, E> =
       readonly ms: number | readonly [min: number, max: number];
       readonly awaited?: true;
       /**
-       * A group name for timers that must share one random delay. It applies only to timers that have the same `ms`
-       * range and are already running when the simulation starts.
+       * Timers with the same `together` name and the same `ms` range share one random delay. This applies only to
+       * timers that are already running when the simulation starts.
        */
       readonly together?: string;
     }
   | { readonly kind: "cancel"; readonly name: string }
   /**
-   * Adds an event to the trace. A `redundant` event, such as another failed retry, does not keep the scenario step
-   * running.
+   * Adds an event to the trace. The scenario step may end even while `redundant` events, such as failed retries, keep
+   * occurring.
    */
   | { readonly kind: "event"; readonly event: E; readonly redundant?: true };
 

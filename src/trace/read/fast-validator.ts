@@ -8,8 +8,9 @@ import { zxidTransform } from "../format/common-field-schemas.ts";
 import type { LineSchema } from "../format/schema.ts";
 
 /**
- * A quick check of a parsed trace value. Returns the value with its zxids as bigints, or undefined for "invalid or
- * unusual: ask the valibot library". It may modify its argument in either case.
+ * A function that quickly validates a value from a trace, and returns it with its zxids as bigints. It may modify its
+ * argument.
+ * It returns undefined if the value is invalid or unusual. The slower valibot library must then check the value.
  */
 export type FastValidator = (value: unknown) => unknown;
 
@@ -57,8 +58,8 @@ function buildValidator(schema: JsonSchema): FastValidator {
 }
 
 function anyOf(schemas: readonly JsonSchema[]): FastValidator {
-  // Leave a union of several object or array types to the valibot library. A failed fast check may modify the value,
-  // which would break the check of the next type.
+  // Use the slower valibot library for a union of several object or array types. A fast validator that fails on one
+  // type may modify the value before the next type is tried.
   if (schemas.filter(({ type }) => type === "object" || type === "array").length > 1) return deferToValibot;
   const checks = schemas.map(buildValidator);
   return (value) => {
@@ -127,7 +128,10 @@ function object({ properties = {}, required = [] }: JsonSchema): FastValidator {
   };
 }
 
-/** Builds a check for an object with arbitrary fields. An object with a key like `__proto__` is left to valibot. */
+/**
+ * Builds a fast validator for an object with arbitrary keys. An object with a key such as `__proto__` must be checked
+ * by the valibot library instead.
+ */
 function record({ additionalProperties }: JsonSchema): FastValidator {
   const isAny = additionalProperties !== undefined && Object.keys(additionalProperties).length === 0;
   const unsafe = ["__proto__", "prototype", "constructor"];

@@ -13,7 +13,7 @@ interface JsonOptions extends FactFilter {
 /** The fields of an explanation that `--brief` prints. */
 type Brief = Pick<Explanation, "answer" | "unknown">;
 
-/** The results of `--why-not` and `--what-if`, which are added to the explanation. */
+/** The answers to `--why-not` and `--what-if`, as fields of the JSON explanation. */
 interface Answered {
   readonly whyNot?: WhyNotData;
   readonly whatIf?: WhatIfData;

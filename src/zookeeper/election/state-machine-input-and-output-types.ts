@@ -61,8 +61,8 @@ export type ElectionEffect =
       readonly outcome: NotificationOutcome;
       readonly by: OutcomeReason;
       /**
-       * The rule that decided between the sender's vote and the receiver's initial vote. These two are compared only if
-       * the notification is from a newer election.
+       * The comparison rule that decided between the sender's vote and the receiver's initial vote. Present only for a
+       * notification from a newer election.
        */
       readonly rule?: Rule;
     }

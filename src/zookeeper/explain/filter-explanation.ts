@@ -63,7 +63,8 @@ function isAboutServer(fact: Fact, server: number): boolean {
 }
 
 /**
- * Returns the voting round under which an explanation entry is listed. A decision has none: it comes after all rounds.
+ * Returns the voting round of an entry in the `explain` output. Returns undefined for a server's decision, which is
+ * listed after all rounds.
  */
 export function roundOf(fact: Fact): number | undefined {
   return "round" in fact && fact.kind !== "decided" ? fact.round : undefined;

@@ -18,7 +18,7 @@ export interface Snapshot {
 
 export const emptySnapshot: Snapshot = { servers: [], members: [] };
 
-/** Background information about the ensemble and its logs, for the trace header. */
+/** Information about an ensemble and its logs, used to build the header of a trace from those logs. */
 export interface EnsembleInfo extends Ensemble {
   /** Checks whether the logs contain any information about this server's state. */
   readonly isKnown: (sid: number) => boolean;
@@ -31,7 +31,7 @@ export interface EnsembleInfo extends Ensemble {
 }
 
 /**
- * Removes irrelevant servers from both snapshots. A server is irrelevant if it is not a member, is down, and has no
+ * Removes servers that are not ensemble members from both snapshots, if they were down at the start and have no trace
  * events.
  */
 export function dropIdleNonMembers(
@@ -73,7 +73,7 @@ function buildTraceServer(
   const previous = before.servers.find(({ sid }) => sid === member.sid);
   const initial = events.find((event) => event.type === "vote" && event.sid === member.sid && event.by === "initial");
   const initialVote = initial?.type === "vote" && initial.vote.leader !== null ? initial : undefined;
-  // True if the server's zxid and epochs are unknown. Logs show them only in the server's votes.
+  // True if the server's zxid and epochs are unknown, because the logs show none of its votes.
   const unknown = initialVote === undefined && (previous === undefined || previous.leader === null);
   const ownEvents = events.filter(
     (event) => ("sid" in event && event.sid === member.sid) || (event.type === "receive" && event.from === member.sid),
@@ -84,8 +84,8 @@ function buildTraceServer(
   const isStateKnown = isKnown(member.sid) && !(isUnseen && (ownEvents.length > 0 || !wasRefused(member.sid)));
   const guessedFields = [
     ...(inferred ? ["role"] : []),
-    // List "weight" as guessed if the server's group is unknown, because ZooKeeper uses weights only together with
-    // groups.
+    // A server's weight counts as guessed if its quorum group is unknown, because ZooKeeper uses weights only together
+    // with groups.
     ...(member.weight !== undefined && member.group === undefined ? ["weight"] : []),
     ...(unknown ? ["zxid", "epoch", "electionEpoch"] : []),
     ...(isStateKnown ? [] : ["state"]),
@@ -102,8 +102,8 @@ function buildTraceServer(
     ...(member.group !== undefined && { group: member.group }),
     ...(member.member === false && { member: false as const }),
     state: previous?.state ?? "DOWN",
-    // The names of this server's fields that are only guesses. Other programs read the list, so write it even if it is
-    // empty.
+    // The names of this server's fields whose values were guessed. The list is written even if empty, because other
+    // programs read it.
     inferred: guessedFields,
   };
 }

@@ -15,10 +15,10 @@ export function winnerLabel(server: number): number {
 const [disagreement, twoLeaders, staleLeader] = propertyNames.map(violationLabel) as [number, number, number];
 
 /**
- * Creates the function that checks each state of the search. That function returns bit flags for the LEADING servers
- * and the violated properties. It ignores a leader from an earlier election.
+ * Creates the function that labels each state explored by `zk-elect check`. The label has bit flags for the LEADING
+ * servers and the violated safety properties. A leader from an earlier election is ignored.
  *
- * It does not use the election's own code, so that a bug there cannot hide a violation.
+ * The function does not use the election's own code, so that a bug there cannot hide a violation.
  */
 export function createLabeller(
   { servers, absent, isQuorum }: ElectionStart,
@@ -31,8 +31,8 @@ export function createLabeller(
     }));
     return isQuorum([...running, ...absent].filter(({ data }) => !isNewer(data, leader)).map(({ sid }) => sid));
   };
-  // Work out in advance which servers can never violate the `best-vote` property, because their data is new enough at
-  // the start. No server gets newer data during an election.
+  // Collect every server's initial data, to find the servers that can never be elected with outdated data (the
+  // `best-vote` property). No server gets newer data during an election.
   const atStart = [...servers.map(({ state, data }) => ({ sid: state.self.sid, data })), ...absent];
   const alwaysPasses = servers.map(({ dataOnDisk }) =>
     isQuorum(atStart.filter(({ data }) => !isNewer(data, dataOnDisk)).map(({ sid }) => sid)),

@@ -36,8 +36,8 @@ export class RoundLogBuilder {
   readonly #progress = new Map<number, ServerProgress>();
   readonly #sections: Section[] = [];
   /**
-   * Maps each sid to the output section that shows the server's Zab phases. A new election does not by itself change
-   * that section.
+   * Maps each sid to the scenario step or election under which the output lists that server's Zab phases. It may be
+   * earlier than the current one.
    */
   readonly #homes = new Map<number, NumberedSection>();
   readonly #served = new Set<number>();
@@ -111,8 +111,7 @@ export class RoundLogBuilder {
         if (line.repeats !== undefined) this.#section.repeats = line.repeats;
         break;
     }
-    // Record the event's transactions last, so that they belong to any scenario step or election that this event has
-    // just started.
+    // Update the transaction history last, because this event may have started a new scenario step or election above.
     this.#history.add(line);
   }
 
@@ -151,8 +150,8 @@ export class RoundLogBuilder {
   }
 
   /**
-   * Chooses the output section for the Zab phases of server `sid`: the section of its leader's election, or the current
-   * section if that leader is already serving.
+   * Chooses the election under which the output lists the Zab phases of server `sid`. This is the election that its
+   * leader won, or the current one if that leader already serves clients.
    */
   #begin(sid: number, leader: number): void {
     const leaderSection = sid === leader || this.#served.has(leader) ? undefined : this.#homes.get(leader);
@@ -160,7 +159,8 @@ export class RoundLogBuilder {
   }
 
   /**
-   * Shows follower `sid` in the same output section as its leader from now on, if the leader's section is a later one.
+   * Makes the output list the Zab phases of follower `sid` under its leader's election, if that is later than the
+   * follower's own.
    */
   #follow(sid: number, leader: number): void {
     const [own, leaderSection] = [this.#homes.get(sid), this.#homes.get(leader)];
@@ -207,8 +207,8 @@ export class RoundLogBuilder {
   }
 
   /**
-   * Returns whether a server that becomes LOOKING has already chosen a leader in the current election. Always false for
-   * a simulated trace.
+   * Returns whether a server in real logs becomes LOOKING again after it chose a leader in the current election. Always
+   * false for a simulation.
    */
   #looksAgain({ sid }: StateEvent): boolean {
     if (this.#header.source !== "log") return false;
@@ -242,8 +242,7 @@ export class RoundLogBuilder {
     section.proposals = this.#looking().map((server) => server.proposal);
     section.standings = this.#history.standings;
     if (!section.step && section.looking.length === 0) {
-      // Drop this output section, because it has no scenario step and no election. Also forget which servers were
-      // assigned to it.
+      // This part of the trace has no scenario step and no election, so it is not shown. Remove all references to it.
       for (const [sid, home] of this.#homes) if (home.section === section) this.#homes.delete(sid);
       return;
     }
@@ -254,7 +253,8 @@ export class RoundLogBuilder {
   #addState(event: StateEvent): void {
     const server = this.#server(event.sid);
     if (event.to === "LOOKING") {
-      // If the previous election has ended, this server starts a new one, which gets its own section in the output.
+      // Start a new election in the output if the previous one is over, or if this server has already chosen a leader
+      // in it.
       if (this.#isOver() || this.#looksAgain(event)) this.#open(event);
       this.#section.looking.push(event);
     }

@@ -43,7 +43,7 @@ export interface Row {
   holds: Vote | null;
   /** The last vote that the server cast in this round, if any. */
   cast: VoteEvent | undefined;
-  /** The votes that the server cast in this round before its last one. Empty for a large ensemble. */
+  /** The server's votes in this voting round, except the last one. Not recorded for a large ensemble. */
   readonly castBefore: VoteEvent[];
   /**
    * The notifications that the server handled in this voting round, in order. For a large ensemble, only the last one
@@ -54,7 +54,7 @@ export interface Row {
   heardCount: number;
   /** The count of supporters of the server's vote at the end of the round. */
   tally: TallyEvent | undefined;
-  /** The moments in this round at which the server counted enough supporters to reach a quorum. */
+  /** The vote counts with which the server reached a quorum in this voting round. */
   readonly reached: TallyEvent[];
 }
 
@@ -93,7 +93,7 @@ export interface Section {
   /** The timestamp of the first log line of this election, as written in the log. Only in traces made from logs. */
   at: string | undefined;
   end: number;
-  /** Set if this scenario step repeats the same events forever: the length of one repetition, in ms. */
+  /** The length of one repetition in ms, if this scenario step would repeat the same events forever. */
   repeats?: number;
   /** The events in which servers became LOOKING, in order. */
   readonly looking: StateEvent[];

@@ -35,8 +35,8 @@ export class StatementList {
   }
 
   /**
-   * Finds a recent "What happened" item to which this server can be added. Example: "S1 is down" can become "S1 and S2
-   * are down". Skips a merge that would put events out of order.
+   * Finds a recent item in the explanation's "What happened" list into which this server's event can be merged. For
+   * example, "S1 is down" can become "S1 and S2 are down".
    */
   findMergeTarget<Kind extends StepClaim["kind"]>(
     kind: Kind,

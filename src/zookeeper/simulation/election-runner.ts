@@ -41,8 +41,8 @@ export class ElectionRunner {
   lastProgressMs = 0;
   #inputs = 0;
   /**
-   * Counts server state changes, to detect a stuck election. It is stuck if all LOOKING servers resend their votes and
-   * nothing changes.
+   * The number of server state changes so far. If it stays the same while all LOOKING servers resend their votes, the
+   * election is stuck.
    */
   #changes = 0;
   /**
@@ -168,7 +168,7 @@ export class ElectionRunner {
   }
 
   /**
-   * Checks whether the server's resend timeout has reached its maximum.
+   * Returns whether the server's timeout for resending its vote has grown to the maximum.
    *
    * Such a timeout must fire before a message that arrives in the same ms. Otherwise two servers could reset each
    * other's timers forever.

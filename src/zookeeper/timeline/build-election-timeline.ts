@@ -40,7 +40,7 @@ export interface LeaderOverlap extends Span {
 export interface OutageSummary {
   /** The outages that are over, in order. */
   readonly outages: readonly Outage[];
-  /** True if the trace ends during an outage and has no leader. */
+  /** True if the ensemble has stopped serving clients and still has no leader when the trace ends. */
   readonly isLost: boolean;
 }
 
@@ -164,8 +164,8 @@ export class Timeline {
       const moment = (began?.index ?? -1) + 1;
       const shown = leaderships.filter((one) => {
         const { kind } = this.serverAt(one.sid, moment);
-        // A leader that no longer appears in the logs ("silent") may have crashed. Count it as a second leader only if
-        // a later event ends its leadership.
+        // A leader that stopped logging may have crashed. Count it as a second leader only if a later event shows when
+        // it stopped leading.
         if (kind === "silent") return one.ended !== undefined;
         return kind === "leads" || kind === "elected";
       });
@@ -187,8 +187,8 @@ export class Timeline {
       if (silent) for (const { sid } of silent) tracker.silence(sid);
     });
     tracker.finish();
-    // Set `isLost` only if the trace's result also has no leader. An outage can seem endless just because the trace is
-    // truncated or the leader's log is missing.
+    // An unfinished outage counts only if the trace's result has no leader. Otherwise the trace may just be truncated,
+    // or the leader's log may be missing.
     return { outages: tracker.outages, isLost: tracker.isInOutage && result?.leader === null };
   }
 

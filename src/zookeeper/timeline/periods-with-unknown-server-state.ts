@@ -11,12 +11,14 @@ export interface UnknownStretch {
    * - "gap": one of its state changes is missing.
    */
   readonly reason: "no-events" | "before-log" | "gap";
-  /** The index of the first trace event before which the server's state is unknown. */
+  /** The start of the period with unknown server state: the moment just before the trace event with this index. */
   readonly from: number;
-  /** The index of the last trace event before which the server's state is unknown. */
+  /**
+   * The inclusive end of the period with unknown server state: the moment just before the trace event with this index.
+   */
   readonly to: number;
   /**
-   * The trace line number at which the server's state becomes known again, as a list of one. Empty if the state stays
+   * The number of the trace line that shows the server's state again, as a one-element list. Empty if the state stays
    * unknown.
    */
   readonly events: readonly number[];
@@ -41,8 +43,8 @@ export function findUnknownStretches(view: ZooKeeperView): UnknownStretch[] {
       if (before === undefined && wasAlreadyRunning(event)) {
         stretches.push({ ...end, reason: "before-log", from: 0 });
       } else if (before !== undefined && before !== event.from) {
-        // The server's state is still known just after its last event (index + 1), so the unknown period starts at
-        // index + 2.
+        // Add 2 to the index of the server's last event, because its state is still known at the moment just after that
+        // event (index + 1).
         const from = (lastSeen.get(sid) ?? 0) + 2;
         if (from <= index) stretches.push({ ...end, reason: "gap", from });
       }

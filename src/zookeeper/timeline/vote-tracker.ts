@@ -34,7 +34,7 @@ export class VoteTracker {
    * began.
    */
   hasServed = false;
-  /** The server's first and last vote in its previous election. */
+  /** The first vote (`initial`) and the last vote (`vote`) that this server cast in its previous election. */
   before:
     | { readonly initial: EventAtLine<VoteEvent> | undefined; readonly vote: EventAtLine<VoteEvent> | undefined }
     | undefined;

@@ -72,7 +72,10 @@ function proposeHigherVote(sid: number, winner: Vote): Fixes {
   return [...proposeZxid(sid, winner.zxid + 1n), ...proposeEpoch(sid, winner.peerEpoch + 1)];
 }
 
-/** Proposes starting the server earlier, in time for the election. The smallest move comes first. */
+/**
+ * Proposes starting a losing server earlier, so that it takes part in the election. The start closest to its original
+ * one comes first.
+ */
 function proposeEarlierStart({ sid, decided = 0 }: Loss, cluster: Cluster, { parts }: Explanation): Fixes {
   const order = startOrder(cluster);
   const indexes = cluster.steps.flatMap(({ action }, index) => (action.kind === "start" ? [index] : []));
@@ -97,7 +100,10 @@ export function moveInStartOrder(order: readonly (readonly number[])[], sid: num
     .filter((sids) => sids.length > 0);
 }
 
-/** Proposes starting one more voter, to reach a quorum. Voters that would lose to server `sid` are proposed first. */
+/**
+ * Proposes starting one more voting server, so that the election has a quorum. Servers whose votes would lose to server
+ * `sid` come first.
+ */
 function proposeAnotherVoter(sid: number, { servers }: Cluster, { answer }: Explanation, own: Vote | null): Fixes {
   const up = answer.kind === "none" ? answer.up : [];
   const able = servers.filter((server) => {

@@ -67,8 +67,8 @@ export interface AheadFinding {
   readonly seen: string;
   readonly own: string;
   /**
-   * Present if the rejected client's zxid (`seen`) is the start of an epoch that this server has not reached. The
-   * client got that zxid from a newly elected leader.
+   * Present if the rejected client got its zxid (`seen`) from a newly elected leader. That zxid is the start of an
+   * epoch that the rejecting server has not reached.
    */
   readonly begun?: true;
   /** Present if the server that rejects the clients is standalone, so it cannot get their newer data from a leader. */

@@ -69,8 +69,8 @@ function findRejectedCertificates(facts: Facts): FindingOf<"tls">[] {
   // Also report certificates that have the wrong host name. The log message gives the host, but no server id.
   const unverified = facts.tallies.of("host-unverified").flatMap((tally): Refusal[] => {
     if (wrongHostName.some(({ loggedBy }) => loggedBy === tally.sid)) return [];
-    // Collect this server's failed TLS handshakes with clients. Since 3.9.4, a wrong host name in a client's
-    // certificate is logged like one in a peer's, and must not be reported here.
+    // Find this server's failed TLS handshakes with clients, so that they are not blamed on a peer. Since 3.9.4, a
+    // wrong host name in a certificate is logged the same way for both.
     const clients = facts.logs.flatMap(({ stream, tls }) => (stream === tally.stream ? tls.clients : []));
     if (clients.some(({ exceptionText }) => classifyTlsError(exceptionText) === "name")) return [];
     const { sid, args, cause } = tally;
@@ -94,8 +94,8 @@ function findRejectedCertificates(facts: Facts): FindingOf<"tls">[] {
 }
 
 /**
- * Returns whether a rejected certificate is still a problem. The log may not say which peer was involved. In that case,
- * assume that it is fixed if every peer has sent a vote since.
+ * Returns whether a rejected TLS certificate is still a problem. If the log does not identify the peer, the problem
+ * counts as fixed once every peer has sent a new vote.
  */
 function isOngoing(
   { rejectedBy, certificateOwner, seen }: Refusal,
@@ -108,8 +108,8 @@ function isOngoing(
 }
 
 /**
- * Combines what both servers logged about one rejected certificate. One log shows whose certificate it is, and the
- * other shows why it was rejected.
+ * Adds the reason to each TLS certificate rejection that lacks one. Often one server logs whose certificate was
+ * rejected, and the other server logs why.
  */
 function addReasons(all: readonly Refusal[]): Refusal[] {
   const isReasonOf = (why: Refusal, one: Refusal) =>
@@ -145,7 +145,7 @@ function toTlsFinding(group: readonly [Refusal, ...Refusal[]], facts: Facts): Fi
 function summarizeCertificate(group: readonly Refusal[]): Certificate {
   const isKnown = (sid: number | null): sid is number => sid !== null && isKnownSid(sid);
   const pairs = group.map(({ certificateOwner, rejectedBy }) => ({ of: certificateOwner, by: rejectedBy }));
-  // If the same server takes part in every failed handshake, that server is probably the misconfigured one.
+  // Find the servers that take part in every failed TLS handshake. If there is just one, it is probably misconfigured.
   const inEveryFailure = sortUnique(new Set(pairs.flatMap(({ of, by }) => [of, by]).filter(isKnown))).filter((sid) =>
     pairs.every(({ of, by }) => of === sid || by === sid),
   );
@@ -162,8 +162,8 @@ function summarizeCertificate(group: readonly Refusal[]): Certificate {
 }
 
 function serversExcludedByCertificate({ of, by, ends }: Certificate): readonly number[] {
-  // If one server rejects the certificates of several peers, that server is probably misconfigured. This does not apply
-  // if the certificates have expired.
+  // If one server (`by`) rejects the unexpired certificates of several peers (`of`), blame that server. Otherwise blame
+  // the owners of the certificates.
   return by.length === 1 && of.length > 1 && ends === null ? by : of;
 }
 
@@ -173,16 +173,16 @@ function isCausedByCertificate(one: Finding, other: FindingOf<"tls">): boolean {
   const excluded = serversExcludedByCertificate(other.certificate);
   const areExcluded = (sids: readonly number[]) => sids.length > 0 && sids.every((sid) => excluded.includes(sid));
   if (one.kind === "unreachable") {
-    // Treat "Connection refused" as part of the certificate finding if it comes from a server with the certificate
-    // problem. That server may just not have started yet.
+    // Do not report "Connection refused" separately for a peer that has a TLS certificate problem. That peer may just
+    // not have started yet.
     if (one.cause === "refused") return areExcluded(one.peers);
     return one.cause === "other" && (areExcluded(one.sids) || areExcluded(one.peers));
   }
   if (one.kind === "tls")
     return !one.certificate && one.problem === "other" && (areExcluded(one.sids) || areExcluded(one.peers));
   if (one.kind === "cannot-follow") return one.cause === "tls" || (one.cause === "closed" && areExcluded(one.sids));
-  // `of` lists the owners of the rejected certificates, and `by` the servers that rejected them. If the owners are
-  // unknown, treat any finding about only the `by` servers as a symptom.
+  // If the owners of the rejected certificates (`of`) are unknown, a finding about the rejecting servers (`by`) counts
+  // as a symptom of the TLS problem.
   const { of, by } = other.certificate;
   if (of.length === 0 && one.sids.length > 0 && one.sids.every((sid) => by.includes(sid))) return true;
   return areExcluded(one.sids) || ("peers" in one && areExcluded(one.peers));

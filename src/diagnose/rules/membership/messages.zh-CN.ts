@@ -13,10 +13,7 @@ const refusals = {
   quorum: "新成员中连上并已同步的不过半",
 };
 
-/**
- * Returns whether the unknown server id (`stranger`) is the reporting server's own, so that it is missing from its own
- * server list.
- */
+/** Returns whether a server reports its own id as unknown (`stranger`), which means that its server list omits it. */
 const isRemoved = (sids: readonly number[], stranger: number) => sids.length === 1 && sids[0] === stranger;
 
 export const messages: Messages<

@@ -108,7 +108,7 @@ export const messages: Messages<
   },
   killed: {
     what: ({ sids, by, restarts, severity, code }) => {
-      // The message counts restarts, not kills, because some of the restarts may have had other causes.
+      // Say how often the server restarted, not how often it was killed. Some restarts may have had other causes.
       const restartsText = (restarts ?? 1) > 1 ? `, and restarted ${restarts} times` : "";
       if (by === "memory")
         return `${Servers(sids)} ${verb(sids, "was", "were")} killed for using too much memory${restartsText}.`;

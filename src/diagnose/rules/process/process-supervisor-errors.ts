@@ -85,8 +85,8 @@ interface Stop {
 }
 
 /**
- * Finds a period in which the supervisor had stopped too many servers for a quorum. Returns its first and last log
- * line.
+ * Finds a period without a quorum, caused by a supervisor program that stopped too many servers at once. Returns the
+ * log lines at which the period begins and ends.
  */
 function findQuorumGap(
   stops: readonly Stop[],
@@ -102,7 +102,10 @@ function findQuorumGap(
   return from && back && [from, back];
 }
 
-/** Returns two lines of a supervisor's log: the last stop of the server, and the line that shows it serving again. */
+/**
+ * Finds the last time that a supervisor program stopped the server. Returns the log lines at which the server stopped
+ * and began serving again.
+ */
 function lastStop(log: readonly SupervisorReport[]): Stop | undefined {
   const at = log.findLastIndex(({ event }) => event === "stops");
   const serves = log.slice(at).find(({ event }) => event === "serves");

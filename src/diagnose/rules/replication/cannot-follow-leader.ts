@@ -41,8 +41,8 @@ export const cannotFollowRule: Rule<"cannot-follow"> = {
   check: (facts) => [...findFailedFollows(facts), ...findOlderLeaderEpochs(facts)],
   basis: "observed",
   needsWholeLog: ({ cause, reason, count, sids }) => {
-    // A timeout, a closed connection or a single failure is normal when a leader stops. Report these only from a
-    // complete log, because an excerpt may omit the follower's recovery.
+    // True if each follower failed only once, which is normal when a leader stops. Reporting that needs a complete log,
+    // because an excerpt may omit the recovery.
     const isSingle = reason === "" && count <= sids.length;
     return cause === "read-timeout" || cause === "closed" || isSingle;
   },
@@ -189,8 +189,8 @@ function findFailedFollows(facts: Facts): FindingOf<"cannot-follow">[] {
   const failed = logs.flatMap((log) => [
     ...[...log.roles.failedFollows].map(([cause, one]) => ({
       ...{ sid: log.sid, cause, ...one },
-      // `isSure` means that one failure to follow the leader is enough for a finding. That holds in a short log
-      // excerpt, except for a closed connection, which is normal when a leader exits.
+      // True if even one failure to follow the leader is worth reporting, as in a short log excerpt. A closed
+      // connection is excluded there, because it is normal when a leader exits.
       isSure: (isFragment(log) && cause !== "closed") || one.isBlocked,
     })),
     ...findOngoingAttempts(log, logs),
@@ -206,7 +206,8 @@ function findFailedFollows(facts: Facts): FindingOf<"cannot-follow">[] {
     if (failure) return failure;
     const sids = group.map(({ sid }) => sid);
     const [called, ...others] = serversListedOnHost(leaderHostOf(reason), facts);
-    // Identify the leader that these servers failed to follow, preferably by the host name in the error message.
+    // Identify the leader that the followers could not join. Use the host name in the error message if it belongs to
+    // exactly one server.
     const leader =
       called !== undefined && others.length === 0 ? called : (commonLeaderOf(group) ?? onlyLeader(logs, sids));
     const seen = group.map((one) => one.seen);
@@ -224,8 +225,7 @@ function findFailedFollows(facts: Facts): FindingOf<"cannot-follow">[] {
       observes: logs.every(({ sid, observes }) => observes || !sids.includes(sid)),
       reason: /^Exception when /.test(reason) ? "" : exceptionMessageOf(reason),
     });
-    // If the leader has no usable address, add the `server.N` lines with 0.0.0.0 to the evidence, because they are the
-    // likely cause.
+    // If the leader has no usable address, quote the `server.N` lines that contain 0.0.0.0. They are the likely cause.
     const lines =
       cause === "no-address" ? wildcards.flatMap((config) => findOwnServerLine(config, myids, configs) ?? []) : [];
     return { ...finding, evidence: [...finding.evidence, ...lines].slice(0, 4) };
@@ -290,8 +290,8 @@ function findOngoingAttempts(log: ServerLog, logs: readonly ServerLog[]) {
   const triedMs = (failedLeaderConnections.last.ms ?? 0) - (failedLeaderConnections.first.ms ?? 0);
   const isTrying =
     (log.state === "FOLLOWING" || log.state === "OBSERVING") && !isSynchronised && triedMs >= maxPortOpeningMs;
-  // A short log excerpt may end before the outcome is clear, so report its failed connections anyway. Be stricter with
-  // brief failures, which are normal while a new leader opens its port.
+  // True if a short log excerpt is enough to report failed connections to the leader. Brief failures are normal while a
+  // new leader opens its port, so they count only if all logs are excerpts without a leader.
   const isReportedFromExcerpt =
     isFragment(log) && (triedMs >= maxPortOpeningMs || logs.every((one) => isFragment(one) && one.state !== "LEADING"));
   if (!isReportedFromExcerpt && !(isTrying && log.until - (failedLeaderConnections.last.ms ?? 0) < partitionWindowMs))

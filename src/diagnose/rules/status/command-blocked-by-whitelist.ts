@@ -55,7 +55,7 @@ function severityOf(probed: boolean, facts: Facts): Severity {
   return determineLeadership(facts).isSeen ? "note" : "warning";
 }
 
-/** Returns the container variable or Helm value that sets the whitelist, if it is known. */
+/** Returns the container variable or Helm value that lists the allowed four-letter commands, if it is known. */
 function findWhitelistSetting(facts: Facts, sids: readonly number[]): { readonly variable?: string } {
   const isOfChart = facts.objects.some(({ lines }) => lines.some((line) => /fourlwCommandsWhitelist/.test(line)));
   const variable = isOfChart ? "fourlwCommandsWhitelist" : findCommonSetup(facts, sids)?.commands;

@@ -45,7 +45,7 @@ const databaseProblems: Record<DatabaseProblem, string> = {
   other: "the files cannot be read",
 };
 
-/** For these database problems, the heading of the finding also quotes the exception. */
+/** The data loading problems whose message also quotes the Java exception. */
 const quotesException: ReadonlySet<DatabaseProblem> = new Set(["other", "log", "snapshot", "inconsistent", "gap"]);
 
 /** Returns the fix for a standalone server, which has no peer to copy data from. */

@@ -103,7 +103,7 @@ function quorumStateText({ without, left, support, elsewhere, leader }: QuorumSt
   return `${stillQuorum}, and can tolerate ${plural(spare, "more failure")}.`;
 }
 
-/** Returns `text` with a full stop, followed by a sentence that says whether the remaining servers are a quorum. */
+/** Appends a sentence to `text` that says whether the remaining servers still form a quorum. */
 export const withQuorumState = (text: string, standing: QuorumState) =>
   `${text}. ${quorumStateText(standing)}`.trimEnd();
 
@@ -119,8 +119,8 @@ export const openPortCommands: Readonly<Record<FirewallTool, (ports: readonly nu
 export const usualPorts = [2888, 3888];
 
 /**
- * Returns the firewall command that opens the ports known to be blocked, or else all required ports. If only one
- * required port is known, it is the election port, so the text adds a reminder about the quorum port.
+ * Returns advice with a firewall command that opens `blockedPorts`, or `requiredPorts` if none are known to be blocked.
+ * A single required port is the election port, so the advice then also mentions the quorum port.
  */
 export const openPortsFix = (
   requiredPorts: readonly number[] = usualPorts,

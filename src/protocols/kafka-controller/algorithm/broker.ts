@@ -57,8 +57,8 @@ export function brokerStep(broker: Broker, input: Input<KafkaMessage>): BrokerSt
 }
 
 /**
- * Quickly handles an input that does not change the broker's state, such as a ping. Returns the messages and timers
- * that result, or null if the input needs full handling.
+ * Returns the messages and timers for a routine input that leaves the Kafka broker's state unchanged, such as a ping.
+ * Returns null if the input is not routine.
  */
 function handleRoutineInput(broker: Broker, input: Input<KafkaMessage>): readonly KafkaEffect[] | null {
   if (input.kind === "timer") {

@@ -10,8 +10,8 @@ type Traced<T extends RaceEvent["type"]> = Extract<TracedRaceEvent, { readonly t
 export type RaceFact =
   | SessionFact
   /**
-   * Server `leader` leads because it owns the znode of partition 1. `tried` is the number of servers that competed to
-   * create that znode, or 0 if it existed from the start.
+   * Server `leader` leads partition 1 because it owns that partition's znode. `tried` counts the servers that tried to
+   * create the znode, and is 0 if the znode existed from the start.
    */
   | {
       readonly kind: "leads";
@@ -30,11 +30,14 @@ export type RaceFact =
       readonly after: number;
     }
   /**
-   * One race to create the leader znode of partition 1. `order` lists the servers in the order in which ZooKeeper
+   * The servers raced to create the znode whose owner leads partition 1. `order` is the order in which ZooKeeper
    * received their requests.
    */
   | { readonly kind: "race"; readonly order: readonly number[]; readonly winner: number | null }
-  /** The server found its own znode from an earlier session, so it considers itself the leader. */
+  /**
+   * Server `sid` considers itself the leader, because it found the znode that it created in an earlier ZooKeeper
+   * session.
+   */
   | { readonly kind: "own-znode"; readonly sid: number }
   | {
       readonly kind: "spread";
@@ -76,7 +79,7 @@ export interface StepStatistics {
   /** The races to create the leader znode of partition 1. A new race starts whenever that znode is deleted. */
   readonly races: readonly Race[];
   readonly messages: number;
-  /** For each partition with a new leader, when its first and its last replica learned of that leader. */
+  /** The times at which the first and the last replica learned of a partition's new leader, by partition number. */
   readonly views: ReadonlyMap<number, LeaderDiscovery>;
   /** The trace lines of the first and last watch that fired. Empty if none fired. */
   readonly firedLines: readonly number[];
@@ -148,7 +151,10 @@ export function collectStepStatistics({ events, lineOf }: Section<TracedRaceEven
   return { before, after, fired, woken: [...woken], tried, refused, won, races: run, messages, views, firedLines };
 }
 
-/** Records that a replica has learned who leads a partition. Only the first and the last such replica are kept. */
+/**
+ * Records in `views` when a replica learned who leads a partition. Only the first and the last replica to learn it are
+ * kept.
+ */
 function recordView(
   views: Map<number, LeaderDiscovery>,
   { sid, partition, leader, t }: Traced<"view">,

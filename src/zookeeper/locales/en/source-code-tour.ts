@@ -31,7 +31,7 @@ export const en = {
     observing: "calls makeObserver(), then observeLeader(). Only observers take this branch",
   } satisfies Record<TourStepId, string>,
 
-  /** The branches of the loop in lookForLeader. */
+  /** Describes each branch of the loop in ZooKeeper's Java method lookForLeader. */
   branches: {
     begin: "increments logicalclock, votes for itself (updateProposal) and notifies every voter (sendNotifications)",
     timeout:

@@ -1,6 +1,6 @@
 import type { QuorumAnswerMessages, QuorumCounts } from "../en/quorum-size-answers.ts";
 
-/** The quorum answers, in simplified Chinese. */
+/** Simplified Chinese answers to questions about quorum size, such as how many servers may fail. */
 export const zhCN: QuorumAnswerMessages = {
   describe(counts) {
     const { servers, needed, mayFail, failed, isSought } = counts;

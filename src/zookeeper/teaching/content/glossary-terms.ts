@@ -130,7 +130,7 @@ export const terms = {
     run: "simulate leader-dies-in-discovery --phases",
   },
 
-  // Glossary terms for counting votes and deciding.
+  // Glossary terms about how a server counts votes and chooses a leader.
   recvset: { names: ["received votes"], java: ["FastLeaderElection.lookForLeader"], run: "explain --full" },
   outofelection: {
     names: ["out of election"],

@@ -11,7 +11,7 @@ interface Step {
 }
 
 const steps = {
-  // Steps in the Java class QuorumPeerMain.
+  // Steps of the source code tour that describe the Java class QuorumPeerMain.
   main: { name: "main", java: ["QuorumPeerMain.main"] },
   initializeAndRun: {
     name: "initializeAndRun",
@@ -111,7 +111,7 @@ export function getTourStep(id: TourStepId): Step {
   return steps[id];
 }
 
-/** Every Java name that the source tour mentions. */
+/** The Java classes and members that are mentioned in the guided tour of ZooKeeper's source code. */
 export const sourceTourNames: readonly string[] = [
   ...Object.values(steps).flatMap(({ java }) => [...java]),
   ...Object.values(branchSteps).flatMap(({ java }) => [...java]),

@@ -38,8 +38,8 @@ export function pickBestVote(wins: Wins, first: Vote, others: readonly Vote[]): 
 }
 
 /**
- * Computes a wrong quiz answer, by assuming that a server keeps its vote when it joins a newer election. A real server
- * goes back to its initial vote.
+ * Returns the vote that a server would hold if it kept its vote on joining a newer election. This is a wrong quiz
+ * answer: a real server goes back to its initial vote.
  */
 function voteIfKeptAcrossElections({ holds, electionEpoch, heard }: Voter): Vote {
   let [vote, clock] = [holds, electionEpoch];

@@ -23,18 +23,22 @@ export interface VoteChangeReason {
   readonly rule: "peerEpoch" | "zxid" | "sid" | "restart";
   readonly sids: readonly number[];
   /**
-   * The sid that the servers changed their votes to. Undefined if this note covers several candidates or is a summary.
+   * The sid of the candidate to which the servers changed their votes. Undefined for several candidates, or in a
+   * summary of many vote changes.
    */
   readonly to: number | undefined;
   /**
-   * The new and the old vote, from which the note prints a comparison such as "8 > 7". Undefined if the values differ
-   * between servers.
+   * The servers' new vote and old vote, used to print a comparison such as "8 > 7". Undefined if the compared values
+   * differ between servers.
    */
   readonly votes: readonly [Vote, Vote] | undefined;
   readonly zxidKind: ZxidKind;
-  /** True if the trace has several elections, and all their vote changes had this same reason. */
+  /**
+   * True if the trace has several elections, and servers always changed their votes for one reason, such as a higher
+   * zxid.
+   */
   readonly always?: true;
-  /** The trace line numbers of the vote changes that this note explains. */
+  /** The trace line numbers of the events in which the servers changed their votes. */
   readonly events: readonly number[];
 }
 
@@ -54,8 +58,8 @@ export function findVoteChangeReasons(chapters: readonly Chapter[]): VoteChangeR
 }
 
 /**
- * Groups vote changes that can share a note, such as all changes to S2 because of "zxid 8 > 7". A group is split if the
- * notes would otherwise list a server's changes out of order.
+ * Groups vote changes that have the same candidate and reason, such as all changes to S2 because of "zxid 8 > 7".
+ * Starts a new group if needed to keep each server's changes in order.
  */
 function groupInOrder(changes: readonly VoteChange[]): [VoteChange, ...VoteChange[]][] {
   const groups: [VoteChange, ...VoteChange[]][] = [];
@@ -82,7 +86,10 @@ export function decidingRuleOf({ was, vote }: VoteChange): VoteChangeReason["rul
   return field !== "equal" && isBetterVote(vote, was) ? field : "restart";
 }
 
-/** Returns a key for grouping vote changes: the new and the old value of the deciding epoch or zxid, such as "8 7". */
+/**
+ * Returns the two epochs or zxids that made a server change its vote, as a grouping key. Example: "8 7" if zxid 8 beat
+ * zxid 7.
+ */
 function comparedValuesKey(change: VoteChange): string {
   const { was, vote } = change;
   const rule = decidingRuleOf(change);

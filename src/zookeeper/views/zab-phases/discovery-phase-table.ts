@@ -28,8 +28,8 @@ function captionOf({ leader, members }: LeaderAttempt, context: ZabContext): str
     return zab.newEpoch(
       epoch,
       heard.map(({ sid }) => sid),
-      // Omit the highest previous epoch if it is 0 although the scenario starts with a leader. That 0 only means that
-      // the scenario gave no epoch.
+      // Do not print a previous epoch of 0 if the scenario starts with a leader. It only means that the scenario
+      // specifies no epoch.
       highest === 0 && cluster.leader != null ? undefined : highest,
     );
   }
@@ -89,7 +89,10 @@ export function elapsedTimeColumn(timeOf: (member: AttemptMember) => number | un
   };
 }
 
-/** Builds the table cell that says if a server helped to choose the new epoch, came too late, or was refused. */
+/**
+ * Builds the table cell that says whether the leader counted this server when it chose the new epoch. The server may
+ * instead have come too late or been refused.
+ */
 function countedCell(
   { sid, accepted, refused }: AttemptMember,
   { leader, members }: LeaderAttempt,

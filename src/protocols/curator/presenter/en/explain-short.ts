@@ -19,7 +19,10 @@ export type LossReason = Absence | "behind" | "back" | "waits" | "gone" | "outsi
 export interface CuratorShortMessages {
   readonly facts: ShortFactMessages<CuratorFact>;
   readonly why: (why: LossReason) => ServerGroupFact["text"];
-  /** Describes a `close` command, such as "S3 closes its latch". Returns undefined for anything else. */
+  /**
+   * Returns the sentence for a scenario's `close` command, such as "S3 closes its latch". Returns undefined for other
+   * commands.
+   */
   readonly command: (command: unknown) => string | undefined;
 }
 

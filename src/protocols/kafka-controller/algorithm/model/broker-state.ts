@@ -64,9 +64,9 @@ export interface ActiveTask {
   readonly awaited: ShardedMap<true>;
   /** The brokers found under /brokers/ids so far. Maps each sid to the creation zxid of its znode. */
   readonly found: ReadonlyMap<number, number>;
-  /** The partition states that the controller has asked ZooKeeper to write, by path. */
+  /** The partition states that the Kafka controller has asked ZooKeeper to write, by znode path. */
   readonly asked: ShardedMap<PendingStateWrite>;
-  /** The replicas that the controller has removed from each partition during this task. */
+  /** The brokers that the Kafka controller has dropped from each partition during its current task. */
   readonly dropped: readonly { readonly partition: string; readonly brokers: readonly number[] }[];
   readonly changed: readonly string[];
   /** The partitions that stay unchanged because their leader is still alive. */

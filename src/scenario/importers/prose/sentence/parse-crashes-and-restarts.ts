@@ -22,7 +22,7 @@ export function readEvent(state: ParserState, event: ServerEventKind): void {
   }
   if (state.isNegated) {
     if (isNamed(subject)) state.refuse();
-    // Accept and ignore a negated event in the user's sentence, such as "The others do not fail".
+    // Ignore a clause such as "The others do not fail", because it describes no event.
     else if (subject?.any === undefined && subject?.roleOrPronoun !== "it") state.consume();
     state.consumeNegation();
     return;

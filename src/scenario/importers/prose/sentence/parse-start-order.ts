@@ -41,8 +41,7 @@ export function readStart(state: ParserState): void {
           ? "first"
           : undefined;
     const following = subject && subject.any === undefined ? undefined : parseServerReference(state.words, state.at);
-    // If servers are named after "start", they replace the sentence's subject. In `3 servers: start 1, then 2`, "3
-    // servers" is only a count.
+    // In a sentence such as `3 servers: start 1, then 2`, the servers after "start" replace "3 servers" as the subject.
     if (following) finishSubject(state);
     const who = following?.found ?? subject;
     state.at = following?.next ?? state.at;
@@ -54,8 +53,8 @@ export function readStart(state: ParserState): void {
       )
     )
       state.consume();
-    // Detect numbers after the verb in the user's sentence, as in "5 servers start with S3". Such a sentence is
-    // rejected, because only the count would be used.
+    // True if numbers follow the verb, as in the user's sentence "5 servers start with S3". That sentence must be
+    // rejected, because "with S3" would be ignored.
     const hasNumbersAfterVerb =
       who === subject &&
       clauseAround(state.words, state.currentToken).some(
