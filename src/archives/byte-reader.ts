@@ -45,7 +45,7 @@ export class SequentialReader {
   #chunks: AsyncIterator<Uint8Array>;
   #chunk: Uint8Array = new Uint8Array(0);
 
-  /** @param from a file (`ByteSource`) or a stream. Skipping bytes is fast only in a file. */
+  /** Creates a reader for a file (`ByteSource`) or a stream. Skipping bytes is fast only in a file. */
   constructor(from: ByteSource | AsyncIterable<Uint8Array>) {
     this.#raw = "part" in from ? from : undefined;
     this.#chunks = ("part" in from ? from.part(0) : from)[Symbol.asyncIterator]();

@@ -51,15 +51,15 @@ export interface ComposeServer extends ContainerServer {
   readonly copies: number;
   readonly version: ImageVersion | undefined;
   /**
-   * The line that defines the container. Set only if the container seems to belong to an ensemble but has no server
-   * list.
+   * Set if the container seems to belong to an ensemble but has no server list. The value is the number of the line
+   * that defines the container.
    */
   readonly unlisted?: number;
   /** Set if the container has several replicas. All of them then get the same server id. */
   readonly scaled?: Scaled;
   /**
-   * Client settings that reach this container by name but use the wrong port: the host's port instead of the
-   * container's.
+   * Client connections to this container that use the wrong port: the Docker host's port instead of the container's
+   * own.
    */
   readonly miscalled?: readonly HostPortConnection[];
   /** The Compose profiles that start the container. A container without profiles always starts. */
@@ -139,7 +139,7 @@ function buildServer(service: ComposeService): ContainerServer {
   const label = task === undefined ? name : `${name}.${task}`;
   const server = buildContainerServer(label, imageOf(service), variables, findOutsideSources(service));
   const hasList = server.settings.some(({ key }) => key.startsWith("server."));
-  // The settings cannot be checked if the server id or server list is a placeholder such as `$SERVERS`.
+  // True if the container's server id or server list is an unexpanded variable such as `$SERVERS`.
   const hasUnknownValue =
     !hasList && hasPlaceholder(variables.get(...serverListVariables, ...serverIdVariables)?.value ?? "");
   if (hasUnknownValue) return { ...server, settings: [], myid: undefined, ignored: [] };

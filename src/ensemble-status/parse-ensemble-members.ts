@@ -7,7 +7,10 @@ export type Member = Pick<Server, "sid" | "role" | "group" | "weight">;
 export interface Membership {
   /** The members, sorted by sid. */
   readonly members: readonly Member[];
-  /** True if the list has only the voters, without observers, groups or weights. The AdminServer answers that way. */
+  /**
+   * True if the member list has only the voters, without observers, groups or weights, as in a response from
+   * ZooKeeper's AdminServer.
+   */
   readonly votersOnly: boolean;
   readonly timing?: Pick<Timing, "tickTime" | "initLimit" | "syncLimit">;
 }

@@ -43,7 +43,8 @@ export function searchBreadthFirst(model: Model, { maxStates, stopAt = 0, onProg
   const firstWithLabel = new Map<number, number>();
   let [labelsSeen, edges, depth] = [0, 0, 0];
 
-  // Stores a newly reached state. Returns false if the search must stop.
+  // Adds a state to the breadth-first search. Returns false if the search must stop, because the store is full or the
+  // state meets a `stopAt` condition.
   const visit = ({ ids, words, hash }: typeof state, parent: number): boolean => {
     const outcome = store.add(words, hash, parent);
     if (outcome !== "added") return outcome === "known";

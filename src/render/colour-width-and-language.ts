@@ -16,11 +16,11 @@ export interface Symbols {
   readonly arrow: string;
   readonly check: string;
   readonly dot: string;
-  /** The separator in a range such as 3–5. */
+  /** The dash between the two ends of a printed range, as in 3–5. */
   readonly to: string;
   /** The character that histogram bars are drawn with. */
   readonly bar: string;
-  /** Other names for `electionEpoch`, shown to the user as a hint. The ASCII form omits the Chinese name. */
+  /** The hint printed with the term "election epoch", giving its other names, such as "n.round in logs". */
   readonly electionEpoch: string;
 }
 

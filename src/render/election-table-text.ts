@@ -35,12 +35,11 @@ interface TableLayout {
 export function electionTableToText(electionTable: ElectionTable, join: HeaderJoiner, style: TextStyle): string[] {
   const withoutExtraRows = dropShortOnlyRows(electionTable);
   const { tight, narrow, short, shortest } = electionTable.legends ?? {};
-  // Prepare narrower tables in which servers with equal cells share a column. Keep the extra rows of zxids and epochs
-  // if possible, because a shared column may not show them.
+  // Build narrower versions of the election table, in which servers with identical cells share one column.
   const adjacentMerged = mergeEqualColumns(electionTable, join, true);
   const allMerged = mergeEqualColumns(electionTable, join, false);
   const mergedWithoutExtraRows = mergeEqualColumns(withoutExtraRows, join, false);
-  // First try the layouts that show votes in full: `(1, 8)` or `(1,8)`.
+  // The table layouts that show each vote in full, as `(1, 8)` or `(1,8)`. These are tried first.
   const complete = [
     ...withGapVariants(withoutExtraRows),
     ...withGapVariants(shortenCells(withoutExtraRows, "tight"), tight),

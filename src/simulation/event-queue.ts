@@ -30,7 +30,7 @@ export class Timeline<T> {
     return bucket;
   }
 
-  /** Replaces each item with the callback's result, or removes it if the result is undefined. */
+  /** Replaces each queued item with the result of `replacement`. An item is removed if the result is undefined. */
   replace(replacement: (item: T) => T | undefined): void {
     for (const time of this.#times) {
       const left = (this.#buckets.get(time) ?? []).map(replacement).filter((item) => item !== undefined);

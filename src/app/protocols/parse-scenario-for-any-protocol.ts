@@ -68,7 +68,7 @@ export function unknownScenarioErrorCode(name: string): ErrorCode {
   return meant.length > 0 ? ["noScenarioNear", quote(name), meant] : ["noScenario", quote(name)];
 }
 
-/** Wraps a function whose last parameter is `protocolExtensions`, so that callers do not have to pass it. */
+/** Returns a version of `read` that automatically gets `protocolExtensions` as its last argument. */
 function withExtensions<Arguments extends unknown[], Result>(
   read: (...given: [...Arguments, ProtocolExtensions]) => Result,
 ): (...given: Arguments) => Result {

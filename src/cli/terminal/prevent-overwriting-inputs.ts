@@ -32,8 +32,8 @@ export function protectInputs(io: Io): Io {
       const outputFile = io.create(file);
       const commit = () => {
         try {
-          // Check again that the output file is not an input file, because the program may have read it since the first
-          // check.
+          // Before saving, check again that the output file would not overwrite an input. More files may have been read
+          // since it was opened.
           check(file);
         } catch (error) {
           outputFile.discard();

@@ -21,7 +21,7 @@ export function checkEachConfig<F>(
 export function findPeerTypeMismatches(facts: Facts): Finding[] {
   const logged = facts.tallies.of("peer-type").flatMap((tally): Finding[] => {
     const votes = tally.args["listed"] === "PARTICIPANT";
-    // The log lists the server as an observer. Report nothing if a later reconfiguration made it a voter.
+    // Skip an outdated `peerType` warning: it calls the server an observer, but the server is now a voting member.
     if (!votes && facts.lists.roleOf(tally.sid) === "participant") return [];
     return [
       findingFromLogs(votes ? "error" : "note", [tally.sid], [tally], {

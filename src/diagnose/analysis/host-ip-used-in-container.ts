@@ -10,7 +10,9 @@ import { isRemoteHost } from "../parse/localhost-addresses.ts";
 /** A container whose own `server.N` line contains the address of the Docker host. */
 export interface HostAddressBinding {
   readonly sid: number;
-  /** The host's address with the election port, such as "192.0.2.7:3888". */
+  /**
+   * The Docker host's address and the election port that the container tries to listen on, such as "192.0.2.7:3888".
+   */
   readonly address: string;
   readonly evidence: Evidence;
 }

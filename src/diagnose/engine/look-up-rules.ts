@@ -53,9 +53,10 @@ export class RuleSet {
 
   /** Returns the servers that a finding says are gone or unreachable. */
   readonly absent = (finding: Finding): readonly number[] => {
-    // A finding with the severity "note" does not report an absent server, unless its kind is `server-down`.
+    // Findings of the lowest severity ("note") never mean that a server is gone, except for `server-down`.
     if (finding.severity === "note" && finding.kind !== "server-down") return [];
-    // A "process-down" finding that is only a warning means that the server is running again, so it is not absent.
+    // A "process-down" finding means that its servers are still down only if it is an error. As a warning, it means
+    // that they are running again.
     if (this.hasTag(finding, "process-down")) return finding.severity === "error" ? finding.sids : [];
     return this.of(finding).servers?.absent?.(finding) ?? [];
   };

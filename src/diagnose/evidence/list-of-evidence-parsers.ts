@@ -133,7 +133,7 @@ export function mergeObservations(all: readonly Observations[]): Observations {
   };
 }
 
-/** Maps each entry of `table` to the list that `listOf` returns for it, keeping the keys. */
+/** Builds an object with the same keys as `table`. Each value is the result of calling `listOf` on that entry. */
 function collect<R extends Readers>(
   table: R,
   listOf: (reader: Reader, name: keyof R) => readonly unknown[],

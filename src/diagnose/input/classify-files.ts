@@ -65,7 +65,8 @@ export async function classifyFiles(
       await head.close();
       continue;
     }
-    // A terminal session or an issue can mix log lines with status responses and configurations.
+    // Look for status responses and configurations between the log lines, as in a pasted terminal session or bug
+    // report.
     const embedded = await findEmbeddedInputs(file, head.head);
     if (embedded.length > 0) {
       result.inputFiles.push({ file, inputs: embedded });

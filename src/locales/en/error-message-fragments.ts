@@ -75,7 +75,10 @@ export const phrases: MessagePartCatalog = {
   hexZxid: 'a lower-case hexadecimal zxid ("0x…") of at most 64 bits',
   fromZero: "a number of 0 or more",
 
-  /** The operating system's own message, for an error code that is not listed below. */
+  /**
+   * Passes the operating system's error message through unchanged. Used for error codes that have no message of their
+   * own here.
+   */
   system: (text) => text,
   ENOENT: "no such file or directory",
   EISDIR: "is a directory; expected a file",

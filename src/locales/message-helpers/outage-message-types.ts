@@ -23,12 +23,13 @@ export interface OutagePhaseMessages {
 
 /** A summary of the outages that ended only when the scenario brought servers back or repaired the network. */
 export interface RevivedOutages {
-  /** The servers that came back and so ended the outage. Empty if there were several outages. */
+  /** The servers whose start, restart or resumption ended the outage. Empty if this summary covers several outages. */
   readonly sids: readonly number[];
   /** True if every outage ended because servers came back, and none because the network was repaired. */
   readonly endedByServers: boolean;
   /**
-   * How long the outage continued after the servers or the network came back, in ms. For several outages, the maximum.
+   * The recovery time, in ms: from the return of the servers or the network until the outage ended. For several
+   * outages, the longest.
    */
   readonly ms: string;
   readonly times: number;
@@ -58,7 +59,7 @@ function summarizeRevivedOutages(outages: readonly Outage[]): RevivedOutages | u
 }
 
 export interface OutageTotal {
-  /** The total duration of the outages, in ms. If `areAllEqual` is true, the duration of each outage instead. */
+  /** The duration to print, in ms: that of one outage if all outages were equally long, and otherwise their total. */
   readonly ms: string;
   readonly times: number;
   readonly areAllEqual: boolean;

@@ -60,13 +60,13 @@ export interface LoggingServer {
   duplicateOf: LoggingServer | undefined;
 }
 
-/** The servers whose log lines start with the same prefix, such as "zk1 |". `current` is the server that wrote last. */
+/** A group of servers whose log lines start with the same prefix, such as "zk1 |" in Docker Compose output. */
 interface PrefixGroup {
   readonly prefix: string;
   readonly pod: boolean;
   readonly servers: LoggingServer[];
   current: LoggingServer;
-  /** The servers whose log lines have this prefix, but have not shown a sid yet. */
+  /** The servers in this group whose log lines have not revealed a server id yet. */
   serversWithoutSid: LoggingServer[];
 }
 
@@ -207,23 +207,23 @@ export class ServerAttribution {
   private mergeServers(group: PrefixGroup, server: LoggingServer, known: LoggingServer): void {
     server.duplicateOf = known;
     known.last = server.last;
-    // If the merged lines directly continue the known server's log, take their time even if it is earlier: the clock
-    // may have been set back.
+    // Update the server's latest timestamp. If the merged lines directly follow its earlier lines, accept even an
+    // earlier time, because its clock may have been set back.
     known.latestMs = known === server.previousServer ? server.latestMs : Math.max(known.latestMs, server.latestMs);
     known.duplicateUntilMs = Math.max(known.duplicateUntilMs, server.duplicateUntilMs);
     if (group.current === server) group.current = known;
   }
 
   /**
-   * Some parts of a file never show a server id. Assigns each such part to the server that wrote the lines above it,
-   * unless the log shows that they are different servers.
+   * Attributes log lines without a server id to the server that wrote the lines above them, unless the log shows that a
+   * different server wrote them.
    */
   assignUnidentifiedLines(): void {
     for (const group of this.groups.values()) this.assignUnidentifiedLinesIn(group);
     const all = [...this.groups.values()]
       .flatMap(({ servers }) => servers)
       .filter((server) => server !== this.placeholder);
-    // If only one server wrote to this log, give it the lines whose writer is unknown (those of `placeholder`).
+    // If the log has only one known server, attribute all unidentified lines to that server.
     if (this.placeholder && all.length === 1) this.placeholder.duplicateOf = all[0];
   }
 
@@ -271,7 +271,7 @@ export class ServerAttribution {
         shown !== undefined && current.unreachableSids.has(shown) && !current.unreachableSids.has(shown + 1);
       const isPeerSid = shown !== undefined && current.unreachableSids.has(shown);
       const sid = isOffByOne ? shown + 1 : isPeerSid ? undefined : shown;
-      // Use the sid from the file name only if no other server in this file already has that sid.
+      // True if no server already has the guessed sid, so that the guess can be used.
       const isFree = !servers.some((server) => server.sid === sid);
       current.sid = isFree ? (sid ?? fallbackSid) : fallbackSid;
       resolved.push({ name, sid: isFree ? sid : undefined });

@@ -25,7 +25,7 @@ export function findZeroWeightServers(records: Iterable<LogRecord>): Set<number>
   const ruledOut = new Set<number>();
   for (const { sid, ms, tickMs = 1, entry } of records) {
     if (entry.kind === "failure" && entry.signature.endsWith("-stranger")) {
-      // Rule out a non-member as a server with weight 0. Its votes are ignored too, but for a different reason.
+      // This server's vote was ignored because it is not a member, so do not conclude that it has weight 0.
       ruledOut.add(Number(entry.args["leader"] ?? entry.args["from"]));
     } else if (entry.kind === "notification" && entry.state === "LOOKING" && entry.myState === "LOOKING") {
       const { from, vote } = entry;

@@ -8,14 +8,14 @@ type Role = TraceServer["role"];
 export interface UnlistedServer {
   readonly sid: number;
   /**
-   * The version of the ensemble's configuration, which omits this server. It is 0 for a static zoo.cfg, and null if the
+   * The version of the ensemble configuration that does not list this server: 0 for a static zoo.cfg. Null if the
    * server is a leader that resigned after a reconfiguration.
    */
   readonly version: bigint | null;
   readonly record: LogRecord;
 }
 
-/** A server that a leader treats as a voting member, and the record that shows it. */
+/** A voting member of the ensemble, according to a record in its leader's log. */
 interface Voter {
   readonly sid: number;
   readonly leader: number;
@@ -57,7 +57,7 @@ export class MemberTracker {
       const role = entry.state === "OBSERVING" ? "observer" : "participant";
       if (entry.from !== sid) this.#markMember(entry.from, role, ms);
     } else if (tickMs === Number.POSITIVE_INFINITY) {
-      // A log record without a timestamp may describe an outdated membership, so skip it.
+      // Skip a log record that has no timestamp, because it may describe an outdated list of members.
       return;
     } else if (entry.kind === "learner") {
       if (entry.role !== null) this.#markMember(entry.sid, entry.role, ms);

@@ -33,7 +33,7 @@ interface MembershipPeriod {
   readonly record: LogRecord | undefined;
   readonly roles: ReadonlyMap<number, TraceServer["role"]>;
   readonly outsiders: ReadonlySet<number>;
-  /** True if this period may have members that the logs never mention. */
+  /** True if the list of members may be incomplete, because the logs may not mention every server. */
   readonly isPartial: boolean;
 }
 
@@ -92,8 +92,8 @@ class MembershipHistoryBuilder {
       contacts: new ContactedPeerTracker(),
     };
     this.#activities.set(sid, activity);
-    // A server also logs "Restarting Leader Election" when it joins and learns of an old reconfiguration. So count a
-    // new reconfiguration only if the server was already serving clients.
+    // True if the server was serving clients. Only then does "Restarting Leader Election" mean a new reconfiguration: a
+    // joining server also logs it for an old one.
     const isServing = activity.state !== undefined && activity.state !== "LOOKING" && !activity.isJoining;
     if (entry.kind === "reconfigured" && isServing) {
       if (ms - this.#periodStart.ms > sameChangeMs) {
@@ -125,7 +125,10 @@ class MembershipHistoryBuilder {
     return isUnchanged ? undefined : { first, changes };
   }
 
-  /** Ends the current period between reconfigurations, and stores who was a member during it. */
+  /**
+   * Stores the ensemble's members for the period that has just ended. A period ends at a reconfiguration or at the end
+   * of the logs.
+   */
   #closePeriod(): void {
     const known = this.#members.list(new Set());
     const sids = known.map(({ sid }) => sid);

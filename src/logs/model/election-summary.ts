@@ -6,7 +6,7 @@ export interface LogPoint {
   /** The timestamp as written in the log. */
   readonly at: string;
   readonly file: string;
-  /** The 1-based line number. */
+  /** The line number in the log file, starting at 1. */
   readonly line: number;
 }
 

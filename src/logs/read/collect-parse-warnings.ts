@@ -25,7 +25,7 @@ export class WarningCollector {
     else this.#counted.set(kind, { line, count: 1 });
   }
 
-  /** Checks whether `count()` has been called with this kind of warning. */
+  /** Returns whether at least one log line has been counted for this kind of warning. */
   has(kind: Kind): boolean {
     return this.#counted.has(kind);
   }

@@ -17,10 +17,7 @@ const maxRememberedVotes = 64;
 /** Where a server is in its elections: whether it is LOOKING, and how many elections it has finished. */
 interface Progress {
   readonly isLooking: boolean;
-  /**
-   * The log timestamp at which the server last started or finished an election. `finishedElections` restarts at 0 when
-   * it changes.
-   */
+  /** The log timestamp at which the server last started or finished an election, in ms. */
   readonly ms: number;
   readonly finishedElections: number;
 }
@@ -35,7 +32,10 @@ export class CausalOrder {
   /** The votes that each server has cast so far according to its own log, keyed by sid. */
   readonly #cast = new Map<number, Set<string>>();
   readonly #progress = new Map<number, Progress>();
-  /** For each sid, how many elections with the same timestamp had ended before that server became LOOKING. */
+  /**
+   * For each sid, the number of elections that ended before the server became LOOKING, but within the same log
+   * timestamp. Used to order records whose timestamps are equal.
+   */
   readonly #electionsBeforeLooking = new Map<number, number>();
 
   /**
@@ -160,8 +160,8 @@ function upcomingRecords({ records, at, next }: PendingRecords): readonly LogRec
 }
 
 /**
- * Returns whether a server's process stops by the time `ms`, that is, it logs a few more records and none of them is
- * later. Records after a restart do not count.
+ * Returns whether a server's process has stopped by the time `ms`: its last log record before any restart is no later
+ * than `ms`.
  */
 function processEndsBy(coming: PendingRecords, ms: number): boolean {
   const ahead = upcomingRecords(coming);

@@ -65,8 +65,8 @@ function withStep(cluster: Cluster, change: InsertedStep): Cluster | undefined {
   if (!isPossible) return undefined;
   for (const step of cluster.steps.slice(count)) {
     const skipped = new Set<unknown>();
-    // After the user's edit, this later step may be impossible for some of its servers. Collect their indexes in the
-    // step's `sids`.
+    // Find the servers for which the user's edit has made this scenario step impossible. `skipped` collects their
+    // indexes in the step's `sids`.
     checkStepPreconditions(conditions, [step], {}, ({ path }) => skipped.add(path.at(-1)));
     const later =
       "sids" in step.action

@@ -42,14 +42,17 @@ export interface ElectionTableExtension<E extends OwnEvent> {
 
 /** An election table row that only one protocol has, such as a row for a Raft term. */
 export interface ProtocolRow {
-  /** Index of the first trace event that this row covers. */
+  /** The index of the first trace event that this election table row covers. */
   readonly index: number;
   readonly label: string;
-  /** The index of the trace event just before which the row's server states are taken. Defaults to `index`. */
+  /**
+   * The row shows the servers' states as they were just before the trace event with this index. Defaults to the row's
+   * `index`.
+   */
   readonly at?: number;
   /** The row's cells, by sid. A server without an entry gets its default cell, such as "follows". */
   readonly cells: ReadonlyMap<number, ElectionTableCell>;
   readonly count?: string;
-  /** True if this row's `count`, such as the number of votes, is enough to elect a leader. */
+  /** True if this table row shows enough votes to elect a leader. */
   readonly decides?: boolean;
 }

@@ -1,4 +1,4 @@
-/** Collapses the rows of a long election table so that it fits a screen or a slide. All protocols use it. */
+/** This module collapses the rows of any protocol's election table, so that a long table fits a screen or a slide. */
 
 export const maxSlideRows = 9;
 

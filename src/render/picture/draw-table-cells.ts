@@ -59,7 +59,7 @@ export function drawRowLabel(
 export interface CellContext {
   readonly place: RowPosition;
   readonly layout: Layout;
-  /** Whether the cell is in the last row. */
+  /** Whether the cell being drawn is in the last row of the election table. */
   readonly isLastRow: boolean;
 }
 

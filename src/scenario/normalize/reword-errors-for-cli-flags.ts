@@ -8,7 +8,8 @@ import type { LocatedError } from "../../errors/input-error.ts";
 const fixedByEarlierStep = { isUp: ["failFirst", "--fail"], isNotPaused: ["pauseFirst", "--pause"] } as const;
 
 /**
- * Maps an error to the flag that the user should have used. Example: a paused server needs `--resume`, not `--restart`.
+ * Maps a scenario error code to the command-line flag to suggest instead. For example, a paused server needs
+ * `--resume`, not `--restart`.
  */
 const fixedByOtherFlag = {
   startInstead: "--start",

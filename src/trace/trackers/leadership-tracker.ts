@@ -12,7 +12,7 @@ export class LeadershipTracker {
   readonly #leaders: Set<number>;
   #hasStarted: boolean;
 
-  /** @param initial the leaders before the first event */
+  /** Starts tracking with `initial` as the sids of the servers that lead before the first trace event. */
   constructor(initial: Iterable<number>) {
     this.#inLeadingState = new Set(initial);
     this.#leaders = new Set(this.#inLeadingState);

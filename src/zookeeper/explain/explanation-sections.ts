@@ -134,7 +134,7 @@ function leaderState(event: DecideEvent, section: Section, { eventIndex, seen, e
   const decides = section.decisions.some(
     (other) => other.sid === leader && other.leader === leader && other.electionEpoch === electionEpoch,
   );
-  // If the trace does not show the chosen leader's state, assume that it is LEADING.
+  // True if the trace does not show the state of the chosen leader. That server is then assumed to be LEADING.
   const isUnknown = !seen.has(leader) || elections.isUnknownAt(leader, eventIndex.lineOf(event));
   return decides || isUnknown ? "LEADING" : eventIndex.leaderStateAt(event);
 }
@@ -163,8 +163,7 @@ function buildEpochAndCommitFacts(section: Section, { eventIndex, seen }: PartCo
       const { leader, epoch } = detail;
       if (epoch === undefined) return [];
       const sids = sidsOf(phases);
-      // Report no new epoch if followers merely joined a leader that was already serving. This can be known only if the
-      // trace has the leader's own events.
+      // Do not report a new epoch if the trace shows that followers only joined a leader that was already serving.
       if (!sids.includes(leader) && seen.has(leader)) return [];
       return [
         { kind: "established", sid: leader, t, epoch, sids, events: phases.map((phase) => eventIndex.lineOf(phase)) },

@@ -26,7 +26,7 @@ export class InferredJoins {
   }
 
   /**
-   * Records a LOOKING notification from a server whose log is missing.
+   * Records that server `sid`, whose own log is missing, sent a LOOKING notification to another server.
    *
    * @param leaderBallot the reply that the server gets: a vote for the existing leader
    */

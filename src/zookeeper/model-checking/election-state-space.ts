@@ -10,7 +10,10 @@ import { createLabeller } from "./safety-properties.ts";
 interface Queue {
   readonly messages: readonly number[];
   readonly rest: number;
-  /** A cache: `afterAppend[m]` is the id of this queue with message `m` appended. */
+  /**
+   * Caches the result of appending a message: `afterAppend[m]` is the id of the queue that results from adding message
+   * `m` to this one.
+   */
   readonly afterAppend: number[];
 }
 
@@ -18,7 +21,7 @@ interface Queue {
 interface Budget {
   readonly faults: CheckBounds["faults"];
   readonly slow: readonly number[];
-  /** A cache: the id of the `Budget` that is left after one more fault or slow connection. */
+  /** Caches the result of using up one more fault or slow connection: the id of the remaining `Budget`. */
   readonly next: Map<FaultKind | number, number>;
 }
 

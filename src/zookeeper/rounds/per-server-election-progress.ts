@@ -42,7 +42,10 @@ export class ServerProgress {
     return rows;
   }
 
-  /** Clears the server's vote, its count of supporters and its notifications. Called on a crash or a new election. */
+  /**
+   * Resets the tracked server's vote, vote count and received notifications, after a crash or at the start of an
+   * election.
+   */
   begin(electionEpoch: number): void {
     this.#electionEpoch = electionEpoch;
     this.#vote = null;
@@ -83,7 +86,10 @@ export class ServerProgress {
     if (reached) row.reached.push(event);
   }
 
-  /** Checks whether a notification is worth showing: it differs from the sender's last one, or it had an effect. */
+  /**
+   * Returns whether a received notification tells the server something new: it differs from the sender's previous one,
+   * or it had an effect.
+   */
   isNews(event: ReceiveEvent): boolean {
     const before = this.#last.get(event.from);
     this.#last.set(event.from, event);
@@ -108,7 +114,8 @@ export class ServerProgress {
   }
 
   /**
-   * Returns the voting round under which the table shows a received vote. This is normally the round after it was cast.
+   * Returns the voting round in which the round-by-round table shows a received vote. This is normally the round after
+   * the vote was cast.
    * - A vote from an earlier scenario step is shown in round 2.
    * - A reply from a server that already has a leader is shown one round after the receiver's latest vote.
    */

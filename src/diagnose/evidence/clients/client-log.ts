@@ -31,7 +31,10 @@ export interface ClientLog {
   readonly pausedMs: number | null;
   /** The sessions whose connection the client lost. */
   readonly sessions: ReadonlySet<string>;
-  /** The line that shows the problem. If there is no problem, the first line that a ZooKeeper client logged. */
+  /**
+   * The line of the client's log to quote: the one that shows the problem or, without a problem, the client's first
+   * line.
+   */
   readonly evidence: Evidence;
 }
 
@@ -84,7 +87,7 @@ export function keepClientLines(text: string): string {
   let isInClientMessage = false;
   let isInServerMessage = false;
   const lines = splitLines(text).map((line) => {
-    // An exception belongs to the message above it.
+    // Each new log message decides whether the lines below it, such as a stack trace, come from a server.
     if (messageStart.test(line)) isInServerMessage = serverMarker.test(line);
     if (isInServerMessage) isInClientMessage = false;
     else if (messageStart.test(line) || isClientLine(line))

@@ -5,7 +5,7 @@ import { commandTarget } from "./host-name-in-shell-command.ts";
 export interface WorkloadName {
   readonly name: string;
   readonly sid: number | undefined;
-  /** The number of restarts, if the same line shows it. */
+  /** How often the pod has restarted, if its `kubectl get pods` row shows that. */
   readonly count?: string | undefined;
 }
 

@@ -83,7 +83,7 @@ export interface LineContext {
    */
   readonly host: string;
   readonly isPod: boolean;
-  /** The file that a command or a heading names, or "" if there is none. */
+  /** The path of the pasted file that this line belongs to, such as "zoo.cfg" after `cat zoo.cfg`. Empty if unknown. */
   readonly path: string;
   /** The index of the line that introduces the pasted file: a heading, or a command such as `cat zoo.cfg`. */
   readonly from: number;

@@ -12,16 +12,19 @@ import { DroppedFollowers } from "./followers-dropped-by-leader.ts";
 
 /** A period in which a server led or followed. */
 interface RolePeriod {
-  /** When the period began, in ms since 1970. */
+  /** When the server began to lead or follow, in ms since 1970. */
   readonly fromMs: number;
   /** For a follower, whether it is in sync with its leader. For a leader, whether a quorum is in sync with it. */
   isSynchronised: boolean;
   /**
-   * Whether the follower is still receiving a snapshot. Used only for logs without "Peer state changed" lines (before
-   * 3.6).
+   * True while the follower is receiving the leader's snapshot. Tracked only for logs from before ZooKeeper 3.6, which
+   * lack "Peer state changed" lines.
    */
   isLoadingSnapshot: boolean;
-  /** Whether the failure that ended this period is already recorded. ZooKeeper may log one failure twice. */
+  /**
+   * True once the failure that ended the server's time as leader or follower is recorded. This avoids counting it twice
+   * if ZooKeeper logs it twice.
+   */
   isFailureRecorded: boolean;
 }
 
@@ -48,7 +51,7 @@ function isBrief({ fromMs }: RolePeriod, { ms }: Evidence): boolean {
 export interface BriefFollows {
   readonly seen: Occurrence;
   readonly leader: number;
-  /** The round in which the leader was elected. */
+  /** The election round (electionEpoch) in which the server's leader was elected. */
   readonly round: number;
   readonly reason: string;
 }
@@ -69,7 +72,7 @@ export interface FailedFollow {
   seen: Occurrence;
   reason: string;
   leader: number | null;
-  /** The ids of all leaders that the server tried to follow in these attempts. */
+  /** The ids of the leaders that the server tried and failed to follow. */
   readonly leaders: ReadonlySet<number>;
   /**
    * Whether the leader's quorum port seems to be blocked: connections to that port timed out, but the leader's votes
@@ -82,9 +85,9 @@ export interface FailedFollow {
 /** A period in which a server led with a quorum. `to` is undefined while it still leads. */
 export interface LeaderTerm {
   readonly from: Evidence;
-  /** The servers in the quorum, if the log names them. */
+  /** The ids of the servers that formed the leader's quorum, if its log lists them. */
   readonly sids: readonly number[];
-  /** The new epoch, if the log names it. */
+  /** The epoch that the leader started, or undefined if its log does not show it. */
   readonly epoch: number | undefined;
   to: number | undefined;
 }
@@ -111,9 +114,9 @@ export class RoleTracker {
   readonly failedFollows = new Map<FollowCause, FailedFollow>();
   /** Disk errors that occurred while the server was becoming a leader or a follower, by type of error. */
   readonly diskErrors = new Map<DiskProblem, Occurrence & { readonly reason: string }>();
-  /** The number of failed attempts to follow, since the server last followed or led successfully. */
+  /** How often the server has failed to follow a leader since it last followed or led successfully. */
   failures = 0;
-  /** Failed connections to the leader in the current attempt to follow. */
+  /** The server's failed connections to its leader, counted since it began its current attempt to follow. */
   failedLeaderConnections: (Occurrence & { reason: string; address: string | undefined }) | undefined;
   /** Whether votes from the leader arrived while connections to its quorum port were failing. */
   #hasVotesFromLeader = false;
@@ -154,9 +157,9 @@ export class RoleTracker {
   /** The candidate that this server last voted for. */
   #vote: number | null = null;
   #reportedLeader: number | null = null;
-  /** The peer that reported itself as LEADING while this server was LOOKING. */
+  /** The id of the peer whose vote said that it is LEADING, received while this server was LOOKING. */
   #selfDeclaredLeader: number | null = null;
-  /** The election round of the peer that reported itself as LEADING. */
+  /** The election round (electionEpoch) in the vote of the peer that said that it is LEADING. */
   #selfDeclaredLeaderRound = 0;
   #hasPhases = false;
   /**
@@ -259,8 +262,8 @@ export class RoleTracker {
         this.#selfDeclaredLeader = null;
         break;
       case "state":
-        // Note whether the log has real state lines such as "FOLLOWING". A state that the parser only guessed, because
-        // the log starts after the election, does not count.
+        // Remember whether the log has lines such as "FOLLOWING". A state that the log parser inferred does not count
+        // if the log starts after the election.
         this.#hasStates ||= !entry.isInferred || entry.state === "LOOKING" || this.#vote !== null;
         this.#period = newRolePeriod(entry.state, ms);
         if (entry.state === "LEADING") {
@@ -269,7 +272,7 @@ export class RoleTracker {
           // The server is now the leader itself, so forget its short attempts to follow another leader.
           this.briefFollows = undefined;
         }
-        // Check the size first, because clearing an empty collection is as slow as creating a new one.
+        // Clear the data about followers. Empty collections are skipped, because `clear()` is slow even for them.
         for (const all of [this.#recentConnections, this.connectedFollowers, this.departed, this.synchronised])
           if (all.size > 0) all.clear();
         break;
@@ -288,8 +291,8 @@ export class RoleTracker {
         if (entry.phase === "broadcast") this.#markSynchronised();
         break;
       case "sync":
-        // Ignore this "sync" entry if the log has "Peer state changed" lines (since 3.6), which already show when a
-        // follower is in sync.
+        // Since ZooKeeper 3.6, "Peer state changed" lines show when a follower is in sync. If the log has them, the
+        // DIFF, TRUNC or SNAP line is not needed.
         if (this.#hasPhases) break;
         if (entry.mode === "SNAP" && this.#period) this.#period.isSynchronised = this.#period.isLoadingSnapshot = true;
         else this.#markSynchronised();
@@ -332,8 +335,8 @@ export class RoleTracker {
   #recordLostConnection(handler: string | undefined, isUnnamed: boolean, cause: string, evidence: Evidence): void {
     this.#identifyDropped(this.#learners.sidAt(handler ?? ""));
     if (!/EOFException|Connection reset/.test(cause)) return;
-    // Count only connections that ended before the other side sent its server id. Check this by the connection's
-    // address if it is known, because the stack trace is misleading up to ZooKeeper 3.4.3.
+    // Skip the connection if the follower had already sent its server id. The connection's address (`handler`) shows
+    // this more reliably than the stack trace, which is misleading up to ZooKeeper 3.4.3.
     if (handler === undefined ? !isUnnamed : this.#learners.hasSentId(handler)) return;
     const areSure = isUnnamed && (this.unidentifiedConnections?.areSure ?? true);
     this.unidentifiedConnections = { ...countOccurrence(this.unidentifiedConnections, evidence), areSure };
@@ -421,7 +424,8 @@ export class RoleTracker {
     const cause = gap ? "gap" : classifyFollowError(reason);
     this.#missingTransactionsLine = undefined;
     const { leader } = this;
-    // Assume that the leader is gone after a read timeout, a closed connection, or an error message without details.
+    // True if the follower's error suggests that its leader is gone: a read timeout, a closed connection, or an
+    // exception without details.
     const isGone =
       cause === "read-timeout" || cause === "closed" || /^Exception when (?:follow|observ)ing/.test(reason);
     if (!this.#hasStates && isGone && !isJoining) {
@@ -437,7 +441,8 @@ export class RoleTracker {
       const before = this.failedFollows.get(cause);
       const shown = gap ?? evidence;
       const seen = countOccurrence(before?.seen, shown);
-      // The diagnosis names the latest leader, so quote a log line about that leader and not about an earlier one.
+      // Detect whether the server now fails to follow a different leader than before. The diagnosis must quote a log
+      // line about the latest leader.
       const hasLeaderChanged = before !== undefined && leaderHostOf(before.reason) !== leaderHostOf(reason);
       const leaders = new Set([...(before?.leaders ?? []), ...(leader === null ? [] : [leader])]);
       this.failedFollows.set(cause, {
@@ -476,8 +481,8 @@ export class RoleTracker {
     }
     // If the log lacks lines such as "FOLLOWING", use "LEADER ELECTION TOOK" as the start of leading or following.
     if (signature === "in-office" && !this.#hasStates) this.#period = newRolePeriod(undefined, evidence.ms ?? 0);
-    // This leader handed over to another server in a reconfiguration. Set the flag so that losing its followers is not
-    // recorded as a failure.
+    // A leader that hands over in a reconfiguration is expected to lose its followers. Setting `isFailureRecorded`
+    // stops that from being reported as a failure.
     if (signature === "handed-over" && this.#period) this.#period.isFailureRecorded = true;
     if (signature === "suggested-leader") this.#selfDeclaredLeader = Number(args["leader"]);
     if (signature === "synchronised" && this.synchronised.size < maxFollowers)

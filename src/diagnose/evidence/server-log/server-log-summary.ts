@@ -33,7 +33,7 @@ export interface FailedConnections {
 interface PeerContact {
   readonly first: number;
   readonly last: number;
-  /** The last election round in which the peer voted. */
+  /** The election round (electionEpoch) of the last vote received from the peer. */
   readonly round: number;
   readonly isLooking: boolean;
 }
@@ -68,7 +68,7 @@ export class ServerLog {
   readonly stream: number;
   readonly first: Evidence;
   last: Evidence;
-  /** The time of the last line of any kind, in ms since 1970. */
+  /** The timestamp of the last line in the server's log, whether or not the line was recognized, in ms since 1970. */
   until: number;
   start: Evidence | undefined;
   /** Whether the log includes the start of an election, when a server tries to connect to every peer. */
@@ -127,7 +127,7 @@ export class ServerLog {
   /** When the server last established a client session, in ms since 1970. */
   lastSessionMs = Number.NEGATIVE_INFINITY;
   readonly heard = new Map<number, PeerContact>();
-  /** The election address of the server and of its peers, as `host:port`, by id. */
+  /** Maps each server id, including this server's own, to its election address (`host:port`). */
   readonly hosts = new Map<number, string>();
   readonly unreachable = new Map<number, FailedConnections>();
   /** When the server last received a vote whose sender is cut off in the log, in ms since 1970. */
@@ -146,8 +146,8 @@ export class ServerLog {
   readonly #peers = new Set<number>();
   readonly #contactedPeers = new ContactedPeerTracker();
   /**
-   * For each peer, the election connections that this server closed on purpose before it first logged a state. If that
-   * state is LOOKING, they count towards that election.
+   * For each peer, the election connections that this server deliberately closed before its log first shows a state,
+   * such as LOOKING.
    */
   readonly #dropped = new Map<number, Occurrence>();
   /** A new state of the server that so far appears only in "Notification" lines. `ms` is when it first appeared. */
@@ -157,7 +157,11 @@ export class ServerLog {
   /** Whether the server has logged LOOKING, but not yet "New election". */
   #hasLoggedLooking = false;
 
-  /** @param before the same server's previous log, such as the file before a log rotation */
+  /**
+   * Starts the summary of a server's log from its first record.
+   *
+   * @param before the summary of the same server's previous log, such as the file before a log rotation
+   */
   constructor(record: LogRecord, before?: ServerLog) {
     this.sid = record.sid;
     const isContinued = before !== undefined && record.entry.kind !== "start" && !before.exit;
@@ -176,14 +180,14 @@ export class ServerLog {
     this.until = record.ms;
   }
 
-  /** Adds the information from the last lines of the log, such as the last errors. */
+  /** Copies what was found in the last lines of the log, such as the final errors, into this server's log summary. */
   addTailSummary(tailSummary: TailSummary): void {
     const { ms, isGrepOutput, lastStartMs } = tailSummary;
     this.isStarting = tailSummary.isStarting;
     this.lastSessionMs = tailSummary.lastSessionMs;
     this.hasElectionStart ||= tailSummary.hasStartBanner;
     this.name = tailSummary.name;
-    // A rotated log spans several files. Only the last file's lines were counted, so the log's length is then unknown.
+    // True if the server's log was rotated into several files. Its total number of lines is then unknown.
     const isRotated = this.first.file !== this.last.file;
     this.length = isRotated ? undefined : tailSummary.length;
     this.until = Math.max(this.until, ms);
@@ -312,7 +316,8 @@ export class ServerLog {
         this.#stopLooking(undefined);
         break;
       case "look":
-        // Skip the plain "LOOKING" log line, which has no zxid. The "state" case handles it.
+        // Only the "New election" log line has a zxid. Skip the plain "LOOKING" line, which is handled as a state
+        // change.
         if (entry.zxid === null) break;
         this.hasElectionStart = true;
         // Forget earlier connection failures if the log has gaps, because the peers may have reconnected during a gap.
@@ -320,7 +325,8 @@ export class ServerLog {
         this.#startLooking(evidence);
         break;
       case "timeout":
-        // The shortest timeout occurs only at the start of an election, when the server contacts all peers.
+        // The notification timeout starts at its minimum and then doubles. So the minimum shows that the log includes
+        // the start of the election.
         this.hasElectionStart ||= expiredTimeoutMs(entry.next) <= defaultTiming.minNotificationInterval;
         // Only a LOOKING server logs a notification timeout, so the server has been LOOKING since that timeout began.
         if (!this.looking) this.#startLooking({ ...evidence, ms: (evidence.ms ?? 0) - expiredTimeoutMs(entry.next) });
@@ -337,8 +343,8 @@ export class ServerLog {
       case "left":
         this.state = undefined;
         this.observes = entry.role === "OBSERVING";
-        // A log at level WARN does not show successful connections. This server had a leader until now, so assume that
-        // its connections work again.
+        // Forget the unreachable peers, because the server had a working leader until now. A log at level WARN never
+        // shows that a connection has recovered.
         if (!this.logsState) this.unreachable.clear();
         break;
       case "exit":
@@ -356,7 +362,8 @@ export class ServerLog {
   }
 
   #startLooking(evidence: Evidence): void {
-    // If LOOKING is the first state in the log, connections that broke earlier in the log belong to this election.
+    // True if the log has shown no state before this LOOKING. Connections that broke earlier are then counted as part
+    // of this election.
     const isFirst = this.state === undefined;
     const before = isFirst ? [...this.broken] : [];
     this.state = "LOOKING";
@@ -415,8 +422,8 @@ export class ServerLog {
         break;
       case "broken":
         if (entry.to === this.sid || (this.broken.size >= maxPeers && !this.broken.has(entry.to))) break;
-        // A broken connection proves that the peer is a member only if its id is lower, because then this server opened
-        // the connection. Any program can connect and claim a higher id (QuorumCnxManager.handleConnection).
+        // Count a peer with a lower id as an ensemble member, because this server opened the connection to it. A higher
+        // id proves nothing: any program can connect and claim one (QuorumCnxManager.handleConnection).
         if (entry.to >= 0 && entry.to < this.sid) this.#registerPeer(entry.to);
         // "Socket closed" is not a failure. The server closed the connection itself, to reconnect or to reconfigure.
         if (/Socket (?:is )?closed/.test(cause)) break;
@@ -435,7 +442,8 @@ export class ServerLog {
           this.broken.clear();
         }
         if (entry.signature === "in-office" && entry.args["state"] !== this.state) {
-          // "LEADER ELECTION TOOK" reveals a state change that the log did not show, so lines are missing.
+          // The log reports a finished election ("LEADER ELECTION TOOK") without the matching state change, so some
+          // lines must be missing.
           this.hasGaps = true;
           this.#stopLooking(entry.args["state"] as PeerState);
         }

@@ -26,9 +26,7 @@ export interface LookingPeriod {
   hasUnknownSender: boolean;
   /** The peers whose last vote says that they already have a leader. Maps each peer's id to that leader and round. */
   readonly peersWithLeader: Map<number, { readonly leader: number | null; readonly round: number }>;
-  /**
-   * The peers that reported a leader at any time in this period. Such peers only reply to votes; they never send first.
-   */
+  /** The peers that said that they already have a leader, at any time while this server was LOOKING. */
   readonly peersThatHadLeader: Set<number>;
   /** When the server last sent its vote, in ms since 1970. */
   sentMs: number | undefined;

@@ -10,11 +10,14 @@ export type StatusMode = ServerMode | "unreachable" | "running" | "unready";
 
 /** One server's response to a status command, such as `srvr` or `mntr`. */
 export interface StatusResponse {
-  /** The server id, guessed from the host name or the file name. Undefined if neither has a number. */
+  /**
+   * The id of the server that responded, guessed from a number in its host name or file name. Undefined if there is no
+   * number.
+   */
   readonly sid: number | undefined;
-  /** The host that was asked, or "" if it is not named. */
+  /** The host that the status command (such as `srvr`) was sent to, or "" if unknown. */
   readonly host: string;
-  /** The port that was asked, or null if it is not shown. */
+  /** The port that the status command (such as `srvr`) was sent to, or null if unknown. */
   readonly port: number | null;
   /** The path in zkServer.sh's "Using config:" line, or "" if there is none. */
   readonly config: string;
@@ -22,7 +25,7 @@ export interface StatusResponse {
   /** Present for a leader with `leaderServes=no`. Such a leader reports "not serving" although it is healthy. */
   readonly isNonServingLeader?: true;
   readonly zxid: string | null;
-  /** The number of znodes, and the line that shows it. */
+  /** The number of znodes that the server reported, with the line of its response that shows the number. */
   readonly nodes: { readonly count: number; readonly evidence: Evidence } | null;
   /** The number of synchronized followers, from a leader's response to mntr. */
   readonly synced: number | null;
@@ -33,7 +36,7 @@ export interface StatusResponse {
   /** The four-letter word that the server refused to run, if any. */
   readonly command: string | null;
   readonly evidence: Evidence;
-  /** The line number at which this server's output begins in a terminal session. Undefined for other kinds of input. */
+  /** The line number at which this status response begins, if it is part of a pasted terminal session. */
   readonly since?: number;
 }
 

@@ -1,6 +1,9 @@
 import type { QuorumState } from "./quorum-state.ts";
 
-/** Findings from the output of commands on the hosts. `hosts` names the hosts whose server id is unknown. */
+/**
+ * A problem on a server's machine, such as a firewall or a full disk, found in pasted command output. `hosts` names the
+ * machines whose server id is unknown.
+ */
 export type MachineFinding =
   /**
    * A host's firewall does not open `ports` (empty if the ports are unknown). The servers in `callers` cannot connect.
@@ -14,14 +17,14 @@ export type MachineFinding =
       readonly open: readonly number[];
       readonly callers: readonly number[];
       /**
-       * The servers that `callers` cannot reach (timeout or "no route to host"). They are probably all behind the same
-       * firewall rules.
+       * The servers that seem to be behind the firewall: connections to them time out or fail with "no route to host".
        */
       readonly peers: readonly number[];
       readonly standing: QuorumState;
     }
   /**
-   * No process listens on these ports. `isUp` is true if the client port is open and only the election port is closed.
+   * No process on the host listens on the ZooKeeper ports in `ports`. `isUp` is true if only the election port is
+   * closed and the client port is open.
    */
   | {
       readonly kind: "not-listening";

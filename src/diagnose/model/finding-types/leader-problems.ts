@@ -24,7 +24,7 @@ export type LeaderFinding =
    * The leader is not allowed to commit (allowedToCommit=false), because the configuration designates another leader.
    */
   | { readonly kind: "cannot-commit" }
-  /** A reconfiguration was refused. */
+  /** ZooKeeper refused a request to change the ensemble's members (`reconfig`). */
   | {
       readonly kind: "reconfig-refused";
       readonly why: (typeof reconfigRefusals)[number] | "quorum";

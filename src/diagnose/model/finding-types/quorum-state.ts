@@ -3,11 +3,14 @@ import type { Support } from "../../../trace/cluster/count-votes-toward-quorum.t
 /** Shows whether the ensemble still has a quorum when the servers in `without` are missing. */
 export interface QuorumState {
   readonly without: readonly number[];
-  /** The voting servers that remain after the missing servers (`without`) are taken away. */
+  /** The voting servers that are not missing, and so can still count towards a quorum. */
   readonly left: readonly number[];
   readonly support: Support;
-  /** The missing servers, if they may be running with a quorum and a leader of their own. Otherwise empty. */
+  /**
+   * The missing servers that may be running separately, with their own quorum and leader. Empty if there is no sign of
+   * that.
+   */
   readonly elsewhere: readonly number[];
-  /** The leader of the separate quorum that the missing servers (`elsewhere`) may have formed. Null if unknown. */
+  /** The leader of a second quorum that the missing servers may have formed among themselves. Null if unknown. */
   readonly leader: number | null;
 }

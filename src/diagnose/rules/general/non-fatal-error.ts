@@ -136,7 +136,7 @@ function isRecoverableErrorExplained({ what }: FindingOf<"mishap">, other: Findi
   return (
     moreSpecificKinds[what].includes(other.kind) ||
     (what === "auth-refused" && other.kind === "mishap" && other.what === "auth-unloaded") ||
-    // A failed SASL login of the server itself (JAAS or Kerberos) also explains an "unknown user" error.
+    // An "unknown user" error is explained by a finding that the server's own SASL login (JAAS or Kerberos) failed.
     (what === "user-unknown" && other.kind === "aborted" && (other.problem === "jaas" || other.problem === "kdc"))
   );
 }

@@ -62,10 +62,11 @@ const closingExceptions =
 
 /** For each server that is not serving, reports the first unknown error at the end of its log. */
 function findFinalErrors({ logs, tallies }: Facts): FindingOf<"unknown-error">[] {
-  // A standalone server's log does not show whether it is serving, so report nothing for it.
+  // Report no errors if a server runs standalone, because its log does not show whether it is still serving clients.
   if (tallies.of("stand-alone").length > 0) return [];
   const last = logs.flatMap(({ sid, lastErrors, roles }) => {
-    // Skip failed connections to a leader, which the `cannot-follow` rule handles.
+    // Matches a "Failed connect to" error about the leader. The `cannot-follow` rule reports these, so they are not
+    // unknown errors.
     const isFailedLeaderConnection = ({ errorLine }: LastError) =>
       (roles.failedFollows.size > 0 || roles.failedLeaderConnections !== undefined) &&
       errorLine.text.startsWith("Failed connect to ");

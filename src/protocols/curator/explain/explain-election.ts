@@ -167,7 +167,7 @@ function turnFacts(
 ): Statement<CuratorFact>[] {
   const events = stepEvents as readonly TracedCuratorEvent[];
   const turnEvents = events.flatMap((event, at) => (event.type === "turn" ? [{ event, line: lineOf(at) }] : []));
-  // List the servers in the order in which they lead, including the leader at the start of the scenario step.
+  // The sids of the Curator servers, in the order in which they took turns as leader during the scenario step.
   const order = turnEvents
     .filter(({ event }, at) => event.change === "begins" || at === 0)
     .map(({ event }) => event.sid);

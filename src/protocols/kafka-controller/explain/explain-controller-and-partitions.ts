@@ -22,8 +22,8 @@ export function explain(trace: KafkaTrace): ProtocolExplanation<KafkaFact> {
   const { events } = trace;
   const { steps } = viewOf(trace);
   const changes = leaderChanges(events);
-  // If the scenario ends with a preferred leader election, put the note "Kafka does this automatically" in that step,
-  // not at the end of the explanation.
+  // True if the last scenario step is Kafka's preferred leader election. The note that Kafka does this automatically
+  // then goes into that step's explanation.
   const endsWithPreferredElection = isPreferredElection(steps.at(-1)?.step.action ?? {});
   const parts = steps.map((step, index): Part<KafkaFact> => {
     const { from, to, number } = step;

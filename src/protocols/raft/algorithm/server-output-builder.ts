@@ -10,8 +10,8 @@ export class EffectCollector {
   server: Server;
   readonly effects: Effect<RaftMessage, RaftEvent>[] = [];
   /**
-   * True if the Raft server is only answering a candidate that keeps failing. The simulation need not wait for such
-   * replies before it ends a scenario step.
+   * True if the Raft server's replies are redundant, because they only answer a candidate that keeps failing. The
+   * simulation can end a scenario step without waiting for them.
    */
   #redundant: boolean;
 

@@ -73,7 +73,10 @@ export const texts = {
     "The real servers voted as the election algorithm requires, so the results probably differ because of timing. Another run may have a different result.",
   contradiction:
     "The real logs contradict zk-elect's model of the election. Please report this problem, and attach the files that --keep DIR saves.",
-  /** Says that the servers timed out in scenario step `step`. Step 0 is the election of the initial leader. */
+  /**
+   * Reports that the real servers did not settle in time after a scenario step. Step 0 is the election of the initial
+   * leader.
+   */
   unfinished: (step: number) =>
     `The servers did not settle ${step === 0 ? "during the election of the initial leader" : `after step ${step}`}, so the result is unknown. The machine may be too busy.`,
   kept: (folder: string) => `configurations, data and logs are in ${folder}`,

@@ -157,8 +157,8 @@ class FlagBuilder {
    */
   private findLeader(hasStartOrder: boolean): void {
     if (hasStartOrder) {
-      // If the user's text gives a start order, no server runs at first. So "S3 is the leader" before the first start
-      // is rejected.
+      // Take the user's statements before the first server starts. None of them may name a leader, because no server is
+      // running yet.
       const before = this.facts.slice(
         0,
         this.facts.findIndex(({ says }) => says === "start"),
@@ -232,7 +232,8 @@ class FlagBuilder {
     this.last = who;
     if (event === "fail" || event === "pause") this.mayHaveNewLeader ||= who.includes(this.leader ?? -1);
     if (event === "fail") {
-      // Crash only the servers that are still up. A clause such as `After it crashes` only repeats an earlier crash.
+      // Skip servers that are already down. In the user's text, a clause such as "after it crashes" only repeats an
+      // earlier crash.
       const sids = who.filter((sid) => !isDown(sid));
       if (sids.length === 0) {
         if (fact.isFurther) this.markUnused(fact);
@@ -387,12 +388,15 @@ class FlagBuilder {
     const groups = [...before, ...between, ...after].filter(
       (group, at, all) => group !== "" && all.indexOf(group) === at,
     );
-    // Build the value of `--start`. If the scenario begins with a leader, list only the servers that start late,
-    // because the others are already running.
+    // Return the start order for the `--start` flag. If the scenario begins with a leader, it lists only the servers
+    // that start late, because the others are already running.
     return (this.leader === undefined ? groups : after).join(",") || undefined;
   }
 
-  /** Returns the value for `--zxid` or `--epoch`: one number per server, or one for all. */
+  /**
+   * Converts the zxids or epochs in the user's sentences to the value of `--zxid` or `--epoch`: one number per server,
+   * or one for all.
+   */
   private values(says: "zxid" | "epoch"): string | undefined {
     const facts = this.all(says);
     if (facts.length === 0) return undefined;

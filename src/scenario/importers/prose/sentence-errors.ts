@@ -32,10 +32,11 @@ export function findNotUnderstood(sentences: readonly Sentence[], unused: readon
   const lastQuestion = sentences.findLastIndex(({ parsed }) => parsed.hasQuestion);
   for (const [index, sentence] of sentences.entries()) {
     const { facts, unparsedWords, isUnknownSentence } = sentence.parsed;
-    // Reject an unknown sentence in the middle of the text, because it may describe an event. At the start or the end,
-    // it is probably a title or an instruction.
+    // Reject a sentence that the parser does not understand if it is in the middle of the user's text, where it may
+    // describe an event. At the start or the end, it is probably just a title or an instruction.
     if (isUnknownSentence && firstFact !== -1 && index > firstFact && index < lastQuestion) return sentence;
-    // Ignore a noun such as "the crash" if the text also says that a server crashes. It refers to that same crash.
+    // Find the first word that the parser did not understand. A noun such as "the crash" is allowed if the user's text
+    // also says that a server crashes.
     const gap = unparsedWords.find(({ word }) => word.kind !== "failure" || !hasFailure);
     const offset = gap?.word.at ?? facts.find((fact) => unused.includes(fact))?.at;
     if (offset !== undefined) return fragmentToQuote(sentence, offset);

@@ -71,8 +71,8 @@ const voter =
   /(?<![\p{L}\d])(?:server|node|s|服务器|节点)\s*(\d+)(?=\s*(?:votes?|voted|的?投票|投给?)(?![\p{L}\d]))/giu;
 
 /**
- * Whether the text around the votes may change the scenario. Titles, server names and the number of servers are
- * harmless.
+ * Returns whether the text around a pasted list of votes has information that could change the scenario. Titles, server
+ * names and the number of servers do not count.
  */
 function hasOtherInformation(around: string, sids: readonly string[]): boolean {
   const counted = /(\d+)(\s*(?:[台个個]|servers?\b|nodes?\b|votes?\b))?/gi;
@@ -82,8 +82,7 @@ function hasOtherInformation(around: string, sids: readonly string[]): boolean {
     (of === undefined ? sids.includes(number) : Number(number) === sids.length) ? " " : all,
   );
   const afterFirstVote = others.slice(others.indexOf("\0")).replace(harmlessWords, " ");
-  // Letters used as server names also count as extra information: in `A (7, 1)`, A names the server, so the 7 may not
-  // be a sid.
+  // The last check detects servers that are named with letters, as in the vote `A (7, 1)`. The 7 may then not be a sid.
   return (
     hasSignificantWords(others) ||
     /\p{L}{2}/u.test(afterFirstVote) ||

@@ -47,10 +47,13 @@ export const en = {
   notCompared: "not compared",
   duration,
   voteNotation: (withEpoch: boolean) => `A vote shows the proposed leader as (sid, zxid${withEpoch ? ", epoch" : ""}).`,
-  /** Explains how zxids are written. `hasEpochStart` is true if a vote has a zxid with counter 0, such as 2:0. */
+  /**
+   * The sentence of the animation's legend that explains the zxid notation. `hasEpochStart` adds a note about zxids
+   * with counter 0, such as 2:0.
+   */
   zxidNotation: (hasEpochStart: boolean) =>
     `A zxid is written as epoch:counter.${hasEpochStart ? " Counter 0 marks the start of an epoch, and is not a write." : ""}`,
-  /** Replaces the title of a scenario that the user has changed. */
+  /** The title that the animation shows after the user has edited the scenario. */
   changedRun: "With your changes",
 };
 

@@ -22,7 +22,7 @@ export interface ComparedVote {
   readonly vote: string;
   readonly by: Rule | undefined;
   readonly sign: string;
-  /** The better vote that this vote lost to. Set only if the explanation's sentence has not named that vote yet. */
+  /** The vote that beat this one, as text. Omitted if the sentence being built has already named it. */
   readonly to?: string | undefined;
 }
 
@@ -43,17 +43,16 @@ export interface WinnerNumbers {
 /** The values for the sentence that explains why a server lost the election. */
 export interface LossNumbers {
   readonly loss: Loss;
-  /** The comparison that made the server lose the election, such as "7 < 8". Its own number comes first. */
+  /** The comparison that the server lost, as text such as "7 < 8". The losing server's number comes first. */
   readonly sign: string;
   /**
-   * A vote field in which the losing server was ahead of the winner, such as "sid" if it had a higher sid but a lower
-   * zxid.
+   * The vote field in which the losing server was ahead of the winner. For example, "sid" if it had a higher sid but
+   * lost on zxid.
    */
   readonly ahead: "zxid" | "sid" | undefined;
   readonly votes: Support | undefined;
   /**
-   * Set if the server lost because it was down during the election. Says whether it has restarted since, or was never
-   * started.
+   * For a server that missed the election because it was down: whether it has restarted since, or was never started.
    */
   readonly since: "restarted" | "unstarted" | undefined;
   /** True if the server lost although its vote was better than the winner's. */
@@ -296,10 +295,7 @@ export const en = {
   /** Printed instead of elections that only repeat the previous election in a log. */
   repeated: (times: number, until: string) =>
     times === 1 ? `This repeats once, at ${until}.` : `This repeats ${times} times, until ${until}.`,
-  /**
-   * States that servers become LOOKING. Used if the heading already says why. `epoch` is text such as "election epoch
-   * 2".
-   */
+  /** Says that servers become LOOKING, without giving a reason. `epoch` is text such as "election epoch 2". */
   goesLooking: (sids: readonly number[], epoch: string) =>
     `${servers(sids)} ${pluralForm(sids, "goes", "go")} LOOKING: ${epoch}.`,
   looking: (
@@ -435,8 +431,8 @@ export const en = {
     return `${servers(sids)} ${pluralForm(sids, "counts", "count")} the ${pluralForm(supporters, "vote", "votes")} of ${servers(supporters)} for ${vote}. That is a quorum (${formatSupport(support)}).`;
   },
   /**
-   * Lists all servers that voted for a candidate. This can be more than any one server counted, because each stops at a
-   * quorum.
+   * Says which servers voted for a candidate, and how many votes that makes. The total can exceed any one server's
+   * count, because a server stops counting at a quorum.
    */
   voted: (voters: readonly number[], vote: string, voted: Support) =>
     `${servers(voters)} vote ${vote}. That is ${votes(voted)}${voted.guessed ? "" : `, and a quorum is ${voted.need}`}.`,

@@ -128,7 +128,7 @@ function describeLoss(
 export const en = {
   ...frame,
 
-  // Messages for the opening answer, which says who leads and why.
+  // The following messages begin the short explanation. They say which server leads and why.
   leads: ({ leader, voters, support, hasQuorum, isContested }: Claim<"leads">) => {
     const who = shortServers(voters);
     const count = support.guessed ? "" : ` (${formatSupport(support)})`;
@@ -295,7 +295,7 @@ export const en = {
   // Messages that explain why the other servers did not win.
   loss: describeLoss,
 
-  // Messages for the section "What the trace does not show".
+  // The following message is for the section "What the trace does not show" of the short explanation.
   unknownUntil: (sids: readonly number[], at: string | undefined) =>
     `The state of ${shortServers(sids)} is unknown${at === undefined ? "" : ` before ${at}`}.`,
 };

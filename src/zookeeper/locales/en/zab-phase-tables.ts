@@ -61,7 +61,7 @@ export const en = {
   later: "later",
 
   snapshot: "a snapshot",
-  /** The first of the reasons for a follower's sync mode (DIFF, TRUNC or SNAP): it already has the leader's data. */
+  /** The text for a follower that already has all of the leader's data when it synchronizes. */
   same: "up to date",
   behind: (lacks: number | undefined) => (lacks === undefined ? "lacks transactions" : `lacks ${transactions(lacks)}`),
   newEpochOnly: (zxid: string, lacks: number | undefined) =>
@@ -71,7 +71,10 @@ export const en = {
   otherEpoch: (count: number | undefined) =>
     `has ${writes(count)} that the leader lacks, and the leader has written in a later epoch`,
   tooFar: "too far behind to get transactions one by one",
-  /** The reason for SNAP when the leader has no recent transactions to send. `zxid` is the leader's last zxid. */
+  /**
+   * Explains that a follower gets a full snapshot (SNAP) because the leader has no recent transactions to send. `zxid`
+   * is the leader's last zxid.
+   */
   keepsNone: (zxid: string) => `the leader (zxid ${zxid}) has no recent transactions to send`,
   unknown: "history unknown",
   mode: (mode: string, why: string) => `${mode}, ${why}`,
@@ -106,7 +109,10 @@ export const en = {
     `${namedTransactions(zxids, count)} ${pluralForm(count, "was", "were")} committed but ${are(count)} lost: leader S${leader} serves clients without ${pluralForm(count, "it", "them")}${on.length === 0 ? "" : `. Only ${servers(on)} still ${pluralForm(on, "has", "have")} ${pluralForm(count, "it", "them")}`}.`,
   drops: (sids: readonly number[], zxids: string, mode: string | undefined) =>
     `${servers(sids)} ${pluralForm(sids, "drops", "drop")} ${zxids}${mode === undefined ? "" : ` (${mode})`}.`,
-  /** Marks a zxid that TRUNC removes from the log but leaves in the data tree. */
+  /**
+   * Labels a transaction that the leader's TRUNC command removes from a follower's transaction log, but that stays in
+   * the follower's in-memory data.
+   */
   logOnly: (zxid: string) => `${zxid}, log only`,
   keepsInTree: (sids: readonly number[], zxids: string, count: number) =>
     `${servers(sids)} ${pluralForm(sids, "removes", "remove")} ${zxids} from ${pluralForm(sids, "its log", "their logs")} (TRUNC), but ${pluralForm(sids, "keeps", "keep")} ${pluralForm(count, "it", "them")} in ${pluralForm(sids, "its data tree", "their data trees")}, because the last snapshot contains ${pluralForm(count, "it", "them")}.`,
@@ -141,5 +147,5 @@ export const en = {
     more === 0 ? list(ranges) : `${ranges.join(", ")} and ${more} more`,
 };
 
-/** The phase messages that each language must provide. */
+/** The messages about the Zab phases (discovery, synchronization and broadcast) that each language must provide. */
 export type PhaseMessages = typeof en;

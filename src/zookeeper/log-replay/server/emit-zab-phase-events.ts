@@ -29,16 +29,16 @@ export class PhaseReporter {
     this.#inTree = undefined;
   }
 
-  /** Remembers the zxid up to which the leader synchronizes the server. Later `phase` events include it. */
+  /** Stores the zxid up to which the leader synchronizes this server, for use in later `phase` trace events. */
   sync(zxid: bigint | null): void {
     this.#zxid = zxid ?? undefined;
   }
 
   /**
-   * Records that the server reloaded its snapshot after a TRUNC. The snapshot can bring truncated transactions back
-   * into the data tree (ZKDatabase.truncateLog, ZOOKEEPER-1549).
+   * Records that a follower reloaded its snapshot after truncating its log (TRUNC). This can bring the truncated
+   * transactions back into memory (ZKDatabase.truncateLog, ZOOKEEPER-1549).
    *
-   * @param zxid the last zxid in the reloaded tree
+   * @param zxid the last zxid in the reloaded data
    */
   loaded(zxid: bigint): void {
     if (this.#zxid === undefined || zxid <= this.#zxid) return;
@@ -48,7 +48,8 @@ export class PhaseReporter {
 
   enter(phase: Phase, mode: Mode, leader: number, epoch: number | undefined, t: number): void {
     if (this.#reported.has(phase)) return;
-    // A learner logs the synchronization phase twice. Wait for the second line, which includes DIFF, TRUNC or SNAP.
+    // A follower or observer logs the synchronization phase twice. Skip the first line, which lacks the sync mode
+    // (DIFF, TRUNC or SNAP).
     if (phase === "synchronization" && mode === undefined && leader !== this.#sid) return;
     this.#reported.add(phase);
     const detail = {

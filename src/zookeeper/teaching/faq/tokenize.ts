@@ -45,7 +45,8 @@ function formsOf(word: string): Set<string> {
  * Splits a phrase into tokens, taking the longest known expression at each position. English words also match by stem.
  */
 export function tokenize(phrase: string, dictionary: Dictionary): Token[] {
-  // End every phrase with "?". This lets a dictionary entry such as `for ?` match "for" only as the last word.
+  // Append "?" to the user's question as an end marker. A dictionary entry such as `for ?` then matches "for" only as
+  // the last word.
   const parts = piecesOf(`${phrase.replace(/[\s?？。.!！]+$/, "")} ?`);
   const words: Token[] = [];
   for (let at = 0; at < parts.length; ) {

@@ -35,7 +35,7 @@ export interface RenderedQuestion {
   /** The letter of the right choice. */
   readonly answer: string;
   readonly because?: string;
-  /** The lines of the trace that prove the answer. */
+  /** The numbers of the trace lines that prove the quiz question's answer. */
   readonly lines: readonly number[];
 }
 
@@ -95,7 +95,10 @@ interface Texts {
   readonly text: string;
   readonly choices: readonly string[];
   readonly because: string;
-  /** For each choice, why that vote loses, such as "zxid 8 > 7". Undefined if there is no simple reason. */
+  /**
+   * For each choice of a quiz question, the reason why its vote loses, such as "zxid 8 > 7". Undefined if there is no
+   * simple reason.
+   */
   readonly against?: readonly (string | undefined)[];
 }
 

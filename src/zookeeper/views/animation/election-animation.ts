@@ -130,7 +130,8 @@ function renderAnimationLegend(
 /** Returns the opening scene of the animation. Its caption says which servers lack the leader's data. */
 function buildInitialScene(frame: Frame, row: number, context: SceneContext): PlannedScene {
   const scene = buildLabelScene(frame, row, context);
-  // Do not compare the servers' initial data for real logs, which show a server's zxid only when it votes.
+  // For real logs, return the plain opening scene. A log shows a server's zxid only once it votes, so the initial data
+  // cannot be compared.
   if (context.view.trace.header.source === "log") return scene;
   const moment = { steps: 0 };
   const [leader, rival] = [...frame.cellStates].flatMap(([sid, { kind }]) => (kind === "leads" ? [sid] : []));

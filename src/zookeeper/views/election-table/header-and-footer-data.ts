@@ -59,7 +59,7 @@ export type FooterStatement = Proof &
         readonly kind: "late-votes";
         readonly sids: readonly number[];
         readonly leader: number;
-        /** True if `leader` no longer leads at the end of the trace. */
+        /** True if the leader that the late servers joined no longer leads at the end of the trace. */
         readonly isPast: boolean;
       }
     | ({ readonly kind: "passed-over" } & PassedOver)
@@ -92,8 +92,8 @@ export function findOutcomeStatement(view: ZooKeeperView, chapters: readonly Cha
   const term = terms.findLast(({ sid }) => sid === leader);
   const statement = { kind: "leader", leader, events: sortUnique([term?.began?.line ?? 1, lastLine]) } as const;
   if (outcome.quorum === "missing") {
-    // If the logs show nothing more from the leader, it may have crashed, so the election table's headline must not
-    // call it LEADING.
+    // True if the logs show nothing more from the leader. It may have crashed, so the election table's headline must
+    // not call it LEADING.
     const isSilent = timeline.serverAt(leader, end).kind === "silent";
     return isSilent ? { kind: "deserted", events: statement.events } : { ...statement, how: "without-majority" };
   }
@@ -154,7 +154,8 @@ function findUnsuccessfulVotes(timeline: Timeline, chapters: readonly Chapter[])
   const passedOver: FooterStatement[] = found ? [{ kind: "passed-over", ...found }] : [];
   const late = findLateVotes(timeline, chapters);
   if (!late) return passedOver;
-  // Show both notes ("started late" and "had the better vote") only if they concern different servers or leaders.
+  // Show both notes below the table ("started late" and "had the better vote") if they are about different servers or
+  // leaders. Otherwise one is enough.
   if (!found || !late.sids.includes(found.sid) || found.leader !== late.leader) return [late, ...passedOver];
   return found.why.kind === "late" && found.by === "sid" && late.sids.length > 1 ? [late] : passedOver;
 }
@@ -167,8 +168,8 @@ function findLateVotes(
   timeline: Timeline,
   chapters: readonly Chapter[],
 ): Extract<FooterStatement, { kind: "late-votes" }> | undefined {
-  // Use only the visible table rows in which servers join a leader, so that the note never mentions a vote that the
-  // user cannot see.
+  // Take the election table's rows in which servers join a leader. Only visible rows are used, so that the note about
+  // late votes matches the table.
   const frames = chapters.flatMap((chapter) => chapter.frames).filter(({ cause }) => cause.kind === "joined");
   const elections = [...new Set(frames.flatMap(({ election }) => election ?? []))].filter(isJoinOnly);
   const joins = elections.flatMap(({ votes, decisions, decidedIndex }) =>

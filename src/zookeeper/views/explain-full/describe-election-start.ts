@@ -33,7 +33,7 @@ export function describePartStart(
     const isFirst = !before.some(({ facts: others }) => others.some(({ kind }) => kind === "looking"));
     const paused = voters.filter(({ sid }) => !part.down.includes(sid) && isPaused(sid, [...before, part])).length;
     const upCountText = (isFirst ? words.needed : words.up)(explanation.quorum, running - paused, paused);
-    // Add the sentence about how many servers are up, unless it is empty, as it can be with a hierarchical quorum.
+    // Add the sentence that says how many servers are up. It can be empty if the quorum is hierarchical.
     texts.push(...(upCountText === "" ? [] : [upCountText]), ...epochTexts(part, before, context));
   }
   return texts;
@@ -55,7 +55,8 @@ function lookingTexts(
   before: readonly Part[],
   { words, messages, signs, explanation }: ExplainContext,
 ): string[] {
-  // Explain the term "election epoch" with its synonyms, such as logicalclock, only in the first election.
+  // The other names for "election epoch", such as "n.round in logs". The explanation prints them only for the first
+  // election.
   let synonyms = before.some(({ facts }) => factsOfKind(facts, "looking").length > 0) ? "" : signs.electionEpoch;
   // Group servers by the time at which they became LOOKING, but only in a simulation. Times in real logs never match
   // exactly.

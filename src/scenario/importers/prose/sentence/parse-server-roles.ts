@@ -73,7 +73,7 @@ export function readObserver(state: ParserState): void {
 
 /** Handles the word "follower", as in `the followers crash`. A statement such as `S1 is a follower` is ignored. */
 export function readFollower(state: ParserState): void {
-  // In "S3 crashes, and a follower too", the follower is a second server and not S3.
+  // True if the word "follower" introduces a second server, as in the sentence "S3 crashes, and a follower too".
   const isAnother =
     state.hasPredicate &&
     clauseAround(state.words, state.currentToken).every(({ kind }) => /^(?:follower|fill|also|sign)$/.test(kind)) &&

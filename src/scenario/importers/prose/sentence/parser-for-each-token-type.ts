@@ -78,7 +78,7 @@ export const tokenHandlers: { readonly [kind in TokenKind]?: (state: ParserState
   sid: (state) => readFieldValue(state, "sid"),
   ask: (state) => {
     const before = state.words.slice(0, state.at - 1).findLast(({ kind }) => kind !== "fill");
-    // "Who" after a verb does not ask a question, as in `It learns who leads`.
+    // Do not treat the word "who" as a question if it follows a verb, as in the sentence "It learns who leads".
     if (!state.hasQuestionMark && before?.kind === "word" && /[a-z]s$/.test(before.text)) return;
     finishSubject(state);
     state.markQuestion();
@@ -89,8 +89,8 @@ export const tokenHandlers: { readonly [kind in TokenKind]?: (state: ParserState
   not: readNegation,
   joint: readConjunction,
   talk: (state) => {
-    // Mark a sentence about voting, such as `S3 votes`, as safe to ignore. A sentence with an unknown verb, such as `S3
-    // explodes during the election`, is not safe.
+    // A sentence such as "S3 votes" does not change the scenario, so mark its verb as harmless. Do not do so if it also
+    // has an unknown verb, as in "S3 explodes during the election".
     if (!hasUnknownPredicate(state)) state.hasHarmlessVerb = true;
   },
   up: readStillUp,
@@ -120,7 +120,8 @@ export const tokenHandlers: { readonly [kind in TokenKind]?: (state: ParserState
 function readNegation(state: ParserState): void {
   state.isNegated = true;
   state.negationIndex = state.currentToken;
-  // Some negations are safe to ignore, as in "S1 has no majority" or "there is no data yet".
+  // Take the clause around the word "not", to check whether the parser can ignore the negation, as in "S1 has no
+  // majority".
   const clause = clauseAround(state.words, state.currentToken);
   const isAboutQuorum = clause.some(({ text }) => /majority|quorum|过半|半数|多数/.test(text));
   const isAboutData =

@@ -39,8 +39,8 @@ export type Fact = FactPosition &
         readonly when?: "first" | "last";
       }
     /**
-     * States that servers start. `inOrder` is set if they start one at a time. `when` is set by words such as "first"
-     * in "S3 starts first".
+     * A statement in the user's text that servers start, such as "S3 starts first". `inOrder` is set if they start one
+     * at a time.
      */
     | {
         readonly says: "start";
@@ -53,7 +53,7 @@ export type Fact = FactPosition &
     | { readonly says: "absent"; readonly who: ServerReference }
     /** States which servers are still running, as in "S1 and S2 are left". */
     | { readonly says: "up"; readonly who: ServerReference }
-    /** Compares the servers' data without giving numbers, as in "S2 has newer data". */
+    /** A statement in the user's text that compares the servers' data without numbers, such as "S2 has newer data". */
     | { readonly says: "data"; readonly isEqual?: boolean }
     /**
      * States that the network is split into `sides`. If only one side is given, the other servers form the second.
