@@ -12,8 +12,8 @@ import { alwaysAllowedBytes, exceedsSizeLimit, maxRatio } from "./decompressed-s
 import { formatUnpackCommand, looksLikeGzip } from "./detect-binary-format.ts";
 
 /**
- * This many unpacked bytes go straight to the caller, even from a suspected decompression bomb. Many callers need only
- * the start of a file.
+ * The number of bytes at the start of an unpacked file that are never held back by the decompression bomb check. Many
+ * callers need only the start of a file.
  */
 const unbufferedBytes = 256 << 10;
 const inputBlockBytes = 16 << 10;
@@ -21,9 +21,7 @@ const inputBlockBytes = 16 << 10;
  * How many unpacked bytes of a suspected decompression bomb may wait in memory. If there are more, they are discarded.
  */
 const maxHeldBytes = 16 << 20;
-/**
- * How many compressed bytes are read to detect a decompression bomb. After that, unpacked data is no longer held back.
- */
+/** The decompression bomb check holds back unpacked data only until this many compressed bytes have been read. */
 const bombDetectionBytes = alwaysAllowedBytes / maxRatio;
 
 /**
@@ -76,14 +74,14 @@ export async function* decompressWithLimit(
     } catch (error) {
       if (!(error instanceof BrokenArchiveError)) throw error;
       yield* held;
-      // Report the damaged archive now, unless unpacked data was discarded. In that case, the file is unpacked again
-      // below, so that the caller gets the intact data before the error.
+      // If unpacked data was discarded, do not throw yet. The second pass below delivers the intact data before the
+      // error.
       if (!isDiscarding) throw error;
     }
     yield* held;
     if (!isDiscarding) return;
-    // Unpack the file again from the start. Its data was discarded as a suspected decompression bomb, but the file
-    // turned out to be within the size limit.
+    // The suspected decompression bomb is within the size limit after all. Unpack it again to recover the discarded
+    // data.
     unpackedBytes = 0;
     for await (const chunk of unpack(input.blocks())) {
       input.disableRestart();
@@ -125,7 +123,8 @@ class RestartableInput {
     }
     if (this.#failure) throw this.#failure;
     while (this.#rest.length > 0 || (await this.#fill())) {
-      // Cut compressed input into small blocks. Pass on empty chunks too, because they signal a pause in the input.
+      // Cut compressed input into small blocks, so that a decompression bomb is detected early.
+      // An empty chunk is passed on, because it signals a pause in the input.
       const block = this.isPacked ? this.#rest.subarray(0, inputBlockBytes) : this.#rest;
       this.#rest = this.#rest.subarray(block.length);
       if (this.isPacked !== false && this.#isKeeping) this.#kept.push(new Uint8Array(block));

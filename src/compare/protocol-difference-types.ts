@@ -4,7 +4,7 @@ import type { TwoLeadersUntil } from "./time-with-and-without-leader.ts";
 
 export type Span = readonly [least: number, most: number];
 
-/** A group of protocols that have the same result. `is` holds that result. */
+/** Protocols that gave the same result in `compare`, such as the same leader. The field `is` holds that result. */
 export interface Group<T> {
   readonly protocols: readonly string[];
   readonly is: T;
@@ -30,7 +30,9 @@ export type Difference =
        * The protocols that end with no working leader, grouped by the servers that still consider themselves leader.
        */
       readonly believing: readonly Group<readonly number[]>[];
-      /** The protocols that still have a leader because they use an external ZooKeeper service. */
+      /**
+       * The protocols that still have a leader because their election runs elsewhere, in an external ZooKeeper service.
+       */
       readonly elsewhere: readonly string[];
     }
   /**
@@ -46,8 +48,8 @@ export type Difference =
       readonly shorter: Group<Span> | null;
       readonly longer: Group<Span> | null;
       /**
-       * The protocols that use an external ZooKeeper service but never lost their leader, and so waited for no session
-       * to expire.
+       * The protocols that were spared the wait for a session to expire. They use an external ZooKeeper service, but
+       * never lost their leader.
        */
       readonly spared: readonly string[];
     }
@@ -68,11 +70,14 @@ export type Difference =
       readonly never: readonly string[];
       /** The protocols in which nothing stops the old leader from writing to other systems, such as a database. */
       readonly unguarded: readonly string[];
-      /** The protocols in which the other servers reject the old leader, so only the new one can act. */
+      /**
+       * The protocols in which the other servers refuse an old leader that has been replaced, so only the new leader
+       * can act.
+       */
       readonly refused: readonly string[];
       /**
-       * The protocols in which both leaders keep working (split brain), until a later scenario step or the end of the
-       * run.
+       * The protocols in which both the old and the new leader keep working (split brain). This lasts until a later
+       * scenario step or the end of the run.
        */
       readonly both: readonly string[];
     }
@@ -91,16 +96,13 @@ export type Difference =
       readonly count: number;
       readonly protocols: readonly { readonly protocol: string; readonly leaders: Runs["leaders"] }[];
     }
-  /** The number of possible winners differs: some protocols had only one, and others had several. */
+  /** A `compare` result: in some protocols only `one` server could win the election, and in others `several` could. */
   | {
       readonly kind: "choice";
       readonly one: readonly Group<number>[];
       readonly several: readonly Group<readonly number[]>[];
     }
-  /**
-   * The number of watches that fired in each protocol, highest first. In Curator, each server watches only one other
-   * server, so few watches fire.
-   */
+  /** A `compare` result: the protocols, grouped by how many ZooKeeper watches fired, highest first. */
   | { readonly kind: "watches"; readonly groups: readonly Group<number>[] };
 
 /**

@@ -99,8 +99,8 @@ interface Span {
 }
 
 /**
- * Returns the median duration. The two middle durations are averaged only if both are plain times in ms. Otherwise the
- * longer one is returned.
+ * Returns the median of the durations. If one of the two middle durations is not a time in ms, returns the longer one
+ * instead of their mean.
  */
 function medianSpan(all: readonly Span[]): Span {
   const sorted = [...all].sort(shorterFirst);

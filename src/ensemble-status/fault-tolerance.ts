@@ -7,8 +7,8 @@ import type { QuorumStatus } from "./status-json-types.ts";
 /** Returns how many voters are serving and how many more may fail. The ensemble must have a leader. */
 export function assessQuorum(view: EnsembleView): QuorumStatus {
   const { leader, followers, membership, voters, votersNotAsked } = view;
-  // An upper limit for the leader's follower count: the followers that answered, plus the voters that were not queried.
-  // The leader's own count includes a paused follower for syncLimit ticks.
+  // The leader still counts a paused follower for syncLimit ticks. So limit its count to the followers that answered,
+  // plus the voters that were not queried.
   const maxFollowers = followers.length + votersNotAsked;
   const isKnown = votersNotAsked === 0 || leader?.synced !== undefined;
   const serving = isKnown ? 1 + Math.min(maxFollowers, leader?.synced ?? maxFollowers) : null;

@@ -16,7 +16,9 @@ export interface ResponseError {
    * server's whitelist.
    */
   readonly kind: RequestFailure | "http" | "refused";
-  /** A system error code, an HTTP status, or the start of a malformed response. */
+  /**
+   * Details of the failed status request: a system error code, an HTTP status, or the start of a malformed response.
+   */
   readonly detail: string | null;
 }
 

@@ -17,7 +17,10 @@ export interface Model {
 }
 
 export interface Exploration {
-  /** The number of distinct states. Undefined for random walks, which do not remember states. */
+  /**
+   * The number of distinct states that the model checker visited. Undefined for random walks, which do not remember
+   * states.
+   */
   readonly states?: number;
   /** The number of state transitions that the model checker made. */
   readonly edges: number;

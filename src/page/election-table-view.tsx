@@ -11,7 +11,7 @@ import { useSize } from "./cluster/use-element-size.ts";
 
 /** The maximum number of table cells to draw. Older rows are omitted, to keep long animations fast. */
 const maxCells = 200;
-/** At least this many rows are drawn, even if they exceed `maxCells`. */
+/** The minimum number of election table rows to draw, even if they have more than `maxCells` cells. */
 const minRows = 5;
 
 interface Props {

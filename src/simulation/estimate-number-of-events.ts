@@ -3,8 +3,8 @@ const minSample = 20_000;
 /** Allows for prediction error: a run is refused only if its predicted event count is 5% over the limit. */
 const safetyFactor = 1.05;
 /**
- * The warm-up time before the event rate of a constantly changing cluster is measured, as a multiple of `quietMs`. The
- * measurement lasts at least as long.
+ * If a simulated cluster never settles, its event rate is sampled after this many periods of `quietMs`. The sample
+ * lasts at least as long.
  */
 const quietPeriodsBeforeSampling = 50;
 
@@ -25,8 +25,8 @@ export class WaitForecast {
   /** The time and event count at the cluster's last state change. The event rate is normally measured from there. */
   #sinceLastChange: Sample | undefined;
   /**
-   * The time and event count at the end of the warm-up. The event rate is measured from there if the cluster never
-   * settles, for example because it keeps losing its leader.
+   * The sample (start time and event count) that begins after the simulation's warm-up. It gives the event rate of a
+   * cluster that never settles, for example because it keeps losing its leader.
    */
   #sinceWarmUp: Sample | undefined;
 
@@ -59,8 +59,8 @@ export class WaitForecast {
     const spanMs = nowMs - sample.startMs;
     const counted = count - sample.startCount;
     if (spanMs < minSpanMs || counted < minSample) return false;
-    // Compute the events per ms. `quietMs` is added to the duration because a burst of events would make the rate too
-    // high.
+    // Estimate the events per ms. Adding `quietMs` to the duration keeps a short burst of events from inflating the
+    // rate.
     const rate = counted / (spanMs + this.#quietMs);
     return count + rate * (this.#endMs - nowMs) > safetyFactor * this.#limit;
   }

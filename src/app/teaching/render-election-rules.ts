@@ -38,7 +38,7 @@ export interface RulesDocument extends Partial<RulesData> {
   readonly type: "rules";
   readonly version: 1;
   readonly language: Language;
-  /** The definitions that match the term. */
+  /** The glossary entries that match the term given to `zk-elect rules`. */
   readonly terms?: readonly Entry[];
   /** Common misunderstandings, with their corrections. */
   readonly myths?: readonly (Omit<MythEntry, "id" | "group"> & {
@@ -50,7 +50,9 @@ export interface RulesDocument extends Partial<RulesData> {
    * question.
    */
   readonly counted?: readonly Counted[];
-  /** True if nothing answers the question exactly, so the other fields hold the closest matches. */
+  /**
+   * True if `zk-elect rules` found no exact answer to the user's question. The output then holds the closest matches.
+   */
   readonly nearest?: true;
   /** Up to two other topics that match the user's question, best match first. */
   readonly related?: readonly RelatedEntry[];

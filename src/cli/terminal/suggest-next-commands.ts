@@ -21,7 +21,7 @@ export interface ElectionEnding {
   readonly leader: number | null;
   /** The running voter with the highest sid, if it lost the election. Many users expect it to win. */
   readonly highestLoser: number | undefined;
-  /** The highest sid among the voters that are down. */
+  /** The highest sid among the voting servers that are down at the end of the run. */
   readonly highestDownVoter: number | undefined;
 }
 
@@ -57,10 +57,7 @@ interface SimulateOutputInfo {
   readonly isZooKeeper: boolean;
   /** Whether the output of `simulate` already lists every message between the servers, as with `--messages`. */
   readonly messages: boolean;
-  /**
-   * The cluster of the default example, if `simulate` ran without arguments. A hint shows the flags that build this
-   * cluster.
-   */
+  /** The default example's cluster, if `simulate` ran without arguments. It is used to suggest the equivalent flags. */
   readonly fromFlags: Cluster | undefined;
 }
 

@@ -34,8 +34,8 @@ export function classifyPacketLengths({ tallies }: Facts): Finding[] {
     ...groupBy(foreign, ({ speaks, tally }) => `${speaks} ${tally.signature}`).map((group) => {
       const tallies = group.map(({ tally }) => tally);
       const clients = [...new Set(tallies.flatMap(({ args }) => args["client"] ?? []))];
-      // One stray packet of text is reported as a note, not a warning. It may be part of a client request that a leader
-      // change interrupted.
+      // A single unexpected packet of text may be just the rest of a client request that a leader change interrupted.
+      // Report it as a note instead of a warning.
       const isStray = group[0].speaks === "text" && tallies.every(({ count }) => count === 1) && tallies.length === 1;
       return findingFromLogs(isStray ? "note" : "warning", sidsOf(tallies), tallies, {
         kind: "other-protocol",

@@ -22,8 +22,8 @@ export function markRestarted(findings: readonly Finding[], facts: Facts, rules:
 const servingMode = /^(?:leader|follower|observer|standalone)$/;
 
 export function markByLaterStatus(findings: readonly Finding[], { answers }: Facts, rules: RuleSet): Finding[] {
-  // Collect the status responses of servers that are serving. Except for a standalone server, a response needs a host
-  // name, or it could be from any server.
+  // Collect the status responses that show a serving server. An ensemble member's response counts only if it names its
+  // host.
   const serving = answers.filter(({ mode, host }) => servingMode.test(mode) && (host !== "" || mode === "standalone"));
   return findings.map((finding) => {
     if (finding.severity === "note" || !rules.recoversBy(finding, "later-status")) return finding;
@@ -49,8 +49,8 @@ export function markServingAtEnd(findings: readonly Finding[], facts: Facts, rul
 }
 
 /**
- * The size of the smallest ensemble. If a finding names no servers, this many must report a healthy status before the
- * fault counts as over.
+ * The number of servers in the smallest ensemble. A fault that names no servers counts as over once this many report a
+ * healthy status.
  */
 const smallestEnsemble = 3;
 
@@ -62,7 +62,7 @@ export function markByClosingStatus(findings: readonly Finding[], facts: Facts, 
     if (finding.severity === "note" || !rules.recoversBy(finding, "closing-status")) return finding;
     const affected = new Set([...rules.involved(finding), ...rules.absent(finding)]);
     const unanswered = [...affected].filter((sid) => !responses.some((response) => response.sid === sid)).length;
-    // Keep the finding's severity unless every affected server has reported a healthy status.
+    // The fault is not over until every affected server has reported a healthy status.
     if (unanswered > unidentified || (affected.size === 0 && responses.length < smallestEnsemble)) return finding;
     return { ...finding, severity: "note", past: true };
   });

@@ -24,8 +24,8 @@ export function mergeLogsWithFiles(findings: readonly Finding[], rules: RuleSet)
     for (const one of same) absorbed.add(one);
     const sids = sortUnique(new Set([logged, ...same].flatMap((one) => one.sids)));
     const evidence = [...same.flatMap((one) => one.evidence).slice(0, 3), ...logged.evidence].slice(0, 4);
-    // Combine the fields of the findings from files and from the log. Some details, such as the names of empty
-    // transaction logs, come only from files.
+    // Merge the findings from files and from the log into one object. Only the files give some details, such as the
+    // names of empty transaction logs.
     const parts: readonly object[] = [...same, logged, { sids, evidence }];
     return Object.assign({}, ...parts) as Finding;
   });

@@ -105,8 +105,8 @@ export class ConfigStore {
   }
 
   /**
-   * The variables, scripts and mounted files that containers use but the input lacks, so that they cannot be checked.
-   * Any zoo.cfg in the input stands in for a mounted one.
+   * The variables, scripts and mounted files that `diagnose` could not check, because containers use them but the input
+   * lacks them. A mounted zoo.cfg is not listed if the input has a plain zoo.cfg.
    */
   get unchecked(): Unevaluated[] {
     const hasPlainConfig = this.configs.some(({ origin }) => origin === undefined);
@@ -124,7 +124,7 @@ export class ConfigStore {
     this.dataFiles.push(data);
   }
 
-  /** The members according to the configurations added so far. */
+  /** The ensemble's members, from the newest member list in the configuration files read so far. */
   get configuredMembers(): Member[] {
     const list = findLatestMemberList(this.configs);
     return list ? membersOf(list) : [];

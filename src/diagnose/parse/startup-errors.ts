@@ -60,7 +60,8 @@ const settings: readonly (readonly [SettingProblem, RegExp])[] = [
   ["dynamic", / must be in a separate dynamic config file/],
   ["line", /\bdoes not have the form /],
   ["number", /^For input string: "/],
-  // Thrown by QuorumPeerConfig.parseDynamicConfig, or by parseProperties before 3.5.
+  // The configuration has observers but too few voters (QuorumPeerConfig.parseDynamicConfig, or parseProperties before
+  // 3.5).
   ["voters", /^Observers w\/o (?:quorum|participants)/],
   ["nobody", /number of participants should be/],
 ];

@@ -4,7 +4,7 @@ import { sortUnique } from "../../trace/cluster/sort-server-ids.ts";
 import type { Diagnosis } from "../model/diagnosis.ts";
 import { groupsToArguments } from "../parse/assign-files-to-ensembles-by-name.ts";
 
-/** The value of `service` when several ensembles are combined, because they have no single leader. */
+/** Empty leader information for a report that combines several ensembles, which have no single leader. */
 const noLeadership = {
   leader: null,
   elected: null,

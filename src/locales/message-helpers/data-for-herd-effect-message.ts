@@ -1,9 +1,9 @@
 import type { Group } from "../../compare/protocol-difference-types.ts";
 
 /**
- * Splits protocols by which znode their servers watch:
+ * Splits the compared protocols into two lists, by how their servers use ZooKeeper watches:
  * - `herd`: all servers watch the same znode.
- * - `line`: the servers form a queue, and each watches only the server ahead of it.
+ * - `line`: each server watches only the one ahead of it in a queue.
  *
  * @param groups the protocols, grouped by how many watches they trigger, with the fewest last
  */

@@ -43,8 +43,7 @@ export interface ReadOptions {
   /** The sid to use for log records whose server cannot be identified. If omitted, such records are dropped. */
   readonly unnamed?: number;
   /**
-   * If true and a log's server is unknown, assume the sender of the first logged vote. A server normally receives its
-   * own vote first.
+   * Whether to identify an unknown server by the first vote in its log. A server normally receives its own vote first.
    */
   readonly takesOwnVote?: boolean;
   /** True if the server numbers in file names start at 0, as in `zk-0.log`. By default, they start at 1. */
@@ -116,12 +115,12 @@ const kindsWithException: ReadonlySet<Entry["kind"]> = new Set(["left", "exit", 
 /** The failure messages that normally have no timestamp, because they come from a script, the JVM or a stack trace. */
 const untimedSignatures: ReadonlySet<string> = new Set(["caused-by", "script-failed", "no-jvm"]);
 
-/** The raw text of a line, with access to its neighbours. */
+/** The unparsed text of a log line, with functions that read the lines before and after it. */
 type RawLine = Pick<FoundLine, "text" | "ended" | "before" | "after" | "mayHaveException">;
 
 /**
- * Stands in for the surrounding lines of a log message that has none. Used if line breaks were lost: a stack trace
- * below the joined line belongs only to its last message.
+ * Accessors for a log message that has no lines before or after it. They are used if several messages were joined into
+ * one line, because a stack trace below that line belongs only to the last message.
  */
 const noNeighbouringLines = {
   ended: true,
@@ -147,8 +146,8 @@ class LogReader {
   private readonly noTime: LineTime;
   private readonly warnings = new WarningCollector();
   /**
-   * The places where the log's timestamps jump backwards, each with the servers that wrote the lines before (`known`)
-   * and after (`server`) the jump.
+   * The log lines at which the timestamp jumps backwards. `known` is the server that logged before the jump, and
+   * `server` is the one after it.
    */
   private readonly backwardJumps: { known: LoggingServer; server: LoggingServer; line: number; backMs: number }[] = [];
 
@@ -181,8 +180,8 @@ class LogReader {
 
   end(): void {
     this.scanner.end();
-    // Detects a `server.N=` line or a server state without a timestamp. Input with only such lines, or only a client's
-    // stack trace, is not a server log and is discarded.
+    // A table of `server.N=` lines or server states has no timestamps. Discard input that is only such a table, or only
+    // a client's stack trace: it is not a server log.
     const isTable = ({ entry, time }: PendingRecord) => (entry.kind === "member" || entry.kind === "state") && !time;
     if (this.held.length === this.found && (this.held.every(isTable) || this.held.every(isGenericCausedBy))) {
       [this.held, this.found] = [[], 0];
@@ -272,7 +271,8 @@ class LogReader {
       this.warnings.count(isMessagePrefix(line.message) ? "half-line" : "unknown-notification", number);
     }
     for (let count = 1; below && count <= maxLookaheadLines; count++) {
-      // A stack trace stored inside this log line may contain known messages, such as "Caused by".
+      // Parse each line of a stack trace that is embedded in this log line. It may have known messages, such as "Caused
+      // by".
       const { entry: nestedEntry } = this.lines.read(sanitizeLine(below(count) ?? ""));
       if (nestedEntry) this.held.push({ server, line: number, time, entry: nestedEntry, cause: undefined });
     }
@@ -304,8 +304,8 @@ class LogReader {
   }
 
   /**
-   * Returns a placeholder server and the last known time for an exception line in a log that was piped through `sort`.
-   * Sorting separates the exception from the message that identifies its server.
+   * Returns a placeholder server and the last known time, for an exception whose server is unknown. This happens in a
+   * log that was piped through `sort`, which separates exceptions from their messages.
    */
   private placeholderServerAndTime(line: Line): Pick<PendingRecord, "server" | "time"> {
     return { server: this.attribution.placeholderServer(), time: this.attribution.serverOfLine(line).last };
@@ -398,8 +398,8 @@ function isInSortedExceptions(text: string, next: string | undefined): boolean {
 }
 
 /**
- * Returns whether a log record is a "Caused by" line that a client could print too. Only a ConfigException must come
- * from a server.
+ * Returns whether a log record is a "Caused by" line that could come from a client as well as a server. That is true
+ * for every exception except ConfigException.
  */
 function isGenericCausedBy({ entry }: PendingRecord): boolean {
   if (entry.kind !== "failure" || entry.signature !== "caused-by") return false;

@@ -1,4 +1,4 @@
-/** Searches a log for many keywords at once. For speed, it skips ahead and checks only four bytes at each stop. */
+/** Fast search for many keywords at once in the bytes of a log. */
 
 /**
  * Finds all occurrences of a set of keywords before offset `end`.

@@ -20,7 +20,7 @@ interface Props {
   /** The animation scene whose server states are shown. While votes are still moving, this is the previous scene. */
   readonly shown: Scene;
   readonly messages: PageMessages;
-  /** The selected servers, given by their column indexes in the election table. */
+  /** The servers that are selected in the cluster drawing. Each is given as its column index in the election table. */
   readonly marked: readonly number[];
   readonly canPick: (column: number) => boolean;
   readonly onPick: (column: number) => void;

@@ -63,7 +63,7 @@ export type ShortFactMessages<F extends Fact> = {
   readonly [K in F["kind"]]?: (fact: Extract<F, { kind: K }>, isNew: (rule: string) => boolean) => string | undefined;
 };
 
-/** One sentence that applies to several servers. */
+/** One sentence of an explanation (`text`) that applies to a group of servers (`sids`). */
 export interface ServerGroupFact {
   readonly sids: readonly number[];
   readonly text: string;

@@ -19,10 +19,13 @@ interface PartDocument<F extends Fact> {
   readonly step: { readonly index: number; readonly action: StepAction } | null;
   /** Time at which the section's scenario step starts, in ms since the first event of the trace. */
   readonly start?: number;
-  /** The heading of this explanation section, as a language-neutral object whose `kind` selects the text. */
+  /**
+   * The heading of this explanation section. It is an object that can be printed in any language: `kind` selects the
+   * message.
+   */
   readonly heading: F;
   readonly facts: readonly (FactWithLines<F> & {
-    /** A label that is printed before the sentence, such as a sid or a partition name. */
+    /** A label printed before this sentence of the explanation, such as a sid or a Kafka partition name. */
     readonly label?: string;
   })[];
 }
@@ -46,8 +49,8 @@ interface BriefDocument<F extends Fact> extends Envelope {
   /** The main answer: which server leads and by which rule, or why there is no leader. */
   readonly answer: FactWithLines<F>;
   /**
-   * What the explanation cannot know: one entry if the trace is cut off after `line`, its last usable line. Otherwise
-   * empty.
+   * Gaps in the explanation. If the trace is truncated, there is one entry, whose `line` is the last usable trace line.
+   * Otherwise the list is empty.
    */
   readonly unknown: readonly { readonly kind: "cut"; readonly line: number }[];
   /** The leader that the scenario expects, and whether the expectation was met. */

@@ -56,10 +56,13 @@ export function normalizeServers(
 
 interface Defaults {
   epoch: number | undefined;
-  /** The minimum for a server's epoch if the scenario gives no epoch, so that it is taken from the zxid. */
+  /**
+   * The lowest default epoch. If the scenario gives a server no epoch, it gets the epoch of its zxid, but at least this
+   * value.
+   */
   minEpoch: number;
   electionEpoch: number;
-  /** The default weight of a server that is in a group. */
+  /** The default voting weight of a server that belongs to a quorum group (`group.N`). */
   weight?: number;
 }
 

@@ -28,7 +28,6 @@ export function findMissingServers(
   if (!isTable || leader !== null || !startsAllServers || sids.length < 2) return undefined;
   const [lowestSid = 0, highestSid = 0] = [sids[0], sids.at(-1)];
   const of = highestSid % 2 === 0 ? highestSid + 1 : highestSid;
-  // Report missing servers only if the sids start at 1 or higher, and the table lists a majority of the guessed
-  // ensemble.
+  // `of` is the guessed ensemble size. Trust it only if the user's table lists a majority of it and has no sid 0.
   return lowestSid > 0 && of > sids.length && sids.length * 2 > of ? { sids, of } : undefined;
 }

@@ -12,7 +12,7 @@ export function encodeLine(line: TraceLine | AnyLine): string {
 
 /** Converts a trace line of any protocol into plain JSON data, with zxids as `"0x…"`. */
 export function toJson(line: TraceLine | AnyLine): object {
-  // A fast path for the most common ZooKeeper events. It is twice as fast as the generic conversion.
+  // Convert the most common ZooKeeper events field by field, which is twice as fast as the generic `zxidsToHex`.
   const event = line as TraceEvent;
   switch (event.type) {
     case "vote":

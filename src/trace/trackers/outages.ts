@@ -36,10 +36,10 @@ export interface Outage {
    */
   readonly endedBy: number | null;
   /**
-   * The scenario step, such as a restart, that ended the outage, and the ms from that step until recovery.
+   * The scenario step that ended the outage, such as a restart, and the ms from that step until recovery.
    *
-   * Absent if the cluster recovered by itself, or if a `wait` step gave the outage its length. Without a `wait` step,
-   * the time before the repair is arbitrary.
+   * Absent if the cluster recovered by itself, or if a `wait` step ran during the outage. If present, the time before
+   * this step is arbitrary, because the scenario does not specify it.
    */
   readonly revival?: RecoveryStep;
   /** The first phase of the outage: the ms until some server noticed the failure and started an election. */
@@ -51,8 +51,9 @@ export interface Outage {
   /** The ms wasted on leaders that were elected but never served clients. */
   readonly vainMs: number;
   /**
-   * The ms of voting until the new leader had a quorum. Two phases follow: the wait for a better vote (`waitMs`), and
-   * the time until the leader serves clients (`servingMs`).
+   * The part of the outage, in ms, that was spent voting until the new leader had a quorum.
+   * It is followed by the wait for a better vote (`waitMs`), and the time until the leader serves clients
+   * (`servingMs`).
    */
   readonly votesMs: number;
   readonly waitMs: number;
@@ -144,7 +145,7 @@ export class OutageTracker {
   }
 
   add(event: TraceEvent): void {
-    // Outages are measured without message and timeout events, so that the result is the same if a caller omits them.
+    // Ignore message and timeout events, so that a trace without them gives the same outages.
     const { type } = event;
     if (type === "send" || type === "receive" || type === "timeout") return;
     const { t } = event;
@@ -195,15 +196,16 @@ export class OutageTracker {
     this.#following.delete(sid);
     this.#serving.delete(sid);
     this.#electionProgress.delete(sid);
-    // A leader that gives up with "quorum-never" never served clients, even if it seemed to when the log began.
+    // The reason "quorum-never" proves that this leader never served clients, even if the start of the log suggested
+    // so.
     if (reason === "quorum-never" && sid === this.#servingLeader) this.#servingLeader = undefined;
     const { now } = this.#clock;
     if (to === "LOOKING") this.#noticed ??= { at: now, reason };
     const choice = this.#choices.get(sid);
     if (choice === undefined) return;
     this.#choices.delete(sid);
-    // Count a failed leader only once, although each of its followers gives up separately. The leader's own timeout
-    // ("quorum-never") is always recorded, because it can come much later.
+    // Each follower of a failed leader gives up separately, so count only the first. Always record the leader's own
+    // timeout ("quorum-never"), which can come much later.
     if (this.#failedChoices.has(choice) && reason !== "quorum-never") return;
     this.#failedChoices.add(choice);
     this.#failureTimes.push(now);
@@ -214,7 +216,7 @@ export class OutageTracker {
   }
 
   #handleDecision({ sid, leader, via, t, electionEpoch }: DecideEvent): void {
-    // If no leader is serving, check for the end of the outage. A server's choice of leader never starts an outage.
+    // A server's choice of leader can end an outage but never start one. So check again only if no leader is serving.
     if (this.#servingLeader === undefined) this.#changed = true;
     this.#following.set(sid, leader);
     if (via !== "quorum") return;
@@ -272,8 +274,7 @@ export class OutageTracker {
     ];
     const step = this.#needsScenarioStep ? this.#step : undefined;
     const recoveryStep = this.#hadWaitStep ? undefined : step;
-    // `at` advances through `phaseEndTimes` to give the duration of each phase of the outage. A phase that did not
-    // occur has length 0.
+    // Measure each phase of the outage from the end of the previous phase (`at`). A skipped phase has length 0.
     let { at } = recoveryStep ?? outageStart;
     const [noticedMs = 0, tooFewMs = 0, vainMs = 0, votesMs = 0, waitMs = 0] = phaseEndTimes.map((moment = at) => {
       const begun = at;

@@ -36,7 +36,7 @@ export class Explainer {
 
   /** Processes the next trace event. `line` is its line number in the trace, where the header is line 1. */
   add(event: TraceEvent, line: number): void {
-    // `claimed` means that a second process with the same sid received this notification. Skip it.
+    // Skip a notification that was received by a second process with the same sid (`claimed`).
     if (event.type === "receive" && event.claimed) return;
     this.#notes.add(event, line);
     this.#conclusion.add(event, line);

@@ -14,11 +14,14 @@ export type CastFact = InitialVoteFact | VoteChangedFact | ElectionJoinedFact;
 
 /** What one server did at the point where two runs first differ. */
 export type ServerAction =
-  /** The server cast this vote. */
+  /** The server cast a vote at the point where two runs first differ. */
   | { readonly kind: "voted"; readonly fact: CastFact }
   /** The server chose a leader. */
   | { readonly kind: "settled"; readonly fact: DecidedFact | JoinedFact }
-  /** The server neither voted nor decided. `vote` is the sid that it last voted for, or null. */
+  /**
+   * The server neither voted nor decided at the point where two runs first differ. `vote` is the sid that it last voted
+   * for, or null.
+   */
   | { readonly kind: "nothing"; readonly vote: number | null; readonly down: boolean };
 
 /** The first point at which two runs differ. */
@@ -26,8 +29,8 @@ export type FirstDivergence =
   | {
       readonly kind: "server";
       /**
-       * The section of each run's explanation (`parts[].number`) in which the runs differ. Null for a run that has no
-       * such section.
+       * For each of the two runs, the number of the explanation section (`parts[].number`) in which they first differ.
+       * Null for a run that has no such section.
        */
       readonly parts: readonly [number | null, number | null];
       /** The election round of the first vote that differs between the two runs; null if only the decisions differ. */
@@ -104,7 +107,8 @@ function downAfter(part: Part | undefined, before: Part | undefined): readonly n
 }
 
 /**
- * Returns which of two compared runs has an extra scenario step at this point, judging by the next step of each run.
+ * Returns which of two compared runs has a scenario step that the other run lacks, or undefined if that is unclear.
+ * Each argument holds the current and the next step of one run.
  */
 function findExtraPart(
   [one, nextOne]: readonly Part[],
@@ -137,7 +141,7 @@ interface Act {
   readonly action: ServerAction;
 }
 
-/** Extracts the value to compare from a vote or decision, such as the chosen leader. */
+/** A function that picks the value by which two runs are compared, such as the leader named in a vote or decision. */
 type ComparedValue = (act: Act) => string | number | null;
 
 const chosenLeader: ComparedValue = ({ leader }) => leader;
@@ -244,8 +248,8 @@ function earlier(one: Act | undefined, other: Act | undefined): Act | undefined 
 }
 
 /**
- * Describes a server that neither voted nor decided at time `t` in one of two compared runs. Gives its last vote, and
- * whether it was down.
+ * Returns the last vote of a server that took no action at time `t`, and whether it was down. `side` selects one of the
+ * two compared runs.
  */
 function describeInaction(sid: number, t: number, { parts, down }: Pair, side: 0 | 1, votes: ActsOf): ServerAction {
   const part = parts[side];

@@ -24,8 +24,8 @@ export type FaultKind = (typeof faultKinds)[number];
 export interface CheckBounds {
   readonly wait: WaitRule;
   /**
-   * The maximum number of slow one-way connections, which may delay their messages. If present, all other messages
-   * arrive in a fixed order, before any timer expires.
+   * The maximum number of one-way connections on which `check` may delay messages. If this limit is set, all other
+   * messages arrive in a fixed order, before any timer expires.
    */
   readonly slow?: number;
   /** The maximum number of lost messages, resend timeouts and crashes in one run. */
@@ -36,7 +36,10 @@ export interface CheckBounds {
 export type CheckAction =
   /** The oldest message from server `from` to server `sid` arrives, or is lost. */
   | { readonly kind: "deliver" | "loss"; readonly sid: number; readonly from: number }
-  /** `decide`: the server's wait for a better vote ends. `timeout`: it has no quorum, and sends its vote again. */
+  /**
+   * A server crashes, restarts, or reaches a timeout. With `decide`, its wait for a better vote ends. With `timeout`,
+   * it has no quorum and sends its vote again.
+   */
   | { readonly kind: "decide" | "timeout" | "crash" | "restart"; readonly sid: number };
 
 export interface CheckViolation {
@@ -47,7 +50,7 @@ export interface CheckViolation {
    */
   readonly steps: number;
   readonly actions: readonly CheckAction[];
-  /** The servers that have decided after these actions, with the leader that each has chosen. */
+  /** The servers that have chosen a leader at the end of the violating run, each with its choice. */
   readonly decisions: readonly { readonly sid: number; readonly leader: number }[];
 }
 
@@ -56,7 +59,7 @@ export interface CheckDocument {
   readonly version: 1;
   /** The scenario step whose election was checked. The first step is 1. */
   readonly step: number;
-  /** The voters that take part: those that are running and not paused. */
+  /** The sids of the voters in the checked election: those that are running and not paused. */
   readonly voters: readonly number[];
   readonly bounds: CheckBounds;
   /** The properties that were checked. */
@@ -69,7 +72,7 @@ export interface CheckDocument {
   readonly seed?: number;
   /** The number of state transitions that the check tried. */
   readonly edges: number;
-  /** The depth that the search reached: the number of actions from the initial state. */
+  /** The depth that `check` reached, as the number of actions from the initial state. */
   readonly depth: number;
   /** True if every state within the bounds was visited. If false, the check may have missed violations. */
   readonly complete: boolean;

@@ -23,7 +23,7 @@ function historyOf(server: Disk, common: TransactionLog, commitLogCount: number)
   const { zxid, epoch, acceptedEpoch } = server;
   const snapshot = server.snapshot ?? impliedSnapshot(server);
   const log = server.log ? appendToLog(logUpTo(common, beforeLog(server)), runsOf(server.log)) : logUpTo(common, zxid);
-  // Find the first transactions after the snapshot, because ZooKeeper starts a new transaction log file there.
+  // ZooKeeper starts a new transaction log file after a snapshot. Find the transactions with which that file begins.
   const [newest] = logAfter(log, snapshot);
   const [oldest] = log;
   const begins = [oldest, newest].flatMap((run) => run?.first ?? []);

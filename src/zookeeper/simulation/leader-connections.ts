@@ -310,7 +310,7 @@ export class LeaderConnections {
         leadership.givesUpAt = Number.POSITIVE_INFINITY;
         return undefined;
       }
-      // A leader notices the loss of its quorum only at its next periodic check. Set it to give up then.
+      // A leader notices a lost quorum only at its next periodic check, so schedule it to step down then.
       if (leadership.givesUpAt === Number.POSITIVE_INFINITY) {
         leadership.givesUpAt = this.#limits.nextQuorumCheck(leadership, this.#clock.now);
       }

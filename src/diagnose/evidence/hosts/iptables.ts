@@ -5,7 +5,7 @@ interface Rule {
   readonly target: string;
   /** The destination port ranges of the rule, or undefined if it applies to all ports. */
   readonly ports: readonly (readonly [from: number, to: number])[] | undefined;
-  /** Whether the rule applies only to some hosts or interfaces. */
+  /** Whether this iptables rule applies only to some hosts or network interfaces. */
   readonly isPartial: boolean;
 }
 
@@ -105,7 +105,7 @@ function evaluateChain(port: number, chains: ReadonlyMap<string, Chain>, name: s
       return "shut";
     }
     if (target === "RETURN") {
-      // This iptables RETURN rule applies only to some hosts, which may or may not include the other ZooKeeper servers.
+      // A RETURN rule for only some hosts may or may not cover the other ZooKeeper servers, so the result is unknown.
       if (isPartial) return "unsure";
       break;
     }

@@ -10,7 +10,7 @@ type Event = "stops" | "serves" | "down" | "list" | "other";
 export interface SupervisorReport {
   readonly by: Supervisor;
   readonly event: Event;
-  /** The file and host that this log line comes from. One input may contain the logs of several hosts. */
+  /** The file and host that a supervisor's log line comes from. One input may contain the logs of several hosts. */
   readonly log: LineContext;
   /** The new server list if Exhibitor announces a change, and otherwise "". */
   readonly list: string;

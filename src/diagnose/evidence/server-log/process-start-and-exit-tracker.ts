@@ -64,7 +64,7 @@ interface PendingError {
   readonly signature: string;
   readonly errorLine: Evidence;
   reason: string | null;
-  /** The later log lines that repeat this error. They show that the server process was still running. */
+  /** The later log lines in which the server repeats the same fatal error, which shows that it was still running. */
   repeats?: Occurrence;
   /**
    * Whether the server has become a leader or follower since the error. A new role starts new request threads, so the
@@ -86,7 +86,7 @@ export class ProcessTracker {
    * file.
    */
   overlappingStarts: readonly Evidence[] = [];
-  /** The shortest time, in ms, for which two server processes in this log ran at once. */
+  /** The shortest overlap, in ms, between two server processes that wrote to this log at the same time. */
   shortestOverlapMs = 0;
   #start: Evidence | undefined;
   #latestMs = Number.NEGATIVE_INFINITY;
@@ -158,7 +158,7 @@ export class ProcessTracker {
   /** Called when the server leads or follows successfully. Marks its earlier errors as resolved. */
   #recordServing(): void {
     const pending = this.#pending;
-    // Restarting a thread does not fix a disk error or a lack of memory, so the server has not recovered from those.
+    // Disk errors and out-of-memory errors are lasting: restarting a thread does not fix them.
     const isLasting = classifyDiskError(pending?.reason ?? "") || /OutOfMemoryError/.test(pending?.reason ?? "");
     if (pending?.signature === "cannot-go-on" && pending.hasNewRole && !isLasting) {
       const end = this.#recordEnd(null, pending.errorLine);
@@ -200,8 +200,7 @@ export class ProcessTracker {
   }
 
   #recordExit(code: number | null, evidence: Evidence): void {
-    // Record a non-zero exit code as a failure. Any other exit is a failure only if the server logged a fatal error
-    // first.
+    // An exit is a failure if its code is not zero, or if the server logged a fatal error first.
     if (code !== null && code !== 0) this.#recordEnd(code, evidence);
     else if (this.#pending) this.#recordEnd(null, evidence);
     else if (!this.hasExited) this.#isLastExitExplained = false;
@@ -233,10 +232,10 @@ export class ProcessTracker {
       // exception.
       this.#pending = { signature: "invalid-config", errorLine: evidenceOf(record), reason: args["cause"] ?? null };
     } else if (signature === "caused-by" && this.#configWarning && informativeReason(args["cause"] ?? null) === null) {
-      // Ignore this "Caused by" line, because the earlier warning in `#configWarning` explains the error better.
+      // This "Caused by" line is uninformative, so keep the earlier configuration warning as the error's reason.
     } else if (signature === "caused-by") {
-      // Use the "Caused by" line as the reason. But if Java could not start, Java's own message is clearer than
-      // ClassNotFoundException.
+      // Take the error's reason from the "Caused by" line. If the JVM could not start, keep its own message, which is
+      // clearer than ClassNotFoundException.
       if (this.#pending?.reason && !(this.#pending.signature === "no-jvm" && /ClassNotFound/.test(args["cause"] ?? "")))
         this.#pending.reason = args["cause"] ?? this.#pending.reason;
     } else if (
@@ -253,11 +252,11 @@ export class ProcessTracker {
       const before = reason === null ? this.#pending : undefined;
       const hasEarlierSpecificReason =
         signature === "invalid-config" && before?.reason && !genericError.test(before.reason);
-      // Choose the log line to quote for this error. Prefer an earlier line that gives the reason.
+      // Choose the log line that the report quotes. For "Invalid config", an earlier line may give a better reason.
       const quotedLine = (hint ?? (hasEarlierSpecificReason ? before : undefined))?.errorLine ?? evidenceOf(record);
       // If an OutOfMemoryError follows another fatal error, treat it as the reason for that error.
       if (signature === "out-of-memory" && this.#pending) this.#pending.reason = reason;
-      // The start script could not write a file. Ignore later errors, because they only result from that failure.
+      // If the start script failed with a disk error, ignore later errors, which are only its consequences.
       else if (this.#pending?.signature === "script-failed" && classifyDiskError(this.#pending.reason ?? "")) return;
       // Do not replace a specific startup error with a generic one such as "FAILED TO START".
       else if (launchErrors.has(this.#pending?.signature ?? "") && genericError.test(reason ?? "")) return;
@@ -277,7 +276,8 @@ export class ProcessTracker {
 
   #recordEnd(code: number | null, evidence: Evidence): ProcessEnd | undefined {
     const { signature = "", errorLine = null, reason = null, repeats } = this.#pending ?? {};
-    // Remove zxids from the key, so that repeats of one error are counted together.
+    // Group the server's exits by error. Hexadecimal numbers such as zxids are removed, because they vary between
+    // repeats.
     const key = JSON.stringify([signature, (reason ?? errorLine?.text)?.replace(/0x[0-9a-f]+/g, "0x")]);
     const known = this.ends.get(key);
     this.#pending = undefined;

@@ -22,8 +22,8 @@ export class UptimeTracker {
   add({ entry, ms }: LogRecord): void {
     const pause = { from: this.#lastMs, to: ms };
     if (entry.kind === "start") {
-      // If the restart was inferred from votes instead of logged, the downtime is the gap in the log before the last
-      // "LOOKING" line.
+      // A restart that was inferred from votes has no log line. Assume that the server was down during the gap in the
+      // log before the last "LOOKING" line.
       const downtime = entry.isInferred ? (this.#pauseBeforeLooking ?? pause) : pause;
       if (downtime.to > downtime.from && this.#downtimes.length < maxDowntimes) this.#downtimes.push(downtime);
     }

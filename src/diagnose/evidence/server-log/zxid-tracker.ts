@@ -32,9 +32,7 @@ export interface TruncationRemnant {
 export interface OverwrittenData {
   readonly lostZxid: LoggedZxid;
   readonly leader: number;
-  /**
-   * The zxid of the leader whose data replaced the server's data. Its evidence is the log line of that synchronization.
-   */
+  /** The zxid of the leader that overwrote the server's data, with the log line of that synchronization. */
   readonly leaderZxid: LoggedZxid;
   /** Whether the server truncated its transaction log. */
   readonly wasTruncated: boolean;
@@ -120,8 +118,7 @@ export class ZxidTracker {
       leaderZxid: { zxid: leaderVote.zxid, evidence },
       wasTruncated: mode === "TRUNC",
     };
-    // Check that the server's data is older than this leader's election. Newer data came from the leader itself, so it
-    // is not lost.
+    // The server can lose only data from before this leader's epoch, because newer data came from the leader itself.
     const isOlder =
       epochOf(ownZxid.zxid) <= leaderVote.peerEpoch || (zxid !== null && epochOf(ownZxid.zxid) < epochOf(zxid));
     if (leaderVote.zxid === 0n && isOlder) this.lostToEmptyLeader ??= overwritten;

@@ -9,11 +9,14 @@ export type ConnectionFinding =
       readonly peers: readonly number[];
       readonly address: string;
       readonly cause: ConnectCause;
-      /** Whether the peer's own log shows that it was running the whole time. */
+      /** Whether the unreachable server was running the whole time, according to its own log. */
       readonly peerRuns: boolean;
       /** The real IP address of `peer`, if the other servers connect to a wrong one. Otherwise null. */
       readonly movedTo: string | null;
-      /** The port that `peer` really listens on. Present if other servers connect to a different port. */
+      /**
+       * The port on which the unreachable server really listens. Present only if other servers connect to a different
+       * port.
+       */
       readonly port?: number;
       /**
        * Present if the peer listens on the right address, but something in front of it, such as a proxy, refuses the
@@ -27,7 +30,7 @@ export type ConnectionFinding =
       readonly uncalled?: { readonly sids: readonly number[]; readonly by: readonly number[] };
       /** Present if the input shows that the firewalls of the peers are off. */
       readonly unwalled?: true;
-      /** The quorum and election ports of the peers, as far as the input shows them. */
+      /** The quorum and election ports of the unreachable servers, if the input shows them. */
       readonly open?: readonly number[];
       readonly pinged?: "all" | "none";
       readonly standing: QuorumState;
@@ -61,7 +64,7 @@ export type ConnectionFinding =
   | {
       readonly kind: "one-way";
       readonly peer: number;
-      /** All servers from which nothing is received. `peer` is the first. */
+      /** The sids of all peers whose messages do not arrive. The field `peer` holds the first of them. */
       readonly peers: readonly number[];
       readonly mutual: boolean;
       /**
@@ -114,12 +117,15 @@ export type ConnectionFinding =
 
 /** A certificate that other servers reject. */
 export interface Certificate {
-  /** The servers that own the certificate. `by` lists the servers that reject it. Either list is empty if unknown. */
+  /**
+   * The sids of the servers that own the rejected TLS certificate (`of`), and of those that reject it (`by`). Either
+   * list is empty if unknown.
+   */
   readonly of: readonly number[];
   readonly by: readonly number[];
   /**
-   * The certificate's expiry date, such as "2026-12-19", if it was rejected as expired. `begins` is its start date, if
-   * it was rejected as not yet valid.
+   * The expiry date of a TLS certificate that was rejected as expired, such as "2026-12-19".
+   * For a certificate that is not yet valid, `begins` has the start date instead.
    */
   readonly ends: string | null;
   readonly begins: string | null;
@@ -131,8 +137,8 @@ export interface ClientTls {
   /** The side that rejects the other side's certificate. */
   readonly by: "server" | "client";
   /**
-   * The certificate's expiry date, if it was rejected as expired. `begins` is its start date, if it was rejected as not
-   * yet valid.
+   * The expiry date of a TLS certificate that was rejected as expired.
+   * For a certificate that is not yet valid, `begins` has the start date instead.
    */
   readonly ends: string | null;
   readonly begins: string | null;

@@ -42,7 +42,7 @@ export type ProcessFinding =
       readonly kind: "stopped-outside";
       readonly starts: number;
       readonly withinMs: number;
-      /** Whether the server was the leader before most of the restarts. */
+      /** Whether the repeatedly restarted server was the leader just before most of its restarts. */
       readonly led: boolean;
       /** Whether leaderServes=no is set, which makes a leader look unhealthy to health checks. */
       readonly mute: boolean;
@@ -58,7 +58,7 @@ export type ProcessFinding =
       readonly code: ExitCode | null;
       /** The systemd unit, if systemd reported the problem. */
       readonly unit?: string;
-      /** The first affected pod in a pod list, as kubectl arguments: `zk-1 -n kafka`. */
+      /** The first affected Kubernetes pod in a list of pods, written as arguments for kubectl: `zk-1 -n kafka`. */
       readonly pod: string | null;
       /**
        * How many of the ensemble's pods are ready. Null if the input lists only one pod, or if the logs show a leader

@@ -61,8 +61,8 @@ function findInDeploymentFiles({ configs, myids }: Facts): FindingOf<"unpublishe
       others.length > 0 && others.every(({ endpoints }) => endpoints.every(({ host }) => isRemoteHost(host)));
     if (!published || !own || !arePeersRemote) return [];
     const ports = own.endpoints.flatMap(({ quorumPort, electionPort }) => [quorumPort, electionPort]);
-    // Checks whether the Docker container publishes this port. A port that is published under another number also
-    // counts if the container binds its host's address, because the `cannot-bind` rule reports that mistake.
+    // A port is open if the Docker container publishes it. If the container binds its host's address, a port published
+    // under another number counts too: the `cannot-bind` rule reports that mistake.
     const isOpen = (port: number) =>
       published.includes(port) || (bindsHostAddress(own.id) && config.forwarded?.has(port));
     const missing = sortUnique(new Set(ports.filter((port) => !isOpen(port))));

@@ -50,7 +50,7 @@ const removedAfterMs = 600_000;
 
 interface Caller {
   readonly log: ServerLog;
-  /** The peers that this server tries to connect to without success. They are in no zoo.cfg. */
+  /** The sids of unknown peers: this server keeps failing to connect to them, although no zoo.cfg lists them. */
   readonly strangers: readonly number[];
 }
 

@@ -74,11 +74,11 @@ function reportGoneServers(
   const standing = facts.members.standing([...new Set([...gone.map(({ sid }) => sid), ...reported])]);
   const { have, need } = standing.support;
   const { leader } = determineLeadership(facts);
-  // If too few servers are left for a quorum, report nothing here. The `no-quorum` rule covers that.
+  // If too few servers are left for a quorum, the `no-quorum` rule reports the problem instead.
   if (have < need) return [];
   const neverSeen = gone.filter(({ since }) => !since);
   const each = groupByDeparture(gone.filter(({ since }) => since));
-  // All servers that never appear in the logs share one finding.
+  // Group the servers that never appear in the logs, so that they are reported together.
   const neverSeenGroup = {
     sids: neverSeen.map(({ sid }) => sid),
     since: undefined,

@@ -60,7 +60,8 @@ interface Loss extends Occurrence {
 }
 
 /**
- * Returns whether two followers repeatedly lost their leader at the same moments. Applies only to short log excerpts.
+ * Returns whether two followers repeatedly lost their leader together: their first and last losses were simultaneous.
+ * Applies only to short log excerpts.
  */
 function isSameLoss(one: Loss, other: Loss): boolean {
   const isAt = (a: Evidence, b: Evidence) => Math.abs((a.ms ?? 0) - (b.ms ?? 0)) < simultaneousMs;

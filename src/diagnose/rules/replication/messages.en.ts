@@ -41,8 +41,8 @@ const syncedText = (synced: readonly number[] | null) =>
       : `only ${servers(synced)} ${pluralForm(synced, "was", "were")} synchronized`;
 
 /**
- * Returns the sentence "A quorum needs N servers". Returns "" if the leader failed with N servers synchronized, because
- * N must then be wrong.
+ * Returns the sentence "A quorum needs N servers", where N is `need`. Returns "" if N is 1 or less, or if N servers
+ * were synchronized and so the sentence would not explain the failure.
  */
 const neededText = ({ need, synced }: { readonly need: number; readonly synced: readonly number[] | null }) =>
   need > 1 && (synced?.length ?? 0) < need ? `. A quorum needs ${need} servers` : "";

@@ -54,7 +54,7 @@ function findStandaloneByStatus(facts: Facts): FindingOf<"stand-alone">[] {
   const { answers } = facts;
   const standalone = responsesInMode("standalone", facts);
   if (standalone.length === 0) return [];
-  // The standalone server was probably meant to be in an ensemble if the user queried several servers.
+  // If the user queried several servers, the standalone server was probably meant to be in an ensemble.
   const meant =
     standalone.length > 1 ||
     answers.some(({ mode }) => mode === "leader" || mode === "follower") ||
@@ -83,7 +83,7 @@ function findStandaloneByLogs(facts: Facts): FindingOf<"stand-alone">[] {
   const meant = isKnown || others.length > 0;
   const read = readConfigs.find(({ evidence }) => standalone.some(({ first }) => first.file === evidence.file));
   const given = configs.find(({ servers }) => servers.size > 1);
-  // Check that all logs are from standalone servers. Otherwise the zoo.cfg in the input may belong to another server.
+  // The zoo.cfg in the input is assumed to be the standalone server's only if all logs are from standalone servers.
   const isOnlyServer = logs.every(({ stream }) => streams.has(stream));
   const unread = read && given && isOnlyServer ? { unread: explainUnreadConfig(given, read) } : {};
   const configsWithoutServers = configs.filter(
@@ -92,8 +92,8 @@ function findStandaloneByLogs(facts: Facts): FindingOf<"stand-alone">[] {
   const unseen = [read?.evidence ?? [], [...(given?.servers.values() ?? [])][0]?.evidence ?? []].flat();
   const lines = "unread" in unread ? unseen : configsWithoutServers.map(({ firstSetting }) => firstSetting);
   const seen = [...standalone, ...[...lines, ...(isKnown ? [] : others)].map(singleOccurrence)];
-  // Detects a server id that a second process probably wrote to the same log file. A standalone server never logs its
-  // own id.
+  // A standalone server never logs its id. So an id in its log file probably comes from another process that shares the
+  // file.
   const isIdOfOtherProcess = ({ sid, last }: FailureCount) =>
     logs.some((log) => log.sid === sid && log.logsState && (log.start?.ms ?? 0) <= (last.ms ?? 0));
   const named = sidsOf(standalone.filter((one) => !isIdOfOtherProcess(one))).filter(isKnownSid);
@@ -108,7 +108,7 @@ function findStandaloneByLogs(facts: Facts): FindingOf<"stand-alone">[] {
 }
 
 /**
- * Returns the one server id that refuses connections and has no log. This is probably the standalone server, which
+ * Guesses the id of a standalone server: the only peer that refuses connections and has no log. A standalone server
  * opens no election port and never logs its id.
  */
 function findRefusingServer(logs: readonly ServerLog[]): number[] {

@@ -95,8 +95,8 @@ function findRepeatedPorts(config: ConfigFile, owner: number | undefined): Findi
 }
 
 /**
- * Returns the key that identifies a collision between one server's quorum and election ports, such as "1 quorum,1
- * election".
+ * Returns the lookup key for a server whose quorum and election ports are the same.
+ * For server 1, the key is "1 quorum,1 election".
  */
 function peerPortsKey(use: AssignedPort | undefined): string {
   return `${use?.id} quorum,${use?.id} election`;
@@ -107,8 +107,8 @@ function hostAndPortOf([first]: readonly AssignedPort[]): string {
 }
 
 /**
- * Returns the `clientPort` of a zoo.cfg as a port of `owner`, the server that uses the file. If `owner` is unknown,
- * returns the port only if every `server.N` line uses it too.
+ * Returns the `clientPort` of a zoo.cfg, assigned to the server that uses the file (`owner`). If that server is
+ * unknown, the port is returned only if it also appears in every `server.N` line.
  */
 function ownClientPort(
   { settings, servers }: ConfigFile,
@@ -151,8 +151,8 @@ function findSharedClientPorts(facts: Facts): FindingOf<"port-collision">[] {
 }
 
 /**
- * Returns whether `one` is an election or client port collision between the same servers as the quorum port collision
- * `other`. Only the quorum port is then reported.
+ * Returns whether two port collisions involve the same servers: `one` on the election or client port, and `other` on
+ * the quorum port. Only the quorum port collision is then reported.
  */
 function isOtherPortOfSameServers(one: Collision, other: Collision): boolean {
   const ids = ({ uses }: Collision, what: string) =>

@@ -102,8 +102,8 @@ function brokersFound(draft: Draft, found: ReadonlyMap<number, number>): void {
     readPartitions(draft, work.task);
     return;
   }
-  // Queue one task for the brokers that left, and one for the brokers that joined. A restarted broker has both left and
-  // joined (Kafka 2.2 and later).
+  // Work out which Kafka brokers stayed live, then queue tasks for those that left or joined. Since Kafka 2.2, a
+  // restarted broker counts as having both left and joined.
   const live = new Map([...before].filter(([broker]) => !gone.includes(broker)));
   const tasks: Task[] = [];
   if (gone.length > 0) tasks.push({ kind: "gone", brokers: gone });

@@ -56,7 +56,10 @@ export type RaftEvent =
       readonly candidateLogIndex: number;
       /** The candidate that the voter already voted for in this term. Present only for `already-voted`. */
       readonly votedFor?: number;
-      /** The leader that the voter recently heard from. Present only for `leader-alive`. */
+      /**
+       * The Raft leader that the voter recently heard from. Present only if the vote was refused with the reason
+       * `leader-alive`.
+       */
       readonly leader?: number;
     }
   /** A candidate has the votes of a majority. */

@@ -84,8 +84,8 @@ function answerOf({ header, events, result }: RaftTrace, run: RaftRun): RaftStat
 
 function leadsFact(candidacy: Candidacy, step: Step, run: RaftRun): RaftStatement {
   const { event, end, won, line, ballots } = candidacy;
-  // Find the candidacy that the Raft winner began when its election timeout expired. With pre-vote, that is its trial
-  // election.
+  // Find the candidacy that the Raft winner started when its election timer expired. With pre-vote, this is the
+  // pre-vote round.
   const timeoutCandidacy = step.candidacies.findLast(
     (one) => one.event.sid === event.sid && one.event.cause === "timeout" && one.line <= line,
   );

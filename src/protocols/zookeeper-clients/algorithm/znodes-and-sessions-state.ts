@@ -14,7 +14,7 @@ export interface Store {
   readonly znodes: ShardedMap<Znode>;
   readonly dataWatches: Watches;
   readonly childWatches: Watches;
-  /** Total number of data and child watches. */
+  /** The total number of data watches and child watches that the simulated ZooKeeper service holds. */
   readonly held: number;
   /** Number of children ever created under each path (Stat.cversion). It becomes the next sequential znode's suffix. */
   readonly cversions: ShardedMap<number>;

@@ -79,8 +79,8 @@ export function isGeneralStatement(text: string, words: readonly Token[]): boole
     // of a general statement.
     const others = events.reduce((rest, { text: event }) => rest.replace(event, " "), clause.text);
     const isCondition = condition.test(before) || (chineseTimeClause.test(after) && /\p{Script=Han}/u.test(after));
-    // A number that follows a general statement is only an example, as in `use an odd number of servers, for example
-    // 3`.
+    // A number after a general statement is an example, not part of the scenario:
+    // `use an odd number of servers, for example 3`.
     const isExample = followsRule && events.every(({ kind }) => kind === "number");
     const hasGeneralWording =
       isCondition ||

@@ -11,8 +11,8 @@ interface WithParseResult {
 }
 
 /**
- * The kinds of statement that set up a scenario, such as crashes and zxids. Results such as "S2 leads" are not among
- * them.
+ * The kinds of statement to keep from a user's description of an election, such as crashes and zxids. Results such as
+ * "S2 leads" are dropped.
  */
 const keptFactKinds: ReadonlySet<Fact["says"]> = new Set([
   "event",

@@ -44,7 +44,7 @@ export class Replica {
   #clockKnown = false;
   /** True while the server is in an election (FastLeaderElection.lookForLeader). */
   #looking = false;
-  /** The algorithm's decision to join an existing leader, while the log has not confirmed it yet. */
+  /** The server's predicted decision to join an existing leader. It is pending until the server's log confirms it. */
   #pendingJoin: DecidedEffect | null = null;
   /** The reason for the next election, if the server has just stopped leading or following. */
   #leaveReason: { readonly reason: StateReason; readonly detail: string } | null = null;
@@ -73,8 +73,8 @@ export class Replica {
   /** The ZooKeeper release, detected from the format of the logged notifications. */
   #release: LoggedNotification["release"] = "3.6.0";
   /**
-   * Whether the notifications from FOLLOWING and LEADING servers had a version field. If some did and some did not, the
-   * servers run different releases, as in a rolling upgrade.
+   * For each vote from a FOLLOWING or LEADING server, whether it had a version field. If the set has both true and
+   * false, the servers run different ZooKeeper releases, as in a rolling upgrade.
    */
   readonly #versioned = new Set<boolean>();
   #isMixed = false;
@@ -210,8 +210,8 @@ export class Replica {
     this.#requeued = null;
     this.#waitingSinceMs = ms;
     this.#isTimeoutOverdue = false;
-    // The process has just started if the server was down and there is one more clue: a logged start, an earlier
-    // election, or electionEpoch 1.
+    // Treat this election as a process start if the server was down. One more sign is required: a logged start, an
+    // earlier election, or electionEpoch 1.
     const isStart = from === "DOWN" && (hasStarted || this.decided !== null || initial?.electionEpoch === 1);
     const { reason, detail } = this.#leaveReason ?? { reason: isStart ? this.#startReason() : "left", detail: "" };
     this.#leaveReason = null;
@@ -238,8 +238,8 @@ export class Replica {
     if (entry.from === this.sid && entry.state === "LOOKING") this.#checkVote(timed, entry);
     if (entry.myState !== "LOOKING") {
       if (this.#looking && ahead.isStillLooking()) {
-        // The log is slightly out of order: this notification arrived just before the election. The server replied
-        // without counting it.
+        // This vote arrived just before the election began but was logged after that. The server replied without
+        // counting it.
         this.#votesBeforeElection.add(entry, timed);
         this.#answer(timed.ms, entry);
         return;
@@ -267,8 +267,8 @@ export class Replica {
   }
 
   /**
-   * Postpones a notification if the log shows that the server handled later notifications first. Returns true if it was
-   * postponed.
+   * Puts a received vote back in the queue if the log shows that the server handled later votes first. Returns true if
+   * the vote was requeued.
    */
   #requeue({ record }: TimedRecord, entry: LoggedNotification, ahead: Lookahead): boolean {
     if (!this.fle || !endsFinalizeWait(this.fle, entry.vote)) return false;
@@ -345,8 +345,8 @@ export class Replica {
       const proposal = proposalNotification(this.fle);
       const isNewer = notification && before.logicalClock < proposal.electionEpoch;
       if (isNewer && this.self.canVote && !sameVote(before.proposal, proposal.vote)) {
-        // Also allow the log to show the server's old vote with its new electionEpoch. lookForLeader updates the
-        // electionEpoch before the vote, and WorkerReceiver.run may send a reply in between.
+        // The log may show the server's old vote with its new electionEpoch, so accept that pair too. lookForLeader
+        // updates the electionEpoch first, and WorkerReceiver.run may send a reply before the vote changes.
         this.#votes.add({ vote: before.proposal, electionEpoch: proposal.electionEpoch }, true);
       }
       if (!this.#reporter.isDuplicateSid) this.#context.casts.cast(this.sid, proposal, proposal.round, ms);
@@ -367,7 +367,7 @@ export class Replica {
     const notification = this.#notificationOf(late);
     const { state, effects } = stepElection(before, { kind: "receive", notification });
     this.fle = state;
-    // Leave out the `handled` effect, because this notification's `receive` event has already been emitted.
+    // Apply the vote's effects, except `handled`, which would emit a second `receive` event for the same vote.
     this.#perform(
       ms,
       before,
@@ -375,7 +375,7 @@ export class Replica {
     );
   }
 
-  /** Reports a notification as ignored because the server has already decided. */
+  /** Emits a trace event for a received vote that the server ignores, because it has already chosen a leader. */
   #ignore({ ms }: TimedRecord, entry: LoggedNotification): void {
     this.#reporter.receive(ms, this.#notificationOf(entry), "ignored", "decided");
   }
@@ -406,8 +406,8 @@ export class Replica {
 
   #timeOut(next: number, ms: number): void {
     if (!this.fle || !this.#looking || this.#pendingJoin) return;
-    // A server whose vote has a quorum should log no notification timeout. Detect a timeout that fired earlier and was
-    // logged late, as on a busy machine.
+    // Detect a notification timeout that was logged late, as on a busy machine. Otherwise a server whose vote has a
+    // quorum should log no timeout.
     const isLate =
       this.fle.finalizing && (this.#isTimeoutOverdue || ms - this.#lastNotificationMs < this.self.finalizeWait);
     this.#waitingSinceMs = ms;
@@ -487,7 +487,7 @@ export class Replica {
     this.#reporter.currentRecord = now;
   }
 
-  /** Sets the state of a server whose log begins when it is already following or leading. */
+  /** Takes the server's state from its log, if the log begins when the server is already following or leading. */
   #adoptState(ms: number, state: PeerState): void {
     const from = this.#reporter.state;
     if (from !== state) this.#reporter.changeState(ms, 0, from, state, "heard");
@@ -534,7 +534,7 @@ export class Replica {
     if (isDuplicateSid) return;
     this.#context.casts.decide(this.sid, this.decided, round, ms);
     if (currentRecord) this.#context.decided(this.decided, ms, currentRecord);
-    // Emit the `decide` event only if the leader is known. It is unknown for an observer that logged no notifications.
+    // An observer that logged no notifications has no known leader, so it gets no `decide` event.
     if (vote.leader !== null) this.#reporter.effects(ms, this, before, [decided]);
     const reason = decided.via === "quorum" ? "elected" : "joined";
     this.#reporter.changeState(ms, fle.logicalClock, "LOOKING", state, reason);
@@ -552,8 +552,8 @@ export class Replica {
   }
 
   /**
-   * Marks this follower as serving when its leader logs that it has a quorum. Needed only for releases that do not log
-   * Zab phases.
+   * Called when `leader` logs that it has a quorum. If this server follows that leader, it is marked as serving
+   * clients. Needed only for ZooKeeper releases that do not log Zab phases.
    */
   established(leader: number, ms: number, record: LogRecord): void {
     const follows = this.#isSynchronized && !this.#looking && this.fle?.current.vote.leader === leader;

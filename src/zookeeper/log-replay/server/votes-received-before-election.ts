@@ -22,8 +22,8 @@ export class VotesBeforeElection {
   }
 
   /**
-   * Removes and returns the recently received vote that equals `own`, the server's new vote. Returns undefined if there
-   * is none.
+   * Finds the recently received vote that the server has adopted as its own (`own`), and removes it from the list.
+   * Returns that vote, or undefined if there is none.
    */
   take(own: Ballot, ms: number): NotificationEntry | undefined {
     const late = this.#kept.find(({ heard, ms: heardMs }) => {

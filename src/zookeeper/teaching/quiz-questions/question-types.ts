@@ -59,7 +59,7 @@ export interface IncomingVote {
 export interface VoteQuestion extends Asked<Vote> {
   readonly kind: "vote";
   readonly sid: number;
-  /** The server's first vote, for itself. `holds` is its vote when the question begins. */
+  /** The first vote of the server in the quiz question, which is a vote for itself. */
   readonly initial: Vote;
   readonly holds: Vote;
   readonly electionEpoch: number;
@@ -70,9 +70,9 @@ export interface VoteQuestion extends Asked<Vote> {
 /** Asks which server leads at the end of a step. */
 export interface LeaderQuestion extends Asked<number | null> {
   readonly kind: "leader";
-  /** The leader at the time of the question, if there is one. */
+  /** The sid of the leader at the moment when the quiz question is asked, if there is one. */
   readonly leads: number | undefined;
-  /** The initial votes of the LOOKING servers. */
+  /** The initial votes of the servers that are LOOKING in this quiz question. */
   readonly votes: readonly Vote[];
   /**
    * The servers whose vote was better than the winner's, but arrived too late. Undefined if the winner was not LOOKING.
@@ -114,7 +114,10 @@ export interface ClockQuestion extends Asked<number> {
   /** The server's election epoch before it became LOOKING. */
   readonly was: number;
   readonly changes: number;
-  /** Set if the server received a higher election epoch. `sid` is the sender. */
+  /**
+   * A higher election epoch that the server in the quiz question received, with the sid of its sender. Undefined if
+   * there is none.
+   */
   readonly newer: { readonly sid: number; readonly electionEpoch: number } | undefined;
 }
 

@@ -17,8 +17,8 @@ class VoteQuestionBuilder {
   #stateAtBegin: { readonly holds: Vote; readonly clock: number; readonly hasQuorum: boolean } | undefined;
   #heard: (IncomingVote & { readonly index: number })[] = [];
   /**
-   * The index of the first trace event in which a server changed its vote after this quiz question began. That event is
-   * hidden, because it could reveal the answer.
+   * The index of the trace event with the first vote change since this quiz question began. The quiz hides that event,
+   * because it could reveal the answer.
    */
   #changedAt: number | undefined;
 

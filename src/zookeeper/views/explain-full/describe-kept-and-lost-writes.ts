@@ -73,7 +73,7 @@ export function describeTransactionFates(
   if (answer.kind !== "elected") return paragraph(texts);
   const facts = parts.flatMap((part) => factsOfKind(part.facts, "snapshot-vote"));
   const { vote, field } = answer;
-  // If the zxid did not decide the election, add no sentence about where the winner's zxid came from.
+  // The origin of the winner's zxid matters only if zxids decided the election.
   if (field.highestZxid.length === field.highestEpoch.length) return paragraph(texts);
   const ofSnapshot = facts.filter(({ sid, zxid }) => zxid === vote.zxid && field.highestZxid.includes(sid));
   if (ofSnapshot.length > 0)

@@ -109,8 +109,7 @@ function describeServerActions(facts: readonly Fact[], context: ExplainContext):
   const bySid = groupBy(reactions, (fact) => ("sid" in fact ? String(fact.sid) : ""));
   const sentences = bySid.map((own) => {
     const sid = sidsOf(own.flatMap((fact) => ("sid" in fact ? [fact] : [])))[0] ?? 0;
-    // The grouping key is the server's sentence with -1 in place of its sid, so servers that did the same thing have
-    // the same key.
+    // Describe the actions with the dummy sid -1, so that servers that did the same thing get the same key.
     return { sid, own, key: describeActions([-1], own, context) };
   });
   return groupBy(
@@ -123,8 +122,8 @@ function describeServerActions(facts: readonly Fact[], context: ExplainContext):
 }
 
 /**
- * Checks whether one sentence of the explanation can describe several servers. `key` is the sentence with -1 in place
- * of the sid, and -1 must appear exactly once.
+ * Checks whether a sentence about one server's actions can be reused for a group of servers. In `key`, the server's sid
+ * is written as -1. The sentence can be reused if -1 appears exactly once.
  */
 function canBeShared(key: string): boolean {
   return key.split("-1").length === 2;
@@ -132,8 +131,7 @@ function canBeShared(key: string): boolean {
 
 /** Describes what these servers did in a round, in order. Returns "" if there is nothing to report. */
 function describeActions(sids: readonly number[], facts: readonly Fact[], context: ExplainContext): string {
-  // Find where the server joined a newer election during this round. Its actions in each election are described
-  // separately.
+  // Split the server's actions wherever it joined a newer election, so that each election is described separately.
   const moves = facts.flatMap((fact, at) => (fact.kind === "election-joined" ? [at] : []));
   const bounds = [0, ...moves, facts.length];
   const stretches = bounds.slice(1).map((end, at) => facts.slice(bounds[at], end));
@@ -155,7 +153,7 @@ function describeActionsInOneElection(
       words.waitBroken(sids, formatVote(vote, context), formatVote(better, context), waited),
     ),
   ];
-  // Only with `--server` or `--round`, also describe which votes agreed and when a server reached a quorum.
+  // Agreeing votes and reached quorums are described only if the user passed `--server` or `--round`.
   if (selection.server === undefined && selection.round === undefined) return texts;
   const agreed = groupBy(factsOfKind(facts, "agreed"), ({ vote }) => formatVote(vote, context)).map((group) =>
     words.agrees(sids, sendersOf(group), formatVote(group[0].vote, context)),
@@ -223,8 +221,8 @@ function formatLostVote(
 }
 
 /**
- * Finds the field that might make a reader expect a server to keep its own vote. Example: S5 gives up (5, 7) for (2,
- * 8), although it has the higher "sid".
+ * Returns the field in which a server's own vote was higher than the vote that it adopted, which may surprise the user.
+ * Example: "sid" if S5 gives up (5, 7) for (2, 8).
  */
 function findIgnoredAdvantage(changed: readonly VoteChangedFact[]): "zxid" | "sid" | undefined {
   const [first] = changed;
@@ -257,8 +255,8 @@ function describeLeaderReports(
 ): string[] {
   const reported = factsOfKind(facts, "reported");
   if (reported.length === 0) return [];
-  // For a large ensemble, only the last "I already have a leader" reply to a joining server is recorded. Omit the list
-  // of replies, which would be incomplete.
+  // A large ensemble's explanation is condensed: it keeps only the last reply that tells a joining server who leads. Do
+  // not print such an incomplete list of replies.
   const isCondensed = explanation.unknown.some(({ kind }) => kind === "condensed");
   if (isCondensed && reported.some(({ joined }) => joined)) return [];
   const states = groupBy(reported, ({ state, leader }) => `${state} ${leader}`).map((group) => {

@@ -28,7 +28,10 @@ export interface ShortExplanationOptions {
   readonly unknown: readonly string[];
 }
 
-/** A long "What happened" list keeps its `first` and `last` items, and up to `major` important items in between. */
+/**
+ * How many items the short explanation keeps in a long "What happened" list: at the start (`first`), at the end
+ * (`last`), and important ones in between (`major`).
+ */
 const keptItems = { first: 8, major: 12, last: 20 };
 
 /** Renders the short explanation: the answer, what happened, and why the other servers did not win. */
@@ -39,7 +42,7 @@ export function renderShortExplanation(
 ): Block[] {
   const { words, electionTable, step } = options;
   const timeline = timelineOf(view);
-  // Collect the votes of the election table, so that the short explanation can format votes in the same way.
+  // The short explanation formats votes like the election table does, so collect the votes in that table.
   const rows = buildChapters(view).flatMap(({ frames }) => frames.map(votesIn));
   const context = { words, electionTable, view, notation: chooseElectionTableNotation(view, rows) };
   const answer = describeAnswer(conclusion.answer, timeline);
@@ -52,7 +55,7 @@ export function renderShortExplanation(
     return [...heading, ...seen.map(toEntry), { kind: "line", text: words.diagnose }];
   }
   const { expect } = conclusion;
-  // Check whether the trace leaves the election's result open. If so, no server is described as having lost.
+  // If the trace does not show how the election ends, do not describe any server as having lost.
   const isOpen = why !== undefined || (conclusion.answer.kind === "none" && conclusion.answer.open);
   const losses = step === undefined && !isOpen ? describeLosses(conclusion, timeline) : [];
   return [

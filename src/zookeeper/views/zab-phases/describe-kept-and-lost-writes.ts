@@ -49,8 +49,8 @@ export function describeSettledWrites({ batches, serving }: Section, context: Za
   }
 
   /**
-   * Checks whether the trace shows if these writes were committed. For writes from before the trace, its header must
-   * give a leader or a committed zxid.
+   * Checks whether the commit status of these writes is known. For writes proposed before the trace began, the trace
+   * header must give a leader or a committed zxid.
    */
   function isCommitStatusKnown({ proposed }: Batch): boolean {
     const { leader, committed } = context.cluster;

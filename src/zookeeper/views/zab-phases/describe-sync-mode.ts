@@ -41,8 +41,8 @@ function whyText(detail: PhaseEvent["detail"], zab: PhaseMessages, { notation }:
     case "other-epoch":
       return zab.otherEpoch(extraCount);
     case "too-far":
-      // An up-to-date learner also gets a snapshot if the leader has no recent transactions in memory. Do not call that
-      // learner "too far behind".
+      // Say "too far behind" only if the learner may lack writes. An up-to-date learner also gets a snapshot if the
+      // leader has no recent transactions in memory.
       return missingCount || zxid === undefined ? zab.tooFar : zab.keepsNone(formatRoundZxid(zxid, notation));
     case "unknown":
       return zab.unknown;

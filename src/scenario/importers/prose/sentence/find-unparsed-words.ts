@@ -18,9 +18,7 @@ export interface WordUsage {
 /** A word that could change the election and that the sentence parser did not use. */
 export interface UnparsedWord {
   readonly word: Token;
-  /**
-   * True if the skipped word is in a remark: a clause that mentions no event, zxid or epoch, such as "S1 has 2 votes".
-   */
+  /** True if the unparsed word is in a side remark such as "S1 has 2 votes", which mentions no event, zxid or epoch. */
   readonly isRemark: boolean;
 }
 
@@ -81,7 +79,7 @@ export function clauseAround(words: readonly Token[], index: number): readonly T
  * votes for S2".
  */
 export function isInRemark(words: readonly Token[], index: number): boolean {
-  // A number inside a vote is part of a remark, as in "they vote (1, 8) and (2, 9)".
+  // The numbers in a sentence such as "they vote (1, 8) and (2, 9)" describe votes and do not change the scenario.
   if (words[index + 1]?.text === ")" && words.slice(0, index).some(({ kind }) => kind === "talk")) return true;
   const phrase = words.slice(...rangeAround(words, index, isClausePunctuation));
   return phrase.some(({ kind }) => /^(?:talk|elected|work|ask|whether|data)$/.test(kind));
@@ -106,8 +104,8 @@ function contradictsTextOrder({ words, actions }: WordUsage, index: number): boo
   }
   if (!/^(?:after|once|when|because|since|if|while)$/.test(text)) return false;
   if (text === "while" && words[index - 1]?.text === "a") return false;
-  // Find where the clause starts. "After" reverses the order of events in mid-clause ("S1 crashes after S2 restarts"),
-  // but not at the start ("S1 crashes, and after S2 restarts, S3 crashes").
+  // Find the start of the clause. A word such as "after" reverses the order of events only in mid-clause, as in "S1
+  // crashes after S2 restarts".
   const [start] = rangeAround(words, index, isBoundary);
   const previous = words[index - 1];
   const [, end] = rangeAround(words, index, isClausePunctuation);

@@ -30,8 +30,8 @@ export function readPartition(state: ParserState): void {
     }
   }
   const [first, second, ...more] = groups;
-  // In a sentence such as `splits into 1, 2 and 3, 4, 5`, both sides of the partition are parsed as one list. `before`
-  // marks its last "and", where the list is divided.
+  // The sentence `splits into 1, 2 and 3, 4, 5` is parsed as one list of sids. `before` is the position of its last
+  // "and", which separates the two sides of the partition.
   const { sids = [], before } = first ?? {};
   const sides = second ? groups.map((group) => group.sids) : [sids.slice(0, before), sids.slice(before)];
   if (state.isNegated || !first || more.length > 8 || (!second && before === undefined)) state.refuse();
