@@ -1,4 +1,7 @@
-/** The interface through which `status` reaches servers. `cli/node/tcp-and-http-requests.ts` implements it. */
+/**
+ * The network interface that `zk-elect status` uses to query servers. It is implemented in
+ * `cli/node/tcp-and-http-requests.ts`.
+ */
 
 /** A request to a server: a command such as `srvr`, or an HTTP GET to its AdminServer. Each opens a new connection. */
 export type Request = {
@@ -18,7 +21,7 @@ export type RequestFailure = "connect" | "silent" | "closed" | "incomplete" | "t
 
 export type Reply =
   | { readonly text: string; readonly httpStatus?: number }
-  /** `code` is the system's error code, such as ECONNREFUSED. */
+  /** The request failed. `code` is the system's error code, such as ECONNREFUSED. */
   | { readonly failure: RequestFailure; readonly code?: string };
 
 /** Sends a request and returns the reply. It never throws, and never follows a redirect. */

@@ -1,7 +1,7 @@
 import { colours, darkRules } from "../render/picture/colours.ts";
 import { saveAs, toSafeFileName } from "./download-file.ts";
 
-/** The space around the pictures, in px. */
+/** The margin around the drawings in the saved PNG, in px. */
 const margin = 16;
 const captionHeight = 56;
 

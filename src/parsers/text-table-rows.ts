@@ -3,7 +3,7 @@ import { positionAt } from "../text/line-and-column.ts";
 
 interface Separator {
   readonly pattern: RegExp;
-  /** True if the separator can also start a row, as `|` does in Markdown. */
+  /** True if this cell separator can also appear before a row's first cell, as `|` does in a Markdown table. */
   readonly isFrame: boolean;
   /**
    * True if this cell separator is strong evidence that the text is a table. Tabs and punctuation are; spaces are not.

@@ -135,8 +135,8 @@ async function printRun(plan: Plan, labRun: LabRun, options: LabOptions, context
   }
   await writeOutput(io, options.output, async (output) => {
     const printer = await createTracePrinter(await loadProtocol(), options, output, context);
-    // Omit the election table if the real servers held only the election that set up the scenario's initial leader.
-    // That election does not use the scenario's zxids.
+    // True if the election table is left out because the only election was a setup step, which made the scenario's
+    // initial leader the leader. That election does not use the scenario's zxids.
     const isOmitted = isTable && intro !== "";
     if (!isOmitted) for (const line of lines) printer.line(line);
     if (isTable) output.write(isOmitted ? report : `\n${report}`);

@@ -16,7 +16,7 @@ export class Screen {
   readonly #inputLines: AsyncIterator<string>;
   /** The number of lines printed since the user last typed. */
   #linesSinceInput = 0;
-  /** The number of lines that `erase` removes: the last prompt and the text printed before it. */
+  /** The number of terminal lines that `erase` will clear: the last prompt and the text printed before it. */
   #erasableLines = 0;
   #hasQuit = false;
 

@@ -1,4 +1,4 @@
-/** Computes the combined effect of all reported faults on the quorum. */
+/** Works out whether the ensemble still has a quorum, given all the faults that `diagnose` found. */
 
 import type { Facts } from "../ensemble-state/build-facts-about-ensemble.ts";
 import { determineLeadership, serversPossiblyServingElsewhere } from "../ensemble-state/final-leader-and-followers.ts";
@@ -6,8 +6,8 @@ import type { Finding } from "../model/finding.ts";
 import type { RuleSet } from "./look-up-rules.ts";
 
 /**
- * Works out whether a quorum remains if all reported servers are missing at once. Stores the result in each finding's
- * `standing`.
+ * Returns the findings with `standing` updated. That field says whether a quorum remains without all the servers that
+ * any finding reports as missing.
  */
 export function addQuorumImpact(findings: readonly Finding[], facts: Facts, rules: RuleSet): Finding[] {
   const { leader, isSeen, following } = determineLeadership(facts);
@@ -21,8 +21,8 @@ export function addQuorumImpact(findings: readonly Finding[], facts: Facts, rule
   const reported = new Set(findings.flatMap(rules.absent));
   const absent = participants.filter((sid) => reported.has(sid));
   const withoutAbsent = stateWithout(absent);
-  // The quorum state without the servers that are really down. A server that leads or follows is still running, even if
-  // its election port is unreachable.
+  // The state of the quorum if the servers that the findings report as missing are left out. A reported server still
+  // counts if it leads or follows, because it is running even if its election port is unreachable.
   const withoutGone = stateWithout(absent.filter((sid) => !serves(sid)));
   const onlyServing = stateWithout(participants.filter((sid) => !serves(sid)));
   const reachesNoQuorum = withoutAbsent.elsewhere.length > 0 && withoutAbsent.support.have < withoutAbsent.support.need;
@@ -35,8 +35,8 @@ export function addQuorumImpact(findings: readonly Finding[], facts: Facts, rule
       return { ...finding, severity: "warning", serves: true };
     if (finding.kind === "database" && isSeen && leader !== null && !finding.sids.some(serves))
       return { ...finding, leader };
-    // In a scaled-down StatefulSet, the missing servers have no pods. So they cannot be running in a separate quorum
-    // (`elsewhere`).
+    // A scaled-down StatefulSet has no pods for the missing servers. Clear `elsewhere`, the list of servers that may be
+    // serving in a separate quorum.
     if (finding.kind === "scaled-down") return { ...finding, standing: { ...withoutAbsent, elsewhere: [] } };
     if (!("standing" in finding) || finding.standing.without.length === 0) return finding;
     return {

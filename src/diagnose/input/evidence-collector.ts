@@ -76,13 +76,13 @@ export class Collector {
   readonly #foreignLines = new Set<string>();
   #isFromWindows = false;
   readonly #assumed: Assumed[] = [];
-  /** The logs that have no election messages, with their last lines. */
+  /** The log files in which no message about leader election was found. `tail` holds the end of each file. */
   readonly #logsWithoutElections: {
     readonly file: string;
     readonly tail: TailBuffer;
     readonly sid: number | undefined;
   }[] = [];
-  /** The last lines of the logs that have election messages. */
+  /** The buffered end of each log file that contains messages about leader election. */
   readonly #tails: { readonly file: string; readonly tail: TailBuffer; readonly sid: undefined }[] = [];
   /** The server ids found in `[myid:N]` line prefixes. */
   readonly #sidsInPrefixes = new Set<number>();
@@ -97,8 +97,8 @@ export class Collector {
   add(read: LogRecord, overlapsOtherLog = false): void {
     this.#byLastFile = undefined;
     const stream = this.#logIdByFileId.get(read.stream) ?? this.#assignLogId(read, overlapsOtherLog);
-    // A server start that was only inferred from votes has no log line of its own. Use it only to track the server's
-    // uptime.
+    // An inferred start is a server start that was deduced from votes and has no log line. It counts only towards the
+    // server's uptime.
     if (read.entry.kind === "start" && read.entry.isInferred) {
       this.#logs.get(stream)?.uptime.add(read);
       return;
@@ -289,9 +289,9 @@ export class Collector {
       ...sourceFilesOf(facts.machines),
     ]);
     const variables = envVariablesBySetting(facts);
-    // The exceptions thrown at startup. A file that has only these or IP addresses is counted in the report's summary
-    // only if there is no other input.
+    // The exceptions that servers threw at startup.
     const starts = observations.thrown.filter(({ from }) => from === "start");
+    // The report's summary counts files with only IP addresses or startup exceptions only if there is no other input.
     const addressOnlyFiles = new Set([...observations.ownNames, ...facts.machines.addresses, ...starts].map(fileOf));
     return {
       verdict: ensembles
@@ -348,8 +348,8 @@ export class Collector {
   }
 
   /**
-   * Corrects a server id that was guessed from a file name, using the myid file. This needs exactly one log and one
-   * myid file.
+   * In a finding, replaces a server id that was guessed from the log's file name with the id in the myid file. Does so
+   * only if the input has exactly one log and one myid file.
    */
   #correctGuessedSid(finding: Finding): Finding {
     const [{ file, sid } = { file: "", sid: 0 }] = this.#assumed;
@@ -361,7 +361,8 @@ export class Collector {
 
   #members(): Members {
     const logs = [...this.#logs.values()];
-    // The logs can show that a hierarchical quorum is used, but not its groups or weights.
+    // True if the logs show that a hierarchical (weighted) quorum is in use. The logs do not show its groups or
+    // weights.
     const isWeighted = this.#tallies.of("hierarchical").length > 0;
     const known = {
       echoed: this.#loggedMembers,

@@ -44,7 +44,7 @@ export type Input =
       /** The file that `text` is from. Default: the file that is being read. */
       readonly file?: string;
       readonly override?: NamedText | undefined;
-      /** Identifies this group of containers, because one pasted text can define several groups. */
+      /** A key that identifies this group of containers. One pasted text can define several groups. */
       readonly origin?: string;
       /** The name of the environment variable from which a Compose file takes its server list, such as `${SERVERS}`. */
       readonly serverListVariable?: string | undefined;
@@ -59,7 +59,7 @@ export type Input =
 /** Returns the text of a file in the same folder, or undefined if it cannot be read. */
 export type SiblingFileReader = (name: string) => Promise<string | undefined>;
 
-/** Matches the values of Confluent's Helm chart. */
+/** Matches a values.yaml for Confluent's Helm chart: a `cp-zookeeper` section with a server count. */
 const confluentChartValues = /^cp-zookeeper *:\s*(?:#.*)?\n(?: .*\n|\s*\n)*? +servers *: *\d/m;
 
 /**
@@ -81,8 +81,8 @@ export async function readInputs(
     const inputs = (await findEmbeddedInputs(file, head)).filter(({ kind }) => kind !== "status");
     if (inputs.length > 0 || isServerLog(head)) return inputs;
   }
-  // Return undefined for text that a user seems to have pasted together; `findEmbeddedInputs` reads it later. The signs
-  // are surrounding text, or several configurations in a file that is not a configuration file by name.
+  // Leave text that was pasted together from several sources to `findEmbeddedInputs`, which runs later. Such text has
+  // other text around a configuration, or has several configurations but no file extension such as .cfg.
   if (hasSurroundingText(head) || (!/\.(?:cfg|conf|properties)$/.test(file) && hasMultipleConfigs(head)))
     return undefined;
   // A file with the output of a command such as `srvr` may be a copied terminal session. Extract every input from it,

@@ -1,4 +1,7 @@
-/** The fields that all findings share. Findings are plain data; their messages are next to the rules. */
+/**
+ * Types shared by all findings. A finding is a problem or note that `diagnose` reports. It is plain data without
+ * message text.
+ */
 
 import type {
   AheadFinding,
@@ -23,8 +26,9 @@ export interface Evidence {
   readonly file: string;
   /** The line number, starting at 1. */
   readonly line: number;
-  /** The timestamp as written in the log, or null if the line has none. `ms` is the same time in ms since 1970. */
+  /** The timestamp as written in the log, or null if the line has none. */
   readonly at: string | null;
+  /** The line's timestamp in ms since 1970. */
   readonly ms: number | null;
   readonly text: string;
 }
@@ -52,12 +56,11 @@ export interface Common {
   readonly sids: readonly number[];
   /** The input lines that the report quotes for this finding. */
   readonly evidence: readonly Evidence[];
-  /**
-   * The first log line that shows the problem, or null if the finding is not from a log. `last` is the last such line,
-   * and `count` is the number of such lines.
-   */
+  /** The first log line that shows the problem, or null if the finding is not from a log. */
   readonly first: Evidence | null;
+  /** The last log line that shows the problem. */
   readonly last: Evidence | null;
+  /** The number of log lines that show the problem. */
   readonly count: number;
   /** Present if the fault is over, and the servers work again at the end of the input. Such a finding is a note. */
   readonly past?: true;

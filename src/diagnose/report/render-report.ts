@@ -70,14 +70,14 @@ function doubtBlocks({ verdict, service }: Diagnosis, words: DiagnoseMessages): 
   ];
 }
 
-/** Builds the summary: the input that was checked, and the leader. */
+/** Builds the summary line of the `diagnose` report, which says what input was checked and which server leads. */
 function summaryBlock(
   { verdict, looked, service, findings }: Diagnosis,
   problems: number,
   words: DiagnoseMessages,
 ): Block {
   if (verdict.kind === "undecided") return { kind: "line", text: words.looked(null, looked), tone: "quiet" };
-  // The report's summary names the leader only if the input has server logs, and no finding reports two leaders or a
+  // True if the report's summary should say who leads. That needs server logs, and no finding of two leaders or of a
   // server that is still standalone.
   const namesLeader =
     looked.servers.length > 0 &&

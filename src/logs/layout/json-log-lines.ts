@@ -2,7 +2,10 @@
 import { completeTimestamp, findTimestamps, type Timestamp, timestampFromEpochMs } from "../time/parse-timestamp.ts";
 
 export interface JsonLine {
-  /** The first line of the message field. It is usually a complete ZooKeeper log line, with its own time and level. */
+  /**
+   * The first line of the JSON record's message. It is usually a complete ZooKeeper log line, with its own time and
+   * level.
+   */
   readonly text: string;
   readonly continuationLines: readonly string[];
   readonly stamp: Timestamp | undefined;

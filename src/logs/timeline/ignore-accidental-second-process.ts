@@ -10,7 +10,10 @@ const portTaken = /BindException: Address already in use/;
 export async function* dropDuplicateStarts(batches: AsyncGenerator<LogRecord[]>): AsyncGenerator<LogRecord[]> {
   /** For each log, the records of a process that is starting. They are held until the start succeeds or fails. */
   const starting = new Map<number, LogRecord[]>();
-  /** The logs in which a start has just failed. The "exit" record that follows is dropped too. */
+  /**
+   * The ids of the logs in which a server has just failed to start because its port was in use. The "exit" record that
+   * follows such a failure is dropped.
+   */
   const failedStreams = new Set<number>();
   for await (const records of batches) {
     const all: LogRecord[] = [];

@@ -10,7 +10,7 @@ interface Props {
   readonly cell: ElectionTableCell;
   readonly column: number;
   readonly layout: ClusterLayout;
-  /** The text in the server's circle that shows the zxid of its last write. */
+  /** The label inside the server's circle that shows its last zxid. */
   readonly log: string | undefined;
   /** True while the server has a quorum but still waits for a better vote before it decides. */
   readonly isWaiting: boolean;

@@ -1,4 +1,4 @@
-/** Simulates a scenario with the user's changes. */
+/** Applies the edits that the user made on the web page to a scenario, and simulates the result. */
 import { InputError } from "../../errors/input-error.ts";
 import type { Cluster } from "../../scenario/model/cluster.ts";
 import { traceHeader } from "../../simulation/trace-header.ts";
@@ -33,8 +33,8 @@ export function runScenario(description: unknown, requested: readonly Change[]):
     cluster = changed ?? cluster;
     return changed !== undefined;
   });
-  // Without changes, delay the simulation until the trace is needed. The web page may already contain this scenario's
-  // animation, and then starts faster.
+  // If the user has not edited the scenario, simulate it only when `trace` is called. The web page may already contain
+  // this scenario's animation, and then loads faster.
   if (changes.length === 0) return { cluster, changes, trace: () => recordTrace(original) };
   try {
     const trace = recordTrace(cluster);

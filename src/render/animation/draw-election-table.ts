@@ -71,8 +71,8 @@ export function drawElectionTable(
     const gap = arrows + heightOfCuts(cuts);
     const isBeside = left > 0 && row.cells.length > 0;
     const lines = isBeside ? [] : wrapToEmWidth(labelWithCount(row), available / labels.size, 2, !row.within);
-    // The position at which arrows from the previous table row end. It is above the row's label, so that the arrows do
-    // not cross the text.
+    // Arrows from the previous table row end at this position. It is above this row's label, so that they do not cross
+    // the text.
     const start: RowPosition = { top: y + gap, bottom: y + gap, gap };
     const top = start.top + (isBeside ? 0 : lines.length * labels.lineHeight + 4);
     const place: RowPosition = { top, bottom: top + (row.cells.length > 0 ? rowHeight : 0), gap };
@@ -112,8 +112,8 @@ function drawArrows({ taken = [], elected }: ElectionTableRow, place: RowPositio
   const isNarrow = width < minColumnWidthForComparisons;
   const closest = taken.findLast((vote) => vote.closest);
   const shown = isNarrow ? taken.map((vote) => (vote === closest ? vote : { ...vote, why: "" })) : taken;
-  // Give the label of an arrow, such as `zxid 8 > 7`, more room than a narrow column has. Labels cannot overlap,
-  // because a narrow table shows only one per row.
+  // In a narrow table, let an arrow's label, such as `zxid 8 > 7`, be wider than its column. Such a table shows only
+  // one label per row, so labels cannot overlap.
   const widenedLayout = { ...layout, cellWidth: Math.max(layout.cellWidth, isNarrow ? 56 : 0) };
   // With narrow columns, omit the vote count from the arrow. The label of the row above already shows the count.
   const count = width < minColumnWidthForSideLabels ? "" : (elected?.count ?? "");

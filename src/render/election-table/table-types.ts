@@ -12,9 +12,11 @@ export interface ElectionTable {
 }
 
 /**
- * The levels of abbreviation for a table cell, from mildest to strongest. For example, the vote `(1, 8)` becomes
- * `(1,8)` at `tight` and `S1` at `short`. `narrow` is `tight` for cells that have such a text, and `short` for the
- * others.
+ * How strongly a cell of the election table is abbreviated, from least to most:
+ * - `tight`: no spaces, such as `(1,8)`
+ * - `narrow`: the cell's `tight` text if it has one, otherwise its `short` text
+ * - `short`: for a vote, only the candidate, such as `S1`
+ * - `shortest`: the cell's shortest text
  */
 export type CellForm = "tight" | "narrow" | "short" | "shortest";
 
@@ -28,8 +30,8 @@ export interface ElectionTableRow {
   /** A shorter text for the row's vote count, used if the table's cells are abbreviated. */
   readonly shortCount?: string;
   /**
-   * True if the row is shown only when the table's votes are abbreviated. It supplies values that those votes omit,
-   * such as the zxids.
+   * True if this row appears only in an abbreviated election table. The row shows values, such as zxids, that the
+   * abbreviated votes leave out.
    */
   readonly onlyShort?: boolean;
   /** Whether the row's vote count is enough to decide the election. */
@@ -80,8 +82,9 @@ export interface ElectedBy {
   readonly voters: readonly number[];
   /** The vote count as text, such as `3 of 5 votes`. */
   readonly count: string;
-  /** One or two lines of text that say how long the leader waited for a better vote. `waitMs` is that time, or 0. */
+  /** One or two lines of text that say how long the leader waited for a better vote. */
   readonly wait: readonly string[];
+  /** How long the leader waited for a better vote, in ms, or 0. */
   readonly waitMs: number;
 }
 
@@ -90,7 +93,7 @@ export type CellShape = "leads" | "elected" | "follows" | "vote" | "down" | "off
 
 export interface ElectionTableCell {
   readonly text: string;
-  /** The cell's text without spaces, such as `(1,8)`, for narrow terminals. `short` and `shortest` save more space. */
+  /** The table cell's text without spaces, such as `(1,8)`, for narrow terminals. */
   readonly tight?: string;
   readonly short?: string;
   readonly shortest?: string;

@@ -64,8 +64,8 @@ export function detectTupleOrder(
     return at !== -1 && new Set(votes.map((vote) => vote[at])).size === votes.length;
   });
   const [first, second] = fitting;
-  // Use the first matching field order, such as (sid, zxid), if it is the only one or the sids are known. With known
-  // sids, all matching orders give the same servers.
+  // Return the first order that fits the votes, such as (sid, zxid), if no second order fits. If the sids are known,
+  // any order that fits will do, because all give the same servers.
   if (sids || !second) return first;
   if (first?.length !== 2 || first[0] !== "sid") return undefined;
   // Both (sid, zxid) and (zxid, sid) fit. Choose the order in which the sids are 1, 2, 3, …. Default to (sid, zxid).

@@ -13,7 +13,9 @@ import { errorCodeOfIssue } from "./valibot-helpers.ts";
 interface ShapeCheck {
   /** The top-level fields that passed the schema check. They may still contain unknown nested fields. */
   data: Partial<ClusterData>;
-  /** The top-level fields that failed the schema check and are left out of `data`. */
+  /**
+   * The names of the scenario's top-level fields that failed schema validation. These fields are left out of `data`.
+   */
   broken: ReadonlySet<string>;
   findings: ValidationIssue[];
 }

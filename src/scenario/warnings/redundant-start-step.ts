@@ -8,11 +8,11 @@ import type { Cluster } from "../model/cluster.ts";
 import type { Description } from "../model/unvalidated-scenario.ts";
 
 /**
- * Returns all sids if the scenario's first step starts every server at once, which is the default anyway. The caller
- * warns about this.
+ * Detects a redundant first scenario step that starts all servers at once, which is the default. Returns their sids for
+ * a warning, or undefined if no warning is needed.
  *
- * Returns undefined if the scenario has a `title` (it was probably written with care) or `expect` (which already
- * reports a wrong result).
+ * A scenario gets no warning if it has a `title` (it was probably written with care) or `expect` (which already reports
+ * a wrong result).
  */
 export function findRedundantStart(
   { data, implied = [], place }: Description,
@@ -21,7 +21,7 @@ export function findRedundantStart(
   const { steps, title, expect }: Readonly<Record<string, unknown>> = isMapping(data) ? data : {};
   const [first] = Array.isArray(steps) && title === undefined && expect === undefined ? steps : [];
   const start: unknown = isMapping(first) && !implied.includes("steps") ? first["start"] : undefined;
-  // Do not warn if the step comes from the command line. The flag `--start 1+2+3` clearly asks to start the servers
+  // Do not warn about a `start` step that comes from a flag, because `--start 1+2+3` clearly asks to start the servers
   // together.
   if (!Array.isArray(start) || place(["steps", 0]).path?.startsWith("--")) return undefined;
   const sids = servers.map(({ sid }) => sid);

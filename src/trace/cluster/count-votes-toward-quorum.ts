@@ -9,9 +9,10 @@ export interface Support {
   readonly need: number;
   readonly of: number;
   /**
-   * Set if the voters had to be guessed from logs, so `need` may be wrong.
-   * `members`: there may be more voters.
-   * `weights`: the voters' groups and weights are unknown.
+   * Set if the voting servers were guessed from logs, so the quorum size (`need`) may be wrong. The value says what is
+   * uncertain:
+   * - `members`: there may be more voters
+   * - `weights`: the voters' groups and weights are unknown
    */
   readonly guessed?: "members" | "weights";
 }
@@ -19,9 +20,11 @@ export interface Support {
 /** The votes for a server within one group of a hierarchical quorum, counted by weight. */
 export interface GroupSupport {
   readonly group: number;
-  /** The total weight of this group's supporters. `need` is the weight required, and `of` is the group's weight. */
+  /** The total weight of the votes in favour from this group of servers. */
   readonly have: number;
+  /** The weight of votes that is required in this group of servers. */
   readonly need: number;
+  /** The total weight of all servers in the group. */
   readonly of: number;
 }
 

@@ -62,8 +62,8 @@ export function findLeaderships(
     return leadership;
   };
   /**
-   * Ends the current period of the trace. Adds it to `overlaps` if it had several leaders, or to `vacancies` if it had
-   * none.
+   * Closes the period during which the set of leaders stayed the same. Records it in `overlaps` if there were several
+   * leaders, or in `vacancies` if there was none.
    */
   const close = (ended: Occurrence | undefined) => {
     if (ended && ended.event.t === (began?.event.t ?? 0)) return;
@@ -95,5 +95,5 @@ export function findLeaderships(
   return { all, overlaps, vacancies };
 }
 
-/** A period that is still in progress, so `ended` is writable. */
+/** A time period in a trace whose `ended` field is writable, because the period may still be in progress. */
 type Open<T extends Span> = Omit<T, "ended"> & { ended: Occurrence | undefined };

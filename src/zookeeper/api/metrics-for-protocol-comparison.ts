@@ -22,7 +22,8 @@ export class ZooKeeperSummary {
   constructor(header: Header) {
     this.#history = new HistoryTracker(header);
     this.#outages = new OutageTracker(header.cluster, initialServerStates(header.cluster));
-    // With `until: elected`, the simulation stops before any server serves clients, so downtime cannot be measured.
+    // A scenario with `until: elected` stops before the Zab phases. No server gets to serve clients, so downtime cannot
+    // be measured.
     this.#simulatesZab = header.cluster["until"] !== "elected";
     const { leader, committed } = header.cluster;
     this.#knowsInitialCommits = leader != null || committed !== undefined;
@@ -37,7 +38,8 @@ export class ZooKeeperSummary {
 
   finish({ leader }: ResultEvent): ProtocolMeasurements {
     return {
-      // Only the elected leader is eligible, because ZooKeeper always picks the same server if every vote arrives.
+      // `eligible` lists the servers that could have won. In ZooKeeper that is only the winner, because the same server
+      // always wins if every vote arrives.
       eligible: leader === null ? [] : [leader],
       watches: null,
       attempts: { count: this.#rounds.finish(), unit: "round" },
@@ -81,7 +83,7 @@ function isCommittedByNewLeader({ committed }: Batch): boolean {
 interface LookingPeriod {
   /** The number of leaders that had been elected before this period began. */
   readonly leadersBefore: number;
-  /** The highest round in which the server has voted. */
+  /** The highest voting round that the server has reached since it became LOOKING. */
   round: number;
 }
 

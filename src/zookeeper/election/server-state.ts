@@ -11,10 +11,12 @@ export interface ServerConfig {
   readonly canVote: boolean;
   /**
    * The first timeout, in ms, after which a LOOKING server resends its vote
-   * (zookeeper.fastleader.minNotificationInterval). `maxNotificationInterval` and `finalizeWait` are also in ms.
+   * (zookeeper.fastleader.minNotificationInterval).
    */
   readonly minNotificationInterval: number;
+  /** The longest timeout, in ms, after which a LOOKING server resends its vote. */
   readonly maxNotificationInterval: number;
+  /** How long a server whose vote has a quorum waits for a better vote, in ms. */
   readonly finalizeWait: number;
   /** How the server counts notifications from FOLLOWING and LEADING servers. Default: as in ZooKeeper 3.6.0. */
   readonly reports?: ReportRules;

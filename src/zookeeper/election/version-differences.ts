@@ -7,8 +7,8 @@ export interface ReportRules {
   /** Which fields must match for two votes from any election (outofelection) to count as the same. */
   readonly outofelection: VoteEquality;
   /**
-   * The vote set in which a LOOKING server looks for the leader's own LEADING notification (checkLeader). Without that
-   * notification, a quorum in recvset is not enough to join the leader.
+   * Before a LOOKING server joins a leader that has a quorum in recvset, it needs that leader's own LEADING
+   * notification (checkLeader). This field names the vote set in which it looks for that notification.
    */
   readonly leaderIn: "recvset" | "outofelection";
 }

@@ -65,10 +65,11 @@ function explainLossToLeader(
   const { vote: winner, leader, supporters, t } = decide.event;
   const standing = standings.get(sid);
   const { decision, state } = standing ?? {};
-  // True if the server was DOWN during the election because it had crashed. A server that had not started yet may
-  // instead have lost by voting too late.
+  // True if the server had crashed and was still DOWN during the election. False for a server that had simply not
+  // started yet.
   const crashed = state === "DOWN" && standing?.changed !== undefined && !(isLookingAtLogEnd && later.has(sid));
-  // Ignore a vote from a different election, because it never competed with the winner's vote.
+  // The electionEpoch in which the leader won. Votes from other elections are ignored below, because they never
+  // competed with the winner's vote.
   const { electionEpoch } = decide.event;
   const last = (decision ?? standing?.vote)?.event;
   const isSameElection = decision?.event.leader === leader || last?.electionEpoch === electionEpoch;
@@ -83,8 +84,8 @@ function explainLossToLeader(
   const isCompared =
     !cut || supporters.includes(sid) || didVoteArrive(sid, cut, initial?.line ?? 0, { leader, standings, reach });
   if (own && !isBetterVote(own, winner) && isCompared) return { ...partialLoss, criterion: lostBy(own, winner) };
-  // The reason for the loss is unknown if the server supports the winner, but its initial vote is not in the trace. The
-  // network cannot be the reason in that case.
+  // If a server backs the winner but its own first vote is not in the trace, it is unknown why it lost. The network
+  // cannot be the cause, because the server received the winning vote.
   if (!own && (supporters.includes(sid) || decision?.event.leader === leader))
     return { ...partialLoss, criterion: "unknown" };
   if (cut) return { ...partialLoss, criterion: "cut-off", how: cut.how, events: sortLines(...events, cut.line) };
@@ -122,7 +123,7 @@ function didVoteArrive(
   { leader, standings, reach }: Pick<WonElection, "standings" | "reach"> & { readonly leader: number },
 ): boolean {
   if (how === "loss" || voteLine < line) return true;
-  // The vote did not arrive in time: a server that was paused or not LOOKING ("away") did not vote during the election.
+  // A server that was paused, or was not LOOKING ("away"), did not vote during the election, so no vote could arrive.
   if (how === "pause" || how === "away") return false;
   return [...standings.values()].some((other) => {
     const isUp = other.state !== "DOWN" && !reach.paused.has(other.sid);
@@ -166,15 +167,16 @@ function lossWithoutWinner(server: TraceServer, elections: ElectionTracker, answ
   const { sid } = server;
   const standing = elections.standings.get(sid);
   const best = answer.kind === "none" ? findBestSupportedVote(elections) : null;
-  // Real logs can show a server that still follows a leader that is gone. So in logs, only a LOOKING server counts as
-  // voting.
+  // In real logs, only a LOOKING server counts as voting, because a FOLLOWING server may still be following a leader
+  // that is gone.
   const isVoting = standing?.state === "LOOKING" || elections.header.source !== "log";
   const own = (isVoting && standing?.own) || null;
   const winner = best?.vote ?? null;
   const lines = [...(own && standing?.initial ? [standing.initial.line] : []), ...(best ? [best.line] : [])];
   const partialLoss = { sid, own, winner, comparison: comparisonOf(own, winner), events: sortLines(...lines) };
   const logsShowLeader = elections.header.source === "log" && answer.kind !== "none";
-  // True if the server changed state only after the last election. If it is down now, that is not why it lost.
+  // True if the logs show that the server changed state after the last election. Being down now then does not explain
+  // why it lost.
   const stoppedAfterElection =
     logsShowLeader && (standing?.changed?.line ?? 0) > elections.lastDecision && elections.lastDecision > 0;
   const disqualification = findDisqualification(
@@ -191,7 +193,8 @@ function lossWithoutWinner(server: TraceServer, elections: ElectionTracker, answ
   if (answer.kind !== "none") return { ...partialLoss, criterion: "unknown" };
   if (!winner || own?.leader === winner.leader) return { ...partialLoss, criterion: "short" };
   const cut = standing && findCut(standing, winner.leader ?? sid, best?.supporters ?? [], elections.reach);
-  // The server lost because its vote was worse, unless a partition or a cut link separated it from the best candidate.
+  // Report the worse vote as the reason why the server lost, unless a partition or a cut link separated the server from
+  // the best candidate.
   if (own && !isBetterVote(own, winner) && cut?.how !== "partition" && cut?.how !== "link")
     return { ...partialLoss, criterion: lostBy(own, winner) };
   if (cut) return { ...partialLoss, criterion: "cut-off", how: cut.how, events: sortLines(...lines, cut.line) };

@@ -124,7 +124,9 @@ export interface NotCountedFact extends InRound {
   readonly kind: "not-counted";
   readonly from: number;
   readonly reason: "observer" | "member" | "zxid-unknown";
-  /** Whether the receiver replied anyway, as it does to an observer. */
+  /**
+   * Whether the receiver replied to the notification although it did not count it, as happens if an observer sent it.
+   */
   readonly answered: boolean;
 }
 
@@ -138,9 +140,10 @@ export interface ReportedFact extends InRound {
   /** Whether the receiver joined the reported leader because of this notification. */
   readonly joined: boolean;
   /**
-   * Why the receiver has not joined the reported leader yet:
-   * `quorum`: too few servers report this leader.
-   * `leader`: the leader itself has not confirmed that it leads.
+   * Why the LOOKING server has not yet joined the leader that the notification names:
+   * - `quorum`: too few servers report this leader
+   * - `leader`: the leader itself has not confirmed that it leads
+   *
    * Other values are copied from the trace.
    */
   readonly reason: Reason;
@@ -159,8 +162,9 @@ export interface WaitBrokenFact extends InRound {
   readonly kind: "wait-broken";
   /** The sender of the better vote; null if the trace does not show it. */
   readonly from: number | null;
-  /** The vote that had a quorum. `better` is the vote that replaced it. */
+  /** The vote that had a quorum before a better vote replaced it. */
   readonly vote: Vote;
+  /** The better vote, which replaced the vote that had a quorum. */
   readonly better: Vote;
   /** How long the server had waited with a quorum before the better vote arrived, in ms. */
   readonly waited: number;
@@ -244,7 +248,10 @@ export interface ShortFact extends Proven {
   readonly support: Support;
   /** For hierarchical quorums: how much weight the vote has in each group, and how much it needs. */
   readonly groups?: readonly GroupSupport[];
-  /** True if the vote has a quorum, and the servers are only waiting for finalizeWait to end. */
+  /**
+   * True if the servers' shared vote already has a quorum. They are then LOOKING only until the finalizeWait timeout
+   * ends.
+   */
   readonly pending: boolean;
   /** The longest time that one of these servers has been LOOKING, in ms. */
   readonly ms: number;

@@ -30,8 +30,9 @@ export interface RefusedFact extends OfServer {
   readonly kind: "refused";
   readonly t: number;
   readonly from: number;
-  /** The currentEpoch of the follower that the leader rejected. `zxid` is that follower's last zxid. */
+  /** The currentEpoch of the follower that the leader rejected. */
   readonly currentEpoch: number;
+  /** The last zxid of the follower that the leader rejected. */
   readonly zxid: bigint;
   /** The leader's epoch and zxid when it was elected; absent if the trace does not show them. */
   readonly own: { readonly currentEpoch: number; readonly zxid: bigint } | undefined;
@@ -44,8 +45,9 @@ export interface SynchronizedFact extends OfServer {
   readonly leader: number;
   readonly mode: "DIFF" | "TRUNC" | "SNAP";
   readonly why: SyncReason | undefined;
-  /** The learner's last zxid before synchronization. `zxid` is its last zxid afterwards. */
+  /** The learner's last zxid before it synchronized with the leader. */
   readonly from: bigint | undefined;
+  /** The learner's last zxid after it synchronized with the leader. */
   readonly zxid: bigint | undefined;
   /** The transactions that the learner discards. */
   readonly discarded: readonly ZxidRange[];
@@ -80,7 +82,7 @@ export interface LoggedFact extends OfServer {
   readonly support: Support;
 }
 
-/** The fields that describe whether some transactions survived a leader change. */
+/** Common fields of the explanation entries that say whether transactions survived a leader change. */
 interface Settled extends OfServer {
   /** When the new leader started serving clients, in ms since the trace's first event. */
   readonly t: number;
@@ -171,9 +173,12 @@ export type Fate = Readonly<{
    * `committed-lost`: committed, but lost because disks were wiped.
    */
   kind: "survived" | "lost" | "undone" | "open" | "kept" | "committed-lost";
-  /** The first and last zxid of the transactions. If `kind` is "kept", the first zxid is 0. */
+  /** The zxids of the first and the last transaction. For transactions of kind "kept", the range starts at zxid 0. */
   range: ZxidRange;
-  /** The new leader that kept or lost the transactions. If `kind` is "open", this is the leader that proposed them. */
+  /**
+   * The sid of the new leader that kept or lost the transactions. For transactions that are still uncommitted (kind
+   * "open"), it is the leader that proposed them.
+   */
   leader: number;
   /**
    * The servers that had the transactions when the new leader was elected. There are two exceptions, by `kind`:
@@ -181,8 +186,9 @@ export type Fate = Readonly<{
    * `committed-lost`: the servers whose disks were wiped.
    */
   sids: readonly number[];
-  /** For lost transactions: the servers that have discarded them. `left` lists the servers that still have them. */
+  /** If the transactions are lost: the servers that have already discarded them. */
   dropped: readonly number[];
+  /** If the transactions are lost: the servers that still have them. */
   left: readonly number[];
   /** Every server that ever had the transactions, in sid order. Present only if `kind` is "lost". */
   had?: readonly number[];

@@ -48,7 +48,7 @@ export class InferredServers {
   }
 
   /**
-   * Handles a vote from a server that is looking for the existing leader. That server's own log is missing.
+   * Records a vote from a LOOKING server whose log is missing, at a time when a leader already exists.
    *
    * @param leaderBallot the reply that the server gets: a vote for the existing leader
    */

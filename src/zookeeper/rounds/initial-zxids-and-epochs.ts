@@ -46,8 +46,8 @@ function splitIntoSharedRanges(disks: ReadonlyMap<number, ZxidSet>): ZxidRange[]
   const ranges = [...disks.values()].flatMap((disk) => disk.ranges);
   const ends = [...new Set(ranges.flatMap(([first, last]) => [first - 1n, last]))].sort(compareZxids);
   return ends.slice(1).flatMap((last, at): ZxidRange[] => {
-    // The lowest zxid at which this range may start: counter 1 of its epoch. It must not extend into the previous
-    // epoch, whose length is unknown.
+    // The first zxid in the epoch of `last`. The zxid range must not start earlier, because the number of transactions
+    // in the previous epoch is unknown.
     const least = firstOfEpoch(last);
     const before = (ends[at] ?? 0n) + 1n;
     return before > last || least > last ? [] : [[before < least ? least : before, last]];

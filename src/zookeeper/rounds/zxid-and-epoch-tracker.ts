@@ -151,7 +151,8 @@ export class HistoryTracker {
   /** Cancels a server's pending synchronization when it crashes or starts a new election. */
   #cancelSync({ sid, to, zxid }: StateEvent): void {
     if (to !== "LOOKING" && to !== "DOWN") return;
-    // If the event has a zxid, the server crashed while synchronizing. It had saved the leader's data up to that zxid.
+    // A state change has a zxid only if the server crashed while synchronizing. The server had saved the leader's data
+    // up to that zxid.
     if (zxid !== undefined) {
       this.#completeSync(sid);
       this.#disks.set(sid, this.#disk(sid).upTo(zxid));
@@ -272,7 +273,8 @@ export class HistoryTracker {
       const first = epochOf(own) === epochOf(last) ? own + 1n : firstOfEpoch(last);
       const wiped = this.#wiped.filter((sid) => !this.#disk(sid).has([last, last]));
       if (wiped.length > 0) this.#losses.push({ event, range: [first, last], wiped: sortUnique(wiped) });
-      // Record the loss of writes that were committed before the trace began. `#batches` cannot report it.
+      // The new leader lacks writes that were committed before the trace began. Record this loss here, because
+      // `#batches` cannot report it.
       else if (last <= this.#committedAtFirst) this.#losses.push({ event, range: [first, last], wiped: [] });
     }
     this.#committedUpTo = own;
@@ -305,7 +307,7 @@ export class HistoryTracker {
     if (range[0] > range[1]) return;
     const shown = this.#batches.commit(range, event);
     if (shown) return;
-    // The trace has no proposal for these committed transactions, so record one now.
+    // The trace shows the commit of these transactions but not their proposal, so record the missing proposal first.
     this.#batches.propose(range, undefined, undefined);
     this.#batches.commit(range, event);
     for (const sid of event.servers) {

@@ -1,4 +1,7 @@
-/** One caption of the HTML page's animation, as data. The text is generated from it later. */
+/**
+ * Types for the captions of the HTML page's animation. A caption holds only values such as sids, from which its text is
+ * generated later.
+ */
 
 import type { Support } from "../../trace/cluster/count-votes-toward-quorum.ts";
 import type { Vote } from "../../trace/format/events.ts";
@@ -7,8 +10,8 @@ import type { VoteRule } from "./event-list-item-types.ts";
 
 export type CaptionClaim =
   /**
-   * A caption for the initial state. Servers in `behind` lack the leader's last write. Servers in `ahead` have newer
-   * writes.
+   * An animation caption for the cluster's initial state. `behind` lists the servers that lack the leader's last write,
+   * and `ahead` those that have newer writes.
    */
   | {
       readonly kind: "initial";

@@ -31,8 +31,9 @@ export interface NetworkReach {
   /** The sids on each side of the current network partition. Null if there is no partition. */
   readonly groups: readonly (readonly number[])[] | null;
   readonly partitioned: number;
-  /** The network links that are currently cut. `linksCut` is the trace line of the last `cut` step, or 0. */
+  /** The network links that are currently cut. */
   readonly links: NetworkSplit;
+  /** The trace line of the scenario's last `cut` step, or 0 if there was none. */
   readonly linksCut: number;
   /** Maps each paused server's sid to the trace line of the scenario step that paused it. */
   readonly paused: ReadonlyMap<number, number>;
@@ -169,8 +170,8 @@ export class ElectionTracker {
     }
     const former = this.#former.get(leader);
     if (via === "quorum") this.#won(decide, true);
-    // The leader learned from its followers that it won. The election was recorded when they decided, so only mark it
-    // as `certain`.
+    // The winner learned of its victory from its followers, whose decision has already recorded this election. Only
+    // mark that record as confirmed by the winner (`certain`).
     else if (known?.decide.event.electionEpoch === electionEpoch)
       this.#elections.set(leader, { ...known, certain: true });
     else if (former) this.#elections.set(leader, { ...former, returned: decide });
@@ -181,8 +182,8 @@ export class ElectionTracker {
   #leadsSince(leader: number, electionEpoch: number): boolean {
     const { state, changed } = this.#standing(leader);
     if (state !== "LEADING" || this.header.source === "simulation") return state === "LEADING";
-    // In real logs, the winner can be LEADING before its follower logs the decision. So the winner led earlier only if
-    // it became LEADING in another electionEpoch.
+    // In real logs, the winner can become LEADING before a follower logs the result of the same election. So check that
+    // it became LEADING in a different electionEpoch.
     const server = this.header.cluster.servers.find(({ sid }) => sid === leader);
     return (changed?.event.electionEpoch ?? server?.electionEpoch) !== electionEpoch;
   }

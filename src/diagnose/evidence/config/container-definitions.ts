@@ -19,16 +19,16 @@ export interface Container {
    */
   readonly network: "own" | "named" | undefined;
   /**
-   * The environment variables that configure ZooKeeper in the container's Docker image. Undefined if the image is not
-   * known.
+   * The names of the environment variables, such as ZOO_MY_ID, that the container's Docker image reads. Undefined if
+   * the image is not known.
    */
   readonly setup: Setup | undefined;
   /** The line that defines the container. Set only if the container should join an ensemble but has no server list. */
   readonly missingServerList: Evidence | undefined;
   readonly scaled: Scaled | undefined;
   /**
-   * Addresses at which other containers try to reach this one, but with the wrong port. They use the host's port
-   * instead of the container's `port`.
+   * Addresses that other containers use for this container, but that have the wrong port: the port on the Docker host
+   * instead of the port inside the container.
    */
   readonly wrongPortAddresses: readonly {
     readonly address: string;
@@ -36,8 +36,8 @@ export interface Container {
     readonly evidence: Evidence;
   }[];
   /**
-   * Environment variables that are missing or invalid. `addresses` holds the intended server list, if it can be
-   * determined.
+   * The container's missing or invalid environment variables. Each entry has the server addresses that the user
+   * probably intended, if they can be determined.
    */
   readonly badVariables: readonly (Omit<BadVariable, "line"> & {
     readonly addresses: readonly string[];

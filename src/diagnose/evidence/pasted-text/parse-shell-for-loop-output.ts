@@ -32,7 +32,7 @@ export function parseShellLoop(lines: readonly string[], at: number): ShellLoop 
   if (items.length === 0) return undefined;
   const variable = new RegExp(`\\$(?:\\{${name}\\}|${name}\\b)`, "g");
   const iterations = items.map((item) => ({ item, commands: body.replace(variable, () => item) }));
-  // The next prompt ends the output.
+  // The shell loop's output ends at the next shell prompt.
   const end = lines.findIndex((one, next) => next > at && parsePromptCommand(one) !== undefined);
   const outputLines = [...lines.keys()].slice(at + 1, end < 0 ? undefined : end);
   return { iterations, outputByIteration: splitOutput(lines, outputLines, iterations), outputLines };
@@ -50,8 +50,8 @@ function splitOutput(
   for (const { commands } of turns) {
     const [, ...texts] = echo.exec(commands) ?? [];
     const heading = texts.find((text) => text !== undefined)?.trim();
-    // The minimum number of lines from one loop iteration's heading to the next. With numeric headings it is 2, so that
-    // the output "2" below heading "1" is not read as a heading.
+    // Each iteration of the shell loop prints a heading. If the headings are numbers, they must be at least 2 lines
+    // apart. Otherwise the output "2" below heading "1" would be mistaken for the next heading.
     const minDistance = /^\d+$/.test(heading ?? "") ? 2 : 1;
     const from = starts.length === 0 ? 0 : (starts.at(-1) as number) + minDistance;
     const start = heading ? all.findIndex((at, place) => place >= from && lines[at]?.trim() === heading) : -1;

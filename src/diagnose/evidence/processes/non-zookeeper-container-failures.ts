@@ -45,8 +45,8 @@ export function readNeighbourFailures(document: Document): NeighbourFailure[] {
       if (entry?.kind !== "failure" || !localFailures.has(entry.signature)) return [];
       const isFatal = entry.signature === "no-jvm" || entry.signature === "jvm-crashed";
       const evidence = document.evidenceAt(at, message);
-      // An error that mentions ZooKeeper does not count as the cause of the container's exit. Confluent's `cub
-      // zk-ready` check prints such errors.
+      // Do not blame the container's exit on an error that mentions ZooKeeper. Such an error may come from Confluent's
+      // `cub zk-ready` check.
       return [{ name, endedContainer: (ended || isFatal) && !zooKeeperName.test(message), evidence }];
     });
   });

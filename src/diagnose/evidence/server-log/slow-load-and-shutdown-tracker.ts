@@ -5,7 +5,7 @@ import { evidenceOf } from "../../model/repeated-log-message.ts";
 
 const duplicateLineWindowMs = 1000;
 
-/** The kinds of log entry that show that a server is active again after it stopped leading or following. */
+/** Log entries of these kinds show that a server is active again after it stopped leading or following. */
 const activityKinds: ReadonlySet<string> = new Set([
   "start",
   "state",
@@ -23,7 +23,9 @@ interface Stall {
   readonly ms: number;
 }
 
-/** Finds the longest delays in one server's log. */
+/**
+ * Reads one server's log, and finds its slowest load or save of data and its slowest shutdown as a leader or follower.
+ */
 export class StallTracker {
   /** The server's slowest load or save of its data. */
   slowestDataAccess: Stall | undefined;

@@ -67,7 +67,7 @@ export interface TailSummary {
 export class TailBuffer {
   #bytes = new Uint8Array(0);
   #text: string | undefined;
-  /** The total number of bytes seen. */
+  /** The total number of bytes read from the log so far, including those that are no longer in the buffer. */
   #length = 0;
 
   async *watch(chunks: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
@@ -142,7 +142,7 @@ function hasStartBannerAbove(first: number, lines: readonly string[]): boolean {
   return lines.slice(0, first).some((line) => scriptStartMessage.test(line) && prefixOf(line) === prefix);
 }
 
-/** One server's log: the server id, and the last line that the log parser recognised. */
+/** A server's log that has already been parsed. `last` is the last line that the parser recognised. */
 interface KnownLog {
   readonly sid: number;
   readonly last: Evidence;
@@ -187,12 +187,12 @@ export async function summarizeTail<K extends KnownLog>(
   }
   return logs.flatMap((log) => {
     const serverLines = logs.length === 1 ? tailLines : tailLines.filter(({ sid }) => sid === log.sid);
-    // No line has a log level, which happens when the user copied only the messages.
+    // Handle a log in which no line has a level such as INFO. This happens if the user copied only the message texts.
     if (serverLines.length === 0)
       return isWhole && logs.length === 1 ? [{ log, signs: summarizeBareMessages(log.last, lines) }] : [];
     const offset = isWhole ? 0 : findLineOffset(log.last, lines);
-    // Find the last line that the main log parser read. The difference between its raw and its parsed time is the clock
-    // skew correction, which is applied below too.
+    // Find a line that the main log parser has also read. Comparing its two timestamps gives the clock skew correction
+    // that the parser applied.
     const known = serverLines.findLast(({ line, at }) => at === log.last.at && line + (offset ?? 0) === log.last.line);
     const clockSkewMs = known ? known.ms - (log.last.ms ?? known.ms) : 0;
     const ms = serverLines.reduce((latest, one) => Math.max(latest, one.ms), Number.NEGATIVE_INFINITY) - clockSkewMs;
@@ -304,8 +304,8 @@ function readError(
 }
 
 /**
- * Returns how many lines of a log come before `lines`, which holds only the log's end. Finds this by locating a log
- * line whose number is known.
+ * Returns the number of log lines that precede `lines`, the buffered end of the log. The first argument is a line whose
+ * number in the whole log is known. Returns undefined if that line is not in `lines`.
  */
 function findLineOffset({ line, at, text }: Evidence, lines: readonly string[]): number | undefined {
   const here = lines.findLastIndex((one) => at !== null && one.includes(at) && one.includes(text.slice(0, 12)));

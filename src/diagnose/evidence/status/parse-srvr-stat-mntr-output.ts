@@ -94,8 +94,8 @@ export function readStatusResponses(document: Document): StatusResponse[] {
     const { host: prefixHost, text: line } = splitHostPrefix(whole);
     const host = prefixHost ?? loopHostByLine.get(at);
     const mode = parseMode(line);
-    // The server that this line names, in a command or a heading. A line below a row of dashes may be such a heading,
-    // so the two lines are parsed together.
+    // The server that this line of the terminal session names, in a command or a heading. A row of dashes above the
+    // line is included, because it can mark the line as a heading.
     const targetInLine =
       mode === undefined
         ? commandTarget(/^[-=]{3,}$/.test(previousLine) ? `${previousLine} ${line}` : line)
@@ -130,7 +130,8 @@ function toUnreachableResponse(document: Document, { host, isPod, port, line }: 
 }
 
 /**
- * Returns whether a client connected to localhost after this status check failed there. The failure is then outdated.
+ * Returns true if a status check of localhost failed, but a later line shows a client connecting to localhost. The
+ * failed check is then outdated.
  */
 function isServedAfter({ mode, host, evidence }: StatusResponse, lines: readonly string[]): boolean {
   if ((mode !== "not-serving" && mode !== "unreachable") || host !== "") return false;
@@ -227,15 +228,15 @@ export function assignResponsesToServers(
       ? undefined
       : (knownHosts.find((one) => one.host === host) ?? knownHosts.find((one) => one.host.startsWith(`${host}.`)))?.id;
   const isFromZero = areNamesZeroBased(answers.map(({ evidence }) => evidence.file));
-  // Detect whether host names count from 0, so that zk-0 is server 1. Either a host is numbered 0, or a file such as
-  // zk-1.log was written by server 2.
+  // True if host names are numbered from 0, so that host zk-0 runs server 1. The evidence is a host with the number 0,
+  // or a log such as zk-1.log that server 2 wrote.
   const areHostsZeroBased =
     (answers.some(({ sid }) => sid === 0) && !servers.some(({ id }) => id === 0)) ||
     logs.some(({ sid, first, logsState }) => logsState && sid > 0 && sidFromName(first.file, false) === sid - 1);
   return answers.map((answer) => {
     const { host, evidence, sid } = answer;
-    // True if the sid is simply the number in the host name, such as 0 for zk-0. Only such a sid needs 1 added if hosts
-    // count from 0; sids from `kubectl get pods` are already corrected.
+    // True if the sid was copied from the host name, such as 0 from zk-0. Only such a sid may still need 1 added,
+    // because sids from `kubectl get pods` are already corrected.
     const isSidFromHostName = sid !== undefined && sid === sidFromName(host, false);
     const queriedHost = host === "" ? hostInName(evidence.file, new Set(knownHosts.map((one) => one.host))) : host;
     const guessedSid = sid === undefined ? undefined : sid + (areHostsZeroBased && isSidFromHostName ? 1 : 0);

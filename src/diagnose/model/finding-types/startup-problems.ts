@@ -5,8 +5,10 @@ import type { QuorumState } from "./quorum-state.ts";
 /** Findings about server ids and startup. */
 export type StartupFinding =
   /**
-   * Servers have ids that are not in the server list. `ids` lists those ids, and `id` is the first. `setup` names the
-   * container variables that set the ids. `dynamic` is present if the list is changed by reconfiguration.
+   * The ids of some servers are not in the server list.
+   * - `ids`: those ids; `id` is the first of them
+   * - `setup`: the environment variables that set the ids in containers
+   * - `dynamic`: present if the server list is changed by reconfiguration
    */
   | {
       readonly kind: "not-in-list";
@@ -16,13 +18,16 @@ export type StartupFinding =
       readonly setup?: Setup;
       readonly dynamic?: true;
       /**
-       * Present if ZooKeeper refused a `reconfig` request. That request may have been meant to add the missing ids to
-       * the server list.
+       * Present if ZooKeeper refused a `reconfig` request, which may be why these server ids were never added to the
+       * server list.
        */
       readonly refused?: true;
       /**
-       * Present if a start script computes the wrong server ids for the `count` pods of the StatefulSet `set`. It gives
-       * the first pod the id `from`, but the server list expects `wanted`.
+       * Present if a start script gives wrong server ids to the pods of a Kubernetes StatefulSet.
+       * - `set`: the StatefulSet's name
+       * - `count`: its number of pods
+       * - `from`: the id that the first pod gets
+       * - `wanted`: the id that the server list expects for that pod
        */
       readonly pods?: {
         readonly set: string;
@@ -37,20 +42,20 @@ export type StartupFinding =
       readonly removed?: true;
     }
   /**
-   * Several servers have the same id. `how` names the evidence: two logs, two myid files, or a connection from a server
-   * with the same id.
+   * Several servers have the same id. `how` says how this was detected: from two logs, from two myid files, or from a
+   * connection between servers with the same id.
    */
   | {
       readonly kind: "duplicate-sid";
       readonly how: "logs" | "files" | "connection";
       readonly files: readonly string[];
-      /** Ids in the server list that no myid file has. */
+      /** The unused server ids: they are in the server list, but in no myid file. */
       readonly free: readonly number[];
       readonly setup?: Setup;
-      /** Present if the servers are replicas of one service, and therefore all get the same id. */
+      /** Present if the servers get the same id because they are replicas of one container service. */
       readonly scaled?: Scaled;
     }
-  /** A StatefulSet has `count` pods, but the server list needs `wanted`. */
+  /** A Kubernetes StatefulSet has too few pods (`count`) for ZooKeeper's server list, which needs `wanted` pods. */
   | {
       readonly kind: "scaled-down";
       readonly set: string;
@@ -60,7 +65,9 @@ export type StartupFinding =
       readonly missing: readonly number[];
       readonly standing: QuorumState;
     }
-  /** Some hosts have a myid that belongs to a different host. `wanted` is the id in the host's own server line. */
+  /**
+   * Some hosts have another host's id in their myid file. `wanted` is the id that the host's `server.N` line gives it.
+   */
   | {
       readonly kind: "ids-moved";
       readonly hosts: readonly { readonly host: string; readonly id: number; readonly wanted: number }[];
@@ -93,9 +100,9 @@ export type StartupFinding =
   | { readonly kind: "myid-not-number"; readonly found: string; readonly variable?: string; readonly field?: string }
   | { readonly kind: "invalid-config"; readonly reason: string; readonly problem: SettingProblem }
   /**
-   * A server failed to start.
-   * - `program`: an unrelated program whose process id is in ZooKeeper's pid file
-   * - `unfit`: the container's `image` has no ZooKeeper at `path` (each is "" if unknown)
+   * A server failed to start. Two optional fields give details:
+   * - `program`: ZooKeeper's pid file holds the process id of this unrelated program
+   * - `unfit`: the Docker image `image` has no ZooKeeper in the folder `path` (each is "" if unknown)
    */
   | {
       readonly kind: "aborted";
@@ -127,13 +134,15 @@ export type StartupFinding =
        */
       readonly unset?: string;
       /**
-       * Present if all servers are containers in one Compose file. `names` lists the containers. `list` and `id` name
-       * the variables for the server list and the server id.
+       * Present if all servers are containers in one Compose file.
+       * - `names`: the containers
+       * - `list`: the name of the environment variable for the server list
+       * - `id`: the name of the environment variable for the server id
        */
       readonly services?: { readonly names: readonly string[]; readonly list: string; readonly id: string };
       /**
-       * Present if containers on different hosts each try to listen on their host's address. `list` is the name of the
-       * environment variable that holds the server list.
+       * Present if the servers are containers on different hosts, and each wrongly tries to listen on its host's
+       * address. `list` names the environment variable that holds the server list.
        */
       readonly apart?: { readonly list: string };
       /** The name and id of the process that holds the port, if a list of listening ports shows it. */
@@ -238,14 +247,17 @@ export type SettingProblem =
 
 /** The kind of problem in a server's epoch files, snapshots or transaction logs. */
 export type DatabaseProblem =
-  /** `epoch-large`: the server starts, but the next epoch does not fit into a zxid. */
+  /** The server starts, but its next epoch is too large to fit into a zxid. */
   | "epoch-large"
   | ("current-epoch" | "accepted-epoch" | "no-snapshot" | "cut-short" | "too-long" | "newer")
-  /** `mixed-up`: transaction logs are in dataDir, or snapshots are in dataLogDir. */
+  /** `mixed-up` means that files are in the wrong folder: transaction logs in dataDir, or snapshots in dataLogDir. */
   | ("mixed-up" | "other")
   /**
    * A damaged transaction log, snapshot or epoch file. `inconsistent` means that the log does not match the snapshot.
    */
   | ("log" | "snapshot" | "epoch-file" | "inconsistent")
-  /** `uncut`: the log cannot be truncated to match the leader. `gap`: transactions are missing from the log. */
+  /**
+   * The transaction log cannot be truncated to match the leader's (`uncut`), or some transactions are missing from it
+   * (`gap`).
+   */
   | ("uncut" | "gap");

@@ -39,8 +39,8 @@ function areBothInEpochZero(text: string): boolean {
 function findClientsAhead({ tallies, logs }: Facts): FindingOf<"client-ahead">[] {
   const all = tallies.of("client-ahead");
   const reported = all.filter(({ sid, first, last }) => {
-    // True if a short log shows a client whose zxid is in another epoch than the server's. That is more than normal
-    // lag, so it is reported even though its duration is unknown.
+    // True if the log is only an excerpt, and shows a client's zxid in a different epoch from the server's. That is
+    // more than normal lag, so it is reported however briefly it appears.
     const isEpochGapInExcerpt = logs.some((log) => log.sid === sid && isFragment(log)) && isOtherEpoch(first.text);
     return (
       isEpochGapInExcerpt ||

@@ -13,8 +13,10 @@ import type { Messages } from "../../shared-messages/message-catalog-type.ts";
 
 interface MishapMessage {
   /**
-   * Returns the heading of the finding. `who` names the server, such as "S1" or "A server". `about` is the file or user
-   * that the error names.
+   * Returns the heading of a `diagnose` finding.
+   *
+   * @param who the server's name, such as "S1" or "A server"
+   * @param about the file or user that the logged error names
    */
   readonly what: (who: string, about: string) => string;
   readonly effect: string;

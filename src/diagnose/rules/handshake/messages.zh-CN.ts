@@ -34,7 +34,7 @@ function certificateValidity({ of, ends, begins }: Certificate): string {
   return "不在有效期内";
 }
 
-/** Returns whether the servers reject each other's certificates. */
+/** Returns true if the TLS rejection is mutual: every server that rejects a certificate has its own rejected too. */
 const rejectEachOther = ({ of, by }: Certificate) => of.length > 1 && by.every((sid) => of.includes(sid));
 
 const certificateText: typeof englishCertificate = {

@@ -42,10 +42,11 @@ function findUnlistedIds(facts: Facts): FindingOf<"not-in-list">[] {
   const messagesOnly = tallies
     .of("not-in-list")
     .filter(({ stream }) => !fatalErrors.some((other) => other.stream === stream));
-  // A server used to be a member if an older server list has its id, or if it once led or followed.
+  // Returns true if the server was once an ensemble member: an older server list has its id, or it once led or
+  // followed.
   const wasMember = (id: number) =>
     facts.formerMembers.has(id) || logs.some((log) => log.sid === id && Number.isFinite(log.leaderFoundMs));
-  // Report all ids that were never in the server list as one finding.
+  // Returns true if this id is not in the server list and never was. All such ids share one finding.
   const wasNeverListed = (id: number) => members.sids.length > 0 && !members.has(id) && !wasMember(id);
   const keyOf = (tally: FailureCount) => (wasNeverListed(Number(idIn(tally))) ? "strangers" : idIn(tally));
   const inLogs = groupBy([...fatalErrors, ...messagesOnly], keyOf).map((group) => {
@@ -55,8 +56,8 @@ function findUnlistedIds(facts: Facts): FindingOf<"not-in-list">[] {
     const detail = { ...kind, id, ids, listed, ...(wasMember(id) && { removed: true as const }) };
     return findingFromLogs("error", ids, group, { ...detail, ...containerSetup(facts, ids) });
   });
-  // Checks whether the logs already report that this id is not in the server list, or show the server running. A server
-  // can keep running after a reconfiguration has removed it.
+  // Returns true if the myid file with this id needs no finding of its own: a log already reports the id as unlisted,
+  // or shows the server running. A server can keep running after a reconfiguration has removed it.
   const isCoveredByLog = (id: number) =>
     inLogs.some((one) => one.ids.includes(id)) || logs.some(({ sid, state }) => sid === id && state);
   const unlistedMyids = configs.some(({ servers }) => servers.size > 0)

@@ -18,7 +18,10 @@ export const answerRule: Rule<"answer"> = {
   check: summarizeResponses,
 };
 
-/** Status responses that this rule skips. They show no role, or another rule reports them. */
+/**
+ * Status responses with these modes are left out of the summary of server roles. They show no role, or another
+ * `diagnose` rule reports them.
+ */
 const skippedModes: readonly StatusMode[] = [
   "not-serving",
   "refused",
@@ -47,13 +50,13 @@ function summarizeResponses(facts: Facts): FindingOf<"answer">[] {
 }
 
 /**
- * Returns whether responses to commands such as `srvr` add anything to the logs. They do only if the logs do not show
- * the leader.
+ * Returns whether responses to commands such as `srvr` are worth reporting. They are not if the logs already show the
+ * leader.
  */
 function addsToLogs(facts: Facts): boolean {
   if (facts.logs.length === 0) return true;
-  // Require a response besides those of the serving peers, which the finding "a server cannot join the ensemble"
-  // (`left-out`) already quotes.
+  // Responses from serving peers are not enough, because the `left-out` finding (a server cannot join the ensemble)
+  // already quotes them.
   return (
     currentResponses(facts).length > responsesOfServingPeers(facts).length &&
     !determineLeadership({ ...facts, answers: [] }).isSeen

@@ -1,4 +1,4 @@
-/** The sentences of an Elasticsearch explanation, as data that can be printed in any language. */
+/** Types for the facts that explain an Elasticsearch election. Each language turns these facts into sentences. */
 import type { NodeRemovedEvent, PingRoundEvent, RetryEvent, SteppedDownEvent } from "../algorithm/events.ts";
 
 /** A master and the nodes that follow it. `nodes` includes the master. */
@@ -35,7 +35,7 @@ export type ZenFact =
       readonly sees: readonly number[];
       /** The cluster state version with which the master won. Undefined if only its id decided the election. */
       readonly newest: number | undefined;
-      /** True if the id decided the election because all candidates had equally new cluster states. */
+      /** True if all candidates for master had equally new cluster states, so the node id decided the election. */
       readonly alike: boolean;
       readonly have: number;
       readonly need: number;
@@ -100,8 +100,9 @@ export type ZenFact =
     }
   | { readonly kind: "sides"; readonly sides: readonly Side[] }
   /**
-   * Several nodes were master at once between `from` and `to` (in ms). `to` is null if this lasted to the end of the
-   * trace. `need` is minimumMasterNodes.
+   * A split brain: several Elasticsearch nodes were master at once.
+   * - `from`, `to`: the period in ms; `to` is null if it lasted to the end of the trace
+   * - `need`: the minimumMasterNodes setting
    */
   | {
       readonly kind: "overlap";
@@ -119,5 +120,8 @@ export type ZenFact =
   /** The heading of the list of reasons why the other nodes are not master. */
   | { readonly kind: "others" }
   | { readonly kind: "not"; readonly why: NotMaster; readonly sid: number; readonly than: number }
-  /** The explanation's closing notes: how current Elasticsearch releases differ, and what the simulation omits. */
+  /**
+   * The notes at the end of an Elasticsearch explanation, such as how current releases differ (`today`) and what the
+   * simulation omits (`left-out`).
+   */
   | { readonly kind: "today" | "default" | "left-out" };

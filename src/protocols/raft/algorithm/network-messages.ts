@@ -4,8 +4,8 @@ interface Common {
   /** The sender's currentTerm. In a PreVote, it is the term that the sender would start. */
   readonly term: number;
   /**
-   * Marks a message of a Raft candidate whose elections keep failing. The simulation does not wait for such a message,
-   * or its replies, before it ends a scenario step.
+   * Set if the message comes from a Raft candidate that keeps failing to be elected. A scenario step can end while such
+   * a message, or a reply to it, is still in flight.
    */
   readonly vain?: true;
 }

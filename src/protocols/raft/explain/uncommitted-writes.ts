@@ -68,7 +68,8 @@ export function writeOutcomeOf(trace: RaftTrace): Summary["write"] {
   }
   const { leader } = trace.result ?? {};
   const finalLeader = typeof leader === "number" ? members.get(leader) : undefined;
-  // Treat the final leader's log as committed, because all servers would copy it if the run continued.
+  // Treat the last Raft leader's log as committed, because every server would copy that log if the simulation
+  // continued.
   if (finalLeader) decided = finalLeader;
   classifyAllPending();
   if (kept && lost) return "split";

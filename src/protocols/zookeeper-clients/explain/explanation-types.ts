@@ -123,8 +123,8 @@ export function expiryNoticeFacts<E extends OwnEvent>(
 /** Sorts an explanation's sentences by time. Sentences that have no trace line, or report a split brain, come last. */
 export function sortFacts<F extends { readonly kind: string }>(statements: readonly Statement<F>[]): Statement<F>[] {
   const lineOf = ({ fact, lines }: Statement<F>) => {
-    // The trace line by which a sentence is sorted. For an expired session, use the last line (the expiry), because the
-    // first may be the crash.
+    // Sort a sentence by the first trace line that it cites. For an expired session, use the last line (the expiry),
+    // because the first may be the earlier crash.
     const line = fact.kind === "expired" ? lines.at(-1) : lines[0];
     return fact.kind === "two" ? Number.POSITIVE_INFINITY : (line ?? Number.POSITIVE_INFINITY);
   };

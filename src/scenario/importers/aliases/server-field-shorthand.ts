@@ -166,7 +166,7 @@ function canonicalizeServer(server: Data, { leader }: Data) {
       names.set(column, name);
       recognized.push({ column, name, value });
     } else if (isZabState) {
-      // Silently drop the unknown fields in the output of ZooKeeper's `zabstate` command.
+      // The output of ZooKeeper's `zabstate` command varies by version, so ignore its unknown fields.
     } else if (ignoredColumnPattern.test(name) || (column === "sid" && !isBest && typeof value === "string"))
       unread.push(name);
     else others[name] = value;
@@ -175,8 +175,8 @@ function canonicalizeServer(server: Data, { leader }: Data) {
   const contradictsLeader = status.role === "leader" && leader !== undefined && sidOf(leader) !== plain["sid"];
   const name = recognized.find(({ column }) => column === "sid")?.value;
   if (!contradictsLeader) return { parsed: { server: { ...others, ...plain }, status: status }, names, unread, name };
-  // This server is marked as leader, but the scenario's `leader` field names another server. Keep its role and status
-  // fields as written, so that validation reports the conflict.
+  // The input marks this server as leader, but the scenario's `leader` field names another server. Keep the fields that
+  // mark it unchanged, so that validation reports the conflict.
   const statusFields = recognized.filter(({ column }) => column === "role" || isStatusColumn(column));
   const asWritten = Object.fromEntries(statusFields.map(({ name, value }) => [name, value]));
   const parsed = { server: { ...others, ...plain, ...asWritten }, status: {} };

@@ -8,7 +8,10 @@ import type {
   VoteEvent,
 } from "../../../trace/format/events.ts";
 
-/** A record of one server's timeout (`ms` is its length), or of the server becoming LOOKING (`ms` is the time). */
+/**
+ * A trace line at which a server timed out or became LOOKING. `ms` is the length of the timeout, or the time at which
+ * the server became LOOKING.
+ */
 export interface WaitState {
   readonly sid: number;
   readonly ms: number;
@@ -49,8 +52,8 @@ export class EventIndex {
   readonly #states: Map<number, ServerState>;
   readonly #leaderStates = new WeakMap<object, ServerState>();
   /**
-   * For each sid, the latest vote that the explanation will not cite, because `discard` dropped the notification that
-   * caused it. Such a vote can be dropped too.
+   * For each sid, the latest vote that the explanation will not mention, so it need not stay in memory. `discard` has
+   * already dropped the notification that caused this vote.
    */
   readonly #uncited = new Map<number, VoteEvent>();
   readonly #condensed: boolean;
@@ -178,8 +181,8 @@ export class EventIndex {
     const received = event.by !== "initial" && last && canHaveCaused(last, event) ? last : undefined;
     if (received) this.#castOn.set(received, event);
     const tally = this.#reached.get(sid);
-    // The notification that carried the server's new vote. Undefined if, for example, the server joined a newer
-    // election and voted for itself.
+    // The received notification whose vote the server adopted. Undefined if there is none, for example if the server
+    // voted for itself in a newer election.
     const by = received && sameVote(received.vote, event.vote) ? received : undefined;
     if (tally && isBetterVote(event.vote, tally.vote)) this.#broken.set(event, { tally, by });
     this.#reached.delete(sid);

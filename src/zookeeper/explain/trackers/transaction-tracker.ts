@@ -41,7 +41,10 @@ interface Quorum {
  * logs show no transactions.
  */
 export class TransactionTracker {
-  /** What happened to transactions, such as "lost in an election", in trace order and with the trace line. */
+  /**
+   * The explanation's entries about transactions, such as their loss in an election, in trace order. Each has its trace
+   * line.
+   */
   readonly facts: { readonly line: number; readonly fact: ZabFact }[] = [];
   readonly #history: HistoryTracker;
   readonly #cluster: Header["cluster"];

@@ -113,8 +113,9 @@ export const zab = {
       : `${servers(sids)} ${cuts}${gets}, to match leader S${leader}.${keeps}`;
   },
   /**
-   * Describes a follower or observer that receives the leader's whole snapshot (SNAP). `why` is the reason why a
-   * partial update (DIFF or TRUNC) was not possible.
+   * Describes a follower or observer that receives the leader's whole snapshot (SNAP).
+   *
+   * @param why the reason why a partial update (DIFF or TRUNC) was not possible
    */
   snapshot: ({ sids, leader, from, to, discarded, inTree }: SyncDescription, why: string | undefined) => {
     const last = `The last zxid of ${servers(sids)}${from === undefined ? "" : ` (${from})`}`;

@@ -11,7 +11,10 @@ import type { ReplayContext } from "./replay-settings-and-callbacks.ts";
 export class ServerReporter {
   /** The log record that is being replayed. Each emitted event refers to it. Null before the first record. */
   currentRecord: LogRecord | null = null;
-  /** True for a second process that wrongly uses the same sid. It emits only `receive` events. */
+  /**
+   * True if this server is a second process that wrongly uses another server's sid. Only its `receive` events are added
+   * to the trace.
+   */
   readonly isDuplicateSid: boolean;
   readonly #sid: number;
   readonly #context: ReplayContext;

@@ -83,8 +83,8 @@ function findAnswerPage(question: string, words: readonly Token[], language: Lan
   const quorumEntry = counts.length > 0 ? findQuorumFaqEntry(entry, counts, words) : undefined;
   const page = (quorumEntry ?? entry) && buildPageForEntry((quorumEntry ?? entry) as FaqEntry, language);
   if (!page) return undefined;
-  // If the user asked only for a definition, return its FAQ page without related entries. Such a question is
-  // unambiguous.
+  // A question that asks only for a definition is unambiguous, so return its FAQ page without suggesting related
+  // entries.
   if (!quorumEntry && !faqAnswers.some((answer) => answer.entry === entry)) return page;
   const listed = appendRelatedEntries(page, words, language);
   if (!quorumEntry) return markAsBestMatch(listed, language);
@@ -101,8 +101,8 @@ function findPageForEntryId(id: string, language: Language): FaqPage | undefined
 }
 
 /**
- * Lists the words by which an FAQ entry can be looked up, as [word, entry id] pairs. `called` has the entries' exact
- * names, and `found` has related words.
+ * Returns two lists of [search word, FAQ entry id] pairs: `called` for the entries' exact names, and `found` for
+ * related words.
  */
 function listAllNames(language: Language) {
   const [rules, terms] = [listRuleNames(rulesMessagesOf(language)), listTermNames(languages.map(glossaryMessagesOf))];
@@ -147,8 +147,8 @@ function buildUnknownTermError(
   if (fault[0] !== "unknownOf") return fault;
   const alike = findNamesSharingWords(phrase, known);
   if (alike.length > 0) return buildSuggestionError(phrase, alike);
-  // Nothing resembles the phrase, so the error lists the glossary terms. It omits their aliases, which are too many to
-  // print.
+  // No known name resembles the user's search phrase, so list all glossary terms in the error. Their aliases are too
+  // many to print.
   const { rules, epochs } = buildRulesData(rulesMessagesOf(language));
   const terms = listGlossaryEntries(glossaryMessagesOf(language), [...rules, ...epochs]).map(({ term }) => term);
   return ["unknownOf", fault[1], fault[2], ["epoch", ...terms]];
@@ -158,7 +158,7 @@ function buildSuggestionError(phrase: string, names: readonly string[]): ErrorCo
   return ["unknownNear", "term", quote(phrase), [...new Set(names)].slice(0, 3)];
 }
 
-/** Returns the known names that contain a word of the phrase. */
+/** Returns the known FAQ terms that contain a word from the user's search phrase. */
 function findNamesSharingWords(phrase: string, known: readonly string[]): readonly string[] {
   const words = extractCandidateNames(phrase).filter((word) => word.length >= (/\p{Script=Han}/u.test(word) ? 2 : 5));
   return words.flatMap((word) => known.filter((name) => name.includes(word)));

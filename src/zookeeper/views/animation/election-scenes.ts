@@ -199,7 +199,7 @@ function buildElectedScenes(
     ({ sid, began }) => sid === leader && began && began.index < moment,
   )?.decision;
   const wait = decision && findWait(decision, timeline);
-  // The latest time that the animation can show for the wait before the decision: 1 ms before the first server decides.
+  // The time at which the animation shows the end of the wait for a better vote: 1 ms before the first server decides.
   const lastMs = Math.max(held.t, (view.trace.events[above.moment]?.t ?? 0) - 1);
   const [column = 0] = columnsOf(frame, [leader]);
   const majority: PlannedScene = {

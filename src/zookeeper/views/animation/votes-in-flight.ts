@@ -48,7 +48,7 @@ export class FlightFinder {
         ...voters
           .filter((to) => !this.#isLinked(network, from, to))
           .map((to): Notification => ({ from, to, vote, fate: "lost" })),
-        // Real logs rarely show that a vote was sent, so also use the receiver's `receive` event.
+        // Real logs rarely record the sending of a vote, so infer it from the recipient's `receive` event.
         ...this.#receives({ from: index, to: view.trace.header.source === "log" ? (election?.to ?? moment) : index })
           .filter((event) => event.from === from && sameVote(event.vote, vote))
           .map((event) => received(event, "sent")),

@@ -45,13 +45,14 @@ export function renderElectionTable(whole: ZooKeeperView, options: ElectionTable
   const frames = splitFirstRounds(chapters, maxRows);
   const notation = isSlide ? chooseSlideNotation(whole, view) : chooseElectionTableNotation(view, frames.map(votesIn));
   const context = { words, signs, notation };
-  // The scenario's title describes all its steps, so do not use it if only one of several steps is shown.
+  // The headline's subject is normally the scenario's title. The title describes all steps, so it is not used if only
+  // one of several steps is shown.
   const subject =
     (whole.steps.length > 1 && step !== undefined ? undefined : title) ?? describeSubject(view, all, words);
   const outcome = describeOutcome(view, all, words);
   const [needed, special] = [renderLegend(view, frames, context), describeSpecialCells(view, frames, words)];
-  // The paragraphs of the election table's legend. On a presentation slide they also explain the result, because a
-  // slide has no notes below the table.
+  // The paragraphs of the election table's legend. A presentation slide has no notes below the table, so its legend
+  // also explains the result.
   const paragraphs = isSlide
     ? [words.sentences([needed, special]).trim(), ...describeSlideResult(view, all, words)]
     : [needed, words.rule, special];
@@ -106,7 +107,7 @@ function withoutWrites(chapters: readonly Chapter[]): Chapter[] {
 
 /** Adds a table row with each server's last zxid after a scenario step that changes zxids but has no election. */
 function withLastWrites(chapters: readonly Chapter[], view: ZooKeeperView): Chapter[] {
-  // Real logs show a server's zxid only during elections, so a row of zxids could be outdated.
+  // Add no zxid rows for real logs. They show a server's zxid only during elections, so the values could be outdated.
   if (view.trace.header.source === "log") return [...chapters];
   const writes = trackLastWrites(view);
   const at = (index: number) =>

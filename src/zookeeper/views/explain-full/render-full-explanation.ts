@@ -119,7 +119,7 @@ function renderLosers(
     (isCut(explanation) || explanation.answer.unseen || explanation.answer.open)
   )
     return [];
-  // Real logs may contain no election. In that case, list no losing servers.
+  // Real logs may contain no election, and then there are no losing servers to list.
   const hasElection = explanation.parts.length > 0 && explanation.answer.kind !== "in-office";
   if (explanation.source === "log" && !hasElection) return [];
   const others = explanation.others.filter(({ sid }) => includesSelectedServer([sid], selection));

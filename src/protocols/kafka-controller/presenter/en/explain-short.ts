@@ -39,8 +39,8 @@ const partitions = ({ count, names }: Alike) =>
   count <= names.length ? list(names) : `${count} partitions (${names.join(", ")} …)`;
 
 /**
- * Returns sentences that report how many partitions have a leader at the end, and how many records were lost. The text
- * starts with a space.
+ * Reports how many Kafka partitions have a leader at the end of the run, and how many records were lost. The returned
+ * text starts with a space.
  */
 function describeFinalTotals({ partitions: all, offline, lost }: ReplicaState): string {
   const led =

@@ -5,5 +5,8 @@ import { en as short } from "./explain-short.ts";
 
 export const texts = { short, words };
 
-/** The znode-race messages that every language must provide. */
+/**
+ * The messages that every language must provide for the `znode-race` protocol, in which servers race to create one
+ * znode.
+ */
 export type RaceMessages = typeof texts;
