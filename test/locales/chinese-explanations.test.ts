@@ -78,7 +78,7 @@ const cases: [about: string, scenario: string[], en: string, zhCN: string, zhTW:
   [
     "a better vote during the wait",
     [...starts3, "steps: [{ start: [1, 2], for: 100 }, { start: [3] }]"],
-    "S1 had a quorum for (2, 8), but had not decided yet. The better vote (3, 9) arrived 100 ms later. This is why servers wait before they decide.",
+    "S1 had a quorum for candidate (2, 8), but had not decided yet. The better vote (3, 9) arrived 100 ms later. This is why servers wait before they decide.",
     "先前 S1 统计到 (2, 8) 已过半，等到 100 ms 时却收到了更优的 (3, 9)：等待就是为了应对这种情况。",
     "先前 S1 統計到 (2, 8) 已過半，等到 100 ms 時卻收到了更優的 (3, 9)：等待就是為了應對這種情況。",
   ],

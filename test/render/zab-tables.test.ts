@@ -95,7 +95,7 @@ const deposed = () => roundLogFromEvents(head, states, ...written, ...elected, .
 describe("discovery", () => {
   test("shows the reported epochs, the resulting epoch and the servers that joined later", () => {
     expect(linesBetween(textOf(deposed(), { selection: phases }), "Discovery", "└")).toEqual([
-      "Discovery  epoch 2: the highest accepted epoch in the quorum (S1,S2,S4) was 1",
+      "Discovery  epoch 2 = 1 + the highest accepted epoch (1) in the quorum S1,S2,S4",
       "┌──────────┬───────────┬───────────────┬──────────────┬─────────┐",
       "│ server   │ last zxid │ acceptedEpoch │ currentEpoch │ counted │",
       "├──────────┼───────────┼───────────────┼──────────────┼─────────┤",
@@ -164,7 +164,7 @@ describe("discovery", () => {
 describe("synchronization", () => {
   test("shows how and why each follower is synchronized, and which have acknowledged and are serving", () => {
     expect(linesBetween(textOf(deposed(), { selection: phases }), "Synchronization", "still has them")).toEqual([
-      "Synchronization  leader S2 has all transactions up to 1:8",
+      "Synchronization  leader S2 has all transactions up to zxid 1:8",
       "┌──────────┬─────┬────────────────────────────┬─────────┬─────┬─────┐",
       "│ server   │ had │ mode, why                  │ gets    │ has │ ACK │",
       "├──────────┼─────┼────────────────────────────┼─────────┼─────┼─────┤",
@@ -298,7 +298,7 @@ describe("broadcast", () => {
       ...elected.map((event) => (event.type === "vote" && event.sid === 2 ? initial(1, 2, "1:9", 1) : event)),
     ];
     const text = textOf(roundLogFromEvents(head, states, ...carried), { selection: phases });
-    expect(text).toContain("Transaction 1:9 is committed now: leader S2 has it in its history.");
+    expect(text).toContain("Transaction 1:9 is committed now, because leader S2 has it in its history.");
     expect(text).toContain("Step 1 of 2: 1 transaction is written, but only S2");
   });
 });

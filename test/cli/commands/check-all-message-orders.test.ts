@@ -17,17 +17,29 @@ test.each(["en", "zh-CN", "zh-TW"])("the default output in %s fits 80 by 24 with
 });
 
 test.each([
-  ["--wait own", 0, "Bounds: a server's timer expires only after all messages to that server have arrived, no faults."],
-  ["--slow 1", 0, "Bounds: at most 1 slow connection (the other connections deliver in a fixed order), no faults."],
+  [
+    "--wait own",
+    0,
+    "Search bounds: a server's timer expires only after all messages to that server have arrived, no faults.",
+  ],
+  [
+    "--slow 1",
+    0,
+    "Search bounds: at most 1 slow connection (the other connections deliver in a fixed order), no faults.",
+  ],
   ["--property best-vote", 0, "holds within the bounds"],
   ["--wait all --faults loss=1,timeout", 0, "at most 1 lost message and 1 timeout."],
   ["--wait own --faults loss=1", 1, "A vote from S3 to S2 is lost."],
   [
     "five-server-restart --latency 1-20",
     0,
-    "The search ignores the scenario's latency and message loss, and uses its own bounds.",
+    "The check ignores the scenario's latency and message loss. It uses its own bounds on delays and faults.",
   ],
-  ["five-server-cold-start", 0, "Election in step 3 among S1, S2 and S3: only S3 can win within the search bounds."],
+  [
+    "five-server-cold-start",
+    0,
+    "Election in step 3 among S1, S2 and S3: only S3 can win in the runs that were checked.",
+  ],
   ["--states 50", 4, "Incomplete: the search stopped after 50 states"],
   ["--states 1000", 1, "Incomplete: the search stopped after 1,000 states"],
   ["--walks 50 --wait own --seed 7", 4, "Incomplete: the search tried only 50 random walks (seed 7)."],
@@ -103,7 +115,11 @@ describe("--counterexample", async () => {
 
   test("prints nothing and names the bounds if there is none", async () => {
     const ran = await runCheck("--counterexample best-vote -o run.ndjson");
-    expect(ran).toMatchObject({ code: 0, out: "", err: expect.stringContaining("Bounds: any delay, no faults.") });
+    expect(ran).toMatchObject({
+      code: 0,
+      out: "",
+      err: expect.stringContaining("Search bounds: any message delay, no faults."),
+    });
     expect(ran.files).toEqual({});
   });
 });

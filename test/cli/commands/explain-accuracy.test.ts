@@ -150,7 +150,9 @@ steps: [{ write: 2 }, { fail: [3] }, { restart: [3] }, { write: { n: 1, reach: [
     const failed = await runAndJoinLines(["explain", "five-server-restart", "--source"]);
     expect(failed).toContain("Learner: readPacket; Follower: followLeader; QuorumPeer: run");
     expect(failed).toContain("QuorumMaj: containsQuorum");
-    expect(failed).toContain("A message that a server sends to itself goes directly into recvQueue");
+    expect(failed).toContain(
+      "A message that a server sends to itself goes directly into its own queue of incoming messages (recvQueue)",
+    );
     expect(failed).toContain("lastMessageSent");
     expect(await runAndJoinLines(["explain", "hierarchical-groups", "--source"])).toContain(
       "QuorumHierarchical: containsQuorum",

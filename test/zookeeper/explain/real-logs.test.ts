@@ -53,7 +53,7 @@ test("overlapping elections are described in chronological order, and an epoch o
 });
 
 test.each([
-  ["en", "This repeats 5 times, until 2026-11-22 17:14:59,932."],
+  ["en", "The same election repeats 5 times, until 2026-11-22 17:14:59,932."],
   ["zh-CN", "同样的经过又重复了5次，直到2026-11-2217:14:59,932。"],
   ["zh-TW", "同樣的經過又重複了5次，直到2026-11-2217:14:59,932。"],
 ])("repeated parts are summarized: %s", async (language, words) => {

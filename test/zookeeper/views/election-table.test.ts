@@ -126,7 +126,7 @@ test("if nothing was written, no write is called newer, and the output says whic
 test("a scenario with a leader and no steps shows the leader, and suggests how to cause an election", async () => {
   expect(await runCommand("simulate --servers 5 --leader 3")).toMatch(/at first +FOLLOWING +FOLLOWING +LEADING/);
   expect(await runCommand("explain --servers 5 --leader 3")).toContain("--fail 3");
-  expect(await runCommand("quiz --servers 5 --leader 3")).toContain("no election to ask about");
+  expect(await runCommand("quiz --servers 5 --leader 3")).toContain("no election for the quiz to ask about");
 });
 
 test("the election table shows the deciding epochs even if its columns are narrow", async () => {
@@ -152,7 +152,7 @@ test("no leader is said to have served in epoch 0", async () => {
   expect(await runCommand(`${led} --phases`)).toContain("epoch 1, because the scenario gives no epoch");
   // Servers that have never had a leader have acceptedEpoch 0, so here the 0 is shown.
   expect(await runCommand("simulate --servers 3 --phases")).toContain(
-    "the highest accepted epoch in the quorum (S1,S3) was 0",
+    "the highest accepted epoch (0) in the quorum S1,S3",
   );
 });
 

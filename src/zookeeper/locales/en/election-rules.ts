@@ -85,7 +85,7 @@ export const en = {
     during: {
       question: "What if a server fails during the election?",
       answer:
-        "The other servers continue as long as they are a majority. If they have just elected the failed server, they cannot connect to that server and hold a new election.",
+        "The other servers continue as long as they are a majority. If they have just elected the failed server, they cannot connect to that server, so they hold a new election.",
     },
     noticed: {
       question: "How do followers detect that the leader has failed?",
@@ -95,7 +95,7 @@ export const en = {
     "for-clients": {
       question: "What happens to clients during an election?",
       answer:
-        "Their connections are closed, and they try the servers on their list until one accepts them. A write in progress fails with ConnectionLoss, and may or may not have been applied. Sessions and their ephemeral nodes survive, because the new leader restarts each session's timeout. Clients do not need to know the leader: any server forwards writes to it.",
+        "Clients are disconnected, and each client tries the servers on its list until one accepts it. A write in progress fails with ConnectionLoss, and may or may not have been applied. Sessions and their ephemeral nodes survive, because the new leader restarts each session's timeout. Clients do not need to know the leader: any server forwards writes to it.",
     },
     consistency: {
       question: "Is ZooKeeper strongly consistent?",
@@ -145,7 +145,7 @@ export const en = {
     grow: {
       question: "How are servers added?",
       answer:
-        "Add one at a time. Start the new server with a zoo.cfg that lists all servers, including itself, and let it catch up. Then give the others the same list and restart them one by one, the leader last. If you add several at once, there could be two leaders while some servers still have the old list. Since 3.5, the reconfig command adds servers without restarts if reconfigEnabled=true is set.",
+        "Add one server at a time. Start the new server with a zoo.cfg that lists all servers, including itself, and let it catch up. Then give the others the same list and restart them one by one, the leader last. If you add several at once, there could be two leaders while some servers still have the old list. Since 3.5, the reconfig command adds servers without restarts if reconfigEnabled=true is set.",
     },
     uneven: {
       question: "How many are needed with observers, weights or groups?",
@@ -155,7 +155,7 @@ export const en = {
     "same-id": {
       question: "What if two servers have the same id?",
       answer:
-        "Usually the second server cannot take part. It looks up its id in zoo.cfg (server.N) and tries to listen on that address, but the address belongs to the first server. If both servers do manage to listen, the rest of the ensemble treats the two as one server with one vote. Whenever one of the two connects, the other one is disconnected. So each myid file must contain the number from that server's own server.N line.",
+        "Usually the second server with that id cannot take part. It looks up its id in zoo.cfg (server.N) and tries to listen on that address, but the address belongs to the first server. If both servers do manage to listen, the rest of the ensemble treats the two as one server with one vote. Whenever one of the two connects, the other one is disconnected. So each myid file must contain the number from that server's own server.N line.",
     },
   },
   epochs: {
@@ -277,7 +277,7 @@ export const en = {
     },
     "clock-decides": {
       claim: "The logical clock decides who wins.",
-      truth: "The logical clock only numbers elections. peerEpoch, zxid and sid decide them.",
+      truth: "The logical clock only numbers elections. Epoch, zxid and sid decide who wins.",
     },
     "zxid-and-sid-only": {
       claim: "Only zxid and sid count.",

@@ -146,7 +146,7 @@ const lookingBecause: Partial<Record<StateReason, (sids: readonly number[], lost
     `${servers(sids)} ${pluralForm(sids, "has", "have")} a newer epoch or newer data than ${lost === null ? "the leader" : `leader S${lost}`}. So ${servers(sids)} cannot follow ${lost === null ? "the leader" : `S${lost}`},`,
   "zxid-rollover": (sids) =>
     `${servers(sids)} ${pluralForm(sids, "is the leader, runs", "are leaders, run")} out of zxids for this epoch,`,
-  left: (sids) => `${servers(sids)} ${pluralForm(sids, "gives", "give")} up`,
+  left: (sids) => `${servers(sids)} ${pluralForm(sids, "stops", "stop")} following or leading`,
   heard: (sids) =>
     `The ${pluralForm(sids, "log", "logs")} of ${servers(sids)} ${pluralForm(sids, "is", "are")} missing. According to another server's log, ${servers(sids)} ${pluralForm(sids, "is", "are")} up`,
 };
@@ -155,7 +155,7 @@ const cutOff: Record<NonNullable<Loss["how"]>, string> = {
   partition: "a network partition blocked its vote",
   link: "its messages to the leader did not arrive",
   pause: "it was paused",
-  loss: "its vote was lost on the way",
+  loss: "its vote was lost in the network",
   away: "it was unreachable during the election, and was not LOOKING",
 };
 
@@ -185,7 +185,9 @@ function lossText({ loss, sign, ahead: number, votes: best, since, better }: Los
     short: () => (best ? shortText(best) : "no server votes for it"),
     "no-election": () => "no new leader was elected: the initial leader still leads",
     unknown: () =>
-      loss.own ? "the trace does not show how the leader was elected" : "the trace does not show its first vote",
+      loss.own
+        ? "the trace does not show how the leader was elected"
+        : "the trace does not show this server's first vote",
   };
   return texts[loss.criterion]();
 }
@@ -214,9 +216,9 @@ function describeDecisionWithoutQuorum(
   support: Support,
   supporters: readonly number[],
 ): string {
-  const decides = `${servers(sids)} ${pluralForm(sids, "decides", "decide")} on ${vote}`;
+  const decides = `${servers(sids)} ${pluralForm(sids, "decides", "decide")} on candidate ${vote}`;
   if (supporters.length === 0) return `${decides}. The trace does not show which servers formed the quorum.`;
-  const treats = `${servers(sids)} ${pluralForm(sids, "counts", "count")} ${votes(support)} for ${vote}, cast by ${servers(supporters)}, and ${pluralForm(sids, "treats", "treat")} this count as a quorum`;
+  const treats = `${servers(sids)} ${pluralForm(sids, "counts", "count")} ${votes(support)} for candidate ${vote}, cast by ${servers(supporters)}, and ${pluralForm(sids, "treats", "treat")} this count as a quorum`;
   return support.guessed ? `${treats}.` : `${treats}. But these votes are too few for a quorum of the known members.`;
 }
 
@@ -294,7 +296,9 @@ export const en = {
     `${servers(sids)} ${pluralForm(sids, "fails", "fail")} ${span(afterMs)} ms after the decision.`,
   /** Printed instead of elections that only repeat the previous election in a log. */
   repeated: (times: number, until: string) =>
-    times === 1 ? `This repeats once, at ${until}.` : `This repeats ${times} times, until ${until}.`,
+    times === 1
+      ? `The same election repeats once, at ${until}.`
+      : `The same election repeats ${times} times, until ${until}.`,
   /** Says that servers become LOOKING, without giving a reason. `epoch` is text such as "election epoch 2". */
   goesLooking: (sids: readonly number[], epoch: string) =>
     `${servers(sids)} ${pluralForm(sids, "goes", "go")} LOOKING: ${epoch}.`,
@@ -313,7 +317,7 @@ export const en = {
       : `${why} and ${goes}: ${epoch}.${detail && ` The log says: ${detail}.`}`;
   },
   stillLooking: (sids: readonly number[], vote: string | undefined, epoch: number) =>
-    `${servers(sids)} ${pluralForm(sids, "is", "are")} still LOOKING in election epoch ${epoch}${vote === undefined ? "" : `, voting for ${vote}`}.`,
+    `${servers(sids)} ${pluralForm(sids, "is", "are")} still LOOKING in election epoch ${epoch}${vote === undefined ? "" : `, with the vote ${vote}`}.`,
   /** States the quorum size and how many servers are up. `up` does not include the `paused` servers. */
   needed: ({ need, of: total, unit, guessed }: Support, up: number, paused: number) => {
     if (guessed) return explainUnknownQuorum(total, guessed);
@@ -331,7 +335,7 @@ export const en = {
   ownVoteEach: (sids: readonly number[]) =>
     `${servers(sids)} each ${pluralForm(sids, "votes", "vote")} for ${pluralForm(sids, "itself", "themselves")}.`,
   ownVotes: (cast: readonly { readonly sids: readonly number[]; readonly vote: string }[]) =>
-    `${cast.map(({ sids, vote }) => `${servers(sids)} ${pluralForm(sids, "votes", "vote")} ${vote}`).join(", ")}.`,
+    `${cast.map(({ sids, vote }) => `${servers(sids)} ${pluralForm(sids, "casts", "cast")} the vote ${vote}`).join(", ")}.`,
   noVote: (sids: readonly number[]) =>
     `${servers(sids)} ${pluralForm(sids, "is an observer and has", "are observers and have")} no vote.`,
   changes: (sids: readonly number[], steps: readonly ComparedVote[], behind: "zxid" | "sid" | undefined) => {
@@ -354,7 +358,7 @@ export const en = {
     `${servers(sids)} ${pluralForm(sids, "keeps", "keep")} the vote ${vote}. ${lost.map(describeLosingVote).join(". ")}.`,
   alsoLost: (lost: readonly ComparedVote[]) => `${lost.map(describeLosingVote).join(". ")}.`,
   agrees: (sids: readonly number[], from: readonly number[], vote: string) =>
-    `${servers(sids)} ${pluralForm(sids, "hears", "hear")} that ${servers(from)} ${pluralForm(from, "votes", "vote")} ${vote}, too.`,
+    `${servers(sids)} ${pluralForm(sids, "hears", "hear")} that ${servers(from)} ${pluralForm(from, "has", "have")} the same vote, ${vote}.`,
   electionJoined: (
     sids: readonly number[],
     from: number,
@@ -366,11 +370,11 @@ export const en = {
     const sign = received.sign ? ` (${received.sign})` : "";
     const joins = `${servers(sids)} ${pluralForm(sids, "joins", "join")} the newer election of S${from} (election epoch ${epoch}). ${pluralForm(sids, "It discards the votes that it has", "They discard the votes that they have")} counted, and ${pluralForm(sids, "resends its vote", "resend their votes")} to all servers.`;
     if (received.by === "equal")
-      return `${joins} ${servers(sids)} ${pluralForm(sids, "votes", "vote")} ${vote}, as before.`;
+      return `${joins} ${servers(sids)} ${pluralForm(sids, "casts", "cast")} the vote ${vote}, as before.`;
     const first = `the initial ${pluralForm(sids, "vote", "votes")} of ${servers(sids)}`;
     return wins
       ? `${joins} The received vote ${received.vote} beats ${first}${sign}.`
-      : `${joins} The received vote ${received.vote} loses to ${first}${sign}, so ${servers(sids)} ${pluralForm(sids, "votes", "vote")} ${vote}.`;
+      : `${joins} The received vote ${received.vote} loses to ${first}${sign}, so ${servers(sids)} ${pluralForm(sids, "casts", "cast")} the vote ${vote}.`;
   },
   olderElection: (sids: readonly number[], from: readonly number[], epoch: number, answered: boolean) =>
     `${servers(sids)} ${pluralForm(sids, "does", "do")} not count the ${pluralForm(from, "vote", "votes")} that ${servers(from)} sent in an older election (election epoch ${epoch}).${answered ? ` ${servers(sids)} ${pluralForm(sids, "replies with its own vote", "reply with their own votes")}.` : ""}`,
@@ -383,7 +387,7 @@ export const en = {
     const why = {
       observer: "observers have no vote",
       member: "the sender or the receiver is not a voting member",
-      "zxid-unknown": "one of the zxids is unknown",
+      "zxid-unknown": "the zxid in one of the compared votes is unknown",
     };
     return `${servers(sids)} ${pluralForm(sids, "does", "do")} not count the ${pluralForm(from, "vote", "votes")} of ${servers(from)}, because ${why[reason]}.${answered ? ` ${servers(sids)} still ${pluralForm(sids, "replies", "reply")}.` : ""}`;
   },
@@ -403,13 +407,13 @@ export const en = {
       ),
     )}.`,
   notYet: (reason: ReportedFact["reason"]): string => {
-    if (reason === "quorum") return "No leader has been reported by a quorum yet.";
+    if (reason === "quorum") return "No quorum of servers has reported the same leader yet.";
     return reason === "leader" ? "The leader itself has not reported LEADING." : "";
   },
   reached: (sids: readonly number[], vote: string, support: Support) =>
-    `${servers(sids)} ${pluralForm(sids, "counts", "count")} ${votes(support)} for ${vote}${support.guessed ? "" : ", which is a quorum"}.`,
+    `${servers(sids)} ${pluralForm(sids, "counts", "count")} ${votes(support)} for candidate ${vote}${support.guessed ? "" : ", which is a quorum"}.`,
   waitBroken: (sids: readonly number[], vote: string, better: string, waited: number) =>
-    `${servers(sids)} had a quorum for ${vote}, but had not decided yet. The better vote ${better} arrived ${waited} ms later. This is why servers wait before they decide.`,
+    `${servers(sids)} had a quorum for candidate ${vote}, but had not decided yet. The better vote ${better} arrived ${waited} ms later. This is why servers wait before they decide.`,
 
   waited: (sids: readonly number[], waits: readonly number[]) => {
     const [first = 0, ...rest] = waits;
@@ -427,15 +431,15 @@ export const en = {
       return describeDecisionWithoutQuorum(sids, vote, support, supporters);
     const same = sids.length === supporters.length && sids.every((sid, at) => sid === supporters[at]);
     if (same)
-      return `${servers(sids)} ${pluralForm(sids, "votes", sids.length === 2 ? "both vote" : "all vote")} ${vote}. That is a quorum (${formatSupport(support)}).`;
-    return `${servers(sids)} ${pluralForm(sids, "counts", "count")} the ${pluralForm(supporters, "vote", "votes")} of ${servers(supporters)} for ${vote}. That is a quorum (${formatSupport(support)}).`;
+      return `${servers(sids)} ${pluralForm(sids, "has", sids.length === 2 ? "both have" : "all have")} the vote ${vote}. That is a quorum (${formatSupport(support)}).`;
+    return `${servers(sids)} ${pluralForm(sids, "counts", "count")} the ${pluralForm(supporters, "vote", "votes")} of ${servers(supporters)} for candidate ${vote}. That is a quorum (${formatSupport(support)}).`;
   },
   /**
    * Says which servers voted for a candidate, and how many votes that makes. The total can exceed any one server's
    * count, because a server stops counting at a quorum.
    */
   voted: (voters: readonly number[], vote: string, voted: Support) =>
-    `${servers(voters)} vote ${vote}. That is ${votes(voted)}${voted.guessed ? "" : `, and a quorum is ${voted.need}`}.`,
+    `${servers(voters)} have the vote ${vote}. That is ${votes(voted)}${voted.guessed ? "" : `, and a quorum is ${voted.need}`}.`,
   /** States whose votes each server had counted when it reached a quorum and stopped counting. */
   stopped: (counts: readonly { readonly sids: readonly number[]; readonly supporters: readonly number[] }[]) => {
     if (counts.length === 0) return "";
@@ -446,10 +450,10 @@ export const en = {
     return `A server stops counting once it has a quorum. ${each.join(" ")}`;
   },
   countedEach: (sids: readonly number[], vote: string, least: Support) =>
-    `${servers(sids)} each count at least ${votes(least)} for ${vote}. That is a quorum.`,
+    `${servers(sids)} each count at least ${votes(least)} for candidate ${vote}. That is a quorum.`,
   /** Explains why an observer can receive a different vote than the voters do. */
   toldObserver:
-    "An observer may receive a different vote than the voters do. A LOOKING server sends its latest proposal to the voters, but answers an observer with the vote that it has stored in currentVote.",
+    "An observer may receive a different vote than the voters do. A LOOKING server sends its latest vote to the voters. It answers an observer with its stored vote (currentVote), which may be older.",
   inElection: (epoch: number, text: string) => `Election epoch ${epoch}: ${text}`,
   /**
    * States that servers wait for a better vote and none arrives. If `isNamed` is true, writes "S1 waits" instead of "It
@@ -486,7 +490,7 @@ export const en = {
   unknown: {
     cut: frame.cut,
     silent: (sids: readonly number[]) =>
-      `The logs contain no events from ${servers(sids)}. The logs show only what the other servers received.`,
+      `The logs contain no events from ${servers(sids)}. They show only what the other servers received from ${servers(sids)}.`,
     "no-sends": "The logs do not show sent votes, so lost votes cannot be seen.",
     condensed: (servers: number) =>
       `There are ${servers} servers, so individual notifications are not shown. Use --json to see them all.`,
@@ -497,24 +501,30 @@ export const en = {
    * there.
    */
   way: [
-    ["FastLeaderElection.sendNotifications", "puts one message (ToSend) for each voting member into sendqueue"],
+    [
+      "FastLeaderElection.sendNotifications",
+      "puts one message (ToSend) for each voting member into sendqueue, the queue of outgoing votes",
+    ],
     [
       "Messenger.WorkerSender",
-      "passes the message to QuorumCnxManager.toSend. A message that a server sends to itself goes directly into recvQueue",
+      "passes the message to the network layer (QuorumCnxManager.toSend). A message that a server sends to itself goes directly into its own queue of incoming messages (recvQueue)",
     ],
     ["queueSendMap", "keeps one unsent message for each server. A newer message replaces the unsent one"],
     [
       "QuorumCnxManager.SendWorker",
       "writes the message to the connection between the two servers. The server with the higher sid opens that connection. If the connection is new and the queue is empty, SendWorker resends the last message (lastMessageSent)",
     ],
-    ["QuorumCnxManager.RecvWorker", "reads the message on the receiving server and puts it into recvQueue"],
+    [
+      "QuorumCnxManager.RecvWorker",
+      "reads the message on the receiving server and puts it into recvQueue, the queue of incoming messages",
+    ],
     [
       "Messenger.WorkerReceiver",
-      "puts the message into recvqueue if the receiving server is LOOKING. WorkerReceiver also replies if the message is from an older election. A server that has already chosen a leader only replies to senders that are LOOKING. A message from an observer gets a reply, but is not queued",
+      "puts the message into the election's input queue (recvqueue) if the receiving server is LOOKING. WorkerReceiver also replies if the message is from an older election. A server that has already chosen a leader only replies to senders that are LOOKING. A message from an observer gets a reply, but is not queued",
     ],
     [
       "FastLeaderElection.lookForLeader",
-      "compares the received vote with the server's own vote (totalOrderPredicate), then checks for a quorum with the quorum verifier",
+      "compares the received vote with the server's own vote (totalOrderPredicate), then checks whether the counted votes form a quorum",
     ],
   ] as readonly (readonly [string, string])[],
 };

@@ -290,7 +290,7 @@ export const en = {
     `${withVerb(sids, "is", "are")} ${state}. The logs do not show how ${pluralForm(sids, "it", "they")} reached this state.`,
   members: (sids: readonly number[]) => `The member list changes: the ensemble now consists of ${shortServers(sids)}.`,
   takesOver: (leader: number) => `S${leader} takes over as the leader, without an election.`,
-  repeats: (ms: number) => `Without intervention, this repeats forever, every ${duration(ms)}.`,
+  repeats: (ms: number) => `Without intervention, these events repeat forever, every ${duration(ms)}.`,
 
   // Messages that explain why the other servers did not win.
   loss: describeLoss,

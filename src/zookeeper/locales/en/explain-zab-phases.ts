@@ -73,9 +73,9 @@ function votersHad(what: string, { leader, voters, both }: HoldersAndVoters): st
 export const zab = {
   /** Explains why the new epoch skips a number: a server had already accepted a higher epoch than the winner's. */
   epochSkipped: (epoch: number, highest: readonly number[], highestEpoch: number) =>
-    `The new epoch is ${epoch}, because ${servers(highest)} had already accepted epoch ${highestEpoch}. An epoch is never proposed twice.`,
+    `The new epoch is ${epoch}, because ${servers(highest)} had already accepted epoch ${highestEpoch}. A new epoch must be higher than that.`,
   epochRaised: (epoch: number, responders: readonly number[], highestEpoch: number) =>
-    `The highest epoch that ${servers(responders)} had accepted was ${highestEpoch}, so the new epoch is ${epoch}.`,
+    `The highest epoch that ${servers(responders)} had accepted was ${highestEpoch}. The leader adds 1, so the new epoch is ${epoch}.`,
   proposesEpoch: (
     leader: number,
     epoch: number,
@@ -83,7 +83,7 @@ export const zab = {
     highestEpoch: number,
     accepted: readonly number[],
   ) =>
-    `The highest epoch that ${servers(responders)} had accepted was ${highestEpoch}, so S${leader} proposes epoch ${epoch}. ${
+    `The highest epoch that ${servers(responders)} had accepted was ${highestEpoch}. S${leader} adds 1 and proposes epoch ${epoch}. ${
       accepted.length === 0
         ? "No other server has accepted the new epoch yet."
         : `${servers(accepted)} ${pluralForm(accepted, "accepts", "accept")} the new epoch, but S${leader} has not yet received acknowledgements from a quorum.`

@@ -51,7 +51,7 @@ export const en: GlossaryMessages = {
     },
     sid: {
       what: "the id of a server, read from its myid file",
-      not: "a priority. The higher id wins only if the epochs and the last writes are equal",
+      not: "a priority in the election. The higher id wins only if the epochs and the last writes are equal",
     },
     role: {
       what: "a server is the leader, a follower or an observer. The leader orders all writes, followers vote and acknowledge writes, and observers do neither",
@@ -77,7 +77,7 @@ export const en: GlossaryMessages = {
     groups: {
       label: "hierarchical quorum",
       what: "servers are divided into groups, such as data centres, and the majority is counted by group",
-      not: "a majority of all servers. For example, with three groups of three servers, four servers can be a quorum: two from one group and two from another",
+      not: "necessarily a majority of all servers. For example, with three groups of three servers, four servers can be a quorum: two from one group and two from another",
     },
 
     state: {
@@ -104,7 +104,7 @@ export const en: GlossaryMessages = {
     "external-vote": {
       label: "external vote",
       what: "a vote received from another server in a notification",
-      not: "a vote from outside the ensemble. Such votes do not count",
+      not: "a vote from a server outside the ensemble. Votes from such servers do not count",
     },
     "internal-vote": {
       label: "internal vote",
@@ -130,12 +130,12 @@ export const en: GlossaryMessages = {
 
     zxid: {
       what: "the id of a write. The upper 32 bits are the epoch of the leader that proposed it, and the lower 32 bits count that leader's writes. A vote carries the last zxid of the proposed server",
-      not: "one continuous counter. The count restarts in each epoch",
+      not: "one continuous counter. The count of writes restarts in each epoch",
     },
     electionEpoch: { not: "the epoch in a zxid, or a round of votes. The election epoch never decides who wins" },
     peerEpoch: {
       what: "the field of a vote that shows how recent the proposed server's data is",
-      not: "the epoch in the zxid, although the two are usually equal",
+      not: "the epoch in the upper 32 bits of the vote's zxid, although the two are usually equal",
     },
     currentEpoch: { not: "the epoch that the server has promised to accept (acceptedEpoch), which may be newer" },
     acceptedEpoch: { not: "the epoch that decides an election. Votes are compared by currentEpoch" },
@@ -155,7 +155,7 @@ export const en: GlossaryMessages = {
     },
     validity: {
       what: "a vote is valid if both the sender and the proposed server are voters in this ensemble; otherwise it is ignored",
-      not: "a check that the sender is LOOKING, or a check of the zxid. Servers accept every zxid except -1",
+      not: "a check of the sender's state or of the vote's zxid. The zxid can have any value except -1",
     },
     finalizeWait: { not: "a network delay. The server waits on purpose, so that a better vote can still win" },
     notTimeout: {
@@ -172,30 +172,30 @@ export const en: GlossaryMessages = {
     },
 
     Messenger: {
-      what: "two threads between the election and the network: WorkerSender takes votes from sendqueue, and WorkerReceiver puts incoming votes into recvqueue",
-      not: "the election itself, which runs in the QuorumPeer thread",
+      what: "two threads between the election and the network: WorkerSender takes outgoing votes from a queue (sendqueue), and WorkerReceiver puts incoming votes into another queue (recvqueue)",
+      not: "the election itself, which runs in the server's main thread (QuorumPeer)",
     },
     queueSendMap: {
       what: "holds one unsent message for each other server; a newer message replaces it",
       not: "a queue of all votes. If a server changes its vote quickly, the earlier vote may never be sent. A server that starts late first receives an old vote that was waiting in this queue",
     },
     recvQueue: {
-      what: "messages from the network that are waiting for WorkerReceiver; a server puts its own votes here directly",
-      not: "the same as recvqueue (in lower case). The lower-case recvqueue holds the votes that WorkerReceiver passes to the election",
+      what: "the queue of incoming messages that the WorkerReceiver thread reads. A server puts its votes to itself here directly",
+      not: "the same as recvqueue, with a lower-case q. That second queue holds the votes that the WorkerReceiver thread passes to the election",
     },
     QuorumCnxManager: {
       what: "manages the connections for votes, one per pair of servers. The server with the higher id opens the connection (port 3888)",
-      not: "based on NIO, or related to the client port (cnxnFactory, 2181). QuorumCnxManager uses blocking sockets, with two threads per socket",
+      not: "based on non-blocking I/O (NIO), or related to the client port (cnxnFactory, 2181). QuorumCnxManager uses blocking sockets, with two threads per socket",
     },
 
     ports: {
       what: "a server has three ports. By convention, clients connect to 2181, votes go to 3888, and followers connect to the leader on 2888",
-      not: "the same three open ports on every server. Only the leader listens on port 2888",
+      not: "all open on every server. Only the leader listens on port 2888, which followers connect to",
     },
 
     recovery: {
       what: "Zab's name for the time when no leader is serving: election, discovery and synchronization",
-      not: "a repair of files. Recovery ends when a majority has the new leader's data",
+      not: "a repair of damaged files. Recovery ends when a majority has the new leader's data",
     },
     discovery: {
       what: "the new leader and its followers agree on a new epoch",
@@ -220,10 +220,10 @@ export const en: GlossaryMessages = {
     },
     SNAP: {
       what: "the leader sends a follower a full snapshot, because the follower is too far behind to get the writes one by one",
-      not: "a part of every synchronization",
+      not: "needed every time that a follower synchronizes with the leader",
     },
     NEWLEADER: {
-      what: "the packet that the leader sends a follower after DIFF, TRUNC or SNAP. The follower stores the new epoch as its currentEpoch, and acknowledges. Once a majority has acknowledged, the leader starts serving",
+      what: "the packet that the leader sends a follower after the data that brings it up to date (DIFF, TRUNC or SNAP). The follower stores the new epoch as its currentEpoch, and acknowledges. Once a majority has acknowledged, the leader starts serving",
       not: "an announcement of the election result. Each server counts the votes itself",
     },
     UPTODATE: {
@@ -237,7 +237,7 @@ export const en: GlossaryMessages = {
     "two-phase-commit": {
       label: "two-phase commit",
       what: "how a write is replicated: the leader proposes it, the servers log and acknowledge it, and the leader commits it",
-      not: "the same as two-phase commit in databases. In ZooKeeper, no server can refuse a write, and a majority is enough",
+      not: "the database protocol of the same name, in which every participant must agree. In ZooKeeper, no server can refuse a write, and a majority is enough",
     },
     tickTime: {
       what: "the time unit of ZooKeeper's limits. A follower leaves its leader after syncLimit ticks of silence. A new leader has initLimit ticks to gather its followers",
@@ -256,7 +256,7 @@ export const en: GlossaryMessages = {
     "split-brain": {
       label: "split brain",
       what: "two leaders that both accept writes",
-      not: "possible in ZooKeeper. A paused leader may believe that it still leads, but it gets no majority for its writes",
+      not: "possible in ZooKeeper, because each write needs a majority. A paused leader may believe that it still leads, but it gets no majority for its writes",
     },
     fencing: {
       what: "each leader gets a higher number than the previous leader. When the leader writes to an external system, it includes its number. The external system rejects writes that carry an older leader's number",
@@ -297,11 +297,11 @@ export const en: GlossaryMessages = {
     },
     KRaft: {
       what: "Kafka without ZooKeeper. A few servers are controllers, and they elect one active controller with Raft. The active controller chooses the partition leaders. KRaft has been production-ready since Kafka 3.3, and the only mode since 4.0",
-      not: "the way that a partition gets its leader. A partition's leader is still the first assigned replica that is live and in the ISR",
+      not: "an election of partition leaders: Raft elects only the controller. A partition's leader is still the first assigned replica that is live and in the ISR",
     },
     PartitionLeaderSelector: {
       what: "the strategy with which Kafka's controller chose a partition's leader, up to Kafka 1.0. The Offline selector picks the first live, in-sync replica. The Reassigned selector picks the first live, in-sync replica among the newly assigned replicas. The PreferredReplica selector picks the first assigned replica. The ControlledShutdown selector picks a replica that is not shutting down",
-      not: "a rule that always picks the preferred replica. The NoOp selector picks no leader at all, although Kafka never called that selector",
+      not: "a rule that always picks the preferred (first assigned) replica. Only the PreferredReplica selector does that. The NoOp selector picks no leader at all, but Kafka never called it",
     },
     candidate: {
       what: "in Raft, a server that asks for votes. A follower becomes a candidate and starts a new term when it stops hearing from its leader. Each server votes for the first candidate whose log is not behind its own, and a majority makes it the leader. The leader accepts and replicates all writes; followers only respond",

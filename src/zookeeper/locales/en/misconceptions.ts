@@ -76,7 +76,7 @@ export const en = {
     "held-vote-stays": {
       claim: "A server that joins a newer election starts from its current vote.",
       truth:
-        "A server that joins a newer election starts from its initial vote. It also discards the votes that it has counted.",
+        "A server that joins a newer election starts from its initial vote, which is for itself. It also discards the votes that it has counted.",
     },
     "round-is-epoch": {
       claim: "The election round (n.round in logs) is the leader's epoch.",
@@ -84,14 +84,14 @@ export const en = {
         "The election round and the leader's epoch are different numbers. The round increases when a server starts an election. The epoch increases when a leader has gathered its followers.",
     },
     "vote-has-two-rounds": {
-      claim: "A vote contains the sender's round and the proposed server's round.",
+      claim: "A vote contains two election rounds: the sender's and the proposed server's.",
       truth:
-        "A vote contains only the sender's round. For the proposed server, the vote contains the peerEpoch, which shows how recent that server's data is.",
+        "A vote contains only one election round: the sender's. The proposed server's number in the vote is its peerEpoch, which shows how recent its data is.",
     },
     "zxid-is-checked": {
       claim: "A vote is valid if its zxid is valid.",
       truth:
-        "A vote is valid if both the sender and the proposed server are voters. Servers accept every zxid except -1.",
+        "A vote is valid if both the sender and the proposed server are voters. The zxid can have any value except -1.",
     },
     "minority-writes-go": {
       claim: "A new leader discards writes that only a minority has.",
@@ -114,11 +114,13 @@ export const en = {
     },
     "client-port": {
       claim: "cnxnFactory.start() opens the network for the election.",
-      truth: "cnxnFactory.start() opens the client port. Votes use separate connections (QuorumCnxManager).",
+      truth:
+        "cnxnFactory.start() opens the client port. Votes use separate connections, which the class QuorumCnxManager manages.",
     },
     "votes-by-nio": {
       claim: "Servers send votes to each other with NIO.",
-      truth: "Servers send votes over blocking sockets, with two threads per connection. NIO is used for clients.",
+      truth:
+        "Servers send votes over blocking sockets, with two threads per connection. Non-blocking I/O (NIO) is used for clients.",
     },
     "read-only": {
       claim: "During an election, servers answer reads.",
@@ -178,7 +180,7 @@ export const en = {
     "all-preferred": {
       claim: "All five of Kafka's leader selectors pick the preferred replica.",
       truth:
-        "Only one selector picks the preferred replica. The others pick a live, in-sync replica, and NoOpLeaderSelector is never called.",
+        "Only one of Kafka's leader selectors picks the preferred replica. The others pick a live, in-sync replica, and NoOpLeaderSelector is never called.",
     },
   } satisfies Record<MythId, MythText>,
 

@@ -8,7 +8,7 @@ function describeDelays({ wait, slow }: CheckBounds): string {
   if (slow !== undefined)
     return `at most ${plural(slow, "slow connection")} (the other connections deliver in a fixed order)`;
   return {
-    any: "any delay",
+    any: "any message delay",
     own: "a server's timer expires only after all messages to that server have arrived",
     all: "timers expire only after all messages to all servers have arrived",
   }[wait];
@@ -35,16 +35,19 @@ export const en = {
       return sids.length === 0
         ? "no winner was found."
         : `${anyServer(sids)} can win. Other servers may also be able to win.`;
-    if (sids.length === 0) return "no server can win within the search bounds.";
-    return sids.length === 1 ? `only S${sids[0]} can win within the search bounds.` : `${anyServer(sids)} can win.`;
+    if (sids.length === 0) return "no server wins in any run that was checked.";
+    return sids.length === 1
+      ? `only S${sids[0]} can win in the runs that were checked.`
+      : `${anyServer(sids)} can win.`;
   },
   searched: (states: number) => `Searched all ${count(states, "state")}.`,
   stopped: (states: number, depth: number) =>
     `Incomplete: the search stopped after ${count(states, "state")}, at a depth of ${count(depth, "step")}.`,
   walked: (walks: number, seed: number) =>
     `Incomplete: the search tried only ${count(walks, "random walk")} (seed ${seed}).`,
-  bounds: (bounds: CheckBounds) => `Bounds: ${describeDelays(bounds)}, ${describeFaults(bounds)}.`,
-  ignoresNetwork: "The search ignores the scenario's latency and message loss, and uses its own bounds.",
+  bounds: (bounds: CheckBounds) => `Search bounds: ${describeDelays(bounds)}, ${describeFaults(bounds)}.`,
+  ignoresNetwork:
+    "The check ignores the scenario's latency and message loss. It uses its own bounds on delays and faults.",
 
   verdicts: { violated: "VIOLATED", holds: "holds within the bounds", unknown: "no violation found" },
   properties: {
@@ -62,10 +65,10 @@ export const en = {
   risksData: "Every quorum has a server with newer data than the leader. So the leader may lack committed writes.",
   traceHint: (property: PropertyName) => `To see how a run ends, add: --counterexample ${property} | zk-elect table`,
   slowHint:
-    "With more slow connections, a property may still be violated. To search for such runs, try --walks 100000.",
+    "A run with more slow connections may still violate a checked property. To search for such runs, try --walks 100000.",
   incompleteHint: "To search further, raise --states, or try --slow 2 or --walks 100000.",
 
-  noCounterexample: (property: PropertyName) => `no run that violates ${property} was found.`,
+  noCounterexample: (property: PropertyName) => `no run that violates the property ${property} was found.`,
   searching: (states: number, depth: number, megabytes: number) =>
     `${count(states, "state")}, depth ${depth}, ${megabytes} MB`,
   walking: (done: number, of: number) => `${formatThousands(done)} of ${count(of, "walk")}`,

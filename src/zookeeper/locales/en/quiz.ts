@@ -42,7 +42,7 @@ export const en = {
   ) => {
     const where = election === undefined ? "" : `, in election ${election}`;
     const already = hasQuorum ? ` That vote has a majority, and S${sid} is waiting for a better one.` : "";
-    return `S${sid} votes ${holds}${where}.${already} Then it receives ${listReceivedVotes(heard)}. What is its vote now?`;
+    return `S${sid} has the vote ${holds}${where}.${already} Then it receives ${listReceivedVotes(heard)}. What is its vote now?`;
   },
   /**
    * A quiz question: which server leads in the end? `votes` lists the initial votes, unless the election table already
@@ -97,7 +97,8 @@ export const en = {
   shown: (answer: string) => `The answer: ${answer}.`,
   score: (right: number, total: number) => `${right} of ${total} right.`,
   key: "Answers",
-  nothing: "This run has no election to ask about. To cause one, add --fail with the leader's sid.",
+  nothing:
+    "This run has no election for the quiz to ask about. To cause an election, add --fail with the leader's sid.",
   see: (command: string) => `See it happen: ${command}`,
   explainElection: "To explain the election in this question:",
   more: "For more questions: zk-elect quiz --random",
@@ -138,8 +139,8 @@ export const en = {
   /** What the user is told after a wrong answer, for each kind of mistake. */
   mistakes: {
     "largest-sid": "You chose the higher id. The id decides only if the epochs and the last writes are equal.",
-    "zxid-alone": "You compared only the last writes. If they are equal, the higher id wins.",
-    "epoch-ignored": "You ignored the epoch. It is compared first, before the last write.",
+    "zxid-alone": "You compared only the last writes (zxids). If they are equal, the server with the higher id wins.",
+    "epoch-ignored": "You ignored the epoch. Votes are compared by epoch first, and only then by the last write.",
     clock:
       "You chose the vote from the newer election. The election number only shows which election a vote belongs to, and never decides who wins.",
     "held-vote":
@@ -148,16 +149,18 @@ export const en = {
     "at-once": "A majority does not end the election at once. For 200 ms, a better vote can still win.",
     "all-needed": "Not every server has to vote: more than half of all servers are enough.",
     "those-up": "You counted only the running servers. A leader needs more than half of all configured servers.",
-    "half-is-enough": "Half is not enough. Otherwise, each half could elect its own leader.",
+    "half-is-enough":
+      "Half of the votes is not enough. Otherwise, each half of the servers could elect its own leader.",
     takeover: "A better vote does not replace a leader. A server that starts later follows the current leader.",
     "old-leader-stays":
       "A leader that has lost its majority keeps running for a while, but it cannot confirm writes and must step down.",
     "epoch-stays": "Each new leader starts a new epoch, so that its writes are newer than all earlier writes.",
-    "epoch-is-clock": "You chose the election number (n.round in logs), which is not the same as the epoch.",
+    "epoch-is-clock":
+      "You chose the election number (n.round in logs), which only counts elections. The question asks for the leader's epoch.",
     "epoch-per-vote": "The election number increases only when a server becomes LOOKING, not with each vote.",
     "clock-stays": "A server that becomes LOOKING starts a new election, so the election number increases.",
     "clock-counts-up":
-      "The server first adds one to its election number. But then the server learns of a newer election, and takes that election's number.",
+      "A server that becomes LOOKING adds one to its election number. But this server then learns of a newer election, and takes that election's number.",
     "learner-keeps": "Every follower changes its log to match the leader's log, so that servers never disagree.",
     "learner-gives":
       "A leader never copies writes from other servers. Writes that only the joining server has are discarded.",
@@ -175,13 +178,13 @@ export const en = {
    * @param other another server, used in the example answers
    */
   open: (sid: number, other: number) =>
-    `Your turn: which single change makes S${sid} the leader? For example, type ${other}.zxid=5 to set S${other}'s last write, or ${other}.epoch=2 to set its epoch. You can also type ${other}.up, ${other}.down, or a start order such as start=1+2,3.`,
+    `Your turn: which single change makes S${sid} the leader? For example, type ${other}.zxid=5 to set S${other}'s last write, or ${other}.epoch=2 to set its epoch. You can also type ${other}.up, ${other}.down, or a start order. For example, start=1+2,3 starts S1 and S2 together, then S3.`,
   openPrompt: "Your change? (Enter: show an answer, q: stop) ",
-  openRight: (sid: number, change: string) => `Right: with ${change}, S${sid} leads.`,
+  openRight: (sid: number, change: string) => `Right: with the change ${change}, S${sid} leads.`,
   openWrong: (change: string, leader: number | null) =>
-    `Wrong: with ${change}, ${leader === null ? "nobody leads" : `S${leader} leads`}. Try again.`,
+    `Wrong: with the change ${change}, ${leader === null ? "nobody leads" : `S${leader} leads`}. Try again.`,
   openSeveral: (changes: number) => `You made ${changes} changes, but one is enough. Try again.`,
-  openSmallest: (sid: number, change: string) => `For example, with ${change}, S${sid} leads.`,
+  openSmallest: (sid: number, change: string) => `For example, with the change ${change}, S${sid} leads.`,
 };
 
 /** The quiz messages that each language must provide. */

@@ -32,7 +32,8 @@ export const en = {
         why: `That is 2 × ${mayFail} + 1 servers. After ${plural(mayFail, "failure")}, ${needed} ${pluralForm(needed, "is", "are")} still up, which is more than half.`,
       };
     }
-    if (servers === 1) return { answer: "A single server works", why: "If it fails, there is no service." };
+    if (servers === 1)
+      return { answer: "A single server works", why: "If the only server fails, there is no service." };
     if (servers === 2) {
       return {
         answer: "Two servers work only while both are up",

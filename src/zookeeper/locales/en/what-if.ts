@@ -82,11 +82,11 @@ function reducedChangeText({ field, other, was }: ChangeText, instead: string | 
 function actionText(action: ActionText): string {
   switch (action.kind) {
     case "votes":
-      return `votes ${action.vote}`;
+      return `casts the vote ${action.vote}`;
     case "changes":
       return `changes its vote to ${action.vote}${action.sign === "" ? "" : `, because ${action.sign}`}`;
     case "election":
-      return `joins a newer election (election epoch ${action.epoch}) and votes ${action.vote}`;
+      return `joins a newer election (election epoch ${action.epoch}) and casts the vote ${action.vote}`;
     case "decides":
       return `decides on S${action.leader}`;
     case "joins":
@@ -111,13 +111,13 @@ function placeText({ step, afterMs, round }: FirstDifferenceText): string {
 }
 
 const noChange: Record<NoChange, string> = {
-  log: "The answer is unknown: an election from real logs cannot be rerun with changes.",
-  "no-election": "No change helps: no new leader was elected, so there was no election to win.",
-  "cut-off": "No change helps: the other servers cannot receive this server's vote, even if it is the best vote.",
-  "no-quorum": "No change helps: this server would have the best vote, but it cannot get a quorum.",
-  limit: "No change helps: the winner's epoch and zxid are already the highest possible.",
+  log: "It is unknown which change would make this server win: an election from real logs cannot be rerun.",
+  "no-election": "No change makes this server win: no new leader was elected, so there was no election to win.",
+  "cut-off": "No change makes this server win: the other servers cannot receive its vote, even if it is the best vote.",
+  "no-quorum": "No change makes this server win: even with the best vote, it cannot get a quorum.",
+  limit: "No change makes this server win: the winner's epoch and zxid are already the highest possible.",
   "not-found":
-    "No change was found that makes this server win. The search tried changing the server's values, its role, whether it is up, and the start order.",
+    "No change was found that makes this server win. The search tried changing the server's values (such as its zxid), its role, whether it is up, and the start order.",
 };
 
 /** The messages of `--what-if` and `--why-not`, in English. */
@@ -136,7 +136,7 @@ export const en = {
   changes: (changes: readonly ChangeText[]) => `This server wins if ${list(changes.map(changeText))}.`,
   moreUp: (count: number) =>
     `${count} more ${pluralForm(count, "server", "servers")} must be up for this server to win.`,
-  each: "Each of these changes is needed.",
+  each: "Each of these changes is needed for the server to win.",
   lesser: (change: ChangeText, instead: string | null, leader: number | null) =>
     `${capitalize(reducedChangeText(change, instead))}, ${leads(leader)}.`,
   none: (reason: NoChange) => noChange[reason],
@@ -183,7 +183,7 @@ export const en = {
     `The runs first differ${placeText(place)}. In the original run, S${sid} ${actionText(original)}. With the change, S${sid} ${actionText(changed)}.`,
   otherLeader: (original: number | null, changed: number | null) =>
     `Every server votes and decides the same way in both runs. But ${leads(original)} in the original run, and ${leads(changed)} with the change.`,
-  same: "The runs do not differ: every server votes and decides as before.",
+  same: "The runs do not differ: with the change, every server votes and decides as before.",
 };
 
 /** The what-if messages that each language must provide. */

@@ -43,7 +43,7 @@ export const en = {
   newEpoch: (epoch: number, sids: readonly number[], highest: number | undefined) =>
     highest === undefined
       ? `epoch ${epoch}, because the scenario gives no epoch for the quorum (${serverCell(sids)})`
-      : `epoch ${epoch}: the highest accepted epoch in the quorum (${serverCell(sids)}) was ${highest}`,
+      : `epoch ${epoch} = 1 + the highest accepted epoch (${highest}) in the quorum ${serverCell(sids)}`,
   noEpoch: (leader: number) => `leader S${leader}: no quorum accepts a new epoch`,
   inOffice: (leader: number, epoch: number | undefined) =>
     epoch === undefined
@@ -52,7 +52,7 @@ export const en = {
   notReached: (leader: number) => `leader S${leader} cannot be reached`,
   under: (leader: number, epoch: number | undefined) =>
     epoch === undefined ? `leader S${leader}` : `leader S${leader}, epoch ${epoch}`,
-  history: (leader: number, zxid: string) => `leader S${leader} has all transactions up to ${zxid}`,
+  history: (leader: number, zxid: string) => `leader S${leader} has all transactions up to zxid ${zxid}`,
   serves: (leader: number, epoch: number) =>
     `leader S${leader}, epoch ${epoch}; a write commits when a quorum acknowledges it`,
 
@@ -102,7 +102,7 @@ export const en = {
   unheard: (leader: number) => `logged by a quorum, but leader S${leader} does not know yet`,
   lostHere: "lost",
   carriedOn: (zxids: string, count: number, leader: number) =>
-    `${namedTransactions(zxids, count)} ${are(count)} committed now: leader S${leader} has ${pluralForm(count, "it", "them")} in its history.`,
+    `${namedTransactions(zxids, count)} ${are(count)} committed now, because leader S${leader} has ${pluralForm(count, "it", "them")} in its history.`,
   lost: (zxids: string, count: number, leader: number, on: readonly number[]) =>
     `${namedTransactions(zxids, count)} ${are(count)} lost: leader S${leader} serves clients without ${pluralForm(count, "it", "them")}${on.length === 0 ? "" : `. Only ${servers(on)} still ${pluralForm(on, "has", "have")} ${pluralForm(count, "it", "them")}`}.`,
   undone: (zxids: string, count: number, leader: number, on: readonly number[]) =>
