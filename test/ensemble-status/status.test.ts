@@ -91,11 +91,11 @@ describe("a healthy ensemble", () => {
       (3 of 3 voters serving).
       If zk3:2181 crashes now, one of these servers wins: zk1:2181 and zk2:2181. Their
       zxids are equal, so the server with the highest sid wins.
-      This is uncertain. The sids are not known. The ensemble may have more members
-      than you listed.
+      This is uncertain. The server ids (sids) are not known. The ensemble may have
+      more members than you listed.
 
-      To see the sids, add conf to 4lw.commands.whitelist, or give a zoo.cfg or the
-      AdminServer URLs.
+      To see the server ids, add conf to 4lw.commands.whitelist, or give a zoo.cfg or
+      the AdminServer URLs.
       A network partition takes about syncLimit ticks to show in this report.
       "
     `);

@@ -8,7 +8,7 @@ function judge(real: (number | null)[], simulated: (number | null)[], divergence
   return [verdict.kind, ...formatVerdict(verdict, "(replay)\n", labMessagesOf("en")).trimEnd().split("\n")];
 }
 
-const timing = expect.stringContaining("the results probably differ because of timing");
+const timing = expect.stringContaining("probably differs from the simulation because of timing");
 const contradiction = expect.stringContaining("The real logs contradict zk-elect's model of the election.");
 
 test("the verdict is agreement if the real and simulated leaders are the same after every step", () => {

@@ -206,7 +206,7 @@ export const en = {
   /** The legend of the election picture: what a solid blue and a solid orange shape mean. */
   filled: {
     leader: "Solid blue: the leader at the end.",
-    comparison: "Solid orange: the closest comparison of two votes.",
+    comparison: "Solid orange: the closest contest between two votes.",
   },
 
   // Labels for the rows of the election table.

@@ -97,9 +97,9 @@ export const en: ErrorMessages = {
   largeHalf: (zxid, max) => `${zxid} is out of range; the epoch and the counter must each fit in 32 bits (0 to ${max})`,
   inexactZxid: (zxid, hex) => `${zxid} loses precision as a number; write it as a string, "${hex}"`,
   latencyReversed: (min, max) => `expected [min, max] with min not larger than max, found [${min}, ${max}]`,
-  linkNowhere: 'the link names no server; expected the field "from", the field "to", or both',
-  linkToItself: "the link goes from a server to itself; expected two different servers",
-  linkAsUsual: "the link has no settings; expected latency, loss, or both",
+  linkNowhere: 'the network link names no server; expected the field "from", the field "to", or both',
+  linkToItself: "the network link goes from a server to itself; expected two different servers",
+  linkAsUsual: "the slow network link has no settings; expected latency, loss, or both",
   slowHeartbeat: (heartbeat, least) =>
     `the heartbeat interval is ${heartbeat} ms; expected less than the shortest electionTimeout, ${least} ms`,
   intervalsReversed: (min, max) => `minNotificationInterval (${min}) is larger than maxNotificationInterval (${max})`,
@@ -258,7 +258,7 @@ export const en: ErrorMessages = {
   noElection: (number, total) =>
     `election ${number} is not in these logs; they have ${countElections(total)} (see --list)`,
   counterexampleRerun:
-    "a counterexample cannot be simulated again, because its message delays were chosen by zk-elect check",
+    "this trace cannot be simulated again: it comes from zk-elect check, which chose the delay of each message",
   nothingToCheck:
     "the scenario has no election to check; add a step that causes one, such as --fail with the leader's sid",
   tooManyVoters: (found, max) => `check handles at most ${max} voting servers, but the scenario has ${found}`,
@@ -266,7 +266,7 @@ export const en: ErrorMessages = {
     "an election from real logs cannot be simulated again; expected a scenario, or the trace of a simulation",
   pixels: (ending) => `cannot write ${ending} images; use .svg, or use .html and click "Save as PNG" on the page`,
   otherFormat: (ending, format) => `the file name ends in ${ending}, but the format is ${format}`,
-  outputIsInput: "is also an input of this command and would be overwritten; nothing was written",
+  outputIsInput: "is both the input and the output of this command, and would be overwritten; nothing was written",
   goesNotWith: (option) => `cannot be used with ${option}`,
   goesOnlyWith: (option) => `can be used only with ${option}`,
   questionAsCommand: (text, command) => `unknown command ${text}; to look it up, run: ${command}`,

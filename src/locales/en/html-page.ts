@@ -13,7 +13,7 @@ export const en = {
   stop: "Stop",
   scene: "Scene",
   steps: "Go to a step",
-  contents: "Choose a step, or start with the first.",
+  contents: "Choose a step of the scenario, or start with the first step.",
   keys: "← or PageUp: back · → or PageDown: next · Home: first · End: last · Space: play · p: quiz me",
 
   // Labels in the drawing of the cluster.
@@ -57,7 +57,7 @@ export const en = {
   pause: "Pause {name}",
   resume: "Resume {name}",
   cut: "Cut a link",
-  pickOtherEnd: "Click the server at the other end of the link.",
+  pickOtherEnd: "Click the server at the other end of the network link.",
   split: "Split network",
   pickSide: "Click the servers on one side of the network partition.",
   confirmSplit: "Split now",

@@ -42,7 +42,7 @@ const warnings: Record<LogWarning["kind"], (...args: readonly (string | number)[
   guessed: (at) =>
     `unknown log layout; lines are recognized by ZooKeeper's message text${at === undefined ? "" : `, and "${at}" is assumed to be a timestamp`}`,
   "no-time": () => "the lines have no timestamps; they are read in file order",
-  repeated: () => "from here on, the log repeats earlier lines; each repeated line is used only once",
+  repeated: () => "from here on, the log repeats earlier lines; the repeats are ignored",
   excerpt: () => "this log looks filtered, for example by grep; events that are not in the log may still have happened",
   nothing: () => "contains nothing about elections",
   "broken-archive": () => "the compressed file is damaged or truncated; only the intact part was read",

@@ -98,7 +98,7 @@ describe("--counterexample", async () => {
 
   test("is not simulated again, because that would give another run", async () => {
     expect(await runAndGetErrors(["explain", "--why-not", "2"], { stdin })).toEqual([
-      expect.stringContaining("a counterexample cannot be simulated again"),
+      expect.stringContaining("this trace cannot be simulated again"),
     ]);
     const hasScenario = async (trace: string) =>
       (await run(["table", "-f", "html"], { stdin: trace })).out.includes('"description":{');

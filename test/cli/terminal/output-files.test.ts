@@ -76,7 +76,7 @@ describe("-o", () => {
     for (const name of ["trace", "link"]) {
       expect(await inFolder(["table", "trace", "-o", name])).toMatchObject({
         code: 2,
-        err: `zk-elect: ${name}: is also an input of this command and would be overwritten; nothing was written\n`,
+        err: `zk-elect: ${name}: is both the input and the output of this command, and would be overwritten; nothing was written\n`,
       });
       expect(textOf("trace")).toBe(trace);
     }

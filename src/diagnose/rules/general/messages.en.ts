@@ -145,7 +145,7 @@ const mishaps: Readonly<Record<RecoverableError, MishapMessage>> = {
   "snapshots-skipped": {
     what: (who) => `${who} is still writing a snapshot when the next snapshot is due`,
     effect: "The server skips the snapshot that is due. Its transaction logs grow, and its next start takes longer.",
-    fix: "Use a faster disk, put dataLogDir on a separate disk, or raise snapCount.",
+    fix: "Use a faster disk, or put dataLogDir on a separate disk. To write snapshots less often, raise snapCount.",
   },
   "quota-exceeded": {
     what: (who, about) =>
@@ -217,7 +217,7 @@ export const messages: Messages<"harmless" | "log-copy" | "mishap" | "other-time
   "log-copy": {
     what: ({ files }) =>
       `${pluralForm(files, "A log was", "Some logs were")} given twice: ${list(files.map(({ file, of }) => `${file} repeats ${of}`))}.`,
-    effect: () => "Repeated lines are counted once.",
+    effect: () => "Lines that appear in both copies of the log are counted once.",
     fix: () => "No action is needed.",
   },
   mishap: {
@@ -241,7 +241,7 @@ export const messages: Messages<"harmless" | "log-copy" | "mishap" | "other-time
     effect: ({ serves }) =>
       serves
         ? "The server kept running, but the operation that caused the error may have failed."
-        : "This error may be why the logs do not show a leader.",
+        : "This error may be the reason why the logs show no leader.",
     fix: () => "Read the stack trace below the quoted line, and search for the error's text.",
   },
 };

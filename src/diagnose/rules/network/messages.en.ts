@@ -253,7 +253,7 @@ export const messages: Messages<
     fix: ({ sids, peers, proven }) => {
       const own = `server.${sids.length === 1 ? sids[0] : "N"}`;
       return proven || peers.length === 0
-        ? `In ${verb(sids, "that", "each")} server's own zoo.cfg, replace 0.0.0.0 in ${own} with the real address. Set quorumListenOnAllIPs=true if needed. Or upgrade to 3.5.8, 3.6.1 or later.`
+        ? `In ${verb(sids, "that", "each")} server's own zoo.cfg, replace 0.0.0.0 in ${own} with the real address. If a server cannot listen on that address, also set quorumListenOnAllIPs=true. Or upgrade to 3.5.8, 3.6.1 or later.`
         : `The logs do not show the cause.${numberSteps([`Check whether ${servers(peers)} can connect to the election port of S${sids[0]} (firewall, NAT, network policy).`, `If you run ZooKeeper 3.5.0 to 3.5.7 or 3.6.0, check whether ${own} is 0.0.0.0 in the zoo.cfg of S${sids[0]}. If so, use the real address.`, `If S${sids[0]} has a new address, for example because its pod was recreated, ${restart(peers)}.`])}`;
     },
   },

@@ -194,7 +194,7 @@ export const messages: Messages<
     fix: ({ reason }) =>
       /memory|reserve/i.test(reason)
         ? "Give the container's host more memory, or reduce the heap size of the program that exited (KAFKA_HEAP_OPTS for Kafka)."
-        : "Fix the problem that the quoted line names, and start that container again.",
+        : "Fix the problem shown in the quoted log line, and start that container again.",
   },
   "not-running": {
     what: ({ sids, hosts }) =>

@@ -82,10 +82,10 @@ export const messages: Messages<
 > = {
   "cannot-commit": {
     what: ({ sids }) =>
-      `${servers(sids)} is the leader, but is not allowed to commit writes. According to its configuration, another server should be the leader.`,
+      `${servers(sids)} is the leader, but is not allowed to commit writes. According to its own configuration, another server should be the leader.`,
     effect: () => "Clients cannot write or open sessions.",
     fix: ({ sids }) =>
-      `Wait until the host name of ${servers(sids)} resolves, then restart ${servers(sids)}. If you never add or remove servers, set reconfigEnabled=false.`,
+      `Wait until the host name of ${servers(sids)} resolves, then restart ${servers(sids)}. If you never add or remove servers at run time, also set reconfigEnabled=false.`,
   },
   "cannot-follow": {
     what: ({ sids, leader, cause, reason, address, elsewhere, elected, ports }) =>
@@ -107,7 +107,7 @@ export const messages: Messages<
         return `Find the real address of ${elsewhere.name}, and correct /etc/hosts or DNS, starting with ${servers(sids)}. Then ${restart(sids)}.`;
       if (cause === "no-address")
         return wildcard
-          ? `In each server's own zoo.cfg, replace 0.0.0.0 in the server line with the real address. Set quorumListenOnAllIPs=true if needed. Then restart the servers ${oneAtATime}.`
+          ? `In each server's own zoo.cfg, replace 0.0.0.0 in the server line with the real address. If a server cannot listen on that address, also set quorumListenOnAllIPs=true. Then restart the servers ${oneAtATime}.`
           : `In ZooKeeper 3.6.0, a follower connects to the leader only if the leader answers a ping. Upgrade to 3.6.1 or later. As a workaround, allow ping (ICMP), or start with -Dzookeeper.multiAddress.reachabilityCheckEnabled=false. If server.${leader ?? "N"} is 0.0.0.0 in any zoo.cfg, use the real address.`;
       if (cause === "unresolved")
         return `Correct server.${leader ?? "N"} in zoo.cfg on ${servers(sids)}, or correct the host's entry in /etc/hosts or DNS.`;
@@ -200,7 +200,7 @@ export const messages: Messages<
         : `S${finding.sids[0]} steps down, and a new election begins${neededText(finding)}.`,
     fix: ({ sids, deaf, late, deserted }) =>
       deserted
-        ? "The next election resolves the problem. To make that election start sooner, lower initLimit, but leave enough time for a full synchronization. Usually, initLimit=10 is enough. From 3.6 on, you can also set the system property zookeeper.leader.maxTimeToWaitForEpoch=5000 (in ms)."
+        ? "The servers recover in the next election. To make that election start sooner, lower initLimit, but leave enough time for a full synchronization. Usually, initLimit=10 is enough. From 3.6 on, you can also set the system property zookeeper.leader.maxTimeToWaitForEpoch=5000 (in ms)."
         : deaf.length > 0
           ? `First find out why S${sids[0]} receives no votes from ${servers(deaf)}. Without those votes, S${sids[0]} learns too late that it was elected.`
           : late.length > 0

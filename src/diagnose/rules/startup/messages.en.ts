@@ -73,7 +73,7 @@ const standAlone: Messages["stand-alone"] = {
   },
   fix: (finding) => {
     const { meant, sids, hosts } = finding;
-    if (!meant) return "No action is needed if you want a single server.";
+    if (!meant) return "No action is needed if you want only one server and no ensemble.";
     const change = describeChange(finding);
     if (sids.length + hosts.length > 1) return joinServers(change);
     // Procedure A comes first because it does not stop the other servers.
@@ -91,11 +91,11 @@ const settingFixes: Readonly<Record<SettingProblem, string>> = {
   port: "Remove whatever follows the port number in the line that the error names. Even a trailing space causes this error.",
   line: "Write one server.N=host:2888:3888 line per server. Use the same lines on all servers.",
   number:
-    "The error quotes a value. Find that value in zoo.cfg. Keep only the number, and remove any unit, bracket or trailing comment. If a start script generates zoo.cfg from container variables, correct the variable.",
+    "The error message quotes a value that is not a number. Find that value in zoo.cfg. Keep only the digits, and remove any unit, bracket or trailing comment. If a start script generates zoo.cfg from container variables, correct the variable.",
   addresses:
     "Use only one address in each server line, or start all servers with the JVM option -Dzookeeper.multiAddress.enabled=true (all must run 3.6 or later).",
   class:
-    "Add the jar with the missing class to the lib folder. The full ZooKeeper release includes that jar. Or, in zoo.cfg, remove the setting that names the class.",
+    "Find the jar file that contains the missing Java class, and add it to ZooKeeper's lib folder. The full ZooKeeper release includes that jar. Or, in zoo.cfg, remove the setting that names the class.",
   folder: `Docker creates a folder if the file to be mounted does not exist on the host.${numberSteps([
     "On the host, remove that empty folder (rmdir).",
     "Write the configuration file at the same path.",

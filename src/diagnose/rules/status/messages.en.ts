@@ -109,7 +109,7 @@ export const messages: Messages<
     },
     effect: () => "Clients are not routed to a server that is not ready.",
     fix: () =>
-      "The usual cause is that the server has no leader. To find the cause, provide the logs of all servers: kubectl logs --tail=-1 POD, or docker logs CONTAINER.",
+      "A server that is not serving usually has no leader. To find the cause, provide the logs of all servers: kubectl logs --tail=-1 POD, or docker logs CONTAINER.",
   },
   "not-serving": {
     what: ({ sids, isUp, hosts }) => {

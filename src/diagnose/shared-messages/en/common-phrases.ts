@@ -200,7 +200,7 @@ export const abortFixes: Readonly<Record<AbortProblem, string>> = {
     "Give the server a smaller id, in its myid file and in the server.N lines on all servers. The setting zookeeper.extendedTypesEnabled limits the id. If you do not need TTL nodes (znodes that expire), you can remove that setting instead.",
   authority:
     "The server's certificate is not signed by any CA certificate in its pod. Check in the log of the Kubernetes operator whether the certificates are being renewed. With Strimzi, the secrets CLUSTER-cluster-ca-cert and CLUSTER-zookeeper-nodes must match.",
-  other: "Correct the problem that the quoted line names, then start the server again.",
+  other: "Correct the problem shown in the quoted log line, then start the server again.",
 };
 
 /** Where to find ZooKeeper's log if a supervisor, such as Monit, starts the server. */

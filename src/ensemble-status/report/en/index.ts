@@ -17,18 +17,18 @@ const errors: Record<ResponseError["kind"], (detail: string) => string> = {
   connect: (code) => `${connectErrors[code] ?? `cannot connect (${code})`}.`,
   silent: () => "connected, but no answer within the timeout. The process may be paused or overloaded.",
   closed: () => "the connection was closed without an answer.",
-  incomplete: () => "only a part of the answer arrived.",
-  "too-long": () => "the answer is longer than the limit of 1 MiB.",
+  incomplete: () => "only a part of the server's answer arrived.",
+  "too-long": () => "the server's answer is longer than the limit of 1 MiB.",
   tls: (code) => `the TLS handshake failed (${code}). Check the port, --ca, --cert and --key.`,
   malformed: (start) =>
-    `the answer is not a ZooKeeper status${start ? `; it starts with "${start}"` : ""}. Check the port.`,
+    `the server's answer is not a ZooKeeper status${start ? `; it starts with "${start}"` : ""}. Check the port.`,
   http: (status) => `HTTP status ${status}.${status.startsWith("3") ? " Redirects are not followed." : ""}`,
   refused: () => "the srvr command is not in 4lw.commands.whitelist.",
 };
 
 const doubts: Record<Doubt, string> = {
   writes: "Writes may be in progress, so the servers may vote with newer zxids.",
-  sids: "The sids are not known.",
+  sids: "The server ids (sids) are not known.",
   members: "The ensemble may have more members than you listed.",
   "not-asked": "zk-elect did not contact some voters. They may be down or have older data.",
   "not-serving":
@@ -101,7 +101,7 @@ export const texts = {
     `${plural(count, "member was", "members were")} not asked. zk-elect contacts only the addresses that you pass.`,
   noSids: (refused: boolean): string =>
     refused
-      ? "To see the sids, add conf to 4lw.commands.whitelist, or give a zoo.cfg or the AdminServer URLs."
+      ? "To see the server ids, add conf to 4lw.commands.whitelist, or give a zoo.cfg or the AdminServer URLs."
       : "Some servers did not report their sid. To see the sids, give a zoo.cfg.",
   newEpoch:
     "Nothing has been written in this epoch yet, so a lower zxid does not mean that a server is missing writes.",
@@ -118,7 +118,7 @@ export const texts = {
 
   yaml: {
     numbered:
-      "The sids are not known, so the servers are numbered in the given order. On a tie of zxids, the real ensemble may elect a different server.",
+      "The server ids (sids) are not known, so the servers are numbered in the given order. On a tie of zxids, the real ensemble may elect a different server.",
     assumedSid: "sid assumed",
     assumedZxid: "zxid assumed",
     impossible:

@@ -70,7 +70,7 @@ export const texts = {
   firstDifference: (step: number, real: number | null, expected: number | null) =>
     `After step ${step}, ${leads(real)} on the real servers, but in the simulation ${simulated(expected)}.`,
   timing:
-    "The real servers voted as the election algorithm requires, so the results probably differ because of timing. Another run may have a different result.",
+    "The real servers voted as the election algorithm requires. Their result probably differs from the simulation because of timing. Another run may have a different result.",
   contradiction:
     "The real logs contradict zk-elect's model of the election. Please report this problem, and attach the files that --keep DIR saves.",
   /**

@@ -191,7 +191,7 @@ export const en = {
   /** Says how many events are not shown. `canSelect` is true if the trace has steps that `--step` can select. */
   leftOut: (items: number, canSelect: boolean) =>
     `The remaining ${plural(items, "item is", "items are")} not shown. ${canSelect ? "Use --step N for one step, or" : "Use"} --full for everything.`,
-  shortened: "Earlier steps are shortened. Use --step N to see their votes.",
+  shortened: "The earlier scenario steps are shortened. Use --step N to see their votes.",
   step: (text: string) => `${capitalize(text)}.`,
   /** Describes a step in which clients write. `write` is the value of the step's `write` field. */
   writes: (write: unknown, leader: number | undefined) => {

@@ -319,7 +319,7 @@ export const en: GlossaryMessages = {
     minimum_master_nodes: {
       label: "minimum_master_nodes",
       what: "how many master-eligible nodes must see each other before Elasticsearch, up to version 6, elects a master",
-      not: "safe at every value. If the value is less than a majority, there can be two masters",
+      not: "safe at every value. If its value is less than a majority, there can be two masters",
     },
   },
 };

@@ -52,7 +52,8 @@ export const en = {
     },
     "same-winner-always": {
       claim: "Servers with the same data always elect the same leader.",
-      truth: "Timing can make another server win. A better vote that arrives after the 200 ms wait is too late.",
+      truth:
+        "Timing can make another server win, even with the same data. A better vote that arrives after the 200 ms wait is too late.",
     },
     "only-one-elected": {
       claim: "The election guarantees that only one server becomes LEADING.",

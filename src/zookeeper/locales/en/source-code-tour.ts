@@ -23,7 +23,7 @@ export const en = {
     startLeaderElection:
       "sets the server's stored vote (currentVote) to a vote for itself, with its last zxid and its currentEpoch",
     createElectionAlgorithm:
-      "runs once, not at each election. It opens the election port (QuorumCnxManager.Listener) and starts the two threads of FastLeaderElection (Messenger: WorkerSender, WorkerReceiver)",
+      "runs once at startup, not at each election. It opens the election port (QuorumCnxManager.Listener) and starts the two threads of FastLeaderElection (Messenger: WorkerSender, WorkerReceiver)",
     superStart: "starts the QuorumPeer thread, which calls run()",
     looking:
       "runs the election: setCurrentVote(makeLEStrategy().lookForLeader()). With -Dreadonlymode.enabled=true, a ReadOnlyZooKeeperServer serves reads during the election, but only after at least 2 s",

@@ -81,7 +81,7 @@ export const en: CuratorFullMessages = {
       "Curator 5 needs ZooKeeper 3.5 or later. Curator creates the queue under a container znode. ZooKeeper deletes a container znode when its last child is gone.",
     rounds: ({ inTurns }) =>
       inTurns === "again"
-        ? "With autoRequeue, a LeaderSelector creates a new znode at the end of the queue for every turn. The autoRequeue option is on by default in the simulation, but off by default in Curator. Real servers keep taking turns forever. The simulation ends a scenario step once every server has had a turn."
+        ? "With autoRequeue, a LeaderSelector creates a new znode at the end of the queue for every turn. The autoRequeue option is on by default in the simulation, but off by default in Curator. Real servers keep taking turns forever. The simulation stops the turns once every server has led once."
         : "Without autoRequeue, each server leads for one turn only. Afterwards, the server is no longer a candidate, and is shown as OBSERVING. The autoRequeue option is on by default in the simulation, but off by default in Curator.",
   },
   above: (inTurns) => [
