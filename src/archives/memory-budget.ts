@@ -27,8 +27,8 @@ export class MemoryBudget {
   }
 
   /**
-   * Copies bytes so that they can stay in memory, or returns an empty array if the budget is used up. Without the copy,
-   * a small slice would keep its whole parent buffer in memory.
+   * Returns a copy of the bytes, or an empty array if the memory budget is used up. Copying lets the parent buffer be
+   * freed.
    */
   keep(packed: Uint8Array): Uint8Array {
     if (this.#bytes >= this.#limit) return new Uint8Array(0);

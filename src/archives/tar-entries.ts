@@ -39,7 +39,7 @@ export async function readTarEntries(
   for (;;) {
     const next = await members.next();
     if (next.done) {
-      // `next.value` is false if the archive is truncated or damaged. The last file read may then be incomplete.
+      // If the archive is truncated or damaged, its last file may be incomplete.
       const last = next.value ? undefined : files.pop();
       return { files: last ? [...files, { ...last, isTruncated: true }] : files, isBroken: !next.value };
     }

@@ -15,8 +15,7 @@ const maxLength = 100_000;
  */
 export function interpolate(text: string, known: ReadonlyMap<string, string>): string {
   let length = text.length;
-  // If the whole value is `${NAME:-}`, the user probably sets NAME in the shell. So treat it as `${NAME}`, not as
-  // empty.
+  // Treat `${NAME:-}` as an unknown value rather than as empty, because the user probably sets NAME in the shell.
   const required = text.replace(/^(\$\{\w+):?-\}$/, "$1}");
   return required.replace(expression, (_, dollar, bare, braced, colon, operator, argument = "") => {
     if (dollar) return "$";

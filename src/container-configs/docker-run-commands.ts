@@ -39,10 +39,7 @@ export function parseDockerRunCommands(text: string): ComposeServer[] {
   );
 }
 
-/**
- * Marks the servers for which the user seems to have forgotten the server list (`unlisted`). Example: zk1, zk2 and zk3
- * are all started without ZOO_SERVERS.
- */
+/** Marks Docker containers that look like an ensemble but were started without a server list (ZOO_SERVERS). */
 function markUnlisted(servers: readonly StartedContainer[]): StartedContainer[] {
   const withoutList = servers.filter(
     ({ setup, ignored, hasMountedConfig }) => setup && !setup.isListSet && !hasMountedConfig && !ignored[0],

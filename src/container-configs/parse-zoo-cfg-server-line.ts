@@ -26,8 +26,7 @@ const address = /^(\[[0-9a-fA-F:.%\w]+\]|[^\s:;|[\]]+):(\d+):(\d+)(?::(\w+))?$/;
 const client = /^(?:(\[[0-9a-fA-F:.%\w]+\]|[^\s:;|[\]]+):)?(\d+)$/;
 
 /**
- * Parses a value such as `host:2888:3888:observer;2181`, or returns undefined if it is malformed. The default role is
- * participant. A server may have several addresses, separated by `|`, but only one role.
+ * Parses the value of a `server.N` line, such as `host:2888:3888:observer;2181`. Returns undefined if it is malformed.
  */
 export function parseServerAddress(value: string): ServerAddress | undefined {
   // Ignore semicolons at the end of the value, as Java's `split` does.

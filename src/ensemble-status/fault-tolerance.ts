@@ -7,8 +7,8 @@ import type { QuorumStatus } from "./status-json-types.ts";
 /** Returns how many voters are serving and how many more may fail. The ensemble must have a leader. */
 export function assessQuorum(view: EnsembleView): QuorumStatus {
   const { leader, followers, membership, voters, votersNotAsked } = view;
-  // The leader still counts a paused follower for syncLimit ticks. So limit its count to the followers that answered,
-  // plus the voters that were not queried.
+  // The most followers that can be serving. The leader's own count may be higher, because it includes paused followers
+  // for syncLimit ticks.
   const maxFollowers = followers.length + votersNotAsked;
   const isKnown = votersNotAsked === 0 || leader?.synced !== undefined;
   const serving = isKnown ? 1 + Math.min(maxFollowers, leader?.synced ?? maxFollowers) : null;

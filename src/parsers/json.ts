@@ -18,7 +18,7 @@ class ValueOffsets {
   readonly #names: (string | number)[] = [];
   readonly #offsets: number[] = [];
   readonly #keyOffsets: (number | undefined)[] = [];
-  /** For each JSON value, the index just after its last nested value. A search uses it to skip the nested values. */
+  /** For each JSON value, the index just after its last nested value. */
   readonly #ends: number[] = [];
 
   /** Records where a JSON value starts. Returns an index to pass to `close` when the value ends. */
@@ -65,8 +65,8 @@ export interface ParsedJson {
    */
   data: unknown;
   /**
-   * Returns where the value at `path` starts in the text. With `key`, returns where that field name starts inside the
-   * value. If the path does not exist, its nearest existing parent is used.
+   * Returns the offset in the JSON text of the value at `path`, or of its field `key`. Falls back to the nearest
+   * parent.
    */
   offset(path: Path, key?: string): number;
   /** The keys that appear twice in one object. `offset` points to the later one. */

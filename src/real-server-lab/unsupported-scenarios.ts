@@ -32,8 +32,7 @@ export function findUnsupported(cluster: Cluster): LabProblem[] {
 
 function checkServer({ sid, zxid, acceptedEpoch, electionEpoch }: Server, hasLeader: boolean): LabProblem[] {
   if (Math.max(epochOf(zxid), acceptedEpoch) > maxEpoch) return [{ path: "servers", kind: "large-epoch", sid }];
-  // ZooKeeper keeps electionEpoch only in memory, so the lab cannot preset it. It starts at 0, and is 1 once the
-  // initial leader is elected.
+  // Reject a custom electionEpoch for real servers, because ZooKeeper keeps it only in memory and it cannot be preset.
   return electionEpoch > (hasLeader ? 1 : 0) ? [{ path: "servers", kind: "election-epoch", sid }] : [];
 }
 

@@ -13,8 +13,7 @@ export function isCutOffFromHealthyServers(
   facts: Facts,
   reported: readonly Finding[],
 ): boolean {
-  // A server without a leader still accepts TCP connections. So a client that uses a wrong port or times out has a
-  // fault even during an election.
+  // A wrong port or a connect timeout is a fault even during an election, because servers still accept TCP connections.
   const shouldConnect =
     findCorrectClientPorts(client, loggedClientPorts(facts)).length > 0 ||
     client.trouble === "unreached" ||

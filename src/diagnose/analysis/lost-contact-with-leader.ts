@@ -122,7 +122,7 @@ function toLeaderSilentFinding(
     ...(lostAllFollowers && { alone: true as const }),
     ...(ticks !== undefined && ticks > 0 && ticks <= shortSyncLimit && { ticks }),
   });
-  // If the leader lost all its followers, each of them logged the same outages. Use the highest count, not the sum.
+  // If all followers lost the leader, they logged the same outages, so use the highest count instead of the sum.
   return [lostAllFollowers ? { ...finding, count: Math.max(...silent.map(({ count }) => count)) } : finding];
 }
 

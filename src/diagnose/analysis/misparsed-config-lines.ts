@@ -75,8 +75,7 @@ interface Mistake {
 /** Returns one finding per type of mistake, because the same mistake often occurs on several lines. */
 function groupMistakes(mistakes: readonly Mistake[]): Finding[] {
   return groupBy(mistakes, ({ what }) => `${what.kind} ${mistakeType(what)}`).map((group) => {
-    // Choose one zoo.cfg mistake to describe in the finding. Prefer any mistake to a wrong path, which does not stop
-    // the server.
+    // Choose one zoo.cfg mistake to describe. Avoid a wrong path, because that does not stop the server.
     const { key, what } = group.find((one) => !("want" in one.what && one.what.want === "path")) ?? group[0];
     const keys = [...new Set(group.map((one) => one.key))];
     const evidence = group.map((one) => one.evidence);
@@ -139,9 +138,7 @@ function findSpaceNextToPort(
 }
 
 /**
- * Returns whether ZooKeeper probably accepts a space next to a port in this zoo.cfg, although that normally stops the
- * server.
- * True if the version is 3.4, the file was copied from a terminal, or logs show that servers have run.
+ * Returns whether a space next to a port in this zoo.cfg is probably harmless, for example because the version is 3.4.
  */
 function toleratesWhitespace({ file, settings, shown }: ConfigFile, { tallies, logs }: Facts): boolean {
   if (tallies.of("invalid-config").some(({ first, cause }) => /Address unresolved: /.test(`${first.text} ${cause}`)))

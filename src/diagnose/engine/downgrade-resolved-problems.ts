@@ -22,8 +22,7 @@ export function markRestarted(findings: readonly Finding[], facts: Facts, rules:
 const servingMode = /^(?:leader|follower|observer|standalone)$/;
 
 export function markByLaterStatus(findings: readonly Finding[], { answers }: Facts, rules: RuleSet): Finding[] {
-  // Collect the status responses that show a serving server. An ensemble member's response counts only if it names its
-  // host.
+  // Collect the responses to status commands such as `srvr` that show a server serving clients.
   const serving = answers.filter(({ mode, host }) => servingMode.test(mode) && (host !== "" || mode === "standalone"));
   return findings.map((finding) => {
     if (finding.severity === "note" || !rules.recoversBy(finding, "later-status")) return finding;
@@ -48,10 +47,7 @@ export function markServingAtEnd(findings: readonly Finding[], facts: Facts, rul
   });
 }
 
-/**
- * The number of servers in the smallest ensemble. A fault that names no servers counts as over once this many report a
- * healthy status.
- */
+/** The number of healthy status responses needed to treat a fault as resolved, if the fault names no servers. */
 const smallestEnsemble = 3;
 
 export function markByClosingStatus(findings: readonly Finding[], facts: Facts, rules: RuleSet): Finding[] {

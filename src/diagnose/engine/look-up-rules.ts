@@ -4,10 +4,7 @@ import type { Basis, Finding } from "../model/finding.ts";
 import type { Kind } from "../model/read-finding-fields.ts";
 import type { Rank, Recovery, Rule, Tag } from "./rule-interface.ts";
 
-/**
- * A rule for any kind of finding. This type is less strict than `Rule`, because the compiler cannot see that each rule
- * receives only its own findings.
- */
+/** A `diagnose` rule whose type accepts any kind of finding. */
 export type AnyRule = Rule<Kind, Finding>;
 
 export class RuleSet {
@@ -55,8 +52,7 @@ export class RuleSet {
   readonly absent = (finding: Finding): readonly number[] => {
     // Findings of the lowest severity ("note") never mean that a server is gone, except for `server-down`.
     if (finding.severity === "note" && finding.kind !== "server-down") return [];
-    // A "process-down" finding means that its servers are still down only if it is an error. As a warning, it means
-    // that they are running again.
+    // A finding tagged "process-down" is an error while its servers are down, and a warning once they run again.
     if (this.hasTag(finding, "process-down")) return finding.severity === "error" ? finding.sids : [];
     return this.of(finding).servers?.absent?.(finding) ?? [];
   };

@@ -31,10 +31,7 @@ export type Tag =
   | "seen-from-outside"
   /** Tags a finding about a zoo.cfg error that prevents the server from starting. */
   | "config-error"
-  /**
-   * Tags a finding about one wrong zoo.cfg line. If there is only one such finding, it also quotes the server's startup
-   * error.
-   */
+  /** Tags a `diagnose` finding about one wrong line in zoo.cfg. */
   | "config-line"
   /** Tags a finding about the error that a server logs when it rejects its configuration at startup. */
   | "startup-complaint"
@@ -47,16 +44,10 @@ export type Tag =
    * chart.
    */
   | "ensemble-wide"
-  /**
-   * The finding's heading names only the first affected server, and the other servers are listed below it. The tag
-   * "ensemble-wide" does this too.
-   */
+  /** Tags a finding whose heading names only the first affected server. The others are listed below it. */
   | "names-first-server";
 
-/**
- * A way in which the input can show that a fault has been resolved. `diagnose` then reports the fault as a note in the
- * past tense.
- */
+/** The kinds of evidence that show `diagnose` that a fault has been resolved. */
 export type Recovery =
   /** The fault counts as resolved if the affected servers were restarted afterwards, and now lead or follow. */
   | "restarted"
@@ -70,8 +61,8 @@ export type Recovery =
   | "serving-at-end";
 
 /**
- * A finding's position in the report, which lists causes before symptoms. Errors ranked "first" or "urgent" go to the
- * top, because the user could lose data by fixing other problems before them.
+ * A finding's position in the `diagnose` report. "first" and "urgent" errors go on top, because fixing others before
+ * them could lose data.
  */
 export type Rank = "first" | "urgent" | "host" | "server" | "link" | "symptom";
 
@@ -115,29 +106,19 @@ export interface CauseCondition<Effect, By> {
    */
   readonly when?: (effect: Effect, cause: By, context: CauseContext) => boolean;
   /**
-   * Returns the servers that must all be explained by other findings before `effect` is hidden as a mere symptom. If
-   * omitted, any one cause hides `effect`.
+   * Returns the servers whose problems must all have a known cause before the finding `effect` is hidden as a symptom.
    */
   readonly forAll?: (effect: Effect) => readonly number[];
-  /**
-   * Returns the servers in the finding `effect` whose problem the finding `cause` explains. Defaults to `cause.sids`.
-   * Used only with `forAll`.
-   */
+  /** Returns the servers whose problem is explained by the finding `cause`. Default: `cause.sids`. */
   readonly covers?: (effect: Effect, cause: By, context: CauseContext) => readonly number[];
 }
 
-/**
- * Declares which other `diagnose` findings can be the cause of this rule's finding. They are named by one `kind`, or by
- * several kinds and tags (`anyOf`).
- */
+/** Declares which other `diagnose` findings can be the cause of a rule's finding. */
 export type Cause<Effect> =
   | { [K in Kind]: { readonly kind: K } & CauseCondition<Effect, FindingOf<K>> }[Kind]
   | ({ readonly kind?: undefined; readonly anyOf: readonly (Kind | Tag)[] | "all" } & CauseCondition<Effect, Finding>);
 
-/**
- * Declares which kinds of `diagnose` finding are symptoms of this rule's finding, so that their own rules need not each
- * list it as a cause.
- */
+/** Declares which kinds of `diagnose` finding are symptoms of a rule's finding. */
 export interface Consequence<By> {
   readonly kinds: readonly Kind[];
   readonly because: string;
@@ -145,7 +126,7 @@ export interface Consequence<By> {
 }
 
 export interface Rule<K extends Kind = Kind, F = FindingOf<K>> {
-  /** The name of the finding: its `kind` in JSON, its value for `--ignore`, and the name of the rule's file. */
+  /** The name of the `diagnose` finding, as used in JSON, in `--ignore` and for the rule's file. */
   readonly kind: K;
   /** A description of what this `diagnose` rule detects, for docs/findings.md. */
   readonly summary: string;
@@ -174,20 +155,14 @@ export interface Rule<K extends Kind = Kind, F = FindingOf<K>> {
    * "server".
    */
   readonly rank?: PerFinding<F, Rank>;
-  /**
-   * A sort group for the `diagnose` report. Within a group, findings about the same configuration file are listed
-   * together, unless severity or another sort criterion separates them.
-   */
+  /** A sort group in the `diagnose` report, within which findings are ordered by configuration file. */
   readonly fileGroup?: "values" | "ensemble";
   readonly tags?: readonly Tag[];
   readonly recovery?: readonly Recovery[];
   readonly servers?: {
     /** The servers that the finding is about. Default: `sids`. */
     readonly involved?: (finding: F) => readonly number[];
-    /**
-     * Returns the servers that the finding reports as down or unreachable. By default there are none, except that an
-     * error tagged "process-down" reports its `sids`.
-     */
+    /** Returns the servers that a `diagnose` finding reports as down or unreachable. */
     readonly absent?: (finding: F) => readonly number[];
     /**
      * Returns the servers that the finding reports as cut off: down, unreachable, or with votes that do not arrive.

@@ -123,8 +123,7 @@ function summarize(logs: readonly ServerLog[]): Summary {
 /** Returns whether any two groups of logs have a server id in common, but different members or addresses. */
 function includesDifferentEnsembles(sets: readonly (readonly ServerLog[])[]): boolean {
   if (sets.length < 2) return false;
-  // Combine the groups of logs that have the same servers, such as logs of different days, so that fewer pairs must be
-  // compared.
+  // Combine groups of logs that have the same servers, so that fewer pairs must be compared.
   const alike = groupBy(sets.map(summarize), ({ sids, hosts, members }) => JSON.stringify([sids, [...hosts], members]));
   const kinds = alike.map((group) => ({
     ...group[0],

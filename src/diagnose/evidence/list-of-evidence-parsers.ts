@@ -156,10 +156,7 @@ function withHostFromFileName<T extends { readonly host: string }>(read: Reader<
   };
 }
 
-/**
- * Returns the input files that contain the output of commands such as `netstat` or `df`. The output of `ip addr` does
- * not count, because it says nothing about a server's state.
- */
+/** Returns the input files that show a host's state, such as the output of `netstat` or `df`. */
 export function sourceFilesOf({ addresses, ...others }: HostObservations): Set<string> {
   return new Set(
     Object.values(others)

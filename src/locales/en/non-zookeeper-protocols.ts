@@ -15,10 +15,7 @@ export const en = {
   servers: (count: number) => plural(count, "server"),
   /** Names the initial leader. `office` is the protocol's term for it: leader, controller or master. */
   inOffice: (office: string, sid: number) => `S${sid} is the ${office} at the start`,
-  /**
-   * The sentence that says who leads at the end of a run, and each server's state. `others` are further servers that
-   * still consider themselves leader.
-   */
+  /** Returns the sentence that says who leads at the end of a run, and each server's state. */
   end: (office: string, leader: number | null, others: readonly number[], states: ServersByState) => {
     const one = leader === null ? `there is no ${office}` : `S${leader} is the ${office}`;
     const too = others.length === 0 ? "" : `; ${considersItselfText(others, office)}${leader === null ? "" : ", too"}`;

@@ -8,8 +8,8 @@ type Role = TraceServer["role"];
 export interface UnlistedServer {
   readonly sid: number;
   /**
-   * The version of the ensemble configuration that does not list this server: 0 for a static zoo.cfg. Null if the
-   * server is a leader that resigned after a reconfiguration.
+   * The version of the configuration that omits this server: 0 for a static zoo.cfg, null if the server resigned as
+   * leader.
    */
   readonly version: bigint | null;
   readonly record: LogRecord;
@@ -83,10 +83,7 @@ export class MemberTracker {
     return this.#listed.get(sid)?.ms ?? Number.NEGATIVE_INFINITY;
   }
 
-  /**
-   * The servers that are not members, according to a leader's log. A server drops off this list at the next
-   * reconfiguration, or when a later log line shows it as a member.
-   */
+  /** The servers that are currently not members of the ensemble, according to a leader's log. */
   get outsiders(): UnlistedServer[] {
     return [...this.#unlisted.values()].filter(({ sid, record: { ms } }) => {
       return ms >= this.changedMs && ms >= (this.#listed.get(sid)?.ms ?? ms);

@@ -3,8 +3,8 @@ import { daysFromCivil, offsetOf, type Zone } from "./time-zone.ts";
 
 const dayMs = 86_400_000;
 /**
- * In a log without dates, a new day begins when the time jumps back by more than this many ms. The limit is above one
- * hour, so that the end of daylight saving time does not begin a new day.
+ * In a log without dates, a backward jump of more than this many ms begins a new day. It exceeds a daylight saving
+ * shift.
  */
 const newDayJumpMs = 2 * 3_600_000;
 

@@ -170,15 +170,14 @@ export function completeTimestamp(own: Timestamp, outer: Timestamp | undefined):
 }
 
 /**
- * Adds a date to `own`, a timestamp with only a time of day. The date comes from `outer`, which a log forwarder added
- * to the same line. The two times are assumed to be less than 12 hours apart.
+ * Adds a date to a time-only timestamp, from the log forwarder's timestamp (`outer`). Assumes they are under 12 hours
+ * apart.
  */
 function addForwarderDate(own: Timestamp, outer: Timestamp): Timestamp {
   const ofDay = ((outer.local % dayMs) + dayMs) % dayMs;
   const apart = own.local - ofDay;
   const nearest = apart - Math.round(apart / dayMs) * dayMs;
-  // The time zone difference between the server and the log forwarder, in whole quarter hours. Any remainder is treated
-  // as forwarding delay.
+  // The time zone difference between the server and the log forwarder, rounded to a quarter hour.
   const zones = Math.round(nearest / quarterMs) * quarterMs;
   return { ...own, local: outer.local + nearest - zones, offset: outer.offset, yearless: outer.yearless };
 }

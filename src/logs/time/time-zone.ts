@@ -20,8 +20,7 @@ export function offsetOf(zone: Zone, local: number): number {
   const quarter = Math.floor(local / quarterMs);
   let offset = known.get(quarter);
   if (offset === undefined) {
-    // `offsetAt` needs a UTC time, but only the local time is known. Estimate the offset first, then use the estimate
-    // to look it up again. The results differ only near a daylight saving change.
+    // Looking up a time zone's offset needs a UTC time, so first estimate the offset from the local time.
     const estimatedOffset = offsetAt(zone, quarter * quarterMs);
     offset = offsetAt(zone, quarter * quarterMs - estimatedOffset);
     known.set(quarter, offset);

@@ -101,8 +101,7 @@ function estimatePairSkew(sightings: Map<string, Sightings>, a: number, b: numbe
   ];
   const differences = [...toA.all, ...toB.all.map((delay) => -delay)].sort((one, other) => one - other);
   if (differences.length === 0) return undefined;
-  // Two servers' clocks count as equal if nearly all received votes arrived at a plausible time, or nearly all sent
-  // votes arrived promptly. The second test is for a sender's log that lacks some elections.
+  // Tolerate a few votes with implausible timestamps when deciding whether two servers' clocks agree.
   const isNearlyAll = (part: number, all: number) => (all - part) * toleranceRatio <= all;
   const isEqual = [toA, toB].every(
     ({ heard, possible, cast, answered }) =>

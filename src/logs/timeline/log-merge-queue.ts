@@ -37,10 +37,7 @@ export class MergeQueue {
   readonly #streams = new Map<number, Stream>();
   readonly #all: Stream[] = [];
   readonly #queue = new StreamQueue<Stream>((stream) => this.#timeOf(stream) as number);
-  /**
-   * Each server's logs that have not started merging yet, by sid. An empty entry is kept, to show that the server has a
-   * log.
-   */
+  /** The log files that are still waiting to be merged, by sid. Every server that has a log has an entry. */
   readonly #unstarted = new Map<number, Stream[]>();
   readonly #aheadMs: (sid: number) => number;
   readonly #warn: (warning: LogWarning) => void;
@@ -48,11 +45,8 @@ export class MergeQueue {
   readonly #currentStreams = new Map<number, number>();
   readonly #dead = new Set<number>();
   /**
-   * Which servers are connected. `#links.get(a).get(b)` is:
-   * - true after server a has received a vote from server b
-   * - false after that connection has broken
-   *
-   * Only servers whose start was logged are tracked.
+   * Whether server a is connected to server b, as `#links.get(a).get(b)`: true after a vote arrives, false after a
+   * disconnect.
    */
   readonly #links = new Map<number, Map<number, boolean>>();
   /** The last server that logged that it was leading. */
@@ -123,8 +117,7 @@ export class MergeQueue {
     const firstMs = this.#isCoarse ? this.#now : (first.ms as number);
     this.#advance(first);
     first.processNumber ??= this.#startStream(first, record, firstMs);
-    // Pass the record to `CausalOrder`, unless it comes from a second process that uses the same sid (`processNumber`
-    // above 0).
+    // Use this log record to order later ones, unless it comes from a second process with the same sid.
     if (this.#isCoarse && first.processNumber === 0) this.#order.note(record);
     if (record.entry.kind === "unreachable") this.#refused.get(record.entry.to)?.delete(record);
     this.#dead.delete(record.sid);
@@ -136,10 +129,7 @@ export class MergeQueue {
     return died.length === 0 ? { record, ms: firstMs, processNumber } : { record, ms: firstMs, processNumber, died };
   }
 
-  /**
-   * A log stays out of the merge until its start time is reached. Adds the logs that are now due, allowing up to a
-   * second for timestamps without milliseconds.
-   */
+  /** Adds to the merge the log files whose start time has been reached. */
   #activateDue(): void {
     let dueMs: number;
     do {
@@ -165,18 +155,14 @@ export class MergeQueue {
     return first;
   }
 
-  /**
-   * Chooses the next log to merge by cause and effect, because the timestamps are too coarse to order the records. Sets
-   * `#now` to the chosen record's time.
-   */
+  /** Returns the log whose record comes next by cause and effect, for timestamps too coarse to give the order. */
   #firstByCause(): Stream | undefined {
     const open: [Stream, number][] = [];
     for (const stream of this.#queue.active) {
       const ms = this.#timeOf(stream);
       if (ms !== undefined && !this.#waitsForOlderFile(stream, ms)) open.push([stream, ms]);
     }
-    // This loop runs only for a side effect of `#waitsForOlderFile`: it links each server's current log file to the
-    // next one, so that `CausalOrder` can look ahead.
+    // Link each server's current log file to its next one, so that ordering the records can look ahead across files.
     for (const sid of this.#currentStreams.keys()) {
       const current = this.#currentStreamOf(sid) as Stream;
       if (current.at === current.records.length) continue;
@@ -191,8 +177,7 @@ export class MergeQueue {
     }
     const [first, shownMs] = this.#order.first(candidates) ?? [undefined, 0];
     if (!first) return undefined;
-    // Estimate the record's time in ms: keep the timeline in order, but stay within the logged second. A record without
-    // a timestamp takes its time from the other logs.
+    // Estimate the log record's time in ms, within its logged second and without going back in time.
     const timed = candidates.filter(([stream]) => isTimed(stream)).map(([, ms]) => ms);
     const earliestMs = isTimed(first) || timed.length === 0 ? this.#now : Math.max(this.#now, Math.min(...timed));
     this.#now = Math.max(shownMs, Math.min(earliestMs, shownMs + tickOf(first) - 1));
@@ -218,8 +203,7 @@ export class MergeQueue {
   }
 
   /**
-   * A server's rotated log files must be merged oldest first. Returns true if an older file still has records left, and
-   * then links that file to `stream` (`next`).
+   * Returns true if a rotated log file must wait until the server's older file is merged. If so, links the two files.
    */
   #waitsForOlderFile(stream: Stream, ms: number): boolean {
     if (stream.processNumber !== undefined) return false;
@@ -235,10 +219,7 @@ export class MergeQueue {
   }
 
   /**
-   * Checks whether one log of a server (`stream`) ends before another begins, as rotated files do. The other log begins
-   * at `ms`, with the record `first`.
-   *
-   * An overlap of up to `outOfOrderMs` is tolerated, unless `first` is a restart logged without milliseconds.
+   * Checks whether a server's log file ends before its next file begins at `ms`, usually tolerating a small overlap.
    */
   #endsBy(stream: Stream, ms: number, first: LogRecord | undefined): boolean {
     const last = lastOf(stream);
@@ -247,10 +228,7 @@ export class MergeQueue {
     return last.ms - this.#aheadMs(stream.sid) + stream.clock.setBackMs <= ms + slackMs;
   }
 
-  /**
-   * Starts merging a log, and returns its `processNumber`, which is normally 0. If two logs with the same sid overlap
-   * in time, two processes were using that sid. The later one gets a higher number and a warning.
-   */
+  /** Starts merging a server's log. Returns 0, or a higher process number if another process is using the same sid. */
   #startStream(stream: Stream, record: LogRecord, ms: number): number {
     const { sid, file, line } = record;
     const unstartedStreams = this.#unstarted.get(stream.sid) as Stream[];
@@ -293,8 +271,8 @@ export class MergeQueue {
   }
 
   /**
-   * Checks whether a failed connection from server `by` means that server `sid` is down. If `by` has never reached
-   * `sid` but another server is connected to it, `by` probably just has a wrong address.
+   * Checks whether server `sid` is down, given that server `by` failed to connect to it. `by` may just have a wrong
+   * address.
    */
   #isReallyDown(sid: number, by: number): boolean {
     if (this.#links.get(by)?.has(sid) !== false) return true;
@@ -377,9 +355,7 @@ function tickOf({ records, at }: Stream): number {
   return records[at]?.tickMs ?? 1;
 }
 
-/**
- * Checks whether two servers' logs share one file, and the next record of `stream` is above the next record of `other`.
- */
+/** Checks whether the next record of `stream` comes before that of `other` in the same log file. */
 function isBefore(stream: Stream, other: Stream): boolean {
   return stream.log === other.log && (stream.records[stream.at]?.line ?? 0) < (other.records[other.at]?.line ?? 0);
 }

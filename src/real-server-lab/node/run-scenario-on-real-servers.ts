@@ -39,8 +39,8 @@ export async function runPlan(ensemble: Ensemble, plan: Plan, onStep: (index: nu
         leaders.push(leader);
         continue;
       }
-      // A crash, pause or partition must happen before the held-back writes are released, so that those writes can be
-      // lost as in the simulation.
+      // Inject a fault before releasing the delayed writes, so that the real servers can lose them as in the
+      // simulation.
       const isFault = action.kind === "fail" || action.kind === "pause" || action.kind === "partition";
       if (!isFault) release();
       await perform(ensemble, action);

@@ -10,16 +10,13 @@ export interface RowCollapser<C> {
   readonly electsLeader: (chapter: C) => boolean;
   readonly toOneRow: (chapter: C) => C;
   /**
-   * Removes whole scenario steps from an election table that is too long even with one row per step. `last` is the
-   * index of the last step that elects a leader, or -1.
+   * Drops whole scenario steps from an election table that is still too long. `last` is the last step with an election,
+   * or -1.
    */
   readonly omitSteps: (chapters: readonly C[], last: number) => readonly C[];
 }
 
-/**
- * Shortens an election table that has more than `maxRows` rows, by showing scenario steps (`chapters`) as one row each.
- * The last election matters most, so it always stays in full.
- */
+/** Shortens an election table to `maxRows` rows by collapsing scenario steps. The last election stays in full. */
 export function collapseSteps<C>(chapters: readonly C[], maxRows: number, folding: RowCollapser<C>): readonly C[] {
   const { countRows, electsLeader, toOneRow, omitSteps } = folding;
   const fits = (some: readonly C[]) => some.reduce((sum, chapter) => sum + countRows(chapter), 0) <= maxRows;

@@ -35,10 +35,7 @@ export function drawVoteArrows(
   });
 }
 
-/**
- * Draws blue arrows from the voters to the new leader, with the vote count. If the leader waited for a better vote, a
- * break mark (//) in each voter's column shows that time passed.
- */
+/** Draws blue arrows from the voters to the new leader, with the vote count and any waiting time. */
 export function drawElectionArrows(
   { leader, voters, count, wait }: ElectedBy,
   { top, gap }: RowPosition,

@@ -56,10 +56,7 @@ export function normalizeServers(
 
 interface Defaults {
   epoch: number | undefined;
-  /**
-   * The lowest default epoch. If the scenario gives a server no epoch, it gets the epoch of its zxid, but at least this
-   * value.
-   */
+  /** The minimum for a server's epoch, if that epoch is derived from its zxid. */
   minEpoch: number;
   electionEpoch: number;
   /** The default voting weight of a server that belongs to a quorum group (`group.N`). */

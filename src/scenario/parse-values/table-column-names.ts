@@ -58,10 +58,7 @@ function normalizeColumnName(name: string): string {
 /** Splits a column name from its explanation in brackets: "zxid (last write)", "服务器 ID（myid）". */
 const bracketedExplanation = /^(.*)[(（]([^()（）]*)[)）]$/su;
 
-/**
- * Looks up a table column's name, such as "myid", and returns the field that it means. `rank` is 0 for the field's own
- * name and higher for aliases. Returns undefined if the name is unknown.
- */
+/** Returns the field that a table column's name means, such as `sid` for "myid". A lower `rank` is a better match. */
 export function matchColumnName(name: string): { readonly column: Column; readonly rank: number } | undefined {
   for (const part of [name, ...(bracketedExplanation.exec(name) ?? []).slice(1)].map(normalizeColumnName)) {
     const column = columns.find((one) => one.toLowerCase() === part);

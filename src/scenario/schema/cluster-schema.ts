@@ -75,10 +75,7 @@ const lastZxid = dualSchema(
   (input) => (input === unknownZxid ? v.literal(unknownZxid) : writtenZxid),
 );
 
-/**
- * Builds the error for an invalid `role`. Users may also write a status there, such as "leader" or "down", so the error
- * for an unknown word lists those too.
- */
+/** Builds the error message for an invalid server `role`, listing the accepted values. */
 const invalidRoleMessage = issueMessage(({ input }: { input: unknown }) => {
   const isKnown = typeof input !== "string" || parseStatusWords(input) !== undefined;
   return ["expected", isKnown ? ["either", "participant", "observer"] : ["oneOf", statusWords], describeValue(input)];
@@ -275,10 +272,7 @@ type DescriptionSchema = ReturnType<typeof descriptionSchema>;
 
 const schemaCache = new WeakMap<ProtocolExtensions, DescriptionSchema>();
 
-/**
- * Returns the scenario schema, including the protocols' own fields. The result is cached. `cluster` is the root schema,
- * and `named` holds the schemas for JSON Schema's `$defs`.
- */
+/** Returns the cached scenario schema, including each protocol's own fields. */
 export function buildClusterSchema(extensions: ProtocolExtensions): DescriptionSchema {
   const schema = schemaCache.get(extensions) ?? descriptionSchema(extensions);
   schemaCache.set(extensions, schema);

@@ -76,10 +76,7 @@ function mergeRelatedIssues(
 /** Maximum number of field names shown when the input is not a scenario. */
 const maxNamesShown = 3;
 
-/**
- * Maps each top-level scenario field to the fields that belong inside it. If a user writes `latency` at the top level,
- * the error can then say that it belongs in `network`.
- */
+/** The fields inside each top-level scenario field, so that an error can say where a misplaced field belongs. */
 const nestedFields: Readonly<Record<string, readonly string[]>> = {
   servers: ["sid", "zxid", "role", "weight", "group", "log", "snapshot", "electionEpoch", "acceptedEpoch"],
   steps: ["start", "fail", "restart", "wipe", "pause", "resume", "partition", "cut", "heal", "write", "wait"],

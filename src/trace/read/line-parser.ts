@@ -41,8 +41,8 @@ export class LineParser {
     if (!schema) return undefined;
     const check = this.#fastValidators.get(type);
     if (!check) return maskDetail(validate(schema, value, fragment.line));
-    // If the fast validator (`check`) rejects the line, validate a freshly parsed copy against the schema. `check` may
-    // have modified `value`.
+    // If fast validation fails, parse the trace line again for the full schema check, because the value may have been
+    // modified.
     return maskDetail(
       (check(value) as TraceLine | undefined) ?? validate(schema, JSON.parse(fragment.text), fragment.line),
     );

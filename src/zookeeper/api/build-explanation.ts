@@ -59,10 +59,7 @@ export function simulateAndExplain(cluster: Cluster): ExplainedRun {
   return { explanation: explainer.finish(result, line), result };
 }
 
-/**
- * Returns the input's scenario, so that it can be simulated again with changes. Real logs cannot be rerun, so for them
- * it returns the explanation of what happened.
- */
+/** Returns the input's scenario. For real logs, which cannot be simulated again, returns their explanation. */
 export async function clusterOf(
   source: Source,
   { normalize, reportTruncatedTrace }: Pick<ExplainTools, "normalize" | "reportTruncatedTrace">,
@@ -148,7 +145,7 @@ async function feedTrace(
   } catch (error) {
     // A truncated trace can still be explained up to its end. Rethrow any other error.
     if (!(sink && error instanceof TraceError && error.cut)) throw addFileToError(source.name, error);
-    // Find the last complete line of the truncated trace. A "cutLine" error points to the incomplete line after it.
+    // Find the number of the last complete line of the truncated trace.
     last = Math.max(last, error.fault[0] === "cutLine" ? error.line - 1 : error.line);
   }
   return { result, line: last };

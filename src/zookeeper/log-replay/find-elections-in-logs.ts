@@ -21,9 +21,7 @@ export interface ElectionListener {
   /** Called after the events of each election. `summary` is undefined if these events contained no election. */
   end(summary: ElectionSummary | undefined, after: Snapshot): void;
   divergence(divergence: Divergence): void;
-  /**
-   * Called while waiting for new log lines, unless an election is in progress. `summary` describes the latest election.
-   */
+  /** Called with the latest election while waiting for new log lines, unless an election is in progress. */
   pause?(summary: ElectionSummary | undefined): void;
 }
 

@@ -57,8 +57,7 @@ class StepNarrator {
     for (const term of timeline.terms)
       for (const one of [term.began, term.serving]) if (one) this.#terms.set(one.index, term);
     this.#overlaps = new Map(timeline.overlaps.map((overlap) => [overlap.began?.index ?? 0, overlap]));
-    // The explanation shows the time until serving only for a cluster's very first leader. Assume an earlier leader for
-    // real logs, or if the trace starts with a leader.
+    // Assume that the ensemble has served clients before if the trace is from real logs or starts with a leader.
     this.#hasServed = this.#view.trace.header.source === "log" || timeline.terms.some(({ began }) => !began);
   }
 
@@ -190,8 +189,7 @@ class StepNarrator {
     const term = this.#terms.get(occurrence.index);
     const decision = term && findElectingDecision(term, this.#timeline);
     if (!decision) {
-      // Report a takeover by reconfiguration only if the member list really changed. A gap in a log can make an
-      // ordinary leader change look like a reconfiguration.
+      // Report a takeover by reconfiguration only if the members changed, because a gap in a log can look like one.
       const isHandover = reason === "reconfigured" && this.#view.ofType("members").length > 0;
       this.#addItem(
         isHandover ? { kind: "takes-over", leader: sid } : { kind: "seen", sids: [sid], state: "LEADING" },
@@ -224,10 +222,7 @@ class StepNarrator {
     this.#addOrMergeItem({ kind: "follows", sids: [sid], leader, leaderState, observes, isCounted }, occurrence);
   }
 
-  /**
-   * Checks whether the leader that a follower chose becomes LEADING within 100 ms. If so, the explanation needs no
-   * separate line for the follower.
-   */
+  /** Checks whether a follower's chosen leader becomes LEADING within 100 ms, so that one sentence can cover both. */
   #isLeaderAboutToLead(
     { event: { sid, leader, t }, index }: Occurrence<DecideEvent>,
     { to }: ZooKeeperSegment,
@@ -236,8 +231,7 @@ class StepNarrator {
     if (!term?.began || term.began.index >= to || term.began.event.t - t > mergeWindowMs) return false;
     const isFollowing = this.#timeline.leaderOf(sid, term.began.index) === leader;
     if (!isFollowing || !findElectingDecision(term, this.#timeline)) return false;
-    // Add the buffered vote changes to the explanation now, before this follower's change is discarded. In a large
-    // ensemble, do not add them twice in a row.
+    // Add the pending vote changes to the explanation, but not twice in a row for a large ensemble.
     if (!this.#isLarge || this.#list.statements.at(-1)?.kind !== "vote-changed") this.#changes.flush(this.#list);
     return true;
   }
@@ -284,8 +278,8 @@ class StepNarrator {
   #finish(segment: ZooKeeperSegment): void {
     const { to, end, settled, events } = segment;
     const isLast = to === this.#timeline.end;
-    // Find the time of this scenario step's last `phase` or `decide` event. An outage that ends then belongs to this
-    // step, even if the next step begins at the same time.
+    // Find when this scenario step's servers last chose a leader or changed Zab phase. An outage ending then belongs to
+    // this step.
     const lastT = events.findLast(({ type }) => type === "phase" || type === "decide")?.t;
     this.#endOutages(to, segment, (ended) => isLast || ended < end || ended === lastT);
     this.#changes.flush(this.#list);

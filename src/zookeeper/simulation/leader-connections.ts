@@ -352,10 +352,7 @@ export class LeaderConnections {
     return !side.link.open;
   }
 
-  /**
-   * Checks whether `node` receives nothing from `other`. Learners only send replies, so a leader hears nothing if
-   * either direction is cut.
-   */
+  /** Checks whether `node` receives nothing from `other`. For a leader, a cut in either direction counts. */
   #isSilent(node: Node, other: Node): boolean {
     if (node.fle?.peerState === "LEADING") return this.#cannotReply(node, other);
     return other.paused || !this.#isLinkUp(other.index, node.index);

@@ -192,8 +192,7 @@ function beginSync(before: LearnerState, packet: Extract<Packet, { kind: "DIFF" 
 }
 
 /**
- * Returns how the leader's snapshot (SNAP) changes a learner's data: the transactions lost (`discarded`), and those now
- * in memory but not in the log (`inTree`).
+ * Returns the transactions that a learner loses by loading the leader's snapshot, and those that it has only in memory.
  */
 function snapshotChanges(before: History, { log, treeOnly }: Snapshot) {
   const had = mergeLogs(before.log, before.treeOnly);

@@ -74,8 +74,7 @@ const exitReasonPatterns: readonly (readonly [Killer, RegExp])[] = [
   ],
   // Exit code 143 means SIGTERM. Kubernetes sends it to a container of a running pod only if a health probe fails.
   ["probe", /^\s*Exit Code: +143\b/],
-  // Matches a failed Docker image pull. This detailed message must be listed before "ImagePullBackOff", because the
-  // first matching pattern wins.
+  // Matches the detailed error of a failed Docker image pull. It is listed early because the first match wins.
   [
     "image",
     /Failed to pull image|trying and failing to pull image|manifest (?:for \S+ not found|unknown)|pull access denied/,
@@ -101,8 +100,7 @@ const exitReasonPatterns: readonly (readonly [Killer, RegExp])[] = [
   ],
   ["uncalled", new RegExp(exitCodePattern("126|127"))],
   ["stopped", /exited with code (?:130|143)\b/],
-  // Matches a crashing pod in `kubectl get pods`. "itself" means that the process exited without being killed, so only
-  // its own log has the reason.
+  // Matches a pod that keeps crashing, in the output of `kubectl get pods`.
   ["itself", /^(?:pod\/)?\S+ +(\d+)\/(?!\1 )\d+ +(?:(?:Init:)?(?:CrashLoopBackOff|Error)|Running +(?:[5-9]|\d{2,}))\b/],
   // The exit codes 0, 130 and 143 do not count, because they mean that a user stopped the container.
   ["itself", /\bExited \((?!0\)|130\)|143\))\d+\) .*(?:second|minute|hour)s? ago/],
@@ -137,8 +135,7 @@ interface Line {
 }
 
 /**
- * Yields the lines of a document. Skips the "Exit Code" line of `kubectl describe` for a container with few restarts,
- * because that exit may be old.
+ * Yields a text's lines, but drops the "Exit Code" line of `kubectl describe` if the container has rarely restarted.
  */
 function* linesWithRestartCounts(document: Document): Generator<Line> {
   let exit: Line | undefined;
@@ -198,8 +195,7 @@ export function readSystemKills(document: Document): SystemKill[] {
     const inspected = parseDockerInspectName(line);
     const before = inspected && kills.get("");
     if (before) {
-      // Move the exit that was stored without a name to this container. `docker inspect` prints the exit status before
-      // the container's name.
+      // `docker inspect` prints the exit status before the container's name, so attach the name to that exit now.
       kills.delete("");
       if (inspected.sid !== undefined) kills.set(inspected.name, { ...before, ...inspected });
     }
@@ -212,7 +208,7 @@ export function readSystemKills(document: Document): SystemKill[] {
     if (code !== undefined) codes.set(place, code);
     const rank = exitReasonPatterns.findIndex(([, pattern]) => pattern.test(line));
     const by = exitReasonPatterns[rank]?.[0];
-    // A container can have both an exit and a warning about CPU emulation, so store them under different keys.
+    // Store a container's CPU emulation warning under its own key, so that it does not replace the exit reason.
     const key = by === "emulated" ? `${place} ${by}` : place;
     if (!by || rank >= (kills.get(key)?.rank ?? exitReasonPatterns.length)) continue;
     // Skip pods and containers that are not ZooKeeper servers.

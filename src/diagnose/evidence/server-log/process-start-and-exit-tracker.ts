@@ -66,10 +66,7 @@ interface PendingError {
   reason: string | null;
   /** The later log lines in which the server repeats the same fatal error, which shows that it was still running. */
   repeats?: Occurrence;
-  /**
-   * Whether the server has become a leader or follower since the error. A new role starts new request threads, so the
-   * server can recover from a dead thread without a restart.
-   */
+  /** Whether the server has become a leader or follower since the error, which replaces any dead request thread. */
   hasNewRole?: boolean;
 }
 
@@ -81,10 +78,7 @@ export class ProcessTracker {
   restarts: readonly ProcessStart[] = [];
   /** Whether the server has exited and not started again. */
   hasExited = false;
-  /**
-   * The start lines of processes that ran at the same time. This happens if several servers with the same id log to one
-   * file.
-   */
+  /** The startup log lines of server processes that wrote to this log at the same time. */
   overlappingStarts: readonly Evidence[] = [];
   /** The shortest overlap, in ms, between two server processes that wrote to this log at the same time. */
   shortestOverlapMs = 0;
@@ -234,8 +228,8 @@ export class ProcessTracker {
     } else if (signature === "caused-by" && this.#configWarning && informativeReason(args["cause"] ?? null) === null) {
       // This "Caused by" line is uninformative, so keep the earlier configuration warning as the error's reason.
     } else if (signature === "caused-by") {
-      // Take the error's reason from the "Caused by" line. If the JVM could not start, keep its own message, which is
-      // clearer than ClassNotFoundException.
+      // Use the "Caused by" line as the error's reason, unless it is just the ClassNotFoundException of a failed JVM
+      // start.
       if (this.#pending?.reason && !(this.#pending.signature === "no-jvm" && /ClassNotFound/.test(args["cause"] ?? "")))
         this.#pending.reason = args["cause"] ?? this.#pending.reason;
     } else if (
@@ -252,7 +246,7 @@ export class ProcessTracker {
       const before = reason === null ? this.#pending : undefined;
       const hasEarlierSpecificReason =
         signature === "invalid-config" && before?.reason && !genericError.test(before.reason);
-      // Choose the log line that the report quotes. For "Invalid config", an earlier line may give a better reason.
+      // Choose the log line to quote in the report: this one, or an earlier one that better explains "Invalid config".
       const quotedLine = (hint ?? (hasEarlierSpecificReason ? before : undefined))?.errorLine ?? evidenceOf(record);
       // If an OutOfMemoryError follows another fatal error, treat it as the reason for that error.
       if (signature === "out-of-memory" && this.#pending) this.#pending.reason = reason;

@@ -9,10 +9,7 @@ export type DataFinding =
       readonly lost: readonly { readonly sid: number; readonly had: string; readonly now: string }[];
       readonly holder: { readonly sid: number; readonly zxid: string } | null;
     }
-  /**
-   * A server replaced its own data with the leader's. `had` is the server's old zxid. `taken` is the leader's zxid at
-   * its election (0x0 means no data).
-   */
+  /** A server replaced its own data (zxid `had`) with the leader's data (zxid `taken`, 0x0 if empty). */
   | {
       readonly kind: "overwritten";
       readonly had: string;

@@ -56,8 +56,7 @@ export type StatusFinding =
       readonly left?: { readonly sids: readonly number[]; readonly need: number; readonly of: number };
     }
   /**
-   * The servers' answers to a status command such as `srvr`. In each answer, `host` is the queried host ("" if
-   * unknown), and `sid` is null if unknown.
+   * The servers' responses to a status command such as `srvr`. An unknown `host` is "", and an unknown `sid` is null.
    */
   | {
       readonly kind: "answer";

@@ -38,8 +38,7 @@ function findWildcardPeers(
   const ports = new Set(wildcardLines.flatMap(({ endpoints }) => endpoints.map(({ electionPort }) => electionPort)));
   const isOneHost = wildcardLines.length === all.length && ports.size === wildcardLines.length;
   const others = wildcardLines.filter(({ id }) => id !== owner);
-  // Do not report 0.0.0.0 in a container's configuration (`findUnusableHosts` checks those), or if all servers run on
-  // one host.
+  // Report nothing if all servers share one host. Container configurations are checked separately.
   if (neighbours !== undefined || ignored !== undefined || isOneHost || wildcardLines.length < 2) return [];
   const ids = others.map(({ id }) => id);
   const hosts = [...new Set(others.flatMap(({ endpoints }) => endpoints.map(({ host }) => host)))];
@@ -91,8 +90,7 @@ function findUnusableHosts(config: ConfigFile, { myids, configs }: Facts): Wrong
   const isKnown = (host: string) => areNamesUnknown || known.includes(host) || /[.:$]/.test(host);
   return [...config.servers.values()].flatMap(({ id, endpoints, evidence }): WrongHost[] => {
     const host = endpoints.map((one) => one.host).find((one) => containerLocalAddress.test(one) || !isKnown(one));
-    // A local address such as localhost is valid in the container's own `server.N` line. If the container's server id
-    // is unknown, any line with 0.0.0.0 may be its own.
+    // Accept a local address such as localhost in the container's own `server.N` line.
     if (
       host === undefined ||
       (containerLocalAddress.test(host) && (id === owner || (owner === undefined && isWildcard(host))))

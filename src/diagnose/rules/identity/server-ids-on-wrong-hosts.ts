@@ -40,7 +40,7 @@ function findMovedIds(facts: Facts): FindingOf<"ids-moved">[] {
     const wanted = idOfHost(place.host, facts) ?? (foreign.length > 0 ? idOfPod(place.host, places) : undefined);
     return wanted === undefined || wanted === place.id ? [] : [{ ...place, wanted }];
   });
-  // A server id must be unique and have a `server.N` line. Other diagnosis rules report the ids that fail this test.
+  // Checks that a server id is unique and has a `server.N` line.
   const isListedAndUnique = ({ id }: HostWithId) =>
     isListed(id, facts) && places.filter((one) => one.id === id).length === 1;
   if (moved.length === 0 || !moved.every(isListedAndUnique)) return [];
@@ -68,7 +68,7 @@ function findInLogs(facts: Facts): FindingOf<"ids-moved">[] {
     const { sid: id, stream, args, first } = tally;
     const host = args["host"] ?? "";
     const wanted = idOfHost(host, facts) ?? idFromLoggedAddresses(host, facts);
-    // Servers with different ids may share one machine. So if they log the same host name, do not report a wrong host.
+    // True if servers with different ids log the same host name, so they may share one machine.
     const isShared = latest.some((one) => one !== tally && one.args["host"] === host && one.sid !== id);
     const serves = logs.some((log) => log.stream === stream && log.roles.isSynchronised);
     const isIdDuplicated = latest.some((one) => one !== tally && one.sid === id);

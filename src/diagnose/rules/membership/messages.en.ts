@@ -13,10 +13,7 @@ const refusals = {
   quorum: "too few of the new members are connected and up to date",
 };
 
-/**
- * Returns whether the unknown server id (`stranger`) belongs to the server that reports it. That server is then missing
- * from its own server list.
- */
+/** Returns whether the server that reports an unknown server id is reporting its own id. */
 const isRemoved = (sids: readonly number[], stranger: number) => sids.length === 1 && sids[0] === stranger;
 
 export const messages: Messages<

@@ -40,10 +40,7 @@ const syncedText = (synced: readonly number[] | null) =>
       ? "no server was synchronized"
       : `only ${servers(synced)} ${pluralForm(synced, "was", "were")} synchronized`;
 
-/**
- * Returns the sentence "A quorum needs N servers", where N is `need`. Returns "" if N is 1 or less, or if N servers
- * were synchronized and so the sentence would not explain the failure.
- */
+/** Returns the sentence "A quorum needs N servers" if too few servers were synchronized, or else "". */
 const neededText = ({ need, synced }: { readonly need: number; readonly synced: readonly number[] | null }) =>
   need > 1 && (synced?.length ?? 0) < need ? `. A quorum needs ${need} servers` : "";
 

@@ -20,7 +20,7 @@ export type Role =
   /** The node has chosen itself as master and is waiting for other nodes to join it. */
   | { readonly kind: "elected" }
   | { readonly kind: "following"; readonly master: number; readonly unanswered: number }
-  /** The node is master. `pings` counts the pings received from another master. */
+  /** The Elasticsearch node is master, and has received `pings` pings from a rival master. */
   | { readonly kind: "master"; readonly unanswered: MissedPings; readonly pings: number };
 
 /** Number of consecutive unanswered pings, by sid. Responsive nodes have no entry. */
@@ -73,8 +73,8 @@ export function createInitialNodes({ servers, leader, options }: Ensemble<ZenOpt
   return new Map(
     servers.map(({ sid, zxid }) => {
       const peers = sids.filter((other) => other !== sid);
-      // Use the counter of the scenario's zxid as the initial cluster state version (0x100000005 gives 5). Version 0 is
-      // avoided, because it means "no cluster state".
+      // Use the zxid's counter as Elasticsearch's initial cluster state version. Avoid 0, which means "no cluster
+      // state".
       const version = Math.max(1, counterOf(leaderZxid !== undefined && leaderZxid < zxid ? leaderZxid : zxid));
       return [sid, { ...downNodeDefaults, sid, options, peers, eligible, version }];
     }),

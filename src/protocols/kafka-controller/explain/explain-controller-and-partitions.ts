@@ -22,8 +22,7 @@ export function explain(trace: KafkaTrace): ProtocolExplanation<KafkaFact> {
   const { events } = trace;
   const { steps } = viewOf(trace);
   const changes = leaderChanges(events);
-  // True if the last scenario step is Kafka's preferred leader election. The note that Kafka does this automatically
-  // then goes into that step's explanation.
+  // True if the last scenario step is Kafka's preferred leader election.
   const endsWithPreferredElection = isPreferredElection(steps.at(-1)?.step.action ?? {});
   const parts = steps.map((step, index): Part<KafkaFact> => {
     const { from, to, number } = step;

@@ -10,7 +10,7 @@ export interface PartitionLeaderChange {
   readonly was: number | null;
   /** Number of committed records that the new leader lacks. */
   readonly committedLost: number;
-  /** Number of uncommitted records that the new leader has. `lost` counts those that it lacks. */
+  /** Number of uncommitted records that the Kafka partition's new leader has. */
   readonly kept: number;
   readonly lost: number;
   readonly line: number;
@@ -22,10 +22,7 @@ interface PartitionProgress {
   committed: number;
 }
 
-/**
- * Lists the partition leader changes in trace order, with the records that each change kept or lost. Records written to
- * an old leader after it was replaced are lost too, and get an extra entry.
- */
+/** Lists the changes of Kafka partition leaders in trace order, with the records that were kept or lost. */
 export function leaderChanges(events: readonly AnyEvent[]): PartitionLeaderChange[] {
   return replayRecords(events).changes;
 }
@@ -100,7 +97,7 @@ function changeOf(
 /** The writes that partition leaders accepted in one scenario step, and which of them were committed. */
 export interface WrittenRecords {
   readonly appended: readonly IndexedEvent<"records">[];
-  /** The writes that were committed. The matching `committed` events of the trace are in `commitEvents`. */
+  /** The writes to Kafka partitions that were committed. */
   readonly committed: readonly IndexedEvent<"records">[];
   readonly commitEvents: readonly IndexedEvent<"records">[];
   /** The writes that are still undecided: not committed, and not removed from the log. */

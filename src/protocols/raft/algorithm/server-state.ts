@@ -35,15 +35,9 @@ export interface Progress {
   readonly probing: boolean;
 }
 
-/**
- * New log entries that the leader sends only to the servers in `reach`, because the scenario's `write` step says so.
- * The other servers get these entries in the next step.
- */
+/** Raft log entries that the leader sends only to the servers in `reach` until the next scenario step. */
 export interface HeldEntries {
-  /**
-   * Index of the last Raft log entry that the leader may send to every server. Later entries are held back from servers
-   * outside `reach`.
-   */
+  /** Index of the last Raft log entry that the leader may send to every server. Later ones go only to some. */
   readonly index: number;
   readonly reach: readonly number[];
 }
@@ -67,7 +61,7 @@ export interface Server {
   readonly commitIndex: number;
   /** Whether the server heard from its leader within the minimum election timeout. Used for pre-vote. */
   readonly leaderAlive: boolean;
-  /** The servers that voted for this candidate, including itself. `answered` also includes the servers that refused. */
+  /** The servers that voted for this Raft candidate, including itself. */
   readonly votes: readonly number[];
   readonly answered: readonly number[];
   /** Number of elections that this Raft server has started in the current scenario step. */

@@ -13,9 +13,6 @@ export interface Divergence {
   readonly record: LogRecord;
   readonly expected: Act;
   readonly found: Act;
-  /**
-   * True if the logged vote or decision cannot be checked, because the log lacks the received votes or the membership
-   * list.
-   */
+  /** True if the log lacks the received votes or the member list, so the server's behaviour cannot be checked. */
   readonly unknown: boolean;
 }

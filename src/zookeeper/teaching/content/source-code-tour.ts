@@ -1,6 +1,6 @@
 /**
- * Lists the stops of the tour through ZooKeeper's source, from server startup to the end of an election. The text
- * is in each language's `source-code-tour.ts`. A test checks the Java names against the real classes.
+ * Lists the stops of the tour through ZooKeeper's Java source, from server startup to the end of an election.
+ * The text is in each language's `source-code-tour.ts`.
  */
 import type { JavaBranch } from "../../explain/map-events-to-java-code-branches.ts";
 

@@ -10,16 +10,10 @@ export type FaqEntry =
   | { readonly question: QuestionId }
   | { readonly misunderstanding: MisunderstandingId }
   | { readonly myth: MythId }
-  /**
-   * An FAQ answer that consists of glossary definitions. If `question` is set, the answer to that question is printed
-   * first.
-   */
+  /** An FAQ answer made of glossary definitions, optionally preceded by the answer to `question`. */
   | { readonly terms: readonly string[]; readonly question?: QuestionId };
 
-/**
- * An FAQ entry, with the patterns that recognize a user's question. A pattern lists word categories, such as `why` (see
- * each language's `faq.ts`), and ids of glossary terms.
- */
+/** An FAQ entry, with the word patterns that match a user's question to it. */
 interface Answer {
   readonly entry: FaqEntry;
   /**

@@ -70,8 +70,7 @@ export function buildScene(
     ...scene,
     writes: [...cellStates].map(([sid, { kind }]) => {
       const zxid = lastWrites.of(sid, moment)?.zxid ?? 0n;
-      // The animation hides a server's last write while the server votes with a different zxid, such as the epoch start
-      // 2:0.
+      // True if the server is voting with a zxid other than that of its last write.
       const voteHasOtherZxid = kind === "vote" && ownVotes.of(sid, moment)?.zxid !== zxid;
       return voteHasOtherZxid ? "" : formatElectionTableZxid(zxid, rows.notation);
     }),

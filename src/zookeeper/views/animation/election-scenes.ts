@@ -41,10 +41,7 @@ export function buildElectionScenes(
   return buildOpeningScenes(frame, above, row, context);
 }
 
-/**
- * Builds one animation scene for a row of the election table. If the row starts an election, two more scenes follow:
- * the servers vote for themselves, and then send their votes.
- */
+/** Builds the animation scenes for a row of the election table, including the first votes if an election starts. */
 function buildOpeningScenes(
   frame: Frame,
   above: Frame | undefined,
@@ -73,8 +70,7 @@ function buildOpeningScenes(
   for (const { event, line } of casts) before.set(event.sid, { kind: "looking", line: line - 1 });
   const support = supportOf(view.clusterAt(moment), voters);
   const looking = { kind: "looking", sids: voters, support, events: [view.lineBefore(moment)] } as const;
-  // The caption counts the LOOKING servers only in a simulation with a simple majority quorum. Real logs may not cover
-  // every server.
+  // Count the LOOKING servers only in a simulation with a majority quorum, because real logs may miss servers.
   const showsLookingCount = support.unit === "votes" && view.trace.header.source === "simulation";
   const own = buildScene(frame, row + 1, context);
   const votes = { sids: sidsOf(casts.map(({ event }) => event)), events: sortUnique(casts.map(({ line }) => line)) };
@@ -121,10 +117,7 @@ function buildVoteChangeScenes(frame: Frame, above: Frame, row: number, context:
   });
 }
 
-/**
- * A scene can show several vote changes, but compares the votes of only one. Picks the change with the best old vote,
- * because that is the closest contest.
- */
+/** Returns the vote change whose old vote was best, so that the animation shows the closest contest. */
 function pickClosestChange(changes: readonly [VoteChange, ...VoteChange[]]): VoteChange {
   return changes.reduce((best, change) => (isBetterVote(change.was, best.was) ? change : best));
 }

@@ -67,19 +67,13 @@ function describeWriteOutcomes(view: ZooKeeperView, context: Context): string[] 
   }
 }
 
-/**
- * Returns the evidence that a lost write may have been committed before the trace began, such as a quorum having it.
- * Returns undefined if there is none.
- */
+/** Returns the reason why a lost write may have been committed before the trace began, or undefined. */
 function findWhyMaybeConfirmed({ mayBeConfirmed: why, had = [], sids }: Fate, { trace }: ZooKeeperView) {
   const empty = trace.header.cluster.servers.filter(({ role, zxid }) => role === "participant" && zxid === 0n);
   return why && { why, empty: sidsOf(empty), isOddStart: had.length === sids.length };
 }
 
-/**
- * Describes writes that a TRUNC removed from a server's log, but not from its memory (ZOOKEEPER-1549). The server's
- * snapshots can spread these writes to other servers.
- */
+/** Describes writes that stay in a server's memory after its log was truncated (ZOOKEEPER-1549). */
 function describeWritesLeftInTree(view: ZooKeeperView, context: Context): string[] {
   const last = new Map<number, { readonly sid: number; readonly sender: number | undefined; ranges: ZxidRange[] }>();
   for (const { event } of view.ofType("phase")) {
@@ -97,10 +91,7 @@ function describeWritesLeftInTree(view: ZooKeeperView, context: Context): string
   });
 }
 
-/**
- * Returns a note for a vote whose zxid has counter 0, such as 2:0 (epoch:counter). Such a zxid is not a write: it came
- * with a leader's snapshot.
- */
+/** Returns a note that a vote's zxid such as 2:0 (epoch:counter) comes from a leader's snapshot, not from a write. */
 function describeSnapshotZxids({ facts }: TransactionTracker, { words, notation }: Context): string[] {
   const votes = facts.flatMap(({ fact }) => (fact.kind === "snapshot-vote" ? [fact] : []));
   const last = votes.filter(({ zxid }) => zxid === votes.at(-1)?.zxid);
@@ -115,10 +106,7 @@ function describeSnapshotZxids({ facts }: TransactionTracker, { words, notation 
   ];
 }
 
-/**
- * Returns a hint such as "If a client had written anything in epoch 2, S5 would win". It is shown only if the winner's
- * zxid has counter 0, such as 2:0.
- */
+/** Returns a hint such as "If a client had written anything in epoch 2, S5 would win", if it applies. */
 function describeWinnerAfterWrite(view: ZooKeeperView, { words }: Context): string[] {
   const won = findLastWonElection(timelineOf(view));
   const elected = won && { ...won.event, index: won.index };

@@ -59,8 +59,8 @@ export function findPassedOverServer(timeline: Timeline): PassedOver | undefined
 }
 
 /**
- * Returns the vote that a losing server cast for itself in the election `won`. If the server missed that election,
- * returns its next such vote, unless it has joined a leader in between.
+ * Returns the vote that a losing server cast for itself in the election `won`, or afterwards if it missed that
+ * election.
  */
 function findOwnVote(
   votes: readonly VoteOccurrence[],
@@ -93,8 +93,7 @@ function findReason(
   const { leader, vote } = won.event;
   const { kind } = timeline.serverAt(sid, won.index);
   const wasDown = kind === "down" || kind === "stopped";
-  // Users expect a former leader to take over again when it comes back. So explain its loss, even if its vote was
-  // worse.
+  // Always explain why a former leader lost, because users expect it to lead again after a restart.
   if (wasDown && terms.some((term) => term.sid === sid && (term.began?.index ?? -1) < won.index))
     return { kind: "led" };
   if (!isBetterVote(own.event.vote, vote)) return undefined;

@@ -73,8 +73,7 @@ function describeLearnerSync(
   const { words, notation } = context;
   const [{ leader, mode, why, from, zxid, discarded, inTree = [], received, written }] = group;
   const sids = sidsOf(group);
-  // The writes that only the learner had: those that it discarded and, after a TRUNC, those still in its data tree
-  // (`inTree`).
+  // The writes that the learner had but its leader did not.
   const learnerOnlyWrites = [...discarded, ...(mode === "TRUNC" ? inTree : [])];
   const description: SyncDescription = {
     ...{ sids, leader },
@@ -91,8 +90,7 @@ function describeLearnerSync(
   if (texts[0] === "") return "";
   const isStart = mode === "SNAP" && zxid !== undefined && zxid !== 0n && counterOf(zxid) === 0;
   if (isStart) texts.push(words.zab.snapshotZxid(sids, formatZxidInContext(zxid, notation), epochOf(zxid)));
-  // Say that the learner has not written the data to disk only for a simulation (`why` is set). Real logs do not show
-  // this reliably.
+  // Mention that the learner has not saved its data, but only in a simulation. Real logs do not show this reliably.
   if (!written && why !== undefined) texts.push(words.zab.notWritten(sids));
   return words.paragraph(texts);
 }

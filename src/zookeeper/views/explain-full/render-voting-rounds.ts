@@ -53,10 +53,7 @@ export function renderRounds(
   return [heading(maxOf(rounds), facts, part, context), ...blocks];
 }
 
-/**
- * Builds the heading of a voting round, normally its number. Two kinds of round have a special heading: counting the
- * final votes, and learning of an existing leader.
- */
+/** Builds the heading of a voting round in the explanation, normally the round's number. */
 function heading(round: number, facts: readonly Fact[], part: Part, { messages, words }: ExplainContext): Block {
   const isOwn = facts.every((fact) => fact.kind === "initial-vote" && isForItself(fact));
   if (hasOnlyJoins(part) && !isOwn) {
@@ -122,8 +119,7 @@ function describeServerActions(facts: readonly Fact[], context: ExplainContext):
 }
 
 /**
- * Checks whether a sentence about one server's actions can be reused for a group of servers. In `key`, the server's sid
- * is written as -1. The sentence can be reused if -1 appears exactly once.
+ * Checks whether a sentence can describe several servers at once: it must contain the placeholder sid -1 exactly once.
  */
 function canBeShared(key: string): boolean {
   return key.split("-1").length === 2;
@@ -220,10 +216,7 @@ function formatLostVote(
   return { ...judged, to: formatVote(against, context) };
 }
 
-/**
- * Returns the field in which a server's own vote was higher than the vote that it adopted, which may surprise the user.
- * Example: "sid" if S5 gives up (5, 7) for (2, 8).
- */
+/** Returns the field in which a server's own vote was higher than the vote that it adopted, such as "sid". */
 function findIgnoredAdvantage(changed: readonly VoteChangedFact[]): "zxid" | "sid" | undefined {
   const [first] = changed;
   return first?.comparison && first.was?.leader === first.sid ? findUncomparedField(first.comparison) : undefined;
@@ -255,8 +248,7 @@ function describeLeaderReports(
 ): string[] {
   const reported = factsOfKind(facts, "reported");
   if (reported.length === 0) return [];
-  // A large ensemble's explanation is condensed: it keeps only the last reply that tells a joining server who leads. Do
-  // not print such an incomplete list of replies.
+  // Large ensembles keep only some of the replies that name the leader, so do not print the incomplete list.
   const isCondensed = explanation.unknown.some(({ kind }) => kind === "condensed");
   if (isCondensed && reported.some(({ joined }) => joined)) return [];
   const states = groupBy(reported, ({ state, leader }) => `${state} ${leader}`).map((group) => {

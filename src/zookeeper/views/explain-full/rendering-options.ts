@@ -49,10 +49,7 @@ export function toComparedVote(vote: Vote, comparison: Comparison | undefined, c
   return { vote: formatVote(vote, context), by: comparison?.rule, sign: formatComparison(comparison, context) };
 }
 
-/**
- * Returns a field in which the losing vote was higher, but which did not decide. Example: vote (sid 5, zxid 7) loses to
- * (sid 2, zxid 8), so this returns "sid". The losing vote must be second in the comparison.
- */
+/** Returns a field in which the losing vote was higher, such as "sid" if it lost on zxid despite a higher sid. */
 export function findUncomparedField({ rule, zxid, sid }: Comparison): "zxid" | "sid" | undefined {
   if (rule === "peerEpoch" && zxid[1] > zxid[0]) return "zxid";
   return (rule === "peerEpoch" || rule === "zxid") && sid[1] > sid[0] ? "sid" : undefined;

@@ -59,8 +59,7 @@ function reportText({ event }: ReceivedVote, notation: RoundNotation, messages: 
   const reported = (epoch?: number) => `S${event.from} ${messages.reports(event.state, leader, epoch)}`;
   const text = reported(otherEpoch);
   const tone = event.outcome === "joined" ? "won" : event.outcome === "ignored" ? "lost" : "agreed";
-  // `breakAt` lets the table cell wrap before the epoch. The + 1 skips the comma, which is one character in every
-  // language.
+  // Let the table cell wrap before the epoch. The + 1 skips the comma.
   return otherEpoch === undefined ? { text, tone } : { text, tone, breakAt: reported().length + 1 };
 }
 

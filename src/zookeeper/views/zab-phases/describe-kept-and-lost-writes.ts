@@ -48,10 +48,7 @@ export function describeSettledWrites({ batches, serving }: Section, context: Za
     return context.simulated || proposed !== undefined;
   }
 
-  /**
-   * Checks whether the commit status of these writes is known. For writes proposed before the trace began, the trace
-   * header must give a leader or a committed zxid.
-   */
+  /** Checks whether the trace shows if these writes were committed. It may not for writes from before its start. */
   function isCommitStatusKnown({ proposed }: Batch): boolean {
     const { leader, committed } = context.cluster;
     return proposed !== undefined || leader != null || committed !== undefined;

@@ -34,7 +34,7 @@ export const en = {
   would: "would",
   waits: "waits",
 
-  /** The legend above Raft's election table: how many votes are needed, and that "LEADS t2" means leader in term 2. */
+  /** Returns the legend of Raft's election table, which says how many votes are needed. */
   needed: (voters: number, need: number, term: number) =>
     `${plural(voters, "server")}, so ${need} vote${pluralForm(need, " is", "s are")} needed. "LEADS t${term}" means leader in term ${term}.`,
   rule: "If a server hears from no leader within a random timeout, it becomes a candidate in a new term. Each server votes for the first candidate of a term, unless the candidate's log is older than the voter's log.",

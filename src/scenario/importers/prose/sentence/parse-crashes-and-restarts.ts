@@ -45,8 +45,7 @@ export function readEvent(state: ParserState, event: ServerEventKind): void {
     }
   }
   if ((!who && state.isInQuestion) || (who === subject && hasUnparsedSubject(state))) state.refuse();
-  // Record the crash, restart or pause. Skip input that is just one word, such as "down", because that is a status in a
-  // server list.
+  // Record the crash, restart or pause, unless the sentence is a single status word such as "down".
   else if (who || state.words.length > 1) {
     const inTurn = state.isNear("inTurn") ? (who?.sids ?? []) : [];
     const each: readonly ServerReference[] =

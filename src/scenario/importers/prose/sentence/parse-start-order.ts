@@ -53,8 +53,7 @@ export function readStart(state: ParserState): void {
       )
     )
       state.consume();
-    // True if numbers follow the verb, as in the user's sentence "5 servers start with S3". That sentence must be
-    // rejected, because "with S3" would be ignored.
+    // True if a number follows the verb, as in the unsupported sentence "5 servers start with S3".
     const hasNumbersAfterVerb =
       who === subject &&
       clauseAround(state.words, state.currentToken).some(
@@ -87,7 +86,7 @@ export function readStartOrder(state: ParserState): void {
     state.refuse();
     return;
   }
-  // Leave "in turn" to the event parser if it is about crashes, restarts or pauses: "S5 and S4 crash in turn".
+  // In "S5 and S4 crash in turn", "in turn" is not a start order, so do not handle it here.
   if (subject && (state.isNear("down") || state.isNear("back") || state.isNear("pause"))) {
     if (subject.sids.length > 1) state.consume();
     return;

@@ -129,18 +129,12 @@ export function readServerReference(state: ParserState, who: ServerReference, ne
   state.subject = who;
 }
 
-/**
- * Returns whether a list of servers in a sentence is followed by a phrase like "in order", as in "3, 1, 2 in order".
- * `next` is the index of the token after the list.
- */
+/** Returns whether a phrase like "in order" starts at token `next` or the one after it, as in "3, 1, 2 in order". */
 function isOrderAt(state: ParserState, next: number): boolean {
   return state.words.slice(next, next + 2).some(({ kind }) => kind === "inTurn");
 }
 
-/**
- * Finishes the current subject before a new one begins or the sentence ends. A subject without a verb may share the
- * previous verb: in `S5 crashes, then S3`, S3 crashes too.
- */
+/** Records any statement that the sentence's current subject implies, and then clears the subject. */
 export function finishSubject(state: ParserState): void {
   const { subject } = state;
   if (subject?.any !== undefined && !subject.isPartOfEnsemble && !state.hasPredicate)
@@ -164,8 +158,7 @@ export function finishSubject(state: ParserState): void {
     state.addAboutSubject({ says: "start", who: subject });
   else if (lacksVerb && (state.unknownWordOffset !== undefined || state.isAfterAlso || last?.says === "event"))
     state.addAboutSubject({ says: "unsupported", isRecognized: false });
-  // Detect a group of servers without a verb, such as "the rest" in "S1 crashes, then the rest". Such a sentence is not
-  // supported.
+  // Detect a group of servers without a verb, as in the unsupported sentence "S1 crashes, then the rest".
   const isGroup =
     /^(?:followers|others|all|newLeader)$/.test(subject?.roleOrPronoun ?? "") &&
     !state.hasPredicate &&
@@ -183,8 +176,7 @@ export function finishSubject(state: ParserState): void {
     !state.facts.some((fact) => fact.end > state.subjectOffset)
   )
     state.addAboutSubject({ says: "up", who: subject });
-  // Forget an unknown word only if a subject has just ended. In `a fire destroys S3`, the unknown words come first, and
-  // the sentence must be rejected.
+  // Keep unknown words that precede the first subject, so that a sentence like `a fire destroys S3` is rejected.
   if (subject !== undefined) state.unknownWordOffset = undefined;
   state.subject = undefined;
   state.subjectWords = [];
@@ -208,8 +200,7 @@ export function hasUnparsedSubject(state: ParserState): boolean {
   if (subject?.any !== undefined) return false;
   const before = clauseAround(words, currentToken).filter((word) => words.indexOf(word) < currentToken);
   const has = (...kinds: readonly TokenKind[]) => before.some(({ kind }) => kinds.includes(kind));
-  // The parser takes "follower" to mean all followers, so return true for "a follower" or "half of the followers",
-  // which mean only some.
+  // Phrases such as "a follower" or "half of the followers" name only some followers, which the parser cannot express.
   if (subject?.roleOrPronoun === "followers")
     return (
       has("unit", "talk") ||
@@ -225,10 +216,7 @@ export function hasUnparsedSubject(state: ParserState): boolean {
   return before.some((word) => !connectingKinds.has(word.kind) && !state.actions.includes(words.indexOf(word)));
 }
 
-/**
- * Sets the subject of the sentence being parsed to a role or pronoun, such as "the leader" or "it". In "S1 and the
- * leader", S1 stays part of the subject.
- */
+/** Sets the subject of the sentence being parsed to a role or pronoun, such as "the leader" or "it". */
 export function setSubjectByRole(
   state: ParserState,
   roleOrPronoun: NonNullable<ServerReference["roleOrPronoun"]>,
