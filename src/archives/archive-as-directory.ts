@@ -134,8 +134,7 @@ export class Archive {
     const bytes = decompressWithLimit(bytesOf(file), displayPath, ["unpacksToMore", this.command]);
     try {
       for await (const chunk of withMinFirstChunk(bytes, 512)) {
-        // This file is itself an archive or compressed, and cannot be read here. Tell the user to unpack the outer
-        // archive.
+        // Reject an archive inside an archive, and tell the user to unpack the outer one.
         if (isFirst && detectCompression(chunk))
           throw new InputError([{ file: displayPath, fault: ["innerArchive", this.command] }]);
         isFirst = false;

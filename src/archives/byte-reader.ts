@@ -131,8 +131,7 @@ export class RestartableReader {
     await bytes.skip(from - bytes.at);
     yield* bytes.next(to - bytes.at);
     const stopped = [...this.#suspended, bytes].sort((a, b) => a.at - b.at);
-    // Keep only the paused decompressors with the lowest offsets. A decompressor cannot seek backwards, so these can
-    // serve the most reads.
+    // Keep the paused decompressors that are nearest to the start of the file, because they can only move forwards.
     this.#suspended = stopped.slice(0, maxSuspendedReaders);
     for (const one of stopped.slice(maxSuspendedReaders)) await one.close();
   }

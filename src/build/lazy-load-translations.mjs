@@ -45,10 +45,7 @@ function withLazyTranslations(source, path) {
   });
 }
 
-/**
- * Rewrites a language's index file so that each message file is loaded on first use. The properties of its `texts`
- * object become getters.
- */
+/** Rewrites the source of a language's index file so that each message file is loaded on first use. */
 function withLazyTopics(source, suffix) {
   let result = source;
   for (const [line, name, topic, file] of source.matchAll(

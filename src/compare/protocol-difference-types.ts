@@ -48,8 +48,7 @@ export type Difference =
       readonly shorter: Group<Span> | null;
       readonly longer: Group<Span> | null;
       /**
-       * The protocols that were spared the wait for a session to expire. They use an external ZooKeeper service, but
-       * never lost their leader.
+       * The protocols that use an external ZooKeeper service but never lost their leader, so no session had to expire.
        */
       readonly spared: readonly string[];
     }
@@ -70,10 +69,7 @@ export type Difference =
       readonly never: readonly string[];
       /** The protocols in which nothing stops the old leader from writing to other systems, such as a database. */
       readonly unguarded: readonly string[];
-      /**
-       * The protocols in which the other servers refuse an old leader that has been replaced, so only the new leader
-       * can act.
-       */
+      /** The protocols in which the other servers reject a replaced leader, so only the new leader can act. */
       readonly refused: readonly string[];
       /**
        * The protocols in which both the old and the new leader keep working (split brain). This lasts until a later

@@ -9,8 +9,8 @@ export interface ServiceRequirements {
   /** Whether the leader can currently reach what it needs to work, such as a majority of the servers. */
   canServe(leader: number, reachability: Reachability): boolean;
   /**
-   * Returns true for the event after which a new leader can serve requests. Without this method, it can serve as soon
-   * as it is elected.
+   * Returns true if this event lets a new leader start serving requests. By default, it serves as soon as it is
+   * elected.
    */
   startsServing?(event: AnyEvent): boolean;
 }

@@ -97,10 +97,7 @@ export function extractContainers(
   });
 }
 
-/**
- * Returns a "not checked" entry for a Kubernetes container that may get settings from outside its manifest, for example
- * from a start script or a mounted volume. Returns [] for other containers.
- */
+/** Marks a Kubernetes container as "not checked" if it may get settings from outside its manifest, such as a script. */
 export function findOutsideSources(name: string, { isScripted, mayHaveMoreSettings }: Container): Unevaluated[] {
   return isScripted || mayHaveMoreSettings ? [{ kind: "script", name }] : [];
 }

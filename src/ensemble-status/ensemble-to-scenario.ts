@@ -25,8 +25,8 @@ export interface Snapshot {
 export function takeSnapshot(view: EnsembleView): Snapshot | undefined {
   const { leader, followers, membership, unmatched } = view;
   if (leader?.zxid === undefined) return undefined;
-  // Sort the followers' zxids: the highest is assumed for any server that reported none. The leader's zxid would be too
-  // high just after an election.
+  // A server that reported no zxid gets the highest follower zxid, because the leader's is too high just after an
+  // election.
   const zxids = followers.flatMap(({ zxid }) => zxid ?? []).sort(compareZxids);
   const assumedZxid = zxids.at(-1) ?? leader.zxid;
   const servers = (unmatched ? matchMembers(view) : listGivenServers(view))?.map((server) => ({
@@ -65,10 +65,7 @@ function matchMembers({
   });
 }
 
-/**
- * Lists the servers that `status` queried, treating them as the whole ensemble. Servers with unknown sids get
- * consecutive numbers.
- */
+/** Builds the ensemble's server list from the servers that `status` queried, inventing sids where they are unknown. */
 function listGivenServers(view: EnsembleView): ServerWithoutZxid[] | undefined {
   const { reports, voters } = view;
   const givenVoters = reports.filter(({ state }) => state !== "OBSERVING").length;

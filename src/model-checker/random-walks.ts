@@ -30,16 +30,13 @@ export function walkRandomly(
   return { edges, depth, complete: false, paths };
 }
 
-/**
- * Applies random actions to the model until none is possible, and returns how many it applied. `paths` keeps the
- * shortest known path to each condition, such as "two leaders".
- */
+/** Applies random actions to the model until none is possible, and returns how many it applied. */
 function walkOnce(model: Model, random: () => number, paths: Map<number, readonly number[]>): number {
   let [state, next] = [model.initial.slice(), model.initial.slice()];
   const actions = Array.from({ length: model.actionCount }, (_, action) => action);
   const path: number[] = [];
   let labelsSeen = 0;
-  // Try the actions in random order. The first `untried` entries of `actions` have not been tried in this state yet.
+  // Try the model's actions in random order until none is possible.
   for (let untried = actions.length; untried > 0; ) {
     const at = Math.floor(random() * untried--);
     const action = actions[at] as number;

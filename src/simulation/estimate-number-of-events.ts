@@ -2,10 +2,7 @@
 const minSample = 20_000;
 /** Allows for prediction error: a run is refused only if its predicted event count is 5% over the limit. */
 const safetyFactor = 1.05;
-/**
- * If a simulated cluster never settles, its event rate is sampled after this many periods of `quietMs`. The sample
- * lasts at least as long.
- */
+/** Length of the warm-up before a simulation's event rate is measured, in multiples of the cluster's settling time. */
 const quietPeriodsBeforeSampling = 50;
 
 interface Sample {
@@ -22,11 +19,10 @@ export class WaitForecast {
   readonly #quietMs: number;
   readonly #limit: number;
   readonly #warmUpEndMs: number;
-  /** The time and event count at the cluster's last state change. The event rate is normally measured from there. */
+  /** The time and event count at the simulated cluster's last state change, for measuring the event rate. */
   #sinceLastChange: Sample | undefined;
   /**
-   * The sample (start time and event count) that begins after the simulation's warm-up. It gives the event rate of a
-   * cluster that never settles, for example because it keeps losing its leader.
+   * The time and event count after the simulation's warm-up, for measuring the event rate if the cluster never settles.
    */
   #sinceWarmUp: Sample | undefined;
 
@@ -59,8 +55,7 @@ export class WaitForecast {
     const spanMs = nowMs - sample.startMs;
     const counted = count - sample.startCount;
     if (spanMs < minSpanMs || counted < minSample) return false;
-    // Estimate the events per ms. Adding `quietMs` to the duration keeps a short burst of events from inflating the
-    // rate.
+    // Events per ms. The duration is padded so that a short burst does not inflate the rate.
     const rate = counted / (spanMs + this.#quietMs);
     return count + rate * (this.#endMs - nowMs) > safetyFactor * this.#limit;
   }

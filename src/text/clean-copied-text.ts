@@ -65,8 +65,7 @@ function stripLinePrefixes(coloured: string): string {
   if (lines.length > 0 && lines.every((line) => line.startsWith("+")))
     return mapLinesKeepingLength(text, (line) => line.slice(1));
   const begin = Number(numbered.exec(first)?.[1] ?? Number.NaN);
-  // A single line that starts with a number may be a sentence, such as "5 servers start". Treat its number as a line
-  // number only if a separator follows, as in `1:`.
+  // In a one-line input such as "5 servers start", the number is not a line number unless a separator follows (`1:`).
   const mayBeNumbered = lines.length > 1 || /^\s*\d+[:\t|│]/.test(first);
   const isNumbered = mayBeNumbered && lines.every((line, at) => Number(numbered.exec(line)?.[1]) >= begin + at);
   const isText = /^[^\S\n]*[\p{L}{["'#<-]/u.test(first.replace(numbered, ""));

@@ -5,7 +5,7 @@ export const maxDepth = 64;
 
 /** Returns whether the brackets of a JSON text nest deeper than `maxDepth`. Brackets in strings do not count. */
 export function isJsonTooDeep(text: string): boolean {
-  // Text with few brackets cannot be too deep. This shortcut matters, because every line of a trace is checked.
+  // Fast path: JSON with few brackets cannot be nested too deeply.
   if (countBrackets(text, "{") + countBrackets(text, "[") <= maxDepth) return false;
   let depth = 0;
   let isInString = false;

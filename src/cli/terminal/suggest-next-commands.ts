@@ -57,7 +57,7 @@ interface SimulateOutputInfo {
   readonly isZooKeeper: boolean;
   /** Whether the output of `simulate` already lists every message between the servers, as with `--messages`. */
   readonly messages: boolean;
-  /** The default example's cluster, if `simulate` ran without arguments. It is used to suggest the equivalent flags. */
+  /** The example cluster that `simulate` used because it was given no arguments. */
   readonly fromFlags: Cluster | undefined;
 }
 

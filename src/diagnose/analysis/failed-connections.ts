@@ -25,10 +25,7 @@ export function connectionFindings(facts: Facts): Finding[] {
   return groupByCause(findLastingFailures(facts), facts).map((group) => toConnectionFinding(group, facts));
 }
 
-/**
- * Returns the failed election connections that are worth reporting. Omits a stopped peer that the `no-quorum` finding
- * already reports.
- */
+/** Returns the failed election connections that are worth reporting and that no other finding covers. */
 export function findLastingFailures(facts: Facts): FailedConnection[] {
   const missing = new Set(
     findingsOf("no-quorum", findStalledElections, facts).flatMap((election) => election.missing.map(({ sid }) => sid)),
@@ -37,8 +34,7 @@ export function findLastingFailures(facts: Facts): FailedConnection[] {
     [...log.unreachable].map(([peer, unreachable]): FailedConnection => ({ log, peer, ...unreachable })),
   );
   const lasting = failed.filter((one) => !isCertificateRefusal(one) && isWorthReporting(one, facts, missing));
-  // Returns whether a failed host name lookup matches one that is already reported. The failure may look brief only
-  // because a server stops retrying once it finds a leader.
+  // Report even a brief DNS failure if the same host name is already reported as unresolved.
   const hasSameBadName = (one: FailedConnection) =>
     one.cause === "unresolved" &&
     lasting.some(({ cause, peer, address }) => cause === "unresolved" && peer === one.peer && address === one.address);
@@ -69,12 +65,7 @@ export function firewallHints(
   };
 }
 
-/**
- * Detects a connection to the right host but the wrong port. Returns the peer's real port, with the log line that shows
- * it.
- *
- * @param triedAddress the address that was tried
- */
+/** Detects that a server tried to reach `peer` on the right host but the wrong port, and returns the right port. */
 function findMismatchedPort(
   peer: number,
   triedAddress: string,
@@ -157,13 +148,11 @@ function isWorthReporting(
   const absenceMs = mayBeBack ? 0 : (log.last.ms ?? 0) - (seen.first.ms ?? 0);
   if (cause === "tls") return true;
   const isBlocked = (one: ServerLog) => isFragment(one) && networkCauses.has(one.unreachable.get(log.sid)?.cause ?? "");
-  // If the user pasted only a few log lines, they probably chose them to show this error, so report it. Be stricter
-  // with "Connection refused", which is normal at startup.
+  // True if the user pasted only a few log lines, probably chosen to show this connection error.
   const isChosenExcerpt = mayBeRefused(cause)
     ? facts.logs.every((one) => isFragment(one) && !Number.isFinite(one.leaderFoundMs))
     : isFragment(log);
-  // True if a short log excerpt is enough to report the failed connection. If the user also gave the peer's log, both
-  // logs must show a network failure.
+  // True if a few pasted log lines are enough evidence to report the failed connection.
   const trustsExcerpt =
     isChosenExcerpt && !facts.logs.some((one) => one.sid === peer && !(networkCauses.has(cause) && isBlocked(one)));
   // Report an unresolved host name if one of these is true:
@@ -219,8 +208,7 @@ function toConnectionFinding(group: readonly [FailedConnection, ...FailedConnect
   const standing = facts.members.standing(peers);
   if (cause === "unresolved") {
     const hosts = [...new Set(group.map((one) => hostNameOf(one.address)))];
-    // True if the host name lookups failed because the DNS server did not answer. Container and Kubernetes names are
-    // excluded, because a stopped container causes the same error.
+    // True if the DNS server did not answer. Skips container names, because a stopped container causes the same error.
     const unanswered =
       hosts.every((host) => /\./.test(host) && !/\.svc\b/.test(host)) &&
       seen.every(({ last }) => dnsTimeout.test(last.text));
@@ -246,8 +234,8 @@ function toConnectionFinding(group: readonly [FailedConnection, ...FailedConnect
   const { have, need, guessed } = standing.support;
   const isShortRefusal = ({ log, seen }: FailedConnection) =>
     mayBeRefused(cause) && !log.roles.quorumLost && log.until - (seen.first.ms ?? 0) < graceMs;
-  // An unreachable peer is an error if that peer is running, or if there is no quorum without it. A brief "Connection
-  // refused" from a peer that is not running is normal at startup, so it is only a warning.
+  // An unreachable peer is an error if it is running or is needed for a quorum. A brief refusal at startup is a
+  // warning.
   const severity = (have < need && !guessed && !group.every(isShortRefusal)) || runs ? "error" : "warning";
   const moved = findChangedAddress(peer, address, facts);
   const detail = {

@@ -17,10 +17,7 @@ export interface HostAddressBinding {
   readonly evidence: Evidence;
 }
 
-/**
- * Finds containers whose own `server.N` line contains the address of the Docker host. Only containers with a separate
- * network and forwarded ports are checked.
- */
+/** Finds containers that try to listen on the Docker host's address because it is in their own `server.N` line. */
 export function findHostAddressBindings({ configs, myids }: Pick<Facts, "configs" | "myids">): HostAddressBinding[] {
   return configs.flatMap((config) => {
     const sid = findConfigOwner(config, myids, configs);

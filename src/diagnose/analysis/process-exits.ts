@@ -66,7 +66,7 @@ const missingConfigExits: ReadonlySet<string> = new Set(["script-failed", "inval
 /** The kinds of exit that this module skips, because other rules report them. */
 const exitsReportedElsewhere: ReadonlySet<string> = new Set(["database", "not-in-list", "listener-left"]);
 
-/** The kinds of exit whose message gives no reason. They are skipped if the same log shows a known startup failure. */
+/** The kinds of server exit whose log message does not say what went wrong. */
 const genericExits: ReadonlySet<string> = new Set(["invalid-config", "aborted", ""]);
 
 /** The kinds of exit whose reason is not in the log message, but in the exception below it. */
@@ -162,8 +162,8 @@ function classifyExitCause(lives: Pick<ProcessTracker, "sid" | "stream">, end: P
       problem: classifySettingError(text),
     });
   }
-  // "packet-error" can be a startup error too: a standalone server that cannot load its data logs only the exception
-  // (ZooKeeperServer.loadData).
+  // A standalone server that cannot load its data logs only an exception (ZooKeeperServer.loadData), which is parsed as
+  // "packet-error".
   const isStartupError = end.signature === "aborted" || end.signature === "packet-error";
   if (isStartupError && isDataError(`${said} ${reason}`))
     return toDatabaseFinding(lives, seen, { said: `${said} ${reason}`, reason }, facts);
@@ -238,8 +238,7 @@ function bindDetail(port: "admin" | "metrics" | "client", reason: string) {
   const address =
     adminPort ?? /(?:Failed to bind to|address|Bind for|listen tcp) (\/?[\w.:[\]-]*:\d+)/.exec(reason)?.[1] ?? "";
   const why = classifyBindError(reason);
-  // "listen tcp" means that Docker, not ZooKeeper, was denied the port. Leave `address` empty, because no ZooKeeper
-  // setting is wrong.
+  // "listen tcp" is Docker's own error, so do not blame an address in ZooKeeper's settings.
   if (why === "denied" && /listen tcp/.test(reason))
     return { kind: "cannot-bind", port, address: "", inUse: false, why } as const;
   return { kind: "cannot-bind", port, address, inUse: why === "in-use", why } as const;

@@ -96,8 +96,8 @@ export function hasNoServerEvidence({
 }
 
 /**
- * The two sides of a network partition notice it at most this many ms apart. This is a high estimate of the `syncLimit`
- * timeout.
+ * The longest delay, in ms, between one side noticing a network partition and the other. A high estimate of
+ * `syncLimit`.
  */
 export const partitionWindowMs = 60_000;
 /**

@@ -79,8 +79,7 @@ export class ConfigStore {
       if (!myid || hasUnusedId(server, servers)) continue;
       const own = { ...readMyidFile(config.file, myid.text), evidence: source.quote(myid.line), setup, scaled };
       this.myids.push(own);
-      // All replicas of a Compose service get the same myid. Add that myid twice, so that the diagnosis reports a
-      // duplicate id.
+      // Replicas of a Compose service share one myid, so add it again to make `diagnose` report a duplicate id.
       if (copies > 1 && countServerLines(server) > 1) this.myids.push({ ...own, file: `${origin} (${name}.2)` });
     }
   }
@@ -104,10 +103,7 @@ export class ConfigStore {
     this.dataFiles.push(...other.dataFiles);
   }
 
-  /**
-   * The variables, scripts and mounted files that `diagnose` could not check, because containers use them but the input
-   * lacks them. A mounted zoo.cfg is not listed if the input has a plain zoo.cfg.
-   */
+  /** The variables, scripts and mounted files that containers use but that are missing from the input of `diagnose`. */
   get unchecked(): Unevaluated[] {
     const hasPlainConfig = this.configs.some(({ origin }) => origin === undefined);
     const all = [...this.containers, ...this.objects.flatMap(({ sets }) => sets)]

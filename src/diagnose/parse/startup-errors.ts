@@ -23,7 +23,8 @@ const aborts: readonly (readonly [AbortProblem, RegExp])[] = [
   ["daemon", /^(?:Error response from daemon|ERROR: for )/],
   ["supervisor", /start operation timed out/],
   ["authority", /^No CA found/],
-  // The server was started with several arguments, so ServerConfig.parse tried to read a file path as the client port.
+  // A file path was parsed as the client port, because the server was started with several arguments
+  // (ServerConfig.parse).
   ["arguments", /^(?:\S+: )?For input string: ".*(?:[\\/]|\.(?:cfg|conf|properties))/],
   ["large-id", /Server ID is too large/],
   [

@@ -99,7 +99,7 @@ function* findRecords(value: unknown, outerFields: Fields, depth: number): Gener
   const fields = value as Fields;
   const table = parseAzureRows(fields);
   const entries = Object.entries(table ? { rows: table } : fields);
-  // Look for nested log records first. The outer object may be an API response whose own `message` is just "success".
+  // The JSON fields that hold no nested log records. They are copied into each nested record.
   const labels = Object.fromEntries(entries.filter(([, each]) => !containsRecords(each)));
   const nestedRecords = entries
     .filter(([, each]) => containsRecords(each))

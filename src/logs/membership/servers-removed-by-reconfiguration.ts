@@ -1,15 +1,12 @@
 /**
- * Uses the leader's log to detect servers that stop after a reconfiguration. The usual sign of a stop, a broken
- * election connection, is missing because a reconfiguration closes these connections.
+ * Detects from the leader's log which servers stop after a reconfiguration. Broken election connections cannot show
+ * this, because a reconfiguration closes them anyway.
  */
 
 import type { LogRecord } from "../model/log-record-types.ts";
 import type { OrderedRecord } from "../timeline/sort-by-time.ts";
 
-/**
- * A disconnected server counts as stopped only if the logs continue for this many ms. Otherwise the whole ensemble may
- * just be shutting down.
- */
+/** How long the logs must continue after a server disconnects, in ms, to rule out a shutdown of the whole ensemble. */
 export const minSurvivalMs = 3000;
 
 /**

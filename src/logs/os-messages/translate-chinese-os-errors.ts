@@ -40,7 +40,7 @@ const chineseMessages: readonly (readonly [RegExp, string])[] = [
   [/代理抛出异常错误/g, "Exception thrown by the agent "],
 ];
 
-/** Keywords for finding Chinese shell errors in a log. Each character stands for one byte of UTF-8 or GBK. */
+/** Chinese shell errors to search logs for, as strings of raw UTF-8 and GBK bytes. */
 export const shellErrorKeywords: readonly string[] = [
   ...["没有那个文件或目录", "权限不够", "未找到命令", "不是内部或外部命令", "未预期的记号", "未预期的符号"].map(
     (text) => String.fromCharCode(...new TextEncoder().encode(text)),

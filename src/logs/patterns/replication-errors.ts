@@ -47,8 +47,7 @@ export const replicationErrorPatterns: readonly Pattern[] = [
   defineFailure("goodbye", ["******* GOODBYE "], /^\*+ GOODBYE (?<address>\S+) /),
   // A client is rejected because the server has no leader or has not started (NIOServerCnxn, NettyServerCnxn).
   defineFailure("not-running", ["ZooKeeperServer not running", ": ZK down"], /ZooKeeperServer not running|: ZK down$/),
-  // The thread that prepares client requests has ended (PrepRequestProcessor.run). This is normal at shutdown. Up to
-  // 3.4.6, the thread can also crash in a leader that keeps running.
+  // The thread for client requests ended (PrepRequestProcessor.run): at shutdown, or in a crash up to ZooKeeper 3.4.6.
   defineFailure("requests-end", ["PrepRequestProcessor exited loop!"], /^PrepRequestProcessor exited loop!$/),
   // An exception occurred on a client connection (NettyServerCnxnFactory.CnxnChannelHandler). Releases 3.6.0 to 3.6.3
   // and 3.7.0 log this if clients connect while there is no leader.
@@ -107,8 +106,7 @@ export const replicationErrorPatterns: readonly Pattern[] = [
     ["Connection request from old client"],
     /^Connection request from old client \/?(?<client>\S+):\d+; will be dropped/,
   ),
-  // A reconfiguration was refused (PrepRequestProcessor, since 3.5). The exception that the client receives matches
-  // too, because it appears in the logs of Kubernetes operators.
+  // The server refused a `reconfig` request (PrepRequestProcessor, since 3.5). Also matches the client's exception.
   defineFailure(
     "reconfig-refused",
     [
@@ -144,8 +142,7 @@ export const replicationErrorPatterns: readonly Pattern[] = [
     ["Len error"],
     /Len error\.? +(?:A message from \/?(?<client>\S+?):\d+ with advertised length of )?(?<length>-?\d+)/,
   ),
-  // A new leader timed out waiting for a quorum to agree on its epoch (Leader.getEpochToPropose, waitForEpochAck). This
-  // pattern is for logs that print the exception on the same line as the message.
+  // A new leader timed out waiting for a quorum to agree on its epoch (Leader.getEpochToPropose, waitForEpochAck).
   defineFailure(
     "epoch-timeout",
     ["Timeout while waiting for epoch"],
@@ -158,8 +155,7 @@ export const replicationErrorPatterns: readonly Pattern[] = [
     ["is less than our accepted epoch"],
     /^Proposed leader epoch (?<leader>\S+) is less than our accepted epoch (?<accepted>\S+)/,
   ),
-  // No key store is configured for TLS between servers (X509Util.createSSLContextAndOptionsFromConfig). A missing trust
-  // store or client key store is harmless, so those warnings do not match.
+  // No key store is configured for TLS between servers (X509Util.createSSLContextAndOptionsFromConfig).
   defineFailure(
     "no-key-store",
     ["ssl.quorum.keyStore.location not specified"],
@@ -172,7 +168,7 @@ export const replicationErrorPatterns: readonly Pattern[] = [
   // "Exception when following the leader".
   defineFailure("sync-gap", ["DIFF sync got proposal 0x"], /^DIFF sync got proposal (?<got>0x[0-9a-f]+), last queued /),
   // The server's data differs from the leader's after the same transactions (DataTree.compareDigest and
-  // compareSnapshotDigests, since 3.6). RateLogger may add a prefix such as "[3 times] Message:".
+  // compareSnapshotDigests, since 3.6).
   defineFailure(
     "digest",
     ["First digest mismatch on txn", "Digests are not matching"],
@@ -209,8 +205,7 @@ export const replicationErrorPatterns: readonly Pattern[] = [
     ["Closing client connection due to ", "does not match with any of the expected"],
     /^(?:Closing client connection due to .*SASL authentication|Client authentication scheme\(s\) .* does not match with any)/,
   ),
-  // A client host exceeded maxClientCnxns (NIOServerCnxnFactory.run; AcceptThread.doAccept since 3.5; also
-  // NettyServerCnxnFactory since 3.6). Since 3.5, the message may have a prefix.
+  // A client host exceeded maxClientCnxns (NIOServerCnxnFactory.run, AcceptThread.doAccept, NettyServerCnxnFactory).
   defineFailure(
     "too-many-connections",
     ["Too many connections from "],

@@ -10,8 +10,7 @@ export const ensembleIdentityPatterns: readonly Pattern[] = [
     ["in standalone mode"],
     /^Either no config or no quorum defined in config, running +in standalone mode/,
   ),
-  // The server listens on its election port (QuorumCnxManager.Listener.run). Since 3.5 the text is "2 is accepting
-  // connections now, my election bind port: ".
+  // The server listens on its election port (QuorumCnxManager.Listener.run).
   defineFailure(
     "listens",
     ["election bind port: "],
@@ -92,8 +91,7 @@ export const startupErrorPatterns: readonly Pattern[] = [
     ["Exception while listening"],
     /^Exception while listening(?: to address (?<address>\S+))?\s*$/,
   ),
-  // The server gives up listening on its election port (QuorumCnxManager.Listener.run). In 3.5, the message also says
-  // "after 3 errors." Since 3.6, ListenerHandler.run logs it once per address.
+  // The server gives up listening on its election port (QuorumCnxManager.Listener.run; ListenerHandler.run since 3.6).
   defineFailure(
     "listener-left",
     ["As I'm leaving the listener thread", "Leaving listener thread for address"],

@@ -83,8 +83,8 @@ export class LineReader {
     if (text.indexOf(text.slice(0, 8), minLineLength) < 0) return [text];
     const starts = [0];
     for (const { index } of text.matchAll(joinedEntryStart)) {
-      // Split at this timestamp only if the text before it has a log level and a known message. Otherwise it may be a
-      // second timestamp added by a log collector.
+      // Split the line only after a complete log message, because a log collector may add a second timestamp to one
+      // message.
       const before = text.slice(starts.at(-1), index);
       if (level.test(before) && this.#messages.hasKeyword(before)) starts.push(index);
     }
@@ -102,8 +102,7 @@ export class LineReader {
     if (!json) return this.#readWithEscapedTrace(text, patterns);
     const { line, ...read } = this.#read(sanitizeLine(json.text), this.#patterns);
     const { continuationLines } = json;
-    // Flag an unknown log layout only for lines with a timestamp. Docker also wraps stack trace lines in JSON, and
-    // those must not trigger the warning.
+    // Report an unknown log layout only for lines with a timestamp, so that stack trace lines do not count.
     const isGuessed = read.isGuessed && line.stamp !== undefined;
     return {
       ...read,
@@ -129,8 +128,7 @@ export class LineReader {
         ? findException(line.message)
         : undefined;
     const known = { line, entry, cause, isGuessed: false, below: undefined };
-    // Return a match at once, unless it is an error message in an unknown log layout. An error pattern can match
-    // mid-line, so the start of the message must still be found.
+    // Accept the match, except for an error in an unknown log layout, where the message's start must still be found.
     if (entry && (line.certain || entry.kind !== "failure")) return known;
     if (line.certain) {
       const found = this.#messages.find(line.message, patterns, line.thread);
@@ -195,10 +193,7 @@ export class LineReader {
     return first;
   }
 
-  /**
-   * Removes `prefix`, such as a container name, from a stack trace line. Returns undefined if the line has another
-   * server's prefix.
-   */
+  /** Returns a stack trace line without its container or host name, or undefined if the line is from another server. */
   #messageOf(text: string, prefix: string, isGuessed: boolean): string | undefined {
     const json = text.includes('{"') ? parseJsonLine(text) : undefined;
     if (json) return json.name === prefix ? parseLine(sanitizeLine(json.text)).message : undefined;

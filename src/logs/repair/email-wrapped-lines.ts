@@ -16,8 +16,7 @@ export function hasFoldedHeaders(lines: readonly string[]): boolean {
 }
 
 /**
- * Rejoins log lines that were wrapped inside the header (time, level, thread). An empty line replaces each removed
- * part, so that line numbers do not change.
+ * Rejoins log lines that were wrapped inside the header (time, level, thread). Line numbers stay the same.
  *
  * @param chunks the input; each is consumed before the next is requested
  */

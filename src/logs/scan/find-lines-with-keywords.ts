@@ -23,8 +23,7 @@ export const maxLookaheadLines = 16;
 const newline = 10;
 const carriageReturn = 13;
 /**
- * How many bytes after the container name are compared to recognize that container's next message in `docker compose`
- * output. They normally hold the date.
+ * How many bytes after the container name (normally the date) are compared to find that container's next log message.
  */
 const sharedPrefixBytes = 12;
 
@@ -33,10 +32,7 @@ const sharedPrefixBytes = 12;
  * scanner's callback.
  */
 export interface FoundLine {
-  /**
-   * The buffer that holds the line, from offset `start` to `end`. The line has no line break, and at most
-   * `maxLineBytes` bytes.
-   */
+  /** The buffer that holds the log line, without its line break, between the offsets `start` and `end`. */
   readonly view: DataView;
   readonly start: number;
   readonly end: number;
@@ -109,7 +105,7 @@ export class LineScanner {
     this.onLong = onLong;
   }
 
-  /** Copies the next chunk into the buffer. Scans the buffer for lines whenever it holds `nextScanBytes` bytes. */
+  /** Adds a chunk of the log to the buffer, and searches for keywords whenever enough bytes have arrived. */
   push(chunk: Uint8Array): void {
     for (let at = 0; at < chunk.length; ) {
       const taken = Math.min(chunk.length - at, this.nextScanBytes - this.filled);
@@ -276,7 +272,7 @@ export class LineScanner {
     let at = start;
     for (; at + 4 <= end; at += 4) {
       const four = this.view.getInt32(at, true);
-      // This test finds any byte outside 0x20 to 0x7e: such a byte has its top bit set in one of the three terms.
+      // Tests four bytes at once for any byte outside printable ASCII (0x20 to 0x7e).
       if (((four | (four + 0x01010101) | (four - 0x20202020)) & 0x80808080) !== 0) return false;
     }
     for (; at < end; at++) if (!isPrintable(this.bytes[at] as number)) return false;
@@ -285,8 +281,7 @@ export class LineScanner {
 
   private decoded(start: number, to: number, end: number): string {
     const text = this.bytes.toString("utf8", start, to);
-    // Try a Chinese encoding only if the line is not valid UTF-8. A truncated line does not count, because the cut may
-    // have split its last character.
+    // Keep the UTF-8 text if it is valid, or if truncating the line may have split a character.
     if (!text.includes("\ufffd") || end - start > maxLineBytes) return text;
     this.encoding ??= detectChineseEncoding(this.bytes.subarray(start, to));
     return this.encoding ? new TextDecoder(this.encoding).decode(this.bytes.subarray(start, to)) : text;

@@ -33,8 +33,7 @@ export class CausalOrder {
   readonly #cast = new Map<number, Set<string>>();
   readonly #progress = new Map<number, Progress>();
   /**
-   * For each sid, the number of elections that ended before the server became LOOKING, but within the same log
-   * timestamp. Used to order records whose timestamps are equal.
+   * Maps each sid to the number of elections that ended just before it became LOOKING, within the same log timestamp.
    */
   readonly #electionsBeforeLooking = new Map<number, number>();
 
@@ -83,9 +82,8 @@ export class CausalOrder {
   }
 
   /**
-   * Returns the sort key that decides which server's log record is merged next, lowest first.
-   *
-   * Each election has three consecutive keys: for its votes, for the choice of leader, and for the records after that.
+   * Ranks a server's next log record by election and by phase within it (voting, deciding, done). Lowest is merged
+   * first.
    */
   #rankOf({ records, at }: PendingRecords, all: readonly (readonly [PendingRecords, number])[]): number {
     const record = records[at] as LogRecord;
@@ -103,8 +101,8 @@ export class CausalOrder {
   }
 
   /**
-   * Counts the elections that ended before server `sid` became LOOKING, although they have the same timestamp. An
-   * election came earlier if a peer chose a leader before it received any vote from `sid`.
+   * Counts the elections that other servers finished without server `sid`, within the log timestamp at which it became
+   * LOOKING.
    */
   #countEarlierElections(sid: number, all: readonly (readonly [PendingRecords, number])[]): number {
     let after = 0;
@@ -159,10 +157,7 @@ function upcomingRecords({ records, at, next }: PendingRecords): readonly LogRec
   return own.length < maxAhead && next ? [...own, ...next.records.slice(next.at, next.at + maxAhead)] : own;
 }
 
-/**
- * Returns whether a server's process has stopped by the time `ms`: its last log record before any restart is no later
- * than `ms`.
- */
+/** Returns whether a server's log ends, or breaks off until a restart, at or before the time `ms`. */
 function processEndsBy(coming: PendingRecords, ms: number): boolean {
   const ahead = upcomingRecords(coming);
   const start = ahead.findIndex(({ entry }) => entry.kind === "start");

@@ -6,10 +6,7 @@ import type { TimedRecord } from "./timestamped-log-record.ts";
 /** How many log records are read in total before the merge starts, to identify the servers and estimate clock skew. */
 export const totalReadAhead = 200_000;
 export const readAheadPerLog = 20_000;
-/**
- * How many records of each log are read ahead during the merge, to see whether a server has died. More would slow down
- * garbage collection.
- */
+/** How many records of each log are read ahead to see whether its server has died. Kept small for speed. */
 const laterReadAhead = 600;
 
 /** A log's records in line order, in batches. */
@@ -33,10 +30,7 @@ export class Timeline {
   #isOpen = false;
   /** Maps each sid to the number of ms by which that server's clock is ahead. */
   skew: ReadonlyMap<number, number> = new Map();
-  /**
-   * Each server's clock skew as shown to the user, in ms, by sid. For logs without dates, whole days are left out,
-   * because they only mean that one log began after midnight.
-   */
+  /** Each server's clock skew in ms, by sid, for display. Whole days are ignored if the logs have no dates. */
   clocksApart: ReadonlyMap<number, number> = new Map();
 
   constructor(logs: readonly RecordBatches[], warn: (warning: LogWarning) => void) {

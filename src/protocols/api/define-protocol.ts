@@ -4,7 +4,7 @@ import type { Message, Protocol, UntimedEvent } from "../../simulation/protocol-
 import type { OwnEvent } from "../../trace/format/non-zookeeper-event-types.ts";
 import type { Fact, Presenter } from "./protocol-output-interface.ts";
 
-/** A protocol's algorithm and its output code (`presenter`). Both use `any`, so that all protocols fit one type. */
+/** A protocol's algorithm, together with the presenter that renders its output. */
 export interface ProtocolModule {
   // biome-ignore lint/suspicious/noExplicitAny: only the protocol itself knows its types
   readonly protocol: Protocol<any, any, any, any>;

@@ -80,10 +80,7 @@ export interface ExplainResult {
   readonly text: string;
   /** False if the scenario has an expectation that was not met. */
   readonly met: boolean;
-  /**
-   * The final leader and server states of the simulation. Present only for the short explanation of a scenario, not of
-   * an existing trace.
-   */
+  /** The final leader and server states. Present only if a scenario was simulated for the short explanation. */
   readonly outcome?: Pick<AnyResult, "leader" | "servers">;
 }
 

@@ -29,10 +29,7 @@ export interface EnsembleOptions {
   /** A list of servers, or their number: 3 means the voting servers 1, 2 and 3. */
   readonly members: number | readonly Member[];
   readonly ticks?: Ticks;
-  /**
-   * Whether to connect the servers through proxies that can block traffic. `partition` and `hold` need this. With
-   * proxies, each server gets different `server.N` lines.
-   */
+  /** Whether to connect the servers through proxies, which are needed to simulate partitions and delay traffic. */
   readonly proxied?: boolean;
   /** Returns extra lines for a server's zoo.cfg. They override the defaults from `buildServerSettings`. */
   readonly settings?: (server: LabServer) => readonly string[];
@@ -135,10 +132,7 @@ export class Ensemble {
     });
   }
 
-  /**
-   * Rewrites a server's zoo.cfg. `lines` replaces the `server.N`, `group` and `weight` lines. An empty list makes the
-   * server standalone.
-   */
+  /** Rewrites a server's zoo.cfg with `lines` as its member list. An empty list makes the server standalone. */
   configure(sid: number, lines: readonly string[] = this.memberLines(sid)): void {
     const server = this.server(sid);
     const own = buildServerSettings(server.ports, this.#options.ticks ?? labTicks);
@@ -158,8 +152,7 @@ export class Ensemble {
   }
 
   /**
-   * Starts servers, and waits until each has begun an election. One JVM may start a second later than another, so the
-   * proxies, if enabled, hold back their votes until all are ready.
+   * Starts servers and waits until each has begun an election. Proxies, if enabled, delay votes until all JVMs are up.
    */
   async start(sids: readonly number[]): Promise<void> {
     const release = this.#proxies?.hold((_, from, to) => sids.includes(from) || sids.includes(to));
@@ -220,8 +213,7 @@ export class Ensemble {
     const status = this.#readStatuses().find(({ state }) => state === "LEADING");
     if (!status || count === 0) return;
     const leader = this.server(status.sid);
-    // Ask the leader for its current zxid, to work out the zxid of the last write. Its transaction log alone is not
-    // enough: just after an election, the log still ends in the old epoch.
+    // Ask the leader for its zxid, because just after an election its transaction log still ends in the old epoch.
     const zxidMatch = await this.waitFor("the leader's zxid", async () =>
       /^Zxid: (\w+)/m.exec(await leader.sendCommand("srvr")),
     );

@@ -47,8 +47,8 @@ export async function readYamlScenario(text: string, file: string): Promise<Desc
   // has a colon.
   if (typeof data === "string" || isSentenceWithColon(data, text)) return readProseOnly(text, file);
   return {
-    // The YAML parser skips a `steps` list that exceeds the limit. Put in a dummy list of the same length, so that
-    // validation reports that there are too many steps.
+    // Replace an overlong `steps` list, which the parser skipped, with placeholders so that validation reports its
+    // length.
     data: longList && isMapping(data) ? { ...data, steps: new Array(longList.count).fill(null) } : data,
     faults: [],
     place: (path, key) => ({ file, ...positionAt(text, offset(path, key)), ...pathToLocation(path) }),

@@ -29,8 +29,8 @@ export interface InitialSetup {
 }
 
 /**
- * Returns true if the servers must be started automatically, because the scenario has no leader and no `start` step. A
- * step that starts only servers from the `down` list does not count, because the others still need to be started.
+ * Returns true if the servers must be started automatically: the scenario has no leader, and its steps start only
+ * servers listed as `down`, if any.
  */
 function startsImplicitly({ leader, down, steps }: InitialSetup): boolean {
   return leader === null && [...firstStartSteps(steps).keys()].every((sid) => down.includes(sid));
@@ -92,7 +92,7 @@ export function checkInitialLeader(
   report({ path, fault: ["leaderStarts", leader, describePath(["steps", started])] });
 }
 
-/** Checks that the server in `expect.leader` can lead. `conditions` says which servers are up after the last step. */
+/** Checks that the scenario's expected leader (`expect.leader`) can lead and is up after the last step. */
 export function checkExpectedLeader(
   leader: number,
   servers: readonly Server[],

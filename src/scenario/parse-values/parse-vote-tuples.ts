@@ -64,11 +64,10 @@ export function detectTupleOrder(
     return at !== -1 && new Set(votes.map((vote) => vote[at])).size === votes.length;
   });
   const [first, second] = fitting;
-  // Return the first order that fits the votes, such as (sid, zxid), if no second order fits. If the sids are known,
-  // any order that fits will do, because all give the same servers.
+  // If only one field order, such as (sid, zxid), fits the votes, use it. With known sids, any order that fits will do.
   if (sids || !second) return first;
   if (first?.length !== 2 || first[0] !== "sid") return undefined;
-  // Both (sid, zxid) and (zxid, sid) fit. Choose the order in which the sids are 1, 2, 3, …. Default to (sid, zxid).
+  // The votes could be (sid, zxid) or (zxid, sid). Prefer the order that gives the sids 1, 2, 3 and so on.
   const orderWithSidsOneToN = fitting.find((order) => {
     const own = votes.map((vote) => Number(vote[order.indexOf("sid")]));
     return own.every((sid) => sid >= 1 && sid <= own.length);

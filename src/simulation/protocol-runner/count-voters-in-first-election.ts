@@ -2,8 +2,8 @@ import type { Cluster } from "../../scenario/model/cluster.ts";
 import { Links } from "../network-links.ts";
 
 /**
- * Returns the number of voters in the election that a scenario's first step causes. This lets the caller reject a huge
- * simulation before it starts. Returns 0 if there is no such election, or it might not finish.
+ * Counts the voters in the election caused by a scenario's first step, so that a huge simulation can be rejected early.
+ * Returns 0 if no election is sure to finish.
  *
  * @param up the servers that are up before the first step
  */

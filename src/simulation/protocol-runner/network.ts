@@ -16,10 +16,7 @@ export interface Envelope<M> {
    * unreachable.
    */
   readonly heartbeat: boolean;
-  /**
-   * True if the message changes nothing, so a scenario step need not wait for it. Unlike a heartbeat, it is still
-   * traced, and is held for an unreachable receiver.
-   */
+  /** True if the message changes nothing, so the simulation need not wait for its delivery. */
   readonly redundant: boolean;
 }
 

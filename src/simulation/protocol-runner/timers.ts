@@ -4,9 +4,7 @@ interface Timer {
   readonly address: Address;
   readonly name: string;
   readonly due: number;
-  /**
-   * The virtual time in ms at which the timer was set. Undefined if the scenario step may end before the timer fires.
-   */
+  /** When the timer was set, in virtual ms. Only present if the scenario step must wait for this timer. */
   readonly awaitedSince: number | undefined;
   /** A sequence number. Timers that are due at the same time fire in the order they were set. */
   readonly sequence: number;
@@ -74,9 +72,7 @@ export class Timers {
     return next;
   }
 
-  /**
-   * Returns true if the scenario step must still wait for a timer that was set before `time`. Ignores paused processes.
-   */
+  /** Returns true if a timer set before `time` must still fire before the scenario step can end. */
   hasAwaitedTimer(time: number): boolean {
     for (const { address, awaitedSince } of this.#timers) {
       if (awaitedSince !== undefined && awaitedSince < time && !this.#isStalled(address)) return true;

@@ -105,8 +105,8 @@ export function decisionNotification(server: ServerState): Notification {
 }
 
 /**
- * Builds the reply to an observer that asks who leads (WorkerReceiver). It names the leader that the server last
- * decided on, even during a new election. The electionEpoch is always the latest one.
+ * Builds the reply that tells an observer which leader this server last chose, even during a new election
+ * (WorkerReceiver).
  */
 export function observerReply(server: ServerState): Notification {
   return { ...decisionNotification(server), electionEpoch: server.logicalClock };

@@ -106,10 +106,7 @@ function downAfter(part: Part | undefined, before: Part | undefined): readonly n
   return (part ?? before)?.down ?? [];
 }
 
-/**
- * Returns which of two compared runs has a scenario step that the other run lacks, or undefined if that is unclear.
- * Each argument holds the current and the next step of one run.
- */
+/** Returns which of two compared runs has an extra scenario step at this position, or undefined if that is unclear. */
 function findExtraPart(
   [one, nextOne]: readonly Part[],
   [other, nextOther]: readonly Part[],
@@ -159,10 +156,7 @@ const epochAndZxidOf: ComparedValue = ({ action }) => {
 type Acts = ReadonlyMap<number, readonly Act[]>;
 type ActsOf = (part: Part) => Acts;
 
-/**
- * Returns a function that lists each server's votes in one scenario step or election. If a server changes its vote
- * twice in a round, only the last change is listed.
- */
+/** Returns a function that lists each server's votes in a scenario step or election, keeping one change per round. */
 function createVoteLister(observers: ReadonlySet<number>): ActsOf {
   return ({ facts }) => {
     const acts = new Map<number, Act[]>();
@@ -248,8 +242,7 @@ function earlier(one: Act | undefined, other: Act | undefined): Act | undefined 
 }
 
 /**
- * Returns the last vote of a server that took no action at time `t`, and whether it was down. `side` selects one of the
- * two compared runs.
+ * Describes a server that did nothing at time `t` in one of two compared runs: its last vote, and whether it was down.
  */
 function describeInaction(sid: number, t: number, { parts, down }: Pair, side: 0 | 1, votes: ActsOf): ServerAction {
   const part = parts[side];

@@ -41,8 +41,8 @@ export class InferredJoins {
   }
 
   /**
-   * Emits join events for the servers without a log that have stopped resending their vote. A LOOKING server resends at
-   * doubling intervals, so an overdue vote suggests that it has joined the leader.
+   * Infers that a server whose log is missing has joined the leader once it stops resending its vote, and emits the
+   * join.
    */
   emitCompletedJoins(now: number): void {
     for (const [sid, look] of this.#attempts) {

@@ -4,16 +4,11 @@ import type { ElectionStart } from "./find-election-to-check.ts";
 import type { CheckAction, CheckBounds, FaultKind } from "./result-types.ts";
 import { createLabeller } from "./safety-properties.ts";
 
-/**
- * The messages in flight on one connection, oldest first. `rest` is the id of this queue without its oldest message.
- */
+/** The messages in flight on one connection in the model checker, oldest first. */
 interface Queue {
   readonly messages: readonly number[];
   readonly rest: number;
-  /**
-   * Caches the result of appending a message: `afterAppend[m]` is the id of the queue that results from adding message
-   * `m` to this one.
-   */
+  /** Caches, for each message id, the id of the queue that results from appending that message. */
   readonly afterAppend: number[];
 }
 
@@ -26,8 +21,7 @@ interface Budget {
 }
 
 /**
- * An action of the model checker, such as a delivery or a crash. `server` and `connection` are array indexes.
- * `connection` is -1 if the action involves no message.
+ * An action of the model checker, such as a crash, with its server and connection as array indexes (-1: no connection).
  */
 interface IndexedAction {
   readonly kind: CheckAction["kind"];
@@ -36,7 +30,7 @@ interface IndexedAction {
 }
 
 const emptyQueue = 0;
-/** The `Budget` id that means that an action would exceed the model checker's limit on faults or slow connections. */
+/** Means that an action would exceed the model checker's limit on faults or slow connections. */
 const exceeded = -1;
 
 /**
@@ -58,7 +52,7 @@ export class ElectionModel implements Model {
   readonly #queues = new IdTable<Queue>();
   readonly #budgets = new IdTable<Budget>();
   readonly #restarts: readonly Transition[];
-  /** The outgoing connections of each server. `to` is the receiver's index, and `sid` is the receiver's sid. */
+  /** The outgoing connections of each server, with the receiver's array index and sid. */
   readonly #outgoing: readonly (readonly { connection: number; to: number; sid: number }[])[];
   /** The index in a state array at which the ids of the message queues begin. */
   readonly #queuesAt: number;
@@ -142,10 +136,8 @@ export class ElectionModel implements Model {
   }
 
   /**
-   * Marks the connections whose messages an action overtakes as slow, and returns the id of the remaining `Budget`.
-   *
-   * `--slow` limits how many connections may be slow. All others deliver in index order, and before any timer expires.
-   * So if connection 2 delivers while connection 0 still holds a message, connection 0 is slow.
+   * Marks a connection as slow if another delivery or a timer overtakes its message. Normally, connections deliver in
+   * index order and before any timer. Returns the id of the remaining `Budget`.
    *
    * @param connection the connection that delivers, or -1 for a timer
    */
@@ -161,8 +153,8 @@ export class ElectionModel implements Model {
   }
 
   /**
-   * Deducts one fault or slow connection from what the model checker still allows. Returns the id of the remaining
-   * `Budget`, or `exceeded` if there was none left.
+   * Uses up one of the faults or slow connections that the model checker allows, and returns the remaining `Budget`'s
+   * id.
    */
   #spend(budget: number, on: FaultKind | number): number {
     const { faults, slow, next } = this.#budgets.get(budget);
@@ -206,8 +198,7 @@ export class ElectionModel implements Model {
   }
 
   /**
-   * Forgets the messages that were kept for resending after a restart, once no restart is possible. More states then
-   * become equal, which shortens the search.
+   * Clears the messages kept for restarting servers once no more crashes are allowed, so the model has fewer states.
    */
   #forgetLastSent(state: Uint16Array): void {
     if (this.#budgets.get(state[this.#budgetAt]).faults.crash > 0) return;

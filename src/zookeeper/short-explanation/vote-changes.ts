@@ -6,7 +6,7 @@ import type { ZooKeeperView } from "../../trace/query/zookeeper-trace-type.ts";
 import type { VoteRule } from "./event-list-item-types.ts";
 import type { StatementList } from "./merge-similar-events.ts";
 
-/** The maximum number of consecutive vote changes to list. A longer series becomes a summary plus the last change. */
+/** The short explanation summarizes a series of vote changes if it is longer than this. */
 const maxGroups = 5;
 
 /** Buffers vote changes for the "What happened" list, so that only each server's latest vote is listed. */

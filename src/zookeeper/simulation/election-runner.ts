@@ -40,15 +40,9 @@ export class ElectionRunner {
   /** When a server last started an election, decided, or lengthened its timeout, in virtual ms. */
   lastProgressMs = 0;
   #inputs = 0;
-  /**
-   * The number of server state changes so far. If it stays the same while all LOOKING servers resend their votes, the
-   * election is stuck.
-   */
+  /** Counts changes of server state. An election is stuck if resending votes no longer increases this. */
   #changes = 0;
-  /**
-   * For each server index, the number of state changes (`#changes`) at that server's last timeout. Used to detect a
-   * stuck election.
-   */
+  /** The total number of state changes as of each server's last timeout, for detecting a stuck election. */
   readonly #changesAtLastTimeout: number[];
   /** The last notification that each server received from each sender. Recorded only on a lossy network. */
   readonly #lastReceived = new Map<Node, Map<number, Notification>>();
@@ -170,8 +164,7 @@ export class ElectionRunner {
   /**
    * Returns whether the server's timeout for resending its vote has grown to the maximum.
    *
-   * Such a timeout must fire before a message that arrives in the same ms. Otherwise two servers could reset each
-   * other's timers forever.
+   * It then fires before a simultaneous message, or two servers could reset each other's timers forever.
    */
   #hasMaxTimeout({ fle }: Node): boolean {
     return fle !== null && !fle.finalizing && fle.notTimeout === fle.self.maxNotificationInterval;

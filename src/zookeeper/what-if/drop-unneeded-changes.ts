@@ -5,36 +5,27 @@ import { moveInStartOrder } from "./propose-changes-to-make-server-win.ts";
 import type { Trials } from "./rerun-with-changes.ts";
 import type { ExplainedRun, StartOrder } from "./result-types.ts";
 
-/**
- * A list of scenario changes in which one `change` has been reduced to `instead`, or removed if `instead` is null. It
- * is used to test whether a smaller change also makes a server win.
- */
+/** A list of scenario changes in which one `change` was made smaller (`instead`) or removed (null). */
 interface ReducedChanges {
   readonly change: Change;
   readonly instead: Change | null;
   readonly changes: readonly Change[];
 }
 
-/**
- * A reduced set of scenario changes with which the `--why-not` server no longer wins. `run` is the simulation that
- * shows this.
- */
+/** A smaller set of scenario changes that `--why-not` tried, but that did not make the server win. */
 interface FailedReduction extends ReducedChanges {
   readonly run: ExplainedRun;
 }
 
-/**
- * The result of minimizing a `--why-not` suggestion: the smallest scenario `changes` that make the server win, and the
- * smaller `attempts` that failed.
- */
+/** The smallest scenario changes that make a server win, and the even smaller attempts that failed. */
 interface Minimal {
   readonly changes: readonly Change[];
   readonly attempts: readonly FailedReduction[];
 }
 
 /**
- * Reduces scenario changes to the minimum that still makes the `--why-not` server win. Returns undefined if a required
- * simulation cannot run, for example because the limit `maxRuns` is reached.
+ * Reduces scenario changes to the minimum that makes the chosen server win. Returns undefined if a simulation cannot
+ * run.
  */
 export function minimizeChanges(trials: Trials, changes: readonly Change[]): Minimal | undefined {
   let kept = dropUnneededChanges(trials, changes);
@@ -63,10 +54,7 @@ function proveMinimal(
   return attempts.length === smaller.length ? { changes, attempts } : undefined;
 }
 
-/**
- * Returns a list of scenario changes without `removed`. If `removed` changes a server's role, that server's change of
- * quorum group is removed too.
- */
+/** Removes one scenario change from a list. Removing a server's role change also removes its quorum group change. */
 function without(changes: readonly Change[], removed: Change): Change[] {
   return changes.filter(
     (change) =>
@@ -75,8 +63,7 @@ function without(changes: readonly Change[], removed: Change): Change[] {
 }
 
 /**
- * Reduces one scenario change in a list by the smallest amount, for example a zxid by 1. Returns undefined for a change
- * of quorum group, which cannot be reduced.
+ * Makes one scenario change in a list slightly smaller, such as a zxid by 1. Returns undefined if it cannot be reduced.
  */
 function nextSmaller(trials: Trials, changes: readonly Change[], change: Change): ReducedChanges | undefined {
   if (change.field === "group") return undefined;
@@ -96,7 +83,7 @@ function reduceChange({ cluster, sid }: Trials, change: Change): Change | null {
   return range && range.value - range.was > 1n ? withValue(change, range.value - 1n) : null;
 }
 
-/** Moves server `sid` one step later in the start order. Returns null if that is its original position. */
+/** Starts server `sid` one scenario step later. Returns null if that puts it back where it originally started. */
 function laterStart(order: StartOrder, originalOrder: StartOrder, sid: number): Change | null {
   const place = (sids: StartOrder) => sids.findIndex((step) => step.includes(sid));
   const next = place(order) + 1;
@@ -104,10 +91,9 @@ function laterStart(order: StartOrder, originalOrder: StartOrder, sid: number): 
 }
 
 /**
- * Finds by binary search the lowest zxid or epoch with which the `--why-not` server still wins, and returns `changes`
- * with that value.
+ * Lowers the zxid or epoch in one scenario change as far as possible while the chosen server still wins.
  *
- * @param smaller the scenario change to lower, with a value that is known to win
+ * @param smaller the change to lower, with a value that is known to win
  */
 function findLowestValue(trials: Trials, changes: readonly Change[], smaller: ReducedChanges): readonly Change[] {
   const { change } = smaller;

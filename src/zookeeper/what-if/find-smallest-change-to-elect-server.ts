@@ -14,10 +14,7 @@ import type { NoChange, SmallestChange } from "./result-types.ts";
 const maxFixes = 30;
 
 /**
- * Finds the smallest scenario change that makes a server win. It fixes one reason for losing at a time and simulates
- * again. At the end, it removes any fix that is not needed.
- *
- * @param sid a server that is not the leader
+ * Finds the smallest scenario change that makes the losing server `sid` win, by fixing one reason for losing at a time.
  */
 export function findSmallestChange(scenario: RerunnableScenario, sid: number): SmallestChange {
   const trials = new Trials(scenario, sid);
@@ -45,13 +42,7 @@ export function mergeChanges(changes: readonly Change[], others: readonly Change
   return [...changes.filter((change) => !replaced.has(targetOf(change))), ...others];
 }
 
-/**
- * Returns a function that checks whether scenario changes bring a losing server closer to winning. That is the case if
- * the server now:
- * - loses for a different reason, or
- * - loses to a different vote, or
- * - still lacks a quorum, but more servers are running.
- */
+/** Returns a function that checks whether scenario changes remove at least one obstacle to a server winning. */
 function makesProgress(trials: Trials, before: Loss) {
   return (changes: readonly Change[]): boolean => {
     const explanation = trials.runWith(changes)?.run.explanation;

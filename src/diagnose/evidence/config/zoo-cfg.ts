@@ -151,7 +151,7 @@ export function parseConfig(name: string, source: SourceText, properties: readon
     // If a key is repeated, ZooKeeper uses only the last line. Keep repeated `server.N` lines anyway, to report them.
     if (lastByKey.get(key) !== property && !key.startsWith("server.")) continue;
     const raw = source.locate(property.line).text;
-    // A zoo.cfg setting probably comes from an environment variable if its source line has an underscore but not the
+    // True if the setting probably comes from an environment variable: its line has an underscore but not the zoo.cfg
     // key.
     const isVariable = !/^(?:server|group|weight)\./.test(key) && raw.includes(`_`) && !raw.includes(key);
     const named = evidenceOf(source, property);

@@ -47,10 +47,7 @@ function isIdentified({ host, config }: StatusResponse): boolean {
   return host !== "" || sidFromName(config, false) !== undefined;
 }
 
-/**
- * Returns whether the server that was queried for the first status response (same host and port) was reachable in
- * `later`.
- */
+/** Returns whether the status response `later` shows that the same host and port became reachable. */
 function respondsLater({ host, port }: StatusResponse, later: StatusResponse): boolean {
   return host !== "" && later.host === host && later.port === port && later.mode !== "unreachable";
 }
@@ -79,10 +76,7 @@ function dropOutdated(answers: readonly StatusResponse[]): StatusResponse[] {
   return answers.filter(({ mode }) => modesWithoutRole.has(mode) || mode === last?.mode);
 }
 
-/**
- * Identifies which of several servers on one host sent a status response. The server id comes from the zoo.cfg path,
- * and the port is added to the host name.
- */
+/** Adds the sid and port to a status response, to distinguish servers that run on the same host. */
 function identifyOnSharedHost(answer: StatusResponse, configOrPort: string): StatusResponse {
   const sid = sidFromName(answer.config, false);
   const host =

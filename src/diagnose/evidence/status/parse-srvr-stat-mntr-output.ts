@@ -94,8 +94,7 @@ export function readStatusResponses(document: Document): StatusResponse[] {
     const { host: prefixHost, text: line } = splitHostPrefix(whole);
     const host = prefixHost ?? loopHostByLine.get(at);
     const mode = parseMode(line);
-    // The server that this line of the terminal session names, in a command or a heading. A row of dashes above the
-    // line is included, because it can mark the line as a heading.
+    // The server that a command or heading on this terminal line refers to.
     const targetInLine =
       mode === undefined
         ? commandTarget(/^[-=]{3,}$/.test(previousLine) ? `${previousLine} ${line}` : line)
@@ -228,15 +227,13 @@ export function assignResponsesToServers(
       ? undefined
       : (knownHosts.find((one) => one.host === host) ?? knownHosts.find((one) => one.host.startsWith(`${host}.`)))?.id;
   const isFromZero = areNamesZeroBased(answers.map(({ evidence }) => evidence.file));
-  // True if host names are numbered from 0, so that host zk-0 runs server 1. The evidence is a host with the number 0,
-  // or a log such as zk-1.log that server 2 wrote.
+  // True if host names are numbered from 0, so that host zk-0 runs server 1.
   const areHostsZeroBased =
     (answers.some(({ sid }) => sid === 0) && !servers.some(({ id }) => id === 0)) ||
     logs.some(({ sid, first, logsState }) => logsState && sid > 0 && sidFromName(first.file, false) === sid - 1);
   return answers.map((answer) => {
     const { host, evidence, sid } = answer;
-    // True if the sid was copied from the host name, such as 0 from zk-0. Only such a sid may still need 1 added,
-    // because sids from `kubectl get pods` are already corrected.
+    // True if the sid is just the number in the host name, such as 0 in zk-0, and so may be 1 too low.
     const isSidFromHostName = sid !== undefined && sid === sidFromName(host, false);
     const queriedHost = host === "" ? hostInName(evidence.file, new Set(knownHosts.map((one) => one.host))) : host;
     const guessedSid = sid === undefined ? undefined : sid + (areHostsZeroBased && isSidFromHostName ? 1 : 0);

@@ -5,9 +5,7 @@ import type { QuorumState } from "./quorum-state.ts";
  * machines whose server id is unknown.
  */
 export type MachineFinding =
-  /**
-   * A host's firewall does not open `ports` (empty if the ports are unknown). The servers in `callers` cannot connect.
-   */
+  /** A host's firewall blocks the servers in `callers`. `ports` is empty if the blocked ports are unknown. */
   | {
       readonly kind: "firewalled";
       readonly by: FirewallTool;
@@ -22,20 +20,14 @@ export type MachineFinding =
       readonly peers: readonly number[];
       readonly standing: QuorumState;
     }
-  /**
-   * No process on the host listens on the ZooKeeper ports in `ports`. `isUp` is true if only the election port is
-   * closed and the client port is open.
-   */
+  /** Nothing listens on these ZooKeeper ports of a host. `isUp` is true if only the election port is closed. */
   | {
       readonly kind: "not-listening";
       readonly hosts: readonly string[];
       readonly ports: readonly number[];
       readonly isUp: boolean;
     }
-  /**
-   * A container does not publish these ports to other hosts. `peers` has the servers that the logs show to be
-   * unreachable.
-   */
+  /** A container does not publish these ports, so other hosts cannot reach the servers in `peers`. */
   | {
       readonly kind: "unpublished";
       readonly hosts: readonly string[];
@@ -43,8 +35,8 @@ export type MachineFinding =
       readonly peers: readonly number[];
     }
   /**
-   * Other servers use the wrong IP address for the host `name`. `called` is the address that they use, and `own` lists
-   * the host's real addresses. `peers` lists the servers on that host.
+   * The servers in `peers` run on host `name`, but are contacted at the wrong IP address (`called`) instead of the
+   * host's real ones (`own`).
    */
   | {
       readonly kind: "other-address";

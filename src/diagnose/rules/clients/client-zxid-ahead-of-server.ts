@@ -39,8 +39,7 @@ function areBothInEpochZero(text: string): boolean {
 function findClientsAhead({ tallies, logs }: Facts): FindingOf<"client-ahead">[] {
   const all = tallies.of("client-ahead");
   const reported = all.filter(({ sid, first, last }) => {
-    // True if the log is only an excerpt, and shows a client's zxid in a different epoch from the server's. That is
-    // more than normal lag, so it is reported however briefly it appears.
+    // True if a log excerpt shows a client and the server in different epochs, which is more than normal lag.
     const isEpochGapInExcerpt = logs.some((log) => log.sid === sid && isFragment(log)) && isOtherEpoch(first.text);
     return (
       isEpochGapInExcerpt ||
@@ -55,8 +54,7 @@ function findClientsAhead({ tallies, logs }: Facts): FindingOf<"client-ahead">[]
   const hasSeenNewEpoch =
     counterOf(BigInt(seen)) === 0 && seenEpoch > ownEpoch && !hasNoData(reported[0]?.first.text ?? "");
   const isStandalone = reported.every(({ first }) => areBothInEpochZero(first.text));
-  // Check whether the server started from nothing: it wrote an empty snapshot, and its epoch is still 0 or 1. In an
-  // existing ensemble, its epoch would be higher.
+  // True if the server started with no data: it wrote an empty snapshot, and its epoch is still 0 or 1.
   const isFresh =
     ownEpoch <= 1 &&
     tallies

@@ -55,8 +55,7 @@ function findMissingPods(facts: Facts, found: readonly Finding[]): FindingOf<"sc
   const hosts = [...listed, ...unresolvedHosts];
   const sets = [...new Map(facts.replicas.map((one) => [`${one.namespace}/${one.set}`, one])).values()];
   return sets.flatMap(({ set, namespace, count, evidence }): FindingOf<"scaled-down">[] => {
-    // If several Kubernetes namespaces have a StatefulSet with this name, check only those whose namespace appears in a
-    // server's host name.
+    // True if another Kubernetes namespace has a StatefulSet with the same name.
     const isNameAmbiguous = sets.some((other) => other.set === set && other.namespace !== namespace);
     if (isNameAmbiguous && !hosts.some(({ host }) => host.split(".").slice(1).includes(namespace))) return [];
     const pods = hosts.flatMap(({ id, host }) => {

@@ -54,10 +54,7 @@ export const membersDifferRule: Rule<"members-differ"> = {
   ],
 };
 
-/**
- * Adds to a "server lists differ" finding whether a quorum remains without the servers that the conflicting addresses
- * make unreachable.
- */
+/** Adds the quorum state to a "server lists differ" finding, if the wrong addresses make some servers unreachable. */
 function addQuorumState(
   finding: FindingOf<"members-differ">,
   explained: readonly Finding[],
@@ -136,7 +133,7 @@ function findRenumbering(
     const [{ server }] = place;
     return id === undefined || other === undefined ? [] : [{ host: server.endpoints[0]?.host ?? "", id, other }];
   });
-  // This is not a pure renumbering of servers if one of the compared files lacks a `server.N` line for a host.
+  // If a configuration lacks one of the hosts, the files differ in more than their server ids.
   if (renamed.length < moved.length) return undefined;
   const [first] = moved;
   const lineIn = (config: ConfigFile) => first?.find((line) => line.config === config)?.server.evidence;
@@ -183,8 +180,7 @@ function findWrongAddress(
 ): Omit<Difference, "id" | "how"> {
   const { myids, configs, logs } = facts;
   const hasOwn = (group: readonly Line[]) => group.some(({ config }) => findConfigOwner(config, myids, configs) === id);
-  // Tie-breaker between equally common addresses: a server that receives no votes probably has the wrong address in its
-  // own zoo.cfg.
+  // A server that receives no votes probably has the wrong address in its own zoo.cfg.
   const receivesNoVotes = logs.some((log) => log.sid === id && log.looking !== undefined && log.heard.size === 0);
   const weightOf = (group: readonly Line[]) => group.length - (receivesNoVotes && hasOwn(group) ? 0.5 : 0);
   const [minority = [], ...others] = [...groups].sort((a, b) => weightOf(a) - weightOf(b));
@@ -193,8 +189,7 @@ function findWrongAddress(
   const hostsOf = ([line]: readonly Line[]) => line?.server.endpoints.map(({ host }) => host).join();
   const right = majority[0]?.server.evidence.text.trim();
   const isClear = others.length === 1 && weightOf(minority) < weightOf(majority);
-  // Suggest a corrected `server.N` line only if one version clearly wins. Suggest none if the server's own file names
-  // another host, because the server may have moved.
+  // Suggest the majority's `server.N` line, unless the server's own zoo.cfg names another host: it may have moved.
   const isRightLineKnown =
     isClear && right !== undefined && (!hasOwn(minority) || hostsOf(minority) === hostsOf(majority));
   return isRightLineKnown ? { ...wrongFiles, right } : wrongFiles;

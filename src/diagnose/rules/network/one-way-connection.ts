@@ -88,8 +88,8 @@ function isSlowFirstElection(finding: FindingOf<"one-way">, { logs }: Facts): bo
 }
 
 /**
- * Returns whether `peers` send no votes because they are a leader without a quorum, or its followers. This happens if
- * the leader's voters switch to another candidate just as it wins, and it looks like a network fault.
+ * Returns whether `peers` stopped voting because they are, or follow, a leader whose voters switched to another
+ * candidate. In the logs, this looks like a network fault.
  */
 function belongToAbandonedLeader({ peers }: FindingOf<"one-way">, other: Finding): boolean {
   if (other.kind !== "never-synchronised" || !other.deserted) return false;

@@ -41,10 +41,7 @@ const syncedText = (synced: readonly number[] | null) => {
   return synced.length === 0 ? "没有一台完成同步" : `只有 ${servers(synced)} 完成了同步`;
 };
 
-/**
- * Returns "N servers are needed" in Chinese, where N is the quorum size. Returns "" if N is 1, or if N servers did
- * synchronize, which means that N must be wrong.
- */
+/** Returns "N servers are needed" in Chinese, if fewer servers than a quorum have synchronized. */
 const neededText = ({ need, synced }: { readonly need: number; readonly synced: readonly number[] | null }) =>
   need > 1 && (synced?.length ?? 0) < need ? `；需要 ${need} 台` : "";
 
@@ -59,10 +56,7 @@ function newerEpochFix(sids: readonly number[]): string {
   return `暂时不要重启其他服务器：一旦选举，${name.trimStart()}可能当选并覆盖其他服务器的数据。如果其他服务器被误清空或恢复成了旧数据，按方案 A 处理；如果其他服务器的数据是对的，按方案 B。\nA：用${name}的数据重建集群：${rebuild}\nB：${resyncFromLeader(sids)}`;
 }
 
-/**
- * Names followers by id or address, with the spaces that Chinese text needs around them. Returns `none` if neither is
- * known.
- */
+/** Lists followers by id or address in Chinese. Returns the text `none` if there are none to list. */
 function lostFollowers(sids: readonly number[], hosts: readonly string[], none: string): string {
   if (sids.length + hosts.length === 0) return none;
   const at = hosts.length === 0 ? "" : ` ${hosts.join("、")} 上的跟随者`;

@@ -31,10 +31,7 @@ const verbs: readonly (readonly [now: string, then: string])[] = [
   ["writes", "wrote"],
 ];
 
-/**
- * Pairs of a regular expression that finds a present-tense verb, and the past tense that replaces it. Verbs after "not"
- * or "to", or inside a host name or path, do not match.
- */
+/** Regular expressions that match present-tense verbs, each with its past tense. */
 const patterns = verbs.map(
   ([now, then]) => [new RegExp(`(?<!\\b(?:not|to) )(?<![\\w./:@-])(?:${now})(?![\\w/@-]|[.:]\\w)`, "g"), then] as const,
 );

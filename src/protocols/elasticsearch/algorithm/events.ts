@@ -103,10 +103,7 @@ export interface AnotherMasterEvent {
   readonly other: number;
   readonly version: number;
   readonly otherVersion: number;
-  /**
-   * Which of two rival masters must step down: the sid of the one with the older cluster state. On a tie, it is
-   * `other`.
-   */
+  /** The sid of the rival master that must step down because its cluster state is older. On a tie, this is `other`. */
   readonly yields: number;
 }
 

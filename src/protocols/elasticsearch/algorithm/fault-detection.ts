@@ -1,7 +1,6 @@
 /**
- * How a master and its nodes detect each other's failure (NodesFaultDetection, MasterFaultDetection). In real
- * Elasticsearch, both sides ping regularly. In the simulation only the master does; a node pings only when the master
- * is silent.
+ * Simulates the pings with which an Elasticsearch master and its nodes detect failures (NodesFaultDetection,
+ * MasterFaultDetection). Unlike real nodes, simulated nodes ping only when the master is silent.
  */
 
 import { startPingRound } from "./discover-nodes-by-ping.ts";

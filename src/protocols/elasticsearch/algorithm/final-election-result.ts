@@ -8,10 +8,7 @@ export function status(node: Node) {
   return { state: stateOf(node), leader: masterOf(node), version: node.version };
 }
 
-/**
- * Returns how long the cluster must be idle, in ms, before a scenario step ends. Longer timers need the `awaited` flag,
- * or the step would end before they fire.
- */
+/** Returns how long the simulated cluster must be idle, in ms, before a scenario step ends. */
 export function quietMs({ options }: Ensemble<ZenOptions>): number {
   return options.faultDetection.interval + options.pingTimeout;
 }

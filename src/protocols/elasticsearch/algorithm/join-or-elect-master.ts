@@ -16,8 +16,7 @@ export function findMaster(node: Node): ZenStep {
     seen.filter(({ sid }) => isEligible(node, sid)),
     order,
   );
-  // Collect the masters named in the ping replies. Skip replies that name this node: it is not master, so they are
-  // outdated.
+  // The masters that other nodes reported in their ping replies, excluding outdated reports of this node.
   const reportedMasters = pingAnswers.flatMap(({ master }) => (master === null || master === node.sid ? [] : [master]));
   const masters = [...new Set(reportedMasters)].sort((a, b) => a - b);
   const choice = chooseMaster(masters, pingAnswers, candidates, need);

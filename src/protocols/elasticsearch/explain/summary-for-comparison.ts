@@ -3,12 +3,7 @@ import { measureTimeWithoutService } from "../../../compare/time-without-service
 import { listZenEvents, type ZenTrace } from "./events-to-explanation-entries.ts";
 import { minimumMasterNodesOf } from "./explain-election.ts";
 
-/**
- * Summarizes an Elasticsearch trace for `compare`.
- *
- * Each ping round of the slowest node counts as one election attempt, unless the round finds an existing master. Client
- * writes are not measured, because they do not go through the master.
- */
+/** Summarizes an Elasticsearch trace for `compare`, counting the slowest node's ping rounds as election attempts. */
 export function summarize(trace: ZenTrace): Summary {
   let count = 0;
   let rounds = new Map<number, number>();

@@ -32,10 +32,7 @@ export function lagTimer({ options }: Pick<Broker, "options">, sid: number): Kaf
   return { kind: "timer", name: `lag-${sid}`, ms: options.replicaLagMs };
 }
 
-/**
- * Commits the records that all in-sync replicas have, by advancing the high watermark. While a change to the in-sync
- * list is pending, the replicas of both the old and the new list must have the records.
- */
+/** Advances a Kafka partition's high watermark, which commits the records that all in-sync replicas have. */
 function advanceHighWatermark(draft: Draft, partition: string, replica: Replica): Replica {
   const { led, log, epoch } = replica;
   if (!led) return replica;
@@ -102,10 +99,7 @@ function respond(
   draft.effects.push({ kind: "send", to, message: { kind: "FetchResponse", partitions, refused }, ...heartbeat });
 }
 
-/**
- * Handles a follower's fetch request. The leader delays its reply until it has new records, except for the follower's
- * first request. It refuses a request with the wrong leader epoch.
- */
+/** Handles a Kafka follower's fetch request. The leader may delay its reply until it has new records. */
 export function onFetchRequest(draft: Draft, from: number, requests: readonly PartitionFetchRequest[]): void {
   draft.effects.push(lagTimer(draft, from));
   if (draft.lagging.has(from)) draft.lagging = new Set([...draft.lagging].filter((sid) => sid !== from));
@@ -177,8 +171,7 @@ function setLed(draft: Draft, partition: string, replica: Replica, led: LeaderPa
 }
 
 /**
- * Handles ZooKeeper's reply after a leader wrote new in-sync replicas. `znode` is null if the write failed because the
- * controller had changed the partition.
+ * Handles ZooKeeper's reply to a Kafka leader's update of the in-sync replicas. `znode` is null if the update failed.
  */
 export function onIsrWritten(draft: Draft, path: string, epoch: number, znode: Znode | null): void {
   const partition = partitionOf(path);

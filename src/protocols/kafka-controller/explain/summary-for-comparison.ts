@@ -5,10 +5,7 @@ import { controllerPath } from "../algorithm/model/znodes.ts";
 import { hasUndecidedRecords, leaderChanges } from "./records-kept-after-leader-change.ts";
 import type { KafkaTrace } from "./trace-types.ts";
 
-/**
- * Summarizes a Kafka trace for `compare`. Counts only the watches that fire when /controller is deleted, so that the
- * number is comparable with other protocols.
- */
+/** Summarizes a Kafka trace for `compare`: watches fired, attempts to become controller, and lost writes. */
 export function summarize(trace: KafkaTrace): Summary {
   const { events } = trace;
   const view = viewOf(trace);

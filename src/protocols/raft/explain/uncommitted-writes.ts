@@ -21,7 +21,7 @@ interface UncommittedEntries {
   readonly term: number;
 }
 
-/** The log entries committed so far, which every later leader must have. `term` is the term of the last commit. */
+/** The committed part of a Raft log, and the term of its last commit. */
 interface CommittedLog {
   readonly log: Log;
   readonly term: number;
@@ -68,8 +68,7 @@ export function writeOutcomeOf(trace: RaftTrace): Summary["write"] {
   }
   const { leader } = trace.result ?? {};
   const finalLeader = typeof leader === "number" ? members.get(leader) : undefined;
-  // Treat the last Raft leader's log as committed, because every server would copy that log if the simulation
-  // continued.
+  // Treat the final Raft leader's log as committed, because all servers would eventually copy it.
   if (finalLeader) decided = finalLeader;
   classifyAllPending();
   if (kept && lost) return "split";
@@ -78,10 +77,7 @@ export function writeOutcomeOf(trace: RaftTrace): Summary["write"] {
   return leader === null && pending.length > 0 ? "open" : "none";
 }
 
-/**
- * Finds which log entries are already committed when the scenario starts (`decided`), and which are not (`pending`).
- * Without an initial leader this is unknown, so both are empty.
- */
+/** Splits the Raft log entries at the start of a scenario into committed (`decided`) and uncommitted (`pending`). */
 function initialEntries({ header, events }: RaftTrace): { pending: UncommittedEntries[]; decided: CommittedLog } {
   const { leader, servers } = header.cluster;
   if (leader == null) return { pending: [], decided: { log: emptyLog, term: 0 } };
@@ -106,10 +102,7 @@ function isWipe(event: RaftTrace["events"][number]): boolean {
 }
 
 /**
- * Checks whether a later leader kept or overwrote some uncommitted log entries. Entries that are neither kept nor
- * overwritten yet are returned in `rest`.
- *
- * @param committed the log committed so far
+ * Checks whether a later Raft leader kept or overwrote uncommitted log entries. Returns the undecided ones in `rest`.
  */
 function classifyPending(
   { log, first, term }: UncommittedEntries,

@@ -85,10 +85,7 @@ function raceFacts(statistics: StepStatistics): Statement<RaceFact>[] {
   });
 }
 
-/**
- * Reports each server that finds its own leader znode from an earlier session, and so considers itself the leader. Only
- * partition 1 is checked.
- */
+/** Reports each server that considers itself the leader because it found its own znode from an earlier session. */
 function ownZnodeFacts({ events, lineOf }: RaceStep): Statement<RaceFact>[] {
   return (events as readonly TracedRaceEvent[]).flatMap((event, at): Statement<RaceFact>[] => {
     if (event.type !== "view" || event.partition !== 1) return [];

@@ -21,8 +21,7 @@ export function readTimeoutMs(timeoutMs: number): number {
 }
 
 /**
- * Returns the least and most time, in ms, left on a timer that a client's last ping restarted. Used if a scenario
- * begins with the client already connected.
+ * Returns how much time, in ms, can be left on a timer that every client ping restarts.
  *
  * @param durationMs the timer's full duration, which must be at least the ping interval
  */
@@ -30,10 +29,7 @@ export function remainingIntervalRange(durationMs: number, timeoutMs: number): r
   return [durationMs - pingIntervalMs(timeoutMs) + 1, durationMs];
 }
 
-/**
- * Returns a key shared by all timers that a session's last ping started. If a scenario begins with the client
- * connected, timers with the same key get the same random start time.
- */
+/** Returns a key for the timers that a client's ping restarts, so that they all get the same random start time. */
 export function pingTimerKey(session: number): string {
   return `ping of session ${session}`;
 }

@@ -35,10 +35,7 @@ export function emptyStore(paths: readonly string[] = []): Store {
   return finishDraft(draft).state;
 }
 
-/**
- * Returns a server's session id in a scenario that starts with a leader. The running servers `up` get the ids 1, 2, 3
- * and so on.
- */
+/** Returns the ZooKeeper session id of a server that is already connected when the scenario starts. */
 export function initialSession(up: readonly number[], sid: number): number {
   return up.indexOf(sid) + 1;
 }
@@ -51,10 +48,7 @@ export interface InitialLeadership {
   readonly watches: readonly { readonly sid: number; readonly path: string; readonly on: "data" | "children" }[];
 }
 
-/**
- * Adds the sessions, znodes and watches for a scenario that starts with a leader. The time of each session's last ping
- * is chosen at random.
- */
+/** Adds sessions, znodes and watches to the simulated ZooKeeper service, for a scenario that starts with a leader. */
 export function storeWithLeader(store: Store, leadership: InitialLeadership): StoreStep {
   const { up, timeoutMs } = leadership;
   const draft = draftOf(store);

@@ -20,8 +20,7 @@ type Data = Record<string, unknown>;
  */
 export function canonicalize(original: Description): Description {
   if (!isMapping(original.data) || !hasTooManySteps(original.data)) return canonicalizeAll(original);
-  // The scenario has too many steps, so expand only its other fields. This is not an error yet, because command-line
-  // flags may replace the steps.
+  // Leave an overlong `steps` list unexpanded, but do not reject it yet, because command-line flags may replace it.
   const others = canonicalizeAll({ ...original, data: { ...original.data, steps: [] } });
   return { ...others, data: { ...(others.data as Data), steps: original.data["steps"] } };
 }

@@ -30,8 +30,7 @@ export function isProse(text: string): boolean {
   if (/[=|\t]/.test(text)) return false;
   const words = text.trim().split(/\s+/).length;
   const characters = text.match(/\p{Script=Han}/gu)?.length ?? 0;
-  // Whether the text looks like a glossary entry, such as `LOOKING: seeks a leader`. These need fewer words to count as
-  // prose.
+  // True if the text looks like a glossary entry, such as `LOOKING: seeks a leader`.
   const isEntry = /:\s*\S/.test(text) && !/\d/.test(text);
   const minLength = isEntry || /[.!?。;:]$/.test(text.trimEnd()) ? 3 : 5;
   return words >= minLength || characters >= minLength || /^\s*[A-Z][a-z]+ [A-Za-z ]+$/.test(text);
@@ -49,8 +48,7 @@ function isOutsideList({ text, parsed, generalRuleFacts }: Sentence, textHasVote
     generalRuleFacts !== undefined ||
     (!hasUnknownNumbers && !hasUnreadEvent && (mentionsVoting || namedSids.length === 0));
   if (facts.length === 0 && !hasQuestion && hasNoEffect) return isProse(text);
-  // A sentence that names the leader or an event may also repeat sids or zxids, and still not be part of the server
-  // list. Example: "The SIDs are 1 to 5, S3 is the leader, and the zxids are in the table below".
+  // True if the user's sentence names the leader or describes an event, such as a crash.
   const hasLeaderOrEvent = facts.some(({ says }) => says === "leader" || says === "event");
   const repeatsListData = (says: Fact["says"]) =>
     hasLeaderOrEvent && (textHasVotes || (says === "members" && /下表|table|below/i.test(text)));
@@ -134,7 +132,6 @@ export function splitProseFromList(text: string): readonly Sentence[] {
 
 /**
  * Extracts an event that precedes a list of servers, such as "When it crashes," in "When it crashes, S1 has zxid 8".
- * Otherwise those words would be discarded as the list's title.
  */
 function leadingEvent({ text, at }: TextFragment): readonly Sentence[] {
   const [title] = /^\D*[,:]/.exec(text) ?? [];
@@ -146,10 +143,7 @@ function leadingEvent({ text, at }: TextFragment): readonly Sentence[] {
   return isEvent && !facts.some(({ says }) => listFactKinds.has(says)) ? [sentence] : [];
 }
 
-/**
- * Returns the prose around the votes in a sentence such as "The votes are: (1, 8), (2, 9), who wins?" Text after the
- * votes must be a question or begin with a server name.
- */
+/** Returns the words before and after the votes in an input such as "The votes are: (1, 8), (2, 9), who wins?" */
 function findProseAroundVotes({ text, at }: TextFragment): readonly Sentence[] {
   const votes = [...text.matchAll(votePattern)];
   const [first, last] = [votes[0], votes.at(-1)];

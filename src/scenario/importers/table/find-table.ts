@@ -59,10 +59,7 @@ function blanked(text: string): string {
  */
 const spreadsheetError = /^\s*(?:#(?:N\/A\b|[A-Z][A-Z/0_]+[!?])|#{3,}[,;\t])/;
 
-/**
- * A line such as `#3,9` could be a comment or the row of server #3. Returns an error for each such line, unless that
- * server already has another row.
- */
+/** Returns an error for each line, such as `#3,9`, that could be either a comment or the table row of server #3. */
 function findUnclearComments(
   { header, rows }: Table,
   lines: readonly string[],
@@ -159,8 +156,7 @@ function readOneCellPerLine(lines: readonly string[]): Table | undefined {
       return { cells: own, line: own[0]?.line ?? 1, isSeparated: true };
     });
     const [header, ...servers] = rows;
-    // Reject this column count if the cell after the header is also a column name, because the table must then be
-    // wider.
+    // If the cell after the header row is also a column name, the table has more than `count` columns.
     if (matchColumnName(cells[count]?.text ?? "")) continue;
     const isServer = (row: Row) => header && startsWithSid({ header, rows: [row] });
     if (header && isHeader(header) && servers.every(isServer)) return { header, rows: servers };

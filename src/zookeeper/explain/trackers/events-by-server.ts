@@ -8,10 +8,7 @@ import type {
   VoteEvent,
 } from "../../../trace/format/events.ts";
 
-/**
- * A trace line at which a server timed out or became LOOKING. `ms` is the length of the timeout, or the time at which
- * the server became LOOKING.
- */
+/** A server's timeout (`ms` is its length) or change to LOOKING (`ms` is its time), with the trace line. */
 export interface WaitState {
   readonly sid: number;
   readonly ms: number;
@@ -51,10 +48,7 @@ export class EventIndex {
   readonly #lostLeader = new WeakMap<object, number>();
   readonly #states: Map<number, ServerState>;
   readonly #leaderStates = new WeakMap<object, ServerState>();
-  /**
-   * For each sid, the latest vote that the explanation will not mention, so it need not stay in memory. `discard` has
-   * already dropped the notification that caused this vote.
-   */
+  /** Maps each sid to its latest vote that the explanation leaves out, and that can therefore be freed. */
   readonly #uncited = new Map<number, VoteEvent>();
   readonly #condensed: boolean;
 
@@ -112,7 +106,7 @@ export class EventIndex {
     return this.#lostLeader.get(looking);
   }
 
-  /** Forgets an event that the explanation does not mention, to save memory. Events that are still needed are kept. */
+  /** Frees the memory for a trace event that the explanation does not mention, unless it is still needed. */
   discard(event: VoteEvent | ReceiveEvent): void {
     if (event.type === "vote") {
       if (this.#uncited.get(event.sid) === event) this.#lines.delete(event);
@@ -127,8 +121,7 @@ export class EventIndex {
 
   add(event: TraceEvent, line: number): void {
     if (event.type === "send") return;
-    // A large ensemble produces millions of notifications, so store a notification's line number only if it may change
-    // a vote.
+    // To save memory in a large ensemble, do not index notifications that cannot change a vote.
     if (!this.#condensed || event.type !== "receive" || mayChangeVote(event)) this.#lines.set(event, line);
     if (!("sid" in event)) return;
     const { sid } = event;
@@ -181,8 +174,7 @@ export class EventIndex {
     const received = event.by !== "initial" && last && canHaveCaused(last, event) ? last : undefined;
     if (received) this.#castOn.set(received, event);
     const tally = this.#reached.get(sid);
-    // The received notification whose vote the server adopted. Undefined if there is none, for example if the server
-    // voted for itself in a newer election.
+    // The notification whose vote the server adopted, if any.
     const by = received && sameVote(received.vote, event.vote) ? received : undefined;
     if (tally && isBetterVote(event.vote, tally.vote)) this.#broken.set(event, { tally, by });
     this.#reached.delete(sid);
@@ -201,10 +193,7 @@ function mayChangeVote({ outcome, rule }: ReceiveEvent): boolean {
   return outcome === "adopted" || outcome === "joined" || rule !== undefined;
 }
 
-/**
- * Checks whether this notification could have caused the vote `cast`. In an incomplete trace, the real cause may be
- * missing.
- */
+/** Returns whether a received notification could have made the server cast this vote. */
 function canHaveCaused({ outcome, rule, vote }: ReceiveEvent, cast: VoteEvent): boolean {
   return rule === undefined ? outcome === "adopted" && sameVote(vote, cast.vote) : cast.by === "electionEpoch";
 }

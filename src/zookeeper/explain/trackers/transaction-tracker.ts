@@ -50,7 +50,7 @@ export class TransactionTracker {
   readonly #cluster: Header["cluster"];
   readonly #atFirst: ReadonlyMap<number, ZxidSet>;
   readonly #tells: boolean;
-  /** Which writes were committed, and which were not, when each leader was elected. The key is the leader's sid. */
+  /** Maps each leader's sid to the committed and uncommitted writes at the time of its election. */
   readonly #terms = new Map<number, Term>();
   /** Maps each sid to the event in which that server was last synchronized with a leader. */
   readonly #brought = new Map<number, EventAtLine<PhaseEvent>>();
@@ -222,7 +222,7 @@ export class TransactionTracker {
     for (const { range, servers } of open) {
       const fate = now.find(({ range: [first, last] }) => first <= range[0] && last >= range[0]);
       if (!fate) continue;
-      // Always report a lost write. Report a surviving write only if the trace shows it being sent to another server.
+      // Report a write if it was lost, or if the trace shows it being sent to another server.
       const shouldReport = fate.lost !== undefined || passedOn.includes(range);
       const kind = fate.lost ? "lost" : "survived";
       const doubt = fate.lost && !fate.proposed && findPossibleConfirmation(this.#cluster, this.#hadAtFirst(range));

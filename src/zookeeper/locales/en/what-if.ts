@@ -6,7 +6,7 @@ import type { NoChange } from "../../what-if/result-types.ts";
 export interface ChangeText {
   /** The part of the scenario that was changed. "stays" means that a server no longer goes down during the run. */
   readonly field: "zxid" | "epoch" | "electionEpoch" | "weight" | "group" | "role" | "up" | "stays" | "down" | "start";
-  /** The sid of the server that the change applies to. Undefined if the message refers to that server as "it". */
+  /** The sid of the changed server, or undefined to call that server "it" in the message. */
   readonly other: number | undefined;
   readonly value: string;
   /** The original value; null if there was none. */
@@ -26,8 +26,7 @@ export type ActionText =
 /** The moment at which a `--what-if` run first differs from the original run, such as "in round 2 of step 3". */
 export interface FirstDifferenceText {
   /**
-   * The scenario step (counted from 1) in which the two runs first differ. Undefined outside any step; `afterMs` is
-   * then set.
+   * The scenario step (from 1) in which a `--what-if` run first differs from the original run, if it is within a step.
    */
   readonly step: number | undefined;
   readonly afterMs: number | undefined;

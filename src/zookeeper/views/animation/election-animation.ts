@@ -130,8 +130,7 @@ function renderAnimationLegend(
 /** Returns the opening scene of the animation. Its caption says which servers lack the leader's data. */
 function buildInitialScene(frame: Frame, row: number, context: SceneContext): PlannedScene {
   const scene = buildLabelScene(frame, row, context);
-  // For real logs, return the plain opening scene. A log shows a server's zxid only once it votes, so the initial data
-  // cannot be compared.
+  // Real logs do not show the servers' initial zxids, so the opening scene cannot compare them.
   if (context.view.trace.header.source === "log") return scene;
   const moment = { steps: 0 };
   const [leader, rival] = [...frame.cellStates].flatMap(([sid, { kind }]) => (kind === "leads" ? [sid] : []));
@@ -141,7 +140,7 @@ function buildInitialScene(frame: Frame, row: number, context: SceneContext): Pl
   return { ...rest, moment, statement: { kind: "initial", leader, ...compared, events: [1] } };
 }
 
-/** Lists the servers that have fewer or more writes than the leader. A zxid such as 2:0 does not count as a write. */
+/** Lists the servers that are behind or ahead of the leader in their writes. */
 function compareWithLeader(leader: number, writes: Writes) {
   const own = writes.get(leader)?.zxid ?? 0n;
   const having = (fits: (zxid: bigint) => boolean) =>

@@ -9,10 +9,9 @@ import type { SceneContext } from "./build-one-scene.ts";
 const maxServers = 9;
 
 /**
- * Returns the votes that each server has counted (its recvset) in one row of the election table. Votes sent in that
- * row's round do not count yet.
+ * Returns the votes that each server had received before the round shown in one row of the election table.
  *
- * @param shownStates the states in the scene; a server whose vote change is not shown yet lists only its old vote
+ * @param shownStates the server states that the animation currently shows
  */
 export function findCountedVotes(
   frame: Frame,

@@ -45,7 +45,7 @@ function electors({ sid, sids, voters, both }: Extract<Fact, { kind: "kept" | "l
   return { leader: sid, sids, voters, both };
 }
 
-/** Explains a vote with a zxid such as 2:0. No write has this zxid: the server got it with a leader's snapshot. */
+/** Explains votes whose zxid, such as 2:0, comes from a leader's snapshot and not from a write. */
 export function describeSnapshotVotes(facts: readonly Fact[], { words, notation }: ExplainContext): ExplanationEntry[] {
   return groupBy(factsOfKind(facts, "snapshot-vote"), ({ leader, zxid }) => `${leader} ${zxid}`).map(
     (group): ExplanationEntry => {

@@ -28,10 +28,7 @@ export interface ShortExplanationOptions {
   readonly unknown: readonly string[];
 }
 
-/**
- * How many items the short explanation keeps in a long "What happened" list: at the start (`first`), at the end
- * (`last`), and important ones in between (`major`).
- */
+/** How many items of a long "What happened" list are shown: the first ones, important ones, and the last ones. */
 const keptItems = { first: 8, major: 12, last: 20 };
 
 /** Renders the short explanation: the answer, what happened, and why the other servers did not win. */

@@ -157,8 +157,7 @@ function lookingText(
   // the start of the line.
   const epochLabel = (epoch: number) => (epochs.length > 1 ? [named(epoch)] : []);
   const parts = epochs.length > 1 ? [] : epochs.map(named);
-  // Servers that became LOOKING at the same time are listed together. Times in real logs never match exactly, so ignore
-  // them.
+  // Group servers by when they became LOOKING, except in real logs, where times never match exactly.
   const time = (t: number) => (section.at === undefined ? t : "");
   const detailOf = ({ reason, detail = "" }: StateEvent) => (reason === "left" ? sanitize(detail) : "");
   const groups = groupBy(
@@ -212,8 +211,7 @@ function hasReceivedVotes({ heard, heardCount }: Row): boolean {
 }
 
 /**
- * Returns a function that checks whether a received vote is stale: its sender has already found a leader. This happens
- * because a connection keeps its last unsent message and delivers it later.
+ * Returns a function that checks whether a vote arrived late, after its sender had already found a leader.
  *
  * @param before each server's state before this scenario step or election
  */
@@ -240,8 +238,7 @@ function roundBlocks(round: Round, section: Section, selection: RoundSelection, 
   const answers = joinsOnly(section) && !first;
   const isLast = round.round === section.rounds.at(-1)?.round;
   const text = answers ? messages.answers : round.casts || !isLast ? messages.round(round.round) : messages.counting;
-  // Check whether every server's first vote is for itself. If a server's log is missing, its first known vote may be
-  // for another server.
+  // True if this is the first round and every server votes for itself.
   const own = first && round.rows.every(({ sid, holds }) => holds?.leader == null || holds.leader === sid);
   const isOld = shown.rows.some(({ heard }) => heard.some(({ event }) => context.isOld(event)));
   const note = answers

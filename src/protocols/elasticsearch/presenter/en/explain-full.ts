@@ -14,7 +14,7 @@ function side({ master, nodes: its }: Side): string {
   return others.length === 0 ? `S${master} (no followers)` : `S${master} (followed by ${shortServers(others)})`;
 }
 
-/** The reasons why the nodes `sids` stop following their master. `tries` is the number of unanswered pings. */
+/** The messages that say why Elasticsearch nodes stopped following their master. */
 const lost: Record<Extract<ZenFact, { kind: "lost" }>["why"], (tries: number, sids: readonly number[]) => string> = {
   "master-crashed": () => "the connection to the master broke",
   "master-silent": (count) => `the master did not answer ${tries(count)}`,

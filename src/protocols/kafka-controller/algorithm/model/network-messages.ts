@@ -21,9 +21,7 @@ export interface PartitionFetchRequest {
   readonly partition: string;
   /** The leader epoch that the follower knows. */
   readonly epoch: number;
-  /**
-   * The offset of the next record that the follower needs. `last` is the leader epoch of the follower's last record.
-   */
+  /** The offset of the next record that the Kafka follower needs. */
   readonly offset: number;
   readonly last: number;
 }
@@ -61,9 +59,7 @@ export type BrokerMessage =
   | { readonly kind: "StaleControllerEpoch"; readonly rpc: ControllerRpc["kind"]; readonly epoch: number }
   | { readonly kind: "ControlledShutdown" }
   | { readonly kind: "ControlledShutdownResponse"; readonly remaining: readonly string[] }
-  /**
-   * A follower asks its leader for new records. With no partitions, the request only shows that the follower is alive.
-   */
+  /** A Kafka follower asks its leader for new records. A request without partitions is just a heartbeat. */
   | { readonly kind: "Fetch"; readonly partitions: readonly PartitionFetchRequest[] }
   | {
       readonly kind: "FetchResponse";

@@ -23,8 +23,8 @@ export interface KafkaTableMessages {
   more(count: number): string;
   readonly counts: readonly [broker: string, before: string, now: string];
   /**
-   * Returns a message with the number of watches that fired when Kafka's /controller znode was `deleted` and `created`,
-   * and the number still set (`held`).
+   * Returns a message that counts the watches on Kafka's /controller znode: fired on deletion, fired on creation, and
+   * still set.
    *
    * @param ofController whether to mention the controller's own watch on /brokers/ids
    */

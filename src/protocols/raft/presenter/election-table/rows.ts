@@ -11,7 +11,7 @@ interface Context {
   readonly check: string;
 }
 
-/** Maximum number of table rows for failed terms. With more, the first row stays and the rest are merged into one. */
+/** If failed Raft terms need more table rows than this, all but the first are merged into one row. */
 const maxFailedRows = 3;
 
 /**
@@ -83,10 +83,7 @@ function answersOf(rounds: readonly Round[], { majority }: RaftRun, words: RaftE
   };
 }
 
-/**
- * Writes each voter's answer into the `cells` of a table row. If a voter refused one candidate but voted for another,
- * its cell shows the vote.
- */
+/** Writes each Raft voter's answer to one candidate into a table row. A refusal never overwrites a granted vote. */
 function addAnswerCells(
   { event, ballots }: Candidacy,
   cells: Map<number, ElectionTableCell>,

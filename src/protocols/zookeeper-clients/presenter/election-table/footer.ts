@@ -1,11 +1,7 @@
 import type { Block } from "../../../../render/document-element-types.ts";
 import type { Fact, ProtocolExplanation, ShortFactMessages } from "../../../api/protocol-output-interface.ts";
 
-/**
- * Renders the explanation's sentences below the election table, without duplicates. `isShown` selects the sentences.
- *
- * @param steps the numbers of the scenario steps to include
- */
+/** Renders the explanation's sentences for the given scenario `steps`, to be printed below the election table. */
 export function renderFooterSentences<F extends Fact>(
   { parts }: ProtocolExplanation<F>,
   words: ShortFactMessages<F>,
