@@ -4,8 +4,8 @@ import { ActiveTimeClock } from "../trace/trackers/elapsed-time-without-idle-per
 import { LeadershipTracker } from "../trace/trackers/leadership-tracker.ts";
 
 /**
- * How long a run had no leader, and how long it had several, in simulated ms. Time before the first server starts does
- * not count, nor does idle time at the end of a scenario step.
+ * How long a simulation had no leader, and how long it had several, in simulated ms. Idle time at the end of a scenario
+ * step does not count.
  */
 export interface MeasuredTimes {
   /** Time without a leader. */
@@ -14,7 +14,7 @@ export interface MeasuredTimes {
   readonly afterLeaderLossMs: number;
   /** Time with two or more leaders. */
   readonly twoLeadersMs: number;
-  /** When a period with two leaders ended: in a scenario step, or at the `end` of the run. See `TwoLeadersUntil`. */
+  /** When the period with two leaders ended: a scenario step's number, or "end" for the end of the run. */
   readonly twoLeadersUntil: TwoLeadersUntil;
 }
 
@@ -29,10 +29,7 @@ export interface MeasuredTimes {
  */
 export type TwoLeadersUntil = "end" | number | null;
 
-/**
- * Measures how long there was no leader, and how long there were several. In a cluster that is down at first, measuring
- * begins when the first server starts.
- */
+/** Measures how long a cluster had no leader, and how long it had several. */
 export class LeadershipTimes {
   readonly #tracker: LeadershipTracker;
   readonly #clock = new ActiveTimeClock();

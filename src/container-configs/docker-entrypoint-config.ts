@@ -29,10 +29,7 @@ export interface Unevaluated {
    * - "script": the container's start command.
    */
   readonly kind: "variable" | "file" | "config" | "image" | "script";
-  /**
-   * The name of the environment variable, file or Docker image that may change the settings. If `kind` is "config" or
-   * "script", it is the container's name instead.
-   */
+  /** The name of the variable, file, Docker image or container that may change the ZooKeeper settings. */
   readonly name: string;
 }
 
@@ -42,8 +39,8 @@ export interface IgnoredVariable {
   readonly wanted: string;
   readonly line: number;
   /**
-   * Set if the user wrote one variable per server, such as `ZOOKEEPER_SERVER_1=zk1:2888:3888`, instead of a list.
-   * `place` is that server's address. `id` is the name of the image's server id variable.
+   * Set if this environment variable defines a single server, as in `ZOOKEEPER_SERVER_1=zk1:2888:3888`. Holds its
+   * address (`place`) and the name of the image's id variable.
    */
   readonly server?: { readonly place: string; readonly id: string };
 }
@@ -100,13 +97,11 @@ export function buildContainerServer(
   const list = variables.get(...(known ? [listVariable] : serverListVariables));
   const format = isUnknownImage && profile !== confluentImage ? undefined : profile.listFormat;
   const { entries, problem } = parseServerList(list?.value ?? "", format);
-  // An unknown image may have its own format for the server list. So ignore a list that cannot be parsed, instead of
-  // reporting it.
+  // Ignore a malformed server list if the Docker image is unknown, because that image may have its own format.
   const isReadable = !isUnknownImage || !entries.some(isMalformed);
   const lines = list && isReadable ? entries.map((entry) => ({ ...entry, line: list.line, column: 1 })) : [];
 
-  // Report missing or ignored variables only if the image is known and nothing else, such as a mounted file, can set
-  // them.
+  // True if the Docker image is known and nothing else, such as a mounted file, can change its settings.
   const isFullyKnown = known !== undefined && externalInfluences.length === 0;
   const isAsWritten = known !== undefined && externalInfluences.every(({ kind }) => kind === "file");
   const ignored = isFullyKnown && idVariable ? findIgnoredVariables(profile, variables) : [];
@@ -160,8 +155,8 @@ function namesReadBy({ variables, settings, extraLines, numberedSettings = {} }:
 }
 
 /**
- * Some images can read a variable's value from a file, as with `ZOO_SERVERS_FILE`. zk-elect cannot see that file, so
- * this gives the variable a placeholder value.
+ * Sets a placeholder for each environment variable whose value is in a file that zk-elect cannot see, as with
+ * `ZOO_SERVERS_FILE`.
  */
 function resolveValueFiles(variables: Variables, profile: ImageProfile) {
   const all = new Map<string, Variable>(variables.all.map((one) => [one.name, one]));
@@ -181,8 +176,7 @@ function findUnknownValues(profile: ImageProfile, variables: Variables): Unevalu
 }
 
 /**
- * Returns the zoo.cfg settings that an image writes from its variables, without the server list. If a value is unknown,
- * such as `$NAME`, the image's default is assumed.
+ * Returns the zoo.cfg settings that a Docker image generates from its environment variables, without the server list.
  */
 function readSettings(profile: ImageProfile, variables: Variables, areAllKnown: boolean): ContainerSetting[] {
   const { settings, defaults, yesNoSettings = [] } = profile;
@@ -203,8 +197,7 @@ function readSettings(profile: ImageProfile, variables: Variables, areAllKnown: 
 }
 
 /**
- * Returns the settings from variables that can set anything in zoo.cfg, such as `ZOO_CFG_EXTRA`. They override
- * variables for one setting, such as `ZOO_TICK_TIME`.
+ * Returns the zoo.cfg settings from a Docker image's general-purpose environment variables, such as `ZOO_CFG_EXTRA`.
  */
 function readExtraSettings({ extraLines, extraPrefix, numberedSettings = {} }: ImageProfile, variables: Variables) {
   return variables.all.flatMap(({ name, value, line }): Property[] => {
@@ -252,10 +245,7 @@ function findMissingVariables(
   return missing;
 }
 
-/**
- * Returns a container's zoo.cfg settings, without those that are only assumed. If the user mounts their own zoo.cfg,
- * only `dataDir` is certain.
- */
+/** Returns a container's zoo.cfg settings, without those that are only assumed. */
 export function selectCertainSettings({ settings, unevaluated }: ContainerServer): Property[] {
   const isMounted = unevaluated.some(({ kind }) => kind === "config");
   return settings.filter(({ key, isAssumed }) => (isMounted ? key === "dataDir" : !isAssumed));

@@ -72,8 +72,7 @@ export async function readWorkloads(text: string): Promise<KubernetesWorkloads> 
   if (!kinds.test(text)) return { sets: [], services: [] };
   const found = (await parseKubernetesObjects(text.replace(commandLine, ""))).map(readWorkload);
   const sets = found.flatMap((one) => one.sets);
-  // Look for a script that sets the server id only if there is one StatefulSet. With several, it is unclear which one
-  // runs the script.
+  // Look for a script that sets the server id, unless several StatefulSets make it unclear which one runs it.
   const numbered = sets.length === 1 ? findIdOffset(text) : undefined;
   return { sets: sets.map((set) => ({ ...set, numbered })), services: found.flatMap(({ services }) => services) };
 }
@@ -155,16 +154,10 @@ function readWorkload(object: KubernetesObject): KubernetesWorkloads {
   return { sets: [set], services: [] };
 }
 
-/**
- * Matches the pod fields that are never a number, such as `metadata.name`. A label can be a number, so labels do not
- * match.
- */
+/** Matches the Kubernetes pod fields that are never a number, such as `metadata.name`. */
 const nonNumericFields = /^(?:metadata\.(?:name|namespace|uid)|status\.\w+|spec\.\w+)$/;
 
-/**
- * Finds a server id variable that takes its value from a non-numeric pod field, such as `metadata.name`. Containers
- * with their own start command are skipped.
- */
+/** Finds a server id variable that takes its value from a non-numeric pod field, such as `metadata.name`. */
 function findNonNumericId(object: KubernetesObject): StatefulSet["wrongId"] {
   const template = fieldsOf(fieldsOf(fieldsOf(object.fields["spec"])["template"])["spec"]);
   const { containers } = template;
@@ -190,10 +183,7 @@ function nameOf(metadata: unknown): { readonly name: string; readonly namespace:
   return { name: String(name), namespace: namespace === undefined ? undefined : String(namespace) };
 }
 
-/**
- * Returns the zoo.cfg settings that come from a container's variables. Omits the image's default values, because a
- * start script may replace them.
- */
+/** Returns the zoo.cfg settings that come from a container's environment variables, without the image's defaults. */
 function settingsOf(server: ContainerServer): Property[] {
   const settings = selectCertainSettings(server);
   return settings.filter(({ key, value }) => key !== "dataDir" && !hasPlaceholder(value));

@@ -30,8 +30,7 @@ export function readZooCfgTargets(text: string, file: string, tls: boolean): Tar
     ]);
   };
   const targets = properties.flatMap(toTarget);
-  // Remove the sid from servers that share one client address, because it is unknown which of them answers there. This
-  // happens if several servers on one host use the zoo.cfg's single clientPort.
+  // Remove the sid from servers that share a client address, because it is unknown which of them answers there.
   return targets.map(({ sid, ...target }) =>
     sid === undefined || targets.filter(({ address }) => address === target.address).length > 1
       ? target

@@ -45,8 +45,7 @@ export function predictNextLeader(view: EnsembleView): Prediction {
  * undefined if the reported ensemble is invalid.
  */
 function simulateCrash(snapshot: Snapshot): number | null | undefined {
-  // Drop `timing` from the scenario. Timeouts do not affect the prediction, because followers notice a leader's crash
-  // at once.
+  // Drop the timeout settings, because followers notice a leader's crash without a timeout.
   const { timing, ...scenario } = toScenarioData(snapshot);
   const data = { ...scenario, until: "elected", steps: [{ fail: [snapshot.leader] }] };
   try {
@@ -60,8 +59,7 @@ function simulateCrash(snapshot: Snapshot): number | null | undefined {
 function findDoubts(view: EnsembleView): Doubt[] {
   const { reports, leader, followers, voters, votersNotAsked } = view;
   const notServing = voters - 1 - followers.length - votersNotAsked;
-  // A voter that serves no clients may still vote. Such voters are certainly down only if the leader does not count
-  // them as followers, and no server answers "not serving" or "read-only".
+  // True if the voters that serve no clients are certainly down, and so cannot vote.
   const areConfirmedDown =
     leader?.synced === followers.length &&
     !reports.some(({ state }) => state === "NOT_SERVING" || state === "READ_ONLY");
@@ -76,14 +74,11 @@ function findDoubts(view: EnsembleView): Doubt[] {
   return (Object.keys(doubts) as Doubt[]).filter((doubt) => doubts[doubt]);
 }
 
-/**
- * Returns whether a write may be in progress. During a write, a server may vote with a newer zxid than the one that it
- * reports.
- */
+/** Returns whether a write may be in progress, so that the reported zxids may be outdated. */
 function mayBeWriting({ leader, followers }: EnsembleView): boolean {
   const zxid = leader?.zxid ?? 0n;
-  // Checks whether a follower's zxid suggests a write in progress. Right after an election, a zxid below the leader's
-  // is normal and does not count.
+  // Checks whether a follower's zxid differs from the leader's. A lower zxid right after an election is normal, so it
+  // is ignored.
   const differs = (own = 0n) => (isEpochStart(zxid) ? own > zxid : own !== zxid);
   return leader?.isBusy === true || followers.some((follower) => follower.isBusy || differs(follower.zxid));
 }

@@ -2,10 +2,7 @@
 import type { ErrorCode, UnknownNameKind } from "./error-codes.ts";
 import { quote } from "./quote-value-in-error.ts";
 
-/**
- * Corrects a typo: returns the closest known word, ignoring case. It allows one mistake per three letters. On a tie,
- * the first known word wins.
- */
+/** Returns the known word closest to a mistyped word, allowing one mistake per three letters. */
 export function findClosestWord(word: string, known: readonly string[]): string | undefined {
   const typed = word.slice(0, 100).toLowerCase();
   let best: string | undefined;

@@ -1,7 +1,4 @@
-/**
- * The panel below the election table. It shows how two votes compare, and details of the selected server. If there is
- * nothing to show, it explains the election rule.
- */
+/** The panel below the election table, which shows how two votes compare and details of the selected server. */
 import { useState } from "preact/hooks";
 import type { Animation, Scene } from "../render/animation/animation-types.ts";
 import type { PageMessages } from "../render/animation/html-page-data.ts";

@@ -12,8 +12,8 @@ interface Extent {
 }
 
 /**
- * Replaces the items of a very long YAML list with spaces, so that the rest of the text parses quickly. Returns
- * undefined if the list has at most `maxItems` items, or is too complex to count.
+ * Blanks out a YAML list of more than `maxItems` items, so that the rest parses quickly. Returns undefined if the list
+ * is shorter or cannot be counted.
  *
  * @param field the top-level field that holds the list; letters only
  */
@@ -35,7 +35,7 @@ function measureBlockList(text: string, start: number): Extent | undefined {
   const lineStart = text.lastIndexOf("\n", start) + 1;
   const indent = text.slice(lineStart, start);
   if (indent.trim() !== "") return undefined;
-  // Matches the next line that starts an item or ends the list. Blank lines, comments and nested lines do not match.
+  // Matches the next line that starts an item of a YAML list or ends the list.
   const outerLine = new RegExp(`^( {0,${indent.length}})(?:(-)(?!\\S)|[^\\s#])`, "gm");
   outerLine.lastIndex = lineStart;
   let count = 0;
@@ -51,8 +51,7 @@ function measureFlowList(text: string, start: number): Extent | undefined {
   token.lastIndex = start;
   let [count, depth] = [1, 0];
   for (let found = token.exec(text)?.[0]; found !== undefined; found = token.exec(text)?.[0]) {
-    // Stop counting list items at a YAML comment, or at a string with single quotes or escapes. Commas inside these
-    // would make the count wrong.
+    // Give up counting YAML list items at a comment or a quote, because commas inside them would make the count wrong.
     if (found === '"' || found === "'" || found === "#") return undefined;
     if (found === "[" || found === "{") depth++;
     else if (found === "," && depth === 1) count++;

@@ -195,8 +195,7 @@ function columnWidths(table: Table, short: boolean): number[] {
  * @param natural the width of the column's longest line
  */
 function flexibleColumnWidth(table: Table, column: number, room: number, natural: number): number {
-  // Too little room is left for this column alone to make the table fit. `narrowColumns` will shrink all columns
-  // instead.
+  // Keep the column's natural width if shrinking this column alone cannot make the table fit.
   if (room < minFlexible) return natural;
   if (room < natural) {
     return Math.max(

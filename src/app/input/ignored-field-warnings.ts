@@ -1,10 +1,7 @@
 import type { Description } from "../../scenario/model/unvalidated-scenario.ts";
 import { findIgnoredFields, findProtocolSettings } from "../protocols/parse-scenario-for-any-protocol.ts";
 import type { Notice } from "./caller-context-type.ts";
-/**
- * Returns warnings about scenario fields and `--set` options that have no effect in the chosen protocols. If several
- * protocols ignore the same fields, they share one warning.
- */
+/** Returns warnings about scenario fields and `--set` options that have no effect in the chosen protocols. */
 export function findIgnoredFieldNotices(
   { data, implied = [] }: Description,
   protocols: readonly string[],

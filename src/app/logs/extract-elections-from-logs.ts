@@ -43,7 +43,7 @@ export async function readElections(
     for (const timed of records) onRecord(timed);
     // Skip the records from unidentified servers (negative sid), because they cannot be assigned to an election.
     const identifiedRecords = records.filter(({ record }) => record.sid >= 0);
-    // Note which servers have a log. With live input (`tail -f`), a new server can appear at any time.
+    // Record which servers have a log, because live input (`tail -f`) can add a server at any time.
     for (const { record } of identifiedRecords) loggedSids.add(record.sid);
     elections.add(identifiedRecords);
   };
@@ -170,10 +170,7 @@ export interface ElectionSelection {
   readonly all?: boolean | undefined;
 }
 
-/**
- * Returns a filter for `--election`, `--since`, `--until` or `--all`. Without these options, returns null, which
- * selects the last successful election and any later ones.
- */
+/** Returns a filter for `--election`, `--since`, `--until` or `--all`, or null if none of them was given. */
 export function createElectionFilter({ election, since, until, all }: ElectionSelection, zone: Zone): ElectionFilter {
   if (election === undefined && !since && !until) return all ? () => true : null;
   return ({ number, start, end }) => {

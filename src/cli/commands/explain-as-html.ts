@@ -10,7 +10,7 @@ import { createPagePrinter } from "../terminal/trace-printer.ts";
 
 type Tools = Parameters<typeof explain>[2];
 
-/** A line width large enough that the explanation is never wrapped. In the HTML page, the browser wraps it. */
+/** A line width so large that text is never wrapped, which leaves wrapping to the browser. */
 const unlimitedWidth = 10_000;
 
 /**

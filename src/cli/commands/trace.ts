@@ -70,8 +70,7 @@ async function run(
   const { io } = context;
   if (args.length === 0 && !io.stdinIsPiped) throw new InputError([{ fault: ["noLogs"] }]);
   const isFormatExplicit = command.getOptionValueSource("format") !== "default";
-  // On a terminal, the default format is the election table. Logs from standard input are an exception, because they
-  // may never end.
+  // Default to the election table on a terminal, except for piped logs, which may never end.
   const showsTable =
     !isFormatExplicit && io.stdout.isTTY && isStdout(options.output) && args.length > 0 && !args.includes("-");
   const format = showsTable ? "table" : options.format;
@@ -194,8 +193,8 @@ async function printElectionList(job: PrintJob, { io, language }: CommandContext
     output.flush();
   });
   const isNone = tally.elections.length === 0;
-  // Print the election list unless its rows were already streamed. An empty text list gets no headings, because scripts
-  // may count the lines.
+  // Print the election list unless it was already streamed. Print nothing for an empty text list, because scripts may
+  // count lines.
   if (printed === 0 && (format || !isNone)) output.write(formatElections(tally, language, format, width));
   notices.end();
   if (isNone) notices.note(notices.messages.noElection);

@@ -17,8 +17,7 @@ export function serversOnHost(host: string, facts: Facts): number[] {
   const listed = serversListedOnHost(host, facts);
   if (listed.length > 0 || host === "") return listed;
   const named = sidFromName(host, false);
-  // True if the number in the host name is probably a server id. It must be small: zk3 is server 3, but node102 is not
-  // server 102.
+  // True if the number in the host name is small enough to be a server id, as in zk3 but not node102.
   const isLikely = named !== undefined && named <= maxSidInName && configs.every(({ servers }) => servers.size === 0);
   return named !== undefined && (isLikely || members.has(named)) ? [named] : [];
 }
@@ -40,8 +39,8 @@ function isAt({ endpoints }: ConfigServer, host: string): boolean {
 }
 
 /**
- * Finds non-default election ports in the logs' connection errors, for use when no configuration lists the ports. An
- * empty `sids` means all servers.
+ * Returns the non-default election ports that the logs' connection errors show for these servers (all, if `sids` is
+ * empty).
  */
 function portsFromFailedConnections(sids: readonly number[], { logs }: Facts): number[] {
   const called = logs.flatMap(({ unreachable }) =>
@@ -51,10 +50,7 @@ function portsFromFailedConnections(sids: readonly number[], { logs }: Facts): n
   return ports.includes(3888) ? [] : sortUnique(new Set(ports));
 }
 
-/**
- * Returns the quorum and election ports of these servers. Without a configuration, returns the election ports in the
- * logs, or else the defaults.
- */
+/** Returns the quorum and election ports of these servers, from the configuration, the logs or the defaults. */
 export function peerPorts(sids: readonly number[], facts: Facts): number[] {
   const { configs } = facts;
   const servers = configs.flatMap((config) => [...config.servers.values()]).filter(({ id }) => sids.includes(id));

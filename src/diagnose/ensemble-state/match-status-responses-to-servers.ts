@@ -43,7 +43,7 @@ function namingStyleOf({ host }: StatusResponse): (typeof namingStyles)[number] 
 /** Repeated status responses from one server, all with the same mode, such as "follower". */
 type Server = [StatusResponse, ...StatusResponse[]];
 
-/** Groups status responses by host and mode. Responses without a host are grouped only if they have the same port. */
+/** Groups status responses by server, judging by their host, mode and port. */
 function groupByServer(answers: readonly StatusResponse[]): Server[] {
   return groupBy(answers, ({ host, mode, port, evidence }) =>
     host === "" ? `${mode} ${port ?? evidence.line}` : `${normalizeHost(host)} ${mode}`,
@@ -86,9 +86,7 @@ export function mergeHostAliases(
       const [answer] = server;
       const twin = [...unmatched].find((one) => {
         if (one.mode !== answer.mode || !isSameEpoch(one, answer)) return false;
-        // If the host names do not show whether two status responses come from one server, guess. Assume one server if
-        // both say "leader", or if the user queried the ensemble twice (by name and by IP address, say) and got the
-        // same modes.
+        // If the host names do not show whether two status responses come from one server, guess from their modes.
         return isSame(one, answer) ?? (hasSameModes || answer.mode === "leader");
       });
       if (!twin) continue;
@@ -133,8 +131,8 @@ function isSameEpoch({ zxid }: StatusResponse, other: StatusResponse): boolean {
 }
 
 /**
- * With `leaderServes=no`, a healthy leader responds "not serving". Changes that response to "leader" if all other
- * voters respond "follower".
+ * Relabels a "not serving" response as "leader" if all other voters are followers, which happens with
+ * `leaderServes=no`.
  */
 export function identifyNonServingLeader(
   answers: readonly StatusResponse[],

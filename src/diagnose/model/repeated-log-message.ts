@@ -36,8 +36,8 @@ export function evidenceAt(file: string, at: number, text = ""): Evidence {
 }
 
 /**
- * Returns the text that the report quotes for a log entry. Only failure entries store their original text. For other
- * entries, the text is rebuilt as ZooKeeper 3.6 and later would log it.
+ * Returns the log text that the report quotes for an entry. If the original was not stored, rebuilds it in the wording
+ * of ZooKeeper 3.6.
  */
 function textOf(entry: Entry, sid: number): string {
   switch (entry.kind) {

@@ -10,10 +10,7 @@ export interface LogRecord {
   readonly file: string;
   /** The 1-based line number. */
   readonly line: number;
-  /**
-   * A number that identifies one server's lines in one log file. Most files contain one server's lines, but the output
-   * of docker compose mixes several servers.
-   */
+  /** A number that identifies one server's lines in a log file, because Docker Compose output mixes several servers. */
   readonly stream: number;
   /** The sid of the server that wrote the log line. */
   readonly sid: number;
@@ -163,8 +160,7 @@ export type Entry =
 /** Describes how to find one kind of message in a log and how to parse it. */
 export interface Pattern {
   /**
-   * Keywords for finding this log message quickly; it must contain one of them. Each needs at least 8 characters, and
-   * rare ones are faster.
+   * Keywords for finding this log message quickly. The message must contain one, and each needs at least 8 characters.
    */
   readonly words: readonly string[];
   /**

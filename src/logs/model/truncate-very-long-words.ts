@@ -1,14 +1,11 @@
-/**
- * Shortens extremely long words and runs of spaces in the input, because they make regular expressions very slow
- * (quadratic time). The rest of the line is kept, since the end of a long Java command or JSON object matters.
- */
+/** Shortens extremely long words and runs of spaces in the input, because they make regular expressions very slow. */
 
 /** Words and runs of spaces are shortened to this length, which still fits the longest Linux path. */
 export const maxRun = 4096;
 
 /**
- * The characters that form a word, a run of spaces, and a run of separators. Quotes, commas and semicolons are
- * separators, so JSON without spaces does not count as one long word.
+ * Regex character classes for words, spaces and separators. Separators keep compact JSON from counting as one long
+ * word.
  */
 const characterClasses = ['[^\\s",;]', "[^\\S\\r\\n]", '[",;]'];
 const longRun = new RegExp(characterClasses.map((one) => `(?<!${one})${one}{${maxRun + 1},}`).join("|"), "g");

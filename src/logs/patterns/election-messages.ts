@@ -11,10 +11,8 @@ import {
 } from "./vote-notifications.ts";
 
 /**
- * Search keywords for log messages that are just a state, such as LOOKING.
- *
- * Longer keywords are faster to find, so each includes the character before the state ("m" ends a colour code).
- * ":LOOKING" must end the line, because it also appears in the middle of every logged vote.
+ * Search keywords for log messages that are just a state, such as LOOKING. Each includes the character before the
+ * state, because longer keywords are faster to find ("m" ends a colour code).
  */
 const stateWords = ["LOOKING", "FOLLOWING", "LEADING", "OBSERVING"].flatMap((state) => [
   ...[" ", "m", "\t", "\n", '"', "=", "|", "]"].map((before) => `${before}${state}`),
@@ -57,10 +55,7 @@ export const electionPatterns: readonly Pattern[] = [
 
 const long = "(0x[0-9a-f]{1,16}|-?\\d{1,19})";
 
-/**
- * Matches "New election. My id = …" (FastLeaderElection.lookForLeader). Up to 3.5 there are two spaces before the id,
- * and 3.4.0 is worded differently.
- */
+/** Matches the log message "New election. My id = …" in its variants since 3.4.0 (FastLeaderElection.lookForLeader). */
 const newElectionMessage = new RegExp(`^New election\\. My id = {1,2}\\d{1,19}, [pP]roposed zxid ?= ?${long}$`);
 
 function parseNewElection(message: string): Entry | undefined {
@@ -104,10 +99,7 @@ function parsePhase(message: string): Entry | undefined {
   };
 }
 
-/**
- * Parses "Starting quorum peer" (QuorumPeerMain.runFromConfig). Since 3.5.5, the message includes the myid. The
- * QuorumPeer thread logs the same text at DEBUG level, and that copy is ignored.
- */
+/** Parses the log message "Starting quorum peer" (QuorumPeerMain.runFromConfig), ignoring its copy at DEBUG level. */
 function parseStart(message: string, thread: string): Entry | undefined {
   if (!/^Starting quorum peer(?:, myid=\d+)?$/.test(message)) return undefined;
   return /^QuorumPeer\b|\bQuorumPeer$/.test(thread) ? undefined : { kind: "start" };
@@ -129,8 +121,8 @@ function parseSync(message: string): Entry | undefined {
 }
 
 /**
- * Matches "Have quorum of supporters", which a new leader logs (Leader.startZkServer). Since 3.4.6, the message lists
- * the supporters' sids. During a reconfiguration, there is one list per configuration.
+ * Matches "Have quorum of supporters", which a new leader logs (Leader.startZkServer). Since 3.4.6, it lists their
+ * sids.
  */
 const quorumMessage = new RegExp(
   `^Have quorum of supporters(?:, sids: \\[([\\d\\s,[\\]]*)\\])?; starting up and setting last processed zxid: ${long}$`,
@@ -154,10 +146,7 @@ function parseLoaded(message: string): Entry | undefined {
   return { kind: "loaded", zxid: parseJavaLong(match[2]), ...(tookMs >= slowLoadMs && { tookMs }) };
 }
 
-/**
- * The messages that a server logs when it stops leading, following or observing. Up to 3.5, these messages are logged
- * as exceptions.
- */
+/** The messages that a server logs when it stops leading, following or observing. */
 const roleEndMessages: readonly { role: "FOLLOWING" | "OBSERVING" | "LEADING"; text: RegExp }[] = [
   { role: "FOLLOWING", text: /^(?:java\.lang\.Exception: )?shutdown Follower()$/ },
   { role: "OBSERVING", text: /^(?:java\.lang\.Exception: )?shutdown Observer()$/ },
@@ -184,7 +173,7 @@ function parseExit(message: string): Entry | undefined {
 /** Parses "Connection broken for id …" (QuorumCnxManager.RecvWorker.run). */
 function parseBroken(message: string): Entry | undefined {
   const match = /^Connection broken for id (\d{1,16}), my id = (\d+)(?:, error = ?)?$/.exec(message);
-  // Skip a connection between two servers with the same sid. The `own-id` pattern reports that as an error.
+  // Skip a connection between two servers with the same sid, which is reported separately as an error.
   const to = match && match[1] !== match[2] ? parseSid(match[1] as string) : undefined;
   return to === undefined ? undefined : { kind: "broken", to };
 }
@@ -216,10 +205,7 @@ function parseMember(message: string): Entry | undefined {
   return match && sid !== undefined ? { kind: "member", sid, value: match[2] as string } : undefined;
 }
 
-/**
- * Parses the minimum or maximum notification interval, which FastLeaderElection logs since 3.6. Since 3.8, the message
- * has spaces around "=" and ends in "ms".
- */
+/** Parses the minimum or maximum notification interval, which FastLeaderElection logs since 3.6. */
 function parseInterval(message: string): Entry | undefined {
   const match = /^zookeeper\.fastleader\.(min|max)NotificationInterval ?= ?(\d{1,10})(?: ms)?$/.exec(message);
   return match ? { kind: "interval", which: match[1] as "min" | "max", ms: Number(match[2]) } : undefined;

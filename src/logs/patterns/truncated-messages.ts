@@ -22,8 +22,8 @@ const quorum = defineFailure(
 );
 
 /**
- * Matches "LEADING - LEADER ELECTION TOOK" and its variants (Follower.followLeader, Leader.lead). In a log filtered
- * with `grep -i leader`, this line still shows the server's state.
+ * Matches "LEADING - LEADER ELECTION TOOK" and its variants, which show the server's state (Follower.followLeader,
+ * Leader.lead).
  */
 const elected = defineFailure(
   "in-office",

@@ -1,13 +1,10 @@
-/**
- * Repairs log lines that lost their first characters when they were copied. For example, "26-11-22 09:54:13" becomes
- * "2026-11-22 09:54:13". Without the repair, the line would get a wrong date.
- */
+/** Repairs log lines that lost the start of their date when they were copied: "26-11-22" becomes "2026-11-22". */
 import { mapLines } from "./apply-repair-to-each-line.ts";
 
 /** Matches a line that starts with a complete date, year first or year last, followed by a time. */
 const completeDate = /^(\W{0,3})((?:\d{4}([-/.])\d\d\3\d\d|\d\d([-/.])\d\d\4\d{4})[ T])\d\d:\d\d:\d\d/;
 const truncatedDate = /^([\d/.-]{0,9}[ T]|)\d\d:\d\d:\d\d/;
-/** A truncated date is completed from a later line. This is how many lines are searched for a complete date. */
+/** The maximum number of later log lines to search for the missing part of a truncated date. */
 const maxLinesToDate = 50;
 
 /** Finds lines that have lost the start of their date. Maps each such line's index to the missing characters. */

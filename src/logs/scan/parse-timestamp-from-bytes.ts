@@ -11,10 +11,7 @@ const maxTimestampOffset = 120;
 const colon = 58;
 const hyphen = 45;
 
-/**
- * Parses timestamps directly from bytes. Consecutive log lines usually share the same second, so everything before the
- * milliseconds is cached.
- */
+/** Parses log timestamps directly from bytes. It caches the last second, which consecutive lines usually share. */
 export class ByteTimestampParser {
   /** The bytes of the most recently parsed timestamp, without its milliseconds. */
   readonly #bytes = new DataView(new ArrayBuffer(secondLength));

@@ -16,7 +16,7 @@ export class MonotonicClock {
     this.#slackMs = slackMs;
   }
 
-  /** Adjusts the next log record's time, `ms`, so that it is never earlier than the previous record's time (`last`). */
+  /** Returns a log record's time in ms, adjusted so that it is never earlier than the previous record's. */
   next(ms: number): number {
     const steady = ms + this.setBackMs;
     if (steady < this.last - this.#slackMs) this.setBackMs += this.last - steady;

@@ -29,10 +29,7 @@ const padding = 13;
 /** The space between two sides of a network partition. */
 const sideGap = 22;
 
-/**
- * Computes the positions and size of the servers. Each side of a network partition gets its own ring of servers. The
- * servers are drawn as large as possible while leaving room for messages.
- */
+/** Computes the positions and size of the servers in the drawing, with one ring per side of a network partition. */
 export function layOutCluster(
   count: number,
   sides: readonly (readonly number[])[],
@@ -52,8 +49,7 @@ export function layOutCluster(
     const rings = areas.map((area, at) =>
       placeServers(groups[at]?.length ?? 0, area, radius, count > maxLinkedServers),
     );
-    // The minimum distance between neighbouring servers, as a multiple of the radius. It is larger for large circles,
-    // to leave room for messages.
+    // The minimum distance between neighbouring servers in the drawing, as a multiple of their radius.
     const spacing = count > maxLinkedServers ? 2.3 : radius > 36 ? 3.4 : 2.8;
     const fitsWidth = areas.every(({ width }) => width >= 2 * radius + 8);
     if (radius > 4 && !(fitsWidth && rings.every((ring) => hasRoom(ring, spacing * radius)))) continue;
@@ -65,10 +61,7 @@ export function layOutCluster(
   }
 }
 
-/**
- * Returns whether all points are at least `minDistance` apart. Only neighbouring points are compared, because they are
- * the closest pairs in a ring or a grid.
- */
+/** Returns whether all neighbouring points in a ring or a grid are at least `minDistance` apart. */
 function hasRoom(points: readonly Point[], minDistance: number): boolean {
   const below = points.find(({ x, y }) => x === points[0]?.x && y !== points[0].y);
   const pairs = points.map((point, at) => [point, points[(at + 1) % points.length]] as const);
@@ -78,8 +71,7 @@ function hasRoom(points: readonly Point[], minDistance: number): boolean {
 }
 
 function placeServers(count: number, area: Box, radius: number, isGrid: boolean): Point[] {
-  // Three servers in a tall area are drawn as a triangle that points sideways. Its direction depends on whether the
-  // area is the leftmost one.
+  // Three servers in a tall area form a sideways triangle, which is mirrored in the leftmost area.
   const isLeftmost = area.x <= area.width / 2;
   const turn = count === 3 && area.height > area.width ? (isLeftmost ? -Math.PI / 2 : -Math.PI / 6) : 0;
   const width = Math.max(0, area.width - 2 * (radius + padding));
@@ -148,10 +140,7 @@ export interface PlacedFlight {
 
 export const flightFontSize = 14;
 
-/**
- * The positions to try for a message's label, as fractions of the way from sender to receiver. A message that has not
- * arrived yet is placed nearer to its sender.
- */
+/** The positions to try for a message's label, as fractions of the way from sender to receiver. */
 const labelPositions = {
   sent: [0.25, 0.18, 0.33, 0.12, 0.42, 0.5, 0.6, 0.7],
   arrived: [0.66, 0.58, 0.5, 0.74, 0.42, 0.34, 0.26, 0.18],
@@ -211,10 +200,7 @@ function labelBox(text: string, { x, y }: Point): Box {
   return { x, y, height, width: Math.max(height, emWidth(text, true) * flightFontSize + (text.length > 1 ? 12 : 0)) };
 }
 
-/**
- * Returns the point at which a lost message stops. A message across a partition stops at the edge of the sender's side.
- * Any other message stops halfway.
- */
+/** Returns the point in the drawing at which a lost message stops: the edge of a network partition, or halfway. */
 function findLossPoint(start: Point, end: Point, { sides }: ClusterLayout): Point {
   const own = sides.find(({ x, width }) => Math.abs(start.x - x) <= width / 2);
   if (!own || Math.abs(end.x - own.x) <= own.width / 2) return along(start, end, 0.5);

@@ -35,10 +35,7 @@ interface Connection {
   hasCrashedPeer: boolean;
 }
 
-/**
- * The TCP proxies in front of each server's election port and quorum port. To simulate a network partition, they hold
- * back all traffic, even the closing of a connection, until the partition ends.
- */
+/** The TCP proxies between real servers. They simulate a network partition by holding back all traffic. */
 export class Proxies {
   readonly #ports: ReadonlyMap<number, Ports>;
   /** The proxies of the running servers, by sid. A server that is down has none, so connections to it are refused. */

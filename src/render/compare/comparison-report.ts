@@ -86,10 +86,7 @@ function leaderText({ leader, leading }: Row, { nobody }: Texts): string {
   return leading.length > 0 ? `(${serverCell(leading)})` : nobody;
 }
 
-/**
- * Builds the table of what an election costs under each protocol, such as the number of messages. Empty columns for
- * writes and watches are omitted.
- */
+/** Builds the table of what an election costs under each protocol, such as the number of messages. */
 function costTable(rows: readonly Row[], { compare }: ComparisonContext): Block {
   const { columns, nothing } = compare;
   const parts: readonly { readonly head: string; readonly of: (row: Row) => string; readonly isEmpty?: boolean }[] = [

@@ -1,7 +1,4 @@
-/**
- * Detects a table that seems to list only the running servers. Articles often omit crashed servers, although the quorum
- * size depends on them.
- */
+/** Detects a user's server table that seems to omit crashed servers, which would make the quorum size wrong. */
 import type { Cluster } from "../model/cluster.ts";
 import type { Description } from "../model/unvalidated-scenario.ts";
 
@@ -14,8 +11,8 @@ export interface MissingServers {
 }
 
 /**
- * Guesses whether a table omits servers. For example, sids 1, 2 and 4 suggest an ensemble of 5, because the size is
- * usually odd. A table that marks a server as the leader or as down is assumed to be complete.
+ * Guesses whether a user's table omits servers. For example, sids 1, 2 and 4 suggest an ensemble of 5, because the size
+ * is usually odd.
  */
 export function findMissingServers(
   { isTable }: Description,
@@ -28,6 +25,6 @@ export function findMissingServers(
   if (!isTable || leader !== null || !startsAllServers || sids.length < 2) return undefined;
   const [lowestSid = 0, highestSid = 0] = [sids[0], sids.at(-1)];
   const of = highestSid % 2 === 0 ? highestSid + 1 : highestSid;
-  // `of` is the guessed ensemble size. Trust it only if the user's table lists a majority of it and has no sid 0.
+  // Trust the guessed ensemble size only if the user's table lists a majority of its servers and has no sid 0.
   return lowestSid > 0 && of > sids.length && sids.length * 2 > of ? { sids, of } : undefined;
 }

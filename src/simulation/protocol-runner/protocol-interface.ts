@@ -59,26 +59,21 @@ export type Effect<M, E> =
       readonly redundant?: true;
     }
   /**
-   * Sets a named timer, replacing any running timer of that name. If `ms` is a range, the delay is chosen at random.
-   *
-   * A scenario step normally ends once nothing has changed for `quietMs`. If a timer with `awaited` is set before then,
-   * the step also waits for that timer to fire.
+   * Sets a named timer, replacing any running timer of that name. If `ms` is a range, the delay is random. With
+   * `awaited`, a timer set before the scenario step goes quiet must fire before the step ends.
    */
   | {
       readonly kind: "timer";
       readonly name: string;
       readonly ms: number | readonly [min: number, max: number];
       readonly awaited?: true;
-      /**
-       * Timers with the same `together` name and the same `ms` range share one random delay. This applies only to
-       * timers that are already running when the simulation starts.
-       */
+      /** A group name. Initial timers with the same name and delay range share one random delay. */
       readonly together?: string;
     }
   | { readonly kind: "cancel"; readonly name: string }
   /**
-   * Adds an event to the trace. The scenario step may end even while `redundant` events, such as failed retries, keep
-   * occurring.
+   * Adds an event to the trace. A `redundant` event, such as a failed retry, does not delay the end of the scenario
+   * step.
    */
   | { readonly kind: "event"; readonly event: E; readonly redundant?: true };
 
@@ -149,16 +144,14 @@ export interface Protocol<S, M extends Message, E extends UntimedEvent, O> {
   /** Returns how long the cluster must stay unchanged, in ms, before it counts as settled. */
   quietMs(ensemble: Ensemble<O>): number;
   /**
-   * Returns a lower bound for the number of messages and timeouts in one election among this many servers. Assume a
-   * healthy network, and servers that have just started or just lost their leader.
-   *
-   * Never overestimate: if the number exceeds `maxInputs`, the simulation refuses to start.
+   * Returns a lower bound for the number of messages and timeouts in one election on a healthy network. An overestimate
+   * can make the simulation refuse to start.
    */
   minElectionInputs?(servers: number): number;
   outcome(view: ClusterView<S>, ensemble: Ensemble<O>): Outcome;
   /**
    * Returns true if nothing more will change in this scenario step, so that the simulation can stop early. Returning
-   * false is always safe. The simulation asks only when no message in flight can change anything.
+   * false is always safe.
    *
    * @param latencyMs the maximum message delay; no messages are lost
    */

@@ -54,7 +54,7 @@ export class GapFinder {
     } else if (isResult(line)) {
       for (const { sid, state } of line.servers) this.#recordGapUnless(sid, this.#matchesState(sid, state), place);
       const count = "notifications" in line ? Number(line.notifications) : 0;
-      // Report missing `receive` events only if the trace has some. A trace with none omits them on purpose.
+      // Report missing `receive` events, unless the trace omits all of them on purpose.
       if (this.#isSimulation && this.#receiveCount > 0 && this.#receiveCount < count)
         this.#first ??= { votes: this.#receiveCount, of: count };
     } else if (line.type === "receive") {

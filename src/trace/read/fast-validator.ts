@@ -1,16 +1,14 @@
 /**
- * Validates the lines of long traces twice as fast as the valibot library, by collecting no error details.
- *
- * Each validator is a plain function built from a JSON Schema. Unusual or invalid lines still go to valibot.
+ * Validates trace lines twice as fast as the valibot library, by collecting no error details. Unusual or invalid lines
+ * still go to valibot.
  */
 import { type JsonSchema, toJsonSchema } from "@valibot/to-json-schema";
 import { zxidTransform } from "../format/common-field-schemas.ts";
 import type { LineSchema } from "../format/schema.ts";
 
 /**
- * A function that quickly validates a value from a trace, and returns it with its zxids as bigints. It may modify its
- * argument.
- * It returns undefined if the value is invalid or unusual. The slower valibot library must then check the value.
+ * Quickly validates a trace value and converts its zxids to bigints, possibly in place. Returns undefined if the slower
+ * valibot library must check the value.
  */
 export type FastValidator = (value: unknown) => unknown;
 
@@ -19,8 +17,7 @@ const deferToValibot: FastValidator = () => undefined;
 export function createFastValidator(schema: LineSchema): FastValidator {
   const json = toJsonSchema(schema, {
     target: "draft-2020-12",
-    // JSON Schema cannot say "convert to bigint", so tag zxid fields with `format: "zxid"`. Other conversions make
-    // `toJsonSchema` throw.
+    // Tag zxid fields with `format: "zxid"`, because JSON Schema cannot express a conversion to bigint.
     overrideAction: ({ valibotAction, jsonSchema }) =>
       valibotAction === zxidTransform ? { ...jsonSchema, format: "zxid" } : undefined,
   });
@@ -58,8 +55,7 @@ function buildValidator(schema: JsonSchema): FastValidator {
 }
 
 function anyOf(schemas: readonly JsonSchema[]): FastValidator {
-  // Use the slower valibot library for a union of several object or array types. A fast validator that fails on one
-  // type may modify the value before the next type is tried.
+  // Leave a union of object or array types to the valibot library, because a failed fast check may modify the value.
   if (schemas.filter(({ type }) => type === "object" || type === "array").length > 1) return deferToValibot;
   const checks = schemas.map(buildValidator);
   return (value) => {
@@ -128,10 +124,7 @@ function object({ properties = {}, required = [] }: JsonSchema): FastValidator {
   };
 }
 
-/**
- * Builds a fast validator for an object with arbitrary keys. An object with a key such as `__proto__` must be checked
- * by the valibot library instead.
- */
+/** Builds a fast validator for an object with arbitrary keys. */
 function record({ additionalProperties }: JsonSchema): FastValidator {
   const isAny = additionalProperties !== undefined && Object.keys(additionalProperties).length === 0;
   const unsafe = ["__proto__", "prototype", "constructor"];

@@ -61,8 +61,7 @@ function buildSynchronizedFact(
   const epochWrite = epochs.find(
     (other) => isCurrentEpochOf(other, leader) && other.sid === sid && eventIndex.lineOf(other) > line,
   );
-  // Find the event in which the learner starts serving. In real logs, only this event shows which truncated writes
-  // remain in the learner's memory.
+  // Find the event in which the learner starts serving, because it shows which truncated writes are still in memory.
   const broadcastEvent = phases.find(
     (other) =>
       other.sid === sid && other.phase === "broadcast" && eventIndex.lineOf(other) > line && other.detail.inTree,

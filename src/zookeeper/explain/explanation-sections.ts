@@ -128,7 +128,7 @@ function decisionFacts(section: Section, context: PartContext): Fact[] {
   });
 }
 
-/** Returns the state of the leader that a server chose. That leader may have crashed before it could lead. */
+/** Returns the state of the server that was chosen as leader, which may have crashed in the meantime. */
 function leaderState(event: DecideEvent, section: Section, { eventIndex, seen, elections }: PartContext): ServerState {
   const { leader, electionEpoch } = event;
   const decides = section.decisions.some(
@@ -163,7 +163,7 @@ function buildEpochAndCommitFacts(section: Section, { eventIndex, seen }: PartCo
       const { leader, epoch } = detail;
       if (epoch === undefined) return [];
       const sids = sidsOf(phases);
-      // Do not report a new epoch if the trace shows that followers only joined a leader that was already serving.
+      // Report no new epoch if followers only joined a leader that was already serving.
       if (!sids.includes(leader) && seen.has(leader)) return [];
       return [
         { kind: "established", sid: leader, t, epoch, sids, events: phases.map((phase) => eventIndex.lineOf(phase)) },
@@ -177,10 +177,7 @@ function buildEpochAndCommitFacts(section: Section, { eventIndex, seen }: PartCo
   return [...established, ...committed];
 }
 
-/**
- * Explains why some servers still have no leader when a scenario step or election ends. Reports the support for each
- * vote, and whether enough servers are up.
- */
+/** Collects the facts that explain a missing quorum: the support for each vote, and whether enough servers are up. */
 function buildNoQuorumFacts(
   { proposals, end, states }: Section,
   endLine: number,

@@ -4,8 +4,8 @@ import type { ElectionListener } from "./find-elections-in-logs.ts";
 import type { Divergence } from "./server/mismatch-between-log-and-algorithm.ts";
 
 /**
- * Counts the notifications, votes and decisions in real logs, and collects mismatches with the election algorithm.
- * Covers only the elections that the user selected.
+ * Counts the notifications, votes and decisions in real logs, and collects those that contradict the election
+ * algorithm.
  */
 export class ReplayCounters implements ElectionListener {
   /** Summaries of the logged elections that the user selected. */
@@ -22,7 +22,7 @@ export class ReplayCounters implements ElectionListener {
   unknown = 0;
   readonly #wanted: (election: ElectionSummary) => boolean;
   readonly #onElection: (election: ElectionSummary) => void;
-  /** True once new log lines are being read as servers write them. Each election is then reported as it ends. */
+  /** True once the logs are being read live, as the servers write them. */
   #isLive = false;
   #lastReported = 0;
   /** The servers whose latest choice of leader cannot be verified from their logs. These choices are not counted. */

@@ -15,10 +15,8 @@ export function winnerLabel(server: number): number {
 const [disagreement, twoLeaders, staleLeader] = propertyNames.map(violationLabel) as [number, number, number];
 
 /**
- * Creates the function that labels each state explored by `zk-elect check`. The label has bit flags for the LEADING
- * servers and the violated safety properties. A leader from an earlier election is ignored.
- *
- * The function does not use the election's own code, so that a bug there cannot hide a violation.
+ * Creates a function that labels a state explored by `zk-elect check` with its leaders and safety violations, as bit
+ * flags. It does not reuse the election logic, so a bug there cannot hide a violation.
  */
 export function createLabeller(
   { servers, absent, isQuorum }: ElectionStart,
@@ -31,8 +29,8 @@ export function createLabeller(
     }));
     return isQuorum([...running, ...absent].filter(({ data }) => !isNewer(data, leader)).map(({ sid }) => sid));
   };
-  // Collect every server's initial data, to find the servers that can never be elected with outdated data (the
-  // `best-vote` property). No server gets newer data during an election.
+  // Collect every server's initial data. No server gets newer data during an election, so part of the check can be done
+  // once.
   const atStart = [...servers.map(({ state, data }) => ({ sid: state.self.sid, data })), ...absent];
   const alwaysPasses = servers.map(({ dataOnDisk }) =>
     isQuorum(atStart.filter(({ data }) => !isNewer(data, dataOnDisk)).map(({ sid }) => sid)),

@@ -14,10 +14,7 @@ interface Entry {
 
 type Holders = (range: ZxidRange) => number[];
 
-/**
- * Tracks whether transactions are committed or lost. Transactions that were proposed together are stored as one batch.
- * A batch is split if only part of it changes.
- */
+/** Tracks whether transactions are committed or lost, in batches that were proposed together. */
 export class Batches {
   readonly #entries: Entry[] = [];
   /** The batches of transactions that are neither committed nor lost yet. This set stays small even in a long trace. */
@@ -37,8 +34,8 @@ export class Batches {
   /**
    * Returns all batches of transactions in zxid order.
    *
-   * @param logged returns the servers that have a zxid range in their log
-   * @param inTree returns the servers that have a zxid range only in their data tree
+   * @param logged finds the servers that have a batch in their transaction log
+   * @param inTree finds the servers that have a batch only in memory
    */
   all(logged: Holders, inTree: Holders): Batch[] {
     return this.#entries.map((entry) => batchOf(entry, logged, inTree));
@@ -80,8 +77,8 @@ export class Batches {
   }
 
   /**
-   * Called when a new leader starts serving. Commits the uncommitted transactions that the leader has. Those that it
-   * lacks are lost, if they are from an earlier epoch.
+   * Resolves uncommitted transactions when a new leader starts serving: commits those that it has, and marks the others
+   * from earlier epochs as lost.
    */
   settle(event: PhaseEvent, epoch: number, has: (range: ZxidRange) => boolean): void {
     for (const entry of this.#open) {
@@ -91,10 +88,7 @@ export class Batches {
     this.#undo(event, epoch, has);
   }
 
-  /**
-   * Marks committed transactions as lost if the new leader lacks them. Searches from newest to oldest, and stops at the
-   * first one that the leader has.
-   */
+  /** Marks committed transactions as lost if the new leader lacks them. */
   #undo(event: PhaseEvent, epoch: number, has: (range: ZxidRange) => boolean): void {
     for (let at = this.#entries.length - 1; at >= 0; at--) {
       const entry = this.#entries[at];

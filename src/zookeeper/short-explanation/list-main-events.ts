@@ -33,10 +33,7 @@ const detailKinds: ReadonlySet<StepStatement["kind"]> = new Set([
   "outage",
 ] as const);
 
-/**
- * Removes repeated items from the "What happened" list if a scenario step loops. Example: a server keeps joining and
- * leaving a leader.
- */
+/** Removes repeated items from the "What happened" list, as when a server keeps joining and leaving a leader. */
 function dropRepetitions(statements: readonly StepStatement[]): StepStatement[] {
   const isLoop = (one: StepStatement) =>
     one.kind === "repeats" || (one.kind === "looking" && one.reason === "leader-behind");

@@ -11,23 +11,15 @@ export interface UnknownStretch {
    * - "gap": one of its state changes is missing.
    */
   readonly reason: "no-events" | "before-log" | "gap";
-  /** The start of the period with unknown server state: the moment just before the trace event with this index. */
+  /** The index of the trace event that starts the period. The server's state is unknown from just before that event. */
   readonly from: number;
-  /**
-   * The inclusive end of the period with unknown server state: the moment just before the trace event with this index.
-   */
+  /** The index of the trace event that ends the period. The server's state is unknown until just before that event. */
   readonly to: number;
-  /**
-   * The number of the trace line that shows the server's state again, as a one-element list. Empty if the state stays
-   * unknown.
-   */
+  /** The number of the trace line at which the server's state becomes known again. Empty if it never does. */
   readonly events: readonly number[];
 }
 
-/**
- * Finds the periods in which real logs do not show a server's state. The trace cannot mark them, because its format has
- * no "unknown" state.
- */
+/** Finds the periods in which real logs do not show a server's state. */
 export function findUnknownStretches(view: ZooKeeperView): UnknownStretch[] {
   const { header, events } = view.trace;
   if (header.source !== "log") return [];
@@ -43,8 +35,7 @@ export function findUnknownStretches(view: ZooKeeperView): UnknownStretch[] {
       if (before === undefined && wasAlreadyRunning(event)) {
         stretches.push({ ...end, reason: "before-log", from: 0 });
       } else if (before !== undefined && before !== event.from) {
-        // Add 2 to the index of the server's last event, because its state is still known at the moment just after that
-        // event (index + 1).
+        // The server's state is still known just after its last event (+1), so the gap begins one index later (+2).
         const from = (lastSeen.get(sid) ?? 0) + 2;
         if (from <= index) stretches.push({ ...end, reason: "gap", from });
       }

@@ -57,7 +57,7 @@ export type ZabEffect =
       readonly was: number;
       readonly heard?: readonly { readonly sid: number; readonly epoch: number }[];
     }
-  /** The server has reached a point where a scenario can crash it. `history` is the data that it has at that point. */
+  /** The server has reached a synchronization milestone, at which a scenario can crash it. */
   | { readonly kind: "reached"; readonly moment: SyncMilestone; readonly history: History }
   /** A quorum has accepted the leader's epoch, so the leader starts synchronizing. */
   | { readonly kind: "synchronizes"; readonly epoch: number }

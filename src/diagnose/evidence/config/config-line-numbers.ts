@@ -9,23 +9,18 @@ export interface NamedText {
 }
 
 /**
- * The text of a configuration file, and optionally of a Docker Compose override file. The two are numbered as one text:
- * after a main file of 20 lines, the override file starts at line 21.
+ * The text of a configuration file followed by an optional Docker Compose override file, with continuous line numbers.
  */
 export class SourceText {
   readonly #parts: readonly { readonly file: string; readonly lines: readonly string[] }[];
 
   constructor(main: NamedText, override?: NamedText) {
-    // Each file's text is masked before it is split into lines, because a secret's key and value can be on different
-    // lines.
+    // Mask secrets in whole files, because a secret's key and value can be on different lines.
     const texts = override ? [main, override] : [main];
     this.#parts = texts.map(({ file, text }) => ({ file, lines: splitLines(maskSecrets(text)) }));
   }
 
-  /**
-   * Finds a line in the main file or the override file. Returns the file, the line number in that file, and the line's
-   * text with secrets masked.
-   */
+  /** Returns the file, line number and text of a configuration line, with secrets masked. */
   locate(line: number): { readonly file: string; readonly line: number; readonly text: string } {
     const [main, override] = this.#parts;
     const mainLength = main?.lines.length ?? 0;

@@ -12,10 +12,7 @@ export interface Firewall {
   readonly isOn: boolean;
   /** Whether the firewall was switched off at some point. It may have blocked connections until then. */
   readonly wasStopped: boolean;
-  /**
-   * Set if the firewall is only guessed to have been on, from a command that stops it, such as `systemctl stop
-   * firewalld`.
-   */
+  /** Set if the only sign that the firewall was on is a command that stops it, such as `systemctl stop firewalld`. */
   readonly isGuessed?: true;
   /**
    * Returns true if the firewall lets other hosts connect to the port, and false if it blocks them. Returns undefined
@@ -60,15 +57,11 @@ export function readFirewalls(document: Document): Firewall[] {
   return keepLatest(found);
 }
 
-/**
- * Keeps only the latest status of each firewall on each host. Exception: a status that only says "running" does not
- * replace an earlier list of rules.
- */
+/** Keeps only the latest informative status of each firewall on each host. */
 function keepLatest(found: readonly Firewall[]): Firewall[] {
   return found.filter((one, at) => {
     const later = found.slice(at + 1).filter(({ host, by }) => host === one.host && by === one.by);
-    // Drop a firewall's "stopped" status if the input also shows it running. The running firewall may have caused the
-    // fault.
+    // Drop a firewall's "stopped" status if the input also shows it running, because it may have caused the fault.
     if (!one.isOn && one.wasStopped && found.some(({ host, isOn }) => host === one.host && isOn)) return false;
     return !later.some(({ isOn, wasStopped, isPortOpen: laterIsPortOpen }) =>
       isOn ? laterIsPortOpen !== unknown || one.isPortOpen === unknown : !wasStopped,

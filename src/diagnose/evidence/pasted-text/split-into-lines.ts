@@ -7,8 +7,8 @@ import { evidenceAt } from "../../model/repeated-log-message.ts";
 import { type CommandTarget, commandTarget } from "./host-name-in-shell-command.ts";
 
 /**
- * A text that a user pasted, such as a terminal session. It knows which host and file each line comes from, and
- * computes this on first use. Line indexes start at 0.
+ * Text that a user pasted, such as a terminal session, with the host and file that each line comes from. Line indexes
+ * start at 0.
  */
 export class Document {
   readonly file: string;
@@ -48,10 +48,7 @@ export class Document {
     return evidenceAt(this.file, index, quoted);
   }
 
-  /**
-   * Returns the host named on the line at `index`, in a prompt, a heading or a command such as `ssh`. Earlier lines are
-   * not considered.
-   */
+  /** Returns the host that one pasted line names, in a shell prompt, a heading or a command such as `ssh`. */
   targetAt(index: number): CommandTarget | undefined {
     this.#targets ??= this.lines.map(commandTarget);
     return this.#targets[index];
@@ -108,7 +105,7 @@ const serverFileName =
 /** Matches the start or end of a code block in Markdown, Jira or HTML. */
 export const codeFencePattern = /^\s*(?:```|~~~|\{(?:code|noformat)\b|<\/?pre\b)/;
 
-/** Matches a `key=value` line. It is never a heading, even if its value names a file or a host. */
+/** Matches a configuration line of the form `key=value`. */
 const setting = /[\w\]] ?= ?\S/;
 
 /** Returns the file and the host that each line belongs to. */
@@ -155,10 +152,7 @@ function parseShownHost(line: string): CommandTarget | undefined {
 
 /** Strings that occur in ZooKeeper's log lines and in Java stack frames. */
 const logLineMarkers = [" - INFO  [", " - WARN  [", " - DEBUG [", " - TRACE [", "\tat "];
-/**
- * Matches a log line that starts a multi-line list of servers. If this line were removed, the `server.N` lines below it
- * would look like a zoo.cfg.
- */
+/** Matches a log line that starts a multi-line list of `server.N` entries, which could be mistaken for a zoo.cfg. */
 const memberList = /\bserver\.\d+=/;
 
 /** Replaces ZooKeeper's log lines with empty lines. This speeds up the search for command output in a long log. */

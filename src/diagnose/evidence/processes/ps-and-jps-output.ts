@@ -16,18 +16,13 @@ export interface HostProcesses {
   readonly evidence: Evidence;
 }
 
-/**
- * Matches a line of `jps` output, such as `2311 QuorumPeerMain`. Also accepts the longer output of `-l`, `-m` and `-v`.
- */
+/** Matches a line of `jps` output, such as `2311 QuorumPeerMain`. */
 const jpsRow = /^\s*(?:[\w.-]+: +)?\d{1,7} (?:-- |(?:[a-z][\w$]*\.)*([A-Z][\w$]*|jar)?(?: |$))/;
 /** Matches the main classes of a ZooKeeper server, including HBase's HQuorumPeer and an embedded server. */
 const serverClass = /QuorumPeer(?:Main)?$|ZooKeeperServerMain|ZooKeeperServerEmbedded/;
 const jpsCommand = /(?:^|[#$>/;&] *|\b)jps(?: +-[lmvV]+)*\s*"?'?\s*$/;
 
-/**
- * Patterns for a running ZooKeeper container in the output of `docker ps` and `docker compose ps`. See
- * processes-killed-by-system.ts for stopped containers.
- */
+/** Patterns for a running ZooKeeper container in the output of `docker ps` and `docker compose ps`. */
 const containerRows: readonly RegExp[] = [
   /^[\da-f]{4,64}\s.*zookeeper.*\bUp (?:\d|About|Less).*?(\S+)\s*$/i,
   /^([\w.-]+)\s+\S*zookeeper\S*\s.*\bUp (?:\d|About|Less)/i,
@@ -72,8 +67,7 @@ export function readHostProcesses(document: Document): HostProcesses[] {
   const endListing = () => {
     const own = rows.find(({ name }) => serverClass.test(name));
     const last = rows.at(-1);
-    // Only a complete process list proves that no server is running. It is complete if it includes `jps` itself and
-    // names every process.
+    // True if the `jps` output is complete: it includes `jps` itself and names every process.
     const isWhole = rows.some(({ name }) => name === "Jps") && rows.every(({ name }) => name !== "");
     if (own) found.set(host, { host, isRunning: true, evidence: own.evidence });
     else if (last && isWhole) found.set(host, { host, isRunning: false, evidence: last.evidence });

@@ -1,7 +1,4 @@
-/**
- * Reads how systemd and Supervisor start a server. By default, both treat the server as stopped once its start command
- * exits.
- */
+/** Reads how systemd and Supervisor are configured to start a server. */
 
 import type { Evidence } from "../../model/finding.ts";
 import type { Document } from "../pasted-text/split-into-lines.ts";

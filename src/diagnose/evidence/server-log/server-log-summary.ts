@@ -38,16 +38,10 @@ interface PeerContact {
   readonly isLooking: boolean;
 }
 
-/**
- * A "Notification" line can show a server's new state before the server logs "FOLLOWING" or "LEADING". This is the
- * longest normal delay between the two lines, in ms.
- */
+/** The longest normal delay, in ms, between a server's state change and its log line, such as "FOLLOWING". */
 const stateLineDelayMs = 1000;
 
-/**
- * A LOOKING server logs at least one line per notification timeout. A silence that exceeds the timeout by this many ms
- * means that log lines are missing.
- */
+/** Log lines are assumed missing if a LOOKING server logs nothing for this many ms beyond its notification timeout. */
 const maxExtraSilenceMs = 20_000;
 
 /** An election counts as long once the notification timeout, which keeps doubling, reaches this many ms. */
@@ -114,15 +108,9 @@ export class ServerLog {
   votedEpoch: number | undefined;
   /** The longest finished period in which the server was LOOKING. */
   longestLooking: LookingPeriod | undefined;
-  /**
-   * The leader that a peer named in its vote while this server was LOOKING. Only peers that already lead or follow
-   * count.
-   */
+  /** The existing leader that a peer reported to this server while this server was LOOKING. */
   reportedLeader: number | undefined;
-  /**
-   * The peers that already had a leader during this server's last election. Maps each peer's id to its leader and
-   * round.
-   */
+  /** The leader and round of each peer that already had a leader during this server's last election, by peer id. */
   peersWithLeader: LookingPeriod["peersWithLeader"] = new Map();
   /** When the server last established a client session, in ms since 1970. */
   lastSessionMs = Number.NEGATIVE_INFINITY;
@@ -130,7 +118,7 @@ export class ServerLog {
   /** Maps each server id, including this server's own, to its election address (`host:port`). */
   readonly hosts = new Map<number, string>();
   readonly unreachable = new Map<number, FailedConnections>();
-  /** When the server last received a vote whose sender is cut off in the log, in ms since 1970. */
+  /** The time of the last received vote whose log line is too truncated to show the sender, in ms since 1970. */
   lastUnknownSenderMs = Number.NEGATIVE_INFINITY;
   /** The address of the last failed connection attempt to each peer. */
   readonly lastFailedAddresses = new Map<number, { readonly address: string; readonly evidence: Evidence }>();
@@ -145,12 +133,9 @@ export class ServerLog {
   readonly lines = new Set<string>();
   readonly #peers = new Set<number>();
   readonly #contactedPeers = new ContactedPeerTracker();
-  /**
-   * For each peer, the election connections that this server deliberately closed before its log first shows a state,
-   * such as LOOKING.
-   */
+  /** The election connections that this server closed on purpose before it logged its first state, by peer. */
   readonly #dropped = new Map<number, Occurrence>();
-  /** A new state of the server that so far appears only in "Notification" lines. `ms` is when it first appeared. */
+  /** The server's new state as inferred from "Notification" log lines, and when it first appeared. */
   #inferredState: { readonly state: PeerState; readonly ms: number } | undefined;
   /** Whether the log has lines that contain only a state, such as "LOOKING". */
   #hasStateLines = false;
@@ -194,8 +179,7 @@ export class ServerLog {
     this.hasInfoLines = tailSummary.hasInfoLines || this.logsState;
     this.lastErrors = tailSummary.lastErrors;
     this.errors = tailSummary.errors;
-    // The log ends before the server logs its new state, such as "FOLLOWING". Take the state from the last
-    // "Notification" lines.
+    // The log ends before a line such as "FOLLOWING", so use the state inferred from its "Notification" lines.
     if (this.#inferredState && this.#inferredState.state !== "LOOKING") this.#stopLooking(this.#inferredState.state);
     const said = [this.start?.ms, this.looking?.since.ms, this.leaderFoundMs];
     if (this.state && said.every((at) => lastStartMs > (at ?? Number.NEGATIVE_INFINITY)))
@@ -203,10 +187,7 @@ export class ServerLog {
     this.isGrepOutput = isGrepOutput && !isRotated;
   }
 
-  /**
-   * Marks a log that was filtered with grep as incomplete, because grep may have removed the end of an election. Does
-   * nothing if a long election or a failed connection shows that the server really is stuck.
-   */
+  /** Assumes that a log filtered with grep has gaps, unless it shows that the server really is stuck in an election. */
   markAsFiltered(): void {
     const { longestWaitMs = longWaitMs } = this.looking ?? {};
     this.hasGaps ||= longestWaitMs < longWaitMs && this.unreachable.size === 0;
@@ -254,10 +235,7 @@ export class ServerLog {
     return this.looking ? this.#contactedPeers.findUncontacted(this.#peers, lookingDurationMs(this.looking)) : [];
   }
 
-  /**
-   * Returns whether this server would log a broken connection if the peer `sid` stopped. That needs an election
-   * connection between the two since the last reconfiguration.
-   */
+  /** Returns whether this server has an election connection to peer `sid`, and so would log that peer's exit. */
   wouldNoticeExit(sid: number): boolean {
     return this.#contactedPeers.isConnectedTo(sid);
   }
@@ -268,10 +246,7 @@ export class ServerLog {
     if (this.lines.size < maxLines) this.lines.add(`${at} ${text}`);
   }
 
-  /**
-   * Reads the server's own state from "Notification" lines. If the state changes and no line such as "FOLLOWING"
-   * confirms it soon, the log is marked as incomplete.
-   */
+  /** Infers the server's state from its "Notification" log lines, in case a line such as "FOLLOWING" is missing. */
   #inferState({ entry, ms }: LogRecord, evidence: Evidence): void {
     const inferred = this.#inferredState;
     if (inferred && ms - inferred.ms > stateLineDelayMs) {
@@ -294,8 +269,7 @@ export class ServerLog {
       this.hasGaps = true;
     if ((entry.kind === "notification" || entry.kind === "state") && this.looking?.firstVoteMs.size) {
       const { until, longestWaitMs, timeouts } = this.looking;
-      // Estimate how long the LOOKING server now waits for votes: twice its last wait or, if that is unknown, the
-      // maximum notification timeout.
+      // Estimate the server's current notification timeout, which doubles each time it expires.
       const waitMs = timeouts || this.hasElectionStart ? 2 * longestWaitMs : defaultTiming.maxNotificationInterval;
       if (ms - until > waitMs + maxExtraSilenceMs) this.hasGaps = true;
     }
@@ -316,8 +290,7 @@ export class ServerLog {
         this.#stopLooking(undefined);
         break;
       case "look":
-        // Only the "New election" log line has a zxid. Skip the plain "LOOKING" line, which is handled as a state
-        // change.
+        // Skip the plain "LOOKING" log line, which has no zxid and is handled as a state change.
         if (entry.zxid === null) break;
         this.hasElectionStart = true;
         // Forget earlier connection failures if the log has gaps, because the peers may have reconnected during a gap.
@@ -325,8 +298,7 @@ export class ServerLog {
         this.#startLooking(evidence);
         break;
       case "timeout":
-        // The notification timeout starts at its minimum and then doubles. So the minimum shows that the log includes
-        // the start of the election.
+        // The log includes the start of the election if the notification timeout has not doubled yet.
         this.hasElectionStart ||= expiredTimeoutMs(entry.next) <= defaultTiming.minNotificationInterval;
         // Only a LOOKING server logs a notification timeout, so the server has been LOOKING since that timeout began.
         if (!this.looking) this.#startLooking({ ...evidence, ms: (evidence.ms ?? 0) - expiredTimeoutMs(entry.next) });
@@ -343,8 +315,7 @@ export class ServerLog {
       case "left":
         this.state = undefined;
         this.observes = entry.role === "OBSERVING";
-        // Forget the unreachable peers, because the server had a working leader until now. A log at level WARN never
-        // shows that a connection has recovered.
+        // Assume that failed connections have recovered, because a log at level WARN never shows that.
         if (!this.logsState) this.unreachable.clear();
         break;
       case "exit":
@@ -362,8 +333,7 @@ export class ServerLog {
   }
 
   #startLooking(evidence: Evidence): void {
-    // True if the log has shown no state before this LOOKING. Connections that broke earlier are then counted as part
-    // of this election.
+    // True if LOOKING is the first known state of this server.
     const isFirst = this.state === undefined;
     const before = isFirst ? [...this.broken] : [];
     this.state = "LOOKING";
@@ -422,8 +392,8 @@ export class ServerLog {
         break;
       case "broken":
         if (entry.to === this.sid || (this.broken.size >= maxPeers && !this.broken.has(entry.to))) break;
-        // Count a peer with a lower id as an ensemble member, because this server opened the connection to it. A higher
-        // id proves nothing: any program can connect and claim one (QuorumCnxManager.handleConnection).
+        // Trust only a lower peer id, because any program can connect and claim a higher one
+        // (QuorumCnxManager.handleConnection).
         if (entry.to >= 0 && entry.to < this.sid) this.#registerPeer(entry.to);
         // "Socket closed" is not a failure. The server closed the connection itself, to reconnect or to reconfigure.
         if (/Socket (?:is )?closed/.test(cause)) break;
@@ -442,8 +412,8 @@ export class ServerLog {
           this.broken.clear();
         }
         if (entry.signature === "in-office" && entry.args["state"] !== this.state) {
-          // The log reports a finished election ("LEADER ELECTION TOOK") without the matching state change, so some
-          // lines must be missing.
+          // Lines are missing from the log, because it shows an election ending ("LEADER ELECTION TOOK") but no state
+          // change.
           this.hasGaps = true;
           this.#stopLooking(entry.args["state"] as PeerState);
         }
@@ -481,10 +451,7 @@ export class ServerLog {
     if (!this.looking) this.state ??= "LEADING";
   }
 
-  /**
-   * Returns whether `sid` belongs to another server, and adds it to the known peers. Returns false for a new id once
-   * `maxPeers` is reached.
-   */
+  /** Adds `sid` to the known peers. Returns false if it is this server's own id or there are too many peers. */
   #registerPeer(sid: number): boolean {
     if (sid === this.sid || (this.#peers.size >= maxPeers && !this.#peers.has(sid))) return false;
     this.#peers.add(sid);
@@ -528,8 +495,7 @@ export class ServerLog {
 }
 
 /**
- * Returns the notification timeout that just expired, in ms. ZooKeeper logs only the next timeout, which is twice as
- * long unless it has reached the maximum.
+ * Converts the next notification timeout, which ZooKeeper logs already doubled, to the one that just expired, in ms.
  */
 function expiredTimeoutMs(nextMs: number): number {
   return nextMs === defaultTiming.maxNotificationInterval ? nextMs : nextMs / 2;

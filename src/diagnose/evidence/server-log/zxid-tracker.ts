@@ -50,10 +50,7 @@ export class ZxidTracker {
   remnant: TruncationRemnant | undefined;
   /** The data that this server lost by synchronizing with a leader whose database was empty. */
   lostToEmptyLeader: OverwrittenData | undefined;
-  /**
-   * The data that this server lost by synchronizing with a leader from an older epoch. Such a loss is normal if the
-   * server's newer epoch never served clients.
-   */
+  /** The data that this server lost by synchronizing with a leader from an older epoch. */
   lostToOlderLeader: OverwrittenData | undefined;
   /** The last zxid that the server logged as its own. */
   lastZxid: LoggedZxid | undefined;
@@ -77,8 +74,8 @@ export class ZxidTracker {
         this.#isRestarted = true;
         break;
       case "loaded":
-        // After truncating its transaction log, the server reloads its data. A zxid above the truncation point means
-        // that a snapshot still has the deleted transactions.
+        // If the zxid is still above the point where the log was truncated, a snapshot has kept the deleted
+        // transactions.
         if (this.#truncatedTo && entry.zxid > this.#truncatedTo.zxid)
           this.#recordRemnant({ zxid: entry.zxid, evidence });
         this.#truncatedTo = undefined;
@@ -118,7 +115,7 @@ export class ZxidTracker {
       leaderZxid: { zxid: leaderVote.zxid, evidence },
       wasTruncated: mode === "TRUNC",
     };
-    // The server can lose only data from before this leader's epoch, because newer data came from the leader itself.
+    // True if the server's data is from before this leader's epoch. Only such data can be lost.
     const isOlder =
       epochOf(ownZxid.zxid) <= leaderVote.peerEpoch || (zxid !== null && epochOf(ownZxid.zxid) < epochOf(zxid));
     if (leaderVote.zxid === 0n && isOlder) this.lostToEmptyLeader ??= overwritten;
@@ -140,15 +137,12 @@ export class ZxidTracker {
       this.loss ??= { beforeRestart, afterRestart, isPermanent: false };
     this.lastZxid = afterRestart;
     this.#isRestarted = false;
-    // Remember the zxid, to detect data loss at the next restart. A zxid with counter 0 is skipped: it marks a new
-    // epoch, not a transaction (Leader.startZkServer).
+    // Remember the zxid to detect data loss at the next restart, unless it only marks a new epoch
+    // (Leader.startZkServer).
     if (!this.loss && counterOf(afterRestart.zxid) !== 0) this.#zxidBeforeRestart = afterRestart;
   }
 
-  /**
-   * Updates the recorded data loss when the server synchronizes with a leader. The loss is cleared if the leader has
-   * the data, and is otherwise permanent.
-   */
+  /** Updates this server's data loss when it synchronizes: cleared if the leader has the data, otherwise permanent. */
   #recordSync({ mode, zxid }: Extract<Entry, { kind: "sync" }>): void {
     const { loss } = this;
     if (!loss) {

@@ -21,10 +21,7 @@ export const saslRefusedRule: Rule<"sasl-refused"> = {
   servers: { involved: ({ sids, peer }) => (peer === null ? sids : [...sids, peer]) },
 };
 
-/**
- * Reports servers that reject a peer's SASL authentication. The peer's id is inferred, because the log shows only its
- * address.
- */
+/** Reports servers that reject a peer's SASL authentication. */
 function findSaslRefusals(facts: Facts): FindingOf<"sasl-refused">[] {
   const { tallies, logs, members } = facts;
   const refused = tallies.of("sasl-refused");
@@ -33,8 +30,7 @@ function findSaslRefusals(facts: Facts): FindingOf<"sasl-refused">[] {
   const hosts = [...new Set(addresses.map(ipOf))];
   const refusing = sidsOf(refused);
   const misconfigured = findMisconfiguredServer(facts);
-  // If one server both fails its own SASL logins and rejects those of its peers, the `sasl-failed` rule reports it
-  // instead.
+  // If the only rejecting server also fails its own SASL logins, the `sasl-failed` rule reports it instead.
   const failed = tallies.of("sasl-failed").filter((one) => isSaslError(one) && one.sid === misconfigured);
   if (failed.length > 1 && refusing.every((sid) => sid === misconfigured)) return [];
   // Find the server whose SASL login was rejected. It is probably still LOOKING, and has not rejected any peer itself.
@@ -53,8 +49,7 @@ function findSaslRefusals(facts: Facts): FindingOf<"sasl-refused">[] {
 }
 
 /**
- * Returns the server whose SASL settings are probably wrong. That is the server involved in every failed
- * authentication, or else the only LOOKING server.
+ * Returns the server whose SASL settings are probably wrong, such as the one involved in every failed authentication.
  */
 function findMisconfiguredServer({ tallies, logs }: Facts): number | undefined {
   const pairs = tallies

@@ -69,8 +69,7 @@ function findRejectedCertificates(facts: Facts): FindingOf<"tls">[] {
   // Also report certificates that have the wrong host name. The log message gives the host, but no server id.
   const unverified = facts.tallies.of("host-unverified").flatMap((tally): Refusal[] => {
     if (wrongHostName.some(({ loggedBy }) => loggedBy === tally.sid)) return [];
-    // Find this server's failed TLS handshakes with clients, so that they are not blamed on a peer. Since 3.9.4, a
-    // wrong host name in a certificate is logged the same way for both.
+    // Find this server's failed TLS handshakes with clients, because since 3.9.4 they are logged like those with peers.
     const clients = facts.logs.flatMap(({ stream, tls }) => (stream === tally.stream ? tls.clients : []));
     if (clients.some(({ exceptionText }) => classifyTlsError(exceptionText) === "name")) return [];
     const { sid, args, cause } = tally;
@@ -93,10 +92,7 @@ function findRejectedCertificates(facts: Facts): FindingOf<"tls">[] {
   return groupBy(known, ({ problem }) => problem).map((group) => toTlsFinding(group, facts));
 }
 
-/**
- * Returns whether a rejected TLS certificate is still a problem. If the log does not identify the peer, the problem
- * counts as fixed once every peer has sent a new vote.
- */
+/** Returns whether a TLS certificate rejection may still be a problem at the end of the server's log. */
 function isOngoing(
   { rejectedBy, certificateOwner, seen }: Refusal,
   { sid, heard }: ServerLog,
@@ -107,10 +103,7 @@ function isOngoing(
   return others.length === 0 || others.some((one) => (heard.get(one)?.last ?? 0) <= (seen.last.ms ?? 0));
 }
 
-/**
- * Adds the reason to each TLS certificate rejection that lacks one. Often one server logs whose certificate was
- * rejected, and the other server logs why.
- */
+/** Fills in missing reasons for TLS certificate rejections, because often only the other server logs the reason. */
 function addReasons(all: readonly Refusal[]): Refusal[] {
   const isReasonOf = (why: Refusal, one: Refusal) =>
     why.problem !== "refused" &&
@@ -162,8 +155,7 @@ function summarizeCertificate(group: readonly Refusal[]): Certificate {
 }
 
 function serversExcludedByCertificate({ of, by, ends }: Certificate): readonly number[] {
-  // If one server (`by`) rejects the unexpired certificates of several peers (`of`), blame that server. Otherwise blame
-  // the owners of the certificates.
+  // Blame the owners of the TLS certificates, unless one server rejects several unexpired ones.
   return by.length === 1 && of.length > 1 && ends === null ? by : of;
 }
 
@@ -173,16 +165,14 @@ function isCausedByCertificate(one: Finding, other: FindingOf<"tls">): boolean {
   const excluded = serversExcludedByCertificate(other.certificate);
   const areExcluded = (sids: readonly number[]) => sids.length > 0 && sids.every((sid) => excluded.includes(sid));
   if (one.kind === "unreachable") {
-    // Do not report "Connection refused" separately for a peer that has a TLS certificate problem. That peer may just
-    // not have started yet.
+    // Treat "Connection refused" as part of the peer's TLS certificate finding, instead of reporting it separately.
     if (one.cause === "refused") return areExcluded(one.peers);
     return one.cause === "other" && (areExcluded(one.sids) || areExcluded(one.peers));
   }
   if (one.kind === "tls")
     return !one.certificate && one.problem === "other" && (areExcluded(one.sids) || areExcluded(one.peers));
   if (one.kind === "cannot-follow") return one.cause === "tls" || (one.cause === "closed" && areExcluded(one.sids));
-  // If the owners of the rejected certificates (`of`) are unknown, a finding about the rejecting servers (`by`) counts
-  // as a symptom of the TLS problem.
+  // If it is unknown whose TLS certificate was rejected, treat findings about the rejecting servers as symptoms.
   const { of, by } = other.certificate;
   if (of.length === 0 && one.sids.length > 0 && one.sids.every((sid) => by.includes(sid))) return true;
   return areExcluded(one.sids) || ("peers" in one && areExcluded(one.peers));

@@ -38,8 +38,7 @@ function findUnreadIds(facts: Facts): FindingOf<"id-not-read">[] {
     const [bindFailure] = facts.tallies
       .of("cannot-listen")
       .filter(({ stream, cause }) => stream === log.stream && classifyBindError(cause) === "foreign");
-    // The myid file is probably right if it changed after startup, its id matches this host's `server.N` line, or the
-    // server tried to listen on another host's address.
+    // True if there is evidence that the myid file has the right id, and the running server has the wrong one.
     const isFileIdCorrect = isChangedAfterStart || isListed || bindFailure !== undefined;
     const how = isChangedAfterStart === false ? "elsewhere" : isFileIdCorrect ? "changed" : "unknown";
     const { isSeen, leader, following } = determineLeadership(facts);
@@ -51,10 +50,7 @@ function findUnreadIds(facts: Facts): FindingOf<"id-not-read">[] {
   });
 }
 
-/**
- * Returns the log of the server that a myid file belongs to, matched by host or folder. A single log and a single myid
- * file always match.
- */
+/** Returns the log of the server that a myid file belongs to, matched by host or folder. */
 function ownLogOf({ file, host = "" }: MyidFile, count: number, { logs, assumed }: Facts): ServerLog | undefined {
   const known = logs.filter(({ sid, first }) => !assumed.some((one) => one.file === first.file && one.sid === sid));
   const folder = /^(.+)[/\\](?:data[/\\])?myid$/.exec(file)?.[1];

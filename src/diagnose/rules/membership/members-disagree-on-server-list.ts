@@ -25,8 +25,8 @@ export const membersDisagreeRule: Rule<"members-disagree"> = {
 
 /** Returns one finding for each server id that other servers log as unknown. */
 function findUnknownMembers({ tallies, lists }: Facts): FindingOf<"members-disagree">[] {
-  // Collect the log messages that complain about an unknown server id, since the last membership change. Skip negative
-  // ids, because an observer's vote contains the placeholder Long.MIN_VALUE.
+  // Collect the log messages about an unknown server id since the last membership change. A negative id is only an
+  // observer's placeholder.
   const all = tallies
     .of(...Object.keys(unknownMemberMessages))
     .filter((tally) => unknownSidOf(tally) >= 0 && (tally.last.ms ?? 0) >= lists.changedMs);

@@ -16,8 +16,7 @@ export const reconfigRefusedRule: Rule<"reconfig-refused"> = {
   needs: ["server logs"],
   basis: "observed",
   check: findRefusedReconfigs,
-  // If `reconfig` failed for lack of a quorum, list this finding lower in the report, because another finding may show
-  // the cause.
+  // Rank a `reconfig` that lacked a quorum lower in the report, because another finding may show the cause.
   rank: ({ why }) => (why === "quorum" ? "server" : "host"),
 };
 

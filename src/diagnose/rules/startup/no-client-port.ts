@@ -27,10 +27,7 @@ export const noClientPortRule: Rule<"no-client-port"> = {
   ],
 };
 
-/**
- * Reports servers without a client port, according to their log or configuration. Since 3.5.5, the name of the
- * QuorumPeer thread shows the port.
- */
+/** Reports servers without a client port, according to their log or configuration. */
 function findMissingClientPorts({ logs, configs, tallies }: Facts): FindingOf<"no-client-port">[] {
   const isIn = (signature: string, stream: number) => tallies.of(signature).some((one) => one.stream === stream);
   const isPortlessStandalone = ({ stream, isStarting }: ServerLog) =>

@@ -65,10 +65,7 @@ function findStandaloneByStatus(facts: Facts): FindingOf<"stand-alone">[] {
 
 type StandAlone = FindingOf<"stand-alone">;
 
-/**
- * Reports servers whose log says that they run standalone. This is an error if the input shows that the user wanted an
- * ensemble.
- */
+/** Reports servers whose log says that they run standalone. */
 function findStandaloneByLogs(facts: Facts): FindingOf<"stand-alone">[] {
   const { tallies, myids, members, configs, logs, readConfigs } = facts;
   const standalone = tallies.of("stand-alone");
@@ -83,7 +80,7 @@ function findStandaloneByLogs(facts: Facts): FindingOf<"stand-alone">[] {
   const meant = isKnown || others.length > 0;
   const read = readConfigs.find(({ evidence }) => standalone.some(({ first }) => first.file === evidence.file));
   const given = configs.find(({ servers }) => servers.size > 1);
-  // The zoo.cfg in the input is assumed to be the standalone server's only if all logs are from standalone servers.
+  // True if all logs are from standalone servers, so the user's zoo.cfg is assumed to belong to one of them.
   const isOnlyServer = logs.every(({ stream }) => streams.has(stream));
   const unread = read && given && isOnlyServer ? { unread: explainUnreadConfig(given, read) } : {};
   const configsWithoutServers = configs.filter(
@@ -92,8 +89,7 @@ function findStandaloneByLogs(facts: Facts): FindingOf<"stand-alone">[] {
   const unseen = [read?.evidence ?? [], [...(given?.servers.values() ?? [])][0]?.evidence ?? []].flat();
   const lines = "unread" in unread ? unseen : configsWithoutServers.map(({ firstSetting }) => firstSetting);
   const seen = [...standalone, ...[...lines, ...(isKnown ? [] : others)].map(singleOccurrence)];
-  // A standalone server never logs its id. So an id in its log file probably comes from another process that shares the
-  // file.
+  // Checks whether a logged server id belongs to another process, since a standalone server never logs its id.
   const isIdOfOtherProcess = ({ sid, last }: FailureCount) =>
     logs.some((log) => log.sid === sid && log.logsState && (log.start?.ms ?? 0) <= (last.ms ?? 0));
   const named = sidsOf(standalone.filter((one) => !isIdOfOtherProcess(one))).filter(isKnownSid);
@@ -108,8 +104,7 @@ function findStandaloneByLogs(facts: Facts): FindingOf<"stand-alone">[] {
 }
 
 /**
- * Guesses the id of a standalone server: the only peer that refuses connections and has no log. A standalone server
- * opens no election port and never logs its id.
+ * Guesses the id of a standalone server, which never logs it: the only peer that refuses connections and has no log.
  */
 function findRefusingServer(logs: readonly ServerLog[]): number[] {
   const refused = logs.flatMap(({ unreachable }) =>

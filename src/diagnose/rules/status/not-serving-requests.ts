@@ -91,18 +91,12 @@ function findNonServingByStatus(facts: Facts): FindingOf<"not-serving">[] {
   );
 }
 
-/**
- * Returns whether the server is known to be running. `zkServer.sh status` cannot show that, because it prints the same
- * error for a stopped server and a leaderless one.
- */
+/** Returns whether the server is known to be running. An error from `zkServer.sh status` alone does not show that. */
 function isRunning({ evidence, host }: StatusResponse, facts: Facts): boolean {
   return !evidence.text.startsWith("Error contacting service") || (host !== "" && isRunningOnHost(host, facts));
 }
 
-/**
- * Returns whether a server that answers "not serving" may be a healthy leader. With `leaderServes=no`, a leader gives
- * that answer too.
- */
+/** Returns whether a "not serving" response may come from a healthy leader that has `leaderServes=no`. */
 function mayBeNonServingLeader(silent: readonly StatusResponse[], { answers, configs }: Facts): boolean {
   const isMute = configs.some(({ settings }) => settings.get("leaderServes")?.value === "no");
   const isOne = new Set(answers.map(({ host, sid }) => sid ?? host)).size === 1;
@@ -123,7 +117,7 @@ function findNonServingByLogs(facts: Facts): FindingOf<"not-serving">[] {
   const { tallies, logs } = facts;
   const idle = tallies.of("not-running").filter(({ sid, first, last, count }) => {
     const log = logs.find((one) => one.sid === sid);
-    // A short log excerpt that contains only rejected client connections is enough to report the server as not serving.
+    // Report the server as not serving if its log excerpt contains only rejected client connections.
     if (log && isFragment(log) && log.recordCount === count) return true;
     const isServing = log?.roles.isSynchronised === true && (log.state === "LEADING" || log.state === "FOLLOWING");
     const isNow = (log?.until ?? 0) - (last.ms ?? 0) < maxLagMs;
@@ -136,10 +130,7 @@ function findNonServingByLogs(facts: Facts): FindingOf<"not-serving">[] {
   return [restart?.at ? { ...finding, evidence: [restart, ...finding.evidence], restartedAt: restart.at } : finding];
 }
 
-/**
- * Finds a restart after which the server never served clients again, and returns its log line. Skips a server that
- * logged a fatal error.
- */
+/** Returns the log line of a restart after which the server never served clients, yet logged no fatal error. */
 function findSilentRestart(stream: number, { logs, lives }: Facts): Evidence | undefined {
   const { start, lastSessionMs = Number.NaN } = logs.find((log) => log.stream === stream) ?? {};
   const hasFailed = lives.some((one) => one.stream === stream && one.ends.size > 0);

@@ -12,10 +12,7 @@ import {
 } from "./node-state.ts";
 import { answersBySid, type PingAnswer } from "./ping-responses.ts";
 
-/**
- * Starts a ping round, in which this node asks all other nodes for their master. A silent node is pinged up to three
- * times within pingTimeout.
- */
+/** Starts a ping round, in which this Elasticsearch node asks all other nodes for their master. */
 export function startPingRound(node: Node): ZenStep {
   const state: Node = {
     ...node,

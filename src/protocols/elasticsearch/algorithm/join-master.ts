@@ -30,8 +30,8 @@ export function requestJoin(node: Node, master: number, refusals = 0): ZenStep {
 }
 
 /**
- * Handles a refused join request (NotMasterException). The node that refused may be about to become master, so this
- * node retries a few times.
+ * Retries a refused join request a few times, because the other node may be about to become master
+ * (NotMasterException).
  */
 export function onJoinRefused(node: Node, from: number): ZenStep {
   if (node.role.kind !== "joining" || node.role.master !== from) return withoutEffects(node);
@@ -94,8 +94,8 @@ export function onJoinRequest(node: Node, from: number): ZenStep {
 }
 
 /**
- * Counts this node's votes: its own, plus one for each master-eligible node that asked to join. With enough votes, the
- * node sends out its first cluster state (NodeJoinController.checkPendingJoinsAndElectIfNeeded).
+ * Counts an Elasticsearch node's votes, and sends its first cluster state once it has enough
+ * (NodeJoinController.checkPendingJoinsAndElectIfNeeded).
  */
 function countJoins(node: Node, from: readonly number[]): ZenStep {
   const nodes = [node.sid, ...node.joins].sort((a, b) => a - b);

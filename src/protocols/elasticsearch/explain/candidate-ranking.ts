@@ -7,8 +7,7 @@ import type { ZenTrace } from "./events-to-explanation-entries.ts";
 export const ordersByStateVersion = oncePerTrace((trace: ZenTrace): boolean => {
   const given = trace.header.cluster["elasticsearch"];
   if (typeof given === "object" && given !== null && "order" in given) return given.order === "version";
-  // Detect a trace from zk-elect 0.1, which ranked Elasticsearch's candidates by id. In such a trace, a newer cluster
-  // state can rank below an older one.
+  // Detect a trace from zk-elect 0.1, which ranked Elasticsearch's candidates by id instead of by cluster state.
   const isOld = viewOf(trace)
     .ofType("pinged")
     .some(({ event: { versions } }) => versions.some((version, at) => version > (versions[at - 1] ?? version)));

@@ -97,8 +97,7 @@ function emitBallot(collector: EffectCollector, candidate: number, request: Vote
 /** Handles a voter's answer. Answers from an earlier election are ignored. */
 export function onVoteResult(collector: EffectCollector, from: number, result: VoteResult): void {
   const pre = result.kind === "PreVoteResult";
-  // Ignore the term in a granted pre-vote. The voter may already be in the next term, and adopting that term would make
-  // this candidate step down.
+  // Ignore the term in a granted pre-vote, because adopting a higher term would make this candidate step down.
   if (!(pre && result.voteGranted)) learnTerm(collector, from, result);
   const { server } = collector;
   const { role, currentTerm, config } = server;

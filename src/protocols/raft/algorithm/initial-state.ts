@@ -28,7 +28,7 @@ function logOf({ zxid, log }: ConfiguredServer, transactionsByEpoch: ReadonlyMap
     : historyUpTo(transactionsByEpoch, zxid);
 }
 
-/** A scenario does not say how many transactions each epoch had. Estimates that from the highest zxid of the epoch. */
+/** Estimates the number of transactions in each epoch from that epoch's highest zxid. */
 function countTransactionsByEpoch(servers: readonly ConfiguredServer[]): ReadonlyMap<number, number> {
   const counters = new Map<number, number>();
   for (const { zxid, log } of servers) {
@@ -66,8 +66,8 @@ function zxidBeforeLog([first = 1n]: readonly bigint[]): bigint {
 }
 
 /**
- * Returns how many log entries count as committed in a scenario that starts with a leader. An entry counts only if no
- * election could overwrite it: a majority has it, and so does every server that could win (Raft paper §5.4.2).
+ * Returns how many Raft log entries are committed when a scenario starts: those that no election could overwrite (Raft
+ * paper §5.4.2).
  */
 export function initialCommitIndex({ disks, voters, majority }: Config, leader: number): number {
   const logs = voters.map((sid) => disks.get(sid)?.log ?? emptyLog);
@@ -80,10 +80,8 @@ export function initialCommitIndex({ disks, voters, majority }: Config, leader: 
 }
 
 /**
- * Chooses a term for the scenario's initial leader, normally the highest term of the running servers. Terms start at 1
- * (Raft paper §5.2).
- *
- * A leader has every entry of its own term. So if it lacks an entry of that highest term, it gets the next term.
+ * Returns the Raft term of the scenario's initial leader: the highest term of the running servers, or the next term if
+ * the leader lacks entries from it (Raft paper §5.2).
  */
 export function initialTerm({ disks }: Config, leader: number, up: readonly number[]): number {
   const leaderLog = disks.get(leader)?.log ?? emptyLog;

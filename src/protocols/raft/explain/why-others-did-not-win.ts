@@ -33,7 +33,7 @@ function explainLoss(
   if (!step) return statementOf({ kind: "follows", leader });
   const afterElection = step.after.get(sid);
   if (afterElection?.state === "LEADING") {
-    // This server is an old leader that missed the election. Find the event in which it later saw a higher term.
+    // Find the event in which this former leader later learned of a higher term.
     const [termChange] = run.steps.flatMap((one) =>
       eventsOfType(one, "term").filter(({ event }) => event.sid === sid && event.was === afterElection.term),
     );

@@ -19,10 +19,7 @@ export function absenceOf<E extends AnyEvent>(view: TraceView<E>, sid: number, i
   return presence === "failed" ? "down" : presence;
 }
 
-/**
- * Whether a server can reach ZooKeeper. In a network partition, ZooKeeper stays with the largest group of servers. On a
- * tie, it stays with the group that is listed first.
- */
+/** Returns whether a server can reach ZooKeeper, which stays with the first largest group in a network partition. */
 function reachesZooKeeper<E extends AnyEvent>(view: TraceView<E>, sid: number, index: number): boolean {
   const change = view.steps.findLast(({ from, step: { action } }) => from < index && (action.partition || action.heal));
   const sides = change?.step.action.partition;

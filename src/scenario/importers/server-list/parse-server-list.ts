@@ -84,16 +84,10 @@ function splitAtSeparator(text: string, separator: RegExp): readonly ListFragmen
   return [...parts, { text: text.slice(begin), at: begin }];
 }
 
-/**
- * Matches the first server name in a list, such as `sid=1`. The captured prefix (`sid`) is used to find the other
- * servers.
- */
+/** Matches the first server name in a list, such as `sid=1`, and captures its prefix (`sid`). */
 const firstName = /^(?:[^\n\d:]*[:\n])?\W*?(?:(\p{L}{1,20})[\s_=:#-]*\d|[a-j](?=\s*[(:=]))/iu;
 
-/**
- * Splits a list before each server name. This is needed if commas separate both servers and values, as in `sid=1,
- * zxid=8, sid=2, zxid=8`.
- */
+/** Splits a list before each server name, for input such as `sid=1, zxid=8, sid=2, zxid=8`. */
 function splitBeforeNames(text: string): readonly ListFragment[] {
   const [first, word] = firstName.exec(text) ?? [];
   if (first === undefined) return [];
@@ -102,17 +96,13 @@ function splitBeforeNames(text: string): readonly ListFragment[] {
   // 8), leader S2 (2, 8)`, "leader" must stay with S2.
   const hasSeparators = /[,;、]/.test(text.replace(/\([^()]*\)/g, ""));
   const before = hasSeparators ? String.raw`(?<=^|[,;、:)\n]\s*|\d\s+|\sand\s+)` : String.raw`(?<![\p{L}\d])`;
-  // Find where each server name begins. The lookahead `(?=name)` is only for speed: it keeps the slow lookbehind from
-  // running at every position.
+  // Find where each server name begins. The lookahead is only for speed.
   const begins = [...text.matchAll(new RegExp(`(?=${name})${before}${name}`, "giu"))].map(({ index }) => index);
   const ends = [0, ...begins.slice(1), text.length];
   return begins.map((_, index) => ({ text: text.slice(ends[index], ends[index + 1]), at: ends[index] ?? 0 }));
 }
 
-/**
- * Parses each piece of text as one server. Returns undefined if the text does not look like a server list. A list has
- * two or more servers, and at least half of them are fully understood and have a zxid or vote.
- */
+/** Parses each item of a plain-text server list. Returns undefined if too few items look like servers. */
 function parseFragments(parts: readonly ListFragment[]): readonly ParsedFragment[] | undefined {
   const all = parts.flatMap(({ text, at }): readonly ListFragment[] => {
     const indent = text.length - text.trimStart().length;
@@ -122,8 +112,7 @@ function parseFragments(parts: readonly ListFragment[]): readonly ParsedFragment
   const entries: (ListFragment & { readonly phrase: ServerEntry | undefined })[] = [];
   for (const part of all) {
     const phrase = parseServerEntry(part.text);
-    // The input is not a server list if any item after the first does not describe a server. The first item may be a
-    // title.
+    // Reject the list if an item is not a server, except for the first item, which may be a title.
     if (!phrase && entries.length > 0) return undefined;
     entries.push({ ...part, phrase });
   }

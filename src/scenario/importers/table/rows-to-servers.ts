@@ -58,7 +58,7 @@ export function tableToDescription(written: Table, file: string): Description {
     const isDuplicate = matchColumnName(cell.text) && header.cells.slice(0, at).some(({ text }) => text === cell.text);
     if (isDuplicate) report(cell, ["givenTwice", quote(cell.text)]);
     const known = matchColumnName(cell.text)?.column;
-    // Do not warn about a table column that has no heading, is read, or names a known server field.
+    // Skip the "unknown column" warning for a known table column, or one without a heading.
     if (cell.text === "" || columns[at] || columnFields.some((field) => field === known)) continue;
     const fault = known ? undefined : unknownNameErrorCode("field", cell.text, columnFields);
     if (fault?.[0] === "unknownNear") report(cell, fault);
@@ -78,8 +78,8 @@ export function tableToDescription(written: Table, file: string): Description {
       columns.flatMap((column, at) => {
         const { text = "" } = cells[at] ?? {};
         if (!column || (text === "" && !isRequiredCell(column, isUsed[at]))) return [];
-        // An empty epoch cell becomes null, which validation rejects. The cell may be part of a merged spreadsheet
-        // cell, so a default epoch could be wrong.
+        // Make an empty epoch cell a validation error (null), because a default could be wrong for merged spreadsheet
+        // cells.
         return { column, name: header.cells[at]?.text ?? "", value: text === "" && column === "epoch" ? null : text };
       }),
     );
@@ -104,7 +104,7 @@ export function tableToDescription(written: Table, file: string): Description {
       const cell = (row ?? header).cells[at] ?? (row ?? header).cells[0];
       const place = { file, line: cell?.line ?? header.line, column: cell?.column ?? 1 };
       if (!row) return { ...place, ...pathToLocation(path) };
-      // Use the column's heading as the error's path, except in the sid column, whose errors already mention the sid.
+      // Name the table column in the error, except for the sid column, whose errors already do.
       const { text = "" } = header.cells[at] ?? {};
       return text === "" || columns[at] === "sid" ? place : { ...place, path: text };
     },
@@ -149,9 +149,7 @@ function isRequiredCell(column: Column, isUsed: boolean | undefined): boolean {
 }
 
 /**
- * Returns the columns of a user's server table, with undefined in place of each column that must be ignored:
- * - a status column, such as "down", with a cell that cannot be parsed
- * - a column of zxid counters (the 8 in `1:8`), unless the table has an epoch column and no zxid column
+ * Replaces the unusable columns of a user's server table with undefined, such as a "down" column that cannot be parsed.
  */
 function keepUsableColumns(columns: Columns, { rows }: Table): Columns {
   const needsCounter = columns.includes("epoch") && !columns.includes("zxid");
@@ -159,8 +157,7 @@ function keepUsableColumns(columns: Columns, { rows }: Table): Columns {
     if (column === "counter") return needsCounter ? column : undefined;
     if (!isStatusColumn(column)) return column;
     const given = rows.map(({ cells }) => cells[at]?.text ?? "");
-    // An empty cell in an "is up" column normally means that the server is down. That is ambiguous if other cells say
-    // so explicitly.
+    // An empty "is up" cell is ambiguous if other cells in the column say "down" explicitly.
     const isAmbiguous =
       column === "isUp" && given.includes("") && given.some((text) => text && parseStatusCell(column, text)?.isDown);
     return !isAmbiguous && given.every((text) => parseStatusCell(column, text)) ? column : undefined;
@@ -169,10 +166,7 @@ function keepUsableColumns(columns: Columns, { rows }: Table): Columns {
 
 const summaryRowLabel = /^(?:(?:grand )?totals?|sum|average|mean|合计|总计|總計|合計|小计|平均)[:：]?$/i;
 
-/**
- * Returns the table rows that describe servers. Reports an error if a second table or a line such as `leader: 3`
- * follows them.
- */
+/** Returns the table rows that describe servers, and reports unexpected lines below them. */
 function serverRows({ rows }: Table, columns: Columns, report: (cell: Cell, fault: ErrorCode) => void): readonly Row[] {
   const sid = columns.indexOf("sid");
   const second = rows.findIndex(({ cells }) => matchColumnName(cells[sid]?.text ?? "")?.column === "sid");
@@ -181,8 +175,7 @@ function serverRows({ rows }: Table, columns: Columns, report: (cell: Cell, faul
   return rows.slice(0, second === -1 ? undefined : second).filter((row) => {
     if (row.cells.some(({ text }) => summaryRowLabel.test(text))) return false;
     if (row.isSeparated || typeof parseCellValue("sid", row.cells[sid]?.text ?? "") === "number") return true;
-    // This line below the table is not a server. Report it if it looks like a setting (`leader: 3`), so that it is not
-    // silently ignored.
+    // Report a line such as `leader: 3` below the server table, so that it is not silently ignored.
     const [first] = row.cells;
     if (first && !cell && /^[\w-]+\s*[:=]/.test(first.text)) report(first, unexpectedCellError(first));
     return false;

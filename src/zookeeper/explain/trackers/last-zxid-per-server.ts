@@ -6,10 +6,7 @@ interface LastWrite {
 }
 
 /**
- * Tracks the zxid of each server's last transaction throughout a trace.
- *
- * After synchronizing, a server can have a zxid such as `0x200000000`, which only marks the start of an epoch. The
- * leader's last transaction is tracked in its place.
+ * Tracks the zxid of each server's last transaction throughout a trace. Zxids that only mark a new epoch do not count.
  */
 export function trackLastWrites(view: ZooKeeperView): ServerTimeline<LastWrite> {
   const now = new Map(view.trace.header.cluster.servers.map(({ sid, zxid }) => [sid, zxid]));

@@ -252,10 +252,7 @@ export const en = {
   },
   leadsAgain: (leader: number, reporters: readonly number[]) =>
     `S${leader} leads: it restarted, and ${servers(reporters)} still ${pluralForm(reporters, "follows", "follow")} it.`,
-  /**
-   * States that the initial leader still leads. `ofLog` is true for real logs, which do not show how that leader was
-   * elected.
-   */
+  /** States that the initial leader still leads. `ofLog` is true if the trace comes from real logs. */
   inOffice: (leader: number, ofLog: boolean) =>
     ofLog
       ? `S${leader} was already LEADING at the start of the trace, and the trace shows no new leader.`
@@ -434,10 +431,7 @@ export const en = {
       return `${servers(sids)} ${pluralForm(sids, "has", sids.length === 2 ? "both have" : "all have")} the vote ${vote}. That is a quorum (${formatSupport(support)}).`;
     return `${servers(sids)} ${pluralForm(sids, "counts", "count")} the ${pluralForm(supporters, "vote", "votes")} of ${servers(supporters)} for candidate ${vote}. That is a quorum (${formatSupport(support)}).`;
   },
-  /**
-   * Says which servers voted for a candidate, and how many votes that makes. The total can exceed any one server's
-   * count, because a server stops counting at a quorum.
-   */
+  /** States which servers voted for a candidate, and the total number of those votes. */
   voted: (voters: readonly number[], vote: string, voted: Support) =>
     `${servers(voters)} have the vote ${vote}. That is ${votes(voted)}${voted.guessed ? "" : `, and a quorum is ${voted.need}`}.`,
   /** States whose votes each server had counted when it reached a quorum and stopped counting. */
@@ -455,10 +449,7 @@ export const en = {
   toldObserver:
     "An observer may receive a different vote than the voters do. A LOOKING server sends its latest vote to the voters. It answers an observer with its stored vote (currentVote), which may be older.",
   inElection: (epoch: number, text: string) => `Election epoch ${epoch}: ${text}`,
-  /**
-   * States that servers wait for a better vote and none arrives. If `isNamed` is true, writes "S1 waits" instead of "It
-   * waits".
-   */
+  /** States that servers wait `ms` for a better vote, and none arrives. */
   waitsOut: (sids: readonly number[], ms: Span, isNamed: boolean) =>
     `${isNamed ? `${servers(sids)} ${pluralForm(sids, "waits", "wait")}` : pluralForm(sids, "It waits", "Each waits")} ${span(ms)} ms in case a better vote is still on its way. None arrives.`,
   joins: (sids: readonly number[], leader: number, reporters: readonly number[], isQuorum: boolean) => {

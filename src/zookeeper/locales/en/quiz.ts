@@ -3,10 +3,7 @@ import type { Support } from "../../../trace/cluster/count-votes-toward-quorum.t
 import { groupBy } from "../../../trace/query/group-array-by-key.ts";
 import type { DecisionTiming, LearnerDataOutcome, Mistake } from "../../teaching/quiz-questions/question-types.ts";
 
-/**
- * A vote that a server receives in a quiz question. `election` is the sender's election epoch, set only if it differs
- * from the receiver's.
- */
+/** A vote that a server receives in a quiz question. */
 interface ReceivedVoteText {
   readonly from: number;
   readonly vote: string;
@@ -44,10 +41,7 @@ export const en = {
     const already = hasQuorum ? ` That vote has a majority, and S${sid} is waiting for a better one.` : "";
     return `S${sid} has the vote ${holds}${where}.${already} Then it receives ${listReceivedVotes(heard)}. What is its vote now?`;
   },
-  /**
-   * A quiz question: which server leads in the end? `votes` lists the initial votes, unless the election table already
-   * shows them.
-   */
+  /** The quiz question "Who leads in the end?", with the current leader and the initial votes if they are given. */
   leader: (leads: number | undefined, votes: readonly string[]) => {
     const now = leads === undefined ? "" : `S${leads} leads now. `;
     return `${now}${votes.length === 0 ? "" : `The votes are ${list(votes)}. `}Who leads in the end?`;

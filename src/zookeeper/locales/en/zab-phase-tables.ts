@@ -79,10 +79,7 @@ export const en = {
   unknown: "history unknown",
   mode: (mode: string, why: string) => `${mode}, ${why}`,
 
-  /**
-   * States that servers acknowledge NEWLEADER. `support` counts the acknowledgements, and is undefined if the leader is
-   * already serving.
-   */
+  /** States that servers acknowledge the leader's NEWLEADER packet, and whether they form a quorum. */
   acknowledged: (sids: readonly number[], epoch: number, support: Support | undefined, isQuorum: boolean) => {
     const many = sids.length > 1;
     const says = `${servers(sids)} ${many ? "write" : "writes"} currentEpoch ${epoch} and ${many ? "acknowledge" : "acknowledges"} NEWLEADER`;
@@ -91,7 +88,7 @@ export const en = {
       ? `${says}. That is a quorum (${formatSupport(support)}).`
       : `${says}. That is ${formatSupport(support)}, but a quorum is ${support.need}${groups(support)}.`;
   },
-  /** States that servers begin to serve clients. If `same` is true, writes "It" or "They" instead of their names. */
+  /** States that servers begin to serve clients. */
   serving: (sids: readonly number[], epoch: number | undefined, same: boolean) => {
     const who = !same ? servers(sids) : sids.length > 1 ? "They" : "It";
     return `${who} ${sids.length > 1 ? "serve" : "serves"} clients${epoch === undefined ? "" : ` in epoch ${epoch}`}.`;
@@ -109,10 +106,7 @@ export const en = {
     `${namedTransactions(zxids, count)} ${pluralForm(count, "was", "were")} committed but ${are(count)} lost: leader S${leader} serves clients without ${pluralForm(count, "it", "them")}${on.length === 0 ? "" : `. Only ${servers(on)} still ${pluralForm(on, "has", "have")} ${pluralForm(count, "it", "them")}`}.`,
   drops: (sids: readonly number[], zxids: string, mode: string | undefined) =>
     `${servers(sids)} ${pluralForm(sids, "drops", "drop")} ${zxids}${mode === undefined ? "" : ` (${mode})`}.`,
-  /**
-   * Labels a transaction that the leader's TRUNC command removes from a follower's transaction log, but that stays in
-   * the follower's in-memory data.
-   */
+  /** Labels a transaction that a follower removes from its log (TRUNC) but keeps in memory. */
   logOnly: (zxid: string) => `${zxid}, log only`,
   keepsInTree: (sids: readonly number[], zxids: string, count: number) =>
     `${servers(sids)} ${pluralForm(sids, "removes", "remove")} ${zxids} from ${pluralForm(sids, "its log", "their logs")} (TRUNC), but ${pluralForm(sids, "keeps", "keep")} ${pluralForm(count, "it", "them")} in ${pluralForm(sids, "its data tree", "their data trees")}, because the last snapshot contains ${pluralForm(count, "it", "them")}.`,

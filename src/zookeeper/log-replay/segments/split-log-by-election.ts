@@ -8,10 +8,7 @@ const maxElectionBatchSize = 50_000;
 /** If two servers become LOOKING within this many ms, they are assumed to have lost the same leader. */
 const sameLeaderLossMs = 1000;
 
-/**
- * A log record, with what it reveals about a server whose own log is missing. `inferredLooking` is set if that server
- * appears to be LOOKING.
- */
+/** A log record, annotated with whether it shows that a server without its own log is LOOKING. */
 export interface AnnotatedRecord extends TimedRecord {
   readonly inferredLooking?: InferredLooking;
 }
@@ -24,10 +21,7 @@ export interface SegmentSink {
   endSegment(): void;
 }
 
-/**
- * Splits the merged log records of all servers by election. A new election begins when a server starts LOOKING or loses
- * its leader, unless one is already in progress.
- */
+/** Splits the merged log records of all servers into one segment per election. */
 export class Segmenter {
   readonly #sink: SegmentSink;
   #records: AnnotatedRecord[] = [];
@@ -35,9 +29,7 @@ export class Segmenter {
   /** The servers that have logged their state since they last started. */
   readonly #hasLoggedState = new Set<number>();
   readonly #lookingTracker: InferredLookingTracker;
-  /**
-   * The time in ms at which a server without a log appeared to start the current election, or -Infinity if none did.
-   */
+  /** When a server whose log is missing appeared to start the current election, in ms. */
   #inferredStartMs = Number.NEGATIVE_INFINITY;
   #leader: number | undefined;
   /** True if an election is about to start or in progress. */
@@ -53,16 +45,16 @@ export class Segmenter {
     const inferredLooking = this.#lookingTracker.classifyRecord(timed);
     const opens = this.#startsElection(timed);
     if (!this.#isElectionOpen && (opens || inferredLooking === "first")) {
-      // If a server whose log is missing began voting just before this record, both servers probably lost the same
-      // leader. Treat that as one election.
+      // True if a server whose log is missing began voting just before this record, so both are probably in the same
+      // election.
       const isSame = timed.ms - this.#inferredStartMs <= sameLeaderLossMs;
       if (!isSame) {
         this.#flush();
         this.#sink.endSegment();
       }
       this.#inferredStartMs = opens ? Number.NEGATIVE_INFINITY : timed.ms;
-      // Do not open an election just because a server without a log sent a vote. That server may only be joining the
-      // existing leader.
+      // A vote from a server whose log is missing does not open an election, because that server may only be joining
+      // the leader.
       this.#isElectionOpen = opens;
     }
     this.#trackLooking(timed);
@@ -70,9 +62,7 @@ export class Segmenter {
     if (this.#records.length >= (this.#isElectionOpen ? maxElectionBatchSize : maxIdleBatchSize)) this.#flush();
   }
 
-  /**
-   * Passes the buffered log records to the sink and returns true. During an election, does nothing and returns false.
-   */
+  /** Flushes the buffered log records, unless an election is in progress. Returns whether it flushed them. */
   pause(): boolean {
     if (!this.#isElectionOpen) this.#flush();
     return !this.#isElectionOpen;
@@ -88,8 +78,7 @@ export class Segmenter {
     if (entry.kind === "look" || entry.kind === "left") return true;
     if (entry.kind === "exit" && sid === this.#leader) return true;
     if (entry.kind === "notification") return entry.myState === "LOOKING" && !this.#hasLoggedState.has(sid);
-    // The leader's death starts an election, unless a server's startup reveals it. In that case the whole ensemble was
-    // down, so no server is voting yet.
+    // The leader's death starts an election, unless it is noticed at startup, after the whole ensemble was down.
     return entry.kind !== "start" && this.#leader !== undefined && died?.includes(this.#leader) === true;
   }
 
@@ -105,8 +94,8 @@ export class Segmenter {
     if (processNumber === 0) {
       if (entry.kind === "start") this.#hasLoggedState.delete(sid);
       else if (entry.kind === "look" || entry.kind === "state" || entry.kind === "phase") this.#hasLoggedState.add(sid);
-      // A starting server can log a notification just before it logs that it is LOOKING. Count the server as LOOKING
-      // from that notification.
+      // A starting server can log a notification just before "LOOKING", so treat that notification as the start of
+      // LOOKING.
       const isFirst = entry.kind === "notification" && entry.myState === "LOOKING" && this.#looking.size === 0;
       if (entry.kind === "look" || (isFirst && this.#isElectionOpen && !this.#hasLoggedState.has(sid)))
         this.#looking.add(sid);

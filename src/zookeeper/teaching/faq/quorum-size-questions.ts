@@ -28,10 +28,7 @@ const afterServerCount = new RegExp(
   String.raw`^(?:\s*(?:or|and|vs|和|或|还是|還是)\s*\d+)?(?:${measure}${noun}|\s*[台臺])`,
 );
 const outOf = String.raw`(?: (?:out )?of (?:the |my )?\d+)?`;
-/**
- * Matches a word such as "fail" or "down" that refers to the number before it. It does not match in 「3 台挂了 2 台」 ("of 3
- * servers, 2 failed"), where the word refers to the number after it.
- */
+/** Matches a word such as "fail" or "down" that refers to the number before it, not the number after it. */
 const failure =
   `(?:fail|crash|die|dead|down|offline|lost|unavailable|unreachable|故障|宕|挂|掛|当机|當機|坏|壞|停|死|失联|失聯|下线|下線|不可用)` +
   String.raw`(?!(?:机|機|掉|了)*\s*(?:\d|几|幾|多少|一半))`;

@@ -45,8 +45,7 @@ function formsOf(word: string): Set<string> {
  * Splits a phrase into tokens, taking the longest known expression at each position. English words also match by stem.
  */
 export function tokenize(phrase: string, dictionary: Dictionary): Token[] {
-  // Append "?" to the user's question as an end marker. A dictionary entry such as `for ?` then matches "for" only as
-  // the last word.
+  // Append "?" to the user's question, so that dictionary entries can match its last word.
   const parts = piecesOf(`${phrase.replace(/[\s?？。.!！]+$/, "")} ?`);
   const words: Token[] = [];
   for (let at = 0; at < parts.length; ) {

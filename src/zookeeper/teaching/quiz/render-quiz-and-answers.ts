@@ -23,7 +23,7 @@ function rightChoiceText({ choices, answer }: RenderedQuestion): string {
   return (choices.find(({ key }) => key === answer)?.text ?? "").replace(/[.。]$/, "");
 }
 
-/** Returns why the user's quiz answer is wrong, if there is a text for that. Otherwise explains the right answer. */
+/** Explains why the user's quiz answer is wrong or, failing that, why the right answer is right. */
 function explainChoice(
   { because }: RenderedQuestion,
   chosen: RenderedChoice | undefined,

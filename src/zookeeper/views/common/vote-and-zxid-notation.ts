@@ -59,10 +59,7 @@ export function chooseElectionTableNotation(
   };
 }
 
-/**
- * Returns the zxids that the election table may show: each server's initial zxid, and the first and last zxid of each
- * batch of writes.
- */
+/** Returns the zxids that the election table may show. */
 function writesIn(view: ZooKeeperView): bigint[] {
   const written = [...view.ofType("propose"), ...view.ofType("logged")].map(({ event }) => {
     const { zxid, count } = event;
@@ -96,8 +93,7 @@ export interface RoundNotation extends Notation {
 }
 
 export function chooseSectionNotation(section: Section): RoundNotation {
-  // Collect only the votes that servers compared, because only they decide the notation. Skip votes from an older
-  // election and "I already have a leader" replies.
+  // Collect the votes that servers compared in this election, because they decide how zxids are displayed.
   const votes = section.rounds.flatMap((round) =>
     round.rows.flatMap((row) => [
       row.held,

@@ -11,9 +11,7 @@ export interface Election {
   to: number;
   /** The time of the election's first event, in ms. */
   readonly start: number;
-  /**
-   * The servers that became LOOKING in this election, by sid. Servers that were LOOKING before are in `stillLooking`.
-   */
+  /** The servers that became LOOKING during this election, by sid. */
   readonly looking: Map<number, Occurrence<StateEvent>>;
   readonly stillLooking: ReadonlySet<number>;
   readonly votes: Occurrence<VoteEvent>[];
@@ -24,7 +22,9 @@ export interface Election {
   readonly inferredLeaders: Set<number>;
   /** For each sid, the time in ms at which that server last had a quorum for its vote. */
   readonly quorumAt: Map<number, number>;
-  /** The index of the trace event after the election's last decision. Equal to `from` if no server has decided. */
+  /**
+   * The index of the trace event after the election's last decision, or the election's start if there is no decision.
+   */
   decidedIndex: number;
 }
 

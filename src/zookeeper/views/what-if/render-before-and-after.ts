@@ -83,9 +83,7 @@ function stateChanges({ result: before }: ExplainedRun, { result: after }: Expla
 }
 
 const none = "-";
-/**
- * Maximum length of the `--what-if` text in a column heading. A longer one would make the table wider than 80 columns.
- */
+/** Maximum length of the `--what-if` text in a column heading, so that the table fits in 80 columns. */
 const maxHeadingLength = 30;
 
 function rowOf(name: string, original: string, changed: string): Cell[] {
@@ -126,7 +124,7 @@ function byText({ answer }: Explanation, { tables, whatIf }: WhyNotMessages): st
   }
 }
 
-/** Formats how many votes the leader got, and from whom. Without a leader, uses the candidate with the most votes. */
+/** Formats how many votes the leader or best candidate got, and from whom. */
 function votesText(answer: Explanation["answer"], { tables }: WhyNotMessages): string {
   if (answer.kind === "elected") {
     const { voters, voted } = findWinnerSupporters(answer);
@@ -147,7 +145,7 @@ function msText({ answer, parts }: Explanation): string {
   return part ? String(answer.t - Math.min(...began, answer.t)) : none;
 }
 
-/** Returns the table rows with the servers' final states: one per server or, for a large ensemble, one per state. */
+/** Returns the table rows that show the servers' final states. */
 function stateRows({ servers }: ExplainedRun["result"], { tables, whatIf }: WhyNotMessages): [string, string][] {
   if (servers.length <= condenseThreshold) return servers.map(({ sid, state }) => [whatIf.rows.server(sid), state]);
   const states = groupByState(new Map(servers.map(({ sid, state }) => [sid, state])));
@@ -183,8 +181,7 @@ function placeOf(
 }
 
 /**
- * Describes what a server does in one `--what-if` run, such as changing its vote, at the point where the two runs first
- * differ.
+ * Describes what a server does at the point where two `--what-if` runs first differ.
  *
  * @param other what the server does in the other run
  */
