@@ -27,10 +27,7 @@ export class RunMeter {
   #messages = 0;
   #usesZooKeeperService = false;
   #waitedForSession = false;
-  /**
-   * True if a crashed or paused server's session expired while there was no leader. The next leader then counts as
-   * having waited for that session.
-   */
+  /** True if the session of a crashed or paused server expired while there was no leader. */
   #hasSessionExpired = false;
   readonly #downOrPaused = new Set<number>();
   #hasHadLeader: boolean;
@@ -56,8 +53,7 @@ export class RunMeter {
   /** Records the possible winners of the next election. Called when a scenario step starts without a leader. */
   vacant(eligible: readonly number[]): void {
     this.#eligibleAtStepStart = eligible;
-    // Record the possible winners only once the old leader is gone. A paused or unreachable leader has not stepped down
-    // yet.
+    // Record the possible winners only after the old leader has crashed or stepped down.
     if (this.#isLeaderless) this.#eligible = eligible;
   }
 
@@ -107,7 +103,7 @@ export class RunMeter {
     if (Array.isArray(resume)) for (const sid of resume) this.#downOrPaused.delete(sid);
   }
 
-  /** Called when a server's session expires. If there is no leader, the election may have been waiting for this. */
+  /** Records whether the election had to wait for this server's ZooKeeper session to expire. */
   #onSessionExpired(sid: number): void {
     if (this.#times.leaders.length > 0) return;
     if (sid === this.#lastLeader) this.#waitedForSession = true;

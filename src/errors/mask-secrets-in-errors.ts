@@ -7,10 +7,7 @@ export function maskFault<T>(fault: T): T {
   return maskSecretsIn(fault, (text) => withinQuotes(text, maskSecrets) ?? maskSecrets(text));
 }
 
-/**
- * Hides secrets in errors that quote the input (`source`). Example: an error quotes "abc", and the input has
- * `password=abc`. Only the input shows that "abc" is a secret.
- */
+/** Hides secrets that errors quote from the input, such as "abc" if the input contains `password=abc`. */
 export function maskFaultsBySource<T extends { readonly line?: number; readonly column?: number }>(
   faults: readonly T[],
   source: string,

@@ -39,7 +39,7 @@ export function Stage({ animation, index, messages, isPlaying, server, notice, .
   const [isQuiz, setQuiz] = useState(false);
   /** The scene for which a quiz question is currently shown, if any. */
   const [askedAt, setAskedAt] = useState<Scene | undefined>(undefined);
-  /** Whether the user's last quiz answer was right. The result is shown in the scene `at`. */
+  /** Whether the user's last quiz answer was right, and the animation scene that shows this result. */
   const [verdict, setVerdict] = useState<{ readonly at: Scene | undefined; readonly isRight: boolean }>();
   const [picking, setPicking] = useState<PendingSelection | undefined>(undefined);
   const playButton = useRef<HTMLButtonElement>(null);
@@ -190,10 +190,7 @@ function readingMs({ caption }: Scene): number {
 /** How long a vote takes to move to its receiver, in ms. This must match the CSS animation `fly` in page.css. */
 const flightMs = 900;
 
-/**
- * Delays the servers' new states until the animated votes have arrived. After a step forward, returns `previous` while
- * the votes are moving, and then `scene`.
- */
+/** Returns the animation scene to display: the previous one while votes are still moving, and then the current one. */
 function useArrivalDelay(scene: Scene, previous: Scene | undefined): Scene {
   const visited = useRef({ before: scene, now: scene });
   const [arrived, setArrived] = useState<object | undefined>(undefined);

@@ -17,12 +17,10 @@ export function simulateEachStep(cluster: Cluster): ResultEvent[] {
 }
 
 /**
- * Returns the first reason why real servers cannot reproduce the scenario, or undefined.
+ * Returns the first reason why real servers cannot reproduce the scenario, or undefined. Real servers run without step
+ * durations and may get other zxids, so the results must not depend on either.
  *
- * The lab ignores step durations, and may have to change the zxids. So this simulates the scenario with those changes,
- * and checks that the results stay the same.
- *
- * @param servers the servers with the zxids that the lab gives them
+ * @param servers the servers with the zxids that `zk-elect lab` gives them
  * @param expected the state after each step of the unchanged scenario
  */
 export function checkLabRun(
@@ -69,7 +67,7 @@ function shouldBeRunning({ leader, steps }: Cluster, sid: number, index: number)
   return last === undefined ? leader !== null && !kinds.includes("start") : last !== "fail" && last !== "wipe";
 }
 
-/** Returns true if the simulated election is over. Returns false if a server in `active` has exited. */
+/** Returns true if the simulated election is over and all `active` servers are still running. */
 function isSettled(cluster: Cluster, active: readonly Server[], result: ResultEvent | undefined, partition: Partition) {
   const servers = (result?.servers ?? []).filter(({ sid }) => active.some((server) => server.sid === sid));
   const learners = servers.filter(({ state }) => state === "FOLLOWING" || state === "OBSERVING");

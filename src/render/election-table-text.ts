@@ -82,8 +82,8 @@ export function electionTableToText(electionTable: ElectionTable, join: HeaderJo
 }
 
 /**
- * Draws the election table in the layout that fits the terminal and needs the fewest lines. A layout whose cell texts
- * differ from the first candidate's must save more than two lines to be chosen.
+ * Draws the election table in the shortest layout that fits the terminal. Prefers the first layout's cell texts, unless
+ * others save more than two lines.
  */
 function drawShortestLayout(candidates: readonly TableLayout[], style: TextStyle): string[] | undefined {
   let best: { readonly lines: string[]; readonly cost: number } | undefined;
@@ -171,8 +171,7 @@ function drawLayout(candidate: TableLayout, { chalk, width }: TextStyle): string
   const body = electionTable.rows.flatMap((row) => {
     const indent = indentOf(row);
     if (row.cells.length === 0) return wrap(row.label, width - indent.length).map((line) => indent + line);
-    // If columns are only one space apart, wrap the label one character earlier. It could otherwise touch the `*` that
-    // marks a changed vote.
+    // Wrap the row label early enough that it cannot touch the `*` that marks a changed vote.
     const wrapped = wrapLabel(row.label, labels - indent.length - (margin - gap));
     // If the row label would wrap onto more than two lines, print it above the cells at full width instead.
     const above = wrapped.length > 2 ? wrap(row.label, width - indent.length) : [];

@@ -64,8 +64,7 @@ async function run(scenario: string | undefined, options: SimulateOptions, conte
   });
   const hasNoScenarioArguments = scenario === undefined && flagsToArgv(flags, options).length === 0;
   const { messages, rounds, server, phases, lang, output } = options;
-  // The user passed `--server` (an output filter) but no scenario, and probably meant `--servers`. Print a note about
-  // that.
+  // Without a scenario, `--server` is probably a typo for `--servers`, so print a note.
   if (hasNoScenarioArguments && name === defaultScenario && server && !messages && !rounds && !phases) {
     notify({ kind: "server-of-example", sids: server });
   }

@@ -21,8 +21,7 @@ const singleUseFlags = {
 type SingleUseFlag = keyof typeof singleUseFlags;
 
 /**
- * The scenario flags, as parsed by Commander. Every value is an array, so that a repeated flag can be detected. `steps`
- * lists the flags that add a scenario step, such as `--fail`, in the order typed.
+ * The command-line flags that describe a scenario. Every value is an array, so that a repeated flag can be detected.
  */
 export type ScenarioOptions = { readonly [Flag in SingleUseFlag]?: readonly string[] } & {
   readonly steps?: readonly StepFlag[];

@@ -111,8 +111,8 @@ function findLabelLine(manifest: ManifestFile, key: string, from: number): Evide
 }
 
 /**
- * Pod DNS names can be checked only if the input has both a StatefulSet and its Service. Returns the files with such a
- * StatefulSet, except those already in `configs`.
+ * Returns the Kubernetes manifest files whose pod DNS names can be checked, because the input has both the StatefulSet
+ * and its Service. Skips files already read as configurations.
  */
 export function findCheckableManifests(objects: readonly ManifestFile[], configs: readonly ConfigFile[]): Set<string> {
   const services = objects.flatMap((one) => one.services);

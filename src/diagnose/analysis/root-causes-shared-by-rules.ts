@@ -10,10 +10,7 @@ export function sharesServer(effect: Finding, cause: Finding, { involves }: Caus
   return involves(cause, effect.sids);
 }
 
-/**
- * Returns whether `effect` happened during a series of repeated elections. Returns false if another finding already
- * explains those elections.
- */
+/** Returns whether a finding occurred during repeated elections that have no other known cause. */
 export function isPartOfRepeatedElections(effect: Finding, elections: Finding, { isExplained }: CauseContext): boolean {
   const isWithin =
     (effect.first?.ms ?? 0) >= (elections.first?.ms ?? 0) - graceMs &&

@@ -130,8 +130,7 @@ export function closingResponses({ logs, answers }: Pick<Facts, "logs" | "answer
   if (!first || logs.some(({ last }) => last.file !== first.last.file)) return [];
   const line = Math.max(...logs.map(({ last }) => last.line));
   const below = answers.filter(({ evidence }) => evidence.file === first.last.file && evidence.line > line);
-  // A "Mode: leader" status response shows recovery only if it comes from the server that wrote the log, or if another
-  // server answers "follower".
+  // Whether the pasted status responses come from the same server that wrote the logs.
   const areFromSameServer = logs.every((log) =>
     below.some(({ since }) => since !== undefined && log.first.line >= since),
   );
@@ -160,8 +159,7 @@ export function currentResponses(facts: Pick<Facts, "logs" | "answers" | "member
 }
 
 /**
- * The user may give logs only from servers that are stuck in LOOKING, and `srvr` output from the others. Returns the
- * responses which show that those other servers still lead, follow or observe.
+ * Returns the `srvr` responses of servers that still work, when all the given logs are from servers stuck in LOOKING.
  */
 export function responsesOfServingPeers(facts: Pick<Facts, "logs" | "answers" | "members">): readonly StatusResponse[] {
   const { logs, answers, members } = facts;
@@ -191,10 +189,7 @@ function isStuckLooking({ sid, looking }: ServerLog, answers: readonly StatusRes
   return looking !== undefined && (lookingDurationMs(looking) >= graceMs || !areAnswering([sid], answers));
 }
 
-/**
- * Returns whether a server cannot connect to a peer that seems to be down. A peer that was only slow to start does not
- * count: it has sent no vote yet, but it answers a status command.
- */
+/** Returns whether a server cannot connect to a peer that seems to be down, rather than just slow to start. */
 function hasLostPeers({ unreachable, heard }: ServerLog, answers: readonly StatusResponse[]): boolean {
   const gone = [...unreachable.keys()];
   return gone.some((peer) => heard.has(peer)) || !areAnswering(gone, answers);
@@ -211,8 +206,8 @@ function hasFollowers({ sid, roles }: ServerLog, facts: Facts): boolean {
 }
 
 /**
- * Finds other followers of the same leader in one follower's log. Trusts the log only once this follower has served a
- * client, which proves that the leader has a quorum.
+ * Returns the other followers that one follower's log names. The log counts only after a client was served, which
+ * proves a quorum.
  */
 function findFellowFollowers({ sid, roles, peersWithLeader, leaderFoundMs, lastSessionMs }: ServerLog): number[] {
   if (lastSessionMs <= leaderFoundMs || !roles.isSynchronised) return [];
@@ -247,11 +242,10 @@ function findLeaderAndFollowers(facts: Facts): Leadership {
     .filter((log) => log.state === "LEADING" && hasFollowers(log, facts) && !isServerGone(log.sid, facts))
     .filter((log) => !isReplacedAsLeader(log, current) && !hasSuccessor(log, current, facts))
     .sort((a, b) => b.until - a.until)[0];
-  // A follower's log must reach this time to count: when the current leader took over, minus a margin for clock
-  // differences.
+  // The time at which the current leader took over, minus a margin for clock differences.
   const sinceMs = (leading?.roles.terms.at(-1)?.from.ms ?? Number.NEGATIVE_INFINITY) - maxClockSkewMs;
-  // A server logs FOLLOWING before it has joined the leader, so that state is not proof. The server must also be in
-  // sync, or have a working leader and no repeated failures to join.
+  // Find the servers that have really joined a leader. The state FOLLOWING is no proof, because a server logs it before
+  // joining.
   const followers = current.filter(
     ({ sid, state, roles, until }) =>
       (state === "FOLLOWING" || state === "OBSERVING") &&
@@ -270,8 +264,7 @@ function findLeaderAndFollowers(facts: Facts): Leadership {
     (log) =>
       log.sid !== leaderSid && (leading ? !endsUnderEarlierLeader(log, leading) : log.roles.leader === leaderSid),
   );
-  // The time at which the current leader took over. If a follower's log ends earlier, only the leader's log can show
-  // that follower.
+  // The time at which the current leader took over, in ms.
   const beginsMs = leading?.roles.terms.at(-1)?.from.ms ?? Number.NEGATIVE_INFINITY;
   const seenByLeader = current
     .filter(
@@ -300,8 +293,7 @@ function findLeaderAndFollowers(facts: Facts): Leadership {
   const responses = current.length === 0 ? answers : currentResponses(facts);
   const reportedLeader =
     responses.find(({ mode }) => mode === "leader")?.sid ?? responses.find((one) => one.leader)?.leader ?? null;
-  // The leader is unconfirmed if no follower's log shows it. Status responses (`srvr`) are then preferred, as they are
-  // probably newer.
+  // Whether no follower's log confirms the leader, so that the `srvr` responses are the better evidence.
   const isUnconfirmed = isShown && shown.length === 0 && responses.length > 0 && !isLosingQuorum(leading, facts);
   // If the logs do not confirm a leader, take the leader and followers from status responses (`srvr`) instead.
   if ((!isShown || isUnconfirmed) && (reportedLeader !== null || (current.length > 0 && responses.length > 0))) {
@@ -326,8 +318,7 @@ function findLeaderAndFollowers(facts: Facts): Leadership {
   return {
     leader: isShown ? leaderSid : null,
     elected: isShown ? null : findElectedServer(current, facts),
-    // The leader counts as working if it has a known follower, or if it has a quorum and its log names no followers at
-    // all.
+    // The leader counts as working if a follower is known, or if its log does not name followers at all.
     isSeen: isShown && (following.length > 0 || namedByLeader.length === 0) && !isLosingQuorum(leading, facts),
     following,
     missing: isShown ? missing : [],
@@ -385,8 +376,8 @@ function wouldExitBeNoticed(sid: number, current: readonly ServerLog[]): boolean
 }
 
 /**
- * Returns whether the leader that `follower` names has since restarted or become a follower itself. The first argument
- * is that leader's log.
+ * Returns whether a follower's log is outdated, because the leader that it names has since restarted or become a
+ * follower.
  */
 function contradictsFollower({ sid, state, start, isStarting, until }: ServerLog, follower: ServerLog): boolean {
   const startedMs = (isStarting ? until : start?.ms) ?? Number.NEGATIVE_INFINITY;
@@ -400,12 +391,11 @@ function contradictsFollower({ sid, state, start, isStarting, until }: ServerLog
  */
 export function isReplacedAsLeader({ sid, leaderFoundMs }: ServerLog, logs: readonly ServerLog[]): boolean {
   return logs.some(({ roles: { leaderTimeouts, terms }, start }) => {
-    // The time at which this follower last timed out waiting for leader `sid`. A timeout that names no leader counts
-    // too.
+    // The time at which this follower last timed out waiting for the leader.
     const leftMs =
       (leaderTimeouts && (leaderTimeouts.leader ?? sid) === sid && leaderTimeouts.last.ms) || Number.NEGATIVE_INFINITY;
-    // The follower replaced the leader if it became leader after the timeout. A restart after the timeout rules that
-    // out, because the follower may now lead a different ensemble.
+    // Check that the follower became leader after it timed out. If it restarted since, it may lead a different
+    // ensemble.
     return leftMs > Math.max(leaderFoundMs, start?.ms ?? leaderFoundMs) && (terms.at(-1)?.from.ms ?? leftMs) > leftMs;
   });
 }
@@ -463,8 +453,7 @@ function hasQuorum({ members }: Facts, sids: readonly number[]): boolean {
 }
 
 /**
- * Returns the servers in `sids` that may be running and may have formed their own quorum. Leaves out LOOKING and
- * stopped servers, and returns an empty list if too few remain.
+ * Returns those of the given servers that may have formed a quorum of their own. The list is empty if they are too few.
  */
 export function serversPossiblyServingElsewhere(sids: readonly number[], facts: Facts): number[] {
   const silent = sids.filter((sid) => !facts.logs.some((log) => log.sid === sid && (log.looking || log.exit)));

@@ -11,7 +11,7 @@ const slackMs = 1000;
 export interface ServerAbsence {
   /** The log line from which the server counts as down, or undefined if the server may never have started. */
   readonly since: Evidence | undefined;
-  /** If the server may be running again by now, the last log line that shows it as down. Otherwise undefined. */
+  /** The last log line that shows the server as down. Set only if the server may have restarted since. */
   readonly until: Evidence | undefined;
   readonly seen: readonly Occurrence[];
 }
@@ -19,10 +19,7 @@ export interface ServerAbsence {
 /** A server that keeps logging for this many ms while it is unreachable is not down. The network is at fault. */
 const minRunningUnreachableMs = 10_000;
 
-/**
- * Returns whether a server stayed LOOKING long after its peers first failed to reach it. If so, the server was running
- * all along.
- */
+/** Returns whether a server stayed LOOKING, and so was running, long after its peers first failed to reach it. */
 export function wasLookingWhileUnreachable({ looking, exit, until }: ServerLog, { first }: Occurrence): boolean {
   return looking !== undefined && !exit && until - (first.ms ?? until) >= minRunningUnreachableMs;
 }
@@ -46,14 +43,13 @@ export function findServerAbsence(
     .sort((a, b) => a.last - b.last)
     .at(-1);
   const refused = others.flatMap(({ unreachable }) => unreachable.get(sid)?.seen ?? []);
-  // Use the peers' broken connections as evidence of a crash only if the server logs at level INFO. At WARN, a running
-  // server may log nothing for hours.
+  // A broken connection suggests a crash only if the server logs at level INFO, because at WARN a running server may
+  // log nothing for hours.
   const broken = last?.hasInfoLines ? others.flatMap(({ broken: lost }) => lost.get(sid) ?? []) : [];
   // The last time at which the server is known to have been running, in ms.
   const upMs = Math.max(last?.leaderFoundMs ?? lastMs, lastMs - slackMs);
   const isBeforeLastAlive = (one: Occurrence) => (one.last.ms ?? 0) < upMs;
-  // Collect the leader's log lines about losing this follower. They may be the only sign that it is down, if it has no
-  // log or the ensemble was reconfigured.
+  // The leader's log lines about losing this follower, which may be the only sign that the follower is down.
   const departed = others.flatMap(({ roles, hasInfoLines }) =>
     (last?.hasInfoLines ?? hasInfoLines) ? (roles.departed.get(sid) ?? []) : [],
   );
@@ -73,8 +69,8 @@ export function findServerAbsence(
   const mayBeBack =
     !others.some(({ hasInfoLines }) => hasInfoLines) && endMs - (lastFailureLine?.ms ?? 0) >= minSurvivalMs;
   const [first] = inOrder;
-  // The outage starts when a peer first fails to connect to the server. If the server was still logging after that, use
-  // the peer's last failure instead.
+  // The outage starts at a peer's first failed connection, or at its last one if the server was still logging after the
+  // first.
   const outageStart = first && (first.first.ms ?? 0) < lastMs ? first.last : first?.first;
   const since = last || heard || mayBeBack ? outageStart : undefined;
   return { since, until: mayBeBack ? lastFailureLine : undefined, seen: inOrder };

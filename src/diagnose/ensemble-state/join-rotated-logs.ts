@@ -29,10 +29,7 @@ export function continuesLog({ sid, first, last, until, exit }: ServerLog, recor
   return isLater && file !== last.file && rolledLogStem(file) === rolledLogStem(last.file);
 }
 
-/**
- * Returns whether a record only repeats the state in which the previous log file ended. The parser guesses a state at
- * the start of every file, even if the server just kept running.
- */
+/** Returns whether a state inferred at the start of a rotated log file only repeats the previous file's last state. */
 export function repeatsPreviousFile({ entry, file }: LogRecord, { state, first }: ServerLog): boolean {
   if (entry.kind === "state") return entry.isInferred === true && entry.state === state;
   return entry.kind === "look" && entry.isInferred === true && state === "LOOKING" && first.file !== file;

@@ -85,8 +85,8 @@ export function determineMembers(
     ...outsiders.map(({ sid }) => sid),
     ...logs.flatMap(({ uncontactedPeers }) => uncontactedPeers),
   ]);
-  // Leave out the servers that seem to have been removed from the ensemble, for example because a peer does not contact
-  // them. Keep observers, because an election need not contact them.
+  // Leave out servers that seem to have been removed from the ensemble. Keep observers, because an election need not
+  // contact them.
   const seen = [...named].filter((sid) => !removed.has(sid) || lists.roleOf(sid) === "observer");
   // Assume that the logs name all members if they name at least three servers and show the start of an election.
   const isComplete = named.size > 2 && logs.some(({ hasElectionStart }) => hasElectionStart);

@@ -75,7 +75,7 @@ export const en = {
   /** Reports configuration files that list different members. `folder` is set if the user passed a folder. */
   differ: (folder: string | undefined) =>
     `note: the configurations${folder === undefined ? "" : ` in ${folder}`} list different members; run zk-elect diagnose for details`,
-  /** Reports standalone servers. `sids` is empty if their ids are unknown. `place` is a log line, as `file:line`. */
+  /** Warns that servers run standalone. `place` is the log line that shows this, as `file:line`. */
   alone: (sids: readonly number[], place: string) => {
     const [first, second] = sids;
     const who =

@@ -24,8 +24,8 @@ export class ContactedPeerTracker {
   }
 
   /**
-   * Returns the peers in `known` that this server has not contacted since a reconfiguration. A LOOKING server contacts
-   * every member, so these peers were probably removed.
+   * Returns the peers that this LOOKING server has not contacted since a reconfiguration, and that were therefore
+   * probably removed.
    *
    * @param lookingMs how long the server has been LOOKING
    */

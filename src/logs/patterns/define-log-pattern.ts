@@ -42,10 +42,9 @@ export type ThreadAwareEntry = Entry & { readonly isClosed?: true; readonly hand
 const learnerHandlerThread = /^LearnerHandler-\/?(\S+:\d+)/;
 
 /**
- * Extends a pattern so that it also reads details from the thread name (see `ThreadAwareEntry`).
- *
- * The thread name is the reliable way to see that a server has no client port (since 3.5.5). "clientPort is not set"
- * does not prove it, because the port can be set in a `server.N` line.
+ * Extends a log pattern to read two details from the thread name: a learner's address, and whether the server has no
+ * client port (since 3.5.5). The message "clientPort is not set" cannot prove that, because a `server.N` line can set
+ * the port.
  */
 export function withThreadDetails({ words, parse }: Pattern): Pattern {
   const isClosed = (thread: string) => thread.includes("(plain=disabled)(secure=disabled)");

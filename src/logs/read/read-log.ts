@@ -119,8 +119,7 @@ const untimedSignatures: ReadonlySet<string> = new Set(["caused-by", "script-fai
 type RawLine = Pick<FoundLine, "text" | "ended" | "before" | "after" | "mayHaveException">;
 
 /**
- * Accessors for a log message that has no lines before or after it. They are used if several messages were joined into
- * one line, because a stack trace below that line belongs only to the last message.
+ * Accessors for a log message that has no neighbouring lines, because it was joined into one line with later messages.
  */
 const noNeighbouringLines = {
   ended: true,
@@ -145,10 +144,7 @@ class LogReader {
   private firstUnknownLayout: { readonly number: number; readonly at: readonly string[] } | undefined;
   private readonly noTime: LineTime;
   private readonly warnings = new WarningCollector();
-  /**
-   * The log lines at which the timestamp jumps backwards. `known` is the server that logged before the jump, and
-   * `server` is the one after it.
-   */
+  /** The log lines at which the timestamp jumps backwards, with the servers that logged before and after each jump. */
   private readonly backwardJumps: { known: LoggingServer; server: LoggingServer; line: number; backMs: number }[] = [];
 
   /** @param numberOf maps a line number after `repairLog` to the line number in the original file */
@@ -180,8 +176,7 @@ class LogReader {
 
   end(): void {
     this.scanner.end();
-    // A table of `server.N=` lines or server states has no timestamps. Discard input that is only such a table, or only
-    // a client's stack trace: it is not a server log.
+    // Discard input that is not a server log: a plain list of servers or states, or only a client's stack trace.
     const isTable = ({ entry, time }: PendingRecord) => (entry.kind === "member" || entry.kind === "state") && !time;
     if (this.held.length === this.found && (this.held.every(isTable) || this.held.every(isGenericCausedBy))) {
       [this.held, this.found] = [[], 0];
@@ -229,8 +224,8 @@ class LogReader {
     }
     const text = found.text();
     if (text.includes("\ufffd")) this.warnings.count("not-utf8", number);
-    // For speed, try only the patterns whose keywords are in the line. A line that is not plain ASCII needs all
-    // patterns, because its keywords may appear only after it is cleaned or translated.
+    // For speed, try only the log patterns whose keywords are in the line. Non-ASCII lines need all patterns, because
+    // they may be translated first.
     const patterns = found.isPlain() ? this.patterns.of(found.words) : undefined;
     const texts = this.lines.splitJoinedLines(sanitizeLine(text));
     for (const [at, one] of texts.entries()) {
@@ -304,8 +299,8 @@ class LogReader {
   }
 
   /**
-   * Returns a placeholder server and the last known time, for an exception whose server is unknown. This happens in a
-   * log that was piped through `sort`, which separates exceptions from their messages.
+   * Returns a placeholder server and the last known time for an exception that `sort` has separated from its log
+   * message.
    */
   private placeholderServerAndTime(line: Line): Pick<PendingRecord, "server" | "time"> {
     return { server: this.attribution.placeholderServer(), time: this.attribution.serverOfLine(line).last };
@@ -323,8 +318,8 @@ class LogReader {
   }
 
   /**
-   * Guesses which server wrote a log: the sender of the first logged vote, if that sender votes for itself. A server
-   * normally receives its own vote first, because that vote bypasses the network (FastLeaderElection.WorkerSender).
+   * Guesses which server wrote a log from the first vote in it, which is normally the server's own
+   * (FastLeaderElection.WorkerSender).
    */
   private ownVoteOf(server: LoggingServer): number | undefined {
     for (const { entry, server: other } of this.held) {
@@ -335,7 +330,10 @@ class LogReader {
     return undefined;
   }
 
-  /** Guesses missing sids from file names and container names. Drops the records that still have no sid or time. */
+  /**
+   * Guesses from file and container names which server wrote each buffered log record. Drops records whose server or
+   * time stays unknown.
+   */
   private resolve(): void {
     this.attribution.assignUnidentifiedLines();
     const pendingServers = new Set(this.held.map(({ server }) => resolveMergedServer(server)));

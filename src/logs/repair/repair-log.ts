@@ -276,7 +276,7 @@ function chronologicalLineOrder(lines: readonly string[]): number[] {
 function isReversedByLine(lines: readonly string[], begins: readonly boolean[]): boolean {
   if (!begins[0]) return true;
   if (!begins.at(-1)) return false;
-  // Find the first exception line. In a log that was reversed line by line, no stack frame follows it.
+  // In a log that was reversed line by line, no stack frame follows the first exception line.
   const exceptionIndex = lines.findIndex((line, at) => begins[at] === false && exceptionLine.test(line));
   return exceptionIndex >= 0 && !frame.test(lines[exceptionIndex + 1] ?? "");
 }

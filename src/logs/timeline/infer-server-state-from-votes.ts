@@ -26,10 +26,7 @@ export class StateInference {
   #logsState = false;
   #logsOtherEntries = false;
   #logsVotes = false;
-  /**
-   * The last "New election" record, until the server's first vote follows. That vote supplies the electionEpoch, which
-   * the record lacks.
-   */
+  /** The last "New election" log record, kept until the server's next vote reveals its electionEpoch. */
   #electionAwaitingVote: LogRecord | undefined;
   readonly #rounds = new WeakMap<LogRecord, number>();
 
@@ -49,16 +46,10 @@ export class StateInference {
   readonly #lastVoteBySender = new Map<number, Notification>();
   /** The last notification that the server logged in the current election. */
   #last: LogRecord | undefined;
-  /**
-   * Log records of received votes, held back until a later record shows whether they belong to the current election or
-   * the next. Only votes that arrive after a pause are held.
-   */
+  /** Logged votes that are held back until it is clear whether they belong to the current election or the next. */
   readonly #held: LogRecord[] = [];
   readonly #voters = new Set<number>();
-  /**
-   * The highest vote count known to be short of a quorum, because a candidate had that many votes and the server kept
-   * waiting.
-   */
+  /** The highest number of votes that the log has shown to be too few for a quorum. */
   #maxMinorityCount = 1;
 
   constructor(sid: number) {
@@ -67,7 +58,7 @@ export class StateInference {
   }
 
   /**
-   * Notes which kinds of message the server's log contains, to know which must be inferred. Call it for each record
+   * Notes which kinds of message the server logs, so that only missing kinds are inferred. Call it for each record
    * before `take`.
    */
   preview(record: LogRecord): void {
@@ -89,8 +80,7 @@ export class StateInference {
   }
 
   /**
-   * Appends a log record to `all`, after any records inferred to be missing before it. A received vote is appended
-   * later if its election is not yet clear.
+   * Appends a log record to `all`, preceded by any inferred records. Holds back a vote whose election is still unclear.
    */
   take(record: LogRecord, all: LogRecord[]): void {
     if (this.#isUnclear(record)) {
@@ -99,8 +89,7 @@ export class StateInference {
     }
     const inferred = this.#inferBefore(record);
     if (inferred.length > 0 || this.#held.length > 0) {
-      // If a state change such as FOLLOWING was inferred, output it first. It happened before the votes in `#held`
-      // arrived.
+      // Output an inferred state change first, because it happened before the buffered votes arrived.
       const decided = inferred.splice(0, inferred[0]?.entry.kind === "state" ? 1 : 0);
       all.push(...decided, ...this.#held.splice(0), ...inferred);
     }
@@ -169,8 +158,8 @@ export class StateInference {
    * yet output.
    */
   finish(): LogRecord[] {
-    // Whether this server voted with the majority. If not, its log may end in mid-election, so no final state is
-    // inferred.
+    // Infer the server's final state only if it voted with the majority, because otherwise its log may end in
+    // mid-election.
     const isChosen = this.#vote !== undefined && this.#vote.leader === this.#majority();
     return [...(isChosen ? this.#decide(undefined) : []), ...this.#held];
   }
@@ -195,8 +184,7 @@ export class StateInference {
       // A waiting server sends the same vote again and again. Do not mistake that for a new election.
       const isSame = this.#vote !== undefined && isEqual(vote, this.#vote);
       if (isSame && isLater) this.#noteStillWaiting();
-      // Whether the server is just adopting a higher electionEpoch from a peer. It may then vote for itself again, but
-      // that is not a new election.
+      // Whether the server is catching up with a peer's higher electionEpoch, rather than starting an election itself.
       const adoptsEpoch = electionEpoch > this.#round && this.#hasHeard(electionEpoch);
       const isFirst = leader === this.#sid && !isSame && !adoptsEpoch;
       if (isFirst && this.#vote && !this.#logsNewElection)
@@ -210,7 +198,7 @@ export class StateInference {
       this.#vote = vote;
       this.#round = electionEpoch;
     }
-    // Store the vote only if the log lacks state lines or "New election" lines, which must then be inferred from the
+    // Remember received votes only if the log omits state changes or election starts, which are then inferred from the
     // votes.
     if (!this.#logsState || !this.#logsNewElection) this.#lastVoteBySender.set(heard.from, heard);
     this.#last = record;
@@ -228,8 +216,8 @@ export class StateInference {
   }
 
   /**
-   * Checks whether the server restarted without logging it. The electionEpoch (`round`) rises with every election, so
-   * one that does not rise reveals a restart.
+   * Checks whether the server restarted without logging it, which shows as a new election without a higher
+   * electionEpoch.
    */
   #impliesRestart(round: number | undefined): boolean {
     return !this.#logsStart && !this.#hasLeft && round !== undefined && round <= this.#round;
@@ -238,8 +226,8 @@ export class StateInference {
   /** Checks whether the server's own vote starts an election whose "New election" line is missing. */
   #startsElection({ leader }: Notification["vote"], { tickMs }: LogRecord): boolean {
     if (this.#state === "LOOKING") return true;
-    // A rotated log file may begin in the middle of an election. Input with only votes, or without timestamps, is
-    // assumed to be pasted from the election's start.
+    // A log file may begin in mid-election, because of log rotation. Pasted votes are assumed to begin with the
+    // election.
     const mayBeginMidElection = this.#logsOtherEntries && tickMs !== Number.POSITIVE_INFINITY;
     return this.#state === undefined
       ? !mayBeginMidElection && leader === this.#sid
@@ -279,11 +267,10 @@ export class StateInference {
   }
 
   /**
-   * Infers from the logged votes which leader the server chose, and returns the missing state record, such as
+   * Infers from the logged votes how the server's election ended, and returns a record of its new state, such as
    * FOLLOWING.
    *
-   * @param isSure true if the election is known to have ended, so the candidate with the most votes (at least two)
-   * needs no majority
+   * @param isSure true if the election is known to have ended, so the top candidate needs only two votes
    */
   #decide(next: LogRecord | undefined, isSure = false): LogRecord[] {
     if (this.#logsState || this.#state !== "LOOKING" || !this.#last) return [];

@@ -1,6 +1,6 @@
 /**
- * Draws the cluster: servers, links, network partitions and moving votes. The SVG shows how the scene ends, and
- * page.css adds the movement. The picture is therefore complete without animation, for example in a PNG.
+ * Draws the cluster as SVG: servers, links, network partitions and votes. Only CSS adds the movement, so the picture
+ * also works as a still image.
  */
 import { useMemo } from "preact/hooks";
 import { type Animation, maxLinkedServers, type Scene } from "../../render/animation/animation-types.ts";

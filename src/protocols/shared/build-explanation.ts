@@ -200,8 +200,7 @@ function formatShortExplanation(
       // Remove duplicates: several Kafka partitions can produce the same sentence.
       sentences: [...new Set([part.heading, ...part.told.map(({ fact }) => fact)].flatMap(formatFact))],
     }));
-  // Collect the notes that end the explanation: the sentences that belong to no scenario step. Those with a `label` say
-  // why a server lost, and are printed elsewhere.
+  // Collect the explanation's closing notes, without the labelled ones that say why a server lost.
   const closingNotes = parts.flatMap(({ at, told: all }) =>
     at === undefined ? all.filter(({ label }) => !label) : [],
   );

@@ -48,10 +48,7 @@ export interface Scene {
   readonly known?: readonly (readonly KnownVote[])[];
   /** The place in ZooKeeper's source code that implements what this scene shows. */
   readonly source?: string;
-  /**
-   * Each server's last zxid as text, or "" to hide it. Like `presence` and `moment`, it is set only when ZooKeeper's
-   * own election is simulated.
-   */
+  /** Each server's last zxid as text, or "" to hide it. Set only for simulations of ZooKeeper's own election. */
   readonly writes?: readonly string[];
   readonly presence?: readonly Presence[];
   readonly moment?: Moment;

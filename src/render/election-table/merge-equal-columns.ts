@@ -50,8 +50,8 @@ export function mergeEqualColumns(
 }
 
 /**
- * Merging columns changes their indexes, so this points a row's vote arrows at the new columns. The row's partition
- * (`network`) is dropped, because one column may now hold servers from both sides.
+ * Updates a table row's vote arrows after columns were merged. Drops the network partition, because a merged column may
+ * span both sides.
  */
 function remapArrows(
   { network: _, ...row }: ElectionTableRow,

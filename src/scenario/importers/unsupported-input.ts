@@ -16,7 +16,7 @@ const kinds: readonly (readonly [begin: RegExp, fault: ErrorCode])[] = [
 
 /** Returns an error code if the text is a known kind of input that is not a scenario. */
 export function detectUnsupportedInput(text: string): ErrorCode | undefined {
-  // The first pattern detects empty input, so it needs the whole text. The other patterns need only the start.
+  // Search only the start of the text, except with the first pattern, which detects empty input.
   return kinds.find(([begin], at) => begin.test(at === 0 ? text : text.slice(0, 2000)))?.[1];
 }
 

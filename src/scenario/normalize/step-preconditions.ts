@@ -67,8 +67,7 @@ export function checkStepPreconditions(
         conditions.set(sid, conditionAfterStep[action.kind] ?? condition);
       }
     } else if (action.kind === "command" && commands[action.name]?.stopsServers) {
-      // This command stops servers, so mark them as down to let a later scenario step restart them. If the protocol
-      // ignores the command, the simulation crashes them just before that restart.
+      // Mark the servers that this command stops as down, so that a later scenario step may restart them.
       for (const sid of action.argument as number[]) if (conditions.get(sid) === "up") conditions.set(sid, "down");
     }
   }

@@ -10,10 +10,7 @@ const fields = {
 
 type Kind = keyof typeof fields;
 
-/**
- * The scenario fields whose strings are never converted to numbers. Each protocol parses `command` itself, and `at`
- * holds a name such as "epoch-written".
- */
+/** The scenario fields whose values stay strings and are never converted to numbers. */
 const unconvertedFields: readonly string[] = ["command", "at"];
 
 /** The time units and their length in ms. */

@@ -7,8 +7,8 @@ export interface ReportRules {
   /** Which fields must match for two votes from any election (outofelection) to count as the same. */
   readonly outofelection: VoteEquality;
   /**
-   * Before a LOOKING server joins a leader that has a quorum in recvset, it needs that leader's own LEADING
-   * notification (checkLeader). This field names the vote set in which it looks for that notification.
+   * The set of received votes in which a LOOKING server looks for the leader's own confirmation that it leads
+   * (checkLeader).
    */
   readonly leaderIn: "recvset" | "outofelection";
 }
@@ -17,13 +17,13 @@ export interface ReportRules {
 export type ReportRelease = "3.4.0" | "3.4.6" | "3.6.0";
 
 /**
- * How each ZooKeeper release counts notifications from FOLLOWING and LEADING servers.
+ * The rules by which each ZooKeeper release counts votes from FOLLOWING and LEADING servers.
  *
- * Since 3.4.6, two votes in outofelection match if their leader and peerEpoch match. The reason is that followers of
- * one leader can differ in zxid and electionEpoch (ZOOKEEPER-1732, ZOOKEEPER-1805).
+ * Since 3.4.6, votes from any election (outofelection) need only the same leader and peerEpoch, because one leader's
+ * followers can differ in the other fields (ZOOKEEPER-1732, ZOOKEEPER-1805).
  *
- * Since 3.6, two votes in recvset match if their leader matches. These votes are stored with the sender's state but
- * without a message version. Vote.equals therefore assumes a rolling upgrade, and ignores peerEpoch.
+ * Since 3.6, votes from the current election (recvset) need only the same leader. They are stored without a message
+ * version, so Vote.equals assumes a rolling upgrade.
  */
 export const reportRules: Readonly<Record<ReportRelease, ReportRules>> = {
   "3.4.0": { recvset: "all", outofelection: "all", leaderIn: "outofelection" },

@@ -48,9 +48,9 @@ export class InferredServers {
   }
 
   /**
-   * Records a vote from a LOOKING server whose log is missing, at a time when a leader already exists.
+   * Records the vote of a server that has no log and is LOOKING although a leader already exists.
    *
-   * @param leaderBallot the reply that the server gets: a vote for the existing leader
+   * @param leaderBallot the vote for the existing leader, which the server gets as a reply
    */
   look(sid: number, ballot: Ballot, look: InferredLooking, leaderBallot: Ballot, t: number, record: LogRecord): void {
     const { electionEpoch, vote } = ballot;
@@ -96,8 +96,8 @@ export class InferredServers {
   }
 
   /**
-   * Emits a `state` event for a server whose log is missing, even if its state is unchanged. A change from LOOKING to
-   * LOOKING means a new election.
+   * Emits a `state` event for a server that has no log. The state may repeat, because LOOKING again marks a new
+   * election.
    */
   #emitState(sid: number, to: ServerState, electionEpoch: number, t: number, record: LogRecord): void {
     const from = this.#context.states.get(sid) ?? "DOWN";

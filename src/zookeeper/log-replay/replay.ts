@@ -48,7 +48,7 @@ export class Replay {
   readonly #departures: ReadonlyMap<LogRecord, number>;
   readonly #context: ReplayContext;
   readonly #inferred: InferredServers;
-  /** Replays each server process, by sid. A second process that also uses sid 3 gets the key "3 1". */
+  /** The log replay of each server process, keyed by sid. If two processes use sid 3, the second has the key "3 1". */
   readonly #replicas = new Map<number | string, Replica>();
   readonly #logged: ReadonlySet<number>;
   readonly #listener: ReplayListener;
@@ -236,8 +236,8 @@ export class Replay {
   }
 
   /**
-   * Picks the server to replay next: the one with the earliest log record. A server waits if it is about to receive a
-   * vote that nobody has cast yet.
+   * Picks the server with the earliest log record that can be replayed. A received vote must wait until its sender has
+   * cast it.
    */
   #pickNextServer<T extends { replica: Replica; ahead: Lookahead }>(all: readonly T[]): T | undefined {
     const first = earliest(all);
@@ -257,13 +257,12 @@ export class Replay {
     const ballot = ballotOf(entry);
     const { casts, verifier } = this.#context;
     if (entry.state === "LOOKING") {
-      // If an observer logged this notification, it may be a reply rather than a new vote. Such a reply names the
-      // sender's last chosen leader, even while the sender is LOOKING (FastLeaderElection.WorkerReceiver.run).
+      // An observer may get a reply that names the sender's previous leader, even while the sender is LOOKING
+      // (FastLeaderElection.WorkerReceiver.run).
       const answer = verifier.indexOf(sid) === undefined && casts.hasDecidedOn(entry.from, ballot.vote.leader);
       return answer || casts.hasCast(entry.from, ballot);
     }
-    // The notification says that its sender has chosen a leader. Replay it only after the sender's own log has reached
-    // that choice.
+    // Replay a notification from a FOLLOWING or LEADING server only after that server's own election has been replayed.
     return this.states.get(entry.from) !== "LOOKING" || casts.hasDecided(entry.from, ballot);
   }
 

@@ -55,8 +55,8 @@ export function buildCounterexample(
 }
 
 /**
- * Returns a default network in which only the broken links of the given network remain. Latency and loss are reset,
- * because the model checker decides when each message arrives.
+ * Returns the default network settings plus the given network's broken links. Latency and loss are dropped, because the
+ * model checker controls message delivery.
  */
 function keepOnlyCuts({ cut = [], slow = [] }: Network): Network {
   const dead = [...cut, ...slow.filter(({ loss }) => loss === 1).map(({ latency, loss, ...ends }) => ends)];

@@ -25,8 +25,8 @@ interface Message {
 }
 
 /**
- * Simulates a scenario, with the `schedule` callback controlling the messages and timers of the election at `position`.
- * Later scenario steps are dropped, except for some `start` steps.
+ * Simulates a scenario up to one election, and lets the `schedule` callback control that election's messages and
+ * timers.
  *
  * @returns the trace, the steps that were performed, and the value that `schedule` returned
  */
@@ -47,8 +47,7 @@ export function runWithManualElection<Value>(
     values.push(schedule(election));
     election.deliverRemaining();
   };
-  // Keep the later `start` steps of a scenario that begins with a leader. Without them, the servers that they start
-  // would be up from the beginning.
+  // Keep the scenario's later `start` steps, because servers without one would be running from the beginning.
   const lateStarts = cluster.steps
     .slice(position.step + 1)
     .flatMap(({ action }) => (action.kind === "start" && cluster.leader !== null ? [{ action }] : []));
@@ -61,10 +60,8 @@ export function runWithManualElection<Value>(
 }
 
 /**
- * Lets the caller control a simulated election: each message is held until the caller delivers it.
- *
- * A message takes at least 1 ms. A timer can fire late, but never early. Discovery and synchronization begin only after
- * the caller has finished.
+ * A simulated election in which each message is held until the caller delivers it. Messages take at least 1 ms, timers
+ * never fire early, and synchronization waits until the caller has finished.
  */
 export class ManualElection {
   readonly parts: SimulationParts;

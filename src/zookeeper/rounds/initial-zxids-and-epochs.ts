@@ -3,10 +3,7 @@ import type { TraceCluster, TraceServer, ZxidRange } from "../../trace/format/ev
 import { compareZxids, firstOfEpoch } from "../../zxid.ts";
 import { ZxidSet } from "./set-of-transaction-ids.ts";
 
-/**
- * Returns the zxids on each server's disk when the trace begins. By default, these are all zxids up to the server's
- * last one. A scenario can list them exactly, with `log` and `snapshot`.
- */
+/** Returns the zxids of the transactions on each server's disk when the trace begins. */
 export function buildInitialDisks({ servers }: TraceCluster): Map<number, ZxidSet> {
   return new Map(servers.map((server) => [server.sid, initialDisk(server)]));
 }
@@ -46,8 +43,7 @@ function splitIntoSharedRanges(disks: ReadonlyMap<number, ZxidSet>): ZxidRange[]
   const ranges = [...disks.values()].flatMap((disk) => disk.ranges);
   const ends = [...new Set(ranges.flatMap(([first, last]) => [first - 1n, last]))].sort(compareZxids);
   return ends.slice(1).flatMap((last, at): ZxidRange[] => {
-    // The first zxid in the epoch of `last`. The zxid range must not start earlier, because the number of transactions
-    // in the previous epoch is unknown.
+    // A range of zxids must stay within one epoch, because the length of the previous epoch is unknown.
     const least = firstOfEpoch(last);
     const before = (ends[at] ?? 0n) + 1n;
     return before > last || least > last ? [] : [[before < least ? least : before, last]];

@@ -3,10 +3,7 @@ import { counterOf, epochOf, makeZxid } from "../../zxid.ts";
 import { type History, loadDatabase } from "../zab/transaction-history.ts";
 import { appendToLog, emptyLog, logAfter, logUpTo, type TransactionLog, type ZxidRun } from "../zab/transaction-log.ts";
 
-/**
- * Builds each server's initial transactions and epochs, by sid. Each server has the same transactions, up to its own
- * last zxid. The scenario's `log` field can add others.
- */
+/** Builds each server's initial transactions and epochs, keyed by sid. */
 export function buildInitialHistories({ servers, commitLogCount }: Cluster): Map<number, History> {
   const common = commonHistory(servers);
   return new Map(servers.map((server) => [server.sid, historyOf(server, common, commitLogCount)]));
@@ -42,12 +39,7 @@ function historyOf(server: Disk, common: TransactionLog, commitLogCount: number)
   return { ...loadDatabase(history, commitLogCount), zxid, processed: zxid };
 }
 
-/**
- * Guesses the zxid of a server's last snapshot, if the scenario gives none:
- * - If the server has a `log`, the snapshot ends just before it.
- * - If its last zxid starts an epoch (counter 0), the snapshot ends there.
- * - Otherwise the zxid is 0.
- */
+/** Guesses the zxid of a server's last snapshot, for a scenario that does not specify it. */
 function impliedSnapshot(server: Disk): bigint {
   if (server.log) return beforeLog(server);
   return counterOf(server.zxid) === 0 ? server.zxid : 0n;

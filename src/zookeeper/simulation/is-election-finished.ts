@@ -5,10 +5,8 @@ import type { Network } from "./network-for-election-messages.ts";
 import type { Node } from "./simulated-server.ts";
 
 /**
- * Checks whether the election is over or stuck. Assumes that no notification is in flight. All of these must hold:
- * - No server is about to decide.
- * - Every LOOKING server has resent its vote since the last state change.
- * - On a lossy network, every LOOKING server has exchanged its latest vote with all servers that it can reach.
+ * Checks whether the simulated election is over or stuck, so that resending votes would change nothing. Call it only
+ * when no notification is in flight.
  */
 export function isSettled(
   nodes: readonly Node[],
@@ -30,8 +28,7 @@ export function isSettled(
   function hasHeard(node: Node, sender: Node): boolean {
     const newest = newestFor(node, sender);
     if (!newest || !network.isLinkIntact(sender.index, node.index)) return true;
-    // Do not wait for a `sender` that `node` cannot reach, if that sender is no longer LOOKING. Such a server sends
-    // votes only as replies.
+    // A server that has left the election sends votes only as replies, so expect none if it cannot be reached.
     if (sender.fle?.peerState !== "LOOKING" && !network.isLinkIntact(node.index, sender.index)) return true;
     const last = lastReceived(node, sender);
     return (

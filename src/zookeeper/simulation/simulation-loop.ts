@@ -116,8 +116,8 @@ export class Simulation {
   }
 
   /**
-   * Returns a scenario step as it really happens. A `fail` step loses its crash point (`at`) if the server never
-   * reached that point.
+   * Returns the scenario step to run. A crash planned for a point of synchronization that was never reached becomes a
+   * plain crash.
    */
   #effectiveStep(step: Step): Step {
     const { action } = step;
@@ -185,8 +185,8 @@ export class Simulation {
   }
 
   /**
-   * Performs a scenario step's action, and releases the packets that an earlier `write` step held back. Any action
-   * other than a write comes first, so a crash or partition can lose those packets.
+   * Performs a scenario step's action, and sends the packets that an earlier write held back. A crash or partition
+   * happens first, so it can lose those packets.
    */
   #begin(action: Action): void {
     if (action.kind !== "write") {

@@ -23,7 +23,7 @@ function findLeaderByStates(tracker: ElectionTracker): number | null {
   const decidedAt = ({ sid, changed }: VoteTracker) => tracker.electionOf(sid)?.decide.line ?? changed?.line ?? 0;
   const [last] = leading.sort((a, b) => decidedAt(b) - decidedAt(a));
   if (last) return last.sid;
-  // The leader's own log may be missing. Among the servers with no logged state, look for one that a quorum follows.
+  // The leader's own log may be missing, so look for a server that has no logged state but is followed by a quorum.
   const withoutStateEvents = [...tracker.standings.values()]
     .filter(({ changed }) => changed === undefined)
     .map(({ sid }) => sid);
@@ -47,8 +47,7 @@ export function isFollowedByQuorum({ header, standings }: ElectionTracker, leade
 export function mayHaveQuorum(tracker: ElectionTracker, leader: number | null): boolean {
   const { header, standings } = tracker;
   if (header.source !== "log") return false;
-  // A leader that is missing from the known member list must use a different configuration, so assume that it has a
-  // quorum.
+  // Assume that a leader outside the known member list has a quorum, because it must be using another configuration.
   if (leader !== null && !header.cluster.servers.some(({ sid, member }) => sid === leader && member !== false))
     return true;
   const isUnknown = (sid: number) => tracker.isUnknownAt(sid, Number.POSITIVE_INFINITY);
@@ -56,13 +55,12 @@ export function mayHaveQuorum(tracker: ElectionTracker, leader: number | null): 
     leader === null ? isUnknown(sid) || standings.get(sid)?.state === "LEADING" : sid === leader;
   const possible = [...standings.values()].filter(({ sid, state, changed, decision }) => {
     if (isUnknown(sid) || mayLead(sid)) return true;
-    // Logs can wrongly suggest that a follower crashed. Count that follower if the leader has served clients, which a
-    // leader cannot do without a quorum.
+    // A follower that only seems to have crashed still counts if the leader has served clients, because that needs a
+    // quorum.
     const seemsCrashed = changed?.event.reason === "crash" && changed.event.from === "FOLLOWING";
     if (seemsCrashed) return leader !== null && standings.get(leader)?.hasServed === true;
     const chosen = changed ? decision?.event.leader : header.cluster.leader;
-    // Count a follower if it may be following this leader. After a reconfiguration any follower may be, because it can
-    // switch leaders without logging that.
+    // After a reconfiguration, count every follower, because a follower can then switch leaders without logging it.
     return state === "FOLLOWING" && (chosen == null || mayLead(chosen) || tracker.hasChangedMembers);
   });
   const support = supportOf(

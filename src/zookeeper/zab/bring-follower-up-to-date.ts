@@ -36,8 +36,7 @@ export function planSync(zxid: bigint, leader: History): SyncPlan {
   const { processed, committedLog } = leader;
   const minCommittedLog = committedLog[0]?.first ?? processed;
   const maxCommittedLog = committedLog.length > 0 ? lastZxidOf(committedLog) : processed;
-  // A zxid such as 2:0 is not a transaction. A learner that reports it has logged nothing since its last snapshot, so
-  // there is nothing to truncate.
+  // A zxid with counter 0, such as 2:0, is not a transaction, so a follower at that zxid has nothing to truncate.
   const isEpochStart = counterOf(zxid) === 0;
 
   if (zxid === processed) return { mode: "DIFF", why: "same", zxid, proposals: emptyLog, last: zxid };

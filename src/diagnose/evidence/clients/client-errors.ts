@@ -4,10 +4,7 @@
  */
 import type { ClientTrouble } from "../../model/finding-types/client-problems.ts";
 
-/**
- * Matches a client's error about an oversized response, and captures the length (ClientCnxnSocket.readLength). If a web
- * server replied, the "length" is really the four bytes "HTTP".
- */
+/** Matches a client's error about an oversized response, and captures the length (ClientCnxnSocket.readLength). */
 export const packetTooLongPattern = /Packet len ?(-?\d+) is out of range/;
 export const connectionSuspendedPattern = /State change: (?:SUSPENDED|LOST)/;
 

@@ -27,8 +27,8 @@ export interface Container {
   readonly missingServerList: Evidence | undefined;
   readonly scaled: Scaled | undefined;
   /**
-   * Addresses that other containers use for this container, but that have the wrong port: the port on the Docker host
-   * instead of the port inside the container.
+   * Addresses at which other containers wrongly use this container's port on the Docker host, instead of its internal
+   * port.
    */
   readonly wrongPortAddresses: readonly {
     readonly address: string;

@@ -13,8 +13,8 @@ export interface ShellLoop {
    */
   readonly iterations: readonly { readonly item: string; readonly commands: string }[];
   /**
-   * The loop's output, split by iteration, as line indexes. `heading` is the line that the iteration prints with
-   * `echo`. Undefined if the loop prints no such lines.
+   * The line indexes of each loop iteration's output, split at the headings that `echo` prints. Undefined without such
+   * headings.
    */
   readonly outputByIteration: readonly { readonly heading: number; readonly below: readonly number[] }[] | undefined;
   /** The indexes of all lines that the shell loop printed. */
@@ -50,8 +50,8 @@ function splitOutput(
   for (const { commands } of turns) {
     const [, ...texts] = echo.exec(commands) ?? [];
     const heading = texts.find((text) => text !== undefined)?.trim();
-    // Each iteration of the shell loop prints a heading. If the headings are numbers, they must be at least 2 lines
-    // apart. Otherwise the output "2" below heading "1" would be mistaken for the next heading.
+    // Numeric headings in a shell loop's output must be 2 lines apart, or the response "2" could be mistaken for the
+    // next heading.
     const minDistance = /^\d+$/.test(heading ?? "") ? 2 : 1;
     const from = starts.length === 0 ? 0 : (starts.at(-1) as number) + minDistance;
     const start = heading ? all.findIndex((at, place) => place >= from && lines[at]?.trim() === heading) : -1;

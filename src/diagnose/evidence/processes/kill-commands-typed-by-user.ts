@@ -35,8 +35,8 @@ const maxKills = 20;
 const maxCommandLength = 400;
 
 /**
- * Finds commands such as `kill` that ended a server. Later output on the same host must show that the server does not
- * respond and was not restarted.
+ * Finds commands such as `kill` in a pasted terminal session, after which a server stopped responding and was not
+ * restarted.
  */
 export function readManualKills(document: Document): ManualKill[] {
   if (!/kill|fuser/i.test(document.text)) return [];
@@ -55,8 +55,7 @@ export function readManualKills(document: Document): ManualKill[] {
     const named = numbersIn(line).find((one) => servers.has(one));
     const isByPort = portLookup.test(line);
     const pid = named ?? (isByPort ? holders.find((one) => servers.has(one)) : undefined);
-    // The command may have killed the server if it targets all Java processes, or whichever process uses a default
-    // ZooKeeper port.
+    // Whether the kill command targets all Java processes, or any process on a default ZooKeeper port.
     const mayHitServer = killsAllJava.test(line) || (isByPort && holders.length === 0 && serverPorts.has(port ?? 0));
     if (
       pid === undefined &&
@@ -76,8 +75,8 @@ function numbersIn(line: string): readonly string[] {
 }
 
 /**
- * Finds the port lookup, such as `lsof -i:2181`, that a user ran before a kill command. Returns the port, and the
- * numbers in the lookup's output as possible process ids (`holders`).
+ * Finds the command, such as `lsof -i:2181`, with which a user looked up a process to kill. Returns the port and the
+ * possible process ids.
  */
 function findPortLookup(line: string, above: readonly string[]): { port: number | null; holders: readonly string[] } {
   const portInCommand = portLookup.exec(line)?.[1];

@@ -9,10 +9,7 @@ import { emptyStatusDetails, type StatusResponse } from "./status-response-type.
 
 /** Matches the age of a pod that is less than two minutes old, and so is not expected to be ready yet. */
 const startupAge = /^(?:\d+s|1m(?:\d+s)?)$/;
-/**
- * A pod that is still not ready after this many restarts is in a crash loop. `processes-killed-by-system.ts` reports
- * such pods.
- */
+/** A Kubernetes pod that is still not ready after this many restarts is in a crash loop. */
 const crashLoopRestarts = 5;
 /** Matches the first line of `systemctl status`. */
 const unitHeading = /^\W*([\w@.-]+)\.service - /;

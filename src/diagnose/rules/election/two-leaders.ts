@@ -94,8 +94,8 @@ function findTwoLeadersByLogs({ logs }: Facts): FindingOf<"two-leaders">[] {
 }
 
 /**
- * Returns whether the first leader was still running when the second one got its quorum. If the timestamps have only
- * whole seconds, the overlap must be at least one second.
+ * Returns whether the first leader was still running when the second got its quorum. Allows for timestamps in whole
+ * seconds.
  */
 function overlaps({ log }: Leading, { from }: Leading): boolean {
   const { at, ms } = from;

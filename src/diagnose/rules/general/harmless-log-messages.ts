@@ -74,8 +74,8 @@ function findHarmlessLines(
     const sids = [...new Set(group.flatMap(({ sid }) => sid ?? []))];
     const [{ what, evidence: first }] = group;
     const finding = findingFromFiles("note", sids, [first], { kind: "harmless", what });
-    // "Cannot open channel" (`early`) is reported as harmless only in a short log excerpt. In a longer log, the peer
-    // may really have stopped.
+    // Call an `early` connection failure harmless only in a short log, because in a longer one the peer may really have
+    // stopped.
     const shouldReport = isShortExcerpt || what === "admin" || (what !== "early" && group.length >= minRepeats);
     const isShown = group.some(({ evidence: { file, line } }) => shown.has(`${file}:${line}`));
     return !shouldReport || isShown ? [] : [{ ...finding, count: group.length }];

@@ -120,8 +120,8 @@ function checkValues(config: ConfigFile): Refusal[] {
 /** Finds settings that lack another setting they depend on, such as `clientPortAddress` without `clientPort`. */
 function checkPrerequisites(config: ConfigFile): Refusal[] {
   const { settings, isPartial, shown } = config;
-  // Returns undefined if the zoo.cfg has the setting. Otherwise returns true only if the user gave the whole file,
-  // because an excerpt may just omit the setting.
+  // Returns undefined if zoo.cfg has the setting, true if it lacks the setting, and false if an excerpt may just omit
+  // it.
   const lacks = (key: string) => (settings.has(key) ? undefined : !isPartial && !shown);
   const needs = (key: string, other: string): Refusal[] => [
     { problem: "needs", key, other, evidence: [settings.get(key)?.evidence, settings.get(other)?.evidence] },
@@ -164,8 +164,8 @@ function checkClientAddress(config: ConfigFile, owner: number | undefined): Refu
   const port = numberOf(config, "clientPort");
   const host = settings.get("clientPortAddress")?.value ?? "0.0.0.0";
   const isIpv4 = (name: string) => /^[\d.]+$/.test(name);
-  // Checks whether `other` conflicts with clientPortAddress. Host names are not compared, because two names may mean
-  // the same host.
+  // Checks whether an address conflicts with `clientPortAddress`. Two different host names never conflict, because they
+  // may be aliases.
   const isOtherHost = (other = "0.0.0.0") =>
     !isWildcard(host) &&
     !host.includes(":") &&

@@ -32,8 +32,8 @@ function findRefusalsByStatus(facts: Facts): FindingOf<"command-blocked">[] {
 }
 
 /**
- * Reports four-letter commands that were refused, according to a monitoring tool's output. Reports nothing if a
- * server's log already shows a refusal.
+ * Reports four-letter commands, such as `ruok`, whose refusal appears in a monitoring tool's output but not in a
+ * server's log.
  */
 function findRefusalsInClientOutput(facts: Facts): FindingOf<"command-blocked">[] {
   const { refusedCommands, configs, tallies } = facts;

@@ -23,8 +23,7 @@ function findStandstills({ logs }: Facts): FindingOf<"standstill">[] {
   return logs.flatMap((log): FindingOf<"standstill">[] => {
     const { sid, stalls, hasGaps } = log;
     const { slowestDataAccess, slowestShutdown } = stalls;
-    // A long gap between log lines may only mean that lines were removed. In a log excerpt, trust the gap only if slow
-    // data loading or saving is logged too.
+    // Whether a long gap between log lines shows that the server hung, rather than that lines were removed.
     const canTrustPause = !hasGaps && (slowestDataAccess !== undefined || !isFragment(log));
     const slowShutdown =
       slowestShutdown && canTrustPause && slowestShutdown.ms >= minStandstillMs ? slowestShutdown : undefined;

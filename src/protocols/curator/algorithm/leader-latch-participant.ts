@@ -165,8 +165,7 @@ function becomeLeader(draft: Draft): void {
   if (options.recipe === "LeaderLatch") return;
   draft.contender = { ...draft.contender, turns: turns + 1 };
   emitEvent(draft, { type: "turn", sid: draft.contender.sid, change: "begins" });
-  // A LeaderSelector gives up the leadership after `turnMs`. The servers would take turns forever, so only a server's
-  // first turn in each scenario step has this time limit.
+  // Curator's LeaderSelector would rotate the leader forever, so end only each server's first turn in a scenario step.
   if (turns === 0) draft.effects.push({ kind: "timer", name: "turn", ms: options.turnMs });
 }
 
@@ -193,10 +192,7 @@ function requeue(draft: Draft): void {
   if (draft.contender.options.autoRequeue) createZnode(draft);
 }
 
-/**
- * Resets a LeaderSelector's turn count for a new scenario step. If the server is leading without a time limit, starts
- * the timer that ends its turn.
- */
+/** Restarts the rotation of Curator leaders (LeaderSelector) when a new scenario step begins. */
 function onScenarioStepStart(draft: Draft): void {
   const { role, options, turns } = draft.contender;
   draft.contender = { ...draft.contender, turns: 0 };
@@ -215,9 +211,8 @@ function stopLeadingOrWaiting(draft: Draft, reason: "suspended" | "session-expir
 }
 
 /**
- * Handles the `close` command: the server leaves the election and deletes its znode (LeaderLatch.internalClose). A
- * LeaderLatch then removes its watch (WatcherRemoveCuratorFramework.removeWatchers). A LeaderSelector does not
- * (LockInternals).
+ * Makes a Curator server leave the election and delete its znode (LeaderLatch.internalClose). Only a LeaderLatch also
+ * removes its watch (WatcherRemoveCuratorFramework.removeWatchers; compare LockInternals).
  */
 function close(draft: Draft, sids: unknown): void {
   if (!Array.isArray(sids) || !sids.includes(draft.contender.sid)) return;

@@ -85,8 +85,8 @@ function explainStep(trace: CuratorTrace, step: CuratorStep, inTurns: RequeueMod
     ...(inTurns
       ? turnFacts(step, options.turnMs, inTurns)
       : [...wakeUpFacts(step), ...newLeaderFacts(step), ...waitingFacts(step)]),
-    // Curator's LeaderSelector has no leader for a few ms whenever the next server takes its turn. Report only gaps
-    // longer than a whole turn, which mean that a server failed.
+    // While Curator servers take turns as leader, short periods without a leader are normal. Report only those longer
+    // than a turn.
     ...leaderlessGapFacts(trace, step).filter(
       ({ fact }) => !inTurns || (fact.kind === "gap" && fact.ms > options.turnMs),
     ),
@@ -173,8 +173,8 @@ function turnFacts(
     .map(({ event }) => event.sid);
   const last = turnEvents.at(-1)?.event;
   if (order.length === 0) return [];
-  // With Curator's LeaderSelector, real servers take turns as leader forever. In the simulation, the first server to
-  // get a second turn stays leader until the next scenario step.
+  // Count the turns of the last Curator leader, because in the simulation a second turn lasts until the next scenario
+  // step.
   const turnsOfLast = turnEvents.filter(({ event }) => event.change === "begins" && event.sid === last?.sid).length;
   const holds = last?.change === "begins" && turnsOfLast > 1 ? last.sid : null;
   return [{ fact: { kind: "turns", order, ms, holds, inTurns }, lines: turnEvents.map(({ line }) => line) }];

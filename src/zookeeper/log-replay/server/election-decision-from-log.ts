@@ -8,14 +8,11 @@ import type { Ballot } from "./replay-settings-and-callbacks.ts";
 export type DecidedEffect = Extract<ElectionEffect, { kind: "decided" }>;
 
 /**
- * Guesses which leader a server chose, when its log shows a decision that the algorithm did not predict.
- *
- * The best guess is the server that it last voted for. That cannot be right for a follower that last voted for itself,
- * so then `reportedLeader` or `leading` is used.
+ * Guesses which leader a server chose, when its log shows a decision that the election algorithm did not predict.
  *
  * @param reportedLeader the last vote received from a FOLLOWING or LEADING server during the election
  * @param leading the server whose own log says that it leads, if any
- * @param hasVotes false if the log has no votes for this election, so the supporters are unknown
+ * @param hasVotes false if the log has no votes for this election
  */
 export function inferLoggedDecision(
   sid: number,

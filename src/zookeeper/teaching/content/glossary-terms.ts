@@ -1,7 +1,4 @@
-/**
- * The parts of a glossary term that are the same in every language. Definitions and translations are in each language's
- * `glossary.ts`, or on the rules page.
- */
+/** The parts of a glossary term that are the same in every language. */
 interface Term {
   readonly names: readonly string[];
   /** Related words that also find this term in a search, such as "snapshot" for SNAP. Several terms may share one. */

@@ -38,8 +38,7 @@ export function pickBestVote(wins: Wins, first: Vote, others: readonly Vote[]): 
 }
 
 /**
- * Returns the vote that a server would hold if it kept its vote on joining a newer election. This is a wrong quiz
- * answer: a real server goes back to its initial vote.
+ * Returns a wrong quiz answer, based on the misconception that a server keeps its vote when it joins a newer election.
  */
 function voteIfKeptAcrossElections({ holds, electionEpoch, heard }: Voter): Vote {
   let [vote, clock] = [holds, electionEpoch];

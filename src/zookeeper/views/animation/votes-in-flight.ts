@@ -60,8 +60,8 @@ export class FlightFinder {
   }
 
   /**
-   * Returns the votes to animate when servers change their votes. Example: S1 adopts S2's vote. That vote moves from S2
-   * to S1, and S1's losing vote moves to S2.
+   * Returns the votes to animate when a server adopts a peer's vote: the winning vote, and the losing vote that the
+   * peer rejects.
    */
   changedVotes(changes: readonly VoteChange[]): Flight[] {
     const { view } = this.#context;

@@ -52,8 +52,8 @@ export function renderPart(part: Part, before: readonly Part[], shared: Omit<Exp
 }
 
 /**
- * Groups voting rounds under headings, normally one round per heading. If servers only join an existing leader, all
- * rounds after the first votes share a heading.
+ * Groups voting rounds under the explanation's headings. Rounds in which servers only join an existing leader share one
+ * heading.
  */
 function groupRounds(rounds: readonly number[], part: Part): number[][] {
   if (!hasOnlyJoins(part)) return rounds.map((round) => [round]);
@@ -144,8 +144,7 @@ function decisionSentences(decided: readonly DecidedFact[], part: Part, context:
   const { words, messages, explanation } = context;
   const waited = groupBy(
     decided.filter((fact) => fact.waited !== undefined),
-    // Group the servers by how long they waited, with one sentence per group. For real logs, use a single group,
-    // because the times never match exactly.
+    // Group the servers by how long they waited. Real logs get a single group, because their times never match exactly.
     (fact) => (part.at === undefined ? String(fact.waited) : ""),
   );
   const withActiveLeader = decided.filter(({ leaderState }) => leaderState === "LEADING");
@@ -170,8 +169,8 @@ function decisionSentences(decided: readonly DecidedFact[], part: Part, context:
 }
 
 /**
- * Checks whether a leader's new epoch resulted from the election in `decided`, and not from another election that it
- * won in the same scenario step.
+ * Checks whether a leader's new epoch resulted from this election, because one scenario step can contain several
+ * elections.
  */
 function resultsFromDecisions({ sid, events }: EstablishedFact, decided: readonly DecidedFact[], part: Part): boolean {
   const last = events.at(-1) ?? 0;
@@ -194,8 +193,7 @@ function countedTexts(decided: readonly DecidedFact[], context: ExplainContext):
     const vote = formatVote(facts[0].vote, context);
     const voters = sidsOf(facts).filter((sid) => !observers.includes(sid));
     const voted = supportOf({ servers: explanation.servers }, voters);
-    // Check whether the winner got more votes than any one server counted. This happens because each server stops
-    // counting at a quorum.
+    // The winner can have more votes than any one server counted, because each server stops counting at a quorum.
     const hasUncountedVotes = voted.unit === "votes" && facts.every(({ support }) => support.have < voted.have);
     if (hasUncountedVotes && groups.length <= maxListedSupporterSets && voters.length === facts.length) {
       const counts = groups.map((group) => ({ sids: sidsOf(group), supporters: group[0].supporters }));

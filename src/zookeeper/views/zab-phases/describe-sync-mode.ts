@@ -41,8 +41,8 @@ function whyText(detail: PhaseEvent["detail"], zab: PhaseMessages, { notation }:
     case "other-epoch":
       return zab.otherEpoch(extraCount);
     case "too-far":
-      // Say "too far behind" only if the learner may lack writes. An up-to-date learner also gets a snapshot if the
-      // leader has no recent transactions in memory.
+      // A follower that lacks no writes is not "too far behind". It gets a snapshot because the leader has no recent
+      // transactions in memory.
       return missingCount || zxid === undefined ? zab.tooFar : zab.keepsNone(formatRoundZxid(zxid, notation));
     case "unknown":
       return zab.unknown;

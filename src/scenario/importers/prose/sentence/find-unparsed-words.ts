@@ -18,7 +18,7 @@ export interface WordUsage {
 /** A word that could change the election and that the sentence parser did not use. */
 export interface UnparsedWord {
   readonly word: Token;
-  /** True if the unparsed word is in a side remark such as "S1 has 2 votes", which mentions no event, zxid or epoch. */
+  /** True if the word is in a remark that does not change the scenario, such as "S1 has 2 votes". */
   readonly isRemark: boolean;
 }
 
@@ -104,8 +104,7 @@ function contradictsTextOrder({ words, actions }: WordUsage, index: number): boo
   }
   if (!/^(?:after|once|when|because|since|if|while)$/.test(text)) return false;
   if (text === "while" && words[index - 1]?.text === "a") return false;
-  // Find the start of the clause. A word such as "after" reverses the order of events only in mid-clause, as in "S1
-  // crashes after S2 restarts".
+  // A word such as "after" reverses the order of events only in mid-clause, as in "S1 crashes after S2 restarts".
   const [start] = rangeAround(words, index, isBoundary);
   const previous = words[index - 1];
   const [, end] = rangeAround(words, index, isClausePunctuation);
