@@ -71,17 +71,14 @@ function stepsOf({ steps }: TraceCluster): StepAction[] {
 }
 
 /**
- * Returns true if a new cluster's servers are started in several scenario steps. The time to elect a leader then
- * includes waiting for servers, so it says little about a protocol.
+ * Returns true if a new cluster's servers start in several scenario steps, so the election time includes waiting for
+ * them.
  */
 function startsInSeveralSteps(cluster: TraceCluster): boolean {
   return (cluster.leader ?? null) === null && stepsOf(cluster).filter(({ start }) => start !== undefined).length > 1;
 }
 
-/**
- * Returns true if a protocol's time without a leader was ended by a later scenario step, such as a restart. That time
- * then depends on the scenario, not on the protocol.
- */
+/** Returns true if only a later scenario step, such as a restart, ended a protocol's time without a leader. */
 function isEndedByLaterStep({ withoutServiceUntil, withoutLeaderMs }: Row): boolean {
   return withoutServiceUntil !== null && withoutLeaderMs !== 0;
 }
@@ -145,7 +142,7 @@ function findTwoLeaders(rows: readonly Row[]): Difference[] {
 /** The protocols in which an old leader can keep acting, because its actions carry no term or epoch (no fencing). */
 const unfencedProtocols = ["znode-race", "curator"];
 
-/** The protocols in which a leader's messages carry its term or epoch, so servers can reject a stale leader. */
+/** The protocols in which servers can reject a stale leader, because its messages carry a term or epoch. */
 const fencedProtocols = ["zookeeper", "raft", "kafka-controller"];
 
 /** The protocols in which the user sets the quorum size. A value that is too low allows two leaders. */

@@ -46,10 +46,7 @@ export interface ImageProfile {
   readonly numberedSettings?: Readonly<Record<string, string>>;
   /** Whether the image reads the value of a variable `NAME` from the file that `NAME_FILE` points to. */
   readonly readsValuesFromFiles?: true;
-  /**
-   * True if the Docker image refuses to start without a client port, or without a server id when a server list is
-   * given. Other images default to id 1.
-   */
+  /** True if the Docker image needs a client port to start, and also a server id if a server list is given. */
   readonly requiresIdAndPort?: true;
   /**
    * The name of the image's own variable for the JVM heap size. Undefined if the image uses the usual variables of

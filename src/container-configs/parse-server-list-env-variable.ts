@@ -18,8 +18,8 @@ export type ListProblem = "list-format" | "bare-addresses" | "client-port-suffix
 
 interface ServerList {
   /**
-   * The `server.N` settings parsed from a variable such as ZOO_SERVERS, even if its format is wrong for the Docker
-   * image. Empty if the value has an unresolved placeholder such as `$SERVERS`.
+   * The `server.N` settings parsed from an environment variable such as ZOO_SERVERS. Empty if it has an unresolved
+   * placeholder.
    */
   readonly entries: readonly ListEntry[];
   readonly problem: ListProblem | undefined;

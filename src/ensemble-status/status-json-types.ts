@@ -125,10 +125,7 @@ export type StatusChange =
       readonly from: ServerState | null;
       readonly to: ServerState | null;
     }
-  /**
-   * A leader was elected, possibly the same server again. `gap` is the time without a leader, or null if there were
-   * several leaders just before.
-   */
+  /** A leader was elected. `gap` is the time without a leader, or null if there were several leaders just before. */
   | { readonly kind: "leader"; readonly gap: LeaderGap | null }
   | { readonly kind: "no-leader" | "several-leaders" };
 

@@ -35,10 +35,7 @@ export function widestWord(text: string): number {
   return Math.max(...text.split(words).map(widthOf));
 }
 
-/**
- * Arranges the words `parts` in lines of at most `width` columns. The original `text` is needed to restore the spaces,
- * because Chinese words have no space between them.
- */
+/** Arranges the words of `text` (`parts`) in lines of at most `width` columns, keeping the original spacing. */
 function fillLines(text: string, parts: readonly string[], width: number): string[] {
   const lines: string[] = [];
   let line = "";

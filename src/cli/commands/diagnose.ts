@@ -37,10 +37,7 @@ export const diagnoseCommand: CommandDefinition<readonly string[], Options> = {
   run,
 };
 
-/**
- * Parses a value of `--ignore`, such as `slow-disk,even-ensemble`. The option can be repeated, and `before` has the
- * values so far.
- */
+/** Parses a value of `--ignore`, such as `slow-disk,even-ensemble`, and adds it to the earlier values. */
 function parseKinds(text: string, before: readonly string[] = []): string[] {
   const known: readonly string[] = findingKinds;
   const kinds = text.split(",").map((kind) => kind.trim());

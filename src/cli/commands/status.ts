@@ -55,8 +55,8 @@ function parseTimeout(text: string): number {
 }
 
 /**
- * Parses the optional value of `--watch`, an interval in seconds. In `--watch zk1:2181`, that value is really a server
- * address, so it is returned in `servers`.
+ * Parses the optional interval of `--watch`, in seconds. A value such as `zk1:2181` is returned as a server address
+ * instead.
  */
 function parseWatch(value: string | true): { readonly intervalMs: number; readonly servers: readonly string[] } {
   if (value === true) return { intervalMs: 1000, servers: [] };

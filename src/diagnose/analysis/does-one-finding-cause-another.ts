@@ -10,10 +10,7 @@ export const leaderLossErrors: ReadonlySet<FollowCause> = new Set<FollowCause>([
 
 type WildcardFinding = FindingOf<"wildcard-address">;
 
-/**
- * Returns whether a finding only suspects that a server uses 0.0.0.0 as its address. The logs show the typical symptom,
- * but no zoo.cfg confirms it.
- */
+/** Returns whether a finding suspects that a server uses 0.0.0.0 as its address, without a zoo.cfg to confirm it. */
 export function isSuspectedWildcard(one: Finding): one is WildcardFinding {
   return one.kind === "wildcard-address" && one.peer !== null && !one.proven;
 }
@@ -30,10 +27,7 @@ export function isBlockedByRefusedReconfig(sids: readonly number[], other: Findi
   );
 }
 
-/**
- * The servers `sids` cannot reach `peers`. Returns whether the finding `other` explains this by a wrong address in a
- * zoo.cfg on either side.
- */
+/** Returns whether a finding about a wrong address in zoo.cfg (`other`) explains why `sids` cannot reach `peers`. */
 export function hasWrongAddressFor(sids: readonly number[], peers: readonly number[], other: Finding): boolean {
   if (other.kind !== "members-differ" || other.how !== "address" || other.sids.length === 0) return false;
   const isOfAll = sids.every((sid) => other.sids.includes(sid)) && peers.every((peer) => other.ids.includes(peer));
@@ -67,10 +61,7 @@ export function isSoonAfter({ last }: Finding, { first }: Finding): boolean {
   return Math.abs((first?.ms ?? 0) - (last?.ms ?? 0)) < graceMs;
 }
 
-/**
- * Returns whether two findings report the same fault: a server gets no votes from the leader (`one-way`), so it cannot
- * join (`left-out`).
- */
+/** Returns whether a server cannot join the ensemble (`other`) because it gets no votes from the leader (`silence`). */
 export function isLeftOut(silence: Finding, other: Finding): boolean {
   return (
     silence.kind === "one-way" &&
@@ -83,8 +74,7 @@ export function isLeftOut(silence: Finding, other: Finding): boolean {
 }
 
 /**
- * Returns whether a `one-way` finding (votes from some peers never arrive) only repeats what a `no-quorum` finding
- * already reports.
+ * Returns whether a finding about missing votes (`silence`) only repeats a finding about an election without a quorum.
  */
 export function isReportedWithElection(silence: Finding, election: Finding): boolean {
   if (silence.kind !== "one-way" || silence.mutual || election.kind !== "no-quorum") return false;
@@ -98,7 +88,7 @@ export function isSameServer(one: Finding, other: Finding): boolean {
   return one.first !== null && one.first.file === other.first?.file;
 }
 
-/** Servers with different server lists can elect two leaders. Returns whether that explains the finding `other`. */
+/** Returns whether differing server lists explain a finding about two leaders (`other`). */
 export function explainsTwoLeaders({ sids }: FindingOf<"members-differ">, other: Finding): boolean {
   if (other.kind !== "two-leaders") return false;
   return sids.length === 0 || sids.some((sid) => other.leaders.includes(sid));

@@ -25,15 +25,12 @@ import type { FindingOf } from "../model/read-finding-fields.ts";
 import type { Occurrence } from "../model/repeated-log-message.ts";
 
 /**
- * Minimum number of closed election connections that indicates a fault. One is normal: a server closes its connection
- * to a peer with a higher id, and waits for that peer to connect back.
+ * The number of closed election connections that indicates a fault. One is normal, because a server always closes its
+ * connection to a peer with a higher id.
  */
 export const minDropped = 3;
 
-/**
- * Returns whether a server keeps closing its connection to a peer, which means that the peer never connects back. It
- * must happen three times, or twice at least `graceMs` apart.
- */
+/** Returns whether a server keeps closing its connection to a peer: three times, or twice at least `graceMs` apart. */
 function isDroppedRepeatedly(dropped: Occurrence | undefined): dropped is Occurrence {
   if (!dropped) return false;
   const apartMs = (dropped.last.ms ?? 0) - (dropped.first.ms ?? 0);
@@ -64,8 +61,7 @@ function findPartition(pairs: readonly Silence[], facts: Facts): Finding[] {
 }
 
 /**
- * Merges a server's missing-vote findings into one. Example: "S1 gets no votes from S2" and "S1 gets no votes from S3"
- * become one finding with two peers.
+ * Merges findings such as "S1 gets no votes from S2" and "S1 gets no votes from S3" into one finding with two peers.
  */
 function mergePeers(group: readonly [Silence, ...Silence[]]): Silence {
   const [first] = group;
@@ -124,22 +120,17 @@ function findSilentPairs(facts: Facts): Silence[] {
   });
 }
 
-/**
- * Returns the longest period in which a running peer sent no vote to a LOOKING server. Returns undefined if the peer
- * may just have been waiting or down.
- */
+/** Returns the longest period in which a running peer sent no vote to a LOOKING server, if it is abnormally long. */
 function findSilence(peer: number, log: ServerLog, looking: LookingPeriod, facts: Facts): TimeSpan | undefined {
   const silence = longestSilence(looking, peer);
   const { from, to } = silence;
-  // Repeatedly dropped connections prove that the peer is running: this server connected to it each time before closing
-  // the connection.
+  // True if connections to the peer were repeatedly opened and dropped, which proves that the peer is running.
   const isDropped = isDroppedRepeatedly(looking.droppedConnections.get(peer)) && !log.unreachable.has(peer);
   if (peer === log.sid || to - from < graceMs) return undefined;
   if (!isDropped && !wasRunningDuring(silence, peer, log, facts)) return undefined;
-  // A long wait for the peer's first vote is always reported, whereas a gap between two of its votes can be normal.
+  // True if the silence came before the peer's first vote. Only a gap between two votes can be normal.
   const isBeforeFirstVote = (looking.firstVoteMs.get(peer) ?? to) >= to;
-  // The longest gap between the peer's votes that is still normal. A peer that already has a leader only replies, so
-  // its gap can be as long as this server's wait.
+  // The longest normal gap between two votes from the peer. A peer that has a leader sends votes only as replies.
   const waitMs = Math.max(
     longestRetryMs(peer, facts),
     looking.peersThatHadLeader.has(peer) ? looking.longestWaitMs : 0,
@@ -148,13 +139,12 @@ function findSilence(peer: number, log: ServerLog, looking: LookingPeriod, facts
 }
 
 /**
- * Returns the longest time that a server may wait before it sends its vote again, in ms. Returns ZooKeeper's maximum if
- * the server has no log.
+ * Returns the longest time in ms that a server may wait before it resends its vote, or ZooKeeper's maximum if it has no
+ * log.
  */
 function longestRetryMs(sid: number, { logs }: Facts): number {
   const own = logs.filter((log) => log.sid === sid);
-  // Estimate the next wait between votes as twice the longest logged timeout, because ZooKeeper doubles it. If no
-  // timeout is logged, use the time spent LOOKING.
+  // Estimate the wait between votes as twice the longest logged timeout, because ZooKeeper doubles it each time.
   const waits = own.flatMap(({ longestLooking, looking }) =>
     [longestLooking, looking].map((one) =>
       one ? Math.max(longestSendGapMs(one), one.timeouts ? 2 * one.longestWaitMs : lookingDurationMs(one)) : 0,

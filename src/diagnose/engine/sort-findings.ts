@@ -23,8 +23,8 @@ export function reportOrder(findings: readonly Finding[], rules: RuleSet): (a: F
     const rank = finding.severity === "error" ? rules.rank(finding) : undefined;
     return rank === "first" ? 0 : rank === "urgent" ? 1 : 2;
   };
-  // If a server is missing from the member list, a refused `reconfig` may be the cause. That finding is then listed
-  // among the errors, whatever its own severity.
+  // True if a server is missing from the member list. A refused `reconfig` may be the cause, so it then sorts as an
+  // error.
   const hasOutsider = findings.some(({ kind }) => kind === "not-in-list" || kind === "members-disagree");
   const weight = ({ kind, severity }: Finding) =>
     severityOrder.indexOf(hasOutsider && kind === "reconfig-refused" ? "error" : severity);
@@ -36,8 +36,7 @@ export function reportOrder(findings: readonly Finding[], rules: RuleSet): (a: F
 /** Reorders the findings so that, for each server, proven causes come before findings that are only inferred. */
 export function putObservedCausesFirst(sorted: readonly Finding[], rules: RuleSet): Finding[] {
   const isObservedCause = (finding: Finding) =>
-    // A warning counts as a cause only if it was seen in a log (`first` is set). A warning about a configuration file
-    // only describes a risk.
+    // A warning is a cause only if it comes from a log, because a warning about a configuration file is just a risk.
     (finding.severity === "error" || (finding.severity === "warning" && finding.first !== null)) &&
     rules.basis(finding) === "observed" &&
     rules.rank(finding) !== "symptom" &&
@@ -52,8 +51,8 @@ export function putObservedCausesFirst(sorted: readonly Finding[], rules: RuleSe
 }
 
 /**
- * Returns a comparator that sorts findings by their rule's position in `rules/index.ts`. Findings whose rules share a
- * `fileGroup` are sorted by configuration file first.
+ * Returns a comparator that sorts `diagnose` findings in the order of their rules in `rules/index.ts`. Rules with the
+ * same `fileGroup` sort by file first.
  */
 export function registryOrder({ configs }: Facts, rules: RuleSet): (a: Finding, b: Finding) => number {
   const position = (finding: Finding) => rules.all.indexOf(rules.of(finding));

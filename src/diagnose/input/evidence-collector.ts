@@ -76,7 +76,7 @@ export class Collector {
   readonly #foreignLines = new Set<string>();
   #isFromWindows = false;
   readonly #assumed: Assumed[] = [];
-  /** The log files in which no message about leader election was found. `tail` holds the end of each file. */
+  /** The log files that contain no message about leader election, with the last lines of each. */
   readonly #logsWithoutElections: {
     readonly file: string;
     readonly tail: TailBuffer;
@@ -97,8 +97,7 @@ export class Collector {
   add(read: LogRecord, overlapsOtherLog = false): void {
     this.#byLastFile = undefined;
     const stream = this.#logIdByFileId.get(read.stream) ?? this.#assignLogId(read, overlapsOtherLog);
-    // An inferred start is a server start that was deduced from votes and has no log line. It counts only towards the
-    // server's uptime.
+    // A server start that was only inferred from votes has no log line, so use it only to track uptime.
     if (read.entry.kind === "start" && read.entry.isInferred) {
       this.#logs.get(stream)?.uptime.add(read);
       return;
@@ -144,10 +143,7 @@ export class Collector {
     return log;
   }
 
-  /**
-   * The system clock may be set back during an election, which would make the election look shorter. Returns the
-   * record's time in ms, corrected for such jumps.
-   */
+  /** Returns a log record's time in ms, corrected for backward jumps of the system clock during an election. */
   #correctedTimeMs(stream: number, { ms, entry }: LogRecord): number {
     const before = this.#clocks.get(stream);
     const isElectionOngoing = entry.kind === "unreachable" || entry.kind === "timeout";
@@ -291,7 +287,8 @@ export class Collector {
     const variables = envVariablesBySetting(facts);
     // The exceptions that servers threw at startup.
     const starts = observations.thrown.filter(({ from }) => from === "start");
-    // The report's summary counts files with only IP addresses or startup exceptions only if there is no other input.
+    // The input files that contain IP addresses or startup exceptions. The report counts them only if there is no other
+    // input.
     const addressOnlyFiles = new Set([...observations.ownNames, ...facts.machines.addresses, ...starts].map(fileOf));
     return {
       verdict: ensembles
@@ -336,10 +333,7 @@ export class Collector {
     return [...new Set(all)].filter((sid) => !known.has(sid));
   }
 
-  /**
-   * Returns the server ids that were wrongly guessed from file names. A guess must be wrong if two logs got the same id
-   * and overlap in time.
-   */
+  /** Returns the server ids that were wrongly guessed from file names: those given to two logs that overlap in time. */
   #findWronglyGuessedSids(logs: readonly ServerLog[]): Set<number> {
     const isAssumed = ({ first, sid }: ServerLog) =>
       this.#assumed.some((one) => one.file === first.file && one.sid === sid);
@@ -348,8 +342,7 @@ export class Collector {
   }
 
   /**
-   * In a finding, replaces a server id that was guessed from the log's file name with the id in the myid file. Does so
-   * only if the input has exactly one log and one myid file.
+   * Replaces a finding's guessed server id with the id from the myid file, if there is only one log and one myid file.
    */
   #correctGuessedSid(finding: Finding): Finding {
     const [{ file, sid } = { file: "", sid: 0 }] = this.#assumed;

@@ -23,10 +23,7 @@ const searchCommand = /(?:^|[\s|$#>])(?:[ez]?grep|rg|findstr|Select-String) +\S/
 /** Matches text such as `echo "`. A ZooKeeper message after such text is part of a shell script, not of a log. */
 const printCommand = /(?:^|[\s;&({"'])(?:echo|printf) +(?:(?:-[neE]+|>&2) +)*(?:"[^"]*|'[^']*|[^"'|;&>]*)$/;
 
-/**
- * A known ZooKeeper message found in a log line with an unknown layout. `entry` is undefined if the line only reveals
- * the server's id.
- */
+/** A known ZooKeeper message that was found in a log line with an unknown layout. */
 export interface FoundMessage {
   readonly line: Line;
   readonly entry: Entry | undefined;
@@ -68,8 +65,8 @@ export class MessageFinder {
         const { end = 0, ...found } = messageFrom(text, from, pattern, thread) ?? {};
         // One message can be a prefix of another, so the longest match wins.
         if (!("entry" in found) || end <= longestEnd) continue;
-        // The log messages "LOOKING" and `server.N=` count only directly after a log header, because the same text also
-        // occurs inside other messages.
+        // Accept "LOOKING" and `server.N=` only directly after a log header, because they also occur inside other
+        // messages.
         const { kind } = found.entry;
         if ((kind === "state" || kind === "member") && (first < at || !endsLikeHeader(text.slice(0, from)))) continue;
         [longest, longestEnd] = [found, end];
@@ -118,10 +115,7 @@ function parseIdOnlyLine(text: string, at: number): FoundMessage {
   return { line: lineAround(text, at, text.length), entry: undefined, cause: undefined };
 }
 
-/**
- * A keyword (found at `at`) can be in the middle of its log message. Yields the offsets at which that message may
- * start, going backwards word by word.
- */
+/** Yields the offsets at which a log message may start, going back word by word from its keyword at `at`. */
 function* startsBefore(text: string, at: number): Generator<number> {
   yield at;
   let count = 1;
@@ -192,8 +186,7 @@ function endsLikeHeader(before: string): boolean {
     /^\d*:?$/.test(last)
   )
     return true;
-  // Check whether the last word before the message is a log level, a Java class or a label, such as `zk1:INFO`,
-  // `QuorumPeer` or `pod=zk-0`.
+  // The last word before the log message, without a prefix: `INFO` in `zk1:INFO`.
   const own = last.slice(last.lastIndexOf(":", last.length - 2) + 1).replace(/:$/, "");
   if (onlyLevel.test(own) || onlyClass.test(own) || /^[\w.-]+=\S+$/.test(last)) return true;
   // A log header can also end in a Java class and method, such as `QuorumPeer run`.
@@ -273,8 +266,8 @@ const commonWords =
  * @param timestampOffset where the first timestamp was. A word in brackets after it is a thread, not a server.
  */
 function nameIn(text: string, timestampOffset: number): string {
-  // A word in brackets can name a server or a thread. Assume a server if a timestamp follows. If the line has no
-  // timestamp or starts with it, the word must end in a digit, like `[zk1]`.
+  // Matches a server name in brackets. Unless a timestamp follows, the name must end in a digit, like `[zk1]`, to tell
+  // it from a thread name.
   const inBrackets = timestampOffset > 0 ? /^\s*\[([a-z][\w.@-]*)\]/i : /^\s*\[([a-z][\w.@-]*\d)\]/i;
   const named =
     /\bpod\/([\w.-]+)/.exec(text) ?? inBrackets.exec(timestampOffset > 0 ? text.slice(0, timestampOffset) : text);

@@ -1,7 +1,4 @@
-/**
- * Matches logged errors whose effect lasts until the server restarts. They are reported even if they were logged long
- * ago. This tool knows no specific fix for them.
- */
+/** Matches logged errors that have no known fix. Their effect lasts until a restart, so even old ones are reported. */
 
 import type { Pattern } from "../model/log-record-types.ts";
 import { defineFailure } from "./define-log-pattern.ts";

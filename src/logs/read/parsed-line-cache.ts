@@ -28,7 +28,7 @@ export class LineCache {
   readonly #read: (line: FoundLine) => ParsedLine | undefined;
   readonly #time = new ByteTimestampParser();
   readonly #slots = new Array<CachedLine | undefined>(1 << slotBits).fill(undefined);
-  /** The hash of the last log line seen for each cache slot. A line is cached only when its hash is seen again. */
+  /** The hash of the last log line seen in each cache slot, so that only repeated lines are cached. */
   readonly #hashes = new Int32Array(1 << slotBits);
   readonly #lineBytes = new DataView(new ArrayBuffer(cacheBytes));
   #filled = 0;
@@ -63,8 +63,8 @@ export class LineCache {
   }
 
   /**
-   * Returns whether a log line has only one timestamp, and so can be cached. With two timestamps, the parser may derive
-   * the time zone from their difference.
+   * Returns whether a log line has only one timestamp. Only such lines can be cached, because a second timestamp may
+   * change the parsed time zone.
    */
   #isOnlyStamp(line: FoundLine, { line: { stamp, prefix, thread, message }, cause }: ParsedLine): boolean {
     const { at, local } = this.#time;
@@ -97,9 +97,7 @@ export class LineCache {
     );
   }
 
-  /**
-   * Copies a cached line and gives it the timestamp just parsed. Avoids object spread, which is several times slower.
-   */
+  /** Copies a cached log line with the latest parsed timestamp. Object spread would be several times slower. */
   #withCurrentTime({ read: { line, entry, cause, isGuessed, below }, zoneSuffix }: CachedLine): ParsedLine {
     const { prefix, pod, myid, thread, message, headed, certain } = line;
     const { at, local } = this.#time;

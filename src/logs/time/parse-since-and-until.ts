@@ -36,7 +36,7 @@ export function parseTimeArgument(text: string, zone: Zone): TimeArgument | unde
 /** Checks whether `ms` is before `moment`. If `moment` has no date, only the time of day is compared. */
 export function isBefore(ms: number, moment: TimeArgument, zone: Zone): boolean {
   if (moment.ms !== undefined) return ms < moment.ms;
-  // Convert to local time. `offsetOf` expects a local time, but passing the UTC time is accurate enough here.
+  // Convert UTC to local time. Looking up the zone's offset by the UTC time is accurate enough here.
   const local = ms + offsetOf(zone, ms);
   return ((local % dayMs) + dayMs) % dayMs < moment.ofDay;
 }

@@ -19,7 +19,7 @@ interface Props {
   readonly onPick: (() => void) | undefined;
 }
 
-/** How large a server's circle must be to show each label, as a radius in px. `log` is the zxid label. */
+/** The minimum radius in px at which a server's circle shows its name, its state and its zxid (`log`). */
 const minRadius = { name: 12, state: 20, log: 31 };
 
 /** One server of the cluster drawing: a circle with its name and its state or vote. It is also a button. */

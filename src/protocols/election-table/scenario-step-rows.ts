@@ -39,8 +39,7 @@ export function buildStepRows<E extends OwnEvent>(
   const drafts: PlannedRow[] = [
     ...protocolRows,
     ...changes.map(({ index: began, electedAt, elected, formerLeaders }) => {
-      // In the election table, a new leader's row must come after the rows that show its election, such as Raft's
-      // terms.
+      // True if the election table has a row for this leader's election, which the leader's own row must come after.
       const isBetween = protocolRows.some((row) => row.index >= began && row.index < electedAt);
       const index = isBetween ? electedAt : began;
       return {

@@ -29,10 +29,7 @@ export interface ElectionTableRow {
   readonly count?: string;
   /** A shorter text for the row's vote count, used if the table's cells are abbreviated. */
   readonly shortCount?: string;
-  /**
-   * True if this row appears only in an abbreviated election table. The row shows values, such as zxids, that the
-   * abbreviated votes leave out.
-   */
+  /** True if this row appears only in an abbreviated election table, to show values that the short votes omit. */
   readonly onlyShort?: boolean;
   /** Whether the row's vote count is enough to decide the election. */
   readonly decides?: boolean;
@@ -70,8 +67,7 @@ export interface AdoptedVote {
   /** The comparison that decided between the two votes, such as `zxid 8 > 7`. */
   readonly why: string;
   /**
-   * True if this vote comparison was the closest in its table row: `zxid 8 > 7` is closer than `zxid 8 > 5`. Pictures
-   * highlight it.
+   * True if this vote comparison has the smallest margin in its row, such as `zxid 8 > 7`, so pictures highlight it.
    */
   readonly closest: boolean;
 }

@@ -61,8 +61,7 @@ export function applyFlags(base: Description | undefined, flags: ScenarioFlags):
   const setupSteps = base?.implied?.includes("steps") ? written.steps : undefined;
   const steps = setLeaderAndSteps(data, values, base?.pods ? resetToPodOrder(data, pods, base.off) : setupSteps);
   setNetwork(data, values);
-  // Keep the information on which servers have containers (from a Compose or Kubernetes file), unless flags override
-  // the servers, the leader or the start order.
+  // True if the flags leave the servers, leader and start order of a Compose or Kubernetes file unchanged.
   const keepsContainers = keepsStartOrder && !values.servers;
   const notices = base?.notices?.filter(({ kind }) => keepsContainers || kind !== "external-servers");
   const lettered = findLetteredServers(
@@ -96,8 +95,7 @@ function inferServerCount({ zxid = [], epoch = [], steps = [] }: FlagValues): nu
 }
 
 /**
- * Recomputes a scenario's leader and `start` steps from the order in which Kubernetes starts the pods, because flags
- * may have changed the servers. Sets `data.leader` and returns the steps.
+ * Resets a scenario's leader to match the order in which Kubernetes starts the pods, and returns the matching steps.
  */
 function resetToPodOrder(data: Data, pods: PodOrder | undefined, off: readonly unknown[] = []): unknown {
   delete data.leader;
@@ -136,7 +134,7 @@ function sidsUpTo(n: unknown): number[] | undefined {
   return valid ? Array.from({ length: n }, (_, index) => index + 1) : undefined;
 }
 
-/** Applies `--observers`, `--zxid` and `--epoch` to the servers. `epoch` is the scenario's default epoch. */
+/** Applies `--observers`, `--zxid` and `--epoch` to the scenario's servers. */
 function setFields(
   entries: readonly ServerEntry[],
   values: FlagValues,
@@ -178,10 +176,7 @@ function withObservers(
   });
 }
 
-/**
- * Returns a copy of the server with a new zxid or epoch. Setting the zxid also removes the server's `log` and
- * `snapshot`, which would no longer match.
- */
+/** Returns a copy of the server with a new zxid or epoch. A new zxid also removes its outdated log and snapshot. */
 function withField(server: Data, field: "zxid" | "epoch", value: unknown): Data {
   if (field === "epoch") return { ...server, epoch: value };
   const { log, snapshot, ...others } = server;
@@ -217,8 +212,7 @@ function setLeaderAndSteps(
   // A server named in `--start` is not running yet, so it cannot be the initial leader.
   else if (isStarted(data.leader)) delete data.leader;
   const adaptedSetupSteps = adaptSetupSteps(data, setupSteps, hadLeader);
-  // If a scenario without a leader begins with `--partition`, start the servers after it, so that their first election
-  // runs in the split network.
+  // True if the first step is `--partition` and there is no leader yet. The servers then start in the split network.
   const beginsWithPartition = steps[0]?.flag === "partition" && typeof data.leader !== "number";
   if (beginsWithPartition && !steps.some(({ flag }) => flag === "start")) {
     const starts =
@@ -234,10 +228,8 @@ function setLeaderAndSteps(
 }
 
 /**
- * Adapts the `start` step generated for imported input to a scenario with an initial leader, whose servers are already
- * running.
- *
- * Example: a table marks S3 as down, which generates `start: [1, 2]`. With `--leader 1`, that becomes `fail: [3]`.
+ * Adapts a generated `start` step to a scenario whose leader is already running.
+ * Example: with three servers and `--leader 1`, `start: [1, 2]` becomes `fail: [3]`.
  */
 function adaptSetupSteps({ leader, servers }: Data, setupSteps: unknown, hadLeader: boolean): readonly Data[] {
   const steps = Array.isArray(setupSteps) ? setupSteps.filter(isMapping) : [];

@@ -32,9 +32,7 @@ export interface Description {
   readonly implied?: readonly string[];
   /** Notes for the user about what the importer assumed or skipped, at most one of each kind. */
   readonly notices?: readonly ImportNotice[];
-  /**
-   * How Kubernetes starts the pods, if the input was a manifest. The scenario's leader and steps were derived from it.
-   */
+  /** The order in which Kubernetes starts the pods, if the scenario was imported from a manifest. */
   readonly pods?: PodOrder;
   /** The sids of servers that a Compose or Kubernetes file lists but does not start. */
   readonly off?: readonly number[];

@@ -23,14 +23,11 @@ export function applyChangesToSteps(cluster: Cluster, changes: readonly Change[]
   if (leader === null && !steps.some(({ action }) => action.kind === "start")) {
     throw new InputError([{ path: whatIfFlag, fault: ["nobodyToStart"] }]);
   }
-  // With an initial leader, the servers are running from the start. So `--what-if 4.down` needs a step that crashes S4.
+  // If the scenario has an initial leader, all servers are already running, so `--what-if 4.down` must crash S4 first.
   return leader === null || down.length === 0 ? steps : [{ action: { kind: "fail", sids: down } }, ...steps];
 }
 
-/**
- * Applies a new start order: the first `start` step gets `order[0]`, the second gets `order[1]`, and so on. If `order`
- * is longer, more `start` steps are added.
- */
+/** Assigns the server groups in `order` to the scenario's `start` steps, adding steps if needed. */
 function reorder(steps: readonly Step[], order: readonly (readonly number[])[], leader: number | null): Step[] {
   const last = steps.findLastIndex(({ action }) => action.kind === "start");
   if (last < 0) {
@@ -73,10 +70,7 @@ function removeServerFromSteps(steps: readonly Step[], sid: number, kinds: reado
   });
 }
 
-/**
- * Returns the replacement for a scenario step from which `--what-if` removed every server. This is a `wait` step if the
- * scenario's timing (`for`) needs one, and otherwise nothing.
- */
+/** Replaces a scenario step that `--what-if` left without servers. Returns a `wait` step if the timing needs one. */
 function replaceEmptyStep({ forMs }: Step, previous: Step | undefined): Step[] {
   if (forMs !== undefined) return [{ action: { kind: "wait", ms: forMs }, forMs }];
   return previous?.forMs === undefined ? [] : [{ action: { kind: "wait", ms: 0 } }];

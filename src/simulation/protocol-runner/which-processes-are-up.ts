@@ -4,8 +4,8 @@ import type { Links } from "../network-links.ts";
 import type { Address } from "./protocol-interface.ts";
 
 /**
- * Tracks which simulated processes are up, which are paused, and which can reach each other. A process is a server, or
- * the ZooKeeper service that some protocols rely on. That service is always up.
+ * Tracks which simulated servers are up, paused or able to reach each other. The ZooKeeper service that some protocols
+ * use is always up.
  */
 export class ProcessAvailability {
   readonly #up: Set<Address>;
@@ -72,7 +72,7 @@ export class ProcessAvailability {
     this.#stalled.add(sid);
   }
 
-  /** Unpauses a server. It handles messages and timers again only after `catchUp`. */
+  /** Unpauses a simulated server. Call `catchUp` afterwards to let it handle messages and timers again. */
   resume(sid: number): void {
     this.#paused.delete(sid);
   }

@@ -17,9 +17,7 @@ import { Reachability } from "./reachability.ts";
 
 /**
  * A period in which no write could be committed, from a failure until a leader serves clients again.
- *
- * The fields from `noticedMs` to `servingMs` are its phases, in order. Their sum is `ms`, or `revival.ms` if that is
- * set. Durations leave out the idle time at the end of each scenario step.
+ * Its durations leave out the idle time at the end of each scenario step.
  */
 export interface Outage {
   /** The leader that serves clients after the outage. */
@@ -37,9 +35,7 @@ export interface Outage {
   readonly endedBy: number | null;
   /**
    * The scenario step that ended the outage, such as a restart, and the ms from that step until recovery.
-   *
-   * Absent if the cluster recovered by itself, or if a `wait` step ran during the outage. If present, the time before
-   * this step is arbitrary, because the scenario does not specify it.
+   * Absent if the cluster recovered by itself, or if a `wait` step ran during the outage.
    */
   readonly revival?: RecoveryStep;
   /** The first phase of the outage: the ms until some server noticed the failure and started an election. */
@@ -50,11 +46,7 @@ export interface Outage {
   readonly tooFewMs: number;
   /** The ms wasted on leaders that were elected but never served clients. */
   readonly vainMs: number;
-  /**
-   * The part of the outage, in ms, that was spent voting until the new leader had a quorum.
-   * It is followed by the wait for a better vote (`waitMs`), and the time until the leader serves clients
-   * (`servingMs`).
-   */
+  /** The ms of the outage that were spent voting, until the new leader had a quorum. */
   readonly votesMs: number;
   readonly waitMs: number;
   readonly servingMs: number;
@@ -75,10 +67,8 @@ interface ElectionProgress {
 }
 
 /**
- * Finds the outages in a trace: the periods in which no leader serves clients.
- *
- * A leader serves once it enters Zab's broadcast phase, and for as long as a quorum follows it. Paused or unreachable
- * followers do not count. If Zab is not simulated, no outages are found.
+ * Finds the outages in a trace: the periods in which no leader with a reachable quorum serves clients.
+ * Finds none if Zab is not simulated.
  */
 export class OutageTracker {
   #cluster: TraceCluster;
@@ -196,16 +186,15 @@ export class OutageTracker {
     this.#following.delete(sid);
     this.#serving.delete(sid);
     this.#electionProgress.delete(sid);
-    // The reason "quorum-never" proves that this leader never served clients, even if the start of the log suggested
-    // so.
+    // A leader that timed out waiting for a quorum ("quorum-never") has never served clients.
     if (reason === "quorum-never" && sid === this.#servingLeader) this.#servingLeader = undefined;
     const { now } = this.#clock;
     if (to === "LOOKING") this.#noticed ??= { at: now, reason };
     const choice = this.#choices.get(sid);
     if (choice === undefined) return;
     this.#choices.delete(sid);
-    // Each follower of a failed leader gives up separately, so count only the first. Always record the leader's own
-    // timeout ("quorum-never"), which can come much later.
+    // Count a failed leader once, not once per follower. The leader's own timeout still counts, as it can come much
+    // later.
     if (this.#failedChoices.has(choice) && reason !== "quorum-never") return;
     this.#failedChoices.add(choice);
     this.#failureTimes.push(now);
@@ -216,7 +205,7 @@ export class OutageTracker {
   }
 
   #handleDecision({ sid, leader, via, t, electionEpoch }: DecideEvent): void {
-    // A server's choice of leader can end an outage but never start one. So check again only if no leader is serving.
+    // During an outage, mark the state as changed, because a server's choice of leader may end the outage.
     if (this.#servingLeader === undefined) this.#changed = true;
     this.#following.set(sid, leader);
     if (via !== "quorum") return;
@@ -274,7 +263,7 @@ export class OutageTracker {
     ];
     const step = this.#needsScenarioStep ? this.#step : undefined;
     const recoveryStep = this.#hadWaitStep ? undefined : step;
-    // Measure each phase of the outage from the end of the previous phase (`at`). A skipped phase has length 0.
+    // The start time of the outage's next phase. Each phase begins where the previous one ended.
     let { at } = recoveryStep ?? outageStart;
     const [noticedMs = 0, tooFewMs = 0, vainMs = 0, votesMs = 0, waitMs = 0] = phaseEndTimes.map((moment = at) => {
       const begun = at;

@@ -21,8 +21,7 @@ export function explainLosses(elections: ElectionTracker, answer: Answer): Loss[
         : lossWithoutWinner(server, elections, answer),
     )
     .map((loss): Loss => {
-      // True if the server has not yet appeared in the logs. Its state is recorded as DOWN, but it may be running, so
-      // its reason for losing is "unknown".
+      // True if the server has not yet appeared in the logs, so it may be running although it is recorded as DOWN.
       const isUnknown = elections.isUnknownAt(loss.sid, won?.decide.line ?? Number.POSITIVE_INFINITY);
       return isUnknown && loss.criterion === "down" ? { ...loss, criterion: "unknown" } : loss;
     })
@@ -65,11 +64,8 @@ function explainLossToLeader(
   const { vote: winner, leader, supporters, t } = decide.event;
   const standing = standings.get(sid);
   const { decision, state } = standing ?? {};
-  // True if the server had crashed and was still DOWN during the election. False for a server that had simply not
-  // started yet.
+  // True if the server had crashed and was still down during the election, as opposed to not started yet.
   const crashed = state === "DOWN" && standing?.changed !== undefined && !(isLookingAtLogEnd && later.has(sid));
-  // The electionEpoch in which the leader won. Votes from other elections are ignored below, because they never
-  // competed with the winner's vote.
   const { electionEpoch } = decide.event;
   const last = (decision ?? standing?.vote)?.event;
   const isSameElection = decision?.event.leader === leader || last?.electionEpoch === electionEpoch;
@@ -84,8 +80,7 @@ function explainLossToLeader(
   const isCompared =
     !cut || supporters.includes(sid) || didVoteArrive(sid, cut, initial?.line ?? 0, { leader, standings, reach });
   if (own && !isBetterVote(own, winner) && isCompared) return { ...partialLoss, criterion: lostBy(own, winner) };
-  // If a server backs the winner but its own first vote is not in the trace, it is unknown why it lost. The network
-  // cannot be the cause, because the server received the winning vote.
+  // The server backs the winner, but the trace lacks its own first vote, so the reason why it lost is unknown.
   if (!own && (supporters.includes(sid) || decision?.event.leader === leader))
     return { ...partialLoss, criterion: "unknown" };
   if (cut) return { ...partialLoss, criterion: "cut-off", how: cut.how, events: sortLines(...events, cut.line) };
@@ -115,7 +110,9 @@ interface Cut {
   readonly line: number;
 }
 
-/** A server could not reach the leader. Checks whether its vote arrived anyway, for example through a third server. */
+/**
+ * Returns whether the vote of a server that was cut off from the leader still arrived, such as through a third server.
+ */
 function didVoteArrive(
   sid: number,
   { how, line }: Cut,
@@ -167,16 +164,14 @@ function lossWithoutWinner(server: TraceServer, elections: ElectionTracker, answ
   const { sid } = server;
   const standing = elections.standings.get(sid);
   const best = answer.kind === "none" ? findBestSupportedVote(elections) : null;
-  // In real logs, only a LOOKING server counts as voting, because a FOLLOWING server may still be following a leader
-  // that is gone.
+  // In real logs, only a LOOKING server counts as voting, because a follower's vote may be out of date.
   const isVoting = standing?.state === "LOOKING" || elections.header.source !== "log";
   const own = (isVoting && standing?.own) || null;
   const winner = best?.vote ?? null;
   const lines = [...(own && standing?.initial ? [standing.initial.line] : []), ...(best ? [best.line] : [])];
   const partialLoss = { sid, own, winner, comparison: comparisonOf(own, winner), events: sortLines(...lines) };
   const logsShowLeader = elections.header.source === "log" && answer.kind !== "none";
-  // True if the logs show that the server changed state after the last election. Being down now then does not explain
-  // why it lost.
+  // True if the logs show that the server changed state after the last election, so being down now is not why it lost.
   const stoppedAfterElection =
     logsShowLeader && (standing?.changed?.line ?? 0) > elections.lastDecision && elections.lastDecision > 0;
   const disqualification = findDisqualification(
@@ -193,8 +188,7 @@ function lossWithoutWinner(server: TraceServer, elections: ElectionTracker, answ
   if (answer.kind !== "none") return { ...partialLoss, criterion: "unknown" };
   if (!winner || own?.leader === winner.leader) return { ...partialLoss, criterion: "short" };
   const cut = standing && findCut(standing, winner.leader ?? sid, best?.supporters ?? [], elections.reach);
-  // Report the worse vote as the reason why the server lost, unless a partition or a cut link separated the server from
-  // the best candidate.
+  // The server lost because its vote was worse, unless the network separated it from the best candidate.
   if (own && !isBetterVote(own, winner) && cut?.how !== "partition" && cut?.how !== "link")
     return { ...partialLoss, criterion: lostBy(own, winner) };
   if (cut) return { ...partialLoss, criterion: "cut-off", how: cut.how, events: sortLines(...lines, cut.line) };

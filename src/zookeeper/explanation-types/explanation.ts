@@ -60,10 +60,7 @@ export type Answer =
       readonly electionEpoch: number;
       readonly t: number;
       readonly vote: Vote;
-      /**
-       * The servers whose votes the leader had counted when it decided. More may have voted for it later: see
-       * `field.sids`.
-       */
+      /** The servers whose votes the leader had counted when it decided. Later votes are not included. */
       readonly supporters: readonly number[];
       /** How many votes the leader had when it decided, and how many a quorum needs. */
       readonly support: Support;
@@ -89,10 +86,7 @@ export type Answer =
       /** The server was the leader before the trace began, and there has been no election since. */
       readonly kind: "in-office";
       readonly leader: number;
-      /**
-       * True if the trace comes from real logs, which do not show how this leader was elected or whether it has a
-       * quorum.
-       */
+      /** True if the trace comes from real logs, so this leader's election and quorum are unknown. */
       readonly ofLog?: boolean;
     })
   | (Proven & {
@@ -155,8 +149,8 @@ export interface Loss extends OfServer {
   readonly began?: number;
   readonly decided?: number;
   /**
-   * When the winner became LOOKING, in ms. Present only if the losing server voted too early, while the others still
-   * had a leader and ignored its vote. This case also has the `criterion` "late".
+   * When the winner became LOOKING, in ms. Present only if the losing server voted before that, so its vote was
+   * ignored.
    */
   readonly leaderBegan?: number;
   /**

@@ -104,8 +104,8 @@ export interface LostFact extends Settled {
   readonly kind: "lost";
   readonly range: ZxidRange;
   /**
-   * Present if these writes may have been committed before the trace began. The value is the evidence, such as "quorum"
-   * if a quorum had them.
+   * Why these lost writes may have been committed before the trace began, such as "quorum" if a quorum had them.
+   * Otherwise absent.
    */
   readonly mayBeConfirmed?: PossibleConfirmation;
 }
@@ -193,8 +193,8 @@ export type Fate = Readonly<{
   /** Every server that ever had the transactions, in sid order. Present only if `kind` is "lost". */
   had?: readonly number[];
   /**
-   * Present if the lost writes may have been committed before the trace began. The value is the evidence, such as
-   * "quorum" if a quorum had them.
+   * Why the lost writes may have been committed before the trace began, such as "quorum" if a quorum had them.
+   * Otherwise absent.
    */
   mayBeConfirmed?: PossibleConfirmation;
   /** The servers that removed the transactions from their log but keep them in their data tree; absent if none. */

@@ -30,10 +30,7 @@ export interface EnsembleInfo extends Ensemble {
   readonly timing: Readonly<Record<string, number>>;
 }
 
-/**
- * Removes servers that are not ensemble members from both snapshots, if they were down at the start and have no trace
- * events.
- */
+/** Removes irrelevant servers from both snapshots: non-members that were down at the start and have no trace events. */
 export function dropIdleNonMembers(
   before: Snapshot,
   after: Snapshot,
@@ -78,14 +75,13 @@ function buildTraceServer(
   const ownEvents = events.filter(
     (event) => ("sid" in event && event.sid === member.sid) || (event.type === "receive" && event.from === member.sid),
   );
-  // True if the logs show no vote and no state change of this server. It may still be running, unless a connection to
-  // it was refused.
+  // True if the logs show no vote and no state change of this server.
   const isUnseen = unknown && (previous?.state ?? "DOWN") === "DOWN" && !ownEvents.some(({ type }) => type === "state");
   const isStateKnown = isKnown(member.sid) && !(isUnseen && (ownEvents.length > 0 || !wasRefused(member.sid)));
   const guessedFields = [
     ...(inferred ? ["role"] : []),
-    // A server's weight counts as guessed if its quorum group is unknown, because ZooKeeper uses weights only together
-    // with groups.
+    // Mark a weight as guessed if the server's quorum group is unknown, because ZooKeeper uses weights only with
+    // groups.
     ...(member.weight !== undefined && member.group === undefined ? ["weight"] : []),
     ...(unknown ? ["zxid", "epoch", "electionEpoch"] : []),
     ...(isStateKnown ? [] : ["state"]),
@@ -93,8 +89,7 @@ function buildTraceServer(
   return {
     sid: member.sid,
     zxid: initialVote?.vote.zxid ?? previous?.zxid ?? 0n,
-    // A server without epoch files logs the epoch -1. Use 0 instead, because a scenario does not allow a negative
-    // epoch.
+    // A server without epoch files logs the epoch -1, which a scenario does not allow, so use 0.
     epoch: Math.max(0, initialVote?.vote.peerEpoch ?? previous?.currentEpoch ?? 0),
     electionEpoch: Math.max(0, initialVote ? initialVote.electionEpoch - 1 : (previous?.electionEpoch ?? 0)),
     role: member.role,
@@ -102,8 +97,7 @@ function buildTraceServer(
     ...(member.group !== undefined && { group: member.group }),
     ...(member.member === false && { member: false as const }),
     state: previous?.state ?? "DOWN",
-    // The names of this server's fields whose values were guessed. The list is written even if empty, because other
-    // programs read it.
+    // The names of this server's fields whose values were guessed. Other programs expect the list even if it is empty.
     inferred: guessedFields,
   };
 }

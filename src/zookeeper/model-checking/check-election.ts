@@ -53,8 +53,8 @@ interface CheckControl {
 }
 
 /**
- * The maximum number of voters that `check` accepts. Memory per state grows with the square of this number. Each voter
- * also needs one bit in the bit mask of LEADING servers.
+ * The maximum number of voters that `zk-elect check` accepts. Memory per state grows with the square of this number,
+ * and each voter needs one bit in a bit mask.
  */
 export const maxVoters = 15;
 /** With this many running voters or more, there are too many message orders to try them all. */

@@ -151,8 +151,7 @@ export class HistoryTracker {
   /** Cancels a server's pending synchronization when it crashes or starts a new election. */
   #cancelSync({ sid, to, zxid }: StateEvent): void {
     if (to !== "LOOKING" && to !== "DOWN") return;
-    // A state change has a zxid only if the server crashed while synchronizing. The server had saved the leader's data
-    // up to that zxid.
+    // If the server crashed while synchronizing, keep the leader's data that it had already saved, up to `zxid`.
     if (zxid !== undefined) {
       this.#completeSync(sid);
       this.#disks.set(sid, this.#disk(sid).upTo(zxid));
@@ -161,10 +160,7 @@ export class HistoryTracker {
     this.#pending.delete(sid);
   }
 
-  /**
-   * Updates a server's last zxid when it votes for itself. The zxid in that vote is more reliable than one derived from
-   * earlier events.
-   */
+  /** Takes a server's last zxid from its vote for itself, which is more reliable than earlier events. */
   #voted({ sid, by, vote: { leader, zxid } }: VoteEvent): void {
     if (by !== "initial" || leader !== sid) return;
     this.#note(sid, { lastZxid: zxid });
@@ -273,8 +269,7 @@ export class HistoryTracker {
       const first = epochOf(own) === epochOf(last) ? own + 1n : firstOfEpoch(last);
       const wiped = this.#wiped.filter((sid) => !this.#disk(sid).has([last, last]));
       if (wiped.length > 0) this.#losses.push({ event, range: [first, last], wiped: sortUnique(wiped) });
-      // The new leader lacks writes that were committed before the trace began. Record this loss here, because
-      // `#batches` cannot report it.
+      // Record a loss if the new leader lacks writes that were committed before the trace began.
       else if (last <= this.#committedAtFirst) this.#losses.push({ event, range: [first, last], wiped: [] });
     }
     this.#committedUpTo = own;
@@ -287,8 +282,7 @@ export class HistoryTracker {
     this.#disk(event.sid).add(range);
     this.#note(event.sid, { lastZxid: event.zxid });
     const epoch = epochOf(event.zxid);
-    // An old leader may keep proposing writes until it notices that it was replaced. Mark such proposals as lost at
-    // once.
+    // The newer leader's event, if this proposal comes from a replaced leader. Such a proposal is lost at once.
     const lost = epoch < (this.#latest?.detail.epoch ?? 0) ? this.#latest : undefined;
     this.#batches.propose(range, event, lost);
   }

@@ -16,7 +16,7 @@ export type VoteRule = "peerEpoch" | "zxid" | "sid" | "restart";
 export type StepClaim =
   /** A step of the scenario. `leader` is the server that is LEADING just before it. */
   | { readonly kind: "step"; readonly action: StepAction; readonly leader: number | undefined }
-  /** Servers become LOOKING, all for the same reason. `votes` are their first votes, each for itself. */
+  /** Servers become LOOKING for the same reason, and each votes for itself. */
   | {
       readonly kind: "looking";
       readonly sids: readonly number[];
@@ -36,9 +36,7 @@ export type StepClaim =
       readonly kind: "vote-changed";
       readonly sids: readonly number[];
       readonly vote: Vote;
-      /**
-       * The previous votes of the servers in `sids`, as the explanation last showed them. Empty if it has shown none.
-       */
+      /** The votes that these servers had before the change, if the explanation has shown them. */
       readonly was: readonly Vote[];
       /** Why the new vote replaced the previous one. Undefined for a first or unchanged vote. */
       readonly rule: VoteRule | undefined;
@@ -94,9 +92,7 @@ export type StepClaim =
    * Servers are still LOOKING at the end of a scenario step. `support` is the highest vote count that any of them has.
    */
   | { readonly kind: "no-quorum"; readonly sids: readonly number[]; readonly support: Support }
-  /**
-   * Servers go down for a reason other than a `fail` step of the scenario, which gets its own item in the explanation.
-   */
+  /** Servers go down for a reason other than a `fail` step of the scenario. */
   | {
       readonly kind: "down";
       readonly sids: readonly number[];

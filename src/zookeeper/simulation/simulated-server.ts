@@ -20,7 +20,7 @@ export interface Node {
   fle: ServerState | null;
   /** The server's data, both on disk (which survives a crash) and in memory. */
   history: History;
-  /** The server's Zab state if it was elected leader, or else null. At most one of `leader` and `learner` is set. */
+  /** The server's Zab state if it was elected leader, or else null. */
   leader: LeaderState | null;
   learner: LearnerState | null;
   /** The server's election epoch (logicalclock) when it starts: the scenario's value at first, and 0 after a crash. */
@@ -38,8 +38,8 @@ export interface Node {
    */
   pollUntil: number;
   /**
-   * The vote and election epoch with which the server ended its last election. The vote keeps its old epoch after the
-   * leader starts a new one.
+   * The server's final vote in its last election, and that election's epoch. It is not updated when the leader starts a
+   * new epoch.
    */
   decided: { readonly vote: Vote; readonly electionEpoch: number } | null;
 }
@@ -94,10 +94,7 @@ export function killProcess(node: Node): void {
   node.pollUntil = Number.POSITIVE_INFINITY;
 }
 
-/**
- * Returns the vote to show for a server: its current vote while LOOKING, or else its last election's final vote. If
- * there is no such vote, `vote.leader` is null.
- */
+/** Returns a server's current vote while it is LOOKING, or else the final vote of its last election. */
 export function reportedVote(node: Node): { vote: Vote; electionEpoch: number } {
   if (node.fle?.peerState === "LOOKING") return { vote: node.fle.proposal, electionEpoch: node.fle.logicalClock };
   if (node.decided) return node.decided;

@@ -54,7 +54,7 @@ export class ZabRunner {
   readonly #links: QuorumNetwork;
   readonly #report: TraceReporter | undefined;
   readonly #callbacks: ZabCallbacks;
-  /** Commits that are not in the trace yet, by leader. They are held back to include all ACKs of the same ms. */
+  /** Each leader's commits that are not in the trace yet, because more ACKs may arrive in the same millisecond. */
   readonly #pendingCommits = new Map<Node, { count: number; zxid: bigint; servers: readonly number[] }>();
 
   constructor(

@@ -32,10 +32,7 @@ interface Role {
   readonly lookingSince: number;
 }
 
-/**
- * Looks up any server's role and vote at any point in a trace. To save memory, it stores each vote as an event index: a
- * large election has half a million votes.
- */
+/** Looks up any server's role and vote at any point in a trace. Votes are stored as event indexes to save memory. */
 export class ServerHistories {
   readonly #view: ZooKeeperView;
   readonly #roles: ServerTimeline<Role>;

@@ -72,10 +72,7 @@ function proposeHigherVote(sid: number, winner: Vote): Fixes {
   return [...proposeZxid(sid, winner.zxid + 1n), ...proposeEpoch(sid, winner.peerEpoch + 1)];
 }
 
-/**
- * Proposes starting a losing server earlier, so that it takes part in the election. The start closest to its original
- * one comes first.
- */
+/** Proposes scenario changes that start a losing server early enough for the election, smallest change first. */
 function proposeEarlierStart({ sid, decided = 0 }: Loss, cluster: Cluster, { parts }: Explanation): Fixes {
   const order = startOrder(cluster);
   const indexes = cluster.steps.flatMap(({ action }, index) => (action.kind === "start" ? [index] : []));
@@ -100,10 +97,7 @@ export function moveInStartOrder(order: readonly (readonly number[])[], sid: num
     .filter((sids) => sids.length > 0);
 }
 
-/**
- * Proposes starting one more voting server, so that the election has a quorum. Servers whose votes would lose to server
- * `sid` come first.
- */
+/** Proposes starting one more voter to reach a quorum, preferring servers that would lose to server `sid`. */
 function proposeAnotherVoter(sid: number, { servers }: Cluster, { answer }: Explanation, own: Vote | null): Fixes {
   const up = answer.kind === "none" ? answer.up : [];
   const able = servers.filter((server) => {

@@ -39,8 +39,8 @@ const commonOptions =
   /\/\*.*?\*\/|\b(?:tcp )?dpts?:\S+|\bmultiport dports \S+|\b(?:ct)?state \S*NEW\S*|\breject-with \S+|\[goto\]|(?:^| )(?:-p|-m|-j|-g|--dports?|--(?:ct)?state|--reject-with|--comment) (?:"[^"]*"|\S+)/g;
 
 /**
- * Parses a rule in the output of `iptables -L` or `iptables -S`, or returns undefined for any other line. `rule` is
- * null if the rule has no effect on new TCP connections from other hosts.
+ * Parses a rule from `iptables -L` or `iptables -S`, or returns undefined for any other line. `rule` is null if it
+ * cannot affect incoming TCP connections.
  */
 export function parseIptablesRule(
   line: string,
@@ -96,8 +96,8 @@ function evaluateChain(port: number, chains: ReadonlyMap<string, Chain>, name: s
   if (!chain || depth > maxChainDepth) return /^(?:f2b|fail2ban)/i.test(name) ? undefined : "unsure";
   for (const [at, { target, ports, isPartial }] of chain.rules.entries()) {
     if (ports && !ports.some(([from, to]) => from <= port && port <= to)) continue;
-    // An "accept everything" rule before other rules is usually only for the loopback interface, so skip it. iptables
-    // shows the interface only with `-v`.
+    // Skip an early "accept everything" rule: it is usually for the loopback interface, which iptables shows only with
+    // `-v`.
     if (target === "ACCEPT" && !ports && at + 1 < chain.rules.length && !isPartial) continue;
     if (target === "ACCEPT") return isPartial ? "unsure" : "open";
     if (target === "DROP" || target === "REJECT") {

@@ -44,8 +44,7 @@ export function readFailedStartCommands(document: Document): FailedStartCommand[
   return lines.flatMap((line, at): FailedStartCommand[] => {
     const why = at < last ? undefined : parseFailure(line);
     if (!why) return [];
-    // Windows' "path not found" error does not name the failed script, so search the preceding lines for the script's
-    // name.
+    // Search the preceding lines for the failed script's name, because Windows' "path not found" error omits it.
     const above =
       why === "path"
         ? lines

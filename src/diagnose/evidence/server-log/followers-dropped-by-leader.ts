@@ -20,8 +20,7 @@ interface DroppedFollower extends Occurrence {
 export class DroppedFollowers {
   readonly #hosts = new Map<string, DroppedFollower>();
   /**
-   * The leader's latest "follower connection lost" error. It is kept until a later log line gives the follower's
-   * address.
+   * The leader's latest logged error about a lost follower, kept until a later log line gives the follower's address.
    */
   #pendingError: { readonly record: LogRecord; readonly isSilent: boolean } | undefined;
 
@@ -57,8 +56,8 @@ export class DroppedFollowers {
   }
 
   /**
-   * The followers that the leader lost at about the same time, by host. Empty if a host disconnects again and again,
-   * because that may be a health check and not a follower.
+   * The followers that the leader lost at about the same time, by host. Empty if a host keeps disconnecting, as a
+   * health check does.
    */
   get lostTogether(): ReadonlyMap<string, Occurrence> {
     const all = [...this.#hosts];

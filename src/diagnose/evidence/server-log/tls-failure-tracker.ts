@@ -12,10 +12,7 @@ export interface FailedHandshake {
   readonly seen: Occurrence;
   /** The text of the exception and of its causes. */
   exceptionText: string;
-  /**
-   * True if this TLS handshake has just failed again, so that the next "Caused by" log line must replace
-   * `exceptionText`.
-   */
+  /** True if this TLS handshake has just failed again, and its "Caused by" log line has not been read yet. */
   awaitsNewCause: boolean;
   /** The last "Caused by" line of the stack trace, if there is one. */
   reason: Evidence | undefined;

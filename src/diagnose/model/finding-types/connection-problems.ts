@@ -5,7 +5,7 @@ export type ConnectionFinding =
   | {
       readonly kind: "unreachable";
       readonly peer: number;
-      /** All servers that are unreachable with the same `cause`. `peer` is the first of them. */
+      /** The ids of all servers that are unreachable for the same reason. */
       readonly peers: readonly number[];
       readonly address: string;
       readonly cause: ConnectCause;
@@ -24,8 +24,8 @@ export type ConnectionFinding =
        */
       readonly fronted?: true;
       /**
-       * Present if the servers in `sids` connect to the servers in `by`, but get no connection back. The servers in
-       * `by` probably still use old IP addresses.
+       * Present if servers (`by`) never connect back to their peers (`sids`), probably because they use old IP
+       * addresses.
        */
       readonly uncalled?: { readonly sids: readonly number[]; readonly by: readonly number[] };
       /** Present if the input shows that the firewalls of the peers are off. */
@@ -39,7 +39,7 @@ export type ConnectionFinding =
       readonly kind: "unresolved";
       readonly peer: number | null;
       readonly host: string;
-      /** The ids of the servers whose host names do not resolve. `peer` is the first of these ids. */
+      /** The ids of all servers whose host names do not resolve. */
       readonly peers: readonly number[];
       readonly hosts: readonly string[];
       /** Whether the DNS server did not respond. If so, the host names may be correct. */
@@ -49,10 +49,7 @@ export type ConnectionFinding =
   | {
       readonly kind: "tls";
       readonly peer: number | null;
-      /**
-       * All servers to which a TLS connection fails. `peer` is the first of them. Empty if only incoming connections
-       * fail.
-       */
+      /** The ids of all servers to which a TLS connection fails. Empty if only incoming connections fail. */
       readonly peers: readonly number[];
       readonly address: string;
       readonly problem: TlsProblem;
@@ -64,7 +61,7 @@ export type ConnectionFinding =
   | {
       readonly kind: "one-way";
       readonly peer: number;
-      /** The sids of all peers whose messages do not arrive. The field `peer` holds the first of them. */
+      /** The sids of all peers whose messages do not arrive. */
       readonly peers: readonly number[];
       readonly mutual: boolean;
       /**
@@ -84,8 +81,8 @@ export type ConnectionFinding =
       readonly kind: "server-down";
       readonly since: string | null;
       /**
-       * The time of the last failed connection to the missing server, or null if connections still fail when the logs
-       * end. The server may have returned since, which a log at level WARN would not show.
+       * The time of the last failed connection to the missing server, which may have returned since. Null if
+       * connections still fail when the logs end.
        */
       readonly until: string | null;
       readonly standing: QuorumState;
@@ -97,7 +94,7 @@ export type ConnectionFinding =
   | {
       readonly kind: "wildcard-address";
       readonly peer: number | null;
-      /** All peers whose connections are dropped. `peer` is the first. */
+      /** The ids of all peers whose connections are dropped. */
       readonly peers: readonly number[];
       readonly proven: boolean;
     }

@@ -44,7 +44,7 @@ function findFailedHandshakes(facts: Facts): FindingOf<"client-refused">[] {
       const seen = group.map((one) => one.seen);
       const sids = sidsOf(group.map(({ log }) => log));
       const finding = findingFromLogs("warning", sids, seen, { kind: "client-refused", plain: false, tls });
-      // Add the "Caused by" line to the evidence only now, so that it is not counted as another failed TLS handshake.
+      // Append the "Caused by" log line separately, so that it is not counted as another failed TLS handshake.
       return { ...finding, evidence: [...finding.evidence.slice(0, 3), ...(reason ? [reason] : [])] };
     });
   // Find the failed TLS handshakes that were logged without their exception, as happens at log level ERROR.

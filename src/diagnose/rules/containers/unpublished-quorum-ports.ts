@@ -61,8 +61,8 @@ function findInDeploymentFiles({ configs, myids }: Facts): FindingOf<"unpublishe
       others.length > 0 && others.every(({ endpoints }) => endpoints.every(({ host }) => isRemoteHost(host)));
     if (!published || !own || !arePeersRemote) return [];
     const ports = own.endpoints.flatMap(({ quorumPort, electionPort }) => [quorumPort, electionPort]);
-    // A port is open if the Docker container publishes it. If the container binds its host's address, a port published
-    // under another number counts too: the `cannot-bind` rule reports that mistake.
+    // Checks whether the Docker container publishes a port. A remapped port counts too if the server binds its host's
+    // address, because another rule reports that mistake.
     const isOpen = (port: number) =>
       published.includes(port) || (bindsHostAddress(own.id) && config.forwarded?.has(port));
     const missing = sortUnique(new Set(ports.filter((port) => !isOpen(port))));

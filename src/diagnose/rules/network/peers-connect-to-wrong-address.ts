@@ -28,8 +28,8 @@ function findWrongHostAddresses(facts: Facts): FindingOf<"other-address">[] {
       return isWrong(name, number) ? [{ name, address: number, evidence: seen.first }] : [];
     }),
   );
-  // Find /etc/hosts entries that give a host a wrong private IP address. Public addresses are skipped, because a cloud
-  // host's public address is often on none of its interfaces.
+  // Find wrong IP addresses in /etc/hosts. Skip public ones, because a cloud host often does not know its public
+  // address.
   const listed = addresses.filter(
     ({ host, name, address }) => host !== name && privateAddress.test(address) && isWrong(name, address),
   );

@@ -41,8 +41,7 @@ export const cannotFollowRule: Rule<"cannot-follow"> = {
   check: (facts) => [...findFailedFollows(facts), ...findOlderLeaderEpochs(facts)],
   basis: "observed",
   needsWholeLog: ({ cause, reason, count, sids }) => {
-    // True if each follower failed only once, which is normal when a leader stops. Reporting that needs a complete log,
-    // because an excerpt may omit the recovery.
+    // True if each follower failed to connect only once, which is normal when a leader stops.
     const isSingle = reason === "" && count <= sids.length;
     return cause === "read-timeout" || cause === "closed" || isSingle;
   },
@@ -189,8 +188,7 @@ function findFailedFollows(facts: Facts): FindingOf<"cannot-follow">[] {
   const failed = logs.flatMap((log) => [
     ...[...log.roles.failedFollows].map(([cause, one]) => ({
       ...{ sid: log.sid, cause, ...one },
-      // True if even one failure to follow the leader is worth reporting, as in a short log excerpt. A closed
-      // connection is excluded there, because it is normal when a leader exits.
+      // True if a single failure to follow the leader is worth reporting, as in a short log excerpt.
       isSure: (isFragment(log) && cause !== "closed") || one.isBlocked,
     })),
     ...findOngoingAttempts(log, logs),
@@ -271,8 +269,8 @@ function findLeaderAddress(leader: number | null, tried: readonly FailureCount[]
 }
 
 /**
- * Returns the leader's address to print: `host:port` if it is unreachable, the host name if it does not resolve, and
- * otherwise "".
+ * Returns the part of the leader's address that an error is about: `host:port` if unreachable, the host if unresolved,
+ * or "".
  */
 function leaderAddress(cause: FollowCause, reason: string, tried: string): string {
   const named = /Failed connect to (\S+:\d+)/.exec(reason)?.[1] ?? tried;
@@ -290,8 +288,8 @@ function findOngoingAttempts(log: ServerLog, logs: readonly ServerLog[]) {
   const triedMs = (failedLeaderConnections.last.ms ?? 0) - (failedLeaderConnections.first.ms ?? 0);
   const isTrying =
     (log.state === "FOLLOWING" || log.state === "OBSERVING") && !isSynchronised && triedMs >= maxPortOpeningMs;
-  // True if a short log excerpt is enough to report failed connections to the leader. Brief failures are normal while a
-  // new leader opens its port, so they count only if all logs are excerpts without a leader.
+  // True if the failed connections should be reported although the log is only a short excerpt. Brief failures are
+  // normal while a new leader opens its port.
   const isReportedFromExcerpt =
     isFragment(log) && (triedMs >= maxPortOpeningMs || logs.every((one) => isFragment(one) && one.state !== "LEADING"));
   if (!isReportedFromExcerpt && !(isTrying && log.until - (failedLeaderConnections.last.ms ?? 0) < partitionWindowMs))

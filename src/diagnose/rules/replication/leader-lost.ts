@@ -30,9 +30,7 @@ const simultaneousMs = 2000;
 /** A follower that loses its leader more often than this is reported. */
 const maxUnreportedLosses = 2;
 
-/**
- * Reports followers that lost their leader repeatedly. In a log at level WARN, this is the only sign of the elections.
- */
+/** Reports followers that lost their leader repeatedly, which is the only sign of elections in a WARN-level log. */
 function findLostLeaders(logs: readonly ServerLog[]): FindingOf<"leader-lost">[] {
   const lost = logs.flatMap((log) => {
     const { sid, roles } = log;
@@ -60,8 +58,7 @@ interface Loss extends Occurrence {
 }
 
 /**
- * Returns whether two followers repeatedly lost their leader together: their first and last losses were simultaneous.
- * Applies only to short log excerpts.
+ * Returns whether short log excerpts show two followers losing their leader together, both the first and the last time.
  */
 function isSameLoss(one: Loss, other: Loss): boolean {
   const isAt = (a: Evidence, b: Evidence) => Math.abs((a.ms ?? 0) - (b.ms ?? 0)) < simultaneousMs;

@@ -32,8 +32,8 @@ function findMissingLimits(
   // Checks for a zoo.cfg key, ignoring case and stray characters before it. Misspelled keys are reported by another
   // rule.
   const hasKey = (key: string) => lines.some((line) => line.key.toLowerCase().endsWith(key.toLowerCase()));
-  // Whether a log confirms the missing setting with "initLimit is not set" or "syncLimit is not set". A pasted zoo.cfg
-  // may just have been shortened.
+  // True if a log confirms that initLimit or syncLimit is missing. A pasted zoo.cfg is no proof, as it may be
+  // incomplete.
   const isConfirmed = tallies.of("caused-by").some(({ args }) => /Limit is not set/.test(args["cause"] ?? ""));
   if (!isConfirmed && !hasKey("tickTime") && !/\.(?:cfg|conf|properties)$/.test(file)) return [];
   const keys = ["initLimit", "syncLimit"].filter((key) => !hasKey(key));

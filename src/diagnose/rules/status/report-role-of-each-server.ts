@@ -18,10 +18,7 @@ export const answerRule: Rule<"answer"> = {
   check: summarizeResponses,
 };
 
-/**
- * Status responses with these modes are left out of the summary of server roles. They show no role, or another
- * `diagnose` rule reports them.
- */
+/** The server modes that the summary of roles leaves out, because they show no role or are reported elsewhere. */
 const skippedModes: readonly StatusMode[] = [
   "not-serving",
   "refused",
@@ -49,14 +46,10 @@ function summarizeResponses(facts: Facts): FindingOf<"answer">[] {
   return [findingFromResponses("note", responses, { kind: "answer", answers })];
 }
 
-/**
- * Returns whether responses to commands such as `srvr` are worth reporting. They are not if the logs already show the
- * leader.
- */
+/** Returns whether responses to commands such as `srvr` add anything to what the logs show about the leader. */
 function addsToLogs(facts: Facts): boolean {
   if (facts.logs.length === 0) return true;
-  // Responses from serving peers are not enough, because the `left-out` finding (a server cannot join the ensemble)
-  // already quotes them.
+  // Do not count responses from serving peers, because the finding about a server that cannot join already quotes them.
   return (
     currentResponses(facts).length > responsesOfServingPeers(facts).length &&
     !determineLeadership({ ...facts, answers: [] }).isSeen

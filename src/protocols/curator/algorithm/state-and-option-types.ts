@@ -88,11 +88,10 @@ export function parentOf({ recipe }: CuratorOptions): string {
 }
 
 /**
- * Returns the path of a znode in the queue, without the sequence number. Example: `/latch/latch-`. The names come from
- * LeaderLatch.LOCK_NAME and InterProcessMutex.LOCK_NAME.
+ * Returns the path of a znode in Curator's queue without its sequence number, such as `/latch/latch-`
+ * (LeaderLatch.LOCK_NAME, InterProcessMutex.LOCK_NAME).
  *
- * Real Curator also adds `_c_<UUID>-`, to find its znode after a lost reply (ProtectedUtils). That prefix does not
- * affect the order of the queue (LockInternals.getSortedChildren).
+ * Real Curator also adds `_c_<UUID>-` (ProtectedUtils), which does not affect the order of the queue.
  */
 export function prefixOf(options: CuratorOptions): string {
   return `${parentOf(options)}/${options.recipe === "LeaderLatch" ? "latch-" : "lock-"}`;

@@ -67,8 +67,7 @@ interface ZnodeHistory extends QueuePlace {
 }
 
 /**
- * Lists what happened to each znode in Curator's queue. If a server crashes or becomes leader, that event is listed
- * under the server's newest znode.
+ * Lists what happened to each znode in Curator's queue. Events of a server, such as a crash, go to its newest znode.
  */
 function buildZnodeHistories(events: readonly TracedCuratorEvent[]): ZnodeHistory[] {
   const histories: ZnodeHistory[] = [];

@@ -99,8 +99,8 @@ export function stopFaultDetection(sids: readonly number[]): ZenEffect[] {
 }
 
 /**
- * Makes a master step down and look for another master (ZenDiscovery.rejoin). The simulated master tells its nodes
- * directly. Real nodes find out with their next ping (MasterFaultDetection).
+ * Makes an Elasticsearch master step down (ZenDiscovery.rejoin). The simulation tells its nodes at once, whereas real
+ * nodes notice at their next ping.
  */
 export function stepDown(node: Node, why: SteppedDownEvent["why"], have: number): ZenStep {
   const { sid, options } = node;

@@ -62,8 +62,8 @@ function listBrokers(draft: Draft, task: Task): void {
 }
 
 /**
- * ZooKeeper has listed the brokers under /brokers/ids. The list does not show whether a broker has restarted, so this
- * reads each broker's znode. After a restart, the znode has a new creation zxid (czxid).
+ * Handles the list of Kafka brokers in /brokers/ids. Reads each broker's znode, because only its creation zxid reveals
+ * a restart.
  */
 export function onBrokersListed(draft: Draft, names: readonly string[]): void {
   const work = draft.controller?.work;
@@ -102,8 +102,7 @@ function brokersFound(draft: Draft, found: ReadonlyMap<number, number>): void {
     readPartitions(draft, work.task);
     return;
   }
-  // Work out which Kafka brokers stayed live, then queue tasks for those that left or joined. Since Kafka 2.2, a
-  // restarted broker counts as having both left and joined.
+  // The Kafka brokers that stayed live. Since Kafka 2.2, a restarted broker counts as having left and rejoined.
   const live = new Map([...before].filter(([broker]) => !gone.includes(broker)));
   const tasks: Task[] = [];
   if (gone.length > 0) tasks.push({ kind: "gone", brokers: gone });
@@ -145,10 +144,7 @@ function readPartitions(draft: Draft, task: Task): void {
   if (names.length === 0) finishTask(draft);
 }
 
-/**
- * Reads a partition's state from ZooKeeper. If the partition is moving to other brokers, also sets a watch, to learn
- * when the new replicas are in sync.
- */
+/** Reads a Kafka partition's state from ZooKeeper, and watches it if the partition is moving to other brokers. */
 function readPartition(draft: Draft, task: Task, name: string): void {
   const isReassigning = draft.controller?.partitions.get(name)?.target !== undefined;
   const watch = isReassigning || task.kind === "reassign" || task.kind === "moving";

@@ -26,8 +26,8 @@ export function leaderSelectionFacts(trace: KafkaTrace, from: number, to: number
 }
 
 /**
- * When the whole cluster starts, ZooKeeper still lists each partition's leader from before. Finds the trace lines at
- * which the controller first changes that stored state, so that the explanation can word them differently.
+ * Returns the trace lines at which Kafka's controller first changes each partition's stored state after the whole
+ * cluster starts.
  */
 function findFirstDecisions({ events, header }: KafkaTrace): ReadonlySet<number> {
   if (header.cluster.leader != null) return new Set();
@@ -69,10 +69,7 @@ function changedFacts(
   return [...shown, { fact: { kind: "more", partitions }, lines: rest.flat().map(({ line }) => line) }];
 }
 
-/**
- * Returns the brokers that a partition is moving to. The `partition` event does not list them, so this looks them up in
- * the last write to the partition's znode.
- */
+/** Returns the brokers that a Kafka partition is being reassigned to, according to the last write to its znode. */
 function targetOf(events: readonly AnyEvent[], { event, line }: IndexedEvent<"partition">): readonly number[] {
   if (event.reason !== "reassigning") return [];
   const path = statePath(event.partition);

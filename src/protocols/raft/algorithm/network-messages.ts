@@ -4,8 +4,8 @@ interface Common {
   /** The sender's currentTerm. In a PreVote, it is the term that the sender would start. */
   readonly term: number;
   /**
-   * Set if the message comes from a Raft candidate that keeps failing to be elected. A scenario step can end while such
-   * a message, or a reply to it, is still in flight.
+   * Set if the sender is a Raft candidate that keeps losing elections, so a scenario step need not wait for this
+   * message.
    */
   readonly vain?: true;
 }

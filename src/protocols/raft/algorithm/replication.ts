@@ -42,8 +42,8 @@ export function appendClientEntries(
 }
 
 /**
- * Makes a Raft leader send the log entries that the previous `write` step withheld from some servers. The commit
- * follows on a 0 ms timer, because the new scenario step may pause the leader first.
+ * Makes a Raft leader send the log entries that the previous `write` step withheld from some servers. The commit is
+ * deferred, because the next step may pause the leader.
  */
 export function releaseHeldEntries(collector: EffectCollector): void {
   if (collector.server.role !== "leader" || collector.server.heldEntries === null) return;
@@ -107,9 +107,8 @@ export function onAppendEntriesResult(collector: EffectCollector, from: number, 
   if (collector.server.role !== "leader" || result.term < collector.server.currentTerm) return;
   const { match, next, probing } = progressOf(collector, from);
   if (!result.success) {
-    // Ignore a stale rejection of AppendEntries. Normally it is stale if the follower has already confirmed those
-    // entries. While `probing`, only the reply to the latest request counts, because a restarted follower may have lost
-    // confirmed entries.
+    // True if this rejection of AppendEntries is outdated. While probing, only the latest request counts, because a
+    // restarted follower may have lost entries.
     const stale = probing ? result.index !== next - 1 : result.index <= match;
     if (stale || result.retry === undefined) return;
     const retry = Math.max(1, Math.min(result.retry, result.index));

@@ -10,8 +10,7 @@ export class EffectCollector {
   server: Server;
   readonly effects: Effect<RaftMessage, RaftEvent>[] = [];
   /**
-   * True if the Raft server's replies are redundant, because they only answer a candidate that keeps failing. The
-   * simulation can end a scenario step without waiting for them.
+   * True if the Raft server is only replying to a candidate that keeps losing, so a scenario step need not wait for it.
    */
   #redundant: boolean;
 

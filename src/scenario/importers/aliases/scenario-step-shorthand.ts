@@ -31,8 +31,7 @@ export function buildSetupSteps(steps: unknown, setupSteps: readonly object[] = 
   const started: readonly unknown[] = steps.flatMap((step) => (isMapping(step) ? [step["start"] ?? []].flat() : []));
   return setupSteps.flatMap((step) =>
     Object.entries(step).flatMap(([name, sids]) => {
-      // Leave out the servers that the user's own `start` steps name, because those steps override the generated setup
-      // steps.
+      // Leave the servers that the user's own `start` steps name out of the generated setup steps.
       const others = (sids as readonly unknown[]).filter((sid) => !started.includes(sid));
       return others.length === 0 || (name === "start" && started.length > 0) ? [] : [{ [name]: others }];
     }),

@@ -117,8 +117,7 @@ function serverMapToList(entries: readonly [string, unknown][], listIndexes: rea
   // In `{zk1: 1, zk2: 2}` the values are probably ids, not zxids.
   const isIds = entries.every(([key, server]) => sidOf(key) === server);
   if (entries.length === 0 || !isBySid || isCount || isIds) return undefined;
-  // In `{1: 8, 2: null}` the values are zxids, so null means that a zxid is missing. In `{1: null, 2: null}`, the user
-  // only lists the servers.
+  // True if the user gave zxids, as in `{1: 8, 2: null}`, and did not just list servers, as in `{1: null, 2: null}`.
   const haveZxids = entries.some(([, server]) => server !== null && !isMapping(server));
   const isBareZxid = (server: unknown) => !isMapping(server) && (server !== null || haveZxids);
   return {

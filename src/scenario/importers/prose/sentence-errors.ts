@@ -8,10 +8,7 @@ import type { Sentence, TextFragment } from "./split-sentences.ts";
 /** Maximum length of a sentence that an error message quotes in full. */
 const maxQuotedLength = 60;
 
-/**
- * Chooses the part of a sentence to quote in an error about the word at `offset`. Long quotes are cut off at the end,
- * so the start of a long sentence is skipped to keep that word visible.
- */
+/** Chooses the part of a long sentence to quote in an error, so that the word at `offset` stays visible. */
 function fragmentToQuote({ text, at }: TextFragment, offset: number): TextFragment {
   if (text.trim().length <= maxQuotedLength) return { text, at };
   const clause = text.lastIndexOf(",", offset - 1) + 1;
@@ -32,11 +29,11 @@ export function findNotUnderstood(sentences: readonly Sentence[], unused: readon
   const lastQuestion = sentences.findLastIndex(({ parsed }) => parsed.hasQuestion);
   for (const [index, sentence] of sentences.entries()) {
     const { facts, unparsedWords, isUnknownSentence } = sentence.parsed;
-    // Reject a sentence that the parser does not understand if it is in the middle of the user's text, where it may
-    // describe an event. At the start or the end, it is probably just a title or an instruction.
+    // Reject an unknown sentence only in the middle of the user's text. At either end, it is probably just a title or
+    // an instruction.
     if (isUnknownSentence && firstFact !== -1 && index > firstFact && index < lastQuestion) return sentence;
-    // Find the first word that the parser did not understand. A noun such as "the crash" is allowed if the user's text
-    // also says that a server crashes.
+    // Find the first word that the parser did not understand. Skip "the crash" if the text also says that a server
+    // crashes.
     const gap = unparsedWords.find(({ word }) => word.kind !== "failure" || !hasFailure);
     const offset = gap?.word.at ?? facts.find((fact) => unused.includes(fact))?.at;
     if (offset !== undefined) return fragmentToQuote(sentence, offset);

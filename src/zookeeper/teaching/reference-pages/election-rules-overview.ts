@@ -201,8 +201,8 @@ export function renderTermRules(
 }
 
 /**
- * Lists the words by which `zk-elect rules` can find an entry, as [word, entry id] pairs. Exact names are in `called`,
- * and related words are in `found`.
+ * Lists the search words of `zk-elect rules` as [word, entry id] pairs: exact names (`called`) and related words
+ * (`found`).
  */
 export function listRuleNames(texts: RulesMessages) {
   const { rules, questions, epochs } = buildRulesData(texts);

@@ -90,10 +90,7 @@ export interface Frame {
   /** True if this election table row also shows the servers' first votes, instead of a separate row for round 1. */
   readonly isFirstRound?: true;
   readonly election?: Election;
-  /**
-   * The number that the trace gives to this table row's voting round. It may differ from the round number that the
-   * table shows.
-   */
+  /** The number of this row's voting round in the trace, which may differ from the number that the table shows. */
   readonly traceRound?: number;
   /** Each server's last zxid, by sid. If set, the table shows them in an extra row below this one. */
   readonly lastWrites?: ReadonlyMap<number, bigint>;
@@ -216,8 +213,7 @@ class FrameBuilder {
     const isAtOnce = next !== undefined && next.first.t - start <= maxReactionMs;
     if (stepCause && !(isAtOnce && (next.kind === "begin" || isJoin(next)))) {
       const frame = this.#snapshot(stepCause, next?.from ?? to);
-      // If the next event is a vote change, show the votes left over from an earlier scenario step as round 1. This
-      // happens when a partition heals, for example.
+      // If a vote change comes next, as after a partition heals, show the servers' existing votes as round 1.
       frames.push(next?.kind === "change" ? this.#asFirstRound({ ...frame, ...electionOf(next) }) : frame);
       stepCause = undefined;
     }
@@ -261,8 +257,7 @@ class FrameBuilder {
         const sids = sortUnique([...first.voters, ...(first.observers ?? [])]);
         frames.push(this.#snapshot({ kind: "members", sids, at: first.at, index: eventGroup.from }, eventGroup.to));
       } else {
-        // If an election starts right after servers stop, add no row for the stop. The election's row shows them as
-        // down.
+        // The row that follows the servers' stop. If it starts an election, the stop needs no row of its own.
         const reaction = rest[at + 1];
         if (reaction?.kind === "begin" && reaction.first.t - eventGroup.lastMs <= maxGapMs) return;
         frames.push(this.#snapshot({ kind: "states", down: sortUnique(eventGroup.sids), ...time }, eventGroup.to));

@@ -1,7 +1,4 @@
-/**
- * Decides what the text above and below the election table says. `header.ts` and `footer.ts` turn this data into
- * sentences. Notes about writes are in `describe-write-outcomes.ts`.
- */
+/** Decides what the text above and below the election table says, and returns it as data that is worded elsewhere. */
 import { sidsOf, sortUnique } from "../../../trace/cluster/sort-server-ids.ts";
 import { groupBy } from "../../../trace/query/group-array-by-key.ts";
 import type { ZooKeeperView } from "../../../trace/query/zookeeper-trace-type.ts";
@@ -92,8 +89,7 @@ export function findOutcomeStatement(view: ZooKeeperView, chapters: readonly Cha
   const term = terms.findLast(({ sid }) => sid === leader);
   const statement = { kind: "leader", leader, events: sortUnique([term?.began?.line ?? 1, lastLine]) } as const;
   if (outcome.quorum === "missing") {
-    // True if the logs show nothing more from the leader. It may have crashed, so the election table's headline must
-    // not call it LEADING.
+    // True if the leader has gone silent in the logs. It may have crashed, so the headline must not call it LEADING.
     const isSilent = timeline.serverAt(leader, end).kind === "silent";
     return isSilent ? { kind: "deserted", events: statement.events } : { ...statement, how: "without-majority" };
   }
@@ -154,22 +150,20 @@ function findUnsuccessfulVotes(timeline: Timeline, chapters: readonly Chapter[])
   const passedOver: FooterStatement[] = found ? [{ kind: "passed-over", ...found }] : [];
   const late = findLateVotes(timeline, chapters);
   if (!late) return passedOver;
-  // Show both notes below the table ("started late" and "had the better vote") if they are about different servers or
-  // leaders. Otherwise one is enough.
+  // Show both the "started late" and the "had the better vote" note, unless they are about the same server and leader.
   if (!found || !late.sids.includes(found.sid) || found.leader !== late.leader) return [late, ...passedOver];
   return found.why.kind === "late" && found.by === "sid" && late.sids.length > 1 ? [late] : passedOver;
 }
 
 /**
- * Finds servers that started too late: they voted for themselves, but a leader was already serving. If this happened
- * under several leaders, only the last leader counts.
+ * Finds servers that voted for themselves too late, when a leader was already serving. Only the last such leader
+ * counts.
  */
 function findLateVotes(
   timeline: Timeline,
   chapters: readonly Chapter[],
 ): Extract<FooterStatement, { kind: "late-votes" }> | undefined {
-  // Take the election table's rows in which servers join a leader. Only visible rows are used, so that the note about
-  // late votes matches the table.
+  // The election table's rows in which servers join an existing leader.
   const frames = chapters.flatMap((chapter) => chapter.frames).filter(({ cause }) => cause.kind === "joined");
   const elections = [...new Set(frames.flatMap(({ election }) => election ?? []))].filter(isJoinOnly);
   const joins = elections.flatMap(({ votes, decisions, decidedIndex }) =>
@@ -193,8 +187,8 @@ function findLateVotes(
 }
 
 /**
- * Returns a note for each election in which servers adopted a higher electionEpoch from another server. Without the
- * note, users may think that the higher electionEpoch wins.
+ * Returns a note for each election in which servers adopted a higher electionEpoch, which users may mistake for the
+ * reason to win.
  */
 function findNewerElections(chapters: readonly Chapter[]): FooterStatement[] {
   const elections = chapters.flatMap((chapter) => chapter.elections).filter((election) => !isJoinOnly(election));

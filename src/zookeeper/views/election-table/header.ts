@@ -40,8 +40,7 @@ export function describeSubject(
   chapters: readonly Chapter[],
   words: ElectionTableMessages,
 ): string | undefined {
-  // Choose the election whose cause the headline names: the only one that elected a leader, or the last one if the
-  // trace ends without a leader.
+  // The elections that the headline may describe. Joining an existing leader does not count.
   const elections = chapters.flatMap((chapter) => chapter.elections).filter((one) => !isJoinOnly(one));
   const [won, ...others] = elections.filter((one) => findElectedLeader(one) !== undefined);
   const { outcome } = timelineOf(view);
@@ -149,8 +148,8 @@ export function describeExampleVote(vote: Vote | undefined, { words, notation }:
   const [epoch, counter] = [zxid >> 32n, zxid & 0xffff_ffffn];
   const isSplit = notation.split && zxid !== 0n;
   const written = formatElectionTableZxid(zxid, notation);
-  // The legend adds the hexadecimal zxid if users would not recognize the short form in their logs, as with 12 for
-  // 0x10000000c.
+  // True if users can match the short zxid to the hexadecimal one in their logs. 12 for 0x10000000c is not easy to
+  // match.
   const isEasyToRecognize = isSplit || epoch === 0n || counter < 10n;
   return [
     words.vote(
@@ -176,8 +175,8 @@ function exampleIn(frames: readonly Frame[]): Vote | undefined {
   const won = cause?.kind === "elected" && votesIn(frames.slice(0, end)).find(({ leader }) => leader === cause.leader);
   if (won) return won;
   const votes = votesIn(frames);
-  // The legend's example should be a vote that several servers share, because the table may show a server's own vote as
-  // just "itself".
+  // The votes that several servers share. They make the best example for the legend, because an own vote may be shown
+  // as just "itself".
   const sharedVotes = votes.filter((vote) => votes.filter(({ leader }) => leader === vote.leader).length > 1);
   return (sharedVotes.length > 0 ? sharedVotes : votes).reduce<Vote | undefined>(
     (best, vote) => (!best || isBetterVote(vote, best) ? vote : best),

@@ -257,8 +257,7 @@ function writesRow(lastWrites: ReadonlyMap<number, bigint>, { words, notation }:
 }
 
 /**
- * Builds extra rows of the election table with the epoch and zxid of each vote. A narrow table needs them, because it
- * shortens a vote to just "S2".
+ * Builds extra rows with each vote's epoch and zxid, for an election table that is too narrow to show them in the vote.
  */
 function buildVoteDetailRows(
   { cause, cellStates, counts }: Frame,

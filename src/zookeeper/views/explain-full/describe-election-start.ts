@@ -33,7 +33,7 @@ export function describePartStart(
     const isFirst = !before.some(({ facts: others }) => others.some(({ kind }) => kind === "looking"));
     const paused = voters.filter(({ sid }) => !part.down.includes(sid) && isPaused(sid, [...before, part])).length;
     const upCountText = (isFirst ? words.needed : words.up)(explanation.quorum, running - paused, paused);
-    // Add the sentence that says how many servers are up. It can be empty if the quorum is hierarchical.
+    // Add the sentence that says how many servers are up, if there is one.
     texts.push(...(upCountText === "" ? [] : [upCountText]), ...epochTexts(part, before, context));
   }
   return texts;
@@ -55,11 +55,9 @@ function lookingTexts(
   before: readonly Part[],
   { words, messages, signs, explanation }: ExplainContext,
 ): string[] {
-  // The other names for "election epoch", such as "n.round in logs". The explanation prints them only for the first
-  // election.
+  // Other names for "election epoch", such as "n.round in logs", to print with the first election only.
   let synonyms = before.some(({ facts }) => factsOfKind(facts, "looking").length > 0) ? "" : signs.electionEpoch;
-  // Group servers by the time at which they became LOOKING, but only in a simulation. Times in real logs never match
-  // exactly.
+  // Group LOOKING servers by time only in a simulation, because times in real logs never match exactly.
   const time = (t: number) => (part.at === undefined ? t : "");
   const groupKey = ({ t, reason, lost, electionEpoch, detail }: LookingFact) =>
     `${time(t)} ${reason} ${lost} ${electionEpoch} ${detail}`;

@@ -92,8 +92,7 @@ export function parseServerReference(words: readonly Token[], from: number): Fou
     return { found: { sids: [], any: first.value, ...(isPartOfEnsemble && { isPartOfEnsemble }) }, next };
   }
   const { found: sids, next, before } = parseNumberList(words, from);
-  // In Chinese, the word for "server" can follow the sids, as in `SID为3的服务器` ("the server with sid 3"). Find that word,
-  // to skip it.
+  // Find the Chinese word for "server" after the sids, as in `SID为3的服务器` ("the server with sid 3"), to skip it.
   const end = words.slice(next, next + 4).findIndex(({ kind }) => kind === "kind");
   const isAttached = end !== -1 && words.slice(next, next + end).every(({ text }) => /^(?:的|所在|id)$/.test(text));
   return { found: { sids, ...(before !== undefined && { before }) }, next: isAttached ? next + end + 1 : next };

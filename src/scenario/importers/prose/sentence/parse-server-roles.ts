@@ -13,8 +13,7 @@ export function readLeader(state: ParserState): void {
   const preceding = state.words.slice(0, state.at - 1).filter(({ kind }) => kind !== "fill");
   // In `S3 is elected as the leader`, the word "elected" has already made S3 the leader, so skip "leader".
   if (preceding.findLast(({ kind }) => kind !== "is")?.kind === "elected" && state.hasPredicate) return;
-  // Take the words since the last punctuation mark. In `S3 wins the election and is the leader`, they show that
-  // "leader" describes S3.
+  // The current clause of the user's sentence: the words since the last comma, colon or semicolon.
   const clause = preceding.slice(
     preceding.findLastIndex(({ kind, text }) => kind === "sign" && /[,:;]/.test(text)) + 1,
   );

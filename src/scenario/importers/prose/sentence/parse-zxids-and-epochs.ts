@@ -26,8 +26,7 @@ export function readFieldValue(state: ParserState, says: "zxid" | "epoch" | "sid
     skip();
   }
   if (state.words[state.at]?.kind !== "number") {
-    // The word "zxid" or "epoch" has no number after it. Check whether the sentence compares servers, as in "S1 has the
-    // highest zxid".
+    // True if the user's sentence compares servers instead of giving a number, as in "S1 has the highest zxid".
     const isCompared = clauseAround(state.words, state.currentToken).some(({ kind }) => kind === "talk");
     if (says !== "sid" && isCompared && !state.isInQuestion && isSpecific(state.subject)) state.add({ says: "data" });
     return;
@@ -44,8 +43,7 @@ export function readFieldValue(state: ParserState, says: "zxid" | "epoch" | "sid
     }
     of = [lastNamedSid];
   }
-  // "S1 starts with zxid 9" must not set the zxid of every server. The value is shared by all servers only if the
-  // clause also says "all".
+  // True if the clause names one server but also says "all", so its value applies to every server.
   const isShared =
     state.subject?.sids.length === 1 &&
     clauseAround(state.words, state.currentToken).some(({ kind }) => kind === "all");
