@@ -120,8 +120,8 @@ export function detectCompression(bytes: Uint8Array): readonly [kind: string, co
 }
 
 /**
- * Formats the shell command that unpacks a file, such as `tar xJf logs.tar.xz`. Uses `command` if the file's extension
- * does not determine the tool.
+ * Formats the shell command that unpacks a file, such as `tar xJf logs.tar.xz`. `command` is the fallback for an
+ * unknown extension.
  */
 export function formatUnpackCommand(command: string, file: string): string {
   return `${unpackCommandForName(file) ?? command} ${file === "-" ? "" : shellQuote(file)}`.trimEnd();

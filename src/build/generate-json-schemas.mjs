@@ -35,10 +35,7 @@ class SchemaMaker {
     return { $ref: `#/$defs/${this.#names.get(type)}` };
   }
 
-  /**
-   * Returns the name under which a type is stored in `$defs`, or undefined to inline it. Only this project's object
-   * types, and unions of them, get a name.
-   */
+  /** Returns a type's name in the JSON Schema's `$defs`, or undefined if the type is written inline. */
   #nameOf(type) {
     const symbol = type.aliasSymbol ?? type.symbol;
     const isObject = type.isUnion() ? type.types.some((one) => one.flags & ts.TypeFlags.Object) : isShape(type);

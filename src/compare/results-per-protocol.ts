@@ -50,8 +50,8 @@ export interface Numbers {
   readonly withoutLeaderMs: number | null;
   readonly withoutServiceMs: number | null;
   /**
-   * The number of the scenario step, such as a restart, that the cluster needed to serve requests again, or null. A run
-   * that needed such a step ranks as slower than any run that recovered by itself.
+   * The number of the scenario step, such as a restart, that ended the outage, or null. Such a run ranks as slower than
+   * any that recovered by itself.
    */
   readonly withoutServiceUntil: number | null;
   readonly messages: number;

@@ -24,8 +24,8 @@ export interface Summary {
    */
   readonly withoutServiceMs?: number | null;
   /**
-   * The number of the scenario step (from 1) that let the cluster serve requests again, such as a restart. Null if no
-   * step was needed, or the cluster never recovered. The idle wait for that step is not in `withoutServiceMs`.
+   * The number (from 1) of the scenario step that ended the outage, such as a restart. Null if no step ended it. The
+   * idle wait for that step does not count as outage time.
    */
   readonly withoutServiceUntil?: number | null;
 }

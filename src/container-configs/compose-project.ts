@@ -47,8 +47,7 @@ interface Definition {
 }
 
 /**
- * Loads the services from a Compose file, its override file and its env files. Honours COMPOSE_PROFILES if `.env` sets
- * it.
+ * Loads the services of a Docker Compose project, from its main file, override file and env files.
  *
  * @param override the text of the override file; its line numbers continue after those of `text`
  */

@@ -29,8 +29,8 @@ export interface Exploration {
   /** True if every reachable state was visited. */
   readonly complete: boolean;
   /**
-   * For each condition that the model checker found, such as two leaders, the shortest known list of actions that leads
-   * to it. The key is the condition's bit in `Model.labelsOf`.
+   * Maps each condition that the model checker found (a bit, such as "two leaders") to the shortest known list of
+   * actions that leads to it.
    */
   readonly paths: ReadonlyMap<number, readonly number[]>;
 }

@@ -7,10 +7,7 @@ import type { PageMessages } from "../render/animation/html-page-data.ts";
 import { isLinked } from "../render/election-table/network-faults.ts";
 import { actionsFor, type InsertedStep } from "./scenario-edits/edit-types.ts";
 
-/**
- * An action for which the user still has to click servers. A `cut` needs the other end of the link, and a `split` needs
- * the servers on one side of the partition.
- */
+/** A network fault that the user is creating on the web page, and for which more servers must be clicked. */
 export interface PendingSelection {
   readonly kind: "cut" | "split";
   /** The servers clicked so far, as column indexes in the election table. */

@@ -12,8 +12,8 @@ export interface ParsedYaml {
   /** Set if the text has a YAML syntax error, which may mean that it is not YAML at all. */
   isBroken?: true;
   /**
-   * Returns where the value at `path` starts in the text. With `key`, returns where that field name starts inside the
-   * value. If the path does not exist, its nearest existing parent is used.
+   * Returns the offset in the YAML text of the value at `path`, or of its field name `key`. A missing path gives its
+   * nearest parent's offset.
    */
   offset(path: Path, key?: string): number;
 }

@@ -25,8 +25,8 @@ export function maskSecretsIn<T>(data: T, maskText: (text: string) => string = m
 }
 
 /**
- * Returns a function that masks the secrets in any excerpt of `source`, given the excerpt's approximate offset. It
- * works even if the excerpt lacks the `password=` before a secret. Returns undefined if `source` has no secrets.
+ * Returns a function that masks the secrets in an excerpt of `source`, even if the excerpt cuts off the `password=`
+ * before them. Undefined if `source` has no secrets.
  */
 export function createExcerptMasker(source: string): ((excerpt: string, offset: number) => string) | undefined {
   const secrets = findSecrets(source);

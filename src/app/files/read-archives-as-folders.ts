@@ -29,8 +29,8 @@ type Warn = (warning: LogWarning) => void;
 type Archives = Map<string, Archive | InputError | "file">;
 
 /**
- * Returns an `Io` in which archives appear as directories. `names` can list archives, or directories to search for
- * archives. An archived file is unpacked when it is read.
+ * Returns an `Io` that shows archives as directories. It covers the archives in `names` and in the directories that
+ * `names` lists.
  *
  * @param warn called for a damaged archive, whose intact part can still be read
  */

@@ -29,8 +29,9 @@ import { findIgnoredFieldNotices } from "./ignored-field-warnings.ts";
 export const defaultScenario = "five-server-restart";
 
 /**
- * Loads and validates a scenario, with the changes from flags such as `--fail`. `scenario` is a file, `-` or a built-in
- * name. If it is undefined, the flags describe the whole cluster.
+ * Loads and validates a scenario, and applies flags such as `--fail`.
+ *
+ * @param scenario a file, `-` or a built-in name; undefined if the flags define the cluster
  */
 export async function loadCluster(
   scenario: string | undefined,
@@ -103,8 +104,8 @@ export async function loadDescription(name: string, io: Io): Promise<Description
 const scenarioExtensions: readonly string[] = [".yaml", ".yml", ".json", ".cfg", ".csv", ".md"];
 
 /**
- * An argument can be a whole scenario, such as `servers: 3`. These parse errors suggest that the user tried to type
- * one, so they are shown instead of "unknown scenario".
+ * The parse errors that suggest a mistake in a scenario typed as a command-line argument. They are shown instead of
+ * "unknown scenario".
  */
 const scenarioErrors: readonly ErrorCode[0][] = [
   "expected",

@@ -23,8 +23,8 @@ export function isDirectoryOrPattern(name: string, io: Io): boolean {
 }
 
 /**
- * Checks whether a file named like a log (zk1.log) really is one, and not a trace or a scenario. Afterwards, read the
- * file through the returned `io`, which replays the bytes that this check consumed.
+ * Checks whether a file such as zk1.log really is a log, not a trace or a scenario. The check consumes bytes, so read
+ * the file through the returned `io`.
  */
 export async function detectLogFile(name: string, io: Io): Promise<{ readonly isLog: boolean; readonly io: Io }> {
   if (name === "-" || !isLogName(name) || io.find(name) !== "file") return { isLog: false, io };

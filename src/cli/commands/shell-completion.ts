@@ -42,7 +42,7 @@ compdef _zk_elect zk-elect
 
 const kinds = [...Object.keys(scripts), "words"] as (keyof typeof scripts | "words")[];
 
-/** `zk-elect completion <shell>`: prints a script. The scripts call `completion words -- …` to get the candidates. */
+/** Creates the command `zk-elect completion <shell>`, which prints a tab completion script. */
 export function completionCommand(program: Command, io: Io): Command {
   return new Command("completion")
     .addArgument(

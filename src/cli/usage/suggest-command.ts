@@ -18,8 +18,8 @@ export async function addCommandSuggestion(error: unknown, argv: readonly string
   const words = end === -1 ? argv : argv.slice(0, end);
   const withSuggestion = addSuggestion(error, argv, io);
   const isUnknown = error instanceof CommanderError && error.code === "commander.unknownCommand";
-  // Keep the "did you mean" suggestion for a mistyped command, unless the user typed three or more words. That many
-  // words are probably a question.
+  // Treat one or two unknown words as a mistyped command if a similar command exists. More words are probably a
+  // question.
   if (!isUnknown || (withSuggestion !== error && words.length < 3)) return withSuggestion;
   const command = await findCommandFor(words, io);
   if (!command) return withSuggestion;

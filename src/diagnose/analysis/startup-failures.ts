@@ -19,8 +19,8 @@ import { decodeAsLatin1 } from "../parse/java-properties-quirks.ts";
 import { findDetachedDiskError, toDatabaseFinding, toDiskFinding } from "./storage-failures.ts";
 
 /**
- * Finds logs that two processes with the same server id wrote at the same time. Overlapping timestamps are not proof,
- * because the clock may have changed. The log must also show a port in use, or a long period without votes.
+ * Finds logs that two processes with the same server id wrote at once. Overlapping timestamps may be just a clock
+ * change, so a port conflict or a long lack of votes is required too.
  */
 export function findLogsWithTwoProcesses({ lives, tallies, logs }: Facts): ProcessTracker[] {
   const portInUseErrors = tallies.of("cannot-listen").filter(({ cause }) => classifyBindError(cause) === "in-use");
@@ -36,10 +36,7 @@ export function findLogsWithTwoProcesses({ lives, tallies, logs }: Facts): Proce
 
 export const notInPeerList = /My id (-?\d+) not in the peer list/;
 
-/**
- * Returns the optional `setup` field of a finding: the variables of the Docker image that these servers run, such as
- * ZOO_MY_ID.
- */
+/** Returns the environment variables, such as ZOO_MY_ID, that configure these servers' Docker image, if known. */
 export function containerSetup(facts: Facts, sids: readonly number[]): { readonly setup?: Setup } {
   const setup = findCommonSetup(facts, sids);
   return setup ? { setup } : {};
@@ -76,8 +73,7 @@ export function checkMyids(facts: Facts): Finding[] {
 }
 
 /**
- * Returns whether the missing myid file in the error message `text` was expected in a configured `dataDir`. Returns
- * true if either folder is unknown.
+ * Checks whether a "No such file" error for myid names a configured `dataDir`. Assumes so if either folder is unknown.
  */
 function isOfDataDir(text: string, configs: Facts["configs"]): boolean {
   const folder = /(\/[^\s'"‘“]*)\/myid/.exec(text)?.[1];
@@ -104,8 +100,8 @@ function toMyidFinding(tally: FailureCount, facts: Facts): Finding {
     return findingFromLogs("error", [sid], [tally], {
       ...{ kind: "myid-missing", cut: pathWithoutBackslashes.test(fullTextOf(tally)) },
       ...(/^(?:\/var)?\/tmp\//.test(args["path"] ?? "") && { swept: true }),
-      // If the server looked for myid outside the folders where Docker images write it, name the image's id variable
-      // (such as ZOO_MY_ID) in the finding.
+      // If the myid path is unusual for a Docker image, mention the environment variable that sets the id, such as
+      // ZOO_MY_ID.
       ...(args["path"] && !imageDataDirs.test(args["path"]) && idVariableOf(sid, facts)),
     });
   // For an empty myid file, the logged id is the string "null".

@@ -6,8 +6,8 @@ import type { Finding } from "../model/finding.ts";
 import type { RuleSet } from "./look-up-rules.ts";
 
 /**
- * Returns the findings with `standing` updated. That field says whether a quorum remains without all the servers that
- * any finding reports as missing.
+ * Records in the `diagnose` findings whether the ensemble still has a quorum without all the servers reported as
+ * missing.
  */
 export function addQuorumImpact(findings: readonly Finding[], facts: Facts, rules: RuleSet): Finding[] {
   const { leader, isSeen, following } = determineLeadership(facts);
@@ -21,8 +21,8 @@ export function addQuorumImpact(findings: readonly Finding[], facts: Facts, rule
   const reported = new Set(findings.flatMap(rules.absent));
   const absent = participants.filter((sid) => reported.has(sid));
   const withoutAbsent = stateWithout(absent);
-  // The state of the quorum if the servers that the findings report as missing are left out. A reported server still
-  // counts if it leads or follows, because it is running even if its election port is unreachable.
+  // The quorum state without the servers that are really gone. A server that leads or follows is running, even if it
+  // was reported as missing.
   const withoutGone = stateWithout(absent.filter((sid) => !serves(sid)));
   const onlyServing = stateWithout(participants.filter((sid) => !serves(sid)));
   const reachesNoQuorum = withoutAbsent.elsewhere.length > 0 && withoutAbsent.support.have < withoutAbsent.support.need;
@@ -35,8 +35,7 @@ export function addQuorumImpact(findings: readonly Finding[], facts: Facts, rule
       return { ...finding, severity: "warning", serves: true };
     if (finding.kind === "database" && isSeen && leader !== null && !finding.sids.some(serves))
       return { ...finding, leader };
-    // A scaled-down StatefulSet has no pods for the missing servers. Clear `elsewhere`, the list of servers that may be
-    // serving in a separate quorum.
+    // The servers removed from a scaled-down Kubernetes StatefulSet have no pods, so they cannot be serving elsewhere.
     if (finding.kind === "scaled-down") return { ...finding, standing: { ...withoutAbsent, elsewhere: [] } };
     if (!("standing" in finding) || finding.standing.without.length === 0) return finding;
     return {

@@ -8,8 +8,8 @@ import { ofKind } from "../model/read-finding-fields.ts";
 import type { RuleSet } from "./look-up-rules.ts";
 
 /**
- * A log and a file such as zoo.cfg can show the same fault. Merges the two findings into one. A past fault is not
- * merged, because the user may have edited the file since.
+ * Merges `diagnose` findings if a log and a file such as zoo.cfg show the same fault. Past faults stay separate,
+ * because the file may have changed since.
  */
 export function mergeLogsWithFiles(findings: readonly Finding[], rules: RuleSet): Finding[] {
   const inFiles = findings.filter(({ first, severity }) => first === null && severity === "error");
@@ -24,8 +24,8 @@ export function mergeLogsWithFiles(findings: readonly Finding[], rules: RuleSet)
     for (const one of same) absorbed.add(one);
     const sids = sortUnique(new Set([logged, ...same].flatMap((one) => one.sids)));
     const evidence = [...same.flatMap((one) => one.evidence).slice(0, 3), ...logged.evidence].slice(0, 4);
-    // Merge the findings from files and from the log into one object. Only the files give some details, such as the
-    // names of empty transaction logs.
+    // Start from the findings in files, because they have details that the log lacks, such as the names of empty
+    // transaction logs.
     const parts: readonly object[] = [...same, logged, { sids, evidence }];
     return Object.assign({}, ...parts) as Finding;
   });
@@ -33,8 +33,7 @@ export function mergeLogsWithFiles(findings: readonly Finding[], rules: RuleSet)
 }
 
 /**
- * Merges findings that report the same fault of the same servers, and keeps the evidence of each. Applies only to rules
- * with the tag "server-trait".
+ * Merges `diagnose` findings that report the same fault on the same servers, if their rule has the tag "server-trait".
  */
 export function mergeServerTraits(findings: readonly Finding[], rules: RuleSet): Finding[] {
   const keyed = findings.map((finding, index) => {

@@ -12,7 +12,7 @@ import { decodeAllText, readFileHead } from "./peek-at-start-of-file.ts";
 import { findEmbeddedInputs, type Input, readInputs, type SiblingFileReader } from "./read-input.ts";
 
 interface ClassifiedFiles {
-  /** Files that may be logs. `tail` keeps the end of each one while it is read. */
+  /** The input files that may be logs, each with a buffer for its last lines. */
   readonly sources: { readonly source: LogSource; readonly tail: TailBuffer }[];
   /** The content of each input file other than log lines, such as a configuration. */
   readonly inputFiles: { readonly file: string; readonly inputs: readonly Input[] }[];
@@ -118,8 +118,7 @@ export async function unrelatedFileErrorCode(
   { text, isWhole }: TailBuffer,
   readScenario: (text: string, file: string) => Promise<unknown>,
 ): Promise<ErrorCode> {
-  // Report an empty file only if all of it was read. The buffered tail is also empty if the file ends with a very long
-  // line.
+  // Empty text proves an empty file only if the whole file was read, because a very long last line is not buffered.
   if (text === "" && isWhole) return ["emptyFile"];
   const dataDump = detectDataDump(text);
   if (dataDump) return ["isData", dataDump];

@@ -81,8 +81,7 @@ export async function readInputs(
     const inputs = (await findEmbeddedInputs(file, head)).filter(({ kind }) => kind !== "status");
     if (inputs.length > 0 || isServerLog(head)) return inputs;
   }
-  // Leave text that was pasted together from several sources to `findEmbeddedInputs`, which runs later. Such text has
-  // other text around a configuration, or has several configurations but no file extension such as .cfg.
+  // Skip text that seems pasted together from several sources, because `findEmbeddedInputs` splits it up later.
   if (hasSurroundingText(head) || (!/\.(?:cfg|conf|properties)$/.test(file) && hasMultipleConfigs(head)))
     return undefined;
   // A file with the output of a command such as `srvr` may be a copied terminal session. Extract every input from it,
@@ -171,8 +170,7 @@ export async function findEmbeddedInputs(file: string, pasted: string): Promise<
 }
 
 /**
- * Returns the containers that a terminal session starts with `docker run`. If the session defines no container at all,
- * reads containers from the output of `env`.
+ * Finds Docker containers in a pasted terminal session, from `docker run` commands or else from the output of `env`.
  */
 function readContainersFromTerminal(
   document: Document,

@@ -54,8 +54,7 @@ const maxTxnBytes = 1 << 29;
 
 /** Returns what is wrong with the data on disk (QuorumPeer.loadDataBase, FileTxnSnapLog.restore). */
 export function classifyDatabaseError(reason: string): DatabaseProblem {
-  // Test for "accepted epoch" first, because that message also contains "current epoch" (in the opposite order in 3.4.3
-  // and 3.5.0).
+  // Test for "accepted epoch" first, because that error message also contains "current epoch".
   if (/accepted epoch/.test(reason)) return "accepted-epoch";
   if (/current epoch/.test(reason)) return "current-epoch";
   // Thrown by FileTxnSnapLog.checkSnapDir and checkLogDir.
@@ -128,8 +127,8 @@ export function classifyDiskError(reason: string): DiskProblem | undefined {
 }
 
 /**
- * Returns whether an error means that the server lacks permission to read a data file. An error about snapshot.0 does
- * not count, because a new server writes that file.
+ * Checks for a "permission denied" error on reading a ZooKeeper data file. Excludes snapshot.0, because a new server
+ * writes that file instead of reading it.
  */
 export function isUnreadableDataError(reason: string): boolean {
   const file = /version-2[\\/](?:log\.[\da-f]+|snapshot\.(?!0 )[\da-f]+(?:\.\w+)?|(?:current|accepted)Epoch) \(/;

@@ -1,7 +1,4 @@
-/**
- * Recognizes addresses that refer to the local host or container. The functions are not interchangeable: only some
- * accept `::1`, for example.
- */
+/** Recognizes addresses of the local host or container. Each function accepts a slightly different set of addresses. */
 
 /** Addresses that refer to the container itself. */
 export const containerLocalAddress = /^(?:localhost$|127\.|0\.0\.0\.0$|\[::1?\]$)/;

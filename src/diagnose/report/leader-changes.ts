@@ -18,8 +18,8 @@ export function findLeaderChanges(
   let before: number | null = null;
   let outageStart: LogPoint | undefined;
   let isLoss = false;
-  // True if the log of a server that voted for the new leader is missing. The outage is then measured until that leader
-  // has a quorum, because the time at which service resumed is unknown.
+  // True if a server that voted for the new leader has no log in the input. The outage is then assumed to end when that
+  // leader has a quorum.
   let isVoterLogMissing = false;
   for (const election of elections) {
     const { number, start, outcome, established, withoutServiceMs } = election;

@@ -91,8 +91,8 @@ interface PossiblyConfirmedWrites {
   readonly why: "quorum" | "observer" | "members";
   readonly empty: readonly number[];
   /**
-   * True if the writes were lost although no disk was wiped. A real ensemble reaches such a scenario's initial state
-   * only through a ZooKeeper bug.
+   * True if the scenario starts in a state that a real ensemble reaches only through a ZooKeeper bug: writes are lost
+   * although no disk was wiped.
    */
   readonly isOddStart: boolean;
 }
@@ -140,10 +140,7 @@ function failedChoiceText({ sids, leader, reason, isCutOff }: FailedLeaderChoice
   return `${who} ${pluralForm(sids, "counts", "count")} enough votes for S${leader}, but ${why}, so ${who} ${startsAgain}`;
 }
 
-/**
- * Returns the row label for a scenario step, such as "S3 fails". `leader` is the server that receives the step's
- * writes.
- */
+/** Returns the election table's row label for a scenario step, such as "S3 fails". */
 function stepText(action: StepAction, leader: number | undefined): string {
   const { start, fail, at, restart, pause, resume, wipe, partition, cut, heal, wait, write } = action;
   const act = (value: unknown, one: string, many: string) =>
@@ -172,8 +169,8 @@ export const en = {
   /** The heading of a column that stands for several servers, such as "S1-S4". */
   columns: (sids: readonly number[]) => serverLabel(sids),
   /**
-   * The text of an election table cell for each server state. For ZooKeeper's own election, the table shows state names
-   * instead, such as FOLLOWING for `follows`.
+   * The text of an election table cell for each server state. ZooKeeper's own election shows names such as FOLLOWING
+   * instead.
    */
   holding: {
     follows: "follows",
@@ -212,10 +209,7 @@ export const en = {
   // Labels for the rows of the election table.
   first: "at first",
   step: stepText,
-  /**
-   * Appends "S4 joins" to a row label of the election table. Appends only "joins" if the label already names the
-   * servers (`same`).
-   */
+  /** Appends "S4 joins" to a row label of the election table, or only "joins" if the label already names S4. */
   joins: (text: string, sids: readonly number[], same: boolean) =>
     `${text}${same ? "," : `: ${shortServers(sids)}`} ${pluralForm(sids, "joins", "join")}`,
   /**
@@ -243,7 +237,10 @@ export const en = {
     `${time}: ${shortServers(sids)} ${pluralForm(sids, "gives", "give")} up`,
   goDown: (time: string, sids: readonly number[]) =>
     `${time}: ${shortServers(sids)} ${pluralForm(sids, "stops", "stop")}`,
-  /** Labels the row in which servers accept a leader. `isJoin` is true if the leader was elected without them. */
+  /**
+   * Labels the election table row in which servers accept a leader: "S1 chooses S3", or "S1 joins S3" if S3 was elected
+   * without S1.
+   */
   joined: (sids: readonly number[], leader: number | undefined, isJoin: boolean) => {
     if (leader === undefined) return `${shortServers(sids)} decide`;
     const verb = isJoin ? pluralForm(sids, "joins", "join") : pluralForm(sids, "chooses", "choose");
@@ -277,10 +274,7 @@ export const en = {
   /** Describes the server start or restart that caused an election in real logs. */
   startsUp: (sids: readonly number[], again: boolean) =>
     `${shortServers(sids)} ${again ? pluralForm(sids, "restarts", "restart") : pluralForm(sids, "starts", "start")}`,
-  /**
-   * Describes how the leader was lost before an election. `how` is "down" if the logs do not show whether the leader
-   * crashed or was stopped.
-   */
+  /** Describes how the leader was lost before an election, such as "Leader S3 goes down". */
   leaderLeaves: (leader: number, how: "exits" | "down" | "silent" | "gives-up") =>
     `Leader S${leader} ${{ exits: "stops", down: "goes down", silent: "falls silent", "gives-up": "gives up" }[how]}`,
   leaderDeserted: (leader: number) => `Leader S${leader} loses its majority`,
@@ -354,7 +348,7 @@ export const en = {
   chosenDelays: "The message delays in this run were chosen by zk-elect check.",
 
   // Messages that are printed below the election table.
-  /** Explains why servers changed their votes. `numbers` is the deciding comparison, such as "8 > 7". */
+  /** Explains why servers changed their votes, such as "S1 changed its vote to S2: higher zxid (8 > 7)". */
   reason: (
     rule: BetterBy | "restart",
     sids: readonly number[],
@@ -382,10 +376,7 @@ export const en = {
     isOver
       ? `${shortServers(sids)} were LEADING at the same time for ${duration(ms)}.`
       : `${shortServers(sids)} are LEADING at the same time.`,
-  /**
-   * Explains that only one of two LEADING servers can commit writes. In real logs, this holds only if both have the
-   * same server list.
-   */
+  /** The note that only one of two LEADING servers can have a majority and commit writes. */
   overlapMeaning: (isLog: boolean) =>
     `${isLog ? "If their server lists are the same, only" : "Only"} one of them can have a majority and commit writes. A leader without a majority gives up after initLimit or syncLimit.`,
   lateVotes: (sids: readonly number[], leader: number, isPast: boolean) =>
@@ -401,10 +392,7 @@ export const en = {
   range: (from: string, to: string) => `${from} to ${to}`,
   sends: (leader: number, sids: readonly number[], { text, count }: WriteList, snapshot: boolean) =>
     `S${leader} sent ${shortServers(sids)} ${snapshot ? "a snapshot with " : ""}the ${pluralForm(count, "write", "writes")} that ${pluralForm(sids, "it was", "they were")} missing (zxid ${text}).`,
-  /**
-   * Summarizes what the leader sent to several followers. `maxMissingWrites` is the largest number of writes that any
-   * of them was missing.
-   */
+  /** The summary sentence for a leader that sent several followers their missing writes. */
   sendsAll: (leader: number, sids: readonly number[], maxMissingWrites: number) =>
     `S${leader} sent ${shortServers(sids)} the writes that they were missing (at most ${maxMissingWrites} per server).`,
   /**
@@ -419,8 +407,7 @@ export const en = {
   fromSnapshot: (zxid: string, sids: readonly number[], leader: number) =>
     `No write has zxid ${zxid}. ${shortServers(sids)} got this zxid from a snapshot when ${pluralForm(sids, "it", "they")} joined S${leader}.`,
   /**
-   * The sentence for an election that would have been decided by sid if a client had written anything in `epoch`.
-   * `wins` is the server that would then have won.
+   * The sentence that says which server would have won, by its higher sid, if a client had written anything in `epoch`.
    */
   afterAnyWrite: (epoch: number, wins: number, isSame: boolean) =>
     `If a client had written anything in epoch ${epoch}, the voters would all have that write's zxid, and S${wins} would ${isSame ? "still " : ""}win because its sid is higher.`,
@@ -437,8 +424,7 @@ export const en = {
   cannotStart: (sid: number, zxid: string) =>
     `S${sid} does not start: the epoch in its currentEpoch file is lower than the epoch of its last write (zxid ${zxid}). It exits at once and does not vote.`,
   /**
-   * The sentence about uncommitted writes that reappear: the leader still has them in memory, and sends them to the
-   * servers `sids` in a snapshot.
+   * The sentence about uncommitted writes that reappear because the leader sends them to other servers in a snapshot.
    */
   comesBack: (written: WriteList, leader: number, sids: readonly number[]) =>
     `Uncommitted ${write(written)} ${pluralForm(written.count, "comes", "come")} back. S${leader} still has ${pluralForm(written.count, "the write", "the writes")} in memory, and includes ${them(written.count)} in the snapshot that it sends to ${shortServers(sids)}.`,

@@ -137,7 +137,7 @@ export const en = {
     of === 1 ? capitalize(stepText(action)) : `Step ${number} of ${of}: ${stepText(action)}`,
   later: (ms: number) => `After ${ms} ms`,
   at: (ms: number) => `at ${ms} ms`,
-  /** Formats "election epoch 2". `also` is another name for "election epoch", to add in brackets. */
+  /** Formats "election epoch 2", with an optional synonym (`also`) in brackets. */
   election: (epoch: number, also = "") => `election epoch ${epoch}${also && ` (${also})`}`,
   looking: "LOOKING",
   /**
@@ -198,10 +198,7 @@ export const en = {
   observer: "observer, answered",
   first: "wins, the first vote",
   noVote: "none",
-  /**
-   * Replaces the vote count in a table if a server did not count votes, but learned of an existing leader from other
-   * servers' replies.
-   */
+  /** The text shown instead of a vote count if a server learned of an existing leader from other servers' answers. */
   answersInstead: "answers instead",
   quorumReached: "quorum",
   /** Formats a vote count with the servers that were counted: "2 of 5: S1,S4". */
@@ -224,10 +221,7 @@ export const en = {
   nothingHappens: "No server starts an election.",
   decideOn: (sids: readonly number[], leader: number, state: ServerState) =>
     `${servers(sids)} ${pluralForm(sids, "decides", "decide")} on S${leader} as the leader, but S${leader} is ${state === "DOWN" ? "down" : state}.`,
-  /**
-   * The summary sentence of an election that has a winner. `voted` counts all votes for the winner. `support` counts
-   * only those that arrived before it won.
-   */
+  /** The summary sentence of an election with a winner: who leads, with how many votes, and how long it took. */
   leads: (
     leader: number,
     election: number | undefined,

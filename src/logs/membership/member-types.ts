@@ -53,9 +53,7 @@ export class Members {
   readonly #withLoggedState = new Set<number>();
   /** The time of each server's last start, in ms since 1970. */
   readonly #started = new Map<number, number>();
-  /**
-   * True once a server has run long enough to contact all its peers, so that its log mentions every ensemble member.
-   */
+  /** True once any server has run long enough for its log to mention every ensemble member. */
   #mentionsAllMembers = false;
 
   constructor(configured: readonly Omit<Member, "inferred">[]) {

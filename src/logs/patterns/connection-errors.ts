@@ -37,8 +37,8 @@ export const connectionErrorPatterns: readonly Pattern[] = [
   // A connection broke, and the peer has the same sid as this server (QuorumCnxManager.RecvWorker.run). This reveals a
   // duplicate sid in older releases, which do not reject such connections.
   defineFailure("own-id", ["Connection broken for id"], /^Connection broken for id (\d+), my id = \1(?!\d)/),
-  // The server closes its connection to a peer with a larger sid, and waits for that peer to connect back
-  // (QuorumCnxManager.startConnection). Before 3.5, initiateConnection logs this, with the peer's sid first.
+  // The server drops its connection to a peer with a larger sid, and waits for that peer to connect back
+  // (QuorumCnxManager.startConnection; initiateConnection before 3.5).
   defineFailure(
     "smaller-id",
     ["Have smaller server identifier"],
@@ -84,8 +84,7 @@ export const connectionErrorPatterns: readonly Pattern[] = [
     [", closing server connection"],
     /^Exception handling connection, addr: (?<address>[^\s,]+), closing server connection/,
   ),
-  // FIPS mode disables DIGEST-MD5 authentication (SecurityUtils.createSaslClient, since 3.9). A message that starts
-  // with "Client" is skipped, because it comes from a client such as zkCli.sh.
+  // The server cannot use DIGEST-MD5 authentication in FIPS mode (SecurityUtils.createSaslClient, since 3.9).
   defineFailure(
     "fips-digest",
     ["because FIPS mode is enabled"],

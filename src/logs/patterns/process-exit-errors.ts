@@ -27,11 +27,8 @@ export const exitErrorPatterns: readonly Pattern[] = [
     ],
     /^(?:(?:Error: )?Could not find or load main class|错误[:：] ?找不到或无法加载主类|Error occurred during initialization of VM|(?!Caused by).*UnsupportedClassVersionError|There is insufficient memory for the Java Runtime|JAVA_HOME is (?:not|incorrectly) set|(?:Error: )?Exception thrown by the agent|(?:Error: )?JMX connector server communication error|Exception in thread "main" (?=javax?\.|com\.sun\.|sun\.|jdk\.|org\.(?:slf4j|eclipse\.jetty|apache\.(?:log4j|logging|jute|zookeeper\.(?!KeeperException)))|ch\.qos\.|io\.(?:netty|prometheus)\.)|Unrecognized (?:VM )?option|Invalid (?:maximum|initial) heap size|Could not create the Java Virtual Machine|Could not reserve enough space|Error opening zip file or JAR manifest missing|Failed to start thread .*pthread_create failed|java\.lang\.NullPointerException: Cannot invoke "jdk\.internal)/,
   ),
-  // A start script failed. The error comes from the shell, Docker, Bitnami, Strimzi, Confluent's dub or HBase's
-  // HQuorumPeer.
-  //
-  // An error from `grep` may come from a command that the user typed. It counts only if the file's path contains
-  // `/bin/../`, as the paths in zkServer.sh do.
+  // A start script failed (shell, Docker, Bitnami, Strimzi, Confluent or HBase). To exclude commands that the user
+  // typed, a `grep` error must have a path with `/bin/../`, as in zkServer.sh.
   defineFailure(
     "script-failed",
     [
@@ -74,8 +71,8 @@ export const exitErrorPatterns: readonly Pattern[] = [
     [": No such file or directory"],
     /^(?:(?:e?grep|awk|source|\.): |cat: can't open )['"‘]?(?=\/)(?!\S*log(?:4j|back))\S+\.(?:cfg|properties)['"’]?: No such file or directory$/,
   ),
-  // A server thread died from an uncaught exception (NIOServerCnxnFactory, NettyServerCnxnFactory,
-  // ZooKeeperThread.handleException). "Exception in thread" must name a ZooKeeper thread, since any JVM can print it.
+  // A ZooKeeper thread died from an uncaught exception (NIOServerCnxnFactory, NettyServerCnxnFactory,
+  // ZooKeeperThread.handleException).
   defineFailure(
     "thread-died",
     ["Thread Thread[", "Exception occurred from thread", 'Exception in thread "'],

@@ -41,8 +41,8 @@ const markupKinds: readonly (readonly [sign: RegExp, marks: string])[] = [
   [/^(?:> ?)+(?=[^>]).*\d:\d\d:\d\d/m, "^(?:> ?)+"],
   [/<br ?\/?>\r?$|<\/(?:p|div|span|li|td)>\r?$/m, tag],
   [new RegExp(replaceableCharacters), replaceableCharacters],
-  // Collapse the double spaces that a text editor leaves when it joins log lines. Double spaces before "id" and "for"
-  // do not trigger this, because ZooKeeper writes those itself.
+  // Collapse the double spaces that a text editor leaves when it joins log lines. ZooKeeper itself writes two spaces
+  // before "id" and "for".
   [/[a-z,] {2}(?!id\b|for\b)[a-z(]|\] - {2}[A-Z]/, "(?<=\\S) +(?= \\S)"],
 ];
 

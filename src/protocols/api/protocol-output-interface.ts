@@ -54,10 +54,10 @@ export interface ProtocolExplanation<F extends Fact> {
 export type FactMessages<F extends Fact> = { readonly [K in F["kind"]]: (fact: Extract<F, { kind: K }>) => string };
 
 /**
- * The message functions of a protocol's short explanation, one per kind of `Fact`. A function returns undefined to omit
- * its sentence. If a function is missing, the full explanation's sentence is used.
+ * The sentences of a protocol's short explanation, with one function per kind of `Fact`. A missing function falls back
+ * to the full explanation, and a result of undefined omits the sentence.
  *
- * `isNew(rule)` is true only on the first call for that rule, so that each election rule is explained once.
+ * `isNew(rule)` is true the first time that an election rule comes up.
  */
 export type ShortFactMessages<F extends Fact> = {
   readonly [K in F["kind"]]?: (fact: Extract<F, { kind: K }>, isNew: (rule: string) => boolean) => string | undefined;
@@ -87,7 +87,7 @@ export interface ElectionTableOptions {
  * Renders and explains the traces of one protocol.
  *
  * @template E the protocol's own trace events
- * @template F the sentences of its explanation, as data
+ * @template F the facts that its explanation can report
  */
 export interface Presenter<E extends OwnEvent, F extends Fact> {
   /** Schemas of the trace events that only this protocol emits. */

@@ -75,8 +75,8 @@ export function describeLeaderlessTime<E extends OwnEvent>(
 }
 
 /**
- * Returns a predicate that tests whether a period, such as a time without a leader, ends in the scenario steps
- * `chapters`. A period that never ends belongs to the trace's last step.
+ * Returns a function that checks whether a period, such as an outage, ends within the given scenario steps. An
+ * unfinished period belongs to the last step of the trace.
  */
 function endsIn<E extends OwnEvent>(
   chapters: readonly StepRows<E>[],

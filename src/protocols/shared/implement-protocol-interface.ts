@@ -8,8 +8,7 @@ import { createMeasuredRuns } from "./measure-runs-for-comparison.ts";
 import { createTracePrinter } from "./trace-printer.ts";
 
 /**
- * Creates the object that simulates, prints and explains a protocol such as Raft (but not ZooKeeper's own election). An
- * "actor" is a simulated server that reacts to messages and timers.
+ * Creates the service that simulates, prints and explains a protocol other than ZooKeeper's, such as Raft.
  *
  * @param extension reads the protocol's options from the scenario
  */

@@ -71,8 +71,7 @@ export function drawElectionTable(
     const gap = arrows + heightOfCuts(cuts);
     const isBeside = left > 0 && row.cells.length > 0;
     const lines = isBeside ? [] : wrapToEmWidth(labelWithCount(row), available / labels.size, 2, !row.within);
-    // Arrows from the previous table row end at this position. It is above this row's label, so that they do not cross
-    // the text.
+    // Arrows from the previous table row end here, above this row's label, so that they do not cross its text.
     const start: RowPosition = { top: y + gap, bottom: y + gap, gap };
     const top = start.top + (isBeside ? 0 : lines.length * labels.lineHeight + 4);
     const place: RowPosition = { top, bottom: top + (row.cells.length > 0 ? rowHeight : 0), gap };
@@ -112,10 +111,9 @@ function drawArrows({ taken = [], elected }: ElectionTableRow, place: RowPositio
   const isNarrow = width < minColumnWidthForComparisons;
   const closest = taken.findLast((vote) => vote.closest);
   const shown = isNarrow ? taken.map((vote) => (vote === closest ? vote : { ...vote, why: "" })) : taken;
-  // In a narrow table, let an arrow's label, such as `zxid 8 > 7`, be wider than its column. Such a table shows only
-  // one label per row, so labels cannot overlap.
+  // In a narrow table, an arrow's label may be wider than its column, because each row has only one such label.
   const widenedLayout = { ...layout, cellWidth: Math.max(layout.cellWidth, isNarrow ? 56 : 0) };
-  // With narrow columns, omit the vote count from the arrow. The label of the row above already shows the count.
+  // In a narrow table, omit the vote count from the arrow, because a row label already shows it.
   const count = width < minColumnWidthForSideLabels ? "" : (elected?.count ?? "");
   return [
     ...drawVoteArrows(shown, place, widenedLayout),

@@ -49,8 +49,8 @@ export function isLinked(network: NetworkState | undefined, from: number, to: nu
 }
 
 /**
- * Converts a network partition to something that a picture can show. A picture cannot put one server on two sides, as
- * in `1,2/2,3`. That partition is drawn as a single side, with the link between S1 and S3 cut.
+ * Converts a network partition to non-overlapping sides and cut links, for drawing. For example, `1,2/2,3` becomes one
+ * side with the link between S1 and S3 cut.
  */
 function describeNetwork(
   split: NetworkSplit,

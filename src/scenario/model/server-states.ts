@@ -70,7 +70,10 @@ export function parseStatusWords(cell: string): ReportedStatus | undefined {
   return formerPrefix.test(text) && !status.isDown ? undefined : status;
 }
 
-/** Appends ", down" to a server status such as "was the leader", on the assumption that the former leader crashed. */
+/**
+ * Appends ", down" to a status such as "was the leader" in the user's input, because a former leader is assumed to have
+ * crashed.
+ */
 export function markFormerLeaderDown(words: string): string {
   return wasLeader.test(words.toLowerCase()) && !parseStatusWords(words) ? `${words}, down` : words;
 }

@@ -2,8 +2,8 @@
 import type { LocatedError } from "../../errors/input-error.ts";
 
 /**
- * Maps a scenario error to a new error code and the flag that must come first. For example, `--restart` of a running
- * server needs an earlier `--fail`.
+ * The errors that an earlier flag would fix, each with its new error code and that flag. For example, `--restart` needs
+ * an earlier `--fail`.
  */
 const fixedByEarlierStep = { isUp: ["failFirst", "--fail"], isNotPaused: ["pauseFirst", "--pause"] } as const;
 
@@ -22,9 +22,7 @@ function isKey<T extends object>(key: PropertyKey, of: T): key is keyof T {
   return Object.hasOwn(of, key);
 }
 
-/**
- * Rewrites errors about flags such as `--restart` to suggest the right flag. Merges errors that differ only in the sid.
- */
+/** Rewrites scenario errors caused by command-line flags, so that they suggest the right flag. */
 export function rewriteFlagErrors(faults: readonly LocatedError[]): readonly LocatedError[] {
   return faults.flatMap((one): readonly LocatedError[] => {
     const { fault, path = "" } = one;

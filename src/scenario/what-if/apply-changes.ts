@@ -51,11 +51,7 @@ function changeServer(server: Server, changes: readonly Change[]): Server {
   );
 }
 
-/**
- * Keeps a server consistent after `--what-if` has changed it:
- * - A new zxid removes `log` and `snapshot`.
- * - If `acceptedEpoch` was equal to `epoch`, it stays equal. Otherwise it is raised to at least `epoch`.
- */
+/** Updates the fields that depend on a server's zxid and epoch, after `--what-if` has changed those. */
 function updateDependentFields(changed: Server, before: Server): Server {
   const { log, snapshot, ...others } = changed;
   const acceptedEpoch =

@@ -30,17 +30,12 @@ const seedOfTimers = 0x7135;
  * Maximum number of messages, timer expiries and other inputs in one simulation. It stops a protocol that never ends.
  */
 export const maxInputs = 5_000_000;
-/**
- * Maximum number of trace lines that a scenario may produce while it waits (`wait`, `for`). It applies only if the
- * trace is kept in memory.
- */
+/** Maximum number of trace lines kept in memory for the time that a scenario spends waiting (`wait`, `for`). */
 export const maxKeptWaitLines = 500_000;
 
 /**
- * The delay in ms before a resumed server handles the messages and timers that it missed.
- *
- * During this delay, an old leader can answer clients without knowing that it was replaced. Real servers do that too,
- * because their threads resume in any order (Curator's Tech Note 10). 1 ms is the minimum; a busy machine takes longer.
+ * The delay in ms before a resumed server handles the messages and timers that it missed. Meanwhile, a replaced leader
+ * still answers clients, as real servers can (Curator's Tech Note 10).
  */
 const catchUpMs = 1;
 
@@ -113,14 +108,11 @@ export class ActorSimulation<S, M extends Message, E extends UntimedEvent, O> {
   }
 
   /**
-   * Performs a scenario step's action, such as a crash.
-   *
-   * The previous step may have sent writes to only some servers (`reach`). The leader is now told to send them to the
-   * rest. A crash or partition is applied first, so those writes may never arrive.
+   * Performs a scenario step's action, and sends the writes that the previous step delayed. A crash or partition takes
+   * effect first, so those writes may never arrive.
    */
   #beginStep(action: Action): void {
-    // Before pausing a leader, let it send the writes that the previous scenario step held back. It cannot send while
-    // paused.
+    // Let a leader send its delayed writes before it is paused, because it cannot send afterwards.
     if (action.kind === "pause") {
       for (const sid of action.sids) if (this.#availability.runs(sid)) this.#dispatch(sid, { kind: "release" });
     }
@@ -347,8 +339,8 @@ export class ActorSimulation<S, M extends Message, E extends UntimedEvent, O> {
       const linesBefore = this.#report.lines;
       this.#now = next;
       this.#runDueEvents();
-      // Do not count the first `quietMs` of a wait towards the trace line limit. An election may happen then, and one
-      // with 1,001 servers produces millions of lines.
+      // The start of a wait is exempt from the trace line limit, because a large cluster's election can produce
+      // millions of lines.
       if (next > begin + quietMs) this.#waitLines += this.#report.lines - linesBefore;
       if (inputs.exceedsLimit(next, this.#inputs, this.#lastChangeMs)) {
         throw new InputError([{ fault: ["waitTooLong", index + 1, ms, maxInputs] }]);

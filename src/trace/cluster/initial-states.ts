@@ -1,10 +1,8 @@
 import type { ServerState, TraceCluster } from "../format/events.ts";
 
 /**
- * Returns each server's state before the first event. If the header gives no state for a server, these rules apply:
- *
- * - If the trace begins without a leader, the server is down.
- * - If the trace begins with a leader, the server is up, unless a later `start` step names it.
+ * Returns each server's state before the first trace event. By default, a server is up only if the trace begins with a
+ * leader and no later `start` step names that server.
  */
 export function initialServerStates({ servers, leader, steps }: TraceCluster): Map<number, ServerState> {
   const late = startedLater(steps);

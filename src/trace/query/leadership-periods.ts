@@ -12,10 +12,7 @@ export interface Span {
   readonly ended: Occurrence | undefined;
 }
 
-/**
- * A period in which one server leads. A `pause` step ends the period. A `resume` step begins a new one, if the server
- * is still LEADING.
- */
+/** A period in which one server is the leader. Time during which that server is paused is not included. */
 export interface Leadership extends Span {
   readonly sid: number;
   /** The leader's Raft term or Kafka controller epoch. Undefined if the protocol's `state` events have none. */
@@ -61,10 +58,7 @@ export function findLeaderships(
     all.push(leadership);
     return leadership;
   };
-  /**
-   * Closes the period during which the set of leaders stayed the same. Records it in `overlaps` if there were several
-   * leaders, or in `vacancies` if there was none.
-   */
+  /** Ends the current period, and records it if it had several leaders or none. */
   const close = (ended: Occurrence | undefined) => {
     if (ended && ended.event.t === (began?.event.t ?? 0)) return;
     if (current.length > 1) overlaps.push({ leaderships: current, began, ended });

@@ -93,8 +93,8 @@ export function trackServerStatuses(
 }
 
 /**
- * Returns each server's state at the start of a trace. The trace header gives the state, unless the server's first
- * `state` event shows that it was DOWN.
+ * Returns each server's state at the start of a trace: DOWN if its first state change is from DOWN, otherwise as in the
+ * trace header.
  */
 function findInitialStates(cluster: TraceCluster, events: readonly AnyEvent[]): Map<number, ServerState> {
   const states = initialServerStates(cluster);

@@ -6,8 +6,8 @@ import type { DecideEvent, Header, PhaseEvent, ServerState, TraceCluster } from 
 import type { AnyEvent, RoleEvent } from "../format/non-zookeeper-event-types.ts";
 
 /**
- * A period in real logs during which the other servers receive nothing from server `sid`. The period ends at that
- * server's next state change.
+ * A period in real logs during which no other server hears from server `sid`. It ends at that server's next state
+ * change.
  */
 export interface Silence {
   readonly sid: number;
@@ -25,12 +25,12 @@ export interface Silence {
 const maxNoticeDelayMs = 1000;
 
 /**
- * Infers from real logs which servers were frozen or cut off. Example: a leader keeps leading after its followers have
- * left. Finds nothing in a simulation, because its scenario already lists such faults.
+ * Infers from real logs which servers were frozen or cut off, such as a leader that keeps leading after its followers
+ * have left.
  *
  * @param states each server's state before the first event, by sid
  * @param end the end time of the trace, in ms
- * @returns the silent servers, keyed by the index of the event at which their silence begins
+ * @returns these servers, keyed by the index of the event at which they stop responding
  */
 export function findSilentServers(
   { source, cluster }: Header,
@@ -148,8 +148,8 @@ class FollowedLeaders {
     this.#leadersThatLostFollower.delete(sid);
     if (reason === "elected") this.#starting.add(sid);
     else this.#starting.delete(sid);
-    // If a reconfiguration made this server leader, record all servers as following it. They emit no `decide` event in
-    // that case.
+    // If a reconfiguration made this server leader, mark all servers as following it, because no trace event will say
+    // so.
     if (reason === "reconfigured") for (const other of this.#leaders.keys()) this.#leaders.set(other, sid);
   }
 

@@ -47,8 +47,8 @@ export type OutcomeReason =
   | "established";
 
 /**
- * An output of `stepElection`: an action for the caller to perform, or an event to report. For speed, most effects
- * carry no data. The caller finds details such as the new vote in the returned state.
+ * An output of the election state machine: an action to perform, or an event to report. For speed, details such as the
+ * new vote are only in the returned state.
  */
 export type ElectionEffect =
   /** Send the server's current vote (`proposalNotification`) to every voter, including the server itself. */
@@ -61,8 +61,8 @@ export type ElectionEffect =
       readonly outcome: NotificationOutcome;
       readonly by: OutcomeReason;
       /**
-       * The comparison rule that decided between the sender's vote and the receiver's initial vote. Present only for a
-       * notification from a newer election.
+       * For a notification from a newer election: the rule, such as "higher zxid", that decided between its vote and
+       * the receiver's initial vote.
        */
       readonly rule?: Rule;
     }
@@ -71,8 +71,8 @@ export type ElectionEffect =
   /** The server timed out after `waited` ms. Its next timeout is twice as long, up to the maximum. */
   | { readonly kind: "backoff"; readonly waited: number }
   /**
-   * The server chose a leader. `votes` holds the votes that formed the quorum. `equality` says which fields of those
-   * votes had to match.
+   * The server chose a leader, based on the quorum in `votes`. `equality` says which fields of those votes had to
+   * match.
    */
   | {
       readonly kind: "decided";

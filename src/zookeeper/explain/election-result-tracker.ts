@@ -20,10 +20,7 @@ export class ConclusionTracker {
   readonly #heardFrom = new Set<number>();
   #hasSends = false;
   #hasReceives = false;
-  /**
-   * The sid of the last event that had one. It avoids adding the same sid to the `seen` set repeatedly, which is
-   * slower.
-   */
+  /** The sid most recently added to `seen`, kept for speed to avoid adding it again. */
   #lastSid = -1;
 
   constructor(header: Header) {

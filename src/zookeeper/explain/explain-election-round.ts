@@ -78,8 +78,7 @@ function buildReceivedVoteFact(
     };
   }
   if (by === "equal") return { kind: "agreed", ...common, vote, events };
-  // This test only narrows the type of `by`. Between two LOOKING servers, one of these four fields always decides which
-  // vote wins.
+  // This test only narrows the type, because one of these four criteria always decides between two different votes.
   const rule = by === "peerEpoch" || by === "zxid" || by === "sid" || by === "weight" ? by : undefined;
   const comparison = comparisonOf(vote, against, rule);
   if (outcome === "adopted")

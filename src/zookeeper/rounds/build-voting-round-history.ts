@@ -35,10 +35,7 @@ export class RoundLogBuilder {
   readonly #history: HistoryTracker;
   readonly #progress = new Map<number, ServerProgress>();
   readonly #sections: Section[] = [];
-  /**
-   * Maps each sid to the scenario step or election under which the output lists that server's Zab phases. It may be
-   * earlier than the current one.
-   */
+  /** For each sid, the output section (a scenario step or election) that lists the server's Zab phases. */
   readonly #homes = new Map<number, NumberedSection>();
   readonly #served = new Set<number>();
   #opened = 0;
@@ -150,18 +147,15 @@ export class RoundLogBuilder {
   }
 
   /**
-   * Chooses the election under which the output lists the Zab phases of server `sid`. This is the election that its
-   * leader won, or the current one if that leader already serves clients.
+   * Chooses the output section for the Zab phases of server `sid`: the election that its leader won, or the current
+   * section if that leader already serves clients.
    */
   #begin(sid: number, leader: number): void {
     const leaderSection = sid === leader || this.#served.has(leader) ? undefined : this.#homes.get(leader);
     this.#homes.set(sid, leaderSection ?? { section: this.#section, number: this.#opened });
   }
 
-  /**
-   * Makes the output list the Zab phases of follower `sid` under its leader's election, if that is later than the
-   * follower's own.
-   */
+  /** Moves a follower's Zab phases to the output section of its leader's election, if that section is later. */
   #follow(sid: number, leader: number): void {
     const [own, leaderSection] = [this.#homes.get(sid), this.#homes.get(leader)];
     if (leaderSection && own && leaderSection.number > own.number) this.#homes.set(sid, leaderSection);
@@ -207,8 +201,8 @@ export class RoundLogBuilder {
   }
 
   /**
-   * Returns whether a server in real logs becomes LOOKING again after it chose a leader in the current election. Always
-   * false for a simulation.
+   * Checks whether a server that now becomes LOOKING had already chosen a leader in the current election. Applies only
+   * to real logs.
    */
   #looksAgain({ sid }: StateEvent): boolean {
     if (this.#header.source !== "log") return false;
@@ -242,7 +236,7 @@ export class RoundLogBuilder {
     section.proposals = this.#looking().map((server) => server.proposal);
     section.standings = this.#history.standings;
     if (!section.step && section.looking.length === 0) {
-      // This part of the trace has no scenario step and no election, so it is not shown. Remove all references to it.
+      // Discard this output section, because it has no scenario step and no election.
       for (const [sid, home] of this.#homes) if (home.section === section) this.#homes.delete(sid);
       return;
     }

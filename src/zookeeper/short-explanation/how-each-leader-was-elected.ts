@@ -11,8 +11,8 @@ import type { StepClaim } from "./event-list-item-types.ts";
 const sameElectionMs = 1000;
 
 /**
- * Returns the `decide` event in which a leader won. If the leader's log is missing, uses a follower's event. Undefined
- * if the trace shows no votes.
+ * Returns the trace event in which a leader was elected, from a follower's log if necessary. Undefined if the trace
+ * shows no votes.
  */
 export function findElectingDecision(term: LeaderTerm, { view }: Timeline): Occurrence<DecideEvent> | undefined {
   const { sid, began, decision } = term;

@@ -32,7 +32,7 @@ export interface LossReason {
    * A vote field in which the loser was better than the winner. Example: "sid" if it had a higher sid but a lower zxid.
    */
   readonly ahead: "zxid" | "sid" | undefined;
-  /** The field in which the server's vote was better than the winner's. Set only if the vote arrived too late. */
+  /** If a losing server's vote was better than the winner's but arrived too late: the field in which it was better. */
   readonly better: "peerEpoch" | "zxid" | "sid" | undefined;
   /**
    * The latency between the losing server and the leader, in ms. Set only if the server's vote arrived too late, and
@@ -126,8 +126,8 @@ function findCriterion(
 
 function findBetterField(own: Vote, winner: Vote): LossReason["better"] {
   const field = firstDifference(own, winner);
-  // True if the loser's zxid is from a later epoch than the winning vote's. It is not really better: the loser got
-  // those writes from the winner after the election.
+  // A loser's zxid from a later epoch does not count as better, because the loser got those writes from the winner
+  // after the election.
   const isFromLaterEpoch = field === "zxid" && epochOf(winner.zxid) < epochOf(own.zxid);
   return field === "equal" || isFromLaterEpoch || !isBetterVote(own, winner) ? undefined : field;
 }

@@ -4,8 +4,8 @@ import type { TransactionLog } from "../zab/transaction-log.ts";
 import type { Node } from "./simulated-server.ts";
 
 /**
- * Converts something that a leader or learner did, such as logging a write, into a trace event. Returns undefined for
- * effects that this function does not report, such as sending a packet.
+ * Converts a Zab effect, such as logging a write, into a trace event. Returns undefined for other effects, such as
+ * sending a packet.
  *
  * @param leader the sid of the server's leader, or its own sid if it is the leader
  * @param reach if set, only these servers receive the write before the next scenario step

@@ -27,8 +27,8 @@ export interface History {
   readonly files: readonly bigint[];
   readonly beginsFile: boolean;
   /**
-   * The zxid that the server puts in its vote, normally that of its last transaction. For a new leader, and in the
-   * snapshots that it sends, it is the start of the new epoch, such as 2:0.
+   * The zxid in the server's vote: that of its last transaction, or the start of an epoch (such as 2:0) for a new
+   * leader and the receivers of its snapshot.
    */
   readonly zxid: bigint;
   /** In memory: the last zxid applied to the data tree (DataTree.lastProcessedZxid). */
@@ -102,9 +102,8 @@ export function restoreSnapshot(history: History, { log, treeOnly, zxid }: Snaps
 }
 
 /**
- * Handles a TRUNC: removes the transactions after `zxid` from the log, and reloads the last snapshot
- * (ZKDatabase.truncateLog). That snapshot can bring removed transactions back into the data tree. The server still
- * reports `zxid` as its last (Learner.syncWithLeader).
+ * Handles a TRUNC: removes the transactions after `zxid` from the log, and reloads the last snapshot, which may still
+ * contain them (ZKDatabase.truncateLog, Learner.syncWithLeader).
  */
 export function truncateHistory(history: History, zxid: bigint, commitLogCount: number): History {
   const { log, treeOnly, snapshot } = history;

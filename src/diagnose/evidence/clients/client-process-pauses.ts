@@ -6,8 +6,8 @@ export interface ClientPause {
 }
 
 /**
- * Matches the Java client's timeout message, and captures the wait in ms (ClientCnxn.SendThread.run). A client normally
- * gives up after two thirds of the session timeout. A much longer wait means that the client itself was frozen.
+ * Captures how long the Java client heard nothing from its server, in ms (ClientCnxn.SendThread.run). Far more than two
+ * thirds of the session timeout means that the client was frozen.
  */
 const silenceMessage = /have not heard from server in (\d{1,12}) ?ms/;
 /** Matches the pause warnings of HBase's Sleeper, Hadoop's JvmPauseMonitor and the C client (zookeeper_interest). */

@@ -56,8 +56,7 @@ function findClientErrors({ clients, expired }: Facts): FindingOf<"client-log">[
     const expiredSession = group.map((one) => matchExpiredSession(one, expired)).find(Boolean);
     const evidence = [...group.map((one) => one.evidence), ...(expiredSession ? [expiredSession.evidence] : [])];
     const [{ trouble, speaks, hadSession }] = group;
-    // The finding is an error only if the client's log shows why the client failed. A mere "no answer from the server"
-    // does not.
+    // True if the client's log shows why the client failed, and not just that the server did not answer.
     const isCauseKnown = isClientFault(trouble);
     const severity = isCauseKnown ? "error" : expiredSession ? "warning" : "note";
     const durations = {
@@ -76,8 +75,7 @@ function findClientErrors({ clients, expired }: Facts): FindingOf<"client-log">[
 }
 
 /**
- * Removes the logs of clients that connect through a local proxy (as in Strimzi's pods), if the proxy's own log shows
- * that it cannot reach the servers.
+ * Drops the logs of clients that fail only because their local proxy (as in Strimzi's pods) cannot reach the servers.
  */
 function withoutProxied(clients: readonly ClientLog[]): readonly ClientLog[] {
   const usesLocalProxy = ({ trouble, servers }: ClientLog) =>

@@ -14,7 +14,7 @@ export const aheadOfLeaderRule: Rule<"ahead-of-leader"> = {
   basis: "observed",
   recovery: ["serving-at-end"],
   check: findFollowersAhead,
-  // The problem counts as resolved only when all running servers have recovered, because the leader does not log which
+  // All running servers must recover before this fault counts as resolved, because the leader does not log which
   // follower had the newer epoch.
   servers: { recovered: (_, facts) => sidsOf(facts.logs).filter((sid) => !isServerGone(sid, facts)) },
 };

@@ -39,8 +39,8 @@ function groupByPeriod(logs: readonly ServerLog[]): ServerLog[][] {
 }
 
 /**
- * If the logs of any two servers do not overlap in time, returns the last log of each server. Otherwise returns an
- * empty list.
+ * Returns each server's last log if some two servers have logs only from different periods. Otherwise returns an empty
+ * list.
  */
 function findNonOverlappingLogs({ logs }: Pick<Facts, "logs">): ServerLog[] {
   // Compare only logs that have dates and INFO lines. A log with only warnings can have gaps of hours.

@@ -62,7 +62,7 @@ const closingExceptions =
 
 /** For each server that is not serving, reports the first unknown error at the end of its log. */
 function findFinalErrors({ logs, tallies }: Facts): FindingOf<"unknown-error">[] {
-  // Report no errors if a server runs standalone, because its log does not show whether it is still serving clients.
+  // Skip this check for a standalone server, because its log does not show whether it still serves clients.
   if (tallies.of("stand-alone").length > 0) return [];
   const last = logs.flatMap(({ sid, lastErrors, roles }) => {
     // Matches a "Failed connect to" error about the leader. The `cannot-follow` rule reports these, so they are not
@@ -98,8 +98,7 @@ function findErrorsWhileServing({ logs, tallies }: Facts): FindingOf<"unknown-er
     if (state === undefined || looking || exit) return [];
     const sinceElection = errors.filter((one) => (one.errorLine.ms ?? 0) >= leaderFoundMs);
     const isKnown = (line: number) => sinceElection.some(({ errorLine }) => errorLine.line === line);
-    // Find errors that do lasting damage, even if they are far from the end of the log. Skip those from before the
-    // server's last start.
+    // Find the errors since the server's last start that do lasting damage, however early in the log they are.
     const lasting = tallies.of("lasting-error").flatMap(({ first, last, cause, stream: of }): LastError[] => {
       const isOver = (last.ms ?? 0) < (start?.ms ?? 0) || isKnown(first.line) || isKnown(last.line);
       return of !== stream || isOver

@@ -50,8 +50,7 @@ function findDuplicateIds(facts: Facts): FindingOf<"duplicate-sid">[] {
     const twins = [...new Set(pairs.flat())];
     const failed = tallies.of("cannot-listen").filter(({ stream }) => twins.some((log) => log.stream === stream));
     const starts = twins.map((log) => singleOccurrence(log.start ?? log.first));
-    // If both servers log to one file, the file name cannot tell them apart. Use the container name or line number
-    // instead.
+    // True if servers with the same id log to one file, so that the file name cannot tell them apart.
     const shareOneFile = new Set(twins.map(({ first }) => first.file)).size < twins.length;
     const files = twins.map(({ name }, at) => {
       const { file = "", line = 0 } = starts[at]?.first ?? {};
@@ -80,8 +79,8 @@ function findDuplicateIds(facts: Facts): FindingOf<"duplicate-sid">[] {
     ({ id }) => String(id),
   ).filter((group) => group.length > 1 && !known.has(group[0].id ?? -1));
   const inFiles = duplicateMyids.length === 0 ? [] : [toDuplicateFilesFinding(duplicateMyids.flat(), facts)];
-  // A connection that carries a server's own id suggests a duplicate id. Do not report it if a duplicate was already
-  // found, or if repeated drops suggest that the server connected to itself through 0.0.0.0.
+  // True if there is another explanation for a connection with the server's own id: an already reported duplicate id,
+  // or a connection to itself through 0.0.0.0.
   const hasOtherExplanation =
     known.size + inFiles.length > 0 ||
     logs.some(({ longestLooking, looking }) => hasRepeatedDrops(longestLooking, looking));
@@ -96,10 +95,7 @@ function findDuplicateIds(facts: Facts): FindingOf<"duplicate-sid">[] {
   ];
 }
 
-/**
- * Returns whether a myid value only repeats the id of a container defined in the same input file. Both then describe
- * one server, so the id is not a duplicate.
- */
+/** Checks whether a myid value belongs to a container defined in the same input file, and so is not a duplicate id. */
 function belongsToContainer({ id, host, evidence }: MyidFile, all: readonly MyidFile[]): boolean {
   return host === "" && all.some((one) => one.setup && one.id === id && one.evidence.file === evidence.file);
 }

@@ -89,8 +89,7 @@ function findSwappedAddresses({ logs, tallies }: Facts): FindingOf<"addresses-ex
     // Keep only pairs of peers that are each contacted at the other's address. A single wrong address may just be a
     // reassigned IP address.
     const pairs = wrong.filter(({ peer, at }) => wrong.some((other) => other.peer === at.sid && other.at.sid === peer));
-    // Checks whether the server also contacts peer `at` at a wrong address. That suggests a swap even if the other
-    // peer's real address is unknown.
+    // Checks whether the server tried to reach the peer `at` at an address other than that peer's real one.
     const isContactedAtWrongAddress = (at: Listener) => {
       const place = parseSocketAddress(lastFailedAddresses.get(at.sid)?.address ?? "");
       return place !== undefined && !isSameAddress(place, at);

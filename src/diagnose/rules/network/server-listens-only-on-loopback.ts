@@ -85,7 +85,8 @@ function findInEtcHosts(facts: Facts): FindingOf<"loopback">[] {
 }
 
 /**
- * Returns whether the server on `host` may be unreachable. This needs a sign of trouble, such as a refused connection.
+ * Checks whether the server on `host` seems unreachable: it is not serving, and the input shows trouble such as a
+ * refused connection.
  */
 function seemsUnreachable(host: string, facts: Facts): boolean {
   const { logs, answers } = facts;
@@ -109,8 +110,8 @@ function findInServerLines(facts: Facts): FindingOf<"loopback">[] {
     const isLoopback = (one: ConfigServer) => one.endpoints.every(({ host }) => loopbackPattern.test(`${host}:`));
     const isOpen = config.settings.get("quorumListenOnAllIPs")?.value === "true" || config.neighbours !== undefined;
     if (!own || isOpen || others.length === 0 || !isLoopback(own) || others.some(isLoopback)) return [];
-    // Do not report a loopback address if the server leads or follows anyway. That can happen to the server with the
-    // highest id, which opens all election connections itself.
+    // A loopback address does no harm if the server leads or follows. The server with the highest id can, because it
+    // opens all election connections itself.
     if (isSeen && (own.id === leader || following.includes(own.id))) return [];
     return [own];
   });

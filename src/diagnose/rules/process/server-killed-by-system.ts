@@ -78,8 +78,7 @@ function findKills(facts: Facts): FindingOf<"killed">[] {
   const isCrashed = reported.some(({ by }) => by === "crashed");
   const isEmulated = reported.some(({ by, evidence }) => by === "emulated" || /^qemu/.test(evidence.text));
   const causeOf = ({ by }: SystemKill) => (by === "crashed" && isEmulated ? "emulated" : by);
-  // Returns the Kubernetes pod of a killed server. If this record has none, looks for the pod by name in the other
-  // records, such as rows of `kubectl get pods`.
+  // Returns a killed server's Kubernetes pod, from this record or from another record with the same pod name.
   const podOf = ({ pod, name }: SystemKill) => pod ?? reported.find((other) => other.pod?.name === name)?.pod;
   const placeOf = (kill: SystemKill) => {
     const pod = podOf(kill);
@@ -110,10 +109,7 @@ function findKills(facts: Facts): FindingOf<"killed">[] {
   });
 }
 
-/**
- * Counts the ready pods, as in "2 of 3". If zoo.cfg has more voters than there are pods, the total is the number of
- * voters.
- */
+/** Counts the ready Kubernetes pods, as in "2 of 3". The total is at least the number of voters in zoo.cfg. */
 function countReadyPods(pod: SystemKill["pod"], { configs, members }: Facts): PodEnsemble | null {
   const ensemble = pod?.ensemble;
   const voters = configs.some(({ servers }) => servers.size > 0) ? members.participants.length : 0;

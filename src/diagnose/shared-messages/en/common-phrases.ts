@@ -120,7 +120,6 @@ export const usualPorts = [2888, 3888];
 
 /**
  * Returns advice with a firewall command that opens `blockedPorts`, or `requiredPorts` if none are known to be blocked.
- * A single required port is the election port, so the advice then also mentions the quorum port.
  */
 export const openPortsFix = (
   requiredPorts: readonly number[] = usualPorts,

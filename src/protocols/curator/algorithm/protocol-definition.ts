@@ -53,13 +53,13 @@ export const curator: Protocol<CuratorState, CuratorMessage, CuratorEvent, Curat
     return { state: role, leader: role === "LEADING" ? sid : null, behind: predecessor?.owner ?? null };
   },
   quietMs({ options: { sessionTimeout, turnMs } }: Ensemble<CuratorOptions>) {
-    // Wait long enough for a session to expire or a leader's turn to end. Add two ping intervals, so that a client can
-    // learn that its session expired.
+    // Wait long enough for a leader's turn to end, or for a session to expire and its client to notice (two ping
+    // intervals).
     return Math.max(sessionTimeout, turnMs) + 2 * pingIntervalMs(sessionTimeout);
   },
   outcome,
-  // Returns whether the simulation can stop early, because no ZooKeeper session can begin or expire. Curator's
-  // LeaderSelector never stops early, because its servers keep taking turns as leader.
+  // The simulation can stop early once no ZooKeeper session can begin or expire. This excludes LeaderSelector, whose
+  // servers take turns as leader forever.
   atRest(view, { options }, latencyMs) {
     const { states } = view;
     const service = states.get("zookeeper");

@@ -5,8 +5,7 @@ interface Ping {
   readonly kind: "ping";
   readonly round: number;
   /**
-   * Set if the pinging node is stuck, because its ping rounds keep having the same result. The simulation need not wait
-   * for such a ping before it ends a scenario step.
+   * Set if the sender's ping rounds keep giving the same result, so that the simulation need not wait for this ping.
    */
   readonly vain?: true;
 }

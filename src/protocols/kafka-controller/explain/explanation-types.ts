@@ -21,7 +21,10 @@ export interface ReplicaState {
 }
 
 export type KafkaFact =
-  /** Broker `sid` won the race for /controller. `tried` lists all contenders in the order of their attempts. */
+  /**
+   * Kafka broker `sid` became controller, because it created the znode /controller first. `tried` lists the competing
+   * brokers in order.
+   */
   | ({
       readonly kind: "wonRace";
       readonly sid: number;
@@ -72,8 +75,8 @@ export type KafkaFact =
   /** No broker considered itself the controller for `ms` milliseconds. */
   | { readonly kind: "vacant"; readonly ms: number }
   /**
-   * Broker `sid` still acts as controller although it has been replaced. It finds out after `ms` milliseconds, or in
-   * scenario step number `step`. If `ms` and `step` are both null, it never finds out.
+   * Kafka broker `sid` was replaced as controller without knowing it. It finds out after `ms` milliseconds, in scenario
+   * step `step`, or never if both are null.
    */
   | {
       readonly kind: "stale";
@@ -94,10 +97,7 @@ export type KafkaFact =
       readonly by: number;
       readonly replicas: readonly number[] | null;
       readonly was: number | null;
-      /**
-       * True if the Kafka partition's previous leader (`was`) dates from before the cluster started, and was read from
-       * ZooKeeper.
-       */
+      /** True if the Kafka partition's previous leader was already stored in ZooKeeper when the cluster started. */
       readonly fromBefore: boolean;
       readonly leader: number | null;
       readonly isrWas: readonly number[];
@@ -191,7 +191,7 @@ export type KafkaFact =
   | { readonly kind: "model" }
   | { readonly kind: "epochs" }
   /**
-   * An explanatory note that real Kafka automatically returns each partition to its preferred leader. `asked` is true
-   * if the scenario ends with a `preferred-election` command.
+   * A note that real Kafka automatically moves each partition back to its preferred leader. `asked` is true if the
+   * scenario's last step requests that move.
    */
   | { readonly kind: "rebalance"; readonly asked: boolean };

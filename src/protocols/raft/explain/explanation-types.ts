@@ -76,8 +76,7 @@ export type RaftFact =
       readonly of: number;
     }
   /**
-   * The run ended without a leader. `won` counts the servers that won an election but then stepped down. `slow` is set
-   * if the network is too slow for elections.
+   * The Raft simulation ended without a leader. `won` counts the servers that won an election but then stepped down.
    */
   | {
       readonly kind: "no-winner";
@@ -166,7 +165,9 @@ export type RaftFact =
       readonly term: number;
       readonly index: number;
       readonly commits: number | undefined;
-      /** The number (from 1) of the later scenario step that commits this empty log entry, if the commit is delayed. */
+      /**
+       * The number (from 1) of the scenario step that commits a new Raft leader's no-op entry, if that is a later step.
+       */
       readonly later?: number;
       readonly on: readonly number[];
       readonly of: number;
@@ -204,8 +205,8 @@ export type RaftFact =
       readonly term: number;
     }
   /**
-   * A paused Raft leader, `sid`, was replaced, but kept acting as leader for `ms` milliseconds after resuming. `beside`
-   * lists the other leaders during that time.
+   * A Raft leader was replaced while paused, and still acted as leader for `ms` milliseconds after resuming. `beside`
+   * lists the other leaders.
    */
   | {
       readonly kind: "led-on";

@@ -62,7 +62,8 @@ export const znodeRace: Protocol<RaceState, RaceMessage, RaceEvent, RaceOptions>
     return sessionTimeout + 2 * pingIntervalMs(sessionTimeout);
   },
   outcome,
-  // The replicas only react to ZooKeeper. So the simulation can stop early once no session can begin or expire.
+  // The simulation can stop early once no ZooKeeper session can begin or expire, because the replicas act only on
+  // ZooKeeper's messages.
   atRest(view, _, latencyMs) {
     const { states } = view;
     const service = states.get("zookeeper");
@@ -102,8 +103,8 @@ function withLeader(
 }
 
 /**
- * Returns who leads partition 1 at the end: the server that owns its leader znode. An owner that cannot reach ZooKeeper
- * does not count, because its session will expire.
+ * Returns the election's result. The leader is the owner of partition 1's leader znode, if it is running and can reach
+ * ZooKeeper.
  */
 function outcome({ states, running, reachable }: ClusterView<RaceState>): Outcome {
   const service = states.get("zookeeper");

@@ -2,8 +2,8 @@ import type { ArrowLabel } from "../../../render/mermaid.ts";
 import type { MessageEvent } from "../../../trace/format/non-zookeeper-event-types.ts";
 
 /**
- * Returns the label of a ZooKeeper message in the sequence diagram, such as "NodeExists". The names come from
- * ZooKeeper's client API. Messages that do not affect the election get no label.
+ * Returns the sequence diagram's label for a ZooKeeper client message, such as "NodeExists". Undefined if the message
+ * does not affect the election.
  *
  * @param onlyPath if given, messages about other znodes get no label
  */

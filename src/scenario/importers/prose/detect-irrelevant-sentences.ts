@@ -75,8 +75,8 @@ export function isGeneralStatement(text: string, words: readonly Token[]): boole
     hasEvent = true;
     const before = clause.text.slice(0, first.at - clause.at).replace(sequencePhrase, "");
     const after = clause.text.slice(last.at + last.text.length - clause.at);
-    // Remove event phrases such as `can no longer reach` from the clause, so that their "can" is not treated as a sign
-    // of a general statement.
+    // The clause without its event phrases, so that the "can" in `can no longer reach` does not suggest a general
+    // statement.
     const others = events.reduce((rest, { text: event }) => rest.replace(event, " "), clause.text);
     const isCondition = condition.test(before) || (chineseTimeClause.test(after) && /\p{Script=Han}/u.test(after));
     // A number after a general statement is an example, not part of the scenario:

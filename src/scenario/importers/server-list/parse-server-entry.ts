@@ -63,8 +63,8 @@ export function parseServerEntry(text: string): ServerEntry | undefined {
   rest = rest.replace(namedNumberPattern, (all: string, title: string, given: string) => {
     const own = findColumnSuffix(title);
     const column = columnFields.find((field) => field === matchColumnName(own ?? "")?.column);
-    // Skip a field that is unknown or already set. Only a sid taken from the server's name can be overridden: `zk1
-    // myid=3` has sid 3.
+    // Skip a field that is unknown or already set. An explicit sid still overrides the one in the server's name, so
+    // `zk1 myid=3` has sid 3.
     if (own === undefined || column === undefined || (values.has(column) && !(column === "sid" && isSidFromName)))
       return all;
     if (column === "sid") isSidFromName = false;
@@ -73,8 +73,8 @@ export function parseServerEntry(text: string): ServerEntry | undefined {
     return all.slice(0, before) + blank(all.slice(before));
   });
   const [zxid = "", hex, given] = bareZxid.exec(rest.slice(end)) ?? matchZxidAfterColon(name, rest.slice(end)) ?? [];
-  // Accept an unlabelled number as the zxid only if the server name has a digit, as in `zk1: 8`. `a: 8` could be
-  // another program's setting.
+  // Read a bare number as the zxid only after a name with a digit (`zk1: 8`), because `a: 8` could be any program's
+  // setting.
   if (zxid !== "" && /\d/.test(name ?? "") && !values.has("zxid") && numbers.length === 0) {
     values.set("zxid", hex ?? given ?? "");
     rest = rest.slice(0, end) + blank(zxid) + rest.slice(end + zxid.length);
@@ -99,8 +99,8 @@ export function parseServerEntry(text: string): ServerEntry | undefined {
   }
   const all = markFormerLeaderDown(states.filter((state) => state !== "").join(", "));
   if (all !== "") values.set("state", all);
-  // Report unknown words only if the whole status fails to parse too. `was leader` is invalid by itself, but `was
-  // leader, crashed` is valid.
+  // Report unknown words only if the whole status is invalid, because a part such as "was leader" is valid only in
+  // context.
   return { values, numbers, ...(unknown && !parseStatusWords(all) && { unknown }) };
 }
 

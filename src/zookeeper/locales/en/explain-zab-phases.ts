@@ -49,8 +49,8 @@ export interface SyncDescription {
 }
 
 /**
- * Lists the servers that had some transactions (`sids`), those that elected the leader (`voters`), and those in `both`
- * groups.
+ * Relates the servers that stored certain transactions (`sids`) to those that elected the leader (`voters`). `both` is
+ * the intersection.
  */
 export interface HoldersAndVoters {
   readonly leader: number;
@@ -59,10 +59,7 @@ export interface HoldersAndVoters {
   readonly both: readonly number[];
 }
 
-/**
- * Returns a sentence on which of the servers that elected the leader had some transactions. `what` names them, as in
- * "these transactions".
- */
+/** Returns a sentence such as "S3 was elected by S1 and S3. Of these, S3 had these transactions." */
 function votersHad(what: string, { leader, voters, both }: HoldersAndVoters): string {
   return both.length === voters.length
     ? `All servers that elected S${leader} (${servers(voters)}) had ${what}.`

@@ -17,9 +17,8 @@ export function endsFinalizeWait({ finalizing, proposal, self }: ServerState, vo
 }
 
 /**
- * A server put the vote `requeued` at the end of its receive queue. Returns how many notifications were ahead of it.
- *
- * Tries 0, 1, 2, … until the algorithm casts the votes that the log shows. Returns 0 if no number fits.
+ * Infers how many notifications were ahead of a vote that a server put back in its receive queue. Returns the first
+ * count that reproduces the logged votes, or else 0.
  *
  * @param later the notifications logged after `requeued` in the same election, including the server's own votes
  */
@@ -44,10 +43,7 @@ export function countNotificationsAhead(
   return 0;
 }
 
-/**
- * Checks whether handling `inputs` in this order makes the server cast exactly the `logged` votes. A server also
- * receives its own votes, but never before it has cast them.
- */
+/** Checks whether a server that handles the notifications `inputs` in this order casts exactly the `logged` votes. */
 function castsVotes(server: ServerState, inputs: readonly Notification[], logged: readonly Notification[]): boolean {
   let state = server;
   let cast = 0;

@@ -36,7 +36,7 @@ const generalTerms: readonly (readonly string[])[] = [
 /** A parsed question pattern. Example: [["why", "purpose"], ["majority"]] means (why or purpose) and majority. */
 type Pattern = readonly (readonly string[])[];
 
-/** Returns the FAQ entry with the longest matching pattern. Only patterns that `fits` accepts count. */
+/** Returns the FAQ entry with the longest pattern that matches a question and passes the `fits` check. */
 function findBestEntry(
   words: readonly Token[],
   fits: (parts: Pattern, optionalMeanings: readonly string[]) => boolean,
@@ -101,8 +101,8 @@ const quorumEntryIds: readonly string[] = ["service", "odd", "majority", "two-at
 const quorumMeanings: readonly Meaning[] = ["howMany", "majority", "fails", "works", "acts", "needs", "tally", "least"];
 
 /**
- * Returns the FAQ entry that accompanies the answer to a question such as "how many of 7 may fail". Returns undefined
- * if the question is not about quorum sizes.
+ * Returns the FAQ entry to print below the answer to a quorum question such as "how many of 7 may fail". Undefined for
+ * other questions.
  *
  * @param entry the entry that the question's words match, if any
  */
@@ -131,9 +131,7 @@ export function findClosestFaqEntry(words: readonly Token[]): FaqEntry | undefin
   return best ?? (terms.length > 0 ? { terms: terms.slice(0, maxTerms) } : undefined);
 }
 
-/**
- * Word categories, such as `paxos`, for which a single word in the user's question is enough to choose an FAQ entry.
- */
+/** The word categories that are specific enough to select an FAQ entry from a single word of the user's question. */
 const specificMeanings = "firstStart ties sites grows speed consistent sequence paxos odd leadsNow uncommitted".split(
   " ",
 );

@@ -5,8 +5,8 @@ import type { ZooKeeperView } from "../../../trace/query/zookeeper-trace-type.ts
 import type { Outage } from "../../../trace/trackers/outages.ts";
 
 /**
- * Returns the timeout settings that determine when followers give up on a leader that stopped responding. Undefined if
- * the outage had another cause, or if the trace is from real logs, which may not use the default settings.
+ * Returns the timeout settings after which followers gave up on an unresponsive leader. Undefined for other outages,
+ * and for real logs, whose settings are unknown.
  */
 export function findDetectionTimeout({ reason }: Outage, view: ZooKeeperView): SyncTimeout | undefined {
   return reason === "leader-silent" && view.trace.header.source === "simulation" ? timingOf(view) : undefined;

@@ -55,7 +55,7 @@ const maxRowsWithoutRepeat = 13;
 /**
  * Renders the notes below the election table: surprising results, what happened to writes, and outages.
  *
- * @param before if only one scenario step is shown, the trace before it; notes about that earlier part are omitted
+ * @param before the trace up to the displayed scenario step, whose notes are omitted
  */
 export function renderFooter(
   view: ZooKeeperView,

@@ -104,8 +104,7 @@ class EventGrouper {
     if (sameVote(was, vote)) return;
     const last = this.groups.at(-1);
     const isNextRound = last?.first.type === "vote" && round > last.first.round;
-    // A table row shows only one vote per server. Start a new row if this vote would hide one that helped to elect a
-    // leader.
+    // True if this vote would overwrite, in the same table row, a vote that helped to elect a leader.
     const hidesDecisive = this.#quorumVoters.get(was.leader)?.has(sid) === true && last?.sids.has(sid) === true;
     const group = this.#groupFor("change", event, index, isNextRound || hidesDecisive);
     group.sids.add(sid);
@@ -119,8 +118,7 @@ class EventGrouper {
     this.#votes.delete(sid);
     if (to === "LOOKING") this.#newEpoch = undefined;
     const kind = to === "LOOKING" ? "begin" : to === "DOWN" ? "down" : "decide";
-    // A state change gets no table row if it is a side effect of a reconfiguration, or only a follower's first
-    // appearance in the logs.
+    // Skip state changes that only result from a reconfiguration, or from a follower's first appearance in the logs.
     const isSideEffect = last?.kind === "members" || (last?.kind !== "down" && from === "DOWN" && to !== "LEADING");
     if (last && kind === "decide" && isSideEffect) return;
     const group = this.#groupFor(kind, event, index, to === "LEADING" && this.#hasNewLeader());

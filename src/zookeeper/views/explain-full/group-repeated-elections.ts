@@ -12,10 +12,7 @@ export function groupRepeatedParts(parts: readonly Part[]): (readonly [Part, ...
   return runs.map((run) => run.parts);
 }
 
-/**
- * Returns a key for finding repeated elections in real logs: elections that differ only in timing get the same key.
- * Returns "" for a simulation.
- */
+/** Returns a key that is equal for logged elections that differ only in timing. Returns "" for a simulation. */
 function keyOf({ step, at, facts, down }: Part): string {
   if (step || at === undefined) return "";
   return JSON.stringify([down, facts.map(withoutTimes).sort()]);
