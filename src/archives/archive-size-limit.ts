@@ -1,8 +1,7 @@
 /**
  * Protects against decompression bombs by limiting the unpacked size.
  *
- * Parsing a bomb would waste time. So while a file's compression ratio looks suspicious, its unpacked data is held back
- * from the caller.
+ * While a file's compression ratio is suspiciously high, its data is held back, so that no time is wasted parsing it.
  */
 import type { ErrorCode } from "../errors/error-codes.ts";
 import { InputError } from "../errors/input-error.ts";
@@ -12,8 +11,8 @@ import { alwaysAllowedBytes, exceedsSizeLimit, maxRatio } from "./decompressed-s
 import { formatUnpackCommand, looksLikeGzip } from "./detect-binary-format.ts";
 
 /**
- * The number of bytes at the start of an unpacked file that are never held back by the decompression bomb check. Many
- * callers need only the start of a file.
+ * This many unpacked bytes are never held back as a suspected decompression bomb, because callers often need only
+ * these.
  */
 const unbufferedBytes = 256 << 10;
 const inputBlockBytes = 16 << 10;
@@ -57,8 +56,7 @@ export async function* decompressWithLimit(
         held.push(chunk);
         const isDecided = input.isPacked === false || input.bytesFed > bombDetectionBytes;
         if (isDecided) input.disableRestart();
-        // Yield the unpacked data unless the file looks like a decompression bomb. The compression ratio leaves out the
-        // last input block, which may not be fully unpacked yet.
+        // Yield the unpacked data unless the compression ratio so far suggests a decompression bomb.
         if (
           isDecided ||
           unpackedBytes <= unbufferedBytes ||
@@ -74,8 +72,7 @@ export async function* decompressWithLimit(
     } catch (error) {
       if (!(error instanceof BrokenArchiveError)) throw error;
       yield* held;
-      // If unpacked data was discarded, do not throw yet. The second pass below delivers the intact data before the
-      // error.
+      // If the decompression bomb check discarded data, throw later, after that data has been unpacked again.
       if (!isDiscarding) throw error;
     }
     yield* held;
@@ -93,10 +90,7 @@ export async function* decompressWithLimit(
   }
 }
 
-/**
- * Feeds compressed bytes to a decompressor in small blocks, so that a decompression bomb is detected early. It keeps
- * the first blocks, so that decompression can be restarted.
- */
+/** Feeds compressed bytes to a decompressor in small blocks, and keeps the first blocks so that it can start again. */
 class RestartableInput {
   /** The number of compressed bytes fed to the decompressor since decompression last started. */
   bytesFed = 0;
@@ -124,7 +118,6 @@ class RestartableInput {
     if (this.#failure) throw this.#failure;
     while (this.#rest.length > 0 || (await this.#fill())) {
       // Cut compressed input into small blocks, so that a decompression bomb is detected early.
-      // An empty chunk is passed on, because it signals a pause in the input.
       const block = this.isPacked ? this.#rest.subarray(0, inputBlockBytes) : this.#rest;
       this.#rest = this.#rest.subarray(block.length);
       if (this.isPacked !== false && this.#isKeeping) this.#kept.push(new Uint8Array(block));

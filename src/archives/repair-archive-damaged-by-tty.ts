@@ -33,8 +33,7 @@ export function detectTtyChanges(head: Uint8Array, length: number): Changes | un
   const isTar = looksLikeTar(bytes);
   if (!isTar && !isCompressed(bytes)) return undefined;
   const lines = text.slice(messageBytes).split("\n");
-  // An intact tar can contain CR LF too, in Windows text files. So a tar counts as damaged only if its length is not a
-  // multiple of 512 bytes.
+  // A tar with CR LF may just contain Windows text files, so also check that its length is not a multiple of 512 bytes.
   const mayBeDamaged = !isTar || (length - messageBytes) % blockBytes !== 0;
   const hasCarriageReturns =
     mayBeDamaged && lines.length > minDamagedLines && lines.slice(0, -1).every((line) => line.endsWith("\r"));

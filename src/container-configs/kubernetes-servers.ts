@@ -12,10 +12,7 @@ import {
 import { parseImageVersion, variablesOfImage } from "./look-up-docker-image.ts";
 import type { ComposeServer } from "./servers-from-compose-file.ts";
 
-/**
- * Returns the ZooKeeper servers in Kubernetes manifests. Includes a server only if its id is known, or if it certainly
- * has no server list.
- */
+/** Returns the ZooKeeper servers in Kubernetes manifests that have a known id or certainly lack a server list. */
 export async function readManifest(text: string): Promise<ComposeServer[]> {
   const objects = await parseKubernetesObjects(text);
   return objects.flatMap((object) => serversOf(object, (one) => hasKnownId(one) || cannotGetServerList(one)));

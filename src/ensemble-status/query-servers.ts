@@ -122,7 +122,7 @@ function ask({ host, port, tls, admin }: Target, command: string, send: Send): P
   return send({ host, port, tls, ...request });
 }
 
-/** Matches the response lines that need parsing. `mntr` prints hundreds of `zk_…` metrics, and only two are needed. */
+/** Matches the status lines to parse, skipping all but two of the hundreds of `zk_…` metrics that `mntr` prints. */
 const wantedLine = /^(?!zk_)|^zk_(?:synced_followers|quorum_size)/;
 
 function parseResponse(text: string): StatusFields & { mode?: ServerMode | undefined } {

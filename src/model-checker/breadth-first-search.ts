@@ -18,10 +18,7 @@ export interface SearchOptions {
   readonly onProgress?: ((progress: SearchProgress) => void) | undefined;
 }
 
-/**
- * Returns the number of bytes needed to store one state of a model. This includes the index of its parent state and its
- * share of the hash table.
- */
+/** Returns the bytes needed to store one model checker state, including its parent link and hash table share. */
 export function bytesPerState({ initial }: Model): number {
   return initial.byteLength + 4 + 4 * slotsPerState;
 }
@@ -43,8 +40,7 @@ export function searchBreadthFirst(model: Model, { maxStates, stopAt = 0, onProg
   const firstWithLabel = new Map<number, number>();
   let [labelsSeen, edges, depth] = [0, 0, 0];
 
-  // Adds a state to the breadth-first search. Returns false if the search must stop, because the store is full or the
-  // state meets a `stopAt` condition.
+  // Adds a state to the breadth-first search, and returns whether the search should continue.
   const visit = ({ ids, words, hash }: typeof state, parent: number): boolean => {
     const outcome = store.add(words, hash, parent);
     if (outcome !== "added") return outcome === "known";

@@ -1,8 +1,7 @@
 /**
  * Plans how to set up real servers for a scenario that starts with a leader.
  *
- * The lab first lets that leader win an election. Then it sends writes until each server has its planned zxid.
- * Preparing data files is not enough, because a new leader would bring all its followers up to date.
+ * The servers get their zxids from writes after the election, because an election would bring all followers up to date.
  */
 import type { Cluster, Server } from "../scenario/model/cluster.ts";
 import { sidsOf } from "../trace/cluster/sort-server-ids.ts";
@@ -44,8 +43,7 @@ export function checkInitialLeader(cluster: Cluster, leader: Server): LabProblem
     (zxid === 0n || epochOf(zxid) === epochOf(leader.zxid)) &&
     log === undefined &&
     snapshot === undefined &&
-    // An observer receives only committed writes, so its zxid is possible only if a quorum has that zxid or a newer
-    // one.
+    // An observer receives only committed writes, so a quorum must have its zxid or a newer one.
     (role === "participant" || isQuorum(running.filter((other) => other.zxid >= zxid)));
   const impossible = running.filter((server) => !canFollow(server));
   return impossible.map(({ sid }) => ({ path: "servers", kind: "not-a-follower", sid, leader: leader.sid }));
@@ -59,8 +57,8 @@ export function planPrelude(cluster: Cluster, leader: Server): { prelude: Prelud
   const running = findRunningServers(cluster);
   // An elected leader's epoch is at least 1.
   const epoch = Math.max(leader.epoch, 1);
-  // Plan one extra write if any running server has a zxid counter of 0. A real server's zxid depends on timing until it
-  // gets a write.
+  // Add one write if a server's zxid counter is 0, because a real server's zxid depends on timing until its first
+  // write.
   const extraWrites = running.some(({ zxid }) => counterOf(zxid) === 0) ? 1 : 0;
   const counterFor = (server: Server) => {
     const catchesUp = running.includes(server) && !isCutOffByFirstStep(cluster, server.sid, leader.sid);
@@ -91,10 +89,7 @@ export function planPrelude(cluster: Cluster, leader: Server): { prelude: Prelud
   return { prelude: { leader: leader.sid, disks, writes }, servers };
 }
 
-/**
- * Returns whether the scenario's first step cuts follower `sid` off from the leader, by a crash or a partition. If not,
- * a lagging follower catches up as soon as the scenario begins.
- */
+/** Returns whether the scenario's first step cuts follower `sid` off from the leader, by a crash or a partition. */
 function isCutOffByFirstStep({ steps }: Cluster, sid: number, leader: number): boolean {
   const action = steps[0]?.action;
   if (action?.kind === "fail") return action.sids.includes(sid) || action.sids.includes(leader);

@@ -1,7 +1,7 @@
 /** A queue of items scheduled in virtual time. Items that are due at the same time keep their insertion order. */
 export class Timeline<T> {
   readonly #buckets = new Map<number, T[]>();
-  /** The times at which items are due, latest first. The list is short, because many items share a time. */
+  /** The distinct times at which queued items are due, latest first. */
   #times: number[] = [];
 
   add(time: number, item: T): void {

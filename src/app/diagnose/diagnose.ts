@@ -217,8 +217,7 @@ async function diagnoseFiles(
       unusableFileErrors: [...unusableFileErrors, ...dataFileErrors],
       faults,
     };
-  // Collect the files to report as errors if nothing could be diagnosed. Saved `kubectl` output, for example, may be
-  // useless without a log.
+  // If there was nothing to diagnose and no file has an error yet, report every input file as unusable.
   const filesThatNeedLogs =
     unusableFileErrors.length === 0 && hasNoDiagnosableInput(diagnosis)
       ? new Set(inputFiles.map(({ file }) => file))
@@ -269,8 +268,7 @@ async function readScenario(text: string, file: string): Promise<unknown> {
 }
 
 /**
- * Changes a "healthy" verdict to "undecided" if some input files were not understood, and no log or status output
- * supports the verdict.
+ * Changes a "healthy" verdict to "undecided" if some files were not understood and there is no log or status output.
  */
 function downgradeIfFilesNotUnderstood(diagnosis: Diagnosis, others: readonly LocatedError[]): Diagnosis {
   const { logs, answers } = diagnosis.looked;
@@ -292,8 +290,8 @@ function hasOnlyDataFiles({ looked }: Diagnosis, count: number): boolean {
 }
 
 /**
- * Splits the input files into one group per ensemble. Returns undefined if no split is needed, or if the input includes
- * standard input, which cannot be read twice.
+ * Groups the input files by ensemble if they come from several. Standard input prevents this, as it cannot be read
+ * twice.
  */
 function findMixedEnsembles([first, ...more]: readonly Diagnosis[], files: readonly string[]): string[][] | undefined {
   if (!first || more.length > 0 || files.includes("-")) return undefined;
@@ -330,8 +328,7 @@ class PeriodCheck {
   }
 
   /**
-   * Throws an InputError if the logs have no line between `--since` and `--until`. Without this check, the ensemble
-   * would be reported as healthy.
+   * Throws an InputError if the logs have no line between `--since` and `--until`, to avoid a false "healthy" verdict.
    */
   check(): void {
     if (this.#hasLineInPeriod || !this.#first || !this.#last) return;

@@ -62,8 +62,7 @@ async function findCommonConfig(
     if (found.every(({ members }) => membersKey(members) === membersKey(first.members))) {
       return { members: first.members, timing: {}, zone, notice: { kind: "config-used", file: first.file } };
     }
-    // The configuration files list different members. Compare only the active files, because `reconfig` leaves outdated
-    // dynamic configuration files behind.
+    // Ignore outdated dynamic configuration files, which `reconfig` leaves behind, and compare the member lists again.
     const [latest, ...others] = selectActiveConfigs(found);
     if (!others.every(({ members }) => membersKey(members) === membersKey(latest?.members ?? []))) {
       return { members: [], timing: {}, zone, notice: { kind: "configs-differ", folder } };

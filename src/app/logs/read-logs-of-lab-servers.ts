@@ -14,8 +14,8 @@ import { openLogs } from "./open-and-identify-logs.ts";
 
 interface LabLogs {
   /**
-   * The trace built from the logs of the real servers. The election that only sets up the scenario's initial leader is
-   * left out, unless there was no other election.
+   * The trace built from the real servers' logs. It omits the election that set up the initial leader if others
+   * followed.
    */
   readonly lines: readonly TraceLine[];
   /** True if the logs have only the setup election, which `lab` runs to create the scenario's initial leader. */

@@ -128,20 +128,18 @@ async function printRun(plan: Plan, labRun: LabRun, options: LabOptions, context
   // Print the report on standard error, so that standard output has only the trace. `--quiet` hides the report only if
   // the real servers matched the simulation.
   if (!isTable) (verdict.kind === "agreement" ? io.notes : io.stderr).write(report);
-  // If the real servers contradict the simulation, also warn on standard error. With `| head` or `--output`, the user
-  // may not see the end of the output.
+  // Warn about a mismatch on standard error too, because with `| head` or `--output` the user may miss the report.
   else if (verdict.kind === "contradiction" && !(io.stdout.isTTY && isStdout(options.output))) {
     notices.printError(messages.contradiction);
   }
   await writeOutput(io, options.output, async (output) => {
     const printer = await createTracePrinter(await loadProtocol(), options, output, context);
-    // True if the election table is left out because the only election was a setup step, which made the scenario's
-    // initial leader the leader. That election does not use the scenario's zxids.
+    // Omit the election table if the only election just set up the initial leader, because it did not use the
+    // scenario's zxids.
     const isOmitted = isTable && intro !== "";
     if (!isOmitted) for (const line of lines) printer.line(line);
     if (isTable) output.write(isOmitted ? report : `\n${report}`);
-    // With `--stay`, print directly instead of through a pager. A pager would block this process, which forwards the
-    // traffic between the running servers.
+    // With `--stay`, avoid the pager, because it would stop this process from forwarding the servers' traffic.
     if (options.stay) output.flush();
   });
   return { agreement: exitCode.done, contradiction: exitCode.negative, unfinished: exitCode.undecided }[verdict.kind];

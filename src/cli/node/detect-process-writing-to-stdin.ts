@@ -5,9 +5,8 @@ import { readdirSync, readFileSync, readlinkSync } from "node:fs";
 const writeModeMask = 0o3;
 
 /**
- * Returns whether another process writes to the pipe on standard input, as `cat` does in `cat file | zk-elect`.
- * Ancestor processes are ignored, because they often leave an unused pipe open. Returns false if /proc is not
- * available.
+ * Returns whether another process writes to standard input, as in `cat file | zk-elect`. Needs Linux's /proc.
+ * Ancestor processes are ignored, because they often leave an unused pipe open.
  */
 export function hasPipeWriter(): boolean {
   const pipe = linkOf("self", "0");

@@ -28,7 +28,7 @@ export function resolveFormatName<T extends string>(typed: string, known: readon
   return candidates.flatMap((one) => known.find((each) => each === one) ?? [])[0];
 }
 
-/** Format names that kubectl users may pass to `-o`. In zk-elect, `-o` names a file, so these names are rejected. */
+/** Values of kubectl's `-o` option. They are rejected, because `-o` names an output file in zk-elect. */
 const foreignFormats: readonly string[] = ["yaml", "wide"];
 
 /** Extensions of image and document formats that zk-elect cannot write. */

@@ -43,16 +43,10 @@ const electionMs = 1000;
 /** Servers that start together find each other and agree within this time, in ms. */
 const startupElectionMs = 5000;
 
-/**
- * The margin, in ms, by which a LOOKING server's next timeout message may be late before its log counts as having
- * ended.
- */
+/** Extra time to wait for a LOOKING server's next log line before treating its log as ended, in ms. */
 const quietMs = 2000;
 
-/**
- * Reports servers that are still LOOKING when the logs end. Returns one `no-quorum` finding if there is no leader. If
- * there is a leader, returns a `left-out` finding for each server that has not joined.
- */
+/** Reports servers that are still LOOKING when the logs end, whether or not the ensemble has a leader. */
 export function findStalledElections(facts: Facts): Finding[] {
   const { endMs, members } = facts;
   const current = lastLogs(facts.logs);
@@ -89,8 +83,7 @@ export function findStalledElections(facts: Facts): Finding[] {
   const nonMembers = looking.filter(({ sid }) => isVoteless(sid, facts));
   const [first, ...rest] = [voters, observers, nonMembers].find(({ length }) => length > 0) ?? [];
   const found = first && toNoQuorumFinding([first, ...rest], current, facts);
-  // True if enough servers for a quorum have only just joined the election. It may still succeed, so it is not reported
-  // as stuck.
+  // Do not report the election as stuck if a quorum of servers has only just joined it.
   const isNew = found && hasQuorum(found) && quorumPresentMs(lookingAtEnd, found.looking, facts) < startupElectionMs;
   return found && !isNew && !isCompletedByNewcomers(found, current, facts) ? [found] : [];
 }
@@ -151,8 +144,7 @@ function toNoQuorumFinding(
   const looking = sids.length === 0 ? sortUnique(sidsOf(voters)) : sids;
   const missing = members.participants
     .filter((sid) => !sids.includes(sid))
-    // Add the reason why each voter is missing from the election. A `localhost` address counts as the reason only if no
-    // servers exchange votes. If some do, they may really share a host or use a proxy.
+    // Blame a `localhost` address only if no servers exchange votes, because otherwise they may really share a host.
     .map((sid) => ({
       sid,
       why: sids.length === 1 && isRefusedAtLoopback(sid, voters) ? "local" : whyMissing(sid, voters, current),
@@ -197,15 +189,11 @@ function isVoteless(sid: number, { members, lists, configs }: Facts): boolean {
  * its server died.
  */
 function reachesEnd({ until, looking }: ServerLog, endMs: number): boolean {
-  // A LOOKING server logs nothing while it waits for votes, so allow a gap of one timeout. That timeout is at most
-  // twice the longest one so far.
+  // Allow a gap of twice the longest timeout so far, because a LOOKING server logs nothing while it waits for votes.
   return endMs - until <= 2 * (looking?.longestWaitMs ?? 0) + quietMs;
 }
 
-/**
- * Returns the log lines about failed or closed connections to the missing servers. The list starts with one line from
- * each log, because a finding quotes only the first few.
- */
+/** Returns the log lines about failed or closed connections to the missing servers, starting with one line per log. */
 function failedConnectionsTo(voters: readonly ServerLog[], missing: NoQuorum["missing"]): Occurrence[] {
   const all = voters.map(({ unreachable, looking }) =>
     missing.flatMap(
@@ -254,10 +242,7 @@ function whyMissing(sid: number, looking: readonly ServerLog[], logs: readonly S
   );
 }
 
-/**
- * Returns whether votes seem to travel one way only. Example: S1's vote reached server `sid`, but S1 stayed LOOKING, so
- * it probably got no reply.
- */
+/** Returns whether server `sid` receives votes from a LOOKING server that apparently gets no reply. */
 function hearsLookingServers(sid: number, looking: readonly ServerLog[], logs: readonly ServerLog[]): boolean {
   const own = logs.find((log) => log.sid === sid);
   return looking.some((log) => {
@@ -342,8 +327,8 @@ function explainByWait(
 const minTimeouts = 2;
 
 /**
- * Detects an election that one unreachable peer blocks, although enough servers for a quorum are running. Returns the
- * logs of the running servers.
+ * Returns the logs of running servers that are enough for a quorum but cannot elect a leader, because one peer is
+ * unreachable.
  *
  * Up to 3.5.7 and in 3.6.0, a server sends no votes while it waits for a connection to open (ZOOKEEPER-2164).
  */

@@ -54,8 +54,7 @@ export function findDuplicateLogs(logs: readonly ServerLog[]): { copy: ServerLog
 function isCopy(one: ServerLog, other: ServerLog): boolean {
   if (one.sid !== other.sid) return false;
   if (areInterleaved(one, other)) return false;
-  // If timestamps have only whole seconds, two different logs can share lines by chance. So a log counts as a copy only
-  // if the other log has all of its lines.
+  // With whole-second timestamps, different logs can share lines by chance, so a copy must match in every line.
   if (!hasSubsecondPrecision(one.first.at ?? "")) return [...one.lines].every((line) => other.lines.has(line));
   if (one.first.at === other.first.at && one.first.text === other.first.text) return true;
   let common = 0;

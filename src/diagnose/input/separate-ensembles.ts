@@ -15,10 +15,9 @@ export interface ConfiguredEnsemble {
 }
 
 /**
- * Splits the files in `all` by ensemble, and moves each group to a new store. With only one ensemble, moves nothing and
- * returns an empty list.
+ * Moves each ensemble's files from `all` to a new store. Does nothing if there is only one ensemble.
  *
- * Configurations that fit no ensemble stay in `all`. Myid and data files that fit no ensemble are dropped.
+ * Of the files that fit no ensemble, only configurations stay in `all`.
  */
 export function separateEnsembles(all: ConfigStore): ConfiguredEnsemble[] {
   const groups = groupConfigsByEnsemble(all.configs, all.myids);
@@ -69,8 +68,7 @@ export function findEnsembleOfLogs(
   logs: readonly { readonly file: string; readonly tail: TailBuffer }[],
 ): ConfiguredEnsemble | undefined {
   if (ensembles.length === 0) return undefined;
-  // Keep only real log lines for the host name search. A pasted text may also contain zoo.cfg lines, which name hosts
-  // too.
+  // Search only log lines for host names, because pasted zoo.cfg lines name hosts too.
   const lines = logs.flatMap(({ tail }) =>
     tail.text.split("\n").filter((line) => /\b(?:INFO|WARN|ERROR)\b/.test(line)),
   );

@@ -77,8 +77,7 @@ function summaryBlock(
   words: DiagnoseMessages,
 ): Block {
   if (verdict.kind === "undecided") return { kind: "line", text: words.looked(null, looked), tone: "quiet" };
-  // True if the report's summary should say who leads. That needs server logs, and no finding of two leaders or of a
-  // server that is still standalone.
+  // Name the leader in the summary only if there are server logs, and they show no split brain or standalone server.
   const namesLeader =
     looked.servers.length > 0 &&
     findings.every(({ kind, past }) => kind !== "two-leaders" && (kind !== "stand-alone" || past));
@@ -170,10 +169,7 @@ export function describeFinding(
   };
 }
 
-/**
- * Returns a copy of the finding with a placeholder for its unknown server id. The report later prints "a server" for
- * the placeholder.
- */
+/** Returns a copy of the finding in which an unknown server id is a placeholder, printed as "a server". */
 function withPlaceholderSid(finding: Finding): Finding {
   const placeholder = { sids: [unknownSid] };
   return finding.kind === "no-quorum"

@@ -28,18 +28,15 @@ export interface RevivedOutages {
   /** True if every outage ended because servers came back, and none because the network was repaired. */
   readonly endedByServers: boolean;
   /**
-   * The recovery time, in ms: from the return of the servers or the network until the outage ended. For several
-   * outages, the longest.
+   * The time from the return of the servers or the network until the outage ended, in ms. For several outages, the
+   * longest.
    */
   readonly ms: string;
   readonly times: number;
   readonly areAllEqual: boolean;
 }
 
-/**
- * Splits outages by how they ended. In `timed` outages, the ensemble recovered by itself. In `revived` outages, the
- * scenario had to bring servers back or repair the network.
- */
+/** Splits outages into those that ended by themselves (`timed`) and those that a scenario step ended (`revived`). */
 export function splitOutages(outages: readonly Outage[]) {
   return { timed: outages.filter(({ revival }) => !revival), revived: summarizeRevivedOutages(outages) };
 }

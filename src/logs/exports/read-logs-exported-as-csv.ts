@@ -8,7 +8,7 @@ const timeColumnName = /^(?:@?timestamp|_?time|date|datetime|timegenerated|times
 
 interface Row {
   readonly cells: readonly string[];
-  /** The 1-based number of the line on which a CSV row begins. A quoted cell can span several lines. */
+  /** The 1-based number of the line on which a CSV row begins. */
   readonly line: number;
 }
 

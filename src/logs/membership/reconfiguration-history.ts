@@ -92,8 +92,8 @@ class MembershipHistoryBuilder {
       contacts: new ContactedPeerTracker(),
     };
     this.#activities.set(sid, activity);
-    // True if the server was serving clients. Only then does "Restarting Leader Election" mean a new reconfiguration: a
-    // joining server also logs it for an old one.
+    // Trust "Restarting Leader Election" only from a serving server, because a joining one logs it for old
+    // reconfigurations.
     const isServing = activity.state !== undefined && activity.state !== "LOOKING" && !activity.isJoining;
     if (entry.kind === "reconfigured" && isServing) {
       if (ms - this.#periodStart.ms > sameChangeMs) {
@@ -125,10 +125,7 @@ class MembershipHistoryBuilder {
     return isUnchanged ? undefined : { first, changes };
   }
 
-  /**
-   * Stores the ensemble's members for the period that has just ended. A period ends at a reconfiguration or at the end
-   * of the logs.
-   */
+  /** Stores the ensemble's members for the period that a reconfiguration, or the end of the logs, has just closed. */
   #closePeriod(): void {
     const known = this.#members.list(new Set());
     const sids = known.map(({ sid }) => sid);
@@ -136,8 +133,7 @@ class MembershipHistoryBuilder {
       const others = sids.filter((sid) => sid !== own);
       return state === "LOOKING" ? contacts.findUncontacted(others, untilMs - sinceMs) : [];
     });
-    // A LOOKING server contacts every voting member, so a peer that it skipped must have been removed. Observers are an
-    // exception: they are never contacted.
+    // A LOOKING server contacts every voter, so a voter that it skipped must have been removed from the ensemble.
     const removed = uncontacted.filter((sid) => this.#tracker.roleOf(sid) !== "observer");
     const former = [...this.#removedAtMs].flatMap(([sid, ms]) =>
       this.#tracker.lastSeenAsMemberMs(sid) <= ms ? [sid] : [],
@@ -168,8 +164,7 @@ function updateActivity(activity: ServerActivity, { entry, ms }: LogRecord): voi
 }
 
 /**
- * Returns the members during one period between reconfigurations. If the logs give an incomplete list, it is filled up
- * with the members of the following period (`next`).
+ * Returns the ensemble's members between two reconfigurations. An incomplete list is filled in from the `next` period.
  */
 function membershipIn({ roles, outsiders, isPartial }: MembershipPeriod, next: Membership | undefined): Membership {
   const all = new Map(roles);

@@ -150,8 +150,7 @@ export const recoverableErrorPatterns: readonly Pattern[] = [
 ];
 
 /**
- * Parses "Got zxid X expected Y". The follower missed a proposal if X is higher than Y and in the same epoch. Otherwise
- * the message is harmless (a first or repeated proposal), and the result is undefined.
+ * Parses "Got zxid X expected Y". Returns undefined unless the follower missed a proposal (X > Y in the same epoch).
  */
 function parseGap(message: string): Entry | undefined {
   const [, epoch, got, expectedEpoch, expected] =

@@ -5,10 +5,7 @@ import { KeywordIndex } from "../scan/map-keywords-to-log-patterns.ts";
 import { LineReader } from "./line-parser.ts";
 import { LineCache } from "./parsed-line-cache.ts";
 
-/**
- * The lookup tables and caches used to parse log lines. They depend only on the message patterns, so all logs can share
- * them.
- */
+/** The lookup tables and caches for parsing log lines. All logs can share them. */
 export interface LineParser {
   readonly lines: LineReader;
   readonly patterns: KeywordIndex;

@@ -40,8 +40,7 @@ export const actionsFor: Readonly<Record<Presence, readonly ServerAction[]>> = {
 };
 
 /**
- * Adds a change to the user's list of changes. If it inserts a step, the user's steps after that point are dropped,
- * because they may no longer make sense.
+ * Adds an edit to the user's scenario edits. A new step drops the later inserted steps, which may no longer make sense.
  */
 export function addChange(changes: readonly Change[], added: Change): Change[] {
   const isKept = (old: Change) =>

@@ -33,8 +33,7 @@ export function runScenario(description: unknown, requested: readonly Change[]):
     cluster = changed ?? cluster;
     return changed !== undefined;
   });
-  // If the user has not edited the scenario, simulate it only when `trace` is called. The web page may already contain
-  // this scenario's animation, and then loads faster.
+  // Simulate an unedited scenario only on demand, because the web page may already contain its animation.
   if (changes.length === 0) return { cluster, changes, trace: () => recordTrace(original) };
   try {
     const trace = recordTrace(cluster);

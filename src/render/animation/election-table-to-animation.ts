@@ -57,8 +57,7 @@ function describeChanges(
 }
 
 /**
- * Returns the messages to animate for one row of the election table: its first request, and all others with the same
- * text. Example: a candidate's "RequestVote(term 2)" to each voter.
+ * Returns the requests to animate for an election table row, such as a candidate's "RequestVote(term 2)" to each voter.
  */
 function findFirstRequests(
   row: ElectionTableRow,

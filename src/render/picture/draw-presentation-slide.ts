@@ -89,8 +89,7 @@ export function slideToSvg(slide: Slide, command: string | undefined, language: 
 }
 
 /**
- * Returns the network links that are still cut in the election table's last row, for listing below the table. Returns
- * none if that row already shows them all as newly cut.
+ * Returns the network links that are cut at the end of the election table, unless its last row already shows them all.
  */
 function findLastingCuts({ rows }: ElectionTable): readonly CutLink[] {
   const [above, last] = [rows.at(-2), rows.at(-1)];
@@ -110,10 +109,7 @@ function describeFills({ rows }: ElectionTable, language: Language): string {
   return sentences([...(hasBothLeaders ? [filled.leader] : []), ...(hasBothComparisons ? [filled.comparison] : [])]);
 }
 
-/**
- * Draws the slide's footer: the legend on the left and the command on the right. The legend is omitted if there is no
- * room for both.
- */
+/** Draws the slide's footer: the legend on the left, if it fits, and the command on the right. */
 function drawFooter(legend: string, command: string, y: number): string[] {
   const look = { y, size: 14, colour: "quiet" } as const;
   const room = (width - 2 * margin) / look.size;
@@ -124,10 +120,7 @@ function drawFooter(legend: string, command: string, y: number): string[] {
   ];
 }
 
-/**
- * Wraps a title of the form "scenario: result" onto at most two lines. If it does not fit, the part before the colon is
- * shortened, so that the result stays visible.
- */
+/** Wraps a slide title such as "scenario: result" onto at most two lines, keeping the result visible. */
 function titleLines(title: string): string[] {
   // A slightly smaller font is better than a second line with one word.
   if (emWidth(title, true) <= (width - 2 * margin) / 24) return [title];

@@ -16,10 +16,7 @@ export const defaultTiming: Timing = {
   maxNotificationInterval: 60_000,
 };
 
-/**
- * The ZooKeeper release that is simulated by default. Its behaviour matches the published articles and the logs
- * recorded from real servers.
- */
+/** The ZooKeeper release that is simulated by default, because it matches the published articles and recorded logs. */
 export const defaultRelease: Release = "3.8.0";
 
 /** The default number of committed proposals that a leader keeps in memory (ZKDatabase.DEFAULT_COMMIT_LOG_COUNT). */

@@ -51,8 +51,8 @@ function checkSnapshot(snapshot: bigint, { zxid, log }: Server, path: Path, repo
     return;
   }
   const first = log?.[0];
-  // No transactions may be missing between the snapshot and the log. This cannot be checked if the log starts with the
-  // first transaction of an epoch, because the previous zxid is then unknown.
+  // Check for a gap between the snapshot and the log, unless the log starts a new epoch, whose previous zxid is
+  // unknown.
   if (first === undefined || counterOf(first) <= 1 || snapshot >= first - 1n) return;
   report({ path, fault: ["snapshotGap", shortZxid(first - 1n), shortZxid(first), shortZxid(snapshot)] });
 }

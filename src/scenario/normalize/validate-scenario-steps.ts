@@ -74,8 +74,8 @@ export function checkWriteTargets(
 }
 
 /**
- * Checks that a step such as `{ fail: [2], at: "epoch-written" }` names only one server. Two servers would reach that
- * point of their synchronization at different times.
+ * Checks that a crash with `at`, such as `at: "epoch-written"`, names one server, because servers get there at
+ * different times.
  */
 export function checkCrashPoints(steps: readonly Step[], report: (finding: ValidationIssue) => void): void {
   for (const [index, { action }] of steps.entries()) {

@@ -8,10 +8,7 @@ export interface FollowersAhead {
   readonly by: "epoch" | "zxid";
 }
 
-/**
- * Finds followers that begin the scenario with newer data than the initial leader. Returns the followers with a higher
- * epoch. If there are none, returns those with a higher zxid.
- */
+/** Finds followers that begin the scenario with a higher epoch than the leader, or else with a higher zxid. */
 export function findFollowersAhead({ leader, servers, steps }: Cluster): FollowersAhead | undefined {
   const initialLeader = servers.find(({ sid }) => sid === leader);
   if (!initialLeader) return undefined;

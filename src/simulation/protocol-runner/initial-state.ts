@@ -12,10 +12,7 @@ export interface InitialState<S, M, E, O> {
 
 export type TimerEffect<M, E> = Extract<Effect<M, E>, { kind: "timer" }>;
 
-/**
- * Creates the initial state without emitting events. Without an initial leader, all servers are down. With one, all are
- * up except those that a step starts later.
- */
+/** Creates a simulation's initial state. All servers are down unless the scenario starts with a leader. */
 export function createInitialState<S, M extends Message, E extends UntimedEvent, O>(
   protocol: Protocol<S, M, E, O>,
   cluster: Cluster,

@@ -3,10 +3,7 @@ import { sidsOf } from "../cluster/sort-server-ids.ts";
 import type { AnyEvent, AnyResult } from "../format/non-zookeeper-event-types.ts";
 import { TraceView } from "./trace-indexed-by-step-and-type.ts";
 
-/**
- * Two views of a trace: one ends just before a scenario step, and the other ends just after it. Comparing the two shows
- * what the step caused.
- */
+/** Two views of a trace, ending just before and just after a scenario step, to show what the step caused. */
 export interface Excerpt<E extends AnyEvent = AnyEvent> {
   /** The trace up to the end of the scenario step. */
   readonly view: TraceView<E>;

@@ -3,10 +3,7 @@ import { sortUnique } from "../cluster/sort-server-ids.ts";
 import type { StepAction, TraceCluster } from "../format/events.ts";
 import { parseSidList } from "./leadership-tracker.ts";
 
-/**
- * Returns the side of a network partition that can reach the external ZooKeeper, which some protocols use. It is the
- * largest side, or the first one on a tie.
- */
+/** Returns the side of a network partition that can reach the ZooKeeper service: the largest, or the first on a tie. */
 export function findZooKeeperSide(groups: readonly (readonly number[])[]): readonly number[] {
   return groups.reduce((best, group) => (group.length > best.length ? group : best), groups[0] ?? []);
 }

@@ -10,7 +10,7 @@ export class ElectionSummarizer {
   readonly #stillLooking = new Set<number>();
   /** The servers whose own logs show that they won this election and are still leading. */
   readonly #leading = new Set<number>();
-  /** The servers that became followers in this election. The summary lists them if the logs do not name the leader. */
+  /** The servers that became followers in this election. */
   readonly #newFollowers = new Set<number>();
   #start: LogPoint | undefined;
   #end: LogPoint | undefined;
@@ -99,8 +99,7 @@ export class ElectionSummarizer {
   #outcome(): ElectionSummary["outcome"] {
     const elected = this.#elected;
     if (elected && elected.sid !== elected.leader && elected.leader === this.#previousLeader) {
-      // A slow server can "elect" the existing leader again from old votes. Count it among the servers that joined that
-      // leader.
+      // A slow server that "elects" the existing leader from old votes has really just joined that leader.
       const sids = [elected, ...this.#joined].map(({ sid }) => sid);
       return { kind: "joined", leader: elected.leader, sids: sortUnique(sids) };
     }

@@ -41,9 +41,7 @@ export class SelectedElections implements ElectionListener {
   readonly #filter: ElectionFilter;
   readonly #onDivergence: (divergence: Divergence) => void;
   #kept: Segment[] = [];
-  /**
-   * The most recent segment of the logs, normally one election. It is shown if the user's filter matches no election.
-   */
+  /** The last part of the logs, normally one election. It is shown if the user's filter matches nothing. */
   #last: Segment | undefined;
   #before: Snapshot = emptySnapshot;
   #events: SourcedEvent[] = [];
@@ -71,8 +69,7 @@ export class SelectedElections implements ElectionListener {
     this.#events = [];
     this.#last = segment;
     if (!summary) {
-      // This part of the logs has no election, but may show the leader going down. Append its events to the last
-      // selected election.
+      // Add log events without an election, such as the leader's crash, to the last selected election.
       const last = this.#filter ? undefined : this.#kept.pop();
       if (last) this.#kept.push({ before: last.before, events: [...last.events, ...segment.events], after });
       return;

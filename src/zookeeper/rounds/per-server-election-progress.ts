@@ -113,12 +113,7 @@ export class ServerProgress {
     }
   }
 
-  /**
-   * Returns the voting round in which the round-by-round table shows a received vote. This is normally the round after
-   * the vote was cast.
-   * - A vote from an earlier scenario step is shown in round 2.
-   * - A reply from a server that already has a leader is shown one round after the receiver's latest vote.
-   */
+  /** Returns the table round in which to show a received vote: normally the round after the vote was cast. */
   #roundOf(event: ReceiveEvent, ofThisSection: boolean): number {
     const casts = event.outcome === "adopted" || (event.by === "electionEpoch" && event.rule !== undefined);
     if (casts) return event.round + 1;
@@ -127,8 +122,7 @@ export class ServerProgress {
   }
 
   /**
-   * Returns this server's table row for a voting round, creating it if needed. If there is already a row for a later
-   * round, returns the last row.
+   * Returns this server's row for a voting round, creating it if needed. A round that has passed gets the latest row.
    */
   #row(round: number): Row {
     const last = this.#rows.at(-1);

@@ -23,17 +23,11 @@ import type { LogPosition } from "./zxid-and-epoch-tracker.ts";
 /** A received notification, and the receiver's vote that it was compared with. */
 export interface ReceivedVote {
   readonly event: ReceiveEvent;
-  /**
-   * The receiver's vote that the notification had to beat. Normally its current vote, but its initial vote if the
-   * sender is in a newer election.
-   */
+  /** The receiver's own vote in the comparison. It is the initial vote if the sender is in a newer election. */
   readonly against: Vote | null;
 }
 
-/**
- * One row of a vote table: what one server did in one round. A delayed notification appears in the round in which it
- * arrived.
- */
+/** One row of a vote table: what one server did in one voting round. */
 export interface Row {
   readonly sid: number;
   readonly round: number;
@@ -46,8 +40,7 @@ export interface Row {
   /** The server's votes in this voting round, except the last one. Not recorded for a large ensemble. */
   readonly castBefore: VoteEvent[];
   /**
-   * The notifications that the server handled in this voting round, in order. For a large ensemble, only the last one
-   * that had an effect is stored, to save memory.
+   * The notifications that the server handled in this round. Large ensembles keep only the last one that had an effect.
    */
   readonly heard: ReceivedVote[];
   /** The number of notifications from other servers that the server handled. */
@@ -132,8 +125,5 @@ export interface RoundLog {
   readonly result: ResultEvent;
 }
 
-/**
- * In real logs, crashes within this many ms count as simultaneous. Crashes that happen together may be noticed at
- * different times.
- */
+/** Crashes in real logs within this many ms count as simultaneous, because they may be noticed at different times. */
 export const simultaneousCrashMs = 1000;

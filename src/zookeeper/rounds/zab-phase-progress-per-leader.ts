@@ -52,10 +52,7 @@ function memberOf(attempts: LeaderAttempt[], leader: number, sid: number, begins
   return addMember(latest && !member ? latest : addAttempt(attempts, leader), sid);
 }
 
-/**
- * Returns the record of a server's Zab phases under this leader. If it tried to join several times, picks the attempt
- * at time `t`.
- */
+/** Returns how far a server got in joining this leader, in the attempt that was current at time `t`. */
 function memberAt(attempts: LeaderAttempt[], leader: number, sid: number, t: number): AttemptMember {
   const members = attempts
     .filter((attempt) => attempt.leader === leader)

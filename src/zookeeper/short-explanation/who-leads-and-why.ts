@@ -20,10 +20,7 @@ export type AnswerClaim =
       /** True if two servers are LEADING, and the logs show a quorum for neither. */
       readonly isContested: boolean;
     }
-  /**
-   * Why the leader won. `by` is the deciding vote field. `tied` lists the servers with the same epoch and zxid as the
-   * winner.
-   */
+  /** The leader won because of the vote field `by`. The servers in `tied` had the same epoch and zxid as the leader. */
   | {
       readonly kind: "won-by";
       readonly vote: Vote;

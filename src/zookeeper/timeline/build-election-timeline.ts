@@ -21,10 +21,7 @@ import { findUnknownStretches, type UnknownStretch } from "./periods-with-unknow
 import { type ServerActivity, ServerHistories, votersOf } from "./state-and-vote-history.ts";
 import { isElectionUnfinished } from "./unfinished-election.ts";
 
-/**
- * What a server is doing, or `unknown` if the logs do not show it. A server in an unknown state may be running, or even
- * leading.
- */
+/** What a server is doing, or `unknown` if the logs do not show it. */
 export type ServerSituation = ServerActivity | { readonly kind: "unknown" };
 
 /** Two or more servers are LEADING at the same time, for 1 ms or longer. A paused server does not count. */
@@ -85,16 +82,16 @@ export class Timeline {
   }
 
   /**
-   * Returns a server's ZooKeeper state, such as LOOKING, just before the event at index `moment`. A paused or
-   * unreachable server keeps its state. Undefined if the logs do not show it.
+   * Returns a server's state, such as LOOKING, just before event index `moment`, even if it is paused or cut off.
+   * Undefined if the logs do not show it.
    */
   stateAt(sid: number, moment: number): ServerState | undefined {
     return this.serverAt(sid, moment).kind === "unknown" ? undefined : this.view.servers.of(sid, moment)?.state;
   }
 
   /**
-   * Returns whom a server has chosen as its leader, just before the event at index `moment`. A paused or unreachable
-   * server keeps its leader.
+   * Returns the leader that server `sid` had chosen just before event index `moment`, even if the server is paused or
+   * cut off.
    */
   leaderOf(sid: number, moment: number): number | undefined {
     return this.#servers.leaderAt(sid, moment) ?? undefined;
@@ -164,8 +161,8 @@ export class Timeline {
       const moment = (began?.index ?? -1) + 1;
       const shown = leaderships.filter((one) => {
         const { kind } = this.serverAt(one.sid, moment);
-        // A leader that stopped logging may have crashed. Count it as a second leader only if a later event shows when
-        // it stopped leading.
+        // A leader that stopped logging may have crashed, so count it only if a later event shows the end of its
+        // leadership.
         if (kind === "silent") return one.ended !== undefined;
         return kind === "leads" || kind === "elected";
       });
@@ -187,8 +184,7 @@ export class Timeline {
       if (silent) for (const { sid } of silent) tracker.silence(sid);
     });
     tracker.finish();
-    // An unfinished outage counts only if the trace's result has no leader. Otherwise the trace may just be truncated,
-    // or the leader's log may be missing.
+    // Count an unfinished outage only if the trace ends without a leader, because the trace or logs may be incomplete.
     return { outages: tracker.outages, isLost: tracker.isInOutage && result?.leader === null };
   }
 

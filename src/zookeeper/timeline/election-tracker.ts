@@ -154,15 +154,14 @@ export class ElectionTracker {
     for (const { later } of this.#elections.values()) if (!later.has(event.sid)) later.set(event.sid, { event, line });
   }
 
-  /** Records that a server chose a leader. The leader's own `decide` event replaces one from a follower. */
+  /** Records that a server chose a leader. */
   #decided(decide: EventAtLine<DecideEvent>): void {
     const { sid, leader, via, electionEpoch } = decide.event;
     this.#lastDecision = decide.line;
     if (via === "quorum") this.#hasElected = true;
     const known = this.#elections.get(leader);
     if (sid !== leader) {
-      // True if the chosen server is already the leader. A follower that reconnects may choose it again, which is not a
-      // new election.
+      // Check whether the chosen server already leads, because a follower that rejoins it has not held a new election.
       const leads = known?.certain === true || this.#leadsSince(leader, electionEpoch);
       const isNew = !leads && known?.decide.event.electionEpoch !== electionEpoch;
       if (via === "quorum" && isNew) this.#won(decide, false);
@@ -170,8 +169,7 @@ export class ElectionTracker {
     }
     const former = this.#former.get(leader);
     if (via === "quorum") this.#won(decide, true);
-    // The winner learned of its victory from its followers, whose decision has already recorded this election. Only
-    // mark that record as confirmed by the winner (`certain`).
+    // A follower's decision has already recorded this election, so only mark it as confirmed by the winner.
     else if (known?.decide.event.electionEpoch === electionEpoch)
       this.#elections.set(leader, { ...known, certain: true });
     else if (former) this.#elections.set(leader, { ...former, returned: decide });
@@ -182,8 +180,8 @@ export class ElectionTracker {
   #leadsSince(leader: number, electionEpoch: number): boolean {
     const { state, changed } = this.#standing(leader);
     if (state !== "LEADING" || this.header.source === "simulation") return state === "LEADING";
-    // In real logs, the winner can become LEADING before a follower logs the result of the same election. So check that
-    // it became LEADING in a different electionEpoch.
+    // Compare election epochs, because real logs can show the winner as LEADING before a follower finishes the same
+    // election.
     const server = this.header.cluster.servers.find(({ sid }) => sid === leader);
     return (changed?.event.electionEpoch ?? server?.electionEpoch) !== electionEpoch;
   }

@@ -13,10 +13,7 @@ export interface HostAddress {
    * `ifconfig` ran.
    */
   readonly name: string;
-  /**
-   * Whether the address is on the loopback interface, where other hosts cannot reach it. Docker Swarm puts service
-   * addresses there.
-   */
+  /** Whether the address is on the loopback interface, where other hosts cannot reach it. */
   readonly isOnLoopback: boolean;
   readonly evidence: Evidence;
 }

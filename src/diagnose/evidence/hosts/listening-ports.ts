@@ -57,8 +57,7 @@ export function readPortListings(document: Document): PortListing[] {
   let listeners: Listener[] | undefined;
   let firstLine: Evidence | undefined;
   const endListing = (isWhole: boolean) => {
-    // Accept a netstat, ss or lsof command with no listening ports only if a shell prompt follows it (`isWhole`).
-    // Otherwise the user may not have copied its output.
+    // Accept an empty port listing only if a shell prompt follows it, because the user may not have copied the output.
     if (firstLine && listeners && (isWhole || listeners.length > 0))
       found.push({ host, listeners, coversPort: coveredPorts(commandLine, listeners), evidence: firstLine });
     [commandLine, listeners, firstLine] = [undefined, undefined, undefined];

@@ -43,10 +43,7 @@ const setting = /^\s*([A-Za-z][\w.-]*)\s*=\s*\S/;
 const commonKey = /^(?:server\.\d+|clientPort|dataDir|tickTime|initLimit|syncLimit|dynamicConfigFile)$/;
 /** Keys that occur once per configuration. A second occurrence starts the next configuration. */
 const uniqueKey = /^(?:clientPort|dataDir|tickTime)$/;
-/**
- * Minimum number of typical settings, such as `dataDir`, for a pasted text to count as a zoo.cfg. With fewer, the user
- * is probably just quoting a setting.
- */
+/** Minimum number of typical settings, such as `dataDir`, for pasted text to count as a zoo.cfg. */
 const minSettings = 3;
 
 export function findEmbeddedFiles(document: Document): EmbeddedFile[] {
@@ -81,7 +78,7 @@ const loggedMember = /^(?:server\.\d+=\S+:(?:participant|observer)(?:;\S+)?|vers
 
 const nearLines = 3;
 
-/** Matches file names such as zoo.cfg. Below such a heading, one setting is enough to count as a configuration file. */
+/** Matches the name of a configuration file, such as zoo.cfg. */
 const configName = /\.(?:cfg|conf|properties|dynamic(?:\.[\da-f]{1,16})?)$/;
 
 /** Finds blocks of consecutive zoo.cfg settings. A block may include comments and empty lines. */
@@ -92,8 +89,7 @@ function findConfigs(lines: readonly string[]): EmbeddedFile[] {
   let from = 0;
   const end = (to: number) => {
     const context = contexts[from];
-    // True if the settings fill a whole code block below a host name. Two settings are then enough to count as a
-    // zoo.cfg.
+    // True if the zoo.cfg settings fill a whole code block below a host name.
     const fillsCodeBlock =
       context !== undefined &&
       context.host !== "" &&
@@ -122,16 +118,11 @@ function findConfigs(lines: readonly string[]): EmbeddedFile[] {
   return configs;
 }
 
-/**
- * Returns whether the `server.N` lines between `from` and `to` are part of a multi-line log message, not of a zoo.cfg.
- * Also handles logs in reverse order.
- */
+/** Returns whether the `server.N` lines between `from` and `to` belong to a log message rather than a zoo.cfg. */
 function belongsToMemberList(lines: readonly string[], from: number, to: number): boolean {
-  // Collect the non-empty lines above the `server.N` block. The log message that introduces the block may start a few
-  // lines up.
+  // Collect the non-empty lines above the `server.N` block, where its log message may begin.
   const above = lines.slice(0, from).filter((line) => /\S/.test(line));
-  // Treat `server.N` lines at the very top, directly above a log line, as the end of a log message whose start was not
-  // copied.
+  // `server.N` lines at the very top, just above a log line, are the end of a log message that was cut off.
   if (
     above.length === 0 &&
     logLine.test(lines[to] ?? "") &&
@@ -141,10 +132,7 @@ function belongsToMemberList(lines: readonly string[], from: number, to: number)
   return [...above.slice(-nearLines), lines[to] ?? ""].some((line) => memberListMessage.test(line));
 }
 
-/**
- * Finds YAML files in a longer text by a top-level key such as `services:`. A file includes all neighbouring lines that
- * are indented at least as far as that key.
- */
+/** Finds YAML files in pasted text by a top-level key such as `services:`. */
 function findYamlBlocks(lines: readonly string[], key: RegExp, kind: "compose" | "manifest"): EmbeddedFile[] {
   return lines.flatMap((line, at) => {
     const indent = key.exec(line)?.[1]?.length;

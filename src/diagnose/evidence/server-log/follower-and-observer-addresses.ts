@@ -14,10 +14,7 @@ const maxEntries = 1000;
 const remoteHostOf = memoize((address) => remoteIpv4Of(address) ?? null);
 
 export class LearnerAddresses {
-  /**
-   * Maps the `address:port` of each follower or observer to its server id. The address comes from the name of the
-   * leader's LearnerHandler thread.
-   */
+  /** Maps the `address:port` of each follower or observer to its server id. */
   readonly #connections = new Map<string, number>();
   /** Maps an IP address to the id of its server, or to null if several servers share the address. */
   readonly #hosts = new Map<string, number | null>();

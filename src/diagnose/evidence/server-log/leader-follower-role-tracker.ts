@@ -21,10 +21,7 @@ interface RolePeriod {
    * lack "Peer state changed" lines.
    */
   isLoadingSnapshot: boolean;
-  /**
-   * True once the failure that ended the server's time as leader or follower is recorded. This avoids counting it twice
-   * if ZooKeeper logs it twice.
-   */
+  /** True once the failure that ended the server's role is recorded, so that a second log line does not count again. */
   isFailureRecorded: boolean;
 }
 
@@ -56,10 +53,7 @@ export interface BriefFollows {
   readonly reason: string;
 }
 
-/**
- * Used to guess which leader a follower lost. If an election connection broke within this many ms of the loss, the peer
- * at the other end was probably the leader.
- */
+/** A peer whose election connection broke within this many ms of the leader's loss is assumed to be that leader. */
 const brokenConnectionWindowMs = 2000;
 /**
  * If a leader drops a slow follower and loses its quorum within this many ms, the slow follower is reported as the
@@ -121,16 +115,13 @@ export class RoleTracker {
   /** Whether votes from the leader arrived while connections to its quorum port were failing. */
   #hasVotesFromLeader = false;
   /**
-   * Counts how often this server won an election but then got too few followers for a quorum. `came` lists the
-   * followers that did connect the last time.
+   * Counts how often this server won an election but got too few followers. `came` lists those that connected last
+   * time.
    */
   neverSynchronised:
     | (Occurrence & { reason: string; came: readonly number[]; deserters: ReadonlyMap<number, number> })
     | undefined;
-  /**
-   * Counts how often this server lost its quorum as leader. `late` is true if it had just dropped followers for
-   * acknowledging writes too slowly.
-   */
+  /** Counts how often this leader lost its quorum. `late` is true if it had just dropped slow followers. */
   quorumLost: (Occurrence & { reason: string; late: boolean }) | undefined;
   leaderTimeouts: (Occurrence & { leader: number | null }) | undefined;
   /**
@@ -162,10 +153,7 @@ export class RoleTracker {
   /** The election round (electionEpoch) in the vote of the peer that said that it is LEADING. */
   #selfDeclaredLeaderRound = 0;
   #hasPhases = false;
-  /**
-   * Whether the log has state lines such as "FOLLOWING". A log at level WARN, or one that starts after the election,
-   * has none.
-   */
+  /** Whether the log has state lines such as "FOLLOWING". A log at level WARN has none. */
   #hasStates = false;
   /** The followers that have connected since this server was elected. */
   readonly #connectedSinceElection = new Set<number>();
@@ -262,8 +250,7 @@ export class RoleTracker {
         this.#selfDeclaredLeader = null;
         break;
       case "state":
-        // Remember whether the log has lines such as "FOLLOWING". A state that the log parser inferred does not count
-        // if the log starts after the election.
+        // Remember whether the log shows state changes, such as "FOLLOWING".
         this.#hasStates ||= !entry.isInferred || entry.state === "LOOKING" || this.#vote !== null;
         this.#period = newRolePeriod(entry.state, ms);
         if (entry.state === "LEADING") {
@@ -291,8 +278,8 @@ export class RoleTracker {
         if (entry.phase === "broadcast") this.#markSynchronised();
         break;
       case "sync":
-        // Since ZooKeeper 3.6, "Peer state changed" lines show when a follower is in sync. If the log has them, the
-        // DIFF, TRUNC or SNAP line is not needed.
+        // Skip DIFF, TRUNC and SNAP lines if "Peer state changed" lines (since 3.6) already show when the follower is
+        // in sync.
         if (this.#hasPhases) break;
         if (entry.mode === "SNAP" && this.#period) this.#period.isSynchronised = this.#period.isLoadingSnapshot = true;
         else this.#markSynchronised();
@@ -318,7 +305,7 @@ export class RoleTracker {
     }
   }
 
-  /** Records a peer's vote. Also detects a peer that helped to elect this server and now votes for another server. */
+  /** Records a peer's vote, and detects whether the peer has stopped voting for this leader. */
   #recordVote({ from, vote, myState }: Extract<Entry, { kind: "notification" }>): void {
     const before = this.#votes.get(from);
     const isSame = before?.electionEpoch === vote.electionEpoch && before.leader === this.#sid;
@@ -335,8 +322,8 @@ export class RoleTracker {
   #recordLostConnection(handler: string | undefined, isUnnamed: boolean, cause: string, evidence: Evidence): void {
     this.#identifyDropped(this.#learners.sidAt(handler ?? ""));
     if (!/EOFException|Connection reset/.test(cause)) return;
-    // Skip the connection if the follower had already sent its server id. The connection's address (`handler`) shows
-    // this more reliably than the stack trace, which is misleading up to ZooKeeper 3.4.3.
+    // Skip a follower that had sent its server id. Prefer the address to the stack trace, which misleads up to
+    // ZooKeeper 3.4.3.
     if (handler === undefined ? !isUnnamed : this.#learners.hasSentId(handler)) return;
     const areSure = isUnnamed && (this.unidentifiedConnections?.areSure ?? true);
     this.unidentifiedConnections = { ...countOccurrence(this.unidentifiedConnections, evidence), areSure };
@@ -373,16 +360,15 @@ export class RoleTracker {
     this.failedLeaderConnections = undefined;
     this.failures = 0;
     if (this.diskErrors.size > 0) this.diskErrors.clear();
-    // If the server failed to get a quorum only once, forget that failure. One failure is normal when servers start one
-    // by one.
+    // Forget a single failure to get a quorum, because that is normal when servers start one by one.
     if (this.neverSynchronised?.count === 1) this.neverSynchronised = undefined;
     // The server is now in sync, so forget one-off failures to follow a leader. Keep the repeated ones.
     for (const [cause, { seen }] of this.failedFollows) if (seen.count < 2) this.failedFollows.delete(cause);
   }
 
   /**
-   * Records the exception `cause` if it is a disk error. A server writes its epoch to disk when it starts to lead or
-   * follow, so a bad disk often shows then (Leader.getEpochToPropose, Learner.registerWithLeader).
+   * Records the exception `cause` if it is a disk error, such as a failure to save the epoch (Leader.getEpochToPropose,
+   * Learner.registerWithLeader).
    */
   #recordDiskError(cause: string, evidence: Evidence): void {
     const disk = classifyDiskError(cause);
@@ -441,8 +427,8 @@ export class RoleTracker {
       const before = this.failedFollows.get(cause);
       const shown = gap ?? evidence;
       const seen = countOccurrence(before?.seen, shown);
-      // Detect whether the server now fails to follow a different leader than before. The diagnosis must quote a log
-      // line about the latest leader.
+      // Check whether the server now fails to follow a different leader, so that the report quotes a line about that
+      // one.
       const hasLeaderChanged = before !== undefined && leaderHostOf(before.reason) !== leaderHostOf(reason);
       const leaders = new Set([...(before?.leaders ?? []), ...(leader === null ? [] : [leader])]);
       this.failedFollows.set(cause, {
@@ -481,8 +467,8 @@ export class RoleTracker {
     }
     // If the log lacks lines such as "FOLLOWING", use "LEADER ELECTION TOOK" as the start of leading or following.
     if (signature === "in-office" && !this.#hasStates) this.#period = newRolePeriod(undefined, evidence.ms ?? 0);
-    // A leader that hands over in a reconfiguration is expected to lose its followers. Setting `isFailureRecorded`
-    // stops that from being reported as a failure.
+    // Suppress the failure report, because a leader that hands over in a reconfiguration is expected to lose its
+    // followers.
     if (signature === "handed-over" && this.#period) this.#period.isFailureRecorded = true;
     if (signature === "suggested-leader") this.#selfDeclaredLeader = Number(args["leader"]);
     if (signature === "synchronised" && this.synchronised.size < maxFollowers)

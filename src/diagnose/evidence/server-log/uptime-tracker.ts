@@ -22,8 +22,8 @@ export class UptimeTracker {
   add({ entry, ms }: LogRecord): void {
     const pause = { from: this.#lastMs, to: ms };
     if (entry.kind === "start") {
-      // A restart that was inferred from votes has no log line. Assume that the server was down during the gap in the
-      // log before the last "LOOKING" line.
+      // If the restart itself was not logged, assume that the server was down in the gap before its last "LOOKING"
+      // line.
       const downtime = entry.isInferred ? (this.#pauseBeforeLooking ?? pause) : pause;
       if (downtime.to > downtime.from && this.#downtimes.length < maxDowntimes) this.#downtimes.push(downtime);
     }

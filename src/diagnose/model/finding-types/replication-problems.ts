@@ -95,7 +95,7 @@ export type ReplicationFinding =
       /** The leader when the network partition began, or null if there was none yet. */
       readonly leader: number | null;
       readonly groups: readonly (readonly number[])[];
-      /** True if no side of the partition is large enough for a quorum. False otherwise, or if that is unknown. */
+      /** True if the network partition is known to leave no side large enough for a quorum. */
       readonly halved: boolean;
     }
   /** A follower received nothing from its leader for syncLimit ticks. */

@@ -18,14 +18,10 @@ export const dataLostRule: Rule<"data-lost"> = {
   check: findLostData,
 };
 
-/**
- * Reports the servers that lost data. They share one finding, because together they could elect a leader that lacks the
- * data.
- */
+/** Reports all servers that lost data in one finding, because together they could elect a leader without that data. */
 function findLostData(facts: Facts): FindingOf<"data-lost">[] {
   const { data, members } = facts;
-  // Find the server ids used by two servers at once. Data loss is not reported for them, because it is unknown which
-  // server had the data.
+  // Do not report data loss for an id that two servers use, because it is unknown which of them had the data.
   const duplicateSids = new Set(findDuplicateServerLogs(facts.logs).map(([{ sid }]) => sid));
   // Map each copy of a log to its original file, whose path is used below to tell ensembles apart.
   const originals = new Map(facts.copies.map(({ copy, of }) => [copy.first.file, of.first.file]));

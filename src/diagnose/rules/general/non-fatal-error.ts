@@ -100,10 +100,7 @@ function innermostCause({ stream, first }: FailureCount, logs: Facts["logs"]): s
   return own?.errors.find(({ errorLine }) => errorLine.line === first.line)?.reason ?? null;
 }
 
-/**
- * Maps each error to the kinds of finding that explain it in more detail. If the report has such a finding, it omits
- * the error.
- */
+/** Maps each server error to the more detailed kinds of finding that replace it in the report. */
 const moreSpecificKinds: Readonly<Record<RecoverableError, readonly Finding["kind"][]>> = {
   "members-unwritten": ["disk-failed"],
   "members-stale": ["members-differ", "members-disagree"],

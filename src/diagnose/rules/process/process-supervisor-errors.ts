@@ -85,8 +85,8 @@ interface Stop {
 }
 
 /**
- * Finds a period without a quorum, caused by a supervisor program that stopped too many servers at once. Returns the
- * log lines at which the period begins and ends.
+ * Returns the log lines that begin and end a period in which a supervisor program had stopped too many servers for a
+ * quorum.
  */
 function findQuorumGap(
   stops: readonly Stop[],

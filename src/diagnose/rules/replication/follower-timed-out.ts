@@ -24,14 +24,12 @@ export const followerSilentRule: Rule<"follower-silent"> = {
 };
 
 /**
- * Reports the followers that timed out, according to the leader's log. If the leader had no quorum, other rules report
- * that instead.
+ * Reports the followers that timed out according to a leader's log, unless that leader also lost or lacked a quorum.
  */
 function findSilentFollowers(log: ServerLog, logs: readonly ServerLog[]): FindingOf<"follower-silent">[] {
   const { sid, roles } = log;
   const { followerTimeouts, quorumLost, neverSynchronised, droppedFollowers } = roles;
-  // If the only log is a short excerpt, treat the leader's closed connections as follower timeouts, for lack of better
-  // evidence.
+  // If there is only a short log excerpt, assume that the leader's connections closed because followers timed out.
   const ended = isFragment(log) && logs.length === 1 ? droppedFollowers.lostTogether : new Map<string, Occurrence>();
   const [closed] = ended.values();
   const nobody = new Set<number>();

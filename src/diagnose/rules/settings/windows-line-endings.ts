@@ -14,13 +14,11 @@ export const lineEndsRule: Rule<"line-ends"> = {
 
 function findWindowsLineEndings(facts: Facts): FindingOf<"line-ends">[] {
   const { configs, strayFolders, isFromWindows } = facts;
-  // Skip the CRLF lines of zoo.cfg if the logs have CRLF too. The user probably copied all files through Windows, so
-  // the server's own zoo.cfg may be fine.
+  // Ignore CRLF in zoo.cfg if the logs have it too, because copying the files through Windows probably added it.
   const lines = isFromWindows ? [] : configs.flatMap(({ crlfLine }) => crlfLine ?? []);
   const evidence = [...strayFolders, ...lines];
   if (evidence.length === 0) return [];
-  // Windows line endings in zoo.cfg are only a note if the ensemble has a leader. They are always a warning if a
-  // carriage return has ended up in a folder name.
+  // Windows line endings are only a note if the ensemble has a leader and no folder name has a carriage return.
   const severity = strayFolders.length === 0 && determineLeadership(facts).isSeen ? "note" : "warning";
   return [findingFromFiles(severity, [], evidence, { kind: "line-ends" })];
 }

@@ -79,10 +79,7 @@ function addPortOwner(
   return { ...finding, evidence: [...finding.evidence.slice(0, 3), owner.evidence], holder };
 }
 
-/**
- * Finds addresses on which a server could not listen. Skips errors caused by two servers with the same id, which the
- * `duplicate-sid` rule reports.
- */
+/** Finds addresses on which a server could not listen, unless a duplicate server id caused the error. */
 function findListenerErrors(facts: Facts): FindingOf<"cannot-bind">[] {
   const { tallies, logs } = facts;
   const duplicateIdStreams = new Set(
@@ -96,7 +93,7 @@ function findListenerErrors(facts: Facts): FindingOf<"cannot-bind">[] {
   const unresolvedListeners = new Set(all.filter(isUnresolved).map(placeOf));
   // The ports that failed to bind because the address belongs to another host. They are reported together.
   const foreign = new Set(all.filter(({ cause }) => classifyBindError(cause) === "foreign").map(placeOf));
-  // The ports whose bind error has a logged reason. Each gets its own finding, while the remaining ports share one.
+  // The ports for which the log says why binding failed.
   const withLoggedReason = new Set(all.filter(({ signature }) => signature !== "listener-left").map(placeOf));
   const groups = groupBy(all, (tally) => {
     const place = placeOf(tally);

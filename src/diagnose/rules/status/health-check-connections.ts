@@ -17,10 +17,7 @@ export const probedRule: Rule<"probed"> = {
   check: (facts, { all }) => (areAllNotes(all) ? findProbes(facts) : []),
 };
 
-/**
- * A health check is assumed after this many connections that send no data. One or two may come from a user or a
- * starting server.
- */
+/** Minimum number of connections that send no data before they are reported as a health check. */
 const minProbes = 3;
 
 interface Probed extends Occurrence {
@@ -32,8 +29,8 @@ function findProbes({ tallies, logs }: Facts): FindingOf<"probed">[] {
   const hangsUp = ({ cause }: { readonly cause: string }) => /EOFException|Connection reset/.test(cause);
   const elections = tallies.of("challenge").filter(hangsUp);
   const clients = tallies.of("netty-exception").filter(({ cause }) => /NullPointerException/.test(cause));
-  // A connection to the quorum port that closes without sending a server id is probably a health check. Logs at level
-  // WARN never show ids, so they count only if a stack trace proves that no id was sent.
+  // Connections that close without sending a server id are probably health checks. Logs at level WARN omit ids, so they
+  // need a stack trace as proof.
   const quorums = logs.flatMap(({ sid, roles: { unidentifiedConnections }, logsState }) =>
     unidentifiedConnections && (logsState || unidentifiedConnections.areSure)
       ? [{ ...unidentifiedConnections, sid }]

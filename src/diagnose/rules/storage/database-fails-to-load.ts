@@ -48,10 +48,7 @@ function mergeEmptyLogs(
   return { ...finding, evidence, empty: listed.flatMap((one) => one.empty ?? []) };
 }
 
-/**
- * Data problems that are never merged with a different problem. Other problems in a server's log and data folder
- * usually have one cause, so they become one finding.
- */
+/** Database problems that always get their own finding, even if the server has other database problems. */
 const unmergedProblems: ReadonlySet<DatabaseProblem> = new Set([
   "current-epoch",
   "accepted-epoch",
@@ -115,8 +112,8 @@ function findDataProblem(epochs: readonly EpochFile[], files: readonly DataFile[
       ...{ problem: "cut-short", reason: empty.evidence.file, evidence: [empty.evidence] },
       ...(empty.which === "log" && { empty: [empty.name] }),
     };
-  // A data folder with only transaction logs lacks its snapshot. But without epoch files, the user probably supplied
-  // only part of the folder.
+  // Report a missing snapshot only if the data folder has epoch files, because the user may have copied only part of
+  // it.
   const isSnapshotMissing = epochs.length > 0 && files.every(({ which }) => which === "log");
   return isSnapshotMissing
     ? { problem: "no-snapshot", reason: newest.evidence.file, evidence: [newest.evidence] }

@@ -38,8 +38,7 @@ function findSharedDataDirs(facts: Facts): FindingOf<"shared-folder">[] {
     (group): FindingOf<"shared-folder">[] => {
       const owners = sortUnique(group.flatMap(({ owner }) => owner ?? []));
       const evidence = group.map((one) => one.evidence);
-      // The client port identifies a zoo.cfg whose server id is unknown, so that a file passed twice is not counted as
-      // two servers.
+      // Tell zoo.cfg files without a server id apart by client port, so that two copies do not count as two servers.
       const portOf = ({ settings }: ConfigFile) => settings.get("clientPort")?.value;
       const known = new Set(group.flatMap(({ owner, config }) => (owner === undefined ? [] : portOf(config))));
       const others = group.filter(({ owner, config }) => owner === undefined && !known.has(portOf(config)));

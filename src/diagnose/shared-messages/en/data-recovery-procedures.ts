@@ -162,10 +162,7 @@ export function restoreFromBackup(sids: readonly number[], { isLogDamaged }: { i
   return `No other server has this data, so restore a backup:${changeFiles(sids, `Replace the version-2 folders of ${name} with those of an earlier backup. ${withoutBackup}`)}`;
 }
 
-/**
- * The final instructions of a fix that leaves some servers without data. Most of these empty servers start last, so
- * that they cannot elect an empty leader.
- */
+/** Instructions to start the servers with data before the empty ones, so that an empty server is not elected. */
 const startEmptyServersLast = [
   "Start every server that has data, if not running. Then start only as many of the empty servers as are needed for a quorum: more could elect a leader without the data.",
   `Wait until there is a leader (${askMode}), then start the remaining servers.`,
@@ -217,10 +214,10 @@ export function electNewestData(leaders: readonly number[]): string {
 }
 
 /**
- * Returns the steps to create the empty databases of a new ensemble that has `db.autocreate=false`.
+ * Returns instructions for creating the empty databases of a new ensemble with `db.autocreate=false`.
  *
- * They do not use zkServer-initialize.sh. That script creates the file `initialize` in dataDir, but the server looks
- * for it in dataLogDir (`FileTxnSnapLog.restore`).
+ * They avoid zkServer-initialize.sh, which puts its marker file in dataDir instead of dataLogDir
+ * (`FileTxnSnapLog.restore`).
  */
 export function initializeEnsemble(): string {
   return numberSteps([

@@ -2,8 +2,7 @@
 import { changeRole, type Draft, emitEvent, sendToZooKeeper } from "./model/broker-state.ts";
 
 /**
- * Maximum number of shutdown requests that a broker sends to the controller (controlled.shutdown.max.retries). The
- * pause between requests is `retryMs` (retry.backoff.ms).
+ * Maximum number of shutdown requests that a Kafka broker sends to the controller (controlled.shutdown.max.retries).
  */
 const maxShutdownAttempts = 3;
 const retryMs = 5000;

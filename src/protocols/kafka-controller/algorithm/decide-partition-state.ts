@@ -18,8 +18,7 @@ import {
 import type { StoredPartition } from "./model/znodes.ts";
 
 /**
- * Returns a partition's new state, or the reason why it stays unchanged. Returns null if the controller's task does not
- * affect the partition.
+ * Decides a Kafka partition's new state, or why it cannot change. Returns null if `task` does not affect the partition.
  */
 export function decidePartitionState(
   controller: Controller,

@@ -1,7 +1,4 @@
-/**
- * Explains expired sessions, two leaders at once, and periods without a leader. All protocols that use the ZooKeeper
- * service share this code.
- */
+/** Explains expired sessions, two leaders at once, and periods without a leader, for protocols that use ZooKeeper. */
 import type { StepAction } from "../../../trace/format/events.ts";
 import type { OwnEvent, ProtocolEvent, ProtocolTrace } from "../../../trace/format/non-zookeeper-event-types.ts";
 import type { Leadership } from "../../../trace/query/leadership-periods.ts";
@@ -93,10 +90,7 @@ function findCrashIndex<E extends OwnEvent>(events: readonly ProtocolEvent<E>[],
   });
 }
 
-/**
- * Reports the servers that learned in this scenario step that their session had expired. They are recognised by
- * opening a new session without having restarted.
- */
+/** Reports the servers that learned in this scenario step that their session had expired. */
 export function expiryNoticeFacts<E extends OwnEvent>(
   trace: ProtocolTrace<E>,
   { events, from, start }: Step<ProtocolEvent<E>>,
@@ -123,8 +117,7 @@ export function expiryNoticeFacts<E extends OwnEvent>(
 /** Sorts an explanation's sentences by time. Sentences that have no trace line, or report a split brain, come last. */
 export function sortFacts<F extends { readonly kind: string }>(statements: readonly Statement<F>[]): Statement<F>[] {
   const lineOf = ({ fact, lines }: Statement<F>) => {
-    // Sort a sentence by the first trace line that it cites. For an expired session, use the last line (the expiry),
-    // because the first may be the earlier crash.
+    // Sort a session expiry by its last trace line, because its first line may be the earlier crash.
     const line = fact.kind === "expired" ? lines.at(-1) : lines[0];
     return fact.kind === "two" ? Number.POSITIVE_INFINITY : (line ?? Number.POSITIVE_INFINITY);
   };
@@ -154,10 +147,7 @@ export function leaderOverlapFacts<E extends OwnEvent>(
   });
 }
 
-/**
- * Reports the times in this scenario step when two servers led at once. Adds a note on how applications can protect
- * their data in that case ("fencing").
- */
+/** Reports when two servers led at once in this scenario step, with a note on how to reject the old leader's writes. */
 export function overlapAndFencingFacts<E extends OwnEvent>(
   trace: ProtocolTrace<E>,
   step: Step<ProtocolEvent<E>>,

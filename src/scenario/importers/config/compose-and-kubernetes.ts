@@ -31,8 +31,7 @@ export async function readContainers(text: string, file: string): Promise<Descri
     const servers = await readCompose(text);
     if (servers.length === 0 && !looksLikeZooCfg(text, file)) await refuseBrokenYaml(text, file);
     const settings = servers.map((server) => server.settings);
-    // Take the settings from a container that has `server.N` lines, if any does. A container without them runs a
-    // standalone server.
+    // Prefer the settings of a container with `server.N` lines, because the others run standalone.
     const described = settings.find(hasServerLines) ?? settings[0] ?? [];
     return servers.length > 0
       ? applyContainerState(matchContainers(servers, file), propertiesToDescription(described, file))
@@ -41,10 +40,7 @@ export async function readContainers(text: string, file: string): Promise<Descri
   return looksLikeManifest(text) ? readManifests(text, file) : undefined;
 }
 
-/**
- * Throws an InputError if a Compose file has YAML syntax errors. Without this check, a later importer would try to read
- * the broken file as English sentences.
- */
+/** Throws an InputError if a Compose file has YAML syntax errors, so that it is not parsed as English sentences. */
 async function refuseBrokenYaml(text: string, file: string): Promise<void> {
   const { errors } = await readYaml(text);
   if (errors.length === 0) return;

@@ -36,7 +36,7 @@ export function looksLikeZooCfg(text: string, file: string): boolean {
   );
 }
 
-/** Whether the file name ends in `.cfg` or similar. Such input is a complete file, not a pasted excerpt. */
+/** Whether the file name ends in `.cfg` or similar. */
 function hasConfigExtension(file: string): boolean {
   return /\.(?:cfg|conf|properties|dynamic)$/i.test(file);
 }

@@ -157,8 +157,7 @@ class FlagBuilder {
    */
   private findLeader(hasStartOrder: boolean): void {
     if (hasStartOrder) {
-      // Take the user's statements before the first server starts. None of them may name a leader, because no server is
-      // running yet.
+      // Reject a leader that the user's text names before any server has started.
       const before = this.facts.slice(
         0,
         this.facts.findIndex(({ says }) => says === "start"),
@@ -174,8 +173,8 @@ class FlagBuilder {
       const fails = (other: Fact) =>
         other.says === "event" && other.event === "fail" && other.who.sids.includes(fact.sid);
       if (fact.isOutcome && !this.facts.slice(at).some(fails)) {
-        // Reject "S3 wins. Then S1 crashes." if there is no initial leader. The simulation decides who wins, so S3
-        // might not be the leader when S1 crashes.
+        // Reject "S3 wins. Then S1 crashes." if there is no initial leader, because the simulation may elect another
+        // server.
         if (this.leader === undefined && this.facts.slice(at).some(isStep)) this.markUnused(fact);
         continue;
       }
@@ -232,8 +231,8 @@ class FlagBuilder {
     this.last = who;
     if (event === "fail" || event === "pause") this.mayHaveNewLeader ||= who.includes(this.leader ?? -1);
     if (event === "fail") {
-      // Skip servers that are already down. In the user's text, a clause such as "after it crashes" only repeats an
-      // earlier crash.
+      // Skip servers that are already down, because "after it crashes" in the user's text only repeats an earlier
+      // crash.
       const sids = who.filter((sid) => !isDown(sid));
       if (sids.length === 0) {
         if (fact.isFurther) this.markUnused(fact);
@@ -307,10 +306,7 @@ class FlagBuilder {
     if (!isSame || (!isAll && roleOrPronoun === undefined)) this.markUnused(fact);
   }
 
-  /**
-   * Returns true if the text has only listed servers or their data so far, with no leader, start or event. "S3 is down"
-   * then means that S3 misses the first election.
-   */
+  /** Returns true if the user's text has so far given only the servers' data, with no leader, start or event. */
   private isBeforeFirstElection(): boolean {
     const hasServerData = this.known !== undefined || this.all("zxid").length + this.all("epoch").length > 0;
     return this.leader === undefined && hasServerData && this.steps.length === 0 && !this.hasStarted;
@@ -388,8 +384,7 @@ class FlagBuilder {
     const groups = [...before, ...between, ...after].filter(
       (group, at, all) => group !== "" && all.indexOf(group) === at,
     );
-    // Return the start order for the `--start` flag. If the scenario begins with a leader, it lists only the servers
-    // that start late, because the others are already running.
+    // If the scenario begins with a leader, `--start` lists only the late servers, because the others already run.
     return (this.leader === undefined ? groups : after).join(",") || undefined;
   }
 
@@ -469,10 +464,9 @@ export function collectFacts(sentences: readonly Sentence[], text: string, file:
 }
 
 /**
- * Converts parsed statements to scenario flags.
+ * Converts the statements in the user's sentences to scenario flags.
  *
- * A sentence such as "If the leader fails, …" is usually background and is ignored. But if the text names a leader,
- * asks a question and has no other event, the question must be about that crash, so it is simulated.
+ * "If the leader fails, …" counts as a crash only if the text names a leader, asks a question and has no other event.
  */
 export function factsToFlags(
   sentences: readonly Sentence[],

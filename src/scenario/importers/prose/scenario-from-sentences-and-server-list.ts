@@ -72,18 +72,13 @@ export function readProseWithList(text: string, file: string, readList: ReadList
  * not such a list.
  */
 function readListWithout(sentences: readonly Sentence[], plain: string, readList: ReadList): Description | undefined {
-  // First try parsing the server list with a sentence such as `Votes are written (sid, zxid)` left in, because it says
-  // what the list's numbers mean.
+  // Keep a sentence such as `Votes are written (sid, zxid)` at first, because it explains the server list's numbers.
   const others = sentences.filter(({ text: one }) => !parseTupleHeading(one));
   const headed = others.length < sentences.length ? tryReadList(blankOut(plain, others), readList) : undefined;
   return headed?.faults.length === 0 ? headed : tryReadList(blankOut(plain, sentences), readList);
 }
 
-/**
- * Reports a sentence that was not understood, if it is the only reason why the server list next to it fails to parse.
- *
- * @throws {InputError} quoting the first such sentence
- */
+/** Throws an InputError if a sentence that was not understood is all that stops the user's server list from parsing. */
 function rejectUnclearSentence(
   text: string,
   file: string,
@@ -204,10 +199,7 @@ function findKnownServers({ data }: Description): KnownServers {
   };
 }
 
-/**
- * Adds the servers that only the sentences mention. Server lists often leave out crashed servers, but those still count
- * towards the size of the ensemble.
- */
+/** Adds servers that the user's sentences mention but the server list leaves out, such as crashed ones. */
 function addMentionedServers(list: Description, facts: readonly Fact[]): Description {
   const { data } = list;
   const { sids, leader, down } = findKnownServers(list);
@@ -224,8 +216,8 @@ function addMentionedServers(list: Description, facts: readonly Fact[]): Descrip
   const failing = facts.flatMap((fact) => (fact.says === "event" && fact.event === "fail" ? fact.who.sids : []));
   const leads = facts.flatMap((fact) => (fact.says === "leader" ? [fact.sid] : []));
   if (others.length === 0 || others.length > maxProseServers) return list;
-  // Assume that a server missing from the list is down from the start. There are two exceptions: the text calls it the
-  // leader, or the text says that it crashes and a leader is known.
+  // An unlisted server is down from the start, unless the text makes it the leader or has it crash under a known
+  // leader.
   const hasLeader = leader !== undefined || leads.length > 0;
   const off = others.filter((sid) => !leads.includes(sid) && !(hasLeader && failing.includes(sid)));
   const added = others.map((sid) => ({ sid, ...(!off.includes(sid) && { zxid: unknownZxid }) }));

@@ -14,8 +14,8 @@ export interface TextFragment {
 export interface Sentence extends TextFragment {
   readonly parsed: ParsedSentence;
   /**
-   * Set if the sentence is a general rule, such as "If the leader fails, …". Its statements are stored here and not in
-   * `parsed`, so that they do not affect the scenario.
+   * The statements of a general rule such as "If the leader fails, …", kept apart so that they are not simulated as
+   * events.
    */
   readonly generalRuleFacts?: readonly Fact[];
 }
@@ -59,7 +59,7 @@ export function readSentence({ text, at }: TextFragment): Sentence {
   const plain = toSimplifiedChinese(text);
   const words = tokenize(plain);
   const parsed = parseSentence(plain, words);
-  // In "When it crashes, …", "it" is a server from an earlier sentence, so the sentence is not a general rule.
+  // Find the sentence's subject, to tell "When it crashes, …" (a specific server) from a general rule.
   const subject = words.find(({ kind }) => /^(?:it|leader|follower|observer|kind|others|all|elected)$/.test(kind));
   const refersBack = subject?.text === "it" || subject?.text === "它";
   if (

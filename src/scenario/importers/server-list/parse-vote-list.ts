@@ -70,10 +70,7 @@ const harmlessWords =
 const voter =
   /(?<![\p{L}\d])(?:server|node|s|服务器|节点)\s*(\d+)(?=\s*(?:votes?|voted|的?投票|投给?)(?![\p{L}\d]))/giu;
 
-/**
- * Returns whether the text around a pasted list of votes has information that could change the scenario. Titles, server
- * names and the number of servers do not count.
- */
+/** Returns whether the text around a pasted list of votes could change the scenario. */
 function hasOtherInformation(around: string, sids: readonly string[]): boolean {
   const counted = /(\d+)(\s*(?:[台个個]|servers?\b|nodes?\b|votes?\b))?/gi;
   // Ignore "Server 1" in `Server 1 votes (1, 8)`, because it adds no information.
@@ -82,7 +79,7 @@ function hasOtherInformation(around: string, sids: readonly string[]): boolean {
     (of === undefined ? sids.includes(number) : Number(number) === sids.length) ? " " : all,
   );
   const afterFirstVote = others.slice(others.indexOf("\0")).replace(harmlessWords, " ");
-  // The last check detects servers that are named with letters, as in the vote `A (7, 1)`. The 7 may then not be a sid.
+  // Server names such as the A in `A (7, 1)` count as information too, because 7 may then not be a sid.
   return (
     hasSignificantWords(others) ||
     /\p{L}{2}/u.test(afterFirstVote) ||

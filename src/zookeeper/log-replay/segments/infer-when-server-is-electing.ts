@@ -5,16 +5,10 @@ const maxLateVoteMs = 1000;
 /** A LOOKING server resends its vote within this time, in ms: maxNotificationInterval plus a margin for delivery. */
 const maxResendIntervalMs = 65_000;
 
-/**
- * For a server whose log is missing: whether its LOOKING notification begins a search for the leader, or repeats an
- * earlier one.
- */
+/** Whether a vote from a server without a log is its first attempt to find the leader, or a retry. */
 export type InferredLooking = "first" | "again";
 
-/**
- * Detects that a server has restarted or lost the leader, although its log is missing. The clue is that the other
- * servers receive its votes well after the election has ended.
- */
+/** Detects that a server without a log is LOOKING again, because its votes reach the others well after an election. */
 export class InferredLookingTracker {
   readonly #logged: ReadonlySet<number>;
   /** The time at which each server found its leader, by sid. Infinity while the server has none. */
@@ -27,9 +21,7 @@ export class InferredLookingTracker {
     this.#logged = logged;
   }
 
-  /**
-   * Checks whether a log record shows another server asking who the leader is. Only senders with missing logs count.
-   */
+  /** Checks whether a log record is a vote from a server that has no log and is looking for the leader. */
   classifyRecord({ record: { sid, entry }, ms, processNumber, died }: TimedRecord): InferredLooking | undefined {
     if (died) for (const gone of died) this.#lastLookingMs.delete(gone);
     if (processNumber > 0) return undefined;

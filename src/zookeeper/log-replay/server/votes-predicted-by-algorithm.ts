@@ -1,10 +1,7 @@
 import { sameVote } from "../../election/vote.ts";
 import type { Ballot } from "./replay-settings-and-callbacks.ts";
 
-/**
- * The votes that a server should log next, according to the election algorithm. A server logs its own votes because it
- * also sends them to itself.
- */
+/** The votes that a server should log next, according to the election algorithm. */
 export class ExpectedVotes {
   #expected: { readonly ballot: Ballot; optional: boolean }[] = [];
   #last: Ballot | undefined;
@@ -18,10 +15,7 @@ export class ExpectedVotes {
     this.#expected.push({ ballot, optional });
   }
 
-  /**
-   * Marks all expected votes as optional. Called when a new election begins, because the old election's votes may never
-   * be logged.
-   */
+  /** Marks all expected votes as optional, because a new election has begun and they may never be logged. */
   makeAllOptional(): void {
     for (const each of this.#expected) each.optional = true;
   }
@@ -47,8 +41,7 @@ export class ExpectedVotes {
     if (this.#last && same(this.#last, ballot)) return undefined;
     this.#last = ballot;
     const due = this.#expected.findIndex(({ optional }) => !optional);
-    // The logged vote matches no prediction. Remove the next required vote from the predictions and return it, or null
-    // if there is none.
+    // The logged vote was not predicted, so return the vote that the server should have cast, if any.
     return due < 0 ? null : (this.#expected.splice(0, due + 1).at(-1)?.ballot ?? null);
   }
 }

@@ -121,10 +121,7 @@ function listQuestionWords() {
   );
 }
 
-/**
- * Looks for a known name inside a phrase such as `Leader.lead()`, and returns its FAQ page. Ordinary questions are not
- * searched this way.
- */
+/** Returns the FAQ page for a known name inside a search phrase, such as `Leader.lead()`. */
 function findPageForNameIn(phrase: string, words: readonly Token[], language: Language): FaqPage | undefined {
   const isQuestion = words.some(({ meanings }) => [...meanings].some((one) => Object.hasOwn(en, one)));
   const isKnown = words.every(({ meanings }) => meanings.size > 0);
@@ -147,8 +144,7 @@ function buildUnknownTermError(
   if (fault[0] !== "unknownOf") return fault;
   const alike = findNamesSharingWords(phrase, known);
   if (alike.length > 0) return buildSuggestionError(phrase, alike);
-  // No known name resembles the user's search phrase, so list all glossary terms in the error. Their aliases are too
-  // many to print.
+  // Nothing resembles the user's search phrase, so list all glossary terms in the error.
   const { rules, epochs } = buildRulesData(rulesMessagesOf(language));
   const terms = listGlossaryEntries(glossaryMessagesOf(language), [...rules, ...epochs]).map(({ term }) => term);
   return ["unknownOf", fault[1], fault[2], ["epoch", ...terms]];

@@ -7,10 +7,7 @@ export interface Entry {
   readonly id: TermId;
   readonly term: string;
   readonly text: string;
-  /**
-   * The election rule that explains this glossary term. Absent if there is none, or if the term's definition (`text`)
-   * already is that rule.
-   */
+  /** The election rule that explains this glossary term, unless the term's definition already states that rule. */
   readonly rule?: { readonly term: string; readonly text: string };
   /** A common misunderstanding of the term. It is printed after the label "is not". */
   readonly not?: string;

@@ -36,7 +36,7 @@ export function describeAnswer(
   }
 }
 
-/** Returns all servers that voted for the winner, even those that it did not count because it had a quorum. */
+/** Returns all servers that voted for the winner, even those whose votes were not needed for its quorum. */
 export function findWinnerSupporters({ support, supporters, field }: Extract<Answer, { kind: "elected" }>): {
   voters: number[];
   voted: Support;
@@ -80,8 +80,7 @@ export function describeLoss(
   const { answer, servers } = explanation;
   const notation = chooseVoteNotation([own, winner]);
   const isRule = criterion === "peerEpoch" || criterion === "zxid" || criterion === "sid";
-  // In a large ensemble, all servers that lost because of a lower sid share one output line. It shows only the winner's
-  // sid: "< 9", not "3 < 9".
+  // In a large ensemble, all servers that lost because of a lower sid share one output line.
   const sharesLine = servers.length > condenseThreshold && criterion === "sid";
   const numbers =
     comparison && (sharesLine ? `< ${comparison.sid[1]}` : formatComparedNumbers(comparison, { notation }));

@@ -28,8 +28,7 @@ function captionOf({ leader, members }: LeaderAttempt, context: ZabContext): str
     return zab.newEpoch(
       epoch,
       heard.map(({ sid }) => sid),
-      // Do not print a previous epoch of 0 if the scenario starts with a leader. It only means that the scenario
-      // specifies no epoch.
+      // Omit the previous epoch if it is 0 only because the scenario starts with a leader and specifies no epoch.
       highest === 0 && cluster.leader != null ? undefined : highest,
     );
   }
@@ -89,10 +88,7 @@ export function elapsedTimeColumn(timeOf: (member: AttemptMember) => number | un
   };
 }
 
-/**
- * Builds the table cell that says whether the leader counted this server when it chose the new epoch. The server may
- * instead have come too late or been refused.
- */
+/** Builds the table cell that says whether the leader counted this server when it chose the new epoch. */
 function countedCell(
   { sid, accepted, refused }: AttemptMember,
   { leader, members }: LeaderAttempt,

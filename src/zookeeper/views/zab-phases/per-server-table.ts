@@ -10,10 +10,7 @@ export interface Column {
   readonly cell: (member: AttemptMember) => Cell;
   /** Whether the column's text may wrap. */
   readonly flexible?: true;
-  /**
-   * Merges this column into another on a narrow terminal. `into` is the other column's heading, and `head` is the
-   * merged column's heading.
-   */
+  /** On a narrow terminal, this column merges with the column headed `into`, under the new heading `head`. */
   readonly joins?: { readonly into: string; readonly head: string };
 }
 

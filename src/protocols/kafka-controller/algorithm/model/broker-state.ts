@@ -120,16 +120,13 @@ export interface Broker {
   /** The highest controller epoch seen in an RPC. */
   readonly epoch: number;
   readonly replicas: ReadonlyMap<string, Replica>;
-  /**
-   * The followers to which this Kafka broker may send new records, or null for all. A scenario's `write` step sets this
-   * limit until the next step.
-   */
+  /** The followers to which this Kafka broker may send new records in the current scenario step, or null for all. */
   readonly reach: readonly number[] | null;
   /** Followers that have not fetched for replicaLagMs. */
   readonly lagging: ReadonlySet<number>;
   /**
-   * The writes that ZooKeeper has not answered yet, by znode path, oldest first. A broker can write a partition's znode
-   * both as controller and as partition leader, so it must remember which role each reply is for.
+   * The role (controller or partition leader) in which the broker sent each unanswered write, by znode path, oldest
+   * first.
    */
   readonly pendingWriters: ShardedMap<readonly Writer[]>;
   readonly controller: Controller | null;
@@ -203,8 +200,7 @@ export function requestStateWrite(
 }
 
 /**
- * Call this when ZooKeeper answers a write to `path`. Removes the write from `pendingWriters`, and returns whether the
- * broker sent it as controller or as partition leader.
+ * Removes the oldest pending write to `path`, and returns whether the broker sent it as controller or partition leader.
  */
 export function takeWriter(draft: Draft, path: string): Writer | undefined {
   const [first, ...rest] = draft.pendingWriters.get(path) ?? [];

@@ -6,8 +6,7 @@ import { absenceOf } from "../../explain/why-participant-missed-election.ts";
 import type { ZnodeElectionTableMessages } from "../en/election-table.ts";
 
 /**
- * Returns a running server's cell in the election table, or undefined for the default cell. A leader that is cut off
- * from ZooKeeper is shown as leader until it steps down.
+ * Returns a running server's cell in the election table, or undefined for the default cell.
  *
  * @param roleCells how this protocol shows a leader and a follower
  */

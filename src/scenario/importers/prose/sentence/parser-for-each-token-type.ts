@@ -26,8 +26,8 @@ export const tokenHandlers: { readonly [kind in TokenKind]?: (state: ParserState
     if (!state.subject || state.hasPredicate) setSubjectByRole(state, "others");
   },
   all: (state) => {
-    // Check whether the word "all" means the whole ensemble, as in `S3 leads, all servers restart`. In `S3 and S5 fail,
-    // all restart`, it means only S3 and S5.
+    // Check whether "all" means the whole ensemble, or only the servers just named, as in `S3 and S5 fail, all
+    // restart`.
     const [before, word] = state.words.slice(Math.max(0, state.at - 2), state.at).slice(-2);
     const isWhole = before?.kind === "kind" || ensembleNouns.test(word?.text ?? "");
     if (!state.subject || (state.hasPredicate && isWhole)) setSubjectByRole(state, "all");
@@ -89,8 +89,7 @@ export const tokenHandlers: { readonly [kind in TokenKind]?: (state: ParserState
   not: readNegation,
   joint: readConjunction,
   talk: (state) => {
-    // A sentence such as "S3 votes" does not change the scenario, so mark its verb as harmless. Do not do so if it also
-    // has an unknown verb, as in "S3 explodes during the election".
+    // Accept a remark such as "S3 votes", unless it has an unknown verb, as in "S3 explodes during the election".
     if (!hasUnknownPredicate(state)) state.hasHarmlessVerb = true;
   },
   up: readStillUp,
@@ -116,12 +115,11 @@ export const tokenHandlers: { readonly [kind in TokenKind]?: (state: ParserState
   },
 };
 
-/** Handles "not" and similar words. It sets `state.isNegated`, so that the next verb is read as negated. */
+/** Handles "not" and similar words in the user's sentence by negating the next verb. */
 function readNegation(state: ParserState): void {
   state.isNegated = true;
   state.negationIndex = state.currentToken;
-  // Take the clause around the word "not", to check whether the parser can ignore the negation, as in "S1 has no
-  // majority".
+  // Check whether "not" can be ignored in this clause, as in "S1 does not have a majority".
   const clause = clauseAround(state.words, state.currentToken);
   const isAboutQuorum = clause.some(({ text }) => /majority|quorum|过半|半数|多数/.test(text));
   const isAboutData =

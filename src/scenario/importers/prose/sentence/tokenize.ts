@@ -82,10 +82,7 @@ const lexicon = {
     "观察者|不(?:能|可以|会)?(?:参与|参加)?(?:投票|选举)|[没无]有?(?:投票|选举)权",
   ],
   follower: ["followers?|following|follows?", "跟随者|追随者|从节点|小弟|从服务器"],
-  /**
-   * Nouns such as "failure" and "failover" in a scenario that a user describes in prose. They may be just a title, so
-   * they do not always mean a crash.
-   */
+  /** Nouns such as "failure" and "failover" in the user's text. They may be just a title rather than a crash. */
   failure: [
     "(?:the|a|every|each) (?:crash|failure|outage)|failures?|failover|crash recovery|outages?|crashing|recovery",
     "崩溃恢复|故障(?:恢复|转移)",
@@ -196,16 +193,10 @@ const tokenPatterns: readonly (readonly [kind: TokenKind, form: string])[] = [
   ["sign", String.raw`[^\s\p{L}\p{N}]`],
 ];
 
-/**
- * One regular expression that combines the patterns of all token kinds. It uses numbered groups, because named groups
- * are slower.
- */
+/** One regular expression for all token kinds. It uses numbered groups, because named groups are slower. */
 const pattern = new RegExp(tokenPatterns.map(([, form]) => `(${form})`).join("|"), "gu");
 
-/**
- * Matches "A" as an article (`A leader is…`), but not as a server name (`A crashes`). If the next word ends in "s" or
- * "d", it is probably a verb, and A is a server.
- */
+/** Matches "A" as an article (`A leader is…`), but not as a server name before a verb (`A crashes`). */
 const article =
   /^A (?!(?:is|was|has|had|and|or|then|now|also|goes|went|comes|came|down|up|lost|led|cannot|can|will|to|from)\b)[A-Za-z-]*(?:[^sd\W]|ss)\b/;
 
