@@ -1,6 +1,5 @@
-// Replaces the packages string-width and fast-string-width in the build, because their regular expressions are slow to
-// compile. This module returns the same widths. It loads fast-string-width only for text that is neither English nor
-// Chinese.
+// A faster-loading replacement for the packages string-width and fast-string-width in the build. It measures English
+// and Chinese text itself, and loads fast-string-width only for other text.
 const singleColumns = /^[\x20-\x7e·→✔…“”\u2500-\u257f]*$/;
 const doubleColumns = /[\u4e00-\u9fff、。「」，：；！？（）]/g;
 

@@ -47,7 +47,7 @@ export interface ComposeServer extends ContainerServer {
    * command.
    */
   readonly isOpen?: true;
-  /** The number of replicas of the container. A Swarm global service, which runs on every node, counts as 2. */
+  /** The number of replicas of this container. A Docker Swarm global service is assumed to have 2. */
   readonly copies: number;
   readonly version: ImageVersion | undefined;
   /**

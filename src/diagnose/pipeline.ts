@@ -1,6 +1,6 @@
 /**
- * Turns the collected input (`Facts`) into findings, in several stages. The order matters, because one stage can change
- * a finding's severity for the next.
+ * Runs the stages of `diagnose` that turn its input into findings. The order matters, because a stage can change a
+ * finding's severity.
  */
 
 import { classifyStackTraces } from "./analysis/process-exits.ts";
@@ -49,8 +49,8 @@ export function runRules(facts: Facts): LinkedFindings {
 }
 
 /**
- * Used instead of `runRules` if the logs of several ensembles cannot be separated. Reports only unknown errors, because
- * other rules would compare unrelated servers.
+ * Diagnoses logs that mix several ensembles. Reports only unrecognised errors, because the usual rules would compare
+ * unrelated servers.
  */
 export function runRulesOnMixedLogs(facts: Facts): LinkedFindings {
   const causes = determineLeadership(facts).isSeen ? [] : errorsInLogsWithoutElections(facts.logsWithoutElections);
@@ -89,9 +89,7 @@ function mergeFindings(findings: readonly Finding[], facts: Facts): Finding[] {
   return mergeByRule(mergeServerTraits(merged, rules), facts, rules);
 }
 
-/**
- * Diagnoses stack traces that were pasted without a log. Does so only if the input shows no leader and no other cause.
- */
+/** Diagnoses pasted stack traces as a last resort, if the input shows neither a leader nor another cause. */
 function fallBackOnStackTraces(findings: readonly Finding[], facts: Facts): Finding[] {
   const isSymptom = (finding: Finding) =>
     finding.severity === "note" || finding.kind === "killed" || rules.hasTag(finding, "symptom-only");

@@ -12,14 +12,11 @@ export interface EnsembleView {
   readonly followers: readonly ServerReport[];
   /** The members according to the servers, or else according to the user's zoo.cfg. */
   readonly membership: Membership | undefined;
-  /**
-   * The members for which there is no answer, because they are down or were not queried. Undefined if the member list
-   * is unknown, or if a working server did not report its sid.
-   */
+  /** The ensemble members that are down or were not queried. Undefined if they cannot be identified. */
   readonly unmatched: readonly Member[] | undefined;
   /**
-   * The number of voters, from the member list or the leader's `mntr` response. If neither is available, it is the
-   * number of queried servers that are not observers.
+   * The number of voting servers in the ensemble. If it is unknown, the queried servers other than observers are
+   * counted.
    */
   readonly voters: number;
   readonly areVotersAssumed: boolean;
@@ -52,8 +49,7 @@ export function buildEnsembleView(reports: readonly ServerReport[], configured: 
 }
 
 /**
- * Returns whether the leader reports fewer synchronized followers than it should have. Voters that were not queried are
- * assumed to be followers.
+ * Returns whether the leader reports too few synchronized followers. Voters that were not queried count as followers.
  */
 export function hasUnsyncedFollowers({ leader, followers, votersNotAsked }: EnsembleView): boolean {
   return leader?.synced !== undefined && leader.synced < followers.length + votersNotAsked;

@@ -166,10 +166,7 @@ export type ErrorCode = Readonly<
   | ["weightAgain", sid: number]
 
   // The following error codes are about containers in Compose files and Kubernetes manifests.
-  /**
-   * Several containers have the same server id. `isUnset` is true if one of them sets no id and so has the image's
-   * default.
-   */
+  /** Several containers have the same server id. `isUnset` is true if one just uses its Docker image's default id. */
   | ["sameId", id: string, containers: readonly string[], variable: string, isUnset: boolean]
   | ["idNotListed", container: string, id: string, sids: readonly number[]]
   /** Two containers' server lists disagree about the servers in `sids`. */

@@ -89,10 +89,7 @@ function partyOf(heading: string): Party {
   return /^S\d+$/.test(heading) ? Number(heading.slice(1)) : "zookeeper";
 }
 
-/**
- * Returns the messages that were sent between the previous table row and `row`. If several rows show the same moment,
- * only one row gets the messages, preferably the row with a vote count.
- */
+/** Returns the network messages to draw for an election table row: those sent since the previous row. */
 function messagesOfRow(
   { rows }: ElectionTable,
   row: ElectionTableRow,
@@ -126,10 +123,7 @@ function findNextLeader({ rows }: ElectionTable, from: number): number | undefin
   return undefined;
 }
 
-/**
- * Reduces a crowded sequence diagram row to the arrows from and to one server: `leader` if it has arrows, otherwise the
- * first sender.
- */
+/** Thins out a crowded part of a sequence diagram by keeping only the arrows of one server, preferably the leader. */
 function selectArrows(all: readonly Arrow[], leader: number | undefined): Arrow[] {
   const lane = all.some(({ from, to }) => from === leader || to === leader) ? leader : all[0]?.from;
   const sent = all.filter(({ from }) => from === lane).slice(0, maxArrows / 2);
@@ -180,10 +174,7 @@ function isSameState({ text, shape }: ElectionTableCell, above: ElectionTableCel
   return text === above?.text || (shape === "follows" && above?.text.startsWith(`${text} `) === true);
 }
 
-/**
- * The kinds of table cell that a sequence diagram shows above a row's message arrows. A crash or a new vote comes first
- * because it causes the messages.
- */
+/** The events that cause messages, such as a crash or a new vote. A sequence diagram shows them above the arrows. */
 const causeShapes: readonly ElectionTableCell["shape"][] = ["down", "off", "vote"];
 
 /** Returns the cells of the previous row, skipping rows without cells. */

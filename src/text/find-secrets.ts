@@ -48,14 +48,10 @@ const openingQuote = /\\?["']|“/y;
 const lineEnd = /[\r\n]/g;
 const wordEnd = /(?<!\\)[ \t]|[\r\n]/g;
 const nextSetting = /[ \t](?:--?[A-Za-z]|[\w.-]{1,80}=)|[\r\n]/g;
-/**
- * Matches the end of an unquoted value inside braces: a line break, or `, sid: ` in `{ password: a, sid: 1 }`. Outside
- * braces, a comma may be part of the password.
- */
+/** Matches the end of an unquoted value inside braces: a line break, or `, sid: ` in `{ password: a, sid: 1 }`. */
 const nextField = /, ["']?[\w.-]{1,80}["']?: |[\r\n]/g;
 const closingQuotes: Readonly<Record<string, RegExp>> = {
-  // Maps each opening quote to a pattern for its closing quote. A quote inside a word, as in 'it''s' or "a"b, does not
-  // close the value.
+  // The closing pattern for each opening quote. It skips quotes inside a word, as in 'it''s'.
   '"': /(?<!\\)"(?![^\s,;)\]}\\"])|[\r\n]/g,
   "'": /(?<![\\'])'(?![^\s,;)\]}"])|[\r\n]/g,
   '\\"': /(?<!\\)\\"|[\r\n]/g,
@@ -91,8 +87,7 @@ function secretAfter(text: string, word: string, start: number): Span | undefine
   const [from, to] = found?.indices?.[1] ?? [];
   if (from === undefined || to === undefined) return undefined;
   if (word !== "value") return { from, to };
-  // In Kubernetes YAML, `value: x` may come before `name: DB_PASSWORD`. Treat x as a secret only if `value` is the
-  // first field of its list item. Otherwise the name may belong to the next variable.
+  // A Kubernetes `value:` belongs to the `name:` below it only if `value:` starts the YAML list item.
   return /(?:- |\{\s*)["']?$/.test(textBefore(text, start)) && isSecretKey(found?.[2] ?? "") ? { from, to } : undefined;
 }
 
@@ -146,10 +141,7 @@ function inlineValue(text: string, from: number, terminator: RegExp): Span {
   return { from: start, to: search(closingQuotes[quote] ?? terminator, text, start) };
 }
 
-/**
- * Returns the position of a value that starts at `from` and may span several lines. It continues after a trailing
- * backslash, and on lines that are indented more than `indent`.
- */
+/** Returns the position of a multi-line value, which continues on indented lines or after a trailing backslash. */
 function blockValue(text: string, from: number, indent: number): Span {
   let to = search(lineEnd, text, from);
   for (let next = matchAt(nextLine, text, to); next; next = matchAt(nextLine, text, to)) {

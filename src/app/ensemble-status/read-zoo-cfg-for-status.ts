@@ -24,8 +24,7 @@ export async function readStatusConfig(
     membership: {
       members: servers,
       votersOnly: false,
-      // Leave out the timing settings unless the zoo.cfg sets syncLimit. Without it, `timing` may hold only the
-      // simulator's defaults.
+      // Use the timing settings only if the zoo.cfg sets syncLimit, because they may otherwise be just defaults.
       ...(hasTiming(text) && { timing: { tickTime, initLimit, syncLimit } }),
     },
   };

@@ -23,7 +23,7 @@ export function checkListeningPorts(facts: Facts): Finding[] {
     const { host, listeners, coversPort, evidence } = listing;
     const sids = serversOnHost(host, facts);
     const hosts = unidentifiedHosts([{ host, sids }]);
-    // Do not check this host's ports if its server already leads or follows, or if no `server.N` line names the host.
+    // Skip a host that has a working server, or that no `server.N` line names.
     if (
       isHostServing(host, sids, facts) ||
       (sids.length === 0 && facts.configs.some(({ servers }) => servers.size > 0))
@@ -69,10 +69,7 @@ export function checkListeningPorts(facts: Facts): Finding[] {
 
 const anyAddress = /^(?:0\.0\.0\.0|\*|\[?::\]?)$/;
 
-/**
- * Detects a server that listens on the wrong IP address of its host. Returns the addresses on which it should listen,
- * or an empty list.
- */
+/** Returns the IP addresses on which a server should listen, if it listens on a wrong one. Otherwise returns []. */
 function findExternalAddresses(
   { host }: PortListing,
   electionListeners: PortListing["listeners"],
@@ -93,18 +90,14 @@ function findExternalAddresses(
       mayBeRefused(cause) && sids.includes(sid) ? (ipv4Of(address) ?? []) : [],
     ),
   );
-  // True if this host has every IP address to which other servers tried to connect. If not, they may be using an
-  // outdated address.
+  // True if this host owns every IP address at which the other servers tried to reach it.
   const hostHasAddresses = triedAddresses.every((address) => nonLoopbackAddresses.includes(address));
   return hostHasAddresses && !triedAddresses.some((address) => listenAddresses.includes(address))
     ? [...new Set(triedAddresses)]
     : [];
 }
 
-/**
- * Returns whether several ZooKeeper servers seem to run on one host. Example: besides election port 3888, port 3889 or
- * 13888 is open on localhost.
- */
+/** Guesses whether a host runs several ZooKeeper servers, from similar ports such as 3888 and 3889 on localhost. */
 function hostsSeveralServers({ listeners }: PortListing, [first = 0]: readonly number[]): boolean {
   const isNear = (port: number) => port !== first && (Math.abs(port - first) < 10 || port % 10_000 === first % 10_000);
   return listeners.some(({ port, address }) => isNear(port) && loopbackListener.test(address));
@@ -115,8 +108,8 @@ function rowsAt({ listeners }: PortListing, ports: readonly number[]): Evidence[
 }
 
 /**
- * Finds the leader's host in output such as `netstat`: only a leader listens on the quorum port. Returns null unless
- * the input has several port lists and exactly one host matches.
+ * Finds the leader's host by comparing `netstat` output from several hosts, because only a leader listens on the quorum
+ * port. Returns null if the leader is unclear.
  */
 export function findLeaderByOpenPort(facts: Facts): string | null {
   const { listings } = facts.machines;

@@ -17,8 +17,8 @@ export function kerberosReason(cause: string): string | null {
 }
 
 /**
- * ZooKeeper reads the first four bytes of a packet as its length. So a length error means either a packet that is too
- * long (`too-long`), or a sender that speaks HTTP, TLS or text (`other-protocol`). Reports which one it is.
+ * Classifies each packet length error in the logs as an oversized packet or another protocol, such as HTTP. ZooKeeper
+ * misreads the first four bytes of such traffic as a length.
  */
 export function classifyPacketLengths({ tallies }: Facts): Finding[] {
   const all = tallies.of("too-long", "len-error").map((tally) => {
@@ -34,8 +34,7 @@ export function classifyPacketLengths({ tallies }: Facts): Finding[] {
     ...groupBy(foreign, ({ speaks, tally }) => `${speaks} ${tally.signature}`).map((group) => {
       const tallies = group.map(({ tally }) => tally);
       const clients = [...new Set(tallies.flatMap(({ args }) => args["client"] ?? []))];
-      // A single unexpected packet of text may be just the rest of a client request that a leader change interrupted.
-      // Report it as a note instead of a warning.
+      // A single malformed packet gets only a note, because it may be the rest of an interrupted client request.
       const isStray = group[0].speaks === "text" && tallies.every(({ count }) => count === 1) && tallies.length === 1;
       return findingFromLogs(isStray ? "note" : "warning", sidsOf(tallies), tallies, {
         kind: "other-protocol",

@@ -41,10 +41,7 @@ export function findCertificateRefusals({ sid, tls }: ServerLog): Refusal[] {
   });
 }
 
-/**
- * Returns why a server cannot load its key store or trust store. Prefers the reason in a "Caused by" line of the log.
- * Returns null if the exception `cause` is about something else.
- */
+/** Returns why a server cannot load its TLS key store or trust store, or null for any other kind of error. */
 export function describeKeyStoreError(cause: string, stream: number, { tallies }: Facts): string | null {
   if (!isKeyStoreError(cause)) return null;
   const below = tallies.of("caused-by").filter((tally) => tally.stream === stream);

@@ -11,10 +11,7 @@ export function listedHosts({ servers }: ConfigFile): string[] {
   return [...new Set(hosts)].filter((host) => !isWildcard(host));
 }
 
-/**
- * Groups ZooKeeper configurations by the ensemble that they describe. Drops a group in which no configuration lists a
- * server's host.
- */
+/** Groups ZooKeeper configurations by ensemble, and drops groups that list no hosts. */
 export function groupConfigsByEnsemble(configs: readonly ConfigFile[], myids: readonly MyidFile[]): ConfigFile[][] {
   const variants = labelAlternativeServices(configs, myids);
   const groups = groupBy(configs, (config) => variants.get(config) ?? "").flatMap(groupBySharedHosts);
@@ -36,10 +33,7 @@ function groupBySharedHosts(configs: readonly ConfigFile[]): ConfigFile[][] {
   return groups.map(({ members }) => configs.filter((config) => members.has(config)));
 }
 
-/**
- * Returns the host names by which a configuration is assigned to an ensemble: its container's name and the hosts in its
- * server lines.
- */
+/** Returns the host names that show which ensemble a configuration belongs to. */
 function identifyingHosts(config: ConfigFile): string[] {
   const { container, servers } = config;
   const hosts = listedHosts(config).map((host) => (isLoopbackHost(host) ? "localhost" : host));
@@ -55,8 +49,8 @@ function mayBeSameHost(one: string, other: string): boolean {
 }
 
 /**
- * Labels Docker Compose services that share a server id but never run together, as in different Compose profiles.
- * Services with different labels are diagnosed as separate ensembles.
+ * Gives different labels to Docker Compose services that never run together, so that a shared server id is not reported
+ * as a conflict.
  */
 function labelAlternativeServices(configs: readonly ConfigFile[], myids: readonly MyidFile[]): Map<ConfigFile, string> {
   const ids = new Map(myids.map(({ file, id }) => [file, id]));

@@ -24,8 +24,7 @@ export interface LineTime {
  */
 export interface LoggingServer {
   /**
-   * The number that tags this server's log records (`LogRecord.stream`). Undefined while these lines may still belong
-   * to `previousServer`.
+   * The id that links log records to this server. Undefined until the server is known to differ from the previous one.
    */
   stream: number | undefined;
   readonly clock: YearAndZoneResolver;
@@ -33,26 +32,20 @@ export interface LoggingServer {
   sid: number | undefined;
   /** The time of this server's last log line that had a timestamp. */
   last: LineTime | undefined;
-  /**
-   * True if this server's log lines start with a level, thread or class. A line without these then continues the
-   * previous line, as in a stack trace.
-   */
+  /** True if this server's log messages start with a header, such as a log level, thread or class. */
   hasHeaders: boolean;
   /** The latest timestamp seen so far in this server's log lines, in ms since 1970. */
   latestMs: number;
-  /**
-   * The peers that this server failed to connect to. They help to guess its own sid, because a server never connects to
-   * itself.
-   */
+  /** The sids that this server failed to connect to, which therefore cannot be its own sid. */
   readonly unreachableSids: Set<number>;
   /**
    * The first few log lines of this server. If one of these lines appears again later, the file contains the same log
    * twice.
    */
   readonly firstLines: Set<string>;
-  /** If the file contains this server's log twice, lines up to this time (ms since 1970) are skipped as duplicates. */
+  /** Log lines up to this time (ms since 1970) are skipped, because the file has already contained them once. */
   duplicateUntilMs: number;
-  /** The server whose log comes just before this one in the same file. The two may turn out to be the same server. */
+  /** The server whose log comes just before this server's log in the same file. */
   readonly previousServer: LoggingServer | undefined;
   /** True if this server is certainly not `previousServer`, because it started before that server's log ended. */
   readonly differsFromPrevious: boolean;
@@ -74,9 +67,8 @@ interface PrefixGroup {
 const ownIdMessage =
   /\b(?:my ?id ?[=:] {0,2}|Detected Zookeeper ID |EXISTING_ID=)(\d{1,16})\b|\b(\d{1,16}) (?:\(myid\)|is accepting connections now)/i;
 /**
- * Keywords of log lines that are read only to find out which server wrote the log.
- *
- * A short keyword slows the whole search, so keep these at least as long as the shortest keyword in `logs/patterns/`.
+ * Keywords of the log lines that help to identify which server wrote a log. Avoid keywords shorter than those in
+ * `logs/patterns/`, because they slow the search.
  */
 export const idKeywords: readonly string[] = [
   "my id = ",
@@ -138,10 +130,8 @@ export class ServerAttribution {
   }
 
   /**
-   * A file can hold the logs of several servers, one after another. If a process starts or the time jumps back, the
-   * next server's log may begin here. In that case, returns a new server whose id is not known yet.
-   *
-   * @param server the server that `serverOfLine` returned for this line
+   * Detects where another server's log may begin in a concatenated file: at a process start, or where time jumps back.
+   * Returns a new, unidentified server in that case, and otherwise `server`.
    */
   detectNewLog(server: LoggingServer, line: Line, ms: number | undefined): LoggingServer {
     if (line.myid !== undefined) return server;
@@ -182,10 +172,7 @@ export class ServerAttribution {
     return this.placeholder;
   }
 
-  /**
-   * Sets the sid of the server that wrote the latest log line with this prefix. If that sid is already known, merges
-   * the two servers.
-   */
+  /** Assigns a sid to the server that is currently logging, and merges it with any known server that has this sid. */
   private name(group: PrefixGroup, sid: number): void {
     const { current } = group;
     const known = group.servers.find((server) => server.sid === sid);
@@ -207,8 +194,7 @@ export class ServerAttribution {
   private mergeServers(group: PrefixGroup, server: LoggingServer, known: LoggingServer): void {
     server.duplicateOf = known;
     known.last = server.last;
-    // Update the server's latest timestamp. If the merged lines directly follow its earlier lines, accept even an
-    // earlier time, because its clock may have been set back.
+    // If the new lines directly continue this server's log, trust their time even if the clock was set back.
     known.latestMs = known === server.previousServer ? server.latestMs : Math.max(known.latestMs, server.latestMs);
     known.duplicateUntilMs = Math.max(known.duplicateUntilMs, server.duplicateUntilMs);
     if (group.current === server) group.current = known;
@@ -265,8 +251,7 @@ export class ServerAttribution {
       const name = prefix === "" ? file : prefix;
       const isPod = pods.has(serverLabelFromName(name) ?? "");
       const shown = sidFromName(name, isPod || (prefix === "" ? isFromZero : pod || arePrefixesZeroBased));
-      // If "zk-1" tries to connect to sid 1, its own sid cannot be 1. Assume that the names start at 0, so its sid is
-      // 2.
+      // True if the host names seem to count from 0. For example, if "zk-1" connects to sid 1, it is probably sid 2.
       const isOffByOne =
         shown !== undefined && current.unreachableSids.has(shown) && !current.unreachableSids.has(shown + 1);
       const isPeerSid = shown !== undefined && current.unreachableSids.has(shown);

@@ -13,8 +13,7 @@ export interface Ensemble {
   /** The ensemble's membership over time, if reconfigurations change it. */
   readonly history?: MemberHistory | undefined;
   /**
-   * The sids of servers that stopped after a reconfiguration. Each key is the log record in which the leader closes its
-   * connection to that server.
+   * The sid of each server that stopped after a reconfiguration, keyed by the leader's log record of the disconnection.
    */
   readonly departures?: ReadonlyMap<LogRecord, number>;
 }
@@ -37,8 +36,7 @@ export function inferEnsemble(
   latest: readonly ConfiguredMember[] = configured,
 ): Ensemble {
   const members = seen.list(configured.length > 0 ? new Set() : findZeroWeightServers(records));
-  // Build no membership history if the logs show no reconfiguration, or if the ensemble has `group.N` lines. Logs do
-  // not show groups.
+  // Membership changes are tracked only after a reconfiguration, and not for quorum groups, which logs do not show.
   if (!isReconfigured(records) || latest.some(({ group }) => group !== undefined)) return { members };
   const all = sortByTime(records, (sid) => skew.get(sid) ?? 0);
   const history = buildMemberHistory(all, latest.length > 0 ? membershipOf(latest) : undefined);

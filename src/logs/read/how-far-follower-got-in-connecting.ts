@@ -13,8 +13,8 @@ const learnerHandlerFrame = /\bLearnerHandler\.run\(LearnerHandler\.java:(\d+)\)
 const frame = /^\W*(?:\S+ +\| +)?(?:at |\.\.\. )|Exception\b/;
 
 /**
- * Uses the line number in a LearnerHandler.java stack frame to check whether the leader was still waiting for the
- * follower's first packet. That code is before line 400 up to ZooKeeper 3.5, and in lines 466 to 474 since then.
+ * Returns whether this line of LearnerHandler.java reads a follower's first packet. The read is before line 400 up to
+ * ZooKeeper 3.5, and in lines 466 to 474 since then.
  */
 function isFirstRead(line: number): boolean {
   return line < 400 || (line >= 466 && line <= 474);

@@ -6,10 +6,7 @@ import { mapLines } from "./apply-repair-to-each-line.ts";
 
 /** A log line with fewer characters than this is assumed not to be wrapped. */
 const minLength = 40;
-/**
- * The number of leading characters to compare between log lines. Lines with the same prefix, such as a container name,
- * are separate messages.
- */
+/** The length of the line prefix, such as a container name, that is compared to spot the start of a new log message. */
 const nameLength = 8;
 /** The maximum number of line breaks that are removed to restore one wrapped log line. */
 const maxBreaks = 4;
@@ -35,8 +32,7 @@ export interface LineClassifier {
 
 /** Checks whether any log line needs to be joined with the lines below it. */
 export function hasBrokenLines(lines: readonly string[], classifier: LineClassifier): boolean {
-  // Test `startsOwnLine` first because it is fast. Usually the next line starts a new message, so there is nothing to
-  // join.
+  // Run the cheap check first, because most lines are not wrapped.
   return lines.some(
     (_, at) =>
       !classifier.startsOwnLine(lines[at + 1] ?? "") &&
@@ -77,20 +73,17 @@ function countContinuations(
   [line = "", ...below]: readonly string[],
   { startsOwnLine, meaningOf }: LineClassifier,
 ): number {
-  // The first characters of the log line, such as a container name or date. A later line that repeats them starts a new
-  // message.
+  // A later line with this same prefix, such as a container name or date, starts a new log message.
   const name = line.slice(0, nameLength);
   const end = below.findIndex((next) => !/^\S/.test(next) || next.startsWith(name) || startsOwnLine(next));
   if (line.length < minLength || end === 0 || below.length === 0) return 0;
   const maxJoined = Math.min(end < 0 ? below.length : end, maxBreaks);
   const next = below[0] ?? "";
-  // A wrapped exception message continues until the first stack frame ("at …"). If no stack frame follows, join at most
-  // one line, because the rest may be the user's own remarks.
+  // Join a wrapped exception message up to its stack trace. Without a stack trace, join at most one line.
   if (exception.test(line))
     return frame.test(below[maxJoined] ?? "") ? maxJoined : Number(/^[a-z\d]/.test(next) && !level.test(next));
   const meaning = meaningOf(line);
-  // Treat a recognized log message as complete if it has no timestamp, or if the next line starts with a capital or is
-  // just a number. Otherwise it may be only the first half of a wrapped line.
+  // Join nothing if the log message is already recognised and shows no sign of continuing on the next line.
   if (meaning !== undefined && (!startsOwnLine(line) || /^(?:[A-Z]|\d+$)/.test(next))) return 0;
   for (let breaks = 1; breaks <= maxJoined; breaks++) {
     if (meaningOf(below[breaks - 1] ?? "") !== undefined && !headerOnly.test(line)) return 0;

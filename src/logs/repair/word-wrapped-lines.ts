@@ -33,8 +33,7 @@ export function detectWrapWidth(lines: readonly string[], startsOwnLine: StartsO
   // Skip lines with only one word. A long word is never split, so it can exceed the wrap width.
   const multiWordLines = broken.filter(([line]) => line.includes(" "));
   const width = Math.max(0, ...multiWordLines.map(([line]) => line.length));
-  // The text is not word-wrapped if most lines start with the same word as the next line. That pattern indicates
-  // repeated output.
+  // If most lines start with the same word as the next line, they are separate messages, not wrapped text.
   if (broken.filter(([line, next]) => firstWord(line) === firstWord(next)).length * 2 > broken.length) return undefined;
   const isText =
     multiWordLines.length * 3 >= broken.length && !broken.some((both) => /[^\P{Cc}\t\x80-\x9f]/u.test(both.join("")));

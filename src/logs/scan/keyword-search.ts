@@ -12,7 +12,7 @@ export type KeywordSearch = (bytes: Uint8Array, end: number) => number[];
 interface KeywordFragment {
   readonly four: number;
   readonly offset: number;
-  /** Four more bytes of the keyword, taken at `checkOffset`. Comparing them rejects most false matches quickly. */
+  /** A second four-byte sample of the keyword, used to reject most false matches quickly. */
   readonly checkBytes: number;
   readonly checkOffset: number;
   readonly word: string;
@@ -45,10 +45,7 @@ export function createKeywordSearch(words: readonly string[], sample: Uint8Array
 
 const sharedFinders = new WeakMap<readonly string[], KeywordSearch>();
 
-/**
- * Returns a cached function that searches bytes for the keywords. It suits short logs, for which building a separate
- * hash table takes longer than it saves.
- */
+/** Returns a cached keyword search function for short logs, where building a new one would cost more than it saves. */
 export function sharedKeywordSearch(words: readonly string[]): KeywordSearch {
   const find = sharedFinders.get(words) ?? createKeywordSearch(words, new Uint8Array(0));
   sharedFinders.set(words, find);
@@ -90,7 +87,7 @@ function nextFragmentOffset(
   stepBytes: number,
   places: Uint16Array,
 ): number {
-  // For speed only: the bit masks let V8 skip its overflow checks, and the loop does four steps per iteration.
+  // The bit masks only speed up the loop, by letting V8 skip its integer overflow checks.
   const step = stepBytes & 0xff;
   let at = from & 0xffffff;
   for (const last = end - 3 * step - 4; at <= last; at = (at + step) & 0xffffff) {
@@ -125,10 +122,7 @@ function insert(found: number[], start: number, number: number): void {
   else found.splice(at, 0, start, number);
 }
 
-/**
- * Builds the hash table of four-byte keyword fragments. `places` maps a hash to an index into `parts`, or to 0 if no
- * fragment has that hash. Each entry of `parts` is a linked list of fragments.
- */
+/** Builds the hash table that maps four-byte fragments to the search keywords that contain them. */
 function buildFragmentTable(
   words: readonly string[],
   step: number,

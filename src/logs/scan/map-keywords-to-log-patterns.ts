@@ -4,10 +4,7 @@ import type { Pattern } from "../model/log-record-types.ts";
 const maxWords = 8;
 const maxTrieNodes = 1000;
 
-/**
- * A node of the trie that caches which message patterns to try for a set of keywords in a log line. Each child in
- * `next` adds one keyword.
- */
+/** A trie node that caches the log message patterns to try for one combination of keywords. */
 interface TrieNode {
   readonly keywordIndexes: ReadonlySet<number>;
   readonly patterns: readonly Pattern[];

@@ -128,8 +128,7 @@ function Label({ flight: { from, to, fate }, start, box: { x, y, width, height }
 export function FlightLegend({ scene, messages }: { readonly scene: Scene; readonly messages: PageMessages }) {
   const { flights = [] } = scene;
   const fates = [...new Set(flights.map(({ fate }) => fate))];
-  // Find a message type to name in the legend. Only an animated message without a short label needs this, because it
-  // may be drawn without text.
+  // The legend names the type of a message that has no short label, because the animation may draw it without text.
   const kind = flights.find(({ short }) => short === undefined)?.text;
   return (
     <p class="legend quiet">

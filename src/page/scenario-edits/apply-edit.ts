@@ -30,10 +30,7 @@ export function applyChange(original: Cluster, change: Change): Cluster | undefi
   return changed && toCluster(serializeCluster(changed));
 }
 
-/**
- * Returns the cluster with a new zxid for one server. A plain number such as `9` sets the zxid's counter and keeps its
- * epoch. The page usually shows only the counter.
- */
+/** Returns the cluster with a new zxid for one server. A plain number such as `9` changes only the zxid's counter. */
 function withZxid(cluster: Cluster, { sid, zxid: text }: ChangedZxid): Cluster | undefined {
   const server = cluster.servers.find((one) => one.sid === sid);
   const isNumber = /^\d+$/.test(text);
@@ -65,8 +62,7 @@ function withStep(cluster: Cluster, change: InsertedStep): Cluster | undefined {
   if (!isPossible) return undefined;
   for (const step of cluster.steps.slice(count)) {
     const skipped = new Set<unknown>();
-    // Find the servers for which the user's edit has made this scenario step impossible. `skipped` collects their
-    // indexes in the step's `sids`.
+    // Collect the servers to which this scenario step can no longer apply after the user's edit.
     checkStepPreconditions(conditions, [step], {}, ({ path }) => skipped.add(path.at(-1)));
     const later =
       "sids" in step.action
@@ -94,7 +90,7 @@ function actionOf({ kind, sids }: InsertedStep): Action | undefined {
   };
 }
 
-/** Cuts a scenario step short after `ms`. For a `wait` step, the waiting time is shortened too. */
+/** Returns a copy of a scenario step that ends after `ms` milliseconds. */
 function endAfter({ action }: Step, ms: number): Step {
   return { action: action.kind === "wait" ? { ...action, ms: Math.min(action.ms, ms) } : action, forMs: ms };
 }

@@ -30,8 +30,7 @@ import type { ElectionTableExtension } from "./protocol-specific-rows-interface.
 import { buildStepRows, cellsAt, type ElectionTableContext, type StepRows } from "./scenario-step-rows.ts";
 
 /**
- * Renders a trace as an election table, with a headline above and notes below. The option `step` selects a single
- * scenario step; the caller must check that the trace has that step.
+ * Renders a trace as an election table with a headline and notes. If `step` is given, the trace must have that step.
  */
 export function renderProtocolElectionTable<E extends OwnEvent>(
   trace: ProtocolTrace<E>,
@@ -114,10 +113,7 @@ function dimUnchangedCells(rows: readonly ElectionTableRow[]): ElectionTableRow[
   }));
 }
 
-/**
- * Several columns of the election table can be merged into one. Builds the heading of such a column from their
- * headings, such as "S1" and "ZooKeeper".
- */
+/** Joins headings such as "S1" and "ZooKeeper" into the heading of one merged election table column. */
 function joinHeadings(heads: readonly string[], columns: (sids: readonly number[]) => string): string {
   const sids = heads.flatMap((head) => (/^S\d+$/.test(head) ? [Number(head.slice(1))] : []));
   return [columns(sids), ...heads.filter((head) => !/^S\d+$/.test(head))].filter((text) => text !== "").join(" ");

@@ -20,8 +20,7 @@ export interface ElectionTableExtension<E extends OwnEvent> {
     cell(index: number): ElectionTableCell;
   };
   /**
-   * Returns a running server's cell, showing its state just before the trace event at `index`. Return undefined to get
-   * a default cell, such as "leads" or "follows".
+   * Returns a running server's election table cell just before trace event `index`, or undefined for the default cell.
    */
   cell?(sid: number, status: ServerStatus, index: number): ElectionTableCell | undefined;
   /**
@@ -31,10 +30,7 @@ export interface ElectionTableExtension<E extends OwnEvent> {
   step?(action: StepAction): string | undefined;
   /** Returns the label of the row in which the servers `sids` become leader, such as "S2 leads". */
   elected?(sids: readonly number[]): string;
-  /**
-   * Returns the rows that this protocol adds for one scenario step, such as one row per Raft term. The rows must be in
-   * time order, and the protocol must merge any repeated rows itself.
-   */
+  /** Returns this protocol's extra election table rows for one scenario step, in time order and with repeats merged. */
   rows?(segment: Segment<ProtocolEvent<E>>): readonly ProtocolRow[];
   /** Returns the text below the election table: the reasons for the result, and what happened to the writes. */
   below(segments: readonly Segment<ProtocolEvent<E>>[]): readonly Block[];
@@ -45,10 +41,7 @@ export interface ProtocolRow {
   /** The index of the first trace event that this election table row covers. */
   readonly index: number;
   readonly label: string;
-  /**
-   * The row shows the servers' states as they were just before the trace event with this index. Defaults to the row's
-   * `index`.
-   */
+  /** The index of the trace event before which this row shows the servers' states. Defaults to `index`. */
   readonly at?: number;
   /** The row's cells, by sid. A server without an entry gets its default cell, such as "follows". */
   readonly cells: ReadonlyMap<number, ElectionTableCell>;

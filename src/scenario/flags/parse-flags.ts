@@ -189,8 +189,7 @@ function normalizeFlagValue(name: string, written: string): string {
     // Accept a network partition written as `S1 S2 | S3`, because zk-elect prints it that way.
     .replace(/\s*\|\s*/g, "/")
     .replace(/\s+/g, ",");
-  // Expand ranges such as `1-3`. `--start 1-3` is not accepted, because it could mean "together" or "one after
-  // another".
+  // Expand ranges such as `1-3`, except for `--start`, where a range would leave the start order unclear.
   return name === "start" ? sids : expandRanges(sids);
 }
 

@@ -80,8 +80,7 @@ function readListWithProse(text: string, file: string, original: string): Descri
   const read = (input: string) => readProseWithList(withWholeRows(input, file), file, readList);
   const description = read(text);
   if (!description) return undefined;
-  // Blank out Markdown code fences and parse again. The first attempt read only the code block, but the text around it
-  // may describe the servers too.
+  // Parse again without Markdown code fences, because the text outside the code block may describe servers too.
   const unfenced = original.replace(fences, (line) => " ".repeat(line.length));
   return unfenced === original ? description : (read(cleanText(unfenced)) ?? description);
 }
@@ -102,8 +101,8 @@ function readTableOnly(text: string, file: string): Description | undefined {
 }
 
 /**
- * Throws an InputError for input that is too long. If the input looks like a log, for example, the error says so. Only
- * the start is checked, because a regular expression could overflow the stack on a long text.
+ * Throws an InputError for a scenario input that is too long. Only its start is examined for a more specific error,
+ * because a regular expression could overflow the stack.
  */
 function rejectTooLong(text: string, file: string): never {
   const fault = detectUnsupportedInput(cleanText(text.slice(0, 10_000))) ?? (["tooLong", maxLength] as const);

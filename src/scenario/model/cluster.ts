@@ -126,10 +126,7 @@ export interface Cluster {
   source?: string;
   /** The servers, sorted by sid. At least one is a participant. */
   servers: Server[];
-  /**
-   * The sid of the server that already leads when the scenario begins. The other servers then run too, unless a `start`
-   * step starts them later. If null, all servers begin down.
-   */
+  /** The sid of the server that already leads when the scenario begins, or null if all servers begin down. */
   leader: number | null;
   /**
    * The last zxid committed before the first step. If there is an initial leader, the default is the last zxid that a

@@ -68,8 +68,7 @@ export function serversToDescription(
   const written = convertZxidPairs(parsed.map(({ server }) => server));
   const servers = parsed.map((one, at) => {
     const { role } = one.status;
-    // A scenario has no "leader" role, so convert it to "participant". A second leader keeps the invalid role, so that
-    // validation rejects it.
+    // Scenarios list the leader as a "participant". A second "leader" is left as it is, so that validation rejects it.
     if (role === "leader") return { ...written[at], role: one === leader ? "participant" : role };
     return { ...written[at], ...(role && { role }) };
   });
@@ -78,8 +77,7 @@ export function serversToDescription(
   const [down, up] = [sids(true), sids(false)];
   const voters = parsed.filter(({ status }) => status.role !== "observer");
   const looking = voters.filter(({ status }) => status.isLooking && !status.isDown);
-  // If there is a leader, simulate the LOOKING servers as starting late and joining it. That works only if the other
-  // voters are a majority.
+  // LOOKING servers can be simulated as late joiners only if there is a leader and the other voters are a majority.
   const hasLeader = hasLeaderElsewhere || leader !== undefined;
   const canJoinLater = hasLeader && (voters.length - looking.length) * 2 > voters.length;
   const steps = [

@@ -1,7 +1,4 @@
-/**
- * Helpers for building the scenario schema with the valibot library. Many values have two schemas: one to export as
- * JSON Schema, and one that gives clearer validation errors.
- */
+/** Helpers for building the scenario schema with the validation library valibot. */
 import * as v from "valibot";
 import type { ErrorCode } from "../../errors/error-codes.ts";
 import type { MessagePart } from "../../errors/expected-and-found-value-types.ts";
@@ -55,8 +52,7 @@ export function objectSchema<Entries extends v.ObjectEntries>(
   entries: Entries,
   required: Partial<Record<keyof Entries, MessagePart>> = {},
 ) {
-  // A schema that rejects every unknown field, whereas valibot's strictObject reports only the first. Its message lists
-  // the valid names, for `validate-against-schema.ts` to use.
+  // Rejects each unknown field, because valibot's strictObject reports only the first. The message lists valid names.
   const unknownField = v.never(
     Object.keys(entries)
       .filter((name) => !name.startsWith("$"))

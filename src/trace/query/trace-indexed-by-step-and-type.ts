@@ -57,7 +57,7 @@ export interface Step<E extends AnyEvent = AnyEvent> extends Segment<E> {
 
 type EventOf<E extends AnyEvent, T extends string> = Extract<E, { readonly type: T }>;
 
-/** Converts an event's index to its line number in the trace file. `events.length` gives the result line. */
+/** Converts an event's index to its line number in the trace file, where line 1 is the header. */
 export function lineOf(index: number): number {
   return index + 2;
 }
@@ -74,9 +74,9 @@ export class TraceView<E extends AnyEvent = AnyEvent> {
   readonly #lines: readonly number[] | undefined;
 
   /**
-   * Prefer `viewOf`, which reuses a trace's existing view.
+   * Indexes a trace for queries. Prefer `viewOf`, which caches the result.
    *
-   * @param lines the line number of each event, if some events were omitted
+   * @param lines each event's line number, if some events were omitted
    */
   constructor(trace: WholeTrace<E>, lines?: readonly number[]) {
     this.trace = trace;

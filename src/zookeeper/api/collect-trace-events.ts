@@ -9,10 +9,7 @@ interface CollectedEvents {
   readonly lines: number[];
 }
 
-/**
- * Creates a trace printer that collects the events that pass `isShown`. At the end of the trace, it passes them to
- * `print` as a view.
- */
+/** Creates a trace printer that collects the selected events and calls `print` once, when the trace ends. */
 export function collectView(
   isShown: (type: TraceEvent["type"]) => boolean,
   print: (view: ZooKeeperView) => string,

@@ -38,8 +38,7 @@ export class ZooKeeperSummary {
 
   finish({ leader }: ResultEvent): ProtocolMeasurements {
     return {
-      // `eligible` lists the servers that could have won. In ZooKeeper that is only the winner, because the same server
-      // always wins if every vote arrives.
+      // In ZooKeeper only the actual winner could have won, because the result is fixed if every vote arrives.
       eligible: leader === null ? [] : [leader],
       watches: null,
       attempts: { count: this.#rounds.finish(), unit: "round" },
@@ -59,8 +58,7 @@ export class ZooKeeperSummary {
   }
 
   #writeOutcome(leader: number | null): Summary["write"] {
-    // Report "none" unless a leader failed, because `compare` measures only what a leader failure does to writes.
-    // Writes that a joining server discards do not count.
+    // The comparison measures only what a leader failure does to writes, so there is no outcome without one.
     if (!this.#lostLeader) return "none";
     if (this.#history.committedLosses.length > 0) return "committed-lost";
     const known = this.#history.batches().filter(({ proposed }) => proposed !== undefined || this.#knowsInitialCommits);
@@ -87,10 +85,7 @@ interface LookingPeriod {
   round: number;
 }
 
-/**
- * Counts the voting rounds of all elections in a run, including elections without a winner. A server that only joins an
- * existing leader adds no rounds.
- */
+/** Counts the voting rounds of all elections in a simulation, including elections without a winner. */
 class RoundCounter {
   readonly #lookingPeriods = new Map<number, LookingPeriod>();
   /** The number of voting rounds in each election, keyed by how many leaders had been elected before it. */

@@ -22,7 +22,7 @@ type Result = StepResult<ServerState>;
 const rules: readonly Rule[] = ["peerEpoch", "zxid", "sid", "weight", "equal"];
 const broadcast: ElectionEffect = Object.freeze({ kind: "broadcast" });
 const poll: ElectionEffect = Object.freeze({ kind: "poll" });
-// A server usually keeps its vote or adopts the sender's. For speed, the effects of both cases are built once.
+// The effects of keeping or adopting a vote are built in advance for speed, because these cases are the most common.
 const kept = effectsByRule((by) => [handled("kept", by), poll]);
 const adopted = effectsByRule((by) => [handled("adopted", by), { kind: "vote", by }, broadcast, poll]);
 
@@ -81,8 +81,8 @@ function withPeerEpoch(server: ServerState, epoch: number): ServerState {
 }
 
 /**
- * Handles a server that has no quorum and has received nothing for a while. It resends its vote if its earlier
- * messages reached at least one voter. Then it waits twice as long.
+ * Handles a LOOKING server's timeout while it waits for votes. The server doubles the timeout, and resends its vote if
+ * its earlier messages were delivered.
  */
 function handleTimeout(server: ServerState, delivered: boolean): Result {
   assertState(server, server.peerState === "LOOKING", "time out");

@@ -10,10 +10,7 @@ import type { Notification } from "./vote-notification.ts";
  */
 export type VoteEquality = "all" | "peerEpoch" | "leader";
 
-/**
- * The total weight of the voters that cast the same vote. LOOKING and decided voters are summed separately, because
- * ZooKeeper compares their votes differently.
- */
+/** The total weight of the voters that cast one vote, split into LOOKING voters and those that have chosen a leader. */
 interface VoteTotal {
   readonly vote: Vote;
   readonly electionEpoch: number;
@@ -23,21 +20,15 @@ interface VoteTotal {
   readonly next: VoteTotal | undefined;
 }
 
-/**
- * Storage for up to 32 voters, with two array elements each: the voter's last notification, and the votes that it got
- * as a candidate.
- */
+/** A storage block for up to 32 voters. It holds each voter's last notification and the votes cast for that voter. */
 type Chunk = readonly (Notification | VoteTotal | undefined)[];
 
 const chunkBits = 5;
 const votersPerChunk = 1 << chunkBits;
 
 /**
- * Holds the last notification from each voter (recvset and outofelection in lookForLeader). It keeps a running total
- * for each vote, so counting never iterates over the voters.
- *
- * The set is immutable. An update copies only the affected blocks of 32 voters, so it stays cheap with a thousand
- * voters.
+ * An immutable set of each voter's last notification, like `recvset` and `outofelection` in ZooKeeper's lookForLeader.
+ * It keeps running totals and is copied in blocks, so it stays fast with a thousand voters.
  */
 export class VoteSet {
   readonly #verifier: QuorumVerifier;
@@ -134,10 +125,7 @@ export class VoteSet {
     return this.#verifier.none;
   }
 
-  /**
-   * Returns the total weight of the voters that agree with a FOLLOWING or LEADING server's vote. A LOOKING voter must
-   * match in all fields, and other voters only in the fields that `equality` names.
-   */
+  /** Returns the total weight of the voters that agree with a FOLLOWING or LEADING server's vote. */
   supportOfReport(leader: number, vote: Vote, electionEpoch: number, equality: VoteEquality): Support {
     let support = this.#verifier.none;
     for (let count = this.#countsOf(leader); count; count = count.next) {
@@ -172,10 +160,7 @@ function isTotalFor(count: VoteTotal, vote: Vote, electionEpoch: number): boolea
   return count.electionEpoch === electionEpoch && sameVote(count.vote, vote);
 }
 
-/**
- * Returns whether two votes match under a relaxed comparison: by leader, or by leader and peerEpoch. Always returns
- * false if `equality` is "all", which callers check separately.
- */
+/** Returns whether two votes match in leader and, if required, in peerEpoch. Always false for the equality "all". */
 function reportsMatch(a: Vote, b: Vote, equality: VoteEquality): boolean {
   if (equality === "all" || a.leader !== b.leader) return false;
   return equality === "leader" || a.peerEpoch === b.peerEpoch;

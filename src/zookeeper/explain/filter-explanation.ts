@@ -21,10 +21,7 @@ export function stepNumbers(parts: readonly Pick<Part, "step">[]): number[] {
   });
 }
 
-/**
- * Reduces an explanation to the selected servers, rounds or scenario step. Example: `--round 2` drops entries of other
- * rounds, and entries without a round.
- */
+/** Reduces an explanation to the servers, rounds or scenario step that the user selected. */
 export function filterExplanation(whole: Explanation, filter: FactFilter): Explanation {
   const { server, round, step } = filter;
   const numbers = stepNumbers(whole.parts);
@@ -62,10 +59,7 @@ function isAboutServer(fact: Fact, server: number): boolean {
   return concerns.includes(fact.kind) && "sids" in fact && fact.sids.includes(server);
 }
 
-/**
- * Returns the voting round of an entry in the `explain` output. Returns undefined for a server's decision, which is
- * listed after all rounds.
- */
+/** Returns the voting round under which `explain` lists a fact, or undefined if it is listed outside the rounds. */
 export function roundOf(fact: Fact): number | undefined {
   return "round" in fact && fact.kind !== "decided" ? fact.round : undefined;
 }

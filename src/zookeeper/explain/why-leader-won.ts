@@ -19,8 +19,7 @@ export function buildAnswer(elections: ElectionTracker): Answer {
     const ofLog = header.source === "log" && { ofLog: true };
     if (ledFromTheStart(leader, elections)) return { kind: "in-office", leader, ...ofLog, events: resultLines };
     const last = elections.standings.get(leader)?.changed;
-    // Report that the leader took over through a reconfiguration only if the members really changed. A gap in a log can
-    // look the same.
+    // Report a takeover by reconfiguration only if the members changed, because a gap in a log can look the same.
     return last?.event.reason === "reconfigured" && elections.hasChangedMembers
       ? { kind: "unseen", leader, tookOver: true, events: [last.line, ...resultLines] }
       : { kind: "unseen", leader, events: resultLines };
@@ -52,7 +51,7 @@ export function buildAnswer(elections: ElectionTracker): Answer {
     vote: event.vote,
     supporters: event.supporters,
     support: supportOf(won.cluster, event.supporters),
-    // "only" says that the winner had no rival. That is not true if its supporters include another electable server.
+    // Do not claim that the winner was the only candidate if one of its supporters could also have been elected.
     by: by === "only" && candidates.some((sid) => sid !== leader) ? null : by,
     field,
     inOffice: result?.event.leader === leader || isFollowedByQuorum(elections, leader),
@@ -81,8 +80,7 @@ function compareInitialVotes({ decide, standings }: WonElection, servers: readon
     if (sid === leader) return vote;
     if (sameVote(holds?.event.vote ?? null, vote)) return own;
     if (decision && sameVote(decision.event.vote, vote) && decision.event.electionEpoch === electionEpoch) return own;
-    // Also check the server's vote in its previous election: it may have supported the winner and then become LOOKING
-    // again.
+    // The server may have voted for the winner before it started a new election, so check its earlier vote too.
     const held = before?.vote?.event;
     return held && sameVote(held.vote, vote) && held.electionEpoch === electionEpoch ? ownVote(before.initial) : null;
   };
@@ -107,8 +105,8 @@ function highest<T>(items: readonly T[], number: (item: T) => bigint): T[] {
 }
 
 /**
- * Returns the vote field (peerEpoch, zxid or sid) that made the winner beat the second-best candidate. Returns "only"
- * if there was no other candidate, and null if a supporter's initial vote is unknown.
+ * Returns the vote field (peerEpoch, zxid or sid) that decided the election. Returns "only" if the winner had no rival,
+ * and null if the field is unknown.
  */
 function findDecidingField({ sids, highestEpoch, highestZxid }: Field, supporters: readonly number[]) {
   if (!supporters.every((sid) => sids.includes(sid))) return null;
@@ -125,7 +123,7 @@ function buildNoLeaderAnswer(elections: ElectionTracker): Answer {
   const looking = header.cluster.servers.filter(({ sid }) => standings.get(sid)?.state === "LOOKING");
   const best = findBestSupportedVote(elections);
   const groups = groupSupportOf(header.cluster, up);
-  // True if any server follows a leader. A log without an election can show this without naming the leader.
+  // True if any server is following or observing a leader.
   const follows = [...standings.values()].some(({ state }) => state === "FOLLOWING" || state === "OBSERVING");
   const all = [...standings.values()];
   const votes = all.flatMap(({ vote }) => vote?.event.t ?? []);

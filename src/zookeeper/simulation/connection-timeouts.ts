@@ -35,8 +35,7 @@ export class ConnectionTimeouts {
   }
 
   /**
-   * Returns how long a learner tolerates silence from its leader, in ms. Returns Infinity during synchronization, where
-   * `syncUntil` applies instead.
+   * Returns how long a follower or observer tolerates a silent leader, in ms. Infinity while it is still synchronizing.
    */
   maxLeaderSilenceMs(learner: Node): number {
     return isUpToDate(learner) ? this.#syncMs : never;

@@ -9,18 +9,14 @@ const minRandomRepeats = 50;
 /** The state of all servers at one moment. */
 interface ClusterSample {
   /**
-   * The state of all servers as a string, for detecting repeats. Logical clocks and epochs are left out, because they
-   * keep growing during a livelock.
+   * The state of all servers as a string, for detecting repeats. It omits epochs, because they grow during a livelock.
    */
   readonly text: string;
   readonly clocks: readonly EpochCounter[];
 }
 
 interface EpochCounter {
-  /**
-   * The kind of counter and its network partition, such as "epoch 0". The livelock check compares counters only within
-   * one group.
-   */
+  /** A key shared by counters that can be compared, because they have the same kind and network partition. */
   readonly group: string;
   readonly value: number;
 }
@@ -35,11 +31,8 @@ interface Sighting {
 }
 
 /**
- * Detects a livelock: the same elections repeating forever. Example: a server with a broken link chooses a leader,
- * times out, and chooses it again. Real servers do this too.
- *
- * Each time a server gives up on its leader, the detector checks whether the cluster has been in the same state before.
- * Epochs may differ (see `haveGrownEvenly`). The timeout for resending votes is ignored, because it keeps doubling.
+ * Detects a livelock, in which the same elections repeat forever, as when a server keeps choosing an unreachable
+ * leader. It looks for a repeated cluster state, and allows for epochs and timeouts that keep growing.
  */
 export class LivelockDetector {
   readonly #nodes: readonly Node[];
@@ -107,8 +100,8 @@ export class LivelockDetector {
 }
 
 /**
- * In a livelock, the servers in the loop all raise their epochs by the same amount, and the others stay behind. Checks
- * for that pattern. Example: [1, 3, 4] may become [1, 5, 6], but not [1, 5, 7] or [2, 3, 4].
+ * Returns whether epochs grew as in a livelock: the highest ones all rose equally, and the rest did not change.
+ * Example: [1, 3, 4] to [1, 5, 6].
  */
 function haveGrownEvenly(before: readonly EpochCounter[], after: readonly EpochCounter[]): boolean {
   const scales = new Map<string, { growth: number; lowestGrown: number; highestUnchanged: number }>();

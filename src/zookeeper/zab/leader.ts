@@ -46,8 +46,7 @@ export function initialLeader(
   const learners = new Map<number, LearnerView>();
   for (const [follower, view] of followers) {
     const has = view.zxid < zxid ? view.zxid : zxid;
-    // If a follower is ahead of the leader, mark everything as already sent. New proposals would overwrite the
-    // follower's own transactions.
+    // Send no proposals to a follower that is ahead of the leader, because they would overwrite its transactions.
     const sent = view.zxid > zxid ? maxZxid : has;
     learners.set(follower, { votes: view.votes, stage: "ready", zxid: view.zxid, sent, acked: has });
   }

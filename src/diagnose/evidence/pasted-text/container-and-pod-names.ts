@@ -75,8 +75,7 @@ export function workloadNamedInLine(line: string, isFromZero: boolean): Workload
   if (oldComposeName !== undefined) return containerOf(oldComposeName);
   if (first === undefined || last === undefined) return undefined;
   const named = [last, first].map(containerOf).find(({ sid }) => sid !== undefined);
-  // If no container name in this `docker ps` row has a server id, but the row mentions ZooKeeper, treat it as an
-  // unnamed server.
+  // Prefer a container name that has a server id. Otherwise, a mention of "zookeeper" means an unidentified server.
   return named ?? (/\bzookeeper\b/.test(line) ? noWorkload : containerOf(last));
 }
 
@@ -87,8 +86,7 @@ export function workloadNamedInLine(line: string, isFromZero: boolean): Workload
 export function parseWorkloadHeading(line: string, isFromZero: boolean): WorkloadName | undefined {
   const [, indent, described] = /^(\s*)Name: +(\S+)/.exec(line) ?? [];
   const pod = described === undefined ? undefined : podOf(described, isFromZero);
-  // In `kubectl describe pod` output, an indented "Name:" usually belongs to a volume. Treat it as the pod's name only
-  // if it contains a server id.
+  // `kubectl describe pod` also prints indented "Name:" lines for volumes, so those need a server id to count as a pod.
   if (pod && (indent === "" || pod.sid !== undefined)) return pod;
   const inspected = inspectCommand.exec(line)?.[1];
   if (inspected !== undefined) return containerOf(inspected);

@@ -1,7 +1,4 @@
-/**
- * Summarises the last lines of a log: when it ends, and with which errors. Unlike the main log parser, this code also
- * reads unknown messages.
- */
+/** Summarises the last lines of a log: when it ends, and with which errors, including unrecognised ones. */
 
 import type { Pattern } from "../../../logs/model/log-record-types.ts";
 import { shortenLongRuns } from "../../../logs/model/truncate-very-long-words.ts";
@@ -47,7 +44,7 @@ export interface TailSummary {
   readonly isStarting: boolean;
   /** When the server last started, in ms since 1970. This is the time of its "Reading configuration from" line. */
   readonly lastStartMs: number;
-  /** The last error in the log, and the errors logged just before it. The earliest is closest to the cause. */
+  /** The last burst of errors in the log, oldest first. */
   readonly lastErrors: readonly LastError[];
   /** All errors in the last `tailBytes` bytes of the log. */
   readonly errors: readonly LastError[];
@@ -98,8 +95,8 @@ export class TailBuffer {
   }
 
   /**
-   * The number of lines that each container logged, such as 100 after `--tail=100`. Null if the containers have
-   * different counts. Undefined if the log does not fit in the buffer.
+   * The number of log lines per container, such as 100 after `--tail=100`. Null if the counts differ, and undefined if
+   * the log is too long to count.
    */
   get linesPerContainer(): number | null | undefined {
     if (!this.isWhole) return undefined;
@@ -191,8 +188,7 @@ export async function summarizeTail<K extends KnownLog>(
     if (serverLines.length === 0)
       return isWhole && logs.length === 1 ? [{ log, signs: summarizeBareMessages(log.last, lines) }] : [];
     const offset = isWhole ? 0 : findLineOffset(log.last, lines);
-    // Find a line that the main log parser has also read. Comparing its two timestamps gives the clock skew correction
-    // that the parser applied.
+    // Find the last parsed log record among the raw lines, to work out how much its time was corrected for clock skew.
     const known = serverLines.findLast(({ line, at }) => at === log.last.at && line + (offset ?? 0) === log.last.line);
     const clockSkewMs = known ? known.ms - (log.last.ms ?? known.ms) : 0;
     const ms = serverLines.reduce((latest, one) => Math.max(latest, one.ms), Number.NEGATIVE_INFINITY) - clockSkewMs;
@@ -261,10 +257,7 @@ function containerNameOf({ line }: Evidence, offset: number | undefined, lines: 
   return pod ?? container;
 }
 
-/**
- * Returns the number of lines that a server logged. If several servers share the file, it counts only lines with a log
- * level.
- */
+/** Counts one server's log lines. In a file that several servers share, lines without a log level are left out. */
 function countLogLines(servers: number, lines: readonly string[], own: readonly TailLine[]): number {
   return servers === 1 ? lines.filter((line) => line !== "").length : own.length;
 }
@@ -303,10 +296,7 @@ function readError(
   };
 }
 
-/**
- * Returns the number of log lines that precede `lines`, the buffered end of the log. The first argument is a line whose
- * number in the whole log is known. Returns undefined if that line is not in `lines`.
- */
+/** Returns how many lines of the log file come before the excerpt `lines`, or undefined if that is unknown. */
 function findLineOffset({ line, at, text }: Evidence, lines: readonly string[]): number | undefined {
   const here = lines.findLastIndex((one) => at !== null && one.includes(at) && one.includes(text.slice(0, 12)));
   return here < 0 ? undefined : line - (here + 1);

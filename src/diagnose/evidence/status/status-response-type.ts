@@ -2,10 +2,7 @@
 import type { ServerMode } from "../../../parsers/server-status-response.ts";
 import type { Evidence } from "../../model/finding.ts";
 
-/**
- * The state of a server: the mode that it reports, or "unreachable" if it does not respond. "running" and "unready"
- * come from a list of pods, containers or services.
- */
+/** A server's status: its own answer, "unreachable", or "running" or "unready" from a tool such as `kubectl`. */
 export type StatusMode = ServerMode | "unreachable" | "running" | "unready";
 
 /** One server's response to a status command, such as `srvr` or `mntr`. */

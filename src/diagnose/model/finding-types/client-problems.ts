@@ -47,8 +47,8 @@ export function isClientFault(trouble: ClientTrouble): trouble is ClientFault {
 }
 
 /**
- * A finding that a client cannot reach ZooKeeper servers that are running. `listens` has the correct ports if the
- * client uses wrong ones, and is otherwise empty.
+ * A finding that a client cannot reach running ZooKeeper servers. If the client uses wrong ports, `listens` has the
+ * correct ones.
  */
 export interface CutOffFinding {
   readonly kind: "client-cut-off";
@@ -67,8 +67,7 @@ export interface AheadFinding {
   readonly seen: string;
   readonly own: string;
   /**
-   * Present if the rejected client got its zxid (`seen`) from a newly elected leader. That zxid is the start of an
-   * epoch that the rejecting server has not reached.
+   * Present if the rejected client's zxid marks the start of a new leader's epoch, which this server has not reached.
    */
   readonly begun?: true;
   /** Present if the server that rejects the clients is standalone, so it cannot get their newer data from a leader. */
@@ -93,10 +92,7 @@ export interface HarmlessFinding {
   readonly what: Harmless;
 }
 
-/**
- * A port that receives empty connections, typically from a health check. On the `client` port, they are detected only
- * if Netty logs an exception.
- */
+/** A ZooKeeper port that receives connections without any data, typically from a health check. */
 export type ProbedPort = "election" | "quorum" | "client";
 
 export interface ProbeFinding {

@@ -18,10 +18,7 @@ export type ListenerOrAuthFinding =
       readonly kind: "sasl-refused";
       readonly peer: number | null;
       readonly addresses: readonly string[];
-      /**
-       * Whether the server that failed SASL authentication is an observer. Before ZooKeeper 3.9.4, an observer with a
-       * low id did not authenticate.
-       */
+      /** Whether the rejected server is an observer. Before ZooKeeper 3.9.4, an observer with a low id skipped SASL. */
       readonly observes: boolean;
       /**
        * Set if the server was rejected because its Kerberos principal names a host that is in no `server.N` line. The

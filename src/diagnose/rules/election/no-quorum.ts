@@ -26,8 +26,7 @@ export const noQuorumRule: Rule<"no-quorum"> = {
   check: (facts) => findingsOf("no-quorum", findStalledElections, facts),
   servers: { absent: missingSids },
   enrich: (finding, facts) => ({ ...finding, ...firewallHints(missingSids(finding), facts) }),
-  // Do not treat a `one-way` finding (votes arrive in only one direction) about the same server as the cause. This
-  // finding is more informative.
+  // Keep this finding even if one-way vote delivery is also reported for the server, because this one says more.
   ignoresAsCause: (finding, other) => isReportedWithElection(other, finding),
   causedBy: [
     {
@@ -152,8 +151,7 @@ function isStalledByPeer(one: Finding): one is FindingOf<"no-quorum"> {
 }
 
 /**
- * Returns whether the finding `one` is a side effect of the finding `other`: an election that stalls while waiting for
- * an unresponsive peer (ZOOKEEPER-2164).
+ * Returns whether the finding `one` results from an election that an unresponsive peer has stalled (ZOOKEEPER-2164).
  */
 function isCausedByStalledPeer(one: Finding, other: Finding): boolean {
   const isTypicalSymptom =

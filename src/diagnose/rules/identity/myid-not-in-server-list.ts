@@ -46,7 +46,7 @@ function findUnlistedIds(facts: Facts): FindingOf<"not-in-list">[] {
   // followed.
   const wasMember = (id: number) =>
     facts.formerMembers.has(id) || logs.some((log) => log.sid === id && Number.isFinite(log.leaderFoundMs));
-  // Returns true if this id is not in the server list and never was. All such ids share one finding.
+  // Returns true if this server id has never been in the ensemble's server list.
   const wasNeverListed = (id: number) => members.sids.length > 0 && !members.has(id) && !wasMember(id);
   const keyOf = (tally: FailureCount) => (wasNeverListed(Number(idIn(tally))) ? "strangers" : idIn(tally));
   const inLogs = groupBy([...fatalErrors, ...messagesOnly], keyOf).map((group) => {
@@ -56,8 +56,7 @@ function findUnlistedIds(facts: Facts): FindingOf<"not-in-list">[] {
     const detail = { ...kind, id, ids, listed, ...(wasMember(id) && { removed: true as const }) };
     return findingFromLogs("error", ids, group, { ...detail, ...containerSetup(facts, ids) });
   });
-  // Returns true if the myid file with this id needs no finding of its own: a log already reports the id as unlisted,
-  // or shows the server running. A server can keep running after a reconfiguration has removed it.
+  // Returns true if a log already reports this server id as unlisted, or shows that the server is running.
   const isCoveredByLog = (id: number) =>
     inLogs.some((one) => one.ids.includes(id)) || logs.some(({ sid, state }) => sid === id && state);
   const unlistedMyids = configs.some(({ servers }) => servers.size > 0)
@@ -75,10 +74,7 @@ function idIn(tally: FailureCount): string {
   return String(notInPeerList.exec(fullTextOf(tally))?.[1]);
 }
 
-/**
- * Returns whether the finding `other` explains why these ids are not in the server list. For example, their server
- * lines are invalid or have a duplicate id.
- */
+/** Returns whether the finding `other` shows that these servers are unlisted because of a faulty `server.N` line. */
 function isServerLineMisread({ ids }: FindingOf<"not-in-list">, other: Finding): boolean {
   if (other.kind === "id-twice")
     return other.free === undefined ? ids.length < other.times : ids.every((id) => id === other.free);

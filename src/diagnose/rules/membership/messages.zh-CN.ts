@@ -13,7 +13,7 @@ const refusals = {
   quorum: "新成员中连上并已同步的不过半",
 };
 
-/** Returns whether a server reports its own id as unknown (`stranger`), which means that its server list omits it. */
+/** Returns whether a server is missing from its own server list. */
 const isRemoved = (sids: readonly number[], stranger: number) => sids.length === 1 && sids[0] === stranger;
 
 export const messages: Messages<

@@ -70,8 +70,7 @@ function findServersContactingUnlistedPeers({ answers, configs, logs }: Facts): 
 }
 
 /**
- * Returns whether this server may have received its outdated server list from a peer. That needs ZooKeeper 3.5 or
- * later, and the server's own zoo.cfg must be in the input.
+ * Returns whether the input shows that this server could have got its server list from a peer (ZooKeeper 3.5 or later).
  */
 function canReceiveListFromPeer({ sid, isAtLeast36 }: ServerLog, { configs, myids }: Facts): boolean {
   const lists = configs.filter(({ servers }) => servers.size > 1);

@@ -81,8 +81,7 @@ function checkFirewall(wall: Firewall, facts: Facts): Blocked | undefined {
       sids.includes(failed?.leader ?? -1) || (wall.host !== "" && failed?.reason.includes(` ${wall.host}/`));
     return failed && isLeaderOnThisHost ? [{ caller: sid, seen: failed.seen }] : [];
   });
-  // The firewall blocks only the quorum port if followers cannot reach the leader behind it, although election
-  // connections work.
+  // If elections work but followers cannot reach the leader, the firewall blocks only the quorum port.
   if (cannotReachLeader.length > 0 && ports.length > 0 && !failing.some(({ peer }) => sids.includes(peer))) {
     const callers = sortUnique(new Set(cannotReachLeader.map(({ caller }) => caller)));
     return { wall, sids, ports, callers, peers: [], evidence: cannotReachLeader.map(({ seen }) => seen.first) };

@@ -62,7 +62,7 @@ function findClosedConnections({ logs, members }: Facts): FindingOf<"ends-at-onc
 function closedAtOnce(log: ServerLog): [number, Occurrence][] {
   const { looking } = log;
   if (!looking) return [];
-  // One closed connection is enough evidence if the log is a short excerpt and the server has long been LOOKING.
+  // The number of closed connections needed for a finding. One is enough in a short excerpt from a stuck election.
   const minCount = isFragment(log) && lookingDurationMs(looking) >= graceMs ? 1 : minClosed;
   return [...looking.brokenConnections].filter(
     ([peer, { count }]) => count >= minCount && !looking.firstVoteMs.has(peer),

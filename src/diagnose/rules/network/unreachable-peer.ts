@@ -94,10 +94,7 @@ export const unreachableRule: Rule<"unreachable"> = {
   ],
 };
 
-/**
- * Returns extra details for a finding about changed IP addresses: which servers get no connection back, and from which
- * peers. Those peers probably still use the old address.
- */
+/** Finds peers that fail to connect back to a server, probably because they still use its old IP address. */
 function findPeersNotConnectingBack(
   finding: FindingOf<"unreachable">,
   all: readonly Finding[],
@@ -121,10 +118,7 @@ function isUnreachableAcrossPartition(
   );
 }
 
-/**
- * Returns whether the finding `one` ("S1 cannot reach S2") can be dropped because `other` reports the reverse
- * direction. The finding with more servers is kept, or else the earlier one.
- */
+/** Returns whether the finding `one` ("S1 cannot reach S2") is a redundant mirror of `other` ("S2 cannot reach S1"). */
 function coversSameConnections(one: FindingOf<"unreachable">, other: FindingOf<"unreachable">): boolean {
   const isReverse =
     one.sids.every((sid) => other.peers.includes(sid)) && one.peers.every((peer) => other.sids.includes(peer));

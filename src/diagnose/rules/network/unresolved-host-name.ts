@@ -64,7 +64,7 @@ function waitsForPod(host: string, findings: readonly Finding[]): boolean {
   return findings.some((one) => {
     if (one.kind !== "killed" || one.by === "probe") return false;
     const [, other, before] = parsePodName(one.pod ?? "");
-    // If the killed server's pod name is unknown, assume that server 1 runs in pod 0, server 2 in pod 1, and so on.
+    // Without a pod name, derive the pod's number from the server id: server 1 runs in pod 0.
     if (other === undefined) return one.sids.some((sid) => sid - 1 <= Number(ordinal));
     return other === set && Number(before) <= Number(ordinal);
   });

@@ -91,8 +91,7 @@ function reportGoneServers(
       const mayHaveLeader = leader !== null || !facts.logs.some(({ hasInfoLines }) => hasInfoLines);
       const isRecent =
         lastedMs < (mayHaveLeader || facts.logs.every((log) => !sids.includes(log.sid)) ? minDownMs : graceMs);
-      // Do not report a server that has been missing only briefly, because it may be starting. The exception is a
-      // server that ran earlier, if there is no leader now.
+      // Skip a server that has been down only briefly, unless it ran earlier and the ensemble now has no leader.
       if (isRecent && (mayHaveLeader || since === undefined)) return [];
       const severity = have === need && !isRecent ? "warning" : "note";
       return [

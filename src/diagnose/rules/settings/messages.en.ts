@@ -9,10 +9,7 @@ import type { Messages } from "../../shared-messages/message-catalog-type.ts";
 
 const usualValues: Readonly<Record<string, number>> = { tickTime: 2000, initLimit: 10, syncLimit: 5 };
 
-/**
- * Returns [problem, fix, effect] for a rejected setting. If `effect` is left out, the report says "The server does not
- * start."
- */
+/** Returns the texts for a setting that ZooKeeper rejects: the problem, the fix and, optionally, the effect. */
 function describeRefusal({ problem, key, value, other }: FindingOf<"refused-setting">): [string, string, string?] {
   switch (problem) {
     case "zero":

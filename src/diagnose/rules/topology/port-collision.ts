@@ -95,8 +95,7 @@ function findRepeatedPorts(config: ConfigFile, owner: number | undefined): Findi
 }
 
 /**
- * Returns the lookup key for a server whose quorum and election ports are the same.
- * For server 1, the key is "1 quorum,1 election".
+ * Builds a key, such as "1 quorum,1 election", for a server that uses one port as both its quorum and election port.
  */
 function peerPortsKey(use: AssignedPort | undefined): string {
   return `${use?.id} quorum,${use?.id} election`;
@@ -106,10 +105,7 @@ function hostAndPortOf([first]: readonly AssignedPort[]): string {
   return `${first?.host} ${first?.port}`;
 }
 
-/**
- * Returns the `clientPort` of a zoo.cfg, assigned to the server that uses the file (`owner`). If that server is
- * unknown, the port is returned only if it also appears in every `server.N` line.
- */
+/** Returns the `clientPort` of a zoo.cfg with the server that uses it, or an empty list if either is unknown. */
 function ownClientPort(
   { settings, servers }: ConfigFile,
   owner: number | undefined,
@@ -150,10 +146,7 @@ function findSharedClientPorts(facts: Facts): FindingOf<"port-collision">[] {
   });
 }
 
-/**
- * Returns whether two port collisions involve the same servers: `one` on the election or client port, and `other` on
- * the quorum port. Only the quorum port collision is then reported.
- */
+/** Returns whether the port collision `one` is redundant, because the same servers also collide on the quorum port. */
 function isOtherPortOfSameServers(one: Collision, other: Collision): boolean {
   const ids = ({ uses }: Collision, what: string) =>
     uses.every((use) => use.what === what) ? uses.map(({ id }) => id).join() : undefined;

@@ -102,10 +102,7 @@ export const withQuorumState = (text: string, standing: QuorumState) => {
   return more === "" ? `${text}。` : `${text}。${more}。`;
 };
 
-/**
- * Returns the firewall command that opens `blockedPorts`, or `requiredPorts` if no port is known to be blocked. If
- * `requiredPorts` has only the election port, adds a reminder to open the quorum port too.
- */
+/** Returns the Chinese instructions for opening ZooKeeper's ports in a firewall. */
 export const openPortsFix = (
   requiredPorts: readonly number[] = usualPorts,
   by: FirewallTool = "firewalld",

@@ -76,10 +76,7 @@ function cellOf(
   return runningCell(view, server, { leads: words.leads, follows }, words);
 }
 
-/**
- * Returns an election table row for each znode that was deleted because its session expired. A server that leaves with
- * `close` gets no such row, because the next server takes over at once.
- */
+/** Returns an election table row for each znode that was deleted because its session expired. */
 function rowsOf(view: View, range: Range, words: ZnodeElectionTableMessages): ProtocolRow[] {
   const gone = serviceEventsOfType(view, "znode", range).filter(
     ({ event }) => event.change === "deleted" && event.owner !== null && event.why === "session-expired",

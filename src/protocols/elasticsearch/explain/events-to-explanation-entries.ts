@@ -26,10 +26,7 @@ export function listZenEvents(
   return nodeEvents;
 }
 
-/**
- * Turns a range of trace events into sentences for the explanation. If several nodes did the same thing, they share one
- * sentence.
- */
+/** Builds the statements that explain a range of Elasticsearch trace events, merging similar ones. */
 export function collectFacts(trace: ZenTrace, { from, to }: Range): ZenStatement[] {
   const statements: ZenStatement[] = [];
   const start = trace.events[from]?.t ?? 0;
@@ -98,8 +95,7 @@ function stateFact(
     case "not-in-cluster":
       return master === undefined ? undefined : { kind: "lost", sids: [sid], master, why: reason, ...context };
     default:
-      // Other reasons get no sentence in the explanation. They are unknown, or (`stepped-down`) have their own trace
-      // event.
+      // Any other reason is unknown, or is explained by a separate trace event.
       return undefined;
   }
 }
@@ -112,10 +108,7 @@ function addOrMerge(statements: ZenStatement[], fact: ZenFact, line: number): vo
   else statements.push({ fact, lines: [line] });
 }
 
-/**
- * Returns a key that is equal for facts that can share one sentence of the explanation. It ignores which nodes acted,
- * when, and how often.
- */
+/** Returns a grouping key, so that similar Elasticsearch events share one sentence of the explanation. */
 function mergeKey(fact: ZenFact): string {
   return JSON.stringify({ ...fact, sids: null, nodes: null, times: null, afterMs: null });
 }

@@ -63,7 +63,7 @@ function buildRun(trace: RaftTrace): RaftRun {
   const steps = view.segments.map(({ from, to, start, events }): Step => {
     const before = new Map(members);
     const occurrences = events.map((_, at) => view.occurrence(from + at));
-    // Candidacies are collected per scenario step, so that a delayed vote is reported in the step in which it arrives.
+    // The Raft election attempts seen during this scenario step.
     const candidacies: Candidacy[] = [];
     for (const one of occurrences) {
       recordCandidacyEvent(one, candidacies);
@@ -113,8 +113,8 @@ export function initialMembers({ header, events }: RaftTrace): Map<number, Membe
 }
 
 /**
- * Returns the Raft term of the initial leader: `term`, or a lower one if the trace's events show it. Traces from
- * zk-elect 0.1 may start in term 0.
+ * Infers the initial Raft leader's term from the trace events, because zk-elect 0.1 may start in term 0. The result is
+ * at most `term`.
  */
 export function firstTerm(events: readonly Event[], term: number, up: readonly number[]): number {
   const first = events.find((event) => {
@@ -194,10 +194,7 @@ export function eventsOfType<T extends RaftEvent["type"]>(step: Step, type: T): 
   return step.events.filter((one): one is Occurrence<RaftEventOf<T>> => one.event.type === type);
 }
 
-/**
- * Lists the leaders with their terms, highest term first. The trace does not record the initial leader's term, so the
- * terms come from the servers' states (`members`).
- */
+/** Lists the Raft leaders with their current terms, highest term first. */
 function leadersIn(members: ReadonlyMap<number, Member>, leaderships: readonly Leadership[]): Step["leaders"] {
   const leaders = leaderships.map(({ sid }) => ({ sid, term: members.get(sid)?.term ?? 0 }));
   return leaders.sort((a, b) => b.term - a.term || a.sid - b.sid);

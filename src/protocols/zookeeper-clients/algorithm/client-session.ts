@@ -37,10 +37,7 @@ export function newClient(timeoutMs: number): Client {
   return { timeoutMs, session: null, suspended: false, late: [] };
 }
 
-/**
- * Creates a client that is already connected, for a scenario that starts with a leader. The time of its last ping is
- * chosen at random.
- */
+/** Creates a ZooKeeper client that is already connected, for a scenario that starts with a leader. */
 export function clientWithLeader(timeoutMs: number, session: number): Omit<ClientStep, "sessionChange" | "replies"> {
   const together = pingTimerKey(session);
   const effects: ClientEffect[] = [

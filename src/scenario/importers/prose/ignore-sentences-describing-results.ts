@@ -10,10 +10,7 @@ interface WithParseResult {
   readonly parsed: ParsedSentence;
 }
 
-/**
- * The kinds of statement to keep from a user's description of an election, such as crashes and zxids. Results such as
- * "S2 leads" are dropped.
- */
+/** The kinds of statement in a user's text that set up the simulation, as opposed to results such as "S2 leads". */
 const keptFactKinds: ReadonlySet<Fact["says"]> = new Set([
   "event",
   "split",

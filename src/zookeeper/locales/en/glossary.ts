@@ -4,11 +4,9 @@ import type { TermId } from "../../teaching/content/glossary-terms.ts";
  * The glossary text for one term: its definition (`what`), and the correction of a common misunderstanding (`not`).
  */
 interface TermText {
-  /**
-   * The heading of the entry. Defaults to the name that `zk-elect rules` shows for the term, or else to the term's id.
-   */
+  /** The glossary entry's heading. Defaults to the term's name in `zk-elect rules`, or else to its id. */
   readonly label?: string;
-  /** Synonyms in this language. The English and Java names are in `zookeeper/teaching/content/glossary-terms.ts`. */
+  /** Synonyms of the glossary term in this language. */
   readonly names?: readonly string[];
   /** Search keywords that find this term but are not shown as synonyms. */
   readonly found?: readonly string[];

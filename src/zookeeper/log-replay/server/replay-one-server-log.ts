@@ -52,10 +52,7 @@ export class Replica {
   #reportedLeader: Ballot | null = null;
   /** Notifications received before the election began and queued for it (FastLeaderElection.recvqueue). */
   #queuedBeforeElection: TimedRecord[] = [];
-  /**
-   * A better vote that arrived during finalizeWait, which the server put back in its queue behind `notificationsAhead`
-   * other notifications.
-   */
+  /** A received vote that the server put back in its queue, with the number of notifications ahead of it. */
   #requeued: { readonly record: LogRecord; notificationsAhead: number } | null = null;
   readonly #votesBeforeElection = new VotesBeforeElection();
   /** When the server last handled a notification, in ms since 1970. */
@@ -72,10 +69,7 @@ export class Replica {
   #reconfigured = false;
   /** The ZooKeeper release, detected from the format of the logged notifications. */
   #release: LoggedNotification["release"] = "3.6.0";
-  /**
-   * For each vote from a FOLLOWING or LEADING server, whether it had a version field. If the set has both true and
-   * false, the servers run different ZooKeeper releases, as in a rolling upgrade.
-   */
+  /** Records whether received votes had a version field. Seeing both true and false means mixed ZooKeeper releases. */
   readonly #versioned = new Set<boolean>();
   #isMixed = false;
   #logsPhases = false;
@@ -210,8 +204,7 @@ export class Replica {
     this.#requeued = null;
     this.#waitingSinceMs = ms;
     this.#isTimeoutOverdue = false;
-    // Treat this election as a process start if the server was down. One more sign is required: a logged start, an
-    // earlier election, or electionEpoch 1.
+    // True if the server's log suggests that this election began because the server process started.
     const isStart = from === "DOWN" && (hasStarted || this.decided !== null || initial?.electionEpoch === 1);
     const { reason, detail } = this.#leaveReason ?? { reason: isStart ? this.#startReason() : "left", detail: "" };
     this.#leaveReason = null;
@@ -238,8 +231,7 @@ export class Replica {
     if (entry.from === this.sid && entry.state === "LOOKING") this.#checkVote(timed, entry);
     if (entry.myState !== "LOOKING") {
       if (this.#looking && ahead.isStillLooking()) {
-        // This vote arrived just before the election began but was logged after that. The server replied without
-        // counting it.
+        // The server replied to this vote without counting it, because the vote arrived just before the election began.
         this.#votesBeforeElection.add(entry, timed);
         this.#answer(timed.ms, entry);
         return;
@@ -280,20 +272,13 @@ export class Replica {
     return true;
   }
 
-  /**
-   * Checks whether a better vote arrived just after the server's wait for better votes (finalizeWait) ended. The server
-   * does not adopt such a vote.
-   */
+  /** Returns whether a better vote arrived too late, because the server had already chosen its leader. */
   #arrivedAfterDecision({ vote, state }: LoggedNotification, ahead: Lookahead): boolean {
     if (!this.fle || state !== "LOOKING") return false;
     return endsFinalizeWait(this.fle, vote) && ahead.decidesWithoutVotingFor(this.sid, vote.leader);
   }
 
-  /**
-   * Switches to the vote counting rules of the ZooKeeper release that logged this notification.
-   *
-   * During a rolling upgrade, two votes are equal if they name the same leader (Vote.equals).
-   */
+  /** Switches to the vote counting rules (Vote.equals) of the ZooKeeper release that logged this notification. */
   #selectReleaseRules({ release, state, unversioned }: LoggedNotification): void {
     if (state === "FOLLOWING" || state === "LEADING") this.#versioned.add(unversioned === undefined);
     const isMixed = this.#versioned.size > 1;
@@ -323,7 +308,7 @@ export class Replica {
     this.#perform(ms, before, others, notification);
   }
 
-  /** Emits a `receive` event for a server that is not LOOKING. Such a server replies only if the sender is LOOKING. */
+  /** Emits a trace event for a vote that a server received while it was not LOOKING. */
   #answer(ms: number, entry: LoggedNotification): void {
     const replied = entry.state === "LOOKING";
     const [outcome, by] = replied ? (["replied", "looking"] as const) : (["ignored", "decided"] as const);
@@ -345,8 +330,8 @@ export class Replica {
       const proposal = proposalNotification(this.fle);
       const isNewer = notification && before.logicalClock < proposal.electionEpoch;
       if (isNewer && this.self.canVote && !sameVote(before.proposal, proposal.vote)) {
-        // The log may show the server's old vote with its new electionEpoch, so accept that pair too. lookForLeader
-        // updates the electionEpoch first, and WorkerReceiver.run may send a reply before the vote changes.
+        // Also accept the old vote with the new electionEpoch, because ZooKeeper's WorkerReceiver thread can send a
+        // reply after lookForLeader has updated only the electionEpoch.
         this.#votes.add({ vote: before.proposal, electionEpoch: proposal.electionEpoch }, true);
       }
       if (!this.#reporter.isDuplicateSid) this.#context.casts.cast(this.sid, proposal, proposal.round, ms);
@@ -355,9 +340,8 @@ export class Replica {
   }
 
   /**
-   * Counts a vote that was logged just before the election began, if the server then adopted it.
-   *
-   * This can happen because WorkerReceiver.run first logs a vote, and only then checks whether the server is LOOKING.
+   * Counts a vote that the server logged just before its election began and then adopted. This is possible because
+   * WorkerReceiver.run logs a vote before it checks the server's state.
    */
   #countLateVote(own: Ballot, ms: number): void {
     const before = this.fle;
@@ -406,8 +390,7 @@ export class Replica {
 
   #timeOut(next: number, ms: number): void {
     if (!this.fle || !this.#looking || this.#pendingJoin) return;
-    // Detect a notification timeout that was logged late, as on a busy machine. Otherwise a server whose vote has a
-    // quorum should log no timeout.
+    // True if this timeout probably expired before the server's vote reached a quorum, and was only logged late.
     const isLate =
       this.fle.finalizing && (this.#isTimeoutOverdue || ms - this.#lastNotificationMs < this.self.finalizeWait);
     this.#waitingSinceMs = ms;
@@ -540,10 +523,7 @@ export class Replica {
     this.#reporter.changeState(ms, fle.logicalClock, "LOOKING", state, reason);
   }
 
-  /**
-   * Handles the log line in which a follower synchronizes (DIFF, TRUNC or SNAP). If its leader already has a quorum,
-   * the follower also starts serving clients, which old releases do not log.
-   */
+  /** Replays the log line in which a follower synchronizes with its leader (DIFF, TRUNC or SNAP). */
   #synchronize(mode: PhaseEvent["detail"]["mode"], ms: number): void {
     this.#isSynchronized = true;
     this.#enterPhase("synchronization", mode ?? null, ms);
@@ -552,8 +532,8 @@ export class Replica {
   }
 
   /**
-   * Called when `leader` logs that it has a quorum. If this server follows that leader, it is marked as serving
-   * clients. Needed only for ZooKeeper releases that do not log Zab phases.
+   * Marks this follower as serving clients once its leader has a quorum, because old ZooKeeper releases do not log
+   * that.
    */
   established(leader: number, ms: number, record: LogRecord): void {
     const follows = this.#isSynchronized && !this.#looking && this.fle?.current.vote.leader === leader;

@@ -9,8 +9,8 @@ import type { Divergence } from "./mismatch-between-log-and-algorithm.ts";
 export interface ReplayContext {
   verifier: QuorumVerifier;
   /**
-   * Returns the quorum verifier of server `sid`, and whether that server can vote. A non-member is assumed to be a
-   * voter according to its own configuration.
+   * Returns the quorum rules that a server applies, and whether it can vote. A non-member is assumed to see itself as a
+   * voter.
    */
   electorateOf(sid: number): Pick<ServerConfig, "verifier" | "canVote">;
   readonly timing: ElectionTimeouts;
@@ -20,10 +20,7 @@ export interface ReplayContext {
   /** The epoch that each leader has established, by the leader's sid. */
   readonly established: Map<number, number>;
   decided(ballot: Ballot, t: number, record: LogRecord): void;
-  /**
-   * Returns the sid of a leader other than `sid` at time `ms`, if there is one. Log records shortly after `ms` count
-   * too.
-   */
+  /** Returns the sid of another server that leads at time `ms` or shortly afterwards, if there is one. */
   leaderBesides(sid: number, ms: number): number | undefined;
   /** Called when a server becomes the leader through a reconfiguration, without an election. */
   handedOver(sid: number, t: number, record: LogRecord): void;
@@ -56,10 +53,7 @@ interface Cast extends Ballot {
 class Ballots {
   /** Each server's recent votes, oldest first, by sid. */
   readonly bySid = new Map<number, Cast[]>();
-  /**
-   * If true, two votes match when they have the same leader and electionEpoch. Final votes need this, because their
-   * peerEpoch changes when the leader starts its epoch.
-   */
+  /** If true, votes are compared only by leader and electionEpoch, because peerEpoch can change after an election. */
   readonly #isByLeader: boolean;
 
   constructor(isByLeader: boolean) {
@@ -72,8 +66,7 @@ class Ballots {
     if (casts.length >= maxKept) casts.splice(0, maxKept / 2);
     const at = this.#indexIn(casts, ballot);
     const known = at < 0 ? undefined : casts.splice(at, 1)[0];
-    // If the server resends a vote in the same round, keep the original send time: a receiver may have got the first
-    // copy.
+    // A resent vote keeps its first send time, because a receiver may have got the first copy.
     casts.push(known?.round === round ? known : { vote: ballot.vote, electionEpoch: ballot.electionEpoch, round, t });
   }
 
@@ -133,9 +126,7 @@ export class CastVoteRegistry {
     return this.#cast.get(from, ballot)?.round ?? this.#earliestPossibleRound(from, ballot);
   }
 
-  /**
-   * Returns the round of server `from`'s final vote. If the logs do not show it, assumes the earliest possible round.
-   */
+  /** Returns the voting round in which a server chose its leader, or the earliest possible round if that is unknown. */
   roundOfDecision(from: number, ballot: Ballot): number {
     return this.#decided.get(from, ballot)?.round ?? this.#earliestPossibleRound(from, ballot);
   }

@@ -10,10 +10,7 @@ const maxKept = 8;
 /** A server that adopts a received vote is expected to log the change within this many ms. */
 const maxLogLineGapMs = 1000;
 
-/**
- * Remembers the last few votes that a server received while it was not LOOKING. If an election starts right then, the
- * server may still adopt one.
- */
+/** Remembers the votes that a server received just before an election, because it may still adopt one of them. */
 export class VotesBeforeElection {
   #kept: readonly { readonly heard: NotificationEntry; readonly ms: number }[] = [];
 
@@ -21,10 +18,7 @@ export class VotesBeforeElection {
     if (heard.state === "LOOKING") this.#kept = [...this.#kept.slice(1 - maxKept), { heard, ms }];
   }
 
-  /**
-   * Finds the recently received vote that the server has adopted as its own (`own`), and removes it from the list.
-   * Returns that vote, or undefined if there is none.
-   */
+  /** Removes and returns the recently received vote that equals the server's own vote, if there is one. */
   take(own: Ballot, ms: number): NotificationEntry | undefined {
     const late = this.#kept.find(({ heard, ms: heardMs }) => {
       const { vote, electionEpoch } = ballotOf(heard);

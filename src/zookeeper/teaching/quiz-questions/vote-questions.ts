@@ -17,8 +17,8 @@ class VoteQuestionBuilder {
   #stateAtBegin: { readonly holds: Vote; readonly clock: number; readonly hasQuorum: boolean } | undefined;
   #heard: (IncomingVote & { readonly index: number })[] = [];
   /**
-   * The index of the trace event with the first vote change since this quiz question began. The quiz hides that event,
-   * because it could reveal the answer.
+   * The trace index of the server's first vote change in this quiz question. Showing that event could reveal the
+   * answer.
    */
   #changedAt: number | undefined;
 

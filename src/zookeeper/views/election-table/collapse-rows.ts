@@ -19,10 +19,7 @@ export function collapseChapters(chapters: readonly Chapter[], maxRows: number):
   });
 }
 
-/**
- * Uses spare room in the election table to give each election's first votes their own row. If `maxRows` is too small
- * for all elections, only the last one gets such a row.
- */
+/** Gives each election's first votes their own table row, as far as `maxRows` allows. */
 export function splitFirstRounds(chapters: readonly Chapter[], maxRows: number): Frame[] {
   const frames = chapters.flatMap((chapter) => chapter.frames);
   const firstRounds = frames.filter(({ isFirstRound }) => isFirstRound);
@@ -67,8 +64,7 @@ function collapseToOneRow(chapter: Chapter): Chapter {
 function omitStepsToFit(chapters: readonly Chapter[], lastElectionIndex: number, maxRows: number): readonly Chapter[] {
   const end = chapters.length - 1;
   const kept = new Set([0, Math.max(lastElectionIndex, 0), end]);
-  // Put omitted scenario steps back into the election table while it still fits: first the second and third step, then
-  // the others from the end.
+  // The order in which omitted scenario steps are restored: the second, the third, then backwards from the last.
   const next = [1, 2, ...Array.from({ length: end }, (_, back) => end - back)];
   for (const at of next) {
     const more = new Set([...kept, at]);
@@ -79,8 +75,7 @@ function omitStepsToFit(chapters: readonly Chapter[], lastElectionIndex: number,
 }
 
 /**
- * Returns the election table's scenario steps whose indexes are in `kept`. Two or more omitted steps in a row become
- * one placeholder row, and a single one is shown anyway.
+ * Keeps the selected scenario steps in the election table, and replaces several omitted steps with a placeholder row.
  */
 function keepSteps(kept: ReadonlySet<number>, chapters: readonly Chapter[]): Chapter[] {
   const found: Chapter[] = [];

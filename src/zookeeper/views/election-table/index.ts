@@ -45,14 +45,12 @@ export function renderElectionTable(whole: ZooKeeperView, options: ElectionTable
   const frames = splitFirstRounds(chapters, maxRows);
   const notation = isSlide ? chooseSlideNotation(whole, view) : chooseElectionTableNotation(view, frames.map(votesIn));
   const context = { words, signs, notation };
-  // The headline's subject is normally the scenario's title. The title describes all steps, so it is not used if only
-  // one of several steps is shown.
+  // Use the scenario's title in the headline, unless only one of its several steps is shown.
   const subject =
     (whole.steps.length > 1 && step !== undefined ? undefined : title) ?? describeSubject(view, all, words);
   const outcome = describeOutcome(view, all, words);
   const [needed, special] = [renderLegend(view, frames, context), describeSpecialCells(view, frames, words)];
-  // The paragraphs of the election table's legend. A presentation slide has no notes below the table, so its legend
-  // also explains the result.
+  // On a presentation slide, the table's legend also explains the result, because a slide has no notes below the table.
   const paragraphs = isSlide
     ? [words.sentences([needed, special]).trim(), ...describeSlideResult(view, all, words)]
     : [needed, words.rule, special];

@@ -23,26 +23,21 @@ export interface VoteChangeReason {
   readonly rule: "peerEpoch" | "zxid" | "sid" | "restart";
   readonly sids: readonly number[];
   /**
-   * The sid of the candidate to which the servers changed their votes. Undefined for several candidates, or in a
-   * summary of many vote changes.
+   * The sid of the candidate to which the servers changed their votes. Undefined if the note names no single candidate.
    */
   readonly to: number | undefined;
   /**
-   * The servers' new vote and old vote, used to print a comparison such as "8 > 7". Undefined if the compared values
-   * differ between servers.
+   * The new vote and the old vote, for printing a comparison such as "8 > 7". Undefined if they vary between servers.
    */
   readonly votes: readonly [Vote, Vote] | undefined;
   readonly zxidKind: ZxidKind;
-  /**
-   * True if the trace has several elections, and servers always changed their votes for one reason, such as a higher
-   * zxid.
-   */
+  /** True if this one reason explains every vote change across several elections. */
   readonly always?: true;
   /** The trace line numbers of the events in which the servers changed their votes. */
   readonly events: readonly number[];
 }
 
-/** The maximum number of notes about vote changes. Beyond that, there is one note per reason, such as "higher zxid". */
+/** The maximum number of detailed notes about vote changes below the election table. More are summarised by reason. */
 const maxNotes = 4;
 
 /** Builds the notes below the election table that explain why servers changed their votes. */
@@ -57,10 +52,7 @@ export function findVoteChangeReasons(chapters: readonly Chapter[]): VoteChangeR
   return each.length <= maxNotes ? each : rules.map((same) => ({ ...reasonOf(same), to: undefined }));
 }
 
-/**
- * Groups vote changes that have the same candidate and reason, such as all changes to S2 because of "zxid 8 > 7".
- * Starts a new group if needed to keep each server's changes in order.
- */
+/** Groups vote changes by candidate and reason, while keeping each server's changes in order. */
 function groupInOrder(changes: readonly VoteChange[]): [VoteChange, ...VoteChange[]][] {
   const groups: [VoteChange, ...VoteChange[]][] = [];
   const placeByKey = new Map<string, number>();
@@ -78,18 +70,14 @@ function groupInOrder(changes: readonly VoteChange[]): [VoteChange, ...VoteChang
 }
 
 /**
- * Returns why a server changed its vote: the field in which the new vote is higher, such as "zxid". Returns "restart"
- * if the server only started over in a newer election.
+ * Returns the field that made a server change its vote, such as "zxid", or "restart" if a new election reset the vote.
  */
 export function decidingRuleOf({ was, vote }: VoteChange): VoteChangeReason["rule"] {
   const field = firstDifference(vote, was);
   return field !== "equal" && isBetterVote(vote, was) ? field : "restart";
 }
 
-/**
- * Returns the two epochs or zxids that made a server change its vote, as a grouping key. Example: "8 7" if zxid 8 beat
- * zxid 7.
- */
+/** Returns a grouping key from the epochs or zxids that a server compared, such as "8 7" if zxid 8 beat zxid 7. */
 function comparedValuesKey(change: VoteChange): string {
   const { was, vote } = change;
   const rule = decidingRuleOf(change);

@@ -88,9 +88,8 @@ export function selectNoOp({ leader, isr }: PartitionState): Choice<"offline"> {
 }
 
 /**
- * Removes the dead brokers `gone` from a partition's in-sync replicas. If the leader is dead, `leader` becomes null.
- * The list is never emptied: its last replica stays, so that it can lead when it returns. See
- * ReplicaStateMachine.removeReplicasFromIsr (since Kafka 1.1).
+ * Removes dead brokers from a Kafka partition's leader and in-sync replicas. The last in-sync replica stays, so that it
+ * can lead when it returns (ReplicaStateMachine.removeReplicasFromIsr, since Kafka 1.1).
  */
 export function withoutReplicas<P extends PartitionState>(partition: P, gone: readonly number[]): P {
   if (gone.length === 0) return partition;

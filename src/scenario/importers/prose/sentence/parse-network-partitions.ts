@@ -30,8 +30,7 @@ export function readPartition(state: ParserState): void {
     }
   }
   const [first, second, ...more] = groups;
-  // The sentence `splits into 1, 2 and 3, 4, 5` is parsed as one list of sids. `before` is the position of its last
-  // "and", which separates the two sides of the partition.
+  // In "splits into 1, 2 and 3, 4, 5", the word "and" (at position `before`) separates the two sides of the partition.
   const { sids = [], before } = first ?? {};
   const sides = second ? groups.map((group) => group.sids) : [sids.slice(0, before), sids.slice(before)];
   if (state.isNegated || !first || more.length > 8 || (!second && before === undefined)) state.refuse();
