@@ -95,7 +95,7 @@ const deposed = () => roundLogFromEvents(head, states, ...written, ...elected, .
 describe("discovery", () => {
   test("shows the reported epochs, the resulting epoch and the servers that joined later", () => {
     expect(linesBetween(textOf(deposed(), { selection: phases }), "Discovery", "└")).toEqual([
-      "Discovery  epoch 2 = 1 + the highest accepted epoch (1) in the quorum S1,S2,S4",
+      "Discovery  new epoch 2, after epoch 1, the highest accepted by S1,S2,S4",
       "┌──────────┬───────────┬───────────────┬──────────────┬─────────┐",
       "│ server   │ last zxid │ acceptedEpoch │ currentEpoch │ counted │",
       "├──────────┼───────────┼───────────────┼──────────────┼─────────┤",

@@ -21,7 +21,7 @@ const cases: { [what: string]: { text: string; problems: string[] } } = {
       '4:3: steps[1]: unknown step "strat"; did you mean start?',
       "5:3: steps[2]: the step has no action; add one of: start, fail, restart, wipe, pause, resume, partition, cut, heal, write, wait, command",
       "6:3: steps[3]: the step has no action; add one of: start, fail, restart, wipe, pause, resume, partition, cut, heal, write, wait, command",
-      "7:3: steps[4]: found fail and heal in one step; use one step per action",
+      "7:3: steps[4]: found the actions fail and heal in one step; use one step per action",
       '8:3: steps[5]: expected a step such as { fail: [3] }, found "fail"',
       '9:16: steps[6]: unknown field "fro"; did you mean for?',
       '10:3: steps[7]: unknown step "crash"; did you mean fail?',

@@ -55,7 +55,7 @@ export function doubtText(
       };
     case "awaited":
       return {
-        why: `${hasLeader}, but the logs end soon after startup. At that time, ${servers(doubt.sids)} could not be reached yet.`,
+        why: `${hasLeader}, but the logs end soon after startup, while ${servers(doubt.sids)} still could not be reached.`,
         get: `Run zkServer.sh status on ${servers(doubt.sids)}, or provide the rest of the logs. ${howToGetLogs}`,
       };
     case "served":

@@ -107,10 +107,10 @@ export const messages: Messages<
     fix: ({ hosts, id, list: variable, scaled }) =>
       addStepsForExistingData(
         scaled
-          ? `${uniqueReplicaIdsFix(scaled, { id, list: variable })} For testing, one replica is enough.`
+          ? `${uniqueReplicaIdsFix(scaled, { id, list: variable })} If this is only for testing, you can run a single replica instead.`
           : id === ""
-            ? `This image can only run a standalone server. Use an image that supports ensembles, such as zookeeper:3.9. Give each container its own ZOO_MY_ID, and give all containers the same ZOO_SERVERS: ${formatImageServerList("ZOO_MY_ID", hosts)}. For testing, one server is enough.`
-            : `Give each container its own ${id} (1, 2, …), and give all containers the same ${variable}: ${formatImageServerList(id, hosts)}. For testing, one server is enough.`,
+            ? `This image can only run a standalone server. Use an image that supports ensembles, such as zookeeper:3.9. Give each container its own ZOO_MY_ID, and give all containers the same ZOO_SERVERS: ${formatImageServerList("ZOO_MY_ID", hosts)}. If this is only for testing, you can run a single server instead.`
+            : `Give each container its own ${id} (1, 2, …), and give all containers the same ${variable}: ${formatImageServerList(id, hosts)}. If this is only for testing, you can run a single server instead.`,
       ),
   },
   "no-such-host": {

@@ -47,7 +47,8 @@ export const messages: Messages<
     effect: ({ severity, holder }) => {
       if (severity !== "error")
         return "The other servers still have the data. The leader sends the missing data to each restarted server.";
-      const kept = holder === null ? "" : ` S${holder.sid} has newer data (zxid ${holder.zxid}).`;
+      const kept =
+        holder === null ? "" : ` S${holder.sid} still has newer data than those servers (zxid ${holder.zxid}).`;
       return `If the servers that lost the data form a quorum, they elect a leader. The ensemble then serves clients as if the lost data had never been written.${kept}`;
     },
     fix: ({ sids, severity, holder }) => {

@@ -168,7 +168,7 @@ export const zab = {
   keptAgain: (zxid: string, { leader, both }: HoldersAndVoters) =>
     `All committed transactions (up to zxid ${zxid}) are kept, because ${servers(both)} had them and voted for S${leader}.`,
   snapshotVotes: (sids: readonly number[], zxid: string, leader: number, epoch: number) =>
-    `${servers(sids)} ${pluralForm(sids, "votes", "vote")} with zxid ${zxid} because ${pluralForm(sids, "it", "they")} received a snapshot from leader S${leader}. This zxid marks the start of epoch ${epoch} and is not a transaction. In contrast, a server that received only the missing transactions (DIFF) kept the zxid of its last transaction.`,
+    `${servers(sids)} ${pluralForm(sids, "votes", "vote")} with zxid ${zxid} because ${pluralForm(sids, "it", "they")} received a snapshot from leader S${leader}. This zxid only marks the start of epoch ${epoch}; no transaction has it. A server that gets no snapshot keeps the zxid of its last transaction.`,
 
   fates: {
     lost: (

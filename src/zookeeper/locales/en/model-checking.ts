@@ -62,7 +62,7 @@ export const en = {
   decidesEarly: (sid: number, better: number) => `S${sid} decides before any vote for S${better} reaches it.`,
   costsTime:
     "Clients wait longer, but lose no data. A leader without a quorum of followers never commits a write, and gives up after initLimit ticks.",
-  risksData: "The leader is behind at least one server in every quorum, so it may lack committed writes.",
+  risksData: "Too many servers have newer data than the leader, so the leader may lack committed writes.",
   traceHint: (property: PropertyName) => `To see how a run ends, add: --counterexample ${property} | zk-elect table`,
   slowHint:
     "A run with more slow connections may still violate a checked property. To search for such runs, try --walks 100000.",

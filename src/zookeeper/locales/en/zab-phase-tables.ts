@@ -43,7 +43,7 @@ export const en = {
   newEpoch: (epoch: number, sids: readonly number[], highest: number | undefined) =>
     highest === undefined
       ? `epoch ${epoch}, because the scenario gives no epoch for the quorum (${serverCell(sids)})`
-      : `epoch ${epoch} = 1 + the highest accepted epoch (${highest}) in the quorum ${serverCell(sids)}`,
+      : `new epoch ${epoch}, after epoch ${highest}, the highest accepted by ${serverCell(sids)}`,
   noEpoch: (leader: number) => `leader S${leader}: no quorum accepts a new epoch`,
   inOffice: (leader: number, epoch: number | undefined) =>
     epoch === undefined
