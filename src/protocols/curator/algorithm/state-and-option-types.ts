@@ -91,7 +91,8 @@ export function parentOf({ recipe }: CuratorOptions): string {
  * Returns the path of a znode in Curator's queue without its sequence number, such as `/latch/latch-`
  * (LeaderLatch.LOCK_NAME, InterProcessMutex.LOCK_NAME).
  *
- * Real Curator also adds `_c_<UUID>-` (ProtectedUtils), which does not affect the order of the queue.
+ * Real Curator also adds `_c_<UUID>-` (ProtectedUtils), which does not affect the order of the queue
+ * (LockInternals.getSortedChildren).
  */
 export function prefixOf(options: CuratorOptions): string {
   return `${parentOf(options)}/${options.recipe === "LeaderLatch" ? "latch-" : "lock-"}`;
