@@ -410,7 +410,7 @@ export const en = {
    * The sentence that says which server would have won, by its higher sid, if a client had written anything in `epoch`.
    */
   afterAnyWrite: (epoch: number, wins: number, isSame: boolean) =>
-    `If a client had written anything in epoch ${epoch}, the voters would all have that write's zxid, and S${wins} would ${isSame ? "still " : ""}win because its sid is higher.`,
+    `After any client write in epoch ${epoch}, all voters would have that write's zxid, and S${wins} would ${isSame ? "still " : ""}win because its sid is higher.`,
   deleted: (written: WriteList, sids: readonly number[], doubt: PossiblyConfirmedWrites | undefined) => {
     const deletes = `${shortServers(sids)} ${pluralForm(sids, "deletes", "delete")} ${write(written)}`;
     return doubt

@@ -119,7 +119,7 @@ test("if nothing was written, no write is called newer, and the output says whic
   for (const command of ["simulate", "explain"]) {
     const text = (await runCommand(`${command} --servers 5 --start 5,4,3,2,1 --fail 5`)).replace(/\s+/g, " ");
     expect(text).not.toMatch(/(had|has) the newest|: newer/);
-    expect(text).toContain("the voters would all have that write's zxid, and S4 would win because its sid is higher");
+    expect(text).toContain("all voters would have that write's zxid, and S4 would win because its sid is higher");
   }
 });
 
