@@ -151,9 +151,7 @@ test("no leader is said to have served in epoch 0", async () => {
   expect(await runCommand(`${led} --write 2 --lang zh`)).not.toContain("epoch 0");
   expect(await runCommand(`${led} --phases`)).toContain("epoch 1, because the scenario gives no epoch");
   // Servers that have never had a leader have acceptedEpoch 0, so here the 0 is shown.
-  expect(await runCommand("simulate --servers 3 --phases")).toContain(
-    "the highest accepted epoch (0) in the quorum S1,S3",
-  );
+  expect(await runCommand("simulate --servers 3 --phases")).toContain("after epoch 0, the highest accepted by S1,S3");
 });
 
 test("Chinese text uses the plural for several writes", async () => {
