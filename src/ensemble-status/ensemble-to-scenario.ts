@@ -5,7 +5,7 @@ import type { Member, Membership } from "./parse-ensemble-members.ts";
 import { isServing, type ServerReport } from "./query-servers.ts";
 
 export interface SnapshotServer extends Member {
-  /** What this server answered. Undefined if no answer could be matched to its sid. */
+  /** The status that this server reported. Undefined if no report could be matched to its sid. */
   readonly report: ServerReport | undefined;
   readonly zxid: bigint;
   readonly isDown: boolean;

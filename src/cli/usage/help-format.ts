@@ -56,7 +56,7 @@ function optionText(option: Option, own: CommandHelp | undefined, texts: HelpMes
 /** Line width of the example commands, both in the help and below an election table. */
 const columns = 80;
 
-/** Formats example commands, one per line. Each command's note is beside it, or below it if the line is too long. */
+/** Formats example commands, one per line. A command's note is on the same line, or below if it does not fit. */
 export function formatExamples(examples: readonly Example[]): string {
   const fits = (width: number) => examples.every(([, note]) => width + 4 + widthOf(note) <= columns);
   const width = Math.max(0, ...examples.map(([command]) => command.length).filter(fits));

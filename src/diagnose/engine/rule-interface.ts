@@ -61,7 +61,7 @@ export type Recovery =
   | "serving-at-end";
 
 /**
- * A finding's position in the `diagnose` report. "first" and "urgent" errors go on top, because fixing others before
+ * A finding's position in the `diagnose` report. "first" and "urgent" errors come first, because fixing others before
  * them could lose data.
  */
 export type Rank = "first" | "urgent" | "host" | "server" | "link" | "symptom";

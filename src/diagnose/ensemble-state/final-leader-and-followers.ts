@@ -244,7 +244,7 @@ function findLeaderAndFollowers(facts: Facts): Leadership {
     .sort((a, b) => b.until - a.until)[0];
   // The time at which the current leader took over, minus a margin for clock differences.
   const sinceMs = (leading?.roles.terms.at(-1)?.from.ms ?? Number.NEGATIVE_INFINITY) - maxClockSkewMs;
-  // Find the servers that have really joined a leader. The state FOLLOWING is no proof, because a server logs it before
+  // Find the servers that have really joined a leader. FOLLOWING does not prove that, because a server logs it before
   // joining.
   const followers = current.filter(
     ({ sid, state, roles, until }) =>

@@ -42,7 +42,7 @@ export class Members {
   }
 }
 
-/** What the logs say about the ensemble's members. Used if no configuration lists them. */
+/** The ensemble's members according to the logs. Used if no configuration lists them. */
 interface LoggedMembership {
   /** The members in the `server.N` lines that servers print in their logs, by id. */
   readonly echoed: ReadonlyMap<number, Member>;

@@ -253,7 +253,7 @@ function* bracketContentsIn(text: string): Generator<string> {
 const maxNameWords = 4;
 
 /**
- * Words at the start of a log line that must not be taken for a server name, such as log levels, time zones and
+ * Words at the start of a log line that must not be treated as a server name, such as log levels, time zones and
  * weekdays.
  */
 const commonWords =

@@ -25,7 +25,7 @@ export function findZeroWeightServers(records: Iterable<LogRecord>): Set<number>
   const ruledOut = new Set<number>();
   for (const { sid, ms, tickMs = 1, entry } of records) {
     if (entry.kind === "failure" && entry.signature.endsWith("-stranger")) {
-      // The vote was ignored because the server is not a member, so it is no sign of weight 0.
+      // The vote was ignored because the server is not a member, so it does not suggest weight 0.
       ruledOut.add(Number(entry.args["leader"] ?? entry.args["from"]));
     } else if (entry.kind === "notification" && entry.state === "LOOKING" && entry.myState === "LOOKING") {
       const { from, vote } = entry;

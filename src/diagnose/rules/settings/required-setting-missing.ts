@@ -32,7 +32,7 @@ function findMissingLimits(
   // Checks for a zoo.cfg key, ignoring case and stray characters before it. Misspelled keys are reported by another
   // rule.
   const hasKey = (key: string) => lines.some((line) => line.key.toLowerCase().endsWith(key.toLowerCase()));
-  // True if a log confirms that initLimit or syncLimit is missing. A pasted zoo.cfg is no proof, as it may be
+  // True if a log confirms that initLimit or syncLimit is missing. A pasted zoo.cfg cannot prove it: it may be
   // incomplete.
   const isConfirmed = tallies.of("caused-by").some(({ args }) => /Limit is not set/.test(args["cause"] ?? ""));
   if (!isConfirmed && !hasKey("tickTime") && !/\.(?:cfg|conf|properties)$/.test(file)) return [];
