@@ -123,7 +123,7 @@ import { noDatabaseRule } from "./storage/missing-database-prevents-voting.ts";
 import { standstillRule } from "./storage/slow-data-load-or-shutdown.ts";
 import { slowDiskRule } from "./storage/slow-disk.ts";
 import { evenEnsembleRule } from "./topology/even-number-of-voters.ts";
-import { observerUntoldRule } from "./topology/observer-missing-peer-type.ts";
+import { observerMissingPeerTypeRule } from "./topology/observer-missing-peer-type.ts";
 import { observerVotesRule } from "./topology/observer-votes-by-mistake.ts";
 import { portCollisionRule } from "./topology/port-collision.ts";
 import { weightlessGroupRule } from "./topology/quorum-group-with-zero-weight.ts";
@@ -234,7 +234,7 @@ export const rules = new RuleSet({
   "tiny-ensemble": tinyEnsembleRule,
   "even-ensemble": evenEnsembleRule,
   "observer-votes": observerVotesRule,
-  "observer-untold": observerUntoldRule,
+  "observer-untold": observerMissingPeerTypeRule,
   groupless: grouplessRule,
   "weightless-group": weightlessGroupRule,
   "port-collision": portCollisionRule,

@@ -2,7 +2,7 @@ import { findPeerTypeMismatches } from "../../analysis/config-checks.ts";
 import type { Rule } from "../../engine/rule-interface.ts";
 import { findingsOf } from "../../ensemble-state/cache-results-shared-by-rules.ts";
 
-export const observerUntoldRule: Rule<"observer-untold"> = {
+export const observerMissingPeerTypeRule: Rule<"observer-untold"> = {
   kind: "observer-untold",
   summary: "A server line has `:observer`, but the server lacks `peerType=observer`.",
   severities: ["note"],
