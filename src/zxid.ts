@@ -1,6 +1,6 @@
 /** Helpers for zxids. A zxid is an unsigned 64-bit transaction id: 32 bits of epoch, then 32 bits of counter. */
 
-/** The maximum value of an epoch, and also of a counter. */
+/** The maximum value of each 32-bit half of a zxid: the epoch and the transaction counter. */
 export const maxEpoch = 2 ** 32 - 1;
 export const maxZxid = 2n ** 64n - 1n;
 

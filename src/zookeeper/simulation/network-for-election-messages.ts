@@ -169,7 +169,10 @@ export class Network {
     return this.#unsent[from]?.[to] ?? this.#lastSent[from]?.[to];
   }
 
-  /** Sends the newest notification when a connection opens, even if it was sent before (start of SendWorker.run). */
+  /**
+   * Sends a server's latest election notification again when a connection opens. ZooKeeper does the same at the start
+   * of SendWorker.run.
+   */
   #resend(from: number, to: number): void {
     const notification = this.lastSent(from, to);
     if (notification && !this.#hasQueued(from, to)) this.queue(from, to, notification);
@@ -227,7 +230,10 @@ export class Network {
     }
   }
 
-  /** Sends a notification to all other voters. Recipients with the same fixed latency share one `Delivery`. */
+  /**
+   * Sends an election notification to all other voters. On links with a constant latency, copies that arrive at the
+   * same time are queued as one entry.
+   */
   #sendToVoters(
     now: number,
     from: number,

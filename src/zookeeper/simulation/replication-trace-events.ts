@@ -4,11 +4,11 @@ import type { TransactionLog } from "../zab/transaction-log.ts";
 import type { Node } from "./simulated-server.ts";
 
 /**
- * Converts a Zab effect, such as logging a write, into a trace event. Returns undefined for other effects, such as
- * sending a packet.
+ * Creates the trace event for something that a server did in the Zab protocol, such as logging a write. Returns
+ * undefined for actions that the trace does not record, such as sending a packet.
  *
- * @param leader the sid of the server's leader, or its own sid if it is the leader
- * @param reach if set, only these servers receive the write before the next scenario step
+ * @param leader the sid of the server's leader; a leader passes its own sid
+ * @param reach the sids that receive a proposed write, if the scenario limits the write to some servers
  */
 export function toZabEvent(
   t: number,

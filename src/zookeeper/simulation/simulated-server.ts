@@ -23,7 +23,9 @@ export interface Node {
   /** The server's Zab state if it was elected leader, or else null. */
   leader: LeaderState | null;
   learner: LearnerState | null;
-  /** The server's election epoch (logicalclock) when it starts: the scenario's value at first, and 0 after a crash. */
+  /**
+   * The election epoch (logicalclock) that this server starts with. The scenario sets it, and a crash resets it to 0.
+   */
   startClock: number;
   paused: boolean;
   /** Notifications that arrived while the server was paused. */
@@ -38,8 +40,8 @@ export interface Node {
    */
   pollUntil: number;
   /**
-   * The server's final vote in its last election, and that election's epoch. It is not updated when the leader starts a
-   * new epoch.
+   * The server's final vote in its last election, and the electionEpoch of that election. Both keep their values when
+   * the leader later starts a new epoch.
    */
   decided: { readonly vote: Vote; readonly electionEpoch: number } | null;
 }

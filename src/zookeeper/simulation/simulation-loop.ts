@@ -18,7 +18,10 @@ import { LivelockDetector } from "./livelock-detector.ts";
 import { Network } from "./network-for-election-messages.ts";
 import { type Node, newNode, reportedVote, startProcess } from "./simulated-server.ts";
 
-/** How often each server may give up on a leader, on average, before the simulation starts checking for a livelock. */
+/**
+ * Delays the check for a livelock, in which servers keep choosing and leaving a leader. The check starts once servers
+ * have left a leader more than this many times per server.
+ */
 const abandonedLeadersBeforeCheck = 1;
 
 /** The simulation's internals, exposed so that the `check` command can choose the order of messages and timeouts. */
@@ -44,8 +47,8 @@ export class Simulation {
   readonly #processes: ElectionRunner;
   #ensembleNeedsUpdate = false;
   /**
-   * True once a server has reached the point of synchronization at which the next scenario step crashes it. The current
-   * step then ends.
+   * A scenario can crash a server in the middle of Zab synchronization. This flag becomes true when the server gets to
+   * that point. The current scenario step then ends, and the next step performs the crash.
    */
   #reachedCrashPoint = false;
   /** How many times servers have abandoned their chosen leader in the current scenario step. */
@@ -116,8 +119,8 @@ export class Simulation {
   }
 
   /**
-   * Returns the scenario step to run. A crash planned for a point of synchronization that was never reached becomes a
-   * plain crash.
+   * Returns a scenario step as the trace should record it. A step can ask for a crash in the middle of Zab
+   * synchronization. If the server never got that far, the trace records an ordinary crash.
    */
   #effectiveStep(step: Step): Step {
     const { action } = step;
@@ -125,7 +128,10 @@ export class Simulation {
     return { ...step, action: { kind: "fail", sids: action.sids } };
   }
 
-  /** If the next scenario step crashes a server during synchronization, marks where that server must stop. */
+  /**
+   * Prepares the servers that the next scenario step will crash. Each will stop when it reaches the point `at` in Zab
+   * synchronization. Passing undefined for `at` cancels this.
+   */
   #setCrashPoint(next: Action | undefined, at: CrashPoint | undefined): void {
     if (next?.kind !== "fail") return;
     for (const sid of next.sids) this.#node(sid).failsAt = at ?? null;
@@ -165,8 +171,8 @@ export class Simulation {
       const current = { vote, electionEpoch: node.startClock, round: 1 };
       node.fle = initialServer(node.self, current);
       node.decided = current;
-      // A running server keeps appending to its transaction log file. It begins a new file only if its snapshot covers
-      // the whole log.
+      // This server is already running, so its next write normally goes into its current transaction log file. If it
+      // has logged nothing since its last snapshot, the next write starts a new file.
       const { log, snapshot } = node.history;
       node.history = { ...node.history, beginsFile: lastZxidOf(log) <= snapshot };
       this.#network.open(node.index);
@@ -185,8 +191,10 @@ export class Simulation {
   }
 
   /**
-   * Performs a scenario step's action, and sends the packets that an earlier write held back. A crash or partition
-   * happens first, so it can lose those packets.
+   * Performs the action of a scenario step, such as a crash or a write.
+   *
+   * The previous step may have been a write that reached only some servers. Its remaining packets are sent now. A crash
+   * or partition is applied first, so that it can drop those packets.
    */
   #begin(action: Action): void {
     if (action.kind !== "write") {
@@ -197,7 +205,7 @@ export class Simulation {
     this.#ensemble.release();
     this.#runDueEvents();
     this.#act(action);
-    // Recheck the leader's connections: the leader steps down if this write used up the last zxid of its epoch.
+    // A leader must step down when a write uses the last zxid of its epoch. Request an update, which checks for that.
     this.#ensembleNeedsUpdate = true;
   }
 
@@ -233,7 +241,7 @@ export class Simulation {
         this.#ensemble.write(action.count, action.reach);
         break;
       case "wait":
-      // A `command` step controls another protocol, so ZooKeeper ignores it.
+      // `command` steps, such as Kafka's `shut-down`, have no effect on a simulated ZooKeeper server.
       case "command":
         break;
     }
@@ -245,7 +253,8 @@ export class Simulation {
   }
 
   #start(node: Node, reason: "start" | "restart"): void {
-    // The server may still be running: this simulation ignores `command` steps, which stop servers in other protocols.
+    // A scenario can stop a server with Kafka's `shut-down` command. The ZooKeeper simulation ignores that command, so
+    // the server may still be running here.
     if (node.fle) this.#crash(node);
     const { zxid, currentEpoch } = node.history;
     if (this.#cluster.until === "established" && epochOf(zxid) > currentEpoch) {
@@ -266,7 +275,8 @@ export class Simulation {
   }
 
   #wipe(node: Node): void {
-    // The server may still be running: this simulation ignores `command` steps, which stop servers in other protocols.
+    // A scenario can stop a server with Kafka's `shut-down` command. The ZooKeeper simulation ignores that command, so
+    // the server may still be running here.
     if (node.fle) this.#crash(node);
     node.history = emptyHistory(this.#cluster.commitLogCount);
     node.decided = null;
@@ -288,8 +298,9 @@ export class Simulation {
   }
 
   /**
-   * Pauses a server that would join and leave its leader forever, because its acceptedEpoch is too high. It resumes at
-   * the next scenario step, or when another server starts an election.
+   * Pauses a server to keep the simulation out of an endless loop. A server whose acceptedEpoch is higher than its
+   * leader's epoch would join and leave that leader forever. The pause ends at the next scenario step, or when another
+   * server starts an election.
    */
   #suspend(node: Node): void {
     this.#suspended.add(node);
@@ -371,7 +382,8 @@ export class Simulation {
   }
 
   /**
-   * Runs the simulation until nothing new can happen, or until it detects a livelock. Resent votes do not count as new.
+   * Runs the simulation until the cluster is stable: the servers are idle, or only repeat votes that change nothing.
+   * Also stops if it detects a livelock.
    */
   #settle(): void {
     let livelockDetector: LivelockDetector | undefined;
@@ -382,8 +394,8 @@ export class Simulation {
       this.#runDueEvents();
       if (this.#abandonedLeaders === givenUp) continue;
       givenUp = this.#abandonedLeaders;
-      // Skip the livelock check until servers have abandoned their leaders more often than is normal for one scenario
-      // step.
+      // It is normal for each server to leave its leader once in a scenario step. Suspect a livelock only above that
+      // count.
       if (givenUp <= abandonedLeadersBeforeCheck * this.#nodes.length) continue;
       livelockDetector ??= this.#createLivelockDetector();
       repeats = livelockDetector.check(this.#clock.now);

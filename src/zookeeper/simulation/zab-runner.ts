@@ -41,7 +41,7 @@ export interface ZabCallbacks {
   leave(node: Node, reason: StateReason): void;
   /** Stops a server in the middle of a Zab phase, at the crash point that the scenario specifies. */
   stops(node: Node): void;
-  /** Called when the server starts serving in `epoch`, which becomes its vote's peerEpoch. */
+  /** Called when a server starts serving clients. The callback sets the peerEpoch of the server's vote to `epoch`. */
   serves(node: Node, epoch: number): void;
 }
 
@@ -54,7 +54,10 @@ export class ZabRunner {
   readonly #links: QuorumNetwork;
   readonly #report: TraceReporter | undefined;
   readonly #callbacks: ZabCallbacks;
-  /** Each leader's commits that are not in the trace yet, because more ACKs may arrive in the same millisecond. */
+  /**
+   * For each leader, the commits that still have to be written to the trace. Writing is delayed so that the `commit`
+   * event also lists ACKs that arrive later in the same millisecond.
+   */
   readonly #pendingCommits = new Map<Node, { count: number; zxid: bigint; servers: readonly number[] }>();
 
   constructor(
@@ -129,9 +132,10 @@ export class ZabRunner {
   }
 
   /**
-   * Sends `count` client writes to a serving leader.
+   * Sends `count` client writes to a leader that is serving clients.
    *
-   * @param reach for the trace: if set, only these servers receive the writes before the next scenario step
+   * @param reach the sids that receive the writes, if the scenario limits them to some servers. This method only copies
+   *   the list into the trace.
    */
   write(leader: Node, count: number, reach: readonly number[] | undefined): void {
     if (leader.leader) this.#stepLeader(leader, leader.leader, { kind: "write", count }, reach);
@@ -196,8 +200,9 @@ export class ZabRunner {
   }
 
   /**
-   * Stops a server in the middle of synchronization, because the scenario crashes it there. `history` is the data that
-   * the server has written so far.
+   * Freezes a server in the middle of Zab synchronization, so that the next scenario step can crash it at this point.
+   *
+   * @param history the data that the server has written so far
    */
   #stop(node: Node, history: History): void {
     node.history = history;

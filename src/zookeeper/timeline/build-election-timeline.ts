@@ -111,7 +111,8 @@ export class Timeline {
   }
 
   /**
-   * Returns the sorted sids of all servers that voted for the winner, even those whose vote had not been counted yet.
+   * Returns the sorted sids of all servers that voted for the leader in a `decide` event. The event's own list can be
+   * shorter, because it has only the votes that the deciding server had counted.
    */
   votersFor({ event, index }: Occurrence<DecideEvent>): number[] {
     const others = [...votersOf(this.view.clusterAt(index))].filter((sid) => {
@@ -161,8 +162,8 @@ export class Timeline {
       const moment = (began?.index ?? -1) + 1;
       const shown = leaderships.filter((one) => {
         const { kind } = this.serverAt(one.sid, moment);
-        // A leader that stopped logging may have crashed, so count it only if a later event shows the end of its
-        // leadership.
+        // In real logs, a leader that goes silent may have crashed. Treat it as still LEADING only if a later event
+        // shows when its leadership ended.
         if (kind === "silent") return one.ended !== undefined;
         return kind === "leads" || kind === "elected";
       });
@@ -184,7 +185,8 @@ export class Timeline {
       if (silent) for (const { sid } of silent) tracker.silence(sid);
     });
     tracker.finish();
-    // Count an unfinished outage only if the trace ends without a leader, because the trace or logs may be incomplete.
+    // Incomplete logs can make an outage look as if it never ended. So set `isLost` only if the trace's result also
+    // says that there is no leader.
     return { outages: tracker.outages, isLost: tracker.isInOutage && result?.leader === null };
   }
 

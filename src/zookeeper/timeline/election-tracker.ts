@@ -20,9 +20,15 @@ export interface WonElection {
   readonly decide: EventAtLine<DecideEvent>;
   readonly standings: ReadonlyMap<number, VoteTracker>;
   readonly reach: NetworkReach;
-  /** The first votes of servers that started voting only after this election was decided, by sid. */
+  /**
+   * Votes that came too late for this election. Maps each sid to the first vote that the server cast for itself after
+   * the leader was chosen.
+   */
   readonly later: ReadonlyMap<number, EventAtLine<VoteEvent>>;
-  /** Set if the leader became LEADING again without a new election, because its followers were still following it. */
+  /**
+   * A leader can be LOOKING briefly, and then lead again because its followers still follow it. In that case, this is
+   * the `decide` event in which it resumed leading.
+   */
   readonly returned?: EventAtLine<DecideEvent>;
 }
 
@@ -41,13 +47,16 @@ export interface NetworkReach {
 
 interface Election extends WonElection {
   readonly later: Map<number, EventAtLine<VoteEvent>>;
-  /** True once the winner itself has decided to lead. False while only its followers have chosen it. */
+  /**
+   * True if the election's winner has itself decided to lead. Followers can choose the winner earlier, and until the
+   * winner decides, this is false.
+   */
   readonly certain: boolean;
 }
 
 /**
- * Reads trace events and tracks each server's state, and the election that each leader won. Memory use does not grow
- * with the length of the trace.
+ * Processes trace events one by one, and keeps the current state of every server. For each leader, it also remembers
+ * how that leader was elected. Memory use does not grow with the length of the trace.
  */
 export class ElectionTracker {
   #header: Header;
@@ -115,7 +124,10 @@ export class ElectionTracker {
     return this.#elections.get(leader);
   }
 
-  /** Checks whether the logs leave a server's state unknown after this trace line. Call it after adding all events. */
+  /**
+   * Checks whether the state of server `sid` is unknown at a given line of the trace. This happens when the server's
+   * log begins later, or is missing. Call this only after all events have been added.
+   */
   isUnknownAt(sid: number, line: number): boolean {
     const known = this.#knownFrom.get(sid);
     return known !== undefined && (line < known || known === Number.POSITIVE_INFINITY);
@@ -161,7 +173,8 @@ export class ElectionTracker {
     if (via === "quorum") this.#hasElected = true;
     const known = this.#elections.get(leader);
     if (sid !== leader) {
-      // Check whether the chosen server already leads, because a follower that rejoins it has not held a new election.
+      // A follower can choose a server that is already leading. In that case it only rejoins, so record no new
+      // election.
       const leads = known?.certain === true || this.#leadsSince(leader, electionEpoch);
       const isNew = !leads && known?.decide.event.electionEpoch !== electionEpoch;
       if (via === "quorum" && isNew) this.#won(decide, false);
@@ -169,19 +182,23 @@ export class ElectionTracker {
     }
     const former = this.#former.get(leader);
     if (via === "quorum") this.#won(decide, true);
-    // A follower's decision has already recorded this election, so only mark it as confirmed by the winner.
+    // This election was already recorded when a follower chose the winner. Now the winner has decided too, so mark the
+    // record as certain.
     else if (known?.decide.event.electionEpoch === electionEpoch)
       this.#elections.set(leader, { ...known, certain: true });
     else if (former) this.#elections.set(leader, { ...former, returned: decide });
     else this.#won(decide, true);
   }
 
-  /** Checks whether this server was already LEADING before the election with this `electionEpoch`. */
+  /**
+   * Checks whether server `leader` is still LEADING from an earlier election. `electionEpoch` identifies the current
+   * election.
+   */
   #leadsSince(leader: number, electionEpoch: number): boolean {
     const { state, changed } = this.#standing(leader);
     if (state !== "LEADING" || this.header.source === "simulation") return state === "LEADING";
-    // Compare election epochs, because real logs can show the winner as LEADING before a follower finishes the same
-    // election.
+    // In real logs, the winner can be LEADING before a follower has finished the same election. So LEADING alone does
+    // not prove an earlier win: the election epochs must also differ.
     const server = this.header.cluster.servers.find(({ sid }) => sid === leader);
     return (changed?.event.electionEpoch ?? server?.electionEpoch) !== electionEpoch;
   }

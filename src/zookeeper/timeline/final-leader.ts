@@ -23,7 +23,8 @@ function findLeaderByStates(tracker: ElectionTracker): number | null {
   const decidedAt = ({ sid, changed }: VoteTracker) => tracker.electionOf(sid)?.decide.line ?? changed?.line ?? 0;
   const [last] = leading.sort((a, b) => decidedAt(b) - decidedAt(a));
   if (last) return last.sid;
-  // The leader's own log may be missing, so look for a server that has no logged state but is followed by a quorum.
+  // No log shows a LEADING server, but the leader's own log may be missing. Check whether a quorum follows one of the
+  // servers whose state was never logged.
   const withoutStateEvents = [...tracker.standings.values()]
     .filter(({ changed }) => changed === undefined)
     .map(({ sid }) => sid);
@@ -39,15 +40,16 @@ export function isFollowedByQuorum({ header, standings }: ElectionTracker, leade
 }
 
 /**
- * Real logs often leave out some servers. Checks whether `leader` could have a quorum at the end, assuming that all
- * servers with an unknown leader follow it.
+ * Checks whether `leader` could have a quorum at the end of incomplete logs. If the logs do not show whom a server
+ * follows, the server is assumed to follow `leader`. Always false for a simulation.
  *
  * @param leader a sid, or null to ask whether any server could have a quorum
  */
 export function mayHaveQuorum(tracker: ElectionTracker, leader: number | null): boolean {
   const { header, standings } = tracker;
   if (header.source !== "log") return false;
-  // Assume that a leader outside the known member list has a quorum, because it must be using another configuration.
+  // A leader that is missing from the known member list must be using a different configuration. Its quorum cannot be
+  // checked, so assume that it has one.
   if (leader !== null && !header.cluster.servers.some(({ sid, member }) => sid === leader && member !== false))
     return true;
   const isUnknown = (sid: number) => tracker.isUnknownAt(sid, Number.POSITIVE_INFINITY);
@@ -55,12 +57,13 @@ export function mayHaveQuorum(tracker: ElectionTracker, leader: number | null): 
     leader === null ? isUnknown(sid) || standings.get(sid)?.state === "LEADING" : sid === leader;
   const possible = [...standings.values()].filter(({ sid, state, changed, decision }) => {
     if (isUnknown(sid) || mayLead(sid)) return true;
-    // A follower that only seems to have crashed still counts if the leader has served clients, because that needs a
-    // quorum.
+    // The logs may wrongly suggest that a follower has crashed. A leader can only serve clients with a quorum. So if
+    // the leader has served, treat this follower as a possible member of its quorum.
     const seemsCrashed = changed?.event.reason === "crash" && changed.event.from === "FOLLOWING";
     if (seemsCrashed) return leader !== null && standings.get(leader)?.hasServed === true;
     const chosen = changed ? decision?.event.leader : header.cluster.leader;
-    // After a reconfiguration, count every follower, because a follower can then switch leaders without logging it.
+    // A reconfiguration can give a follower a new leader without an election, so the leader that it last chose may be
+    // outdated. After a reconfiguration, any follower may therefore belong to this leader's quorum.
     return state === "FOLLOWING" && (chosen == null || mayLead(chosen) || tracker.hasChangedMembers);
   });
   const support = supportOf(

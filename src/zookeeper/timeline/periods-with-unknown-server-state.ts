@@ -11,11 +11,14 @@ export interface UnknownStretch {
    * - "gap": one of its state changes is missing.
    */
   readonly reason: "no-events" | "before-log" | "gap";
-  /** The index of the trace event that starts the period. The server's state is unknown from just before that event. */
+  /** The index of the first trace event before which the logs do not show this server's state. */
   readonly from: number;
   /** The index of the trace event that ends the period. The server's state is unknown until just before that event. */
   readonly to: number;
-  /** The number of the trace line at which the server's state becomes known again. Empty if it never does. */
+  /**
+   * The trace line that next shows this server's state, as an array with one line number. The array is empty if no
+   * later line shows the state.
+   */
   readonly events: readonly number[];
 }
 
@@ -35,7 +38,9 @@ export function findUnknownStretches(view: ZooKeeperView): UnknownStretch[] {
       if (before === undefined && wasAlreadyRunning(event)) {
         stretches.push({ ...end, reason: "before-log", from: 0 });
       } else if (before !== undefined && before !== event.from) {
-        // The server's state is still known just after its last event (+1), so the gap begins one index later (+2).
+        // The log has skipped a state change, so the server's state is unknown for a while. Index n stands for the
+        // moment just before event n. At `lastSeen + 1`, right after the server's last event, the state is still known.
+        // The unknown period starts at `lastSeen + 2`.
         const from = (lastSeen.get(sid) ?? 0) + 2;
         if (from <= index) stretches.push({ ...end, reason: "gap", from });
       }

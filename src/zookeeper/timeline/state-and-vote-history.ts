@@ -51,7 +51,8 @@ export class ServerHistories {
     events.forEach((event, index) => {
       if (event.type === "vote") this.#votes.get(event.sid)?.push(index);
       if (event.type !== "state" && event.type !== "decide" && event.type !== "phase") return;
-      // The default is for a server that has a log but is not in the ensemble's configuration.
+      // A server can have a log without being in the ensemble's configuration. It then has no entry in `now` yet, and
+      // starts without a leader.
       const before = now.get(event.sid) ?? { leader: null, serves: false, lookingSince: -1 };
       const after = roleAfter(before, event, index);
       if (after === before) return;
@@ -111,13 +112,15 @@ function roleAfter(
     case "state":
       if (event.to === "LOOKING") return { leader: null, serves: false, lookingSince: index };
       if (event.reason !== "heard") return role;
-      // The logs show this state but not how the server reached it. So assume that a LEADING server serves clients, and
-      // forget the server's earlier leader unless it has just left LOOKING.
+      // Here the logs show the server's state, but not how the server got into it. Assume that a LEADING server already
+      // serves clients. The leader stored in `role` is up to date only if the server has just finished LOOKING.
+      // Otherwise, clear it.
       return { ...role, serves: event.to === "LEADING", leader: event.from === "LOOKING" ? role.leader : null };
     case "decide":
       return { ...role, leader: event.leader };
     case "phase":
-      // Take the server's leader from the Zab phase event, because a trace without an election names it nowhere else.
+      // A trace may contain no election, and so no `decide` event. Only this `phase` event then says who the server's
+      // leader is.
       return { ...role, leader: event.detail.leader, serves: role.serves || event.phase === "broadcast" };
   }
 }

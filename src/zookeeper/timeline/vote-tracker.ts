@@ -30,8 +30,8 @@ export class VoteTracker {
   tally: EventAtLine<TallyEvent> | undefined;
   decision: EventAtLine<DecideEvent> | undefined;
   /**
-   * True if the server has served clients in its current state. Assumed true if the logs do not show how that state
-   * began.
+   * True if the server has served clients since its last state change. Also true if the server was already in its
+   * current state when its log began.
    */
   hasServed = false;
   /** The first vote (`initial`) and the last vote (`vote`) that this server cast in its previous election. */

@@ -91,7 +91,10 @@ function renderViolation(violation: Counterexample, isShortest: boolean, style: 
   ];
 }
 
-/** Finds a server that chose a leader too early, before it heard of the better candidate that another server chose. */
+/**
+ * Finds a server that chose its leader too early. For example, S1 chooses S2 before any vote for S3 reaches it, while
+ * another server chooses the better candidate S3. The result is then `{ sid: 1, better: 3 }`.
+ */
 function findEarlyDecision({ decisions }: Counterexample, events: readonly TraceEvent[]) {
   const decided = decisions.flatMap(({ sid }) =>
     events.flatMap((event) => (event.type === "decide" && event.sid === sid ? [event] : [])).slice(-1),

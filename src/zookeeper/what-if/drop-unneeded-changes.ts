@@ -5,27 +5,33 @@ import { moveInStartOrder } from "./propose-changes-to-make-server-win.ts";
 import type { Trials } from "./rerun-with-changes.ts";
 import type { ExplainedRun, StartOrder } from "./result-types.ts";
 
-/** A list of scenario changes in which one `change` was made smaller (`instead`) or removed (null). */
+/**
+ * A smaller variant of a list of scenario changes, which `--why-not` tests. In `changes`, the entry `change` is
+ * replaced by `instead`, such as zxid 9 in place of zxid 10. If `instead` is null, the entry is removed.
+ */
 interface ReducedChanges {
   readonly change: Change;
   readonly instead: Change | null;
   readonly changes: readonly Change[];
 }
 
-/** A smaller set of scenario changes that `--why-not` tried, but that did not make the server win. */
+/** A run in which `--why-not` reduced one of its proposed changes, and the server no longer won the election. */
 interface FailedReduction extends ReducedChanges {
   readonly run: ExplainedRun;
 }
 
-/** The smallest scenario changes that make a server win, and the even smaller attempts that failed. */
+/**
+ * The result of minimizing the scenario changes that make a server win the election. `changes` is the minimum.
+ * `attempts` is the proof: runs in which the server lost with any less.
+ */
 interface Minimal {
   readonly changes: readonly Change[];
   readonly attempts: readonly FailedReduction[];
 }
 
 /**
- * Reduces scenario changes to the minimum that makes the chosen server win. Returns undefined if a simulation cannot
- * run.
+ * Minimizes a list of scenario changes, such as a raised zxid, that make server `trials.sid` win the election. Each
+ * change is removed or reduced as far as the server still wins. Returns undefined if a required simulation cannot run.
  */
 export function minimizeChanges(trials: Trials, changes: readonly Change[]): Minimal | undefined {
   let kept = dropUnneededChanges(trials, changes);
@@ -54,7 +60,12 @@ function proveMinimal(
   return attempts.length === smaller.length ? { changes, attempts } : undefined;
 }
 
-/** Removes one scenario change from a list. Removing a server's role change also removes its quorum group change. */
+/**
+ * Returns the list of scenario changes without `removed`.
+ *
+ * Turning an observer into a voter can take two changes: a new role and a quorum group. If the role change is removed,
+ * the group change is removed with it.
+ */
 function without(changes: readonly Change[], removed: Change): Change[] {
   return changes.filter(
     (change) =>
@@ -63,7 +74,10 @@ function without(changes: readonly Change[], removed: Change): Change[] {
 }
 
 /**
- * Makes one scenario change in a list slightly smaller, such as a zxid by 1. Returns undefined if it cannot be reduced.
+ * Returns a copy of `changes` in which `change` is reduced by one step. For example, "set the zxid to 10" becomes "set
+ * the zxid to 9". A change that has no smaller form is removed.
+ *
+ * Returns undefined for a change of quorum group, which cannot be removed by itself.
  */
 function nextSmaller(trials: Trials, changes: readonly Change[], change: Change): ReducedChanges | undefined {
   if (change.field === "group") return undefined;
@@ -76,14 +90,20 @@ function replaceChange(changes: readonly Change[], change: Change, instead: Chan
   return changes.map((other) => (other === change ? instead : other));
 }
 
-/** Makes a scenario change slightly smaller, such as a zxid lowered by 1. Returns null if that undoes the change. */
+/**
+ * Moves a scenario change one step back towards the original scenario. For example, "set the zxid to 10" becomes "set
+ * the zxid to 9". Returns null if nothing would be left of the change.
+ */
 function reduceChange({ cluster, sid }: Trials, change: Change): Change | null {
   if (change.field === "start") return laterStart(change.order, startOrder(cluster), sid);
   const range = rangeOf(cluster, change);
   return range && range.value - range.was > 1n ? withValue(change, range.value - 1n) : null;
 }
 
-/** Starts server `sid` one scenario step later. Returns null if that puts it back where it originally started. */
+/**
+ * Partly undoes a change that starts server `sid` earlier than the original scenario does. The server moves one step
+ * later in `order`. Returns null if it would then be at its original position.
+ */
 function laterStart(order: StartOrder, originalOrder: StartOrder, sid: number): Change | null {
   const place = (sids: StartOrder) => sids.findIndex((step) => step.includes(sid));
   const next = place(order) + 1;
@@ -91,9 +111,11 @@ function laterStart(order: StartOrder, originalOrder: StartOrder, sid: number): 
 }
 
 /**
- * Lowers the zxid or epoch in one scenario change as far as possible while the chosen server still wins.
+ * Finds the lowest zxid or epoch with which server `trials.sid` still wins the election, by binary search. Returns
+ * `changes` with that value filled in.
  *
- * @param smaller the change to lower, with a value that is known to win
+ * @param smaller identifies the change to lower, and gives the search its upper bound: a value with which the server
+ *   wins
  */
 function findLowestValue(trials: Trials, changes: readonly Change[], smaller: ReducedChanges): readonly Change[] {
   const { change } = smaller;

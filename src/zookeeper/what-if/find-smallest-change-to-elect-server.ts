@@ -8,13 +8,14 @@ import { type RerunnableScenario, Trials } from "./rerun-with-changes.ts";
 import type { NoChange, SmallestChange } from "./result-types.ts";
 
 /**
- * `--why-not` combines at most this many fixes to make a server win. A large ensemble may need one for each server that
- * must be started.
+ * `--why-not` changes a scenario repeatedly until a given server wins the election. This is the maximum number of
+ * attempts. A large ensemble can need many, because each attempt starts at most one missing server.
  */
 const maxFixes = 30;
 
 /**
- * Finds the smallest scenario change that makes the losing server `sid` win, by fixing one reason for losing at a time.
+ * Finds the smallest change to a scenario that makes server `sid` win the election. It repeats three steps: simulate,
+ * find why the server lost, and remove that cause.
  */
 export function findSmallestChange(scenario: RerunnableScenario, sid: number): SmallestChange {
   const trials = new Trials(scenario, sid);
@@ -42,7 +43,11 @@ export function mergeChanges(changes: readonly Change[], others: readonly Change
   return [...changes.filter((change) => !replaced.has(targetOf(change))), ...others];
 }
 
-/** Returns a function that checks whether scenario changes remove at least one obstacle to a server winning. */
+/**
+ * Creates a test for scenario changes that help a losing server, but are not yet enough for it to win. Changes pass if
+ * the server now loses for another reason, or to another vote. If a quorum was missing, they pass by starting another
+ * server.
+ */
 function makesProgress(trials: Trials, before: Loss) {
   return (changes: readonly Change[]): boolean => {
     const explanation = trials.runWith(changes)?.run.explanation;
@@ -88,9 +93,9 @@ function notFound(trials: Trials, changes: readonly Change[], reason: NoChange, 
 }
 
 /**
- * Returns why `--why-not` found no change that makes the server win.
+ * Returns the reason why `--why-not` could not make a server win the election.
  *
- * @param tried true if `--why-not` tried further changes to the scenario, but none of them helped
+ * @param tried true if there were ideas for removing the server's last obstacle, but none of them helped
  */
 function reasonOf({ criterion, winner }: Loss, tried: boolean): NoChange {
   if (criterion === "cut-off" || criterion === "no-election") return criterion;

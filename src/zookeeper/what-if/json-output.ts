@@ -16,7 +16,10 @@ type Found = Extract<SmallestChange, { kind: "found" }>;
 export interface WhyNotData extends Omit<WhyNot, "before" | "smallest" | "isBack"> {
   /** True if the server named in `--why-not` is already the leader. */
   readonly leads: boolean;
-  /** The smallest change that would make the server the leader, or null if it already is. */
+  /**
+   * The smallest change to the scenario that would make the server named in `--why-not` the leader. Null if that server
+   * already leads.
+   */
   readonly smallest: (Omit<Found, "after"> & { readonly after: Outcome }) | Exclude<SmallestChange, Found> | null;
 }
 

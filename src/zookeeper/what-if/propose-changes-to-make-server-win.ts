@@ -53,7 +53,10 @@ function makeVoter(sid: number, { servers }: Cluster, winner: Vote | null): Chan
   return group === undefined ? [role] : [role, { field: "group", sid, value: group }];
 }
 
-/** Proposes that the server does not crash. It might then have stayed leader, or have had newer data. */
+/**
+ * Suggests removing a server's crash from the scenario, to help that server win the election. Without the crash, it
+ * might stay the leader or have newer data.
+ */
 function proposeNoCrash(sid: number, { steps }: Cluster): Fixes {
   const fails = steps.some(({ action }) => action.kind === "fail" && action.sids.includes(sid));
   return fails ? [[{ field: "up", sid }]] : [];
@@ -67,12 +70,18 @@ function proposeEpoch(sid: number, value: number): Fixes {
   return value > maxEpoch ? [] : [[{ field: "epoch", sid, value }]];
 }
 
-/** Proposes two ways to beat the winner: its zxid plus 1, or its epoch plus 1. */
+/**
+ * Suggests two ways for server `sid` to beat the winning vote. It can get the winner's zxid plus 1, or the winner's
+ * epoch plus 1.
+ */
 function proposeHigherVote(sid: number, winner: Vote): Fixes {
   return [...proposeZxid(sid, winner.zxid + 1n), ...proposeEpoch(sid, winner.peerEpoch + 1)];
 }
 
-/** Proposes scenario changes that start a losing server early enough for the election, smallest change first. */
+/**
+ * Suggests earlier start times for a server that lost because it started after the leader was chosen. The suggestion
+ * closest to the original start order comes first.
+ */
 function proposeEarlierStart({ sid, decided = 0 }: Loss, cluster: Cluster, { parts }: Explanation): Fixes {
   const order = startOrder(cluster);
   const indexes = cluster.steps.flatMap(({ action }, index) => (action.kind === "start" ? [index] : []));
@@ -87,7 +96,12 @@ function proposeEarlierStart({ sid, decided = 0 }: Loss, cluster: Cluster, { par
     .map((at) => [{ field: "start", order: moveInStartOrder(order, sid, at) }]);
 }
 
-/** Returns the start order with one server moved to the step at index `at`. Empty steps are dropped. */
+/**
+ * Moves server `sid` into the group at index `at`. `order` lists groups of servers that start together. A group that
+ * becomes empty is removed.
+ *
+ * Example: moving server 3 to index 0 turns [[1], [2], [3]] into [[1, 3], [2]].
+ */
 export function moveInStartOrder(order: readonly (readonly number[])[], sid: number, at: number): number[][] {
   return order
     .map((sids, index) => {
@@ -97,7 +111,10 @@ export function moveInStartOrder(order: readonly (readonly number[])[], sid: num
     .filter((sids) => sids.length > 0);
 }
 
-/** Proposes starting one more voter to reach a quorum, preferring servers that would lose to server `sid`. */
+/**
+ * Suggests voting servers that could be started, so that server `sid` gets a quorum. Servers with a worse vote than
+ * `sid` come first, because they cannot beat it.
+ */
 function proposeAnotherVoter(sid: number, { servers }: Cluster, { answer }: Explanation, own: Vote | null): Fixes {
   const up = answer.kind === "none" ? answer.up : [];
   const able = servers.filter((server) => {

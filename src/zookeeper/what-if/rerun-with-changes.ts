@@ -46,7 +46,7 @@ export class Trials {
   readonly #runner: Runner;
   readonly #known = new Map<string, Trial | undefined>();
 
-  /** @param sid the server that the search tries to make the leader */
+  /** @param sid the server that should win the election */
   constructor({ cluster, before, ...runner }: RerunnableScenario, sid: number) {
     this.cluster = cluster;
     this.sid = sid;

@@ -28,17 +28,23 @@ export type ChangeFact = {
   | { readonly field: "start"; readonly value: StartOrder; readonly was: StartOrder }
 );
 
-/** The sids that each `start` step starts, in step order. */
+/**
+ * The order in which a scenario starts its servers. Example: [[1], [2, 3]] starts S1 first, and then S2 and S3
+ * together.
+ */
 export type StartOrder = readonly (readonly number[])[];
 
 /**
- * A simulation with one of the changes that `--why-not` proposes reduced or left out. The server loses in it, which
- * shows that the full change is needed.
+ * A test run which shows that a change proposed by `--why-not` is needed in full. The run uses a smaller value for that
+ * change, or leaves it out. The server named in `--why-not` then loses the election.
  */
 export interface Attempt {
-  /** The proposed change that this run made smaller or left out. */
+  /** The scenario change that this run tests, as `--why-not` proposes it. Example: set the zxid of S4 to 10. */
   readonly change: ChangeFact;
-  /** The reduced version of `change` that this simulation used, or null if the change was left out. */
+  /**
+   * The weaker change that this test run used in place of `change`, such as zxid 9 in place of zxid 10. Null if the run
+   * left `change` out completely.
+   */
   readonly instead: ChangeFact | null;
   /** All changes of this run, in `--what-if` syntax. Empty for the unchanged scenario. */
   readonly text: string;
@@ -48,17 +54,17 @@ export interface Attempt {
 
 /** Why `--why-not` found no change to the scenario that makes the server win. */
 export type NoChange =
-  /** The input is a log of real servers, so there is no scenario to simulate with changes. */
+  /** The input is real server logs. `--why-not` cannot rerun those with changes, as it does with a scenario. */
   | "log"
-  /** No leader was elected, so there was no election to win. */
+  /** The scenario contains no election that the server could win: its initial leader leads until the end. */
   | "no-election"
   /** The server was cut off from the other servers, so even a better vote would not make it win. */
   | "cut-off"
-  /** The server would have the best vote, but cannot gather a quorum. */
+  /** Too few servers are available to form a quorum, so the server cannot win even with the best vote. */
   | "no-quorum"
-  /** The server cannot be given a better vote, because the winner's epoch and zxid are already at their maximum. */
+  /** The winner already has the highest possible epoch and zxid, so no change to the scenario can beat its vote. */
   | "limit"
-  /** The search gave up before it found a change that makes the server win. */
+  /** `--why-not` gave up: none of the scenario changes that it tried made the given server the leader. */
   | "not-found";
 
 /** The smallest change that makes the server win, or the reason why none was found. */
@@ -67,11 +73,11 @@ export type SmallestChange =
       readonly kind: "found";
       readonly changes: readonly ChangeFact[];
       readonly text: string;
-      /** The result of running the scenario with the changes that make the server win. */
+      /** The result of simulating the changed scenario, in which the server named in `--why-not` wins. */
       readonly after: ExplainedRun;
       /**
-       * Simulations with one of the proposed changes reduced or left out. The server loses in each, which shows that
-       * every change is needed.
+       * Test runs which show that each entry of `changes` is needed. Each run weakens or omits one entry, and the
+       * server named in `--why-not` then loses.
        */
       readonly attempts: readonly Attempt[];
     }
@@ -82,8 +88,8 @@ export type SmallestChange =
       readonly changes: readonly ChangeFact[];
       readonly text: string;
       /**
-       * The result of simulating the scenario with `changes`, including why the server still loses. Absent if it was
-       * not simulated.
+       * The result of simulating the scenario with `changes`. Its `loss` says why the server named in `--why-not` still
+       * loses. Absent if there is no such result.
        */
       readonly after?: Pick<Explanation, "servers" | "answer"> & { readonly loss: Loss };
     };
@@ -98,7 +104,10 @@ export interface WhyNot {
   readonly isBack: boolean;
   /** The moment at which the server switched its vote to the winner, or null if it never did. */
   readonly gaveUp: VoteChangedFact | ElectionJoinedFact | null;
-  /** The smallest change that would make the server win, or null if it is the leader. */
+  /**
+   * The smallest change to the scenario that would make server `sid` win the election. Null if it is already the
+   * leader.
+   */
   readonly smallest: SmallestChange | null;
 }
 
@@ -108,6 +117,9 @@ export interface WhatIf {
   readonly text: string;
   readonly before: ExplainedRun;
   readonly after: ExplainedRun;
-  /** The first point at which the two runs differ, or null if all servers act the same in both. */
+  /**
+   * The first point at which the changed scenario runs differently from the original one. Null if all servers act the
+   * same in both runs.
+   */
   readonly parting: FirstDivergence | null;
 }

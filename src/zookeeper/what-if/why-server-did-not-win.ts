@@ -4,9 +4,9 @@ import type { RerunnableScenario } from "./rerun-with-changes.ts";
 import type { WhyNot } from "./result-types.ts";
 
 /**
- * Explains why a server is not the leader, and finds the smallest change that would make it win.
+ * Explains why server `sid` is not the leader, and finds the smallest scenario change that would make it win.
  *
- * @param baseline the scenario; for input that cannot be run again, such as real logs, only its explanation
+ * @param baseline the scenario to rerun with changes. Real logs cannot be rerun, so for logs, pass their `Explanation`.
  * @param sid a configured server
  */
 export function runWhyNot(baseline: RerunnableScenario | Explanation, sid: number): WhyNot {

@@ -24,19 +24,22 @@ export interface SyncPlan {
 }
 
 /**
- * Chooses DIFF, TRUNC or SNAP for a learner whose last zxid is `zxid` (LearnerHandler.syncFollower and
+ * Chooses how a leader brings a learner up to date: DIFF, TRUNC or SNAP (LearnerHandler.syncFollower and
  * queueCommittedProposals).
  *
- * A real leader reads old transactions from disk only up to a third of the snapshot size (snapshotSizeFactor). One 64
- * MiB log file usually exceeds that, so the simulated leader reads only its newest file.
+ * A real leader limits how much transaction log it reads from disk for this. The limit is a third of the snapshot size
+ * (snapshotSizeFactor). A single 64 MiB log file is usually larger than that already. So the simulated leader reads
+ * only its newest log file.
  *
+ * @param zxid the learner's last zxid
  * @param leader the leader's data; only applied transactions count
  */
 export function planSync(zxid: bigint, leader: History): SyncPlan {
   const { processed, committedLog } = leader;
   const minCommittedLog = committedLog[0]?.first ?? processed;
   const maxCommittedLog = committedLog.length > 0 ? lastZxidOf(committedLog) : processed;
-  // A zxid with counter 0, such as 2:0, is not a transaction, so a follower at that zxid has nothing to truncate.
+  // A zxid such as 2:0 (epoch:counter) only marks the start of an epoch. A follower with such a zxid has no write from
+  // that epoch to remove, so the leader must not send it TRUNC.
   const isEpochStart = counterOf(zxid) === 0;
 
   if (zxid === processed) return { mode: "DIFF", why: "same", zxid, proposals: emptyLog, last: zxid };
@@ -50,8 +53,8 @@ export function planSync(zxid: bigint, leader: History): SyncPlan {
 }
 
 /**
- * Reads transactions that are too old for the leader's in-memory log from its newest log file. Returns none if the
- * learner is further behind than that file.
+ * Reads older transactions from the leader's newest log file. They are needed when a learner is too far behind for the
+ * leader's in-memory log. Returns an empty log if the file does not reach back to the learner's `zxid`.
  */
 function readNewestLogFile(zxid: bigint, minCommittedLog: bigint, { files, log }: History): TransactionLog {
   const newest = files.at(-1);
@@ -64,10 +67,11 @@ function snapshot(why: SyncReason, zxid: bigint): SyncPlan {
 }
 
 /**
- * Plans how to synchronize a learner from the leader's `log`, given the learner's last `zxid`:
- * - DIFF if `log` contains that zxid, or its counter is 0.
- * - Otherwise SNAP if the next transaction in `log` is from another epoch.
- * - Otherwise TRUNC.
+ * Plans how the leader brings a learner up to date from the leader's `log`. `zxid` is the learner's last zxid.
+ *
+ * Normally the leader sends just the missing transactions (DIFF). But the learner's last transaction may be one that
+ * the leader lacks. The learner must then truncate its log (TRUNC). If the leader's next transaction is from another
+ * epoch, it sends a snapshot (SNAP) instead.
  */
 function proposalsFrom(log: TransactionLog, zxid: bigint, maxCommittedLog: bigint, processed: bigint): SyncPlan {
   const proposals = logAfter(log, zxid);

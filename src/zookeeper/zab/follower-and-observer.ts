@@ -37,14 +37,20 @@ export interface LearnerState {
   /** A snapshot that the learner has received but not yet written to disk. */
   readonly snapshot: Snapshot | null;
   /**
-   * The transactions that the learner has received during synchronization but not yet logged. Those up to
-   * `queuedCommit` are committed.
+   * Transactions that the learner has received during synchronization, but has not yet written to its log. The field
+   * `queuedCommit` holds the zxid of the last committed one.
    */
   readonly queued: TransactionLog;
   readonly queuedCommit: bigint;
-  /** The last zxid that came with the leader's DIFF, TRUNC or SNAP packet. */
+  /**
+   * The zxid of the newest data that the leader sent at the start of synchronization. For SNAP, it is the snapshot's
+   * zxid. For DIFF and TRUNC, it is the last transaction sent, or 0 if none was sent.
+   */
   readonly synced: bigint;
-  /** A zxid that the learner has logged, and must acknowledge when it starts serving. 0 if there is none. */
+  /**
+   * The zxid of a delayed ACK, or 0 if there is none. A follower can log proposals during synchronization, and
+   * acknowledge them only when it starts serving.
+   */
   readonly pendingAck: bigint;
 }
 
@@ -192,7 +198,9 @@ function beginSync(before: LearnerState, packet: Extract<Packet, { kind: "DIFF" 
 }
 
 /**
- * Returns the transactions that a learner loses by loading the leader's snapshot, and those that it has only in memory.
+ * Describes the effect of loading the leader's snapshot on a learner:
+ * - `discarded`: the transactions that the learner loses.
+ * - `inTree`: the transactions that it then has in memory, but not in its log.
  */
 function snapshotChanges(before: History, { log, treeOnly }: Snapshot) {
   const had = mergeLogs(before.log, before.treeOnly);
@@ -200,8 +208,9 @@ function snapshotChanges(before: History, { log, treeOnly }: Snapshot) {
 }
 
 /**
- * Returns how truncating its log (TRUNC) changes a learner's data: the transactions lost (`discarded`), and those that
- * remain only in memory (`inTree`).
+ * Compares a learner's data before and after it truncates its log (TRUNC):
+ * - `discarded`: the transactions that are gone completely.
+ * - `inTree`: the transactions that are gone from the log, but are still in memory.
  */
 function truncationChanges(before: History, after: History) {
   const inTree = after === before ? emptyLog : logAfter(after.treeOnly, after.zxid);
@@ -219,8 +228,8 @@ function handleNewLeader(state: LearnerState, epoch: number): Result {
   const { history: before, queued, queuedCommit, synced, order, votes } = state;
   const ready = logUpTo(queued, queuedCommit);
   const uncommitted = order.logsUncommittedEarly && votes ? logAfter(queued, lastZxidOf(ready)) : emptyLog;
-  // `base` is the learner's data on disk when it writes the new epoch. In older releases (`epochFirst`), that does not
-  // yet include the transactions of a DIFF.
+  // Compute what the learner has on disk at the moment when it writes the new epoch. Older ZooKeeper releases
+  // (`epochFirst`) write the epoch before they log the transactions of a DIFF, so leave those out.
   const base = historyAfterSync(state, state.mode === "DIFF" && order.epochFirst ? emptyLog : ready);
   const complete = logTransactions(historyAfterSync(state, ready), uncommitted);
   const history = { ...complete, currentEpoch: epoch };
@@ -258,8 +267,8 @@ function historyAfterSync(
   if (mode === "DIFF") return written;
   return {
     ...written,
-    // After a TRUNC, the learner's old snapshot stays on disk and may have a higher zxid than the new one. Use the
-    // higher zxid.
+    // A TRUNC shortens the learner's log, but does not delete its old snapshot file. The old snapshot can therefore
+    // have a higher zxid than the one taken now. Record the higher of the two.
     snapshot: mode === "TRUNC" ? max(before.snapshot, written.zxid) : written.zxid,
     // After a SNAP, committedLog (the in-memory list of recent commits) is empty, because transactions sent with a
     // snapshot bypass it.

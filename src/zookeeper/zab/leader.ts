@@ -28,10 +28,10 @@ export function startLeading(sid: number, verifier: QuorumVerifier, history: His
 }
 
 /**
- * Creates a leader that is already serving when the simulation begins. Followers that are behind receive the missing
- * transactions with the next proposal.
+ * Creates a leader that is already serving when the simulation begins. A follower may start with fewer transactions
+ * than the leader. The leader sends it the missing ones together with the next write.
  *
- * @param followers each learner's last zxid and whether it can vote
+ * @param followers the last zxid of each follower or observer, and whether it can vote
  * @param committed the last committed zxid; defaults to the highest zxid that a quorum has
  */
 export function initialLeader(
@@ -46,7 +46,8 @@ export function initialLeader(
   const learners = new Map<number, LearnerView>();
   for (const [follower, view] of followers) {
     const has = view.zxid < zxid ? view.zxid : zxid;
-    // Send no proposals to a follower that is ahead of the leader, because they would overwrite its transactions.
+    // A follower can start with a higher zxid than its leader. New proposals would overwrite that follower's extra
+    // transactions. To prevent this, mark all zxids as already sent to it.
     const sent = view.zxid > zxid ? maxZxid : has;
     learners.set(follower, { votes: view.votes, stage: "ready", zxid: view.zxid, sent, acked: has });
   }

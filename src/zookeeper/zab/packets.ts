@@ -2,10 +2,15 @@ import type { History, Snapshot } from "./transaction-history.ts";
 import type { TransactionLog } from "./transaction-log.ts";
 
 /**
- * Why the leader chose a synchronization mode:
- * - DIFF: `same`, `behind` or `new-epoch`.
- * - TRUNC: `ahead` or `diverged`.
- * - SNAP: `other-epoch`, `too-far` or `unknown`.
+ * Why a leader chose DIFF, TRUNC or SNAP to synchronize a learner:
+ * - `same` (DIFF): the learner is up to date.
+ * - `behind` (DIFF): the learner lacks some transactions.
+ * - `new-epoch` (DIFF): the learner's zxid only marks the start of an epoch, such as 2:0.
+ * - `ahead` (TRUNC): the learner has transactions after the leader's last committed one.
+ * - `diverged` (TRUNC): each of them has transactions that the other lacks.
+ * - `other-epoch` (SNAP): like `diverged`, but the leader's log continues in another epoch.
+ * - `too-far` (SNAP): the leader's available log does not reach back to the learner's zxid.
+ * - `unknown` (SNAP): the learner is at the start of an epoch that is newer than the leader's last commit.
  */
 export type SyncReason = "same" | "behind" | "new-epoch" | "ahead" | "diverged" | "other-epoch" | "too-far" | "unknown";
 
@@ -14,7 +19,10 @@ export type Packet =
   /** A learner's first packet to its leader. An observer's OBSERVERINFO is the same packet with `votes: false`. */
   | { readonly kind: "FOLLOWERINFO"; readonly acceptedEpoch: number; readonly votes: boolean }
   | { readonly kind: "LEADERINFO"; readonly epoch: number }
-  /** A learner accepts the leader's new epoch. `currentEpoch` is null if the learner had accepted that epoch before. */
+  /**
+   * A learner accepts the leader's new epoch. If it had already accepted that epoch earlier, it sends null as
+   * `currentEpoch`. The leader then does not count this reply towards its quorum.
+   */
   | { readonly kind: "ACKEPOCH"; readonly currentEpoch: number | null; readonly zxid: bigint }
   /**
    * The leader brings a learner up to date with the committed transactions in `log`. On TRUNC, the learner first drops
@@ -30,7 +38,10 @@ export type Packet =
   /** Commits all proposals up to `zxid`. */
   | { readonly kind: "COMMIT"; readonly zxid: bigint }
   | { readonly kind: "NEWLEADER"; readonly epoch: number }
-  /** A follower has logged all proposals up to `zxid`. A zxid with counter 0 acknowledges NEWLEADER instead. */
+  /**
+   * A follower confirms that it has logged all proposals up to `zxid`. The same packet also answers the leader's
+   * NEWLEADER packet. In that case, `zxid` is the start of the new epoch, such as 2:0.
+   */
   | { readonly kind: "ACK"; readonly zxid: bigint }
   | { readonly kind: "UPTODATE" };
 
@@ -57,7 +68,10 @@ export type ZabEffect =
       readonly was: number;
       readonly heard?: readonly { readonly sid: number; readonly epoch: number }[];
     }
-  /** The server has reached a synchronization milestone, at which a scenario can crash it. */
+  /**
+   * The server has completed one step of Zab synchronization, such as writing its new epoch. The simulator can crash
+   * the server here, if the scenario asks for that.
+   */
   | { readonly kind: "reached"; readonly moment: SyncMilestone; readonly history: History }
   /** A quorum has accepted the leader's epoch, so the leader starts synchronizing. */
   | { readonly kind: "synchronizes"; readonly epoch: number }
@@ -71,8 +85,8 @@ export type ZabEffect =
       readonly zxid: bigint;
       readonly discarded: TransactionLog;
       /**
-       * Transactions that the learner has in its data tree but not in its transaction log, after a TRUNC or from a
-       * snapshot.
+       * Transactions that the learner has in memory (its data tree), but not in its transaction log. A TRUNC can leave
+       * them behind, or they can arrive in the leader's snapshot.
        */
       readonly inTree: TransactionLog;
       readonly received: TransactionLog;

@@ -17,18 +17,25 @@ export interface History {
   /** The transactions that the server has logged or received in a snapshot from its leader. */
   readonly log: TransactionLog;
   /**
-   * Transactions that are in memory (the data tree) but not in the log. This happens when a TRUNC removes them from the
-   * log, and then reloads a snapshot that has them (ZOOKEEPER-1549).
+   * Transactions that are in memory (the data tree) but not in the transaction log.
+   *
+   * A follower that truncates its log reloads its last snapshot afterwards. That snapshot can bring the removed
+   * transactions back into memory (ZOOKEEPER-1549).
    */
   readonly treeOnly: TransactionLog;
   /** On disk: the zxid of the last snapshot. At startup, the server replays only the transactions after it. */
   readonly snapshot: bigint;
-  /** The first zxid in each transaction log file, in order. Receiving a snapshot empties the list. */
+  /**
+   * The first zxid of each transaction log file on the server's disk, oldest file first. The list is cleared when the
+   * server replaces its data with a snapshot from the leader.
+   */
   readonly files: readonly bigint[];
   readonly beginsFile: boolean;
   /**
-   * The zxid in the server's vote: that of its last transaction, or the start of an epoch (such as 2:0) for a new
-   * leader and the receivers of its snapshot.
+   * The zxid that the server votes with. Normally this is the zxid of its last transaction.
+   *
+   * A new leader sets it to the start of its epoch, such as 2:0. A follower gets that value too if it loads the
+   * leader's snapshot.
    */
   readonly zxid: bigint;
   /** In memory: the last zxid applied to the data tree (DataTree.lastProcessedZxid). */
@@ -102,8 +109,9 @@ export function restoreSnapshot(history: History, { log, treeOnly, zxid }: Snaps
 }
 
 /**
- * Handles a TRUNC: removes the transactions after `zxid` from the log, and reloads the last snapshot, which may still
- * contain them (ZKDatabase.truncateLog, Learner.syncWithLeader).
+ * Removes the transactions after `zxid` from a learner's log, as the leader's TRUNC packet demands. The learner then
+ * reloads its last snapshot. Removed transactions that are in this snapshot therefore stay in memory
+ * (ZKDatabase.truncateLog, Learner.syncWithLeader).
  */
 export function truncateHistory(history: History, zxid: bigint, commitLogCount: number): History {
   const { log, treeOnly, snapshot } = history;
@@ -116,8 +124,8 @@ export function truncateHistory(history: History, zxid: bigint, commitLogCount: 
 }
 
 /**
- * Keeps the newest commitLogCount + 1 transactions. ZooKeeper keeps one extra because it checks the size before adding
- * (addCommittedProposal).
+ * Shortens the in-memory list of recent commits to the newest `commitLogCount + 1` entries. The extra entry matches
+ * ZooKeeper, which checks the list's length before it adds a commit (addCommittedProposal).
  */
 function trimCommittedLog(log: TransactionLog, commitLogCount: number): TransactionLog {
   return takeNewest(log, commitLogCount + 1);

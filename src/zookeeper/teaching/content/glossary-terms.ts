@@ -1,7 +1,10 @@
 /** The parts of a glossary term that are the same in every language. */
 interface Term {
   readonly names: readonly string[];
-  /** Related words that also find this term in a search, such as "snapshot" for SNAP. Several terms may share one. */
+  /**
+   * Extra search keywords for this glossary term, such as "snapshot" for SNAP. The same keyword may belong to several
+   * terms.
+   */
   readonly found?: readonly string[];
   /** The Java classes or members that implement the term. */
   readonly java?: readonly string[];
@@ -265,7 +268,8 @@ export const terms = {
   },
   Zab: { names: ["ZAB protocol", "ZooKeeper atomic broadcast"], found: ["Paxos", "consensus"], run: "compare" },
 
-  // Glossary terms for clients and other systems.
+  // The remaining glossary terms, from `partition` on, are about network failures, clients, and other systems such as
+  // Kafka.
   partition: { names: ["network split"], found: ["CAP", "CP", "AP", "consistency"], run: "simulate partition" },
   "split-brain": { names: [], found: ["two leaders", "gc pause"], run: "simulate paused-leader" },
   fencing: { names: ["fencing token"], found: ["fence", "lease"], run: "simulate latch-suspended" },

@@ -6,7 +6,7 @@ import type { ScenarioFlags } from "../../../scenario/flags/parse-flags.ts";
 import type { Mistake, Question } from "../quiz-questions/question-types.ts";
 import type { MythId } from "./misconceptions.ts";
 
-/** The source of a lesson's quiz questions: either a simulated election or a misconception. */
+/** Says what a lesson's quiz asks about: a simulated election, or a common false belief about ZooKeeper (`myth`). */
 export type LessonQuiz =
   | {
       readonly election: string | ScenarioFlags;

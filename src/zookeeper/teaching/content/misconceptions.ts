@@ -2,7 +2,10 @@
 import type { TermId } from "./glossary-terms.ts";
 
 interface Myth {
-  /** The arguments to `zk-elect` that disprove the misconception. */
+  /**
+   * The arguments of a `zk-elect` command whose output disproves a false belief about elections. Example: "simulate
+   * no-quorum".
+   */
   readonly run: string;
   readonly about: readonly TermId[];
 }

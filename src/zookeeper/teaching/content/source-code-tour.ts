@@ -1,6 +1,6 @@
 /**
- * Lists the stops of the tour through ZooKeeper's Java source, from server startup to the end of an election.
- * The text is in each language's `source-code-tour.ts`.
+ * Defines the outline of `zk-elect rules --source`, which explains ZooKeeper's Java code from server startup to the end
+ * of an election. The explanations themselves are in each language's `source-code-tour.ts`.
  */
 import type { JavaBranch } from "../../explain/map-events-to-java-code-branches.ts";
 
@@ -94,7 +94,10 @@ export const branchSteps: Record<JavaBranch, { readonly line: number; readonly j
   },
 };
 
-/** The steps of the tour, grouped by the Java class or method that contains them. */
+/**
+ * The outline of `zk-elect rules --source`, which explains ZooKeeper's Java code. Each entry has a Java class or method
+ * as its heading, and the ids of the paragraphs below that heading.
+ */
 export const sourceTour: readonly { readonly method: string; readonly steps: readonly TourStepId[] }[] = [
   { method: "QuorumPeerMain", steps: ["main", "initializeAndRun", "runFromConfig"] },
   {
@@ -118,12 +121,16 @@ export const sourceTourNames: readonly string[] = [
 ];
 
 /**
- * One part of the tour through ZooKeeper's source: a single step, one branch of lookForLeader, or all of lookForLeader.
+ * Identifies a passage in `zk-elect rules --source`, which explains ZooKeeper's Java code.
+ * - `step`: one paragraph outside lookForLeader, such as the one about loadDataBase.
+ * - `branch`: the paragraph about one branch of lookForLeader.
+ * - "loop": all paragraphs about lookForLeader.
  */
 export type TourStop = { readonly step: TourStepId } | { readonly branch: JavaBranch } | "loop";
 
 /**
- * Finds the place in the tour that mentions a Java class or member. A member may be written with or without its class.
+ * Looks up a Java name in `zk-elect rules --source`, which explains ZooKeeper's code. Returns the passage that mentions
+ * the name. Accepts forms such as "QuorumPeer", "QuorumPeer.loadDataBase" and "loadDataBase".
  */
 export function findTourStop(name: string): TourStop | undefined {
   const asked = name.replace(/\(\)$/, "").toLowerCase();

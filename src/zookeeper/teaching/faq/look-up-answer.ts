@@ -83,7 +83,7 @@ function findAnswerPage(question: string, words: readonly Token[], language: Lan
   const quorumEntry = counts.length > 0 ? findQuorumFaqEntry(entry, counts, words) : undefined;
   const page = (quorumEntry ?? entry) && buildPageForEntry((quorumEntry ?? entry) as FaqEntry, language);
   if (!page) return undefined;
-  // A question that asks only for a definition is unambiguous, so return its FAQ page without suggesting related
+  // The user only asked for a definition, as in "what is a zxid". Return the definition without suggesting other FAQ
   // entries.
   if (!quorumEntry && !faqAnswers.some((answer) => answer.entry === entry)) return page;
   const listed = appendRelatedEntries(page, words, language);
@@ -101,8 +101,9 @@ function findPageForEntryId(id: string, language: Language): FaqPage | undefined
 }
 
 /**
- * Returns two lists of [search word, FAQ entry id] pairs: `called` for the entries' exact names, and `found` for
- * related words.
+ * Lists the words that a user can look up in the FAQ, as [word, entry id] pairs.
+ * - `called` has the names of entries, such as "quorum" for the entry `majority`.
+ * - `found` has related keywords, such as "snapshot" for the entry `SNAP`.
  */
 function listAllNames(language: Language) {
   const [rules, terms] = [listRuleNames(rulesMessagesOf(language)), listTermNames(languages.map(glossaryMessagesOf))];
@@ -111,7 +112,8 @@ function listAllNames(language: Language) {
 }
 
 /**
- * Lists the words that can appear in questions, in all languages. Each word is paired with its category, such as `why`.
+ * Lists the everyday words that the FAQ search understands, in all languages. Each is paired with its category, as in
+ * ["how come", "why"].
  */
 function listQuestionWords() {
   return languages.flatMap((language) =>
@@ -121,7 +123,10 @@ function listQuestionWords() {
   );
 }
 
-/** Returns the FAQ page for a known name inside a search phrase, such as `Leader.lead()`. */
+/**
+ * Searches the user's input for a glossary term or a Java name, and returns the FAQ page about it. For example,
+ * `Leader.lead()` contains the name `Leader.lead`.
+ */
 function findPageForNameIn(phrase: string, words: readonly Token[], language: Language): FaqPage | undefined {
   const isQuestion = words.some(({ meanings }) => [...meanings].some((one) => Object.hasOwn(en, one)));
   const isKnown = words.every(({ meanings }) => meanings.size > 0);

@@ -1,6 +1,8 @@
 /**
- * Finds the FAQ entry that answers a question. Matching uses each word's "meaning": a language-independent category
- * such as `why` or `fails`.
+ * Finds the FAQ entry that answers a user's question.
+ *
+ * Matching uses word categories, which the code calls "meanings", so that it works in every language. For example,
+ * "crash" and "die" both belong to the category `fails`.
  */
 import { en, type FaqMessages } from "../../locales/en/faq.ts";
 import type { QuorumCounts } from "../../locales/en/quorum-size-answers.ts";
@@ -12,7 +14,10 @@ import type { Token } from "./tokenize.ts";
 type WordCategory = keyof FaqMessages;
 type Meaning = WordCategory | TermId | "epoch";
 
-/** Word categories, such as `how`, that may appear in a user's question whichever FAQ entry it matches. */
+/**
+ * Categories of common words, such as "how" and "server". These words never prevent a user's question from matching an
+ * FAQ entry.
+ */
 const neutralMeanings: readonly Meaning[] = ["filler", "how", "what", "needs", "and", "server", "ensemble"];
 
 /** Word categories that may appear in a request for a definition, such as "what is a zxid". */
@@ -26,7 +31,10 @@ const definitionMeanings: readonly WordCategory[] = [
   "purpose",
   "differ",
 ];
-/** Terms such as "server" that are too general to show what a question is about. The most general ones come first. */
+/**
+ * Glossary terms that occur in many FAQ questions, such as "server". The search prefers more specific terms when it
+ * looks for a question's topic. The most general group comes first.
+ */
 const generalTerms: readonly (readonly string[])[] = [
   ["server", "ensemble"],
   ["leader", "follower", "election", "vote", "Zab"],
@@ -81,7 +89,10 @@ export function rankFaqEntries(question: readonly Token[]): FaqEntry[] {
     .map(({ entry }) => entry);
 }
 
-/** Drops the numbers from a question, because "5 servers" would otherwise match "how many servers". */
+/**
+ * Removes numbers from a user's question. The tokenizer treats a number like the words "how many", so "5 servers" would
+ * wrongly match the FAQ entry for "how many servers".
+ */
 function withoutNumerals(words: readonly Token[]): readonly Token[] {
   return words.filter(({ text }) => !isNumeral(text));
 }
@@ -95,7 +106,8 @@ function parsePattern(pattern: string): Pattern {
 }
 
 /**
- * The ids of the FAQ entries about quorum sizes. One may be printed below an answer such as "3 of 7 servers may fail".
+ * The ids of the FAQ entries about quorum sizes. They serve as background text for a computed answer such as "3 of 7
+ * servers may fail".
  */
 const quorumEntryIds: readonly string[] = ["service", "odd", "majority", "two-at-least", "half-survives"];
 const quorumMeanings: readonly Meaning[] = ["howMany", "majority", "fails", "works", "acts", "needs", "tally", "least"];
@@ -131,7 +143,10 @@ export function findClosestFaqEntry(words: readonly Token[]): FaqEntry | undefin
   return best ?? (terms.length > 0 ? { terms: terms.slice(0, maxTerms) } : undefined);
 }
 
-/** The word categories that are specific enough to select an FAQ entry from a single word of the user's question. */
+/**
+ * Categories of distinctive words, such as `paxos`. If no FAQ entry matches a question exactly, one such word is enough
+ * to suggest an entry.
+ */
 const specificMeanings = "firstStart ties sites grows speed consistent sequence paxos odd leadsNow uncommitted".split(
   " ",
 );
@@ -140,7 +155,10 @@ function isSpecific(parts: Pattern): boolean {
   return parts.flat().every((part) => specificMeanings.includes(part));
 }
 
-/** The maximum number of terms shown as the closest match. A longer list would not help the reader. */
+/**
+ * If no FAQ entry answers a question, glossary terms from the question are shown instead. This is the maximum number of
+ * them, because a longer list would not help.
+ */
 const maxTerms = 3;
 /** Word categories that show that a phrase is a question, such as `why` and `how`. */
 const questionMeanings: readonly WordCategory[] = [

@@ -17,11 +17,16 @@ export type FaqEntry =
 interface Answer {
   readonly entry: FaqEntry;
   /**
-   * A user's question must match one of these patterns to select this FAQ entry. Example: "why|purpose majority" needs
-   * a word for `why` or `purpose`, and a word for `majority`.
+   * Patterns for the user questions that this FAQ entry answers. One matching pattern is enough.
+   *
+   * A pattern lists word categories. A space means "and", and `|` means "or". For example, "why|purpose majority"
+   * matches "why a majority?".
    */
   readonly patterns: readonly string[];
-  /** Further word categories that a user's question may contain and still match this FAQ entry, separated by spaces. */
+  /**
+   * Optional word categories, separated by spaces. A user's question may contain such words in addition to the words
+   * that a pattern requires.
+   */
   readonly alsoAllowed?: string;
 }
 

@@ -7,12 +7,18 @@ import { buildDictionary, type DictionaryEntry, tokenize } from "./tokenize.ts";
 export interface OtherSystem {
   readonly names: readonly string[];
   /**
-   * The glossary terms that explain this system's election. They are the default answer to a question about the system.
+   * The glossary terms shown for a general question about a system other than ZooKeeper. For Kafka, they are
+   * `controller` and `ISR`.
    */
   readonly electionTerms: readonly TermId[];
-  /** The FAQ question that compares the system with ZooKeeper. */
+  /**
+   * The id of the FAQ entry to show when the user compares another system with ZooKeeper, such as "zab-raft" for Raft.
+   */
   readonly comparisonQuestion?: QuestionId;
-  /** Extra search words for each of this system's glossary terms. Example: for Kafka, "replica" finds the term ISR. */
+  /**
+   * Extra search keywords, by glossary term, for questions about a system other than ZooKeeper. For example, "replica"
+   * in a question about Kafka finds the term ISR.
+   */
   readonly terms: Partial<Record<TermId, readonly string[]>>;
 }
 
@@ -54,8 +60,8 @@ const systems: readonly OtherSystem[] = [
 ];
 
 /**
- * The question words and topics that the FAQ can answer for systems other than ZooKeeper. Any other topic, such as data
- * loss, gets only the closest match.
+ * The word categories that the FAQ understands in a question about another system, such as Kafka. A question on another
+ * topic, such as data loss, gets an answer that is marked as inexact.
  */
 const coveredMeanings: readonly (keyof FaqMessages | TermId)[] = [
   ...(["filler", "what", "how", "why", "when", "who", "differ", "and", "purpose", "needs", "acts"] as const),
@@ -84,10 +90,11 @@ export function findOtherSystems(phrase: string): readonly OtherSystem[] {
 }
 
 /**
- * Returns the entry that answers a question about other systems, or undefined if there is none.
+ * Finds the FAQ entry for a question about a system other than ZooKeeper, such as Kafka. Returns undefined if the FAQ
+ * does not cover the question.
  *
  * @param termNames the names of all glossary terms
- * @param others all other known words
+ * @param others the rest of the FAQ's vocabulary, such as "why" and "crash"
  */
 export function answerSystemQuestion(
   asked: readonly OtherSystem[],

@@ -28,16 +28,24 @@ const afterServerCount = new RegExp(
   String.raw`^(?:\s*(?:or|and|vs|和|或|还是|還是)\s*\d+)?(?:${measure}${noun}|\s*[台臺])`,
 );
 const outOf = String.raw`(?: (?:out )?of (?:the |my )?\d+)?`;
-/** Matches a word such as "fail" or "down" that refers to the number before it, not the number after it. */
+/**
+ * Matches a word for failure, such as "down" in "2 servers are down".
+ *
+ * In Chinese, the number of failed servers can follow the word: 「3台挂了2台」 means "2 of 3 failed". So the word does not
+ * match if a number comes next.
+ */
 const failure =
   `(?:fail|crash|die|dead|down|offline|lost|unavailable|unreachable|故障|宕|挂|掛|当机|當機|坏|壞|停|死|失联|失聯|下线|下線|不可用)` +
   String.raw`(?!(?:机|機|掉|了)*\s*(?:\d|几|幾|多少|一半))`;
-/** Matches the text after a number of failed servers, as in "2 are down". In "3 is down", 3 is a server id instead. */
+/**
+ * Matches words that mark the preceding number as a count of failed servers, such as "are down" in "2 are down". It
+ * does not match "3 is down", where 3 is a server id.
+ */
 const afterFailedCount = new RegExp(
   String.raw`^${outOf}(?:(?:${measure}${noun}|\s*[台臺])\s*(?:is|are|has|have|were|go|goes|both|all|都|同时|同時|已经|已經)?\s*${failure}` +
     String.raw`|\s+(?:(?:are|have|go|both|all)\s+(?:down|failed|crashed|dead|offline|lost)|(?:fail|crash|die|failed|crashed|died|down|failures|crashes)\b|failure\b))`,
 );
-/** Matches the text before a number that counts failed servers, such as "tolerate". */
+/** Matches words that mark the next number as a count of failed servers, such as "tolerate" in "tolerate 2". */
 const beforeFailedCount =
   /(?:\b(?:los(?:e|es|ing|t)|loss of|tolerat(?:e|es|ing)|surviv(?:e|es|ing)|withstand|handle|kill|stop|without)(?: up to| the (?:loss|failure|crash) of| any)?|(?:容忍|容许|容許|允许|允許|承受|宕|挂|掛|坏|壞|故障|停|死|失去)(?:机|機|掉|了|其中|任意)*)\s*$/;
 const isLatin = /[a-z]\s*$/;
@@ -51,7 +59,10 @@ const beforeTotal =
 /** Matches the text before a number that does not count servers, as in "server 3" or "port 2181". */
 const beforeNonCount =
   /(?:[\w.:=+*/-]|第|每|(?:server|node|machine|id|port|version|服务器|伺服器|节点|節點|编号|編號)\s*)$/;
-/** Matches the text after a number that is part of a version, formula or address. */
+/**
+ * Matches characters which show that the preceding number is not a server count. Examples: ".8" in "3.8", and "n" in
+ * "2n+1".
+ */
 const afterNonCount = /^(?:[a-z+*/]|[.:]\d)/;
 
 /**

@@ -53,7 +53,8 @@ export interface Counted extends QuorumCounts {
 }
 
 /**
- * Builds a page from all glossary terms, election rules and Java methods that match these names, or returns undefined.
+ * Looks up names such as "zxid" or "lookForLeader", and builds one FAQ page from the results. It searches the glossary,
+ * the election rules and the notes on ZooKeeper's Java code. Returns undefined if nothing is found.
  */
 export function buildPageForNames(names: readonly string[], language: Language): FaqPage | undefined {
   const rules = rulesMessagesOf(language);
@@ -111,10 +112,16 @@ export function prependQuorumAnswers(
   };
 }
 
-/** The largest ensemble for which a command is suggested. Longer lists of sids are hard to read. */
+/**
+ * An FAQ answer about quorum size suggests a `zk-elect simulate` command only for up to this many servers. With more,
+ * the command's list of sids would be hard to read.
+ */
 const maxServersInCommand = 15;
 
-/** Builds a `simulate` command in which the servers with the highest ids fail, including the leader. */
+/**
+ * Builds a `zk-elect simulate` command that demonstrates an FAQ answer about server failures. For 2 failures among 5
+ * servers, its flags are `--servers 5 --leader 5 --fail 4,5`.
+ */
 function commandFor({ servers, mayFail, failed = mayFail }: QuorumCounts): Pick<Counted, "command"> {
   if (servers > maxServersInCommand) return {};
   const last = Array.from({ length: failed }, (_, at) => servers - failed + 1 + at);

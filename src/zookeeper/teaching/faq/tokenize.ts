@@ -4,7 +4,10 @@ import type { FaqMessages } from "../../locales/en/faq.ts";
 /** One word of the user's question, or a fixed expression such as "split brain". */
 export interface Token {
   readonly text: string;
-  /** What the word can mean: categories such as `why`, or ids of glossary terms. Empty if the word is unknown. */
+  /**
+   * The possible meanings of one word in a user's question. Each is a word category (`fails` for "crash") or the id of
+   * a glossary term. Empty for an unknown word.
+   */
   readonly meanings: ReadonlySet<string>;
 }
 
@@ -45,7 +48,7 @@ function formsOf(word: string): Set<string> {
  * Splits a phrase into tokens, taking the longest known expression at each position. English words also match by stem.
  */
 export function tokenize(phrase: string, dictionary: Dictionary): Token[] {
-  // Append "?" to the user's question, so that dictionary entries can match its last word.
+  // End every question with "?". Some dictionary entries rely on it: `for ?` matches "for" only as the last word.
   const parts = piecesOf(`${phrase.replace(/[\s?？。.!！]+$/, "")} ?`);
   const words: Token[] = [];
   for (let at = 0; at < parts.length; ) {

@@ -38,7 +38,8 @@ export function pickBestVote(wins: Wins, first: Vote, others: readonly Vote[]): 
 }
 
 /**
- * Returns a wrong quiz answer, based on the misconception that a server keeps its vote when it joins a newer election.
+ * Computes a wrong choice for a quiz question. It assumes that a server keeps its current vote when it sees a higher
+ * electionEpoch. A real server goes back to its initial vote before it compares.
  */
 function voteIfKeptAcrossElections({ holds, electionEpoch, heard }: Voter): Vote {
   let [vote, clock] = [holds, electionEpoch];

@@ -35,7 +35,10 @@ function byTime(a: IndexedQuestion, b: IndexedQuestion): number {
   return a.question.before - b.question.before || a.at - b.at;
 }
 
-/** How often the quiz has used each kind of question, and each misconception. */
+/**
+ * Counts what a quiz has already asked, so that later questions can differ. Keys include question kinds, such as
+ * "vote", and the false beliefs behind wrong choices, such as "largest-sid".
+ */
 export type QuestionCounts = Map<string, number>;
 
 /**

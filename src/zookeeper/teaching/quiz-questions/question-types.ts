@@ -43,7 +43,7 @@ export interface Choice<Value> {
 
 interface Asked<Value> {
   readonly choices: readonly Choice<Value>[];
-  /** The index of the first trace event that the quiz hides, because it would reveal the answer. */
+  /** A quiz question shows only the trace events before this index. Later events would reveal the answer. */
   readonly before: number;
   /** The lines of the trace that prove the answer. */
   readonly lines: readonly number[];
@@ -75,7 +75,8 @@ export interface LeaderQuestion extends Asked<number | null> {
   /** The initial votes of the servers that are LOOKING in this quiz question. */
   readonly votes: readonly Vote[];
   /**
-   * The servers whose vote was better than the winner's, but arrived too late. Undefined if the winner was not LOOKING.
+   * The sids of servers that had a better vote than the new leader, but whose vote arrived too late. Undefined if none
+   * of the LOOKING servers became the leader.
    */
   readonly unheard: readonly number[] | undefined;
 }
@@ -89,7 +90,7 @@ export interface NeededQuestion extends Asked<number> {
 
 export type DecisionTiming = "at-once" | "after-wait" | "all-voted";
 
-/** Asks when a server that has a quorum makes its decision. */
+/** A quiz question: a server has just counted a quorum of votes, so when does it choose its leader? */
 export interface DecisionQuestion extends Asked<DecisionTiming> {
   readonly kind: "decision";
   readonly sid: number;
@@ -115,8 +116,8 @@ export interface ClockQuestion extends Asked<number> {
   readonly was: number;
   readonly changes: number;
   /**
-   * A higher election epoch that the server in the quiz question received, with the sid of its sender. Undefined if
-   * there is none.
+   * Set if the server that the quiz asks about received a vote with a higher electionEpoch. Holds that electionEpoch
+   * and the sender's sid.
    */
   readonly newer: { readonly sid: number; readonly electionEpoch: number } | undefined;
 }
@@ -158,10 +159,11 @@ export type Question =
   | LastWriteQuestion;
 
 /**
- * Builds a quiz question's choices: the right answer and up to three wrong ones, sorted by `order`. Returns undefined
- * if no wrong answer differs from the right one.
+ * Builds the choices of a quiz question: the right answer and up to three wrong ones, sorted by `order`. Returns
+ * undefined if the right answer would be the only choice.
  *
- * @param wrong each misconception with the answer that it predicts, if any
+ * @param wrong pairs of a false belief, such as "largest-sid", and the answer that it leads to. Undefined answers are
+ *   skipped.
  */
 export function buildChoices<Value>(
   right: Value,

@@ -14,8 +14,10 @@ import {
 const outcomeOrder: readonly LearnerDataOutcome[] = ["gets", "copies", "drops", "keeps", "gives"];
 
 /**
- * The choices for the quiz question "What happens to this learner's data?", by how the learner's log compares with the
- * leader's. Format: `[right answer, [[misconception, wrong answer], …]]`.
+ * The answers to the quiz question "What happens to this follower's data?".
+ *
+ * The key says how the follower's log differs from the leader's, such as `behind`. The value has the right answer
+ * first, and then the wrong answers. Each wrong answer is paired with the false belief that leads to it.
  */
 const outcomesByReason: Partial<
   Record<SyncReason, readonly [LearnerDataOutcome, readonly (readonly [Mistake, LearnerDataOutcome])[]]>
@@ -57,8 +59,8 @@ export function dataQuestions(view: ZooKeeperView): DataQuestion[] {
     const { leader, why, from } = detail;
     const [right, wrong] = (phase === "synchronization" && why && outcomesByReason[why]) || [];
     const leaderZxid = writes.of(leader, index)?.zxid;
-    // Skip the quiz question if a TRUNC removed writes from the learner's log but left them in memory (ZOOKEEPER-1549).
-    // That case is too confusing.
+    // A follower that truncates its log can still keep the removed writes in memory (ZOOKEEPER-1549). That case is too
+    // confusing for a quiz, so ask no question about it.
     if (right === "drops" && !detail.discarded?.length) return [];
     if (!right || !wrong || from === undefined || leaderZxid === undefined || from === leaderZxid) return [];
     const order = (a: LearnerDataOutcome, b: LearnerDataOutcome) => outcomeOrder.indexOf(a) - outcomeOrder.indexOf(b);

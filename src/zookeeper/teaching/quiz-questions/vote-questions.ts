@@ -17,8 +17,8 @@ class VoteQuestionBuilder {
   #stateAtBegin: { readonly holds: Vote; readonly clock: number; readonly hasQuorum: boolean } | undefined;
   #heard: (IncomingVote & { readonly index: number })[] = [];
   /**
-   * The trace index of the server's first vote change in this quiz question. Showing that event could reveal the
-   * answer.
+   * The index of the first trace event in which any server changed its vote since `begin()`. The quiz hides that event,
+   * because it could reveal the answer.
    */
   #changedAt: number | undefined;
 
@@ -113,7 +113,8 @@ export function voteQuestions(view: ZooKeeperView): VoteQuestion[] {
       }
     } else if (event.type === "tally") listener?.setHasQuorum(event.quorum);
     else if (event.type === "receive" && event.from !== sid && isValidVote(event)) {
-      // Use a vote in the quiz only if its sender is still LOOKING. An outdated vote would confuse the user.
+      // A vote can arrive after its sender has stopped LOOKING. Leave such a vote out of the quiz, because it would
+      // confuse the user.
       const isSenderLooking = event.state === "LOOKING" && view.servers.of(event.from, index)?.state === "LOOKING";
       if (!isSenderLooking || !listener?.addReceivedVote(event, index)) end(sid);
     }

@@ -66,7 +66,10 @@ export function renderElectionTableBefore(view: ZooKeeperView, index: number, co
   return legend === "" ? [electionTable] : [{ kind: "line", text: legend }, electionTable];
 }
 
-/** Picks the example vote for a quiz table's legend. It takes the first vote, which does not reveal the winner. */
+/**
+ * Returns the first vote in a quiz's election table, to use as the example in the table's legend. The usual example is
+ * the winning vote, which would reveal the answer.
+ */
 function firstVoteIn(frames: readonly Frame[]): Vote | undefined {
   for (const { cellStates } of frames) {
     for (const cellState of cellStates.values()) if (cellState.kind === "vote") return cellState.vote;

@@ -46,7 +46,10 @@ interface Words {
 }
 
 const keys = ["a", "b", "c", "d"];
-/** A quiz's election table has room for long votes such as `(2, 8, e1)` for at most this many servers. */
+/**
+ * The maximum number of server columns that fit in a quiz's election table when votes include an epoch, as in `(2, 8,
+ * e1)`.
+ */
 const maxServersWithEpochs = 4;
 
 export function renderQuestionTexts(
@@ -96,8 +99,8 @@ interface Texts {
   readonly choices: readonly string[];
   readonly because: string;
   /**
-   * For each choice of a quiz question, the reason why its vote loses, such as "zxid 8 > 7". Undefined if there is no
-   * simple reason.
+   * One explanation per quiz choice, such as "zxid 8 > 7". It says why the vote in that choice loses to the right
+   * answer. An entry is undefined if there is no simple reason.
    */
   readonly against?: readonly (string | undefined)[];
 }
@@ -111,7 +114,8 @@ function textsOf(question: Question, view: ZooKeeperView, notation: ElectionTabl
       return voteTexts(question, notation, words);
     case "leader": {
       const { leads, votes, choices } = question;
-      // If the votes are too wide for the election table, list them in the question's text.
+      // With many servers, votes that include an epoch do not fit in the table. The quiz then lists them in the
+      // sentence that asks who wins.
       const isWide = notation.withEpoch && view.trace.header.cluster.servers.length > maxServersWithEpochs;
       const rendered = isWide ? votes.map((vote) => formatElectionTableVote(vote, notation)) : [];
       return {

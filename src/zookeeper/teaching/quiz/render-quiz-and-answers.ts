@@ -23,7 +23,10 @@ function rightChoiceText({ choices, answer }: RenderedQuestion): string {
   return (choices.find(({ key }) => key === answer)?.text ?? "").replace(/[.。]$/, "");
 }
 
-/** Explains why the user's quiz answer is wrong or, failing that, why the right answer is right. */
+/**
+ * Returns the explanation that is shown after the user answers a quiz question. A wrong choice may have its own
+ * explanation. Otherwise, the text says why the right answer is right.
+ */
 function explainChoice(
   { because }: RenderedQuestion,
   chosen: RenderedChoice | undefined,

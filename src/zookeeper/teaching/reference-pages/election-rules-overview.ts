@@ -13,7 +13,10 @@ const scenarioByMisconception: Record<keyof RulesMessages["misunderstandings"], 
   "even-number": "four-servers",
 };
 
-/** The built-in scenario that demonstrates the answer to each question; undefined if no simulation can show it. */
+/**
+ * Maps each FAQ question to a built-in scenario that demonstrates its answer. The value is undefined if no simulation
+ * can show the answer.
+ */
 const scenarioByQuestion: Record<keyof RulesMessages["questions"], string | undefined> = {
   majority: "partition",
   odd: "split-in-half",
@@ -85,7 +88,10 @@ const otherNames: Readonly<Record<string, readonly string[]>> = {
   electionEpoch: clockNames,
 };
 
-/** The ids of the questions and misconceptions that are left off the main page, and shown only when looked up. */
+/**
+ * The ids of FAQ entries that a plain `zk-elect rules` does not print. They appear only when the user searches for
+ * them.
+ */
 const lookupOnlyIds: readonly string[] = [
   ...["winner", "when", "duration", "why-leader", "epoch-use", "first-start", "epoch-change", "tie", "during"],
   ...["noticed", "for-clients", "consistency", "zab-raft", "zab-paxos"],
@@ -185,7 +191,10 @@ export function findRulesForTerm(texts: RulesMessages, ...names: readonly string
   };
 }
 
-/** Renders the questions, rules, epochs and misconceptions that were found for a term. */
+/**
+ * Renders the search results of `zk-elect rules WORD`: matching FAQ answers, election rules, epoch definitions and
+ * misconceptions.
+ */
 export function renderTermRules(
   texts: RulesMessages,
   { epochs, rules, questions, misunderstandings }: RulesData,
@@ -201,8 +210,9 @@ export function renderTermRules(
 }
 
 /**
- * Lists the search words of `zk-elect rules` as [word, entry id] pairs: exact names (`called`) and related words
- * (`found`).
+ * Lists the words that a user can look up with `zk-elect rules WORD`, as [word, entry id] pairs.
+ * - `called` has the names of entries, such as "epoch".
+ * - `found` has related keywords, such as "wipe" for the entry `disks`.
  */
 export function listRuleNames(texts: RulesMessages) {
   const { rules, questions, epochs } = buildRulesData(texts);
@@ -213,7 +223,8 @@ export function listRuleNames(texts: RulesMessages) {
     ],
     found: [
       ...rules.map(({ id, term }) => [id, [term]] as const),
-      // Use a question's id as a search word only if it is a single word, such as "majority" but not "why-leader".
+      // Users can also find an FAQ entry by its id, such as "majority". Ids with a hyphen, such as "why-leader", are
+      // left out.
       ...questions.filter(({ id }) => !id.includes("-")).map(({ id }) => [id, [id]] as const),
       ...Object.entries(otherNames),
     ].flatMap(([id, names]) => names.map((name) => [name, id] as const)),

@@ -7,7 +7,10 @@ export interface Entry {
   readonly id: TermId;
   readonly term: string;
   readonly text: string;
-  /** The election rule that explains this glossary term, unless the term's definition already states that rule. */
+  /**
+   * An election rule to print below the definition of this glossary term. Absent if the term has no rule, or if the
+   * rule is itself used as the definition.
+   */
   readonly rule?: { readonly term: string; readonly text: string };
   /** A common misunderstanding of the term. It is printed after the label "is not". */
   readonly not?: string;

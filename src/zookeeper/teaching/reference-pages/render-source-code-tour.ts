@@ -58,16 +58,23 @@ export function renderExecutedBranches({ parts }: Pick<Explanation, "parts">, te
 interface TourStepData {
   readonly method: string;
   /**
-   * The name of this step in the tour of ZooKeeper's source. Absent if the entry describes a branch of lookForLeader.
+   * The label of this paragraph in `zk-elect rules --source`, such as "loadDataBase". Paragraphs about the Java method
+   * lookForLeader have a `line` number instead.
    */
   readonly step?: string;
-  /** The line in FastLeaderElection.java. Present only for a branch of lookForLeader. */
+  /**
+   * The line of FastLeaderElection.java that this paragraph explains. Only paragraphs about the method lookForLeader
+   * have a line number.
+   */
   readonly line?: number;
   readonly text: string;
   readonly java: readonly string[];
 }
 
-/** Returns the steps of the source tour as data, in execution order. */
+/**
+ * Builds the JSON data for `zk-elect rules --source`, which explains ZooKeeper's Java code. The paragraphs are in the
+ * order in which the code runs.
+ */
 export function buildSourceTourData(texts: SourceTourMessages): TourStepData[] {
   return [
     ...sourceTour.flatMap(({ method, steps }) =>

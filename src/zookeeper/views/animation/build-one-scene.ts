@@ -23,7 +23,10 @@ export interface SceneContext {
 
 /** An animation scene before its caption has been translated into the user's language. */
 export interface PlannedScene extends Omit<Scene, "caption"> {
-  /** The label of the scene's row in the election table. If set, the caption starts with this label. */
+  /**
+   * The text that starts the caption of this animation scene. It is the label of the matching row in the election
+   * table.
+   */
   readonly label?: string;
   readonly statement?: CaptionStatement;
   /** The time that the scene shows, in ms since the trace began. */
@@ -64,13 +67,15 @@ export function buildScene(
     ...{ cells, rowCount, follows, network: networkAt(cells), t: findLastChangeTime(view, moment) },
     tallies: buildTallies(countVotes(cellStates, moment, view), rows.words),
   };
-  // Omit the servers' last writes for real logs. Logs show a server's zxid only when the server votes.
+  // An animation of real logs does not display each server's last zxid, because logs show a zxid only when the server
+  // votes.
   if (view.trace.header.source === "log") return scene;
   return {
     ...scene,
     writes: [...cellStates].map(([sid, { kind }]) => {
       const zxid = lastWrites.of(sid, moment)?.zxid ?? 0n;
-      // True if the server is voting with a zxid other than that of its last write.
+      // The zxid that a server votes with can differ from the zxid of its last write. In that case, display no last
+      // write.
       const voteHasOtherZxid = kind === "vote" && ownVotes.of(sid, moment)?.zxid !== zxid;
       return voteHasOtherZxid ? "" : formatElectionTableZxid(zxid, rows.notation);
     }),

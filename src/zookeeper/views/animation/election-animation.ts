@@ -130,7 +130,8 @@ function renderAnimationLegend(
 /** Returns the opening scene of the animation. Its caption says which servers lack the leader's data. */
 function buildInitialScene(frame: Frame, row: number, context: SceneContext): PlannedScene {
   const scene = buildLabelScene(frame, row, context);
-  // Real logs do not show the servers' initial zxids, so the opening scene cannot compare them.
+  // The first caption of the animation compares the servers' initial zxids. Real logs do not show those zxids, so skip
+  // the comparison.
   if (context.view.trace.header.source === "log") return scene;
   const moment = { steps: 0 };
   const [leader, rival] = [...frame.cellStates].flatMap(([sid, { kind }]) => (kind === "leads" ? [sid] : []));

@@ -70,7 +70,8 @@ function buildOpeningScenes(
   for (const { event, line } of casts) before.set(event.sid, { kind: "looking", line: line - 1 });
   const support = supportOf(view.clusterAt(moment), voters);
   const looking = { kind: "looking", sids: voters, support, events: [view.lineBefore(moment)] } as const;
-  // Count the LOOKING servers only in a simulation with a majority quorum, because real logs may miss servers.
+  // Decide whether the animation's caption says how many servers are LOOKING. The number could be wrong for real logs,
+  // which may miss some servers. It is also omitted if the quorum depends on weights or groups.
   const showsLookingCount = support.unit === "votes" && view.trace.header.source === "simulation";
   const own = buildScene(frame, row + 1, context);
   const votes = { sids: sidsOf(casts.map(({ event }) => event)), events: sortUnique(casts.map(({ line }) => line)) };
@@ -117,7 +118,10 @@ function buildVoteChangeScenes(frame: Frame, above: Frame, row: number, context:
   });
 }
 
-/** Returns the vote change whose old vote was best, so that the animation shows the closest contest. */
+/**
+ * Picks one example from several servers that adopted the same vote. It picks the server with the best previous vote,
+ * so that the animation shows the narrowest win.
+ */
 function pickClosestChange(changes: readonly [VoteChange, ...VoteChange[]]): VoteChange {
   return changes.reduce((best, change) => (isBetterVote(change.was, best.was) ? change : best));
 }
@@ -192,7 +196,8 @@ function buildElectedScenes(
     ({ sid, began }) => sid === leader && began && began.index < moment,
   )?.decision;
   const wait = decision && findWait(decision, timeline);
-  // The time at which the animation shows the end of the wait for a better vote: 1 ms before the first server decides.
+  // After reaching a quorum, servers wait briefly for a better vote. The animation ends this wait 1 ms before the first
+  // server decides.
   const lastMs = Math.max(held.t, (view.trace.events[above.moment]?.t ?? 0) - 1);
   const [column = 0] = columnsOf(frame, [leader]);
   const majority: PlannedScene = {

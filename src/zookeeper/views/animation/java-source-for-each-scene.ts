@@ -1,4 +1,7 @@
-/** For each kind of animation scene, the Java code that it illustrates (FastLeaderElection.lookForLeader, 3.8.0). */
+/**
+ * Snippets of ZooKeeper's Java code that the election animation displays, one for each stage of an election. They come
+ * from FastLeaderElection.lookForLeader in release 3.8.0.
+ */
 export const sceneSourceCode = {
   looking: "logicalclock.incrementAndGet(), updateProposal(getInitId(), …)",
   sent: "sendNotifications()",

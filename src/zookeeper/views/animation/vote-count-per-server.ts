@@ -9,8 +9,10 @@ import type { SceneContext } from "./build-one-scene.ts";
 const maxServers = 9;
 
 /**
- * Returns the votes that each server had received before the round shown in one row of the election table.
+ * Lists the votes that each server has counted so far, for display in the election animation. Returns undefined outside
+ * an election, or if there are too many servers to display.
  *
+ * @param frame the election table's row for the current voting round; only votes from earlier rounds are counted
  * @param shownStates the server states that the animation currently shows
  */
 export function findCountedVotes(

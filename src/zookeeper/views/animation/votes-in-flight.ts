@@ -20,7 +20,10 @@ interface Notification {
   readonly fate: Fate;
 }
 
-/** Finds the votes that the animation draws moving between servers, for one row of the election table. */
+/**
+ * The election animation shows votes flying from server to server. This class finds those votes in the trace, for one
+ * row of the election table.
+ */
 export class FlightFinder {
   readonly #frame: Frame;
   readonly #context: SceneContext;
@@ -60,8 +63,8 @@ export class FlightFinder {
   }
 
   /**
-   * Returns the votes to animate when a server adopts a peer's vote: the winning vote, and the losing vote that the
-   * peer rejects.
+   * Returns the messages to animate for servers that change their vote. If S1 adopts the vote of S2, there are up to
+   * two messages. S2's better vote goes to S1, and S1's old vote goes to S2, which rejects it.
    */
   changedVotes(changes: readonly VoteChange[]): Flight[] {
     const { view } = this.#context;
@@ -95,7 +98,10 @@ export class FlightFinder {
     );
   }
 
-  /** Returns the replies to animate when the servers in `joiners` learn that a leader already exists. */
+  /**
+   * Returns the messages to animate when the servers in `joiners` join an existing leader. These are the replies in
+   * which other servers tell them who the leader is.
+   */
   replies(joiners: readonly number[]): Flight[] {
     const { moment, election } = this.#frame;
     return this.#toFlights(() =>
@@ -144,7 +150,8 @@ export class FlightFinder {
   }
 
   /**
-   * Converts notifications to animated messages, at most one per sender and receiver. Returns none for a large cluster.
+   * Turns the votes that `find` returns into moving messages for the animation. Keeps at most one message for each
+   * sender and receiver. Returns an empty list if the cluster is too large to draw them.
    */
   #toFlights(find: () => readonly Notification[]): Flight[] {
     if (this.#sids.length > maxLinkedServers) return [];
@@ -153,8 +160,8 @@ export class FlightFinder {
     for (const { vote, fate, ...ends } of find()) {
       const [from, to] = [this.#sids.indexOf(ends.from), this.#sids.indexOf(ends.to)];
       if (from < 0 || to < 0 || from === to || vote.leader === null) continue;
-      // Label an "I already have a leader" reply with only the leader's name, because the zxid in such a reply is
-      // outdated.
+      // A server that already has a leader replies with a vote whose zxid is outdated. So the animation labels such a
+      // reply with just the leader's name.
       const text = fate === "reply" ? words.server(vote.leader) : formatElectionTableVote(vote, notation);
       flights.set(`${from} ${to}`, { from, to, fate, text, short: String(vote.leader) });
     }

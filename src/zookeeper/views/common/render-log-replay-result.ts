@@ -55,7 +55,10 @@ export interface ReplayDocument extends Omit<ReplayReport, "divergences"> {
     /** The log line that disagrees with the algorithm, as `file:line`. */
     readonly log: string;
     readonly file: string;
-    /** The 1-based number of the log line that disagrees with the algorithm. */
+    /**
+     * The number of the log line in which a server acted differently than ZooKeeper's election algorithm predicts. The
+     * first line is 1.
+     */
     readonly line: number;
     /** The timestamp as written in the log. */
     readonly at: string;

@@ -5,8 +5,10 @@ import type { ZooKeeperView } from "../../../trace/query/zookeeper-trace-type.ts
 import type { Outage } from "../../../trace/trackers/outages.ts";
 
 /**
- * Returns the timeout settings after which followers gave up on an unresponsive leader. Undefined for other outages,
- * and for real logs, whose settings are unknown.
+ * Returns the timeout settings that explain an outage caused by an unresponsive leader. They determine how long
+ * followers wait before they give up on that leader.
+ *
+ * Returns undefined if the outage had another cause. Also returns undefined for real logs, whose settings are unknown.
  */
 export function findDetectionTimeout({ reason }: Outage, view: ZooKeeperView): SyncTimeout | undefined {
   return reason === "leader-silent" && view.trace.header.source === "simulation" ? timingOf(view) : undefined;

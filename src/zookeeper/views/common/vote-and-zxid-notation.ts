@@ -15,7 +15,10 @@ interface Notation {
   readonly withEpoch: boolean;
 }
 
-/** How the election table writes votes and zxids. It shortens zxid `1:8` to `8`, unless that would be misleading. */
+/**
+ * The format of votes and zxids in the election table. A zxid such as `1:8` (epoch:counter) is normally shortened to
+ * `8`. The epoch is kept if the counters alone would suggest the wrong order, as with `1:8` and `2:1`.
+ */
 export type ElectionTableNotation = Notation;
 
 /** Formats a zxid as `8`, or as `1:8` for counter 8 of epoch 1. */
@@ -59,7 +62,10 @@ export function chooseElectionTableNotation(
   };
 }
 
-/** Returns the zxids that the election table may show. */
+/**
+ * Collects zxids from a trace: each server's initial zxid, and the zxids of writes that were proposed, copied or
+ * discarded.
+ */
 function writesIn(view: ZooKeeperView): bigint[] {
   const written = [...view.ofType("propose"), ...view.ofType("logged")].map(({ event }) => {
     const { zxid, count } = event;
@@ -84,16 +90,23 @@ export function needsEpochs(zxids: readonly bigint[]): boolean {
   });
 }
 
-/** How the round-by-round tables write votes and zxids. If any zxid has an epoch, all are written as epoch:counter. */
+/**
+ * The format of votes and zxids in output that shows an election round by round, such as `--messages`. If any zxid has
+ * an epoch above 0, all zxids are written as epoch:counter.
+ */
 export interface RoundNotation extends Notation {
   /** The peerEpoch of the votes, if it is the same in all of them. Otherwise undefined. */
   readonly epoch: number | undefined;
-  /** True if the zxids are bare counters, as in many articles: zxid 8 with peerEpoch 1, instead of zxid 1:8. */
+  /**
+   * True if the scenario uses simplified zxids, as many articles do. For example, a vote in epoch 1 has zxid 8, where a
+   * real server would have 1:8 (epoch:counter).
+   */
   readonly short: boolean;
 }
 
 export function chooseSectionNotation(section: Section): RoundNotation {
-  // Collect the votes that servers compared in this election, because they decide how zxids are displayed.
+  // Collect all votes that servers compared in this election. If one of their zxids has an epoch above 0, every zxid is
+  // displayed as epoch:counter.
   const votes = section.rounds.flatMap((round) =>
     round.rows.flatMap((row) => [
       row.held,
@@ -101,11 +114,15 @@ export function chooseSectionNotation(section: Section): RoundNotation {
       ...row.heard.map(({ event }) => (event.state === "LOOKING" && event.outcome !== "replied" ? event.vote : null)),
     ]),
   );
-  // If no voting rounds are shown, choose the notation from the current votes of the LOOKING servers instead.
+  // Without voting rounds, `votes` is empty. The display format then depends on the current votes of the LOOKING
+  // servers.
   return chooseVoteNotation(section.rounds.length > 0 ? votes : section.proposals.map(({ vote }) => vote));
 }
 
-/** Chooses whether these votes and their zxids are written with epochs. Ignores null and observers' empty votes. */
+/**
+ * Chooses one display format for a set of votes: `(2, 8)`, or a longer form such as `(2, 1:8, e1)` if epochs matter.
+ * Null entries and votes without a candidate do not affect the choice.
+ */
 export function chooseVoteNotation(votes: readonly (Vote | null)[]): RoundNotation {
   const known = votes.filter((vote): vote is Vote => vote !== null && vote.leader !== null);
   const epochs = new Set(known.map((vote) => vote.peerEpoch));

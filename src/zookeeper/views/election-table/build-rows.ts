@@ -21,7 +21,10 @@ interface RowTime {
   readonly at?: string;
 }
 
-/** Who joined the leader and who won, for a table row that summarizes several rows. */
+/**
+ * The results to mention when several rows of the election table are merged into one. `joins` has the sids that joined
+ * an existing leader. `wins` is the sid that was elected, if any.
+ */
 interface CollapsedResults {
   readonly joins: readonly number[];
   readonly wins?: number;
@@ -38,21 +41,24 @@ export type FrameCause =
   /** A placeholder row for the scenario steps `from` to `to` (1-based), which a long table leaves out. */
   | { readonly kind: "left-out"; readonly from: number; readonly to: number }
   /**
-   * A table row in which servers become LOOKING.
-   * - `ahead`: servers that left their leader because they have a newer epoch or newer data.
-   * - `givingUp`: servers that timed out before they could serve clients.
+   * A row of the election table in which servers become LOOKING. Two lists of sids explain special causes:
+   * - `ahead`: these servers have a newer epoch or newer data than their leader, so they cannot follow it.
+   * - `givingUp`: these servers timed out before they could serve clients.
    */
   | ({ readonly kind: "looking"; readonly ahead: readonly number[]; readonly givingUp: readonly number[] } & RowTime &
       CollapsedResults)
   /** A table row for servers that start voting late, when the election is already under way. */
   | { readonly kind: "first-votes"; readonly sids: readonly number[] }
-  /** A table row for one voting round. `newElectionEpoch` is set if servers moved to a newer election. */
+  /**
+   * A row of the election table for one round of exchanging votes. If servers adopted a higher electionEpoch in this
+   * round, `newElectionEpoch` is its value.
+   */
   | { readonly kind: "round"; readonly round: number; readonly newElectionEpoch: number | undefined }
   | { readonly kind: "elected"; readonly leader: number }
   /**
-   * A table row in which servers choose a leader.
-   * - `leader`: undefined if they choose different leaders.
-   * - `isJoin`: true if that server was already leading.
+   * A row of the election table in which the servers in `sids` choose a leader.
+   * - `leader`: the sid that they choose, or undefined if they disagree.
+   * - `isJoin`: true if they join a leader that was elected earlier.
    */
   | {
       readonly kind: "joined";
@@ -85,12 +91,18 @@ export interface Frame {
   readonly cellStates: ReadonlyMap<number, CellState>;
   /** The number of votes for each candidate. Empty if this table row shows no voting round. */
   readonly counts: readonly VoteCount[];
-  /** The votes that have changed since the table row above. */
+  /** The votes that differ from the previous row of the election table. */
   readonly changes: readonly VoteChange[];
-  /** True if this election table row also shows the servers' first votes, instead of a separate row for round 1. */
+  /**
+   * True if this row of the election table has two roles. It shows what started an election, and also the first round
+   * of votes.
+   */
   readonly isFirstRound?: true;
   readonly election?: Election;
-  /** The number of this row's voting round in the trace, which may differ from the number that the table shows. */
+  /**
+   * The round number that the trace gives to the votes in this row. The election table numbers its rounds itself, so it
+   * may display a different number.
+   */
   readonly traceRound?: number;
   /** Each server's last zxid, by sid. If set, the table shows them in an extra row below this one. */
   readonly lastWrites?: ReadonlyMap<number, bigint>;
@@ -126,7 +138,10 @@ export function votesIn({ cellStates }: Frame): Vote[] {
   return [...cellStates.values()].flatMap((cellState) => (cellState.kind === "vote" ? [cellState.vote] : []));
 }
 
-/** Splits a table row that includes round 1 into two rows: first the servers' states, then their votes. */
+/**
+ * One row of the election table can show both the start of an election and the first votes. Splits such a row in two:
+ * one with the servers' states, and one with their votes. Other rows are returned unchanged.
+ */
 export function splitFirstRound(frame: Frame): Frame[] {
   const { isFirstRound, ...row } = frame;
   if (!isFirstRound) return [frame];
@@ -150,7 +165,8 @@ class FrameBuilder {
   constructor(timeline: Timeline) {
     this.#timeline = timeline;
     this.#view = timeline.view;
-    // A server that has a log but is missing from the configuration also gets a column, after the members.
+    // The election table has one column per server. Configured servers come first, then servers that appear only in the
+    // logs.
     const logged = sidsOf(this.#view.ofType("state").map(({ event }) => event));
     this.#sids = [...new Set([...sidsOf(this.#view.trace.header.cluster.servers), ...logged])];
   }
@@ -203,7 +219,8 @@ class FrameBuilder {
   #framesOf(segment: ZooKeeperSegment, eventGroups: readonly EventGroup[]): Frame[] {
     const { step, from, to, start } = segment;
     const frames: Frame[] = [];
-    // Skip the crashes that the scenario step itself causes, because the step's own row already shows them.
+    // If the scenario step crashes servers, those crashes are the first group of events. Skip that group, because the
+    // election table already has a row for the step.
     const rest = eventGroups.slice(step && eventGroups[0]?.kind === "down" ? 1 : 0);
     const [next] = rest;
     let stepCause: Extract<FrameCause, { kind: "step" }> | undefined = step && {
@@ -213,7 +230,8 @@ class FrameBuilder {
     const isAtOnce = next !== undefined && next.first.t - start <= maxReactionMs;
     if (stepCause && !(isAtOnce && (next.kind === "begin" || isJoin(next)))) {
       const frame = this.#snapshot(stepCause, next?.from ?? to);
-      // If a vote change comes next, as after a partition heals, show the servers' existing votes as round 1.
+      // A scenario step can make LOOKING servers change their votes, for example by healing a partition. In that case,
+      // the table row for the step shows their old votes as round 1.
       frames.push(next?.kind === "change" ? this.#asFirstRound({ ...frame, ...electionOf(next) }) : frame);
       stepCause = undefined;
     }
@@ -257,7 +275,8 @@ class FrameBuilder {
         const sids = sortUnique([...first.voters, ...(first.observers ?? [])]);
         frames.push(this.#snapshot({ kind: "members", sids, at: first.at, index: eventGroup.from }, eventGroup.to));
       } else {
-        // The row that follows the servers' stop. If it starts an election, the stop needs no row of its own.
+        // Servers have stopped. If an election starts right afterwards, the election's table row shows them as down, so
+        // add no separate row.
         const reaction = rest[at + 1];
         if (reaction?.kind === "begin" && reaction.first.t - eventGroup.lastMs <= maxGapMs) return;
         frames.push(this.#snapshot({ kind: "states", down: sortUnique(eventGroup.sids), ...time }, eventGroup.to));
@@ -310,8 +329,8 @@ function lookingCause({ states }: EventGroup, time: RowTime): FrameCause {
 function decisionCause(eventGroup: EventGroup, time: RowTime): FrameCause {
   const { states, decisions, election } = eventGroup;
   const leading = states.find(({ to }) => to === "LEADING");
-  // A LEADING server was elected if it counted a quorum of votes ("elected"), or if its followers reported it as leader
-  // ("joined").
+  // A server can win in two ways. Either it counts a quorum of votes ("elected"), or other servers tell it that they
+  // already follow it ("joined").
   const isElected = leading?.reason === "elected" || leading?.reason === "joined";
   if (leading && (isElected || (election && findElectedLeader(election) === leading.sid)))
     return { kind: "elected", leader: leading.sid };
@@ -325,7 +344,10 @@ function decisionCause(eventGroup: EventGroup, time: RowTime): FrameCause {
   };
 }
 
-/** Splits the table rows of real logs into one group per election, so that old elections can be collapsed. */
+/**
+ * Groups the rows of the election table by election. Real logs need this, so that a long table can shorten each earlier
+ * election to one row.
+ */
 function splitByElection({ segment, elections, frames }: Chapter): Chapter[] {
   return elections.map((election, at) => {
     const { to, start } = election;

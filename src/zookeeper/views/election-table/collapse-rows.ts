@@ -7,8 +7,8 @@ import { findElectedLeader } from "./find-elections.ts";
 export const maxScreenRows = 20;
 
 /**
- * Shortens the election table to at most `maxRows` rows by collapsing scenario steps. The last election is kept in
- * full.
+ * Shortens the election table to at most `maxRows` rows. It first reduces scenario steps to one row each, and then
+ * omits steps if necessary. The last election is always shown in full.
  */
 export function collapseChapters(chapters: readonly Chapter[], maxRows: number): readonly Chapter[] {
   return collapseSteps(chapters, maxRows, {
@@ -64,7 +64,8 @@ function collapseToOneRow(chapter: Chapter): Chapter {
 function omitStepsToFit(chapters: readonly Chapter[], lastElectionIndex: number, maxRows: number): readonly Chapter[] {
   const end = chapters.length - 1;
   const kept = new Set([0, Math.max(lastElectionIndex, 0), end]);
-  // The order in which omitted scenario steps are restored: the second, the third, then backwards from the last.
+  // Add more scenario steps to the table while they fit. Try the second and the third step first, then work backwards
+  // from the last step.
   const next = [1, 2, ...Array.from({ length: end }, (_, back) => end - back)];
   for (const at of next) {
     const more = new Set([...kept, at]);
@@ -75,7 +76,8 @@ function omitStepsToFit(chapters: readonly Chapter[], lastElectionIndex: number,
 }
 
 /**
- * Keeps the selected scenario steps in the election table, and replaces several omitted steps with a placeholder row.
+ * Removes from the election table the scenario steps whose index is not in `kept`. Consecutive removed steps are
+ * replaced by one placeholder row. A single step between two kept steps stays.
  */
 function keepSteps(kept: ReadonlySet<number>, chapters: readonly Chapter[]): Chapter[] {
   const found: Chapter[] = [];

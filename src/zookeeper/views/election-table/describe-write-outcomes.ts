@@ -67,7 +67,10 @@ function describeWriteOutcomes(view: ZooKeeperView, context: Context): string[] 
   }
 }
 
-/** Returns the reason why a lost write may have been committed before the trace began, or undefined. */
+/**
+ * A write that gets lost may have been confirmed to a client before the trace began. Returns the evidence for that,
+ * such as a quorum having had the write. Returns undefined if there is no evidence.
+ */
 function findWhyMaybeConfirmed({ mayBeConfirmed: why, had = [], sids }: Fate, { trace }: ZooKeeperView) {
   const empty = trace.header.cluster.servers.filter(({ role, zxid }) => role === "participant" && zxid === 0n);
   return why && { why, empty: sidsOf(empty), isOddStart: had.length === sids.length };
@@ -91,7 +94,10 @@ function describeWritesLeftInTree(view: ZooKeeperView, context: Context): string
   });
 }
 
-/** Returns a note that a vote's zxid such as 2:0 (epoch:counter) comes from a leader's snapshot, not from a write. */
+/**
+ * Returns a note that explains a zxid such as 2:0 (epoch:counter) in a vote. No write has that zxid: the server got it
+ * with a snapshot from its leader.
+ */
 function describeSnapshotZxids({ facts }: TransactionTracker, { words, notation }: Context): string[] {
   const votes = facts.flatMap(({ fact }) => (fact.kind === "snapshot-vote" ? [fact] : []));
   const last = votes.filter(({ zxid }) => zxid === votes.at(-1)?.zxid);
@@ -120,8 +126,8 @@ function describeWinnerAfterWrite(view: ZooKeeperView, { words }: Context): stri
 }
 
 /**
- * Checks whether to print "Every write that reached a majority is kept". It is printed only if the scenario has writes
- * and there is nothing else to say about them.
+ * Checks whether to print "Every write that reached a majority is kept". The scenario must have a `write` step, and
+ * this must be the only note about which writes survived.
  */
 function shouldMentionSurvivingWrites(fates: readonly Fate[], { steps }: ZooKeeperView): boolean {
   return fates.length === 1 && steps.some(({ step }) => step?.action["write"] !== undefined);

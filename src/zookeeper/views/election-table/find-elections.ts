@@ -23,7 +23,8 @@ export interface Election {
   /** For each sid, the time in ms at which that server last had a quorum for its vote. */
   readonly quorumAt: Map<number, number>;
   /**
-   * The index of the trace event after the election's last decision, or the election's start if there is no decision.
+   * The trace index just after the last `decide` event of this election. If no server has decided, it is the index of
+   * the election's first event.
    */
   decidedIndex: number;
 }

@@ -49,13 +49,17 @@ function formatVoteComparison(
   }
 }
 
-/** If the election table has more rows than this, repeat the leader below it. The headline may be off screen. */
+/**
+ * The line above the election table names the leader, but a long table can push that line off the screen. With more
+ * rows than this, the leader is named again below the table.
+ */
 const maxRowsWithoutRepeat = 13;
 
 /**
  * Renders the notes below the election table: surprising results, what happened to writes, and outages.
  *
- * @param before the trace up to the displayed scenario step, whose notes are omitted
+ * @param before the earlier part of the trace, if the table shows only one scenario step. Notes about that earlier part
+ *   are left out.
  */
 export function renderFooter(
   view: ZooKeeperView,
@@ -106,7 +110,10 @@ export function describeOverlaps(
   return statements.map((statement) => describeStatement(statement, words));
 }
 
-/** Returns the hint "This scenario has no election", if the scenario has a leader and no steps. */
+/**
+ * Returns the message "This scenario has no election" for a scenario in which nothing happens. Such a scenario starts
+ * with a leader and has no steps. Otherwise returns undefined.
+ */
 export function describeIdleCluster(view: ZooKeeperView, words: ElectionTableMessages): string | undefined {
   return findIdleCluster(view).map((statement) => describeStatement(statement, words))[0];
 }

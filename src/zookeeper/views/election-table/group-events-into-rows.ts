@@ -1,6 +1,6 @@
 /**
- * Groups consecutive trace events of one kind, such as vote changes, into rows of the election table. Groups never
- * overlap in time, so each row shows a state that really existed.
+ * Groups trace events into rows of the election table. A row covers consecutive events of one kind, such as vote
+ * changes. Events are never reordered, so each row shows the cluster as it really was at one moment.
  */
 import { sameVote } from "../../../trace/cluster/compare-votes.ts";
 import type { DecideEvent, StateEvent, TraceEvent, Vote, VoteEvent } from "../../../trace/format/events.ts";
@@ -21,7 +21,7 @@ export interface EventGroup {
   readonly kind: "begin" | "change" | "decide" | "down" | "members";
   /** The trace index of the first event that this table row covers. */
   readonly from: number;
-  /** The index of the first trace event after this table row. */
+  /** The end of the range of trace events that this table row covers, as an exclusive index. */
   to: number;
   readonly first: TraceEvent;
   /** The time of the last event that this table row covers, in ms. */
@@ -104,7 +104,8 @@ class EventGrouper {
     if (sameVote(was, vote)) return;
     const last = this.groups.at(-1);
     const isNextRound = last?.first.type === "vote" && round > last.first.round;
-    // True if this vote would overwrite, in the same table row, a vote that helped to elect a leader.
+    // A table row shows only the last vote of each server. If the server's previous vote helped to elect a leader,
+    // start a new row so that this previous vote stays visible.
     const hidesDecisive = this.#quorumVoters.get(was.leader)?.has(sid) === true && last?.sids.has(sid) === true;
     const group = this.#groupFor("change", event, index, isNextRound || hidesDecisive);
     group.sids.add(sid);
@@ -118,7 +119,8 @@ class EventGrouper {
     this.#votes.delete(sid);
     if (to === "LOOKING") this.#newEpoch = undefined;
     const kind = to === "LOOKING" ? "begin" : to === "DOWN" ? "down" : "decide";
-    // Skip state changes that only result from a reconfiguration, or from a follower's first appearance in the logs.
+    // Two kinds of state change get no table row. One is a change caused by a reconfiguration. The other is a jump from
+    // DOWN straight to FOLLOWING, which only means that the server first appears in the logs here.
     const isSideEffect = last?.kind === "members" || (last?.kind !== "down" && from === "DOWN" && to !== "LEADING");
     if (last && kind === "decide" && isSideEffect) return;
     const group = this.#groupFor(kind, event, index, to === "LEADING" && this.#hasNewLeader());

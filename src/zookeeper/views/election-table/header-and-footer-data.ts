@@ -1,4 +1,7 @@
-/** Decides what the text above and below the election table says, and returns it as data that is worded elsewhere. */
+/**
+ * Decides which facts to state above and below the election table, such as who leads. The results are plain data.
+ * `header.ts` and `footer.ts` turn them into sentences.
+ */
 import { sidsOf, sortUnique } from "../../../trace/cluster/sort-server-ids.ts";
 import { groupBy } from "../../../trace/query/group-array-by-key.ts";
 import type { ZooKeeperView } from "../../../trace/query/zookeeper-trace-type.ts";
@@ -21,14 +24,14 @@ export type OutcomeStatement = Proof &
         readonly kind: "leader";
         readonly leader: number;
         /**
-         * Selects the headline's wording for the leader:
-         * - "stays": it was already the leader.
-         * - "is": the logs do not show its election.
-         * - "becomes": it is the only new leader.
-         * - "becomes-again": it was also the previous leader.
-         * - "becomes-and-stays": it still leads after later scenario steps.
-         * - "last": it is the last of several new leaders.
-         * - "without-majority": it has too few followers.
+         * Selects the sentence above the election table that names the leader:
+         * - "stays": the server has led since before the table's first row.
+         * - "is": the logs do not show the server's election.
+         * - "becomes": the server is the only new leader.
+         * - "becomes-again": the server stopped leading, and was then elected again.
+         * - "becomes-and-stays": the server was elected, and still leads after later scenario steps.
+         * - "last": the server is the last of several new leaders.
+         * - "without-majority": the server is LEADING, but has too few followers.
          */
         readonly how: "stays" | "is" | "becomes" | "becomes-again" | "becomes-and-stays" | "last" | "without-majority";
       }
@@ -56,12 +59,16 @@ export type FooterStatement = Proof &
         readonly kind: "late-votes";
         readonly sids: readonly number[];
         readonly leader: number;
-        /** True if the leader that the late servers joined no longer leads at the end of the trace. */
+        /**
+         * True if `leader` has stopped leading by the end of the trace. The note about late votes then uses the past
+         * tense.
+         */
         readonly isPast: boolean;
       }
     | ({ readonly kind: "passed-over" } & PassedOver)
     /**
-     * The servers in `sids` switched to the higher electionEpoch `epoch`, which server `alreadyInElection` had first.
+     * A note that the servers in `sids` raised their electionEpoch to `epoch`. `alreadyInElection` is the sid of the
+     * server that had this electionEpoch first, if known.
      */
     | {
         readonly kind: "newer-election";
@@ -71,7 +78,7 @@ export type FooterStatement = Proof &
       }
     | ({ readonly kind: "repeats" } & Repetition)
     | { readonly kind: "outages"; readonly outages: readonly Outage[] }
-    /** Clients could write earlier, but cannot at the end of the trace. */
+    /** A note that the ensemble stopped serving clients, and had not recovered when the trace ended. */
     | { readonly kind: "no-service" }
   );
 
@@ -119,9 +126,11 @@ export function findElectionStatements(view: ZooKeeperView, chapters: readonly C
 }
 
 /**
- * Returns a note about the periods in which clients could not write, if there were any.
+ * Returns a note about outages, which are periods in which clients could not write. The list is empty if there were
+ * none.
  *
- * @param before if only one scenario step is shown, the trace before it
+ * @param before the earlier part of the trace, if the output shows only one scenario step. Outages that ended in this
+ *   earlier part are left out.
  */
 export function findServiceStatements(view: ZooKeeperView, before?: ZooKeeperView): FooterStatement[] {
   const { service, terms, end } = timelineOf(view);
@@ -132,7 +141,12 @@ export function findServiceStatements(view: ZooKeeperView, before?: ZooKeeperVie
   return outages.length === 0 ? [] : [{ kind: "outages", outages, events }];
 }
 
-/** Returns one note for each set of servers that were LEADING at once. Ignores periods that end before event `from`. */
+/**
+ * Returns notes about periods in which several servers were LEADING at once. Periods with the same servers share one
+ * note.
+ *
+ * @param from the index of the first trace event that the output shows; periods that ended earlier are left out
+ */
 export function findOverlaps({ overlaps }: Timeline, from: number): FooterStatement[] {
   const shown = overlaps.filter(({ ended }) => !ended || ended.index >= from);
   return groupBy(shown, ({ sids }) => String(sids)).map((same) => ({
@@ -144,20 +158,24 @@ export function findOverlaps({ overlaps }: Timeline, from: number): FooterStatem
   }));
 }
 
-/** Returns the notes about servers that started too late to win, and about a better vote that lost. */
+/**
+ * Returns up to two notes about servers that did not win. One is about servers that voted after a leader was already
+ * serving. The other is about a surprising loser, such as a server with newer data than the winner.
+ */
 function findUnsuccessfulVotes(timeline: Timeline, chapters: readonly Chapter[]): FooterStatement[] {
   const found = findPassedOverServer(timeline);
   const passedOver: FooterStatement[] = found ? [{ kind: "passed-over", ...found }] : [];
   const late = findLateVotes(timeline, chapters);
   if (!late) return passedOver;
-  // Show both the "started late" and the "had the better vote" note, unless they are about the same server and leader.
+  // Two notes apply: one about servers that voted late, and one about a surprising loser. Show both if they differ in
+  // the losing server or in the leader.
   if (!found || !late.sids.includes(found.sid) || found.leader !== late.leader) return [late, ...passedOver];
   return found.why.kind === "late" && found.by === "sid" && late.sids.length > 1 ? [late] : passedOver;
 }
 
 /**
- * Finds servers that voted for themselves too late, when a leader was already serving. Only the last such leader
- * counts.
+ * Finds servers that started voting when a leader was already serving, and therefore joined that leader. If this
+ * happened under several leaders, only the most recent case is returned.
  */
 function findLateVotes(
   timeline: Timeline,
@@ -187,8 +205,8 @@ function findLateVotes(
 }
 
 /**
- * Returns a note for each election in which servers adopted a higher electionEpoch, which users may mistake for the
- * reason to win.
+ * Returns a note for each election in which servers adopted a higher electionEpoch. Users often assume that the highest
+ * electionEpoch wins, but it does not.
  */
 function findNewerElections(chapters: readonly Chapter[]): FooterStatement[] {
   const elections = chapters.flatMap((chapter) => chapter.elections).filter((election) => !isJoinOnly(election));

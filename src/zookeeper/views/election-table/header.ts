@@ -40,7 +40,7 @@ export function describeSubject(
   chapters: readonly Chapter[],
   words: ElectionTableMessages,
 ): string | undefined {
-  // The elections that the headline may describe. Joining an existing leader does not count.
+  // Collect the real elections. Skip cases in which LOOKING servers merely joined an existing leader.
   const elections = chapters.flatMap((chapter) => chapter.elections).filter((one) => !isJoinOnly(one));
   const [won, ...others] = elections.filter((one) => findElectedLeader(one) !== undefined);
   const { outcome } = timelineOf(view);
@@ -94,7 +94,8 @@ export function renderLegend(view: ZooKeeperView, frames: readonly Frame[], { wo
     needed,
     ...memberSentences(view, words),
     ...describeExampleVote(example, { words, notation }),
-    // If the legend's example vote has zxid 0, explain the epoch:counter format with the highest zxid instead.
+    // The legend normally explains the epoch:counter format with the zxid of its example vote. Zxid 0 cannot show that
+    // format, so use the highest zxid in the table instead.
     ...(example?.zxid === 0n && notation.split && highest > 0n
       ? [words.split(highest >> 32n, highest & 0xffff_ffffn)]
       : []),
@@ -102,8 +103,8 @@ export function renderLegend(view: ZooKeeperView, frames: readonly Frame[], { wo
 }
 
 /**
- * Returns the legend sentences for two rare cells of the election table, if it has them: a leader that is not serving
- * yet, and an unknown state.
+ * Explains two unusual cell values of the election table: a leader that is not serving yet, and an unknown state. Each
+ * is explained only if the table contains it.
  */
 export function describeSpecialCells(
   view: ZooKeeperView,
@@ -141,15 +142,15 @@ function memberSentences(view: ZooKeeperView, words: ElectionTableMessages): str
   ];
 }
 
-/** Explains how to read a vote such as "(2, 8)", using the given vote as the example. */
+/** Returns legend sentences that explain `vote` to the user. Example: "(2, 8) is a vote for S2, whose zxid is 8." */
 export function describeExampleVote(vote: Vote | undefined, { words, notation }: Context): string[] {
   if (!vote || vote.leader === null) return [];
   const { leader, zxid, peerEpoch } = vote;
   const [epoch, counter] = [zxid >> 32n, zxid & 0xffff_ffffn];
   const isSplit = notation.split && zxid !== 0n;
   const written = formatElectionTableZxid(zxid, notation);
-  // True if users can match the short zxid to the hexadecimal one in their logs. 12 for 0x10000000c is not easy to
-  // match.
+  // The table may show zxid 0x10000000c as just "12", which users would not recognize in their logs. In such a case,
+  // the legend adds the hexadecimal form.
   const isEasyToRecognize = isSplit || epoch === 0n || counter < 10n;
   return [
     words.vote(
@@ -175,8 +176,8 @@ function exampleIn(frames: readonly Frame[]): Vote | undefined {
   const won = cause?.kind === "elected" && votesIn(frames.slice(0, end)).find(({ leader }) => leader === cause.leader);
   if (won) return won;
   const votes = votesIn(frames);
-  // The votes that several servers share. They make the best example for the legend, because an own vote may be shown
-  // as just "itself".
+  // Prefer a vote that several servers hold as the example. A server's vote for itself may be displayed as the word
+  // "itself", so the user might not find that vote in the table.
   const sharedVotes = votes.filter((vote) => votes.filter(({ leader }) => leader === vote.leader).length > 1);
   return (sharedVotes.length > 0 ? sharedVotes : votes).reduce<Vote | undefined>(
     (best, vote) => (!best || isBetterVote(vote, best) ? vote : best),

@@ -45,7 +45,8 @@ export function renderElectionTable(whole: ZooKeeperView, options: ElectionTable
   const frames = splitFirstRounds(chapters, maxRows);
   const notation = isSlide ? chooseSlideNotation(whole, view) : chooseElectionTableNotation(view, frames.map(votesIn));
   const context = { words, signs, notation };
-  // Use the scenario's title in the headline, unless only one of its several steps is shown.
+  // The scenario's title describes all of its steps. If the output shows only one of several steps, build a headline
+  // for that step instead.
   const subject =
     (whole.steps.length > 1 && step !== undefined ? undefined : title) ?? describeSubject(view, all, words);
   const outcome = describeOutcome(view, all, words);
@@ -70,7 +71,8 @@ export function renderElectionTable(whole: ZooKeeperView, options: ElectionTable
 }
 
 /**
- * Chooses whether a slide or diagram writes votes and zxids with epochs, based on the votes of the whole trace.
+ * Chooses the vote format for a presentation slide or a diagram: `(2, 8)`, or a longer form with epochs. The choice
+ * considers the votes of all scenario steps, even if only one step is shown.
  *
  * @param shown the trace up to the last scenario step that is shown
  */
@@ -95,7 +97,10 @@ export function createHeaderJoiner(words: ElectionTableMessages) {
   return (heads: readonly string[]) => words.columns(heads.map((head) => Number(head.replace(/\D+/g, ""))));
 }
 
-/** Drops `write` steps from a slide, to save rows. The later votes still show the new zxids. */
+/**
+ * Removes the rows for `write` steps, so that the election table fits on a presentation slide. The new zxids still
+ * appear in later votes.
+ */
 function withoutWrites(chapters: readonly Chapter[]): Chapter[] {
   const isWrite = ({ segment, elections }: Chapter) =>
     segment.step?.action["write"] !== undefined && elections.length === 0;
@@ -103,9 +108,13 @@ function withoutWrites(chapters: readonly Chapter[]): Chapter[] {
   return rest.length < 2 ? [...chapters] : rest;
 }
 
-/** Adds a table row with each server's last zxid after a scenario step that changes zxids but has no election. */
+/**
+ * Adds rows to the election table that show each server's last zxid. A scenario step gets such a row if it changes
+ * zxids and no votes show them, as after a write.
+ */
 function withLastWrites(chapters: readonly Chapter[], view: ZooKeeperView): Chapter[] {
-  // Add no zxid rows for real logs. They show a server's zxid only during elections, so the values could be outdated.
+  // Real logs show a server's zxid only during elections. A row of last zxids could be outdated, so leave the table
+  // unchanged.
   if (view.trace.header.source === "log") return [...chapters];
   const writes = trackLastWrites(view);
   const at = (index: number) =>

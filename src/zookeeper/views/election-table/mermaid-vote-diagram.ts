@@ -19,7 +19,10 @@ export function renderVoteDiagram(view: ZooKeeperView, options: ElectionTableOpt
   return blocksToMermaid(renderElectionTable(view, options), messages, { words, full });
 }
 
-/** Converts a notification to a diagram arrow. Its label is the vote, plus the sender's state if it has a leader. */
+/**
+ * Converts an election notification to an arrow of the Mermaid diagram. The arrow is labelled with the vote. If the
+ * sender is no longer LOOKING, the label also has the sender's state.
+ */
 function toDiagramMessage(
   event: SendEvent | ReceiveEvent,
   line: number,

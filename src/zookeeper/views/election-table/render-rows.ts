@@ -42,7 +42,9 @@ export function buildElectionTable(frames: readonly Frame[], baseContext: RowCon
   };
 }
 
-/** Returns the line number of the last trace event that a row of the election table reflects. */
+/**
+ * Returns the trace line for a row of the election table. The row shows the servers as they were just after that line.
+ */
 function lineOf({ cellStates }: Frame): number {
   const [first] = cellStates.values();
   return first?.line ?? 1;
@@ -91,7 +93,10 @@ function rowOf(frame: Frame, before: Frame | undefined, context: RowContext): El
   };
 }
 
-/** Checks whether a table row is indented below its scenario step. Rows with a log timestamp are never indented. */
+/**
+ * Checks whether to indent a row's label in the election table. Consequences of a scenario step, such as voting rounds,
+ * are indented. The step itself and rows with a log timestamp are not.
+ */
 function isIndented(cause: FrameCause): boolean {
   if (cause.kind === "looking" || cause.kind === "states") return cause.at === undefined;
   return !["first", "step", "left-out", "members"].includes(cause.kind);
@@ -230,7 +235,10 @@ function buildCellText(sid: number, holding: CellState, context: CellContext): E
   }
 }
 
-/** Counts the leaders in a table row: the servers that are LEADING, and those that a follower has chosen. */
+/**
+ * Counts the different leaders in one row of the election table. A server counts as a leader if it is LEADING, or if
+ * another server follows it.
+ */
 export function countLeaders(cellStates: ReadonlyMap<number, CellState>): number {
   const leaders = new Set<number>();
   for (const [sid, cellState] of cellStates) {
@@ -240,7 +248,10 @@ export function countLeaders(cellStates: ReadonlyMap<number, CellState>): number
   return leaders.size;
 }
 
-/** Builds a table row with a label but no cells, for a network partition or omitted steps. Undefined for other rows. */
+/**
+ * Two kinds of row in the election table have only a label and no cells: a network partition, and a placeholder for
+ * omitted steps. Builds such a row, or returns undefined if the row needs cells.
+ */
 function buildLabelOnlyRow({ cause, counts }: Frame, { words }: RowContext): ElectionTableRow | undefined {
   if (cause.kind === "left-out") return { label: formatRowLabel(cause, words), cells: [] };
   if (cause.kind !== "step" || !Array.isArray(cause.action["partition"]) || counts.length > 0) return undefined;
@@ -257,7 +268,8 @@ function writesRow(lastWrites: ReadonlyMap<number, bigint>, { words, notation }:
 }
 
 /**
- * Builds extra rows with each vote's epoch and zxid, for an election table that is too narrow to show them in the vote.
+ * A narrow election table shortens a vote such as `(2, 8, e1)` to `S2`. Builds the extra rows that then show the epoch
+ * and the zxid of each vote.
  */
 function buildVoteDetailRows(
   { cause, cellStates, counts }: Frame,

@@ -16,12 +16,15 @@ export interface AbandonedChoice {
 }
 
 export interface Repetition {
-  /** The time after which the same failing elections repeat, in ms. */
+  /** The length of one cycle, in ms, when the same failing elections repeat forever. */
   readonly ms: number;
   readonly choices: readonly AbandonedChoice[];
 }
 
-/** Finds what repeats in a scenario step that never ends. Returns undefined if the step ends. */
+/**
+ * Describes a livelock in a scenario step: servers keep choosing a leader and giving up on it. Returns undefined if the
+ * step has no livelock.
+ */
 export function findRepetition(segment: ZooKeeperSegment, view: ZooKeeperView): Repetition | undefined {
   const settled = segment.settled?.event;
   if (settled?.repeats === undefined) return undefined;

@@ -3,7 +3,7 @@ import type { ServerSituation } from "../../timeline/build-election-timeline.ts"
 
 /** What one cell of the election table shows: a server's state or vote at one moment. */
 export type CellState = ServerSituation & {
-  /** A line number in the trace. The cell shows the server's state just after that line. */
+  /** The trace line for this cell of the election table. The cell shows the server's state just after that line. */
   readonly line?: number;
 };
 

@@ -25,7 +25,10 @@ export function buildArrows(frame: Frame, before: Frame | undefined, { words, no
   return { ...(taken.length > 0 && { taken }), ...(elected && { elected }) };
 }
 
-/** Builds one arrow for each vote change, from the candidate to the server that now votes for it. */
+/**
+ * Builds the arrows that show votes spreading in a picture of the election table. If S1 changes its vote to S2, an
+ * arrow points from S2 to S1.
+ */
 function buildVoteChangeArrows(
   changes: readonly VoteChange[],
   columns: ReadonlyMap<number, number>,
@@ -84,5 +87,8 @@ function electedBy(
   };
 }
 
-/** A leader's wait for better votes is shown in the picture only if it lasts at least this many ms. */
+/**
+ * A new leader waits briefly for better votes before it decides. Pictures of the election table show this wait only if
+ * it lasts at least this many ms.
+ */
 const minShownWaitMs = 20;

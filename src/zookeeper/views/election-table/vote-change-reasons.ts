@@ -23,21 +23,29 @@ export interface VoteChangeReason {
   readonly rule: "peerEpoch" | "zxid" | "sid" | "restart";
   readonly sids: readonly number[];
   /**
-   * The sid of the candidate to which the servers changed their votes. Undefined if the note names no single candidate.
+   * The sid that these servers now vote for. Undefined if they changed to different candidates, or if this entry is
+   * only a summary.
    */
   readonly to: number | undefined;
   /**
-   * The new vote and the old vote, for printing a comparison such as "8 > 7". Undefined if they vary between servers.
+   * The new vote and the old vote, in that order, for printing a comparison such as "8 > 7". Undefined if no single
+   * comparison fits all of the servers in `sids`.
    */
   readonly votes: readonly [Vote, Vote] | undefined;
   readonly zxidKind: ZxidKind;
-  /** True if this one reason explains every vote change across several elections. */
+  /**
+   * True if there were several elections, and every vote change had the same reason. The output then says "Votes always
+   * changed to…".
+   */
   readonly always?: true;
   /** The trace line numbers of the events in which the servers changed their votes. */
   readonly events: readonly number[];
 }
 
-/** The maximum number of detailed notes about vote changes below the election table. More are summarised by reason. */
+/**
+ * The maximum number of notes below the election table that explain individual vote changes. If more would be needed,
+ * the output has one summary for each reason, such as a higher zxid.
+ */
 const maxNotes = 4;
 
 /** Builds the notes below the election table that explain why servers changed their votes. */
@@ -77,7 +85,10 @@ export function decidingRuleOf({ was, vote }: VoteChange): VoteChangeReason["rul
   return field !== "equal" && isBetterVote(vote, was) ? field : "restart";
 }
 
-/** Returns a grouping key from the epochs or zxids that a server compared, such as "8 7" if zxid 8 beat zxid 7. */
+/**
+ * Returns a key for grouping similar vote changes. If zxid 8 beat zxid 7, the key is "8 7". Epochs give the same form
+ * of key, and all other reasons give "".
+ */
 function comparedValuesKey(change: VoteChange): string {
   const { was, vote } = change;
   const rule = decidingRuleOf(change);

@@ -18,7 +18,10 @@ export interface PassedOver {
    */
   readonly by: BetterBy | undefined;
   readonly why: PassedOverReason;
-  /** The trace line numbers of two events: the losing server's vote for itself, and the winner's decision. */
+  /**
+   * Two trace line numbers: where the losing server voted for itself, and where the winner decided to become the
+   * leader.
+   */
   readonly events: readonly number[];
 }
 
@@ -59,8 +62,10 @@ export function findPassedOverServer(timeline: Timeline): PassedOver | undefined
 }
 
 /**
- * Returns the vote that a losing server cast for itself in the election `won`, or afterwards if it missed that
- * election.
+ * Finds the vote that a losing server cast for itself, to compare it with the winner's vote. If the server missed the
+ * election, its first vote after the election is used.
+ *
+ * @param won the event in which the winner decided to lead
  */
 function findOwnVote(
   votes: readonly VoteOccurrence[],
@@ -110,7 +115,7 @@ function findReason(
   const isEarly =
     winnerVote && own.event.t < winnerVote.event.t && timeline.serverAt(leader, own.index).kind === "follows";
   if (isEarly) return { kind: "early" };
-  // For real logs, give no reason why the winner did not count this server's vote. The logs may not show the cause,
-  // such as a different server list.
+  // The only explanation left is that the winner did not count this server's vote. Report that only for a simulation.
+  // Real logs may hide the true cause, such as different server lists.
   return view.trace.header.source === "log" ? undefined : { kind: "uncounted" };
 }

@@ -55,9 +55,11 @@ function lookingTexts(
   before: readonly Part[],
   { words, messages, signs, explanation }: ExplainContext,
 ): string[] {
-  // Other names for "election epoch", such as "n.round in logs", to print with the first election only.
+  // The first mention of "election epoch" in the output also gives its other names. For example, ZooKeeper's logs call
+  // it `n.round`.
   let synonyms = before.some(({ facts }) => factsOfKind(facts, "looking").length > 0) ? "" : signs.electionEpoch;
-  // Group LOOKING servers by time only in a simulation, because times in real logs never match exactly.
+  // Servers that become LOOKING at the same time share one sentence. Times in real logs never match exactly, so ignore
+  // the time for logs.
   const time = (t: number) => (part.at === undefined ? t : "");
   const groupKey = ({ t, reason, lost, electionEpoch, detail }: LookingFact) =>
     `${time(t)} ${reason} ${lost} ${electionEpoch} ${detail}`;
@@ -109,7 +111,10 @@ export function firstDecisionTime({ facts }: Part): number | undefined {
   return times.length === 0 ? undefined : minOf(times);
 }
 
-/** Returns the crashes in real logs that happened after the leader was chosen, so these servers did take part. */
+/**
+ * Returns the crashes that happened after an election had chosen its leader. The crashed servers were still up for the
+ * voting. Always empty for a simulation.
+ */
 export function findCrashesAfterDecision(part: Part): CrashedFact[] {
   const decided = firstDecisionTime(part);
   if (part.at === undefined || decided === undefined) return [];
@@ -141,7 +146,10 @@ function describeStillLooking(facts: readonly Fact[], context: ExplainContext): 
   });
 }
 
-/** Returns "The votes now contain epoch 2, which was the previous leader's epoch", if that is true of all first votes. */
+/**
+ * Returns a sentence such as "The votes now contain epoch 2, which was the previous leader's epoch". It is returned
+ * only if every server starts this election with the previous leader's epoch.
+ */
 function epochTexts(part: Part, before: readonly Part[], { words }: ExplainContext): string[] {
   const epochOf = (facts: readonly Fact[]) => {
     const epochs = new Set(

@@ -9,7 +9,10 @@ import { describeZxidRange, describeZxidRanges, formatZxidInContext } from "./fo
 import type { ExplanationEntry } from "./paragraph-type.ts";
 import { type ExplainContext, factsOfKind } from "./rendering-options.ts";
 
-/** Describes the writes that are logged but not committed, and which writes survived the election or were lost. */
+/**
+ * Describes what happened to writes during one scenario step or election. Each entry says that some writes are still
+ * uncommitted, have survived, or are lost.
+ */
 export function describeTransactions(
   facts: readonly Fact[],
   before: readonly Part[],
@@ -45,7 +48,10 @@ function electors({ sid, sids, voters, both }: Extract<Fact, { kind: "kept" | "l
   return { leader: sid, sids, voters, both };
 }
 
-/** Explains votes whose zxid, such as 2:0, comes from a leader's snapshot and not from a write. */
+/**
+ * Explains why some servers vote with a zxid such as 2:0 (epoch:counter), which no write has. These servers got that
+ * zxid with a snapshot from their leader.
+ */
 export function describeSnapshotVotes(facts: readonly Fact[], { words, notation }: ExplainContext): ExplanationEntry[] {
   return groupBy(factsOfKind(facts, "snapshot-vote"), ({ leader, zxid }) => `${leader} ${zxid}`).map(
     (group): ExplanationEntry => {
@@ -73,7 +79,8 @@ export function describeTransactionFates(
   if (answer.kind !== "elected") return paragraph(texts);
   const facts = parts.flatMap((part) => factsOfKind(part.facts, "snapshot-vote"));
   const { vote, field } = answer;
-  // The origin of the winner's zxid matters only if zxids decided the election.
+  // The code below explains that the winner got its zxid from a snapshot. Skip that if the best candidates all had the
+  // same zxid, because the zxid then decided nothing.
   if (field.highestZxid.length === field.highestEpoch.length) return paragraph(texts);
   const ofSnapshot = facts.filter(({ sid, zxid }) => zxid === vote.zxid && field.highestZxid.includes(sid));
   if (ofSnapshot.length > 0)

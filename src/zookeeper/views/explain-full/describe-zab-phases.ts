@@ -90,7 +90,8 @@ function describeLearnerSync(
   if (texts[0] === "") return "";
   const isStart = mode === "SNAP" && zxid !== undefined && zxid !== 0n && counterOf(zxid) === 0;
   if (isStart) texts.push(words.zab.snapshotZxid(sids, formatZxidInContext(zxid, notation), epochOf(zxid)));
-  // Mention that the learner has not saved its data, but only in a simulation. Real logs do not show this reliably.
+  // Say so if the learner has not yet written its new data to disk. Real logs do not show this reliably. They are
+  // excluded by the check of `why`, which only a simulation sets.
   if (!written && why !== undefined) texts.push(words.zab.notWritten(sids));
   return words.paragraph(texts);
 }
@@ -105,7 +106,10 @@ function modeText(
   return mode === "TRUNC" ? zab.truncated(description) : zab.snapshot(description, why);
 }
 
-/** Describes a leader that could not start its epoch at once, because too few servers had acknowledged NEWLEADER. */
+/**
+ * Describes a new leader that has to wait before it can serve clients. It waits until a quorum has acknowledged its
+ * NEWLEADER packet, which ends synchronization.
+ */
 function describeAcknowledgements(
   part: Part,
   facts: readonly Fact[],

@@ -21,7 +21,8 @@ function keyOf({ step, at, facts, down }: Part): string {
 const ignoredFields: readonly string[] = ["t", "events", "ms", "waits", "waited", "electionEpoch", "round"];
 
 function withoutTimes(fact: Fact): string {
-  // The comparison key omits `fact.joined`, which depends only on the order in which replies arrive.
+  // Leave out `fact.joined`, which depends only on the order in which replies arrive. With it, two otherwise identical
+  // elections would look different.
   if (fact.kind === "reported") return `${fact.sid} hears ${fact.from}: ${fact.state} ${fact.leader}`;
   return JSON.stringify(fact, (key, value) => {
     if (ignoredFields.includes(key)) return undefined;

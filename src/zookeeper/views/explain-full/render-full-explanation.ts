@@ -113,7 +113,8 @@ function renderLosers(
   messages: TableMessages,
   words: ExplainMessages,
 ): Block[] {
-  // List no losing servers if the trace does not show how the election ended.
+  // If the trace does not show how the election ended, no server is known to have lost. Omit the section about why
+  // servers lost.
   if (
     explanation.answer.kind === "none" &&
     (isCut(explanation) || explanation.answer.unseen || explanation.answer.open)

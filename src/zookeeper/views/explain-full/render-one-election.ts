@@ -52,8 +52,8 @@ export function renderPart(part: Part, before: readonly Part[], shared: Omit<Exp
 }
 
 /**
- * Groups voting rounds under the explanation's headings. Rounds in which servers only join an existing leader share one
- * heading.
+ * Decides which voting rounds share a heading in the `explain --full` output. Normally each round has its own heading.
+ * If servers merely join an existing leader, all rounds after their first votes share one.
  */
 function groupRounds(rounds: readonly number[], part: Part): number[][] {
   if (!hasOnlyJoins(part)) return rounds.map((round) => [round]);
@@ -79,7 +79,10 @@ function entries(items: readonly ExplanationEntry[], part: Part, { selection, ex
     });
 }
 
-/** Returns the previous election's legend ("Votes are (sid, zxid)…"), so that it is not printed twice. */
+/**
+ * Returns the legend of the previous election, such as "Votes are (sid, zxid)". The caller prints a new legend only if
+ * it differs from this one.
+ */
 function legendOf(before: readonly Part[], messages: ExplainContext["messages"]): string | undefined {
   const last = before.findLast(({ facts }) => votesOf(facts).length > 0);
   return last && describeNotation(chooseVoteNotation(votesOf(last.facts)), messages);
@@ -97,7 +100,10 @@ function votesOf(facts: readonly Fact[]) {
   });
 }
 
-/** Renders how a scenario step or election ends, such as who decided what, and how learners were synchronized. */
+/**
+ * Renders the last part of an election's explanation. It covers which leader each server chose, how followers were
+ * synchronized, and what happened to writes.
+ */
 function outcomeEntries(part: Part, facts: readonly Fact[], before: readonly Part[], context: ExplainContext): Block[] {
   const { words } = context;
   const decided = factsOfKind(facts, "decided");
@@ -144,7 +150,8 @@ function decisionSentences(decided: readonly DecidedFact[], part: Part, context:
   const { words, messages, explanation } = context;
   const waited = groupBy(
     decided.filter((fact) => fact.waited !== undefined),
-    // Group the servers by how long they waited. Real logs get a single group, because their times never match exactly.
+    // Servers wait briefly for a better vote before they decide. Those with the same waiting time share one sentence.
+    // Times in real logs never match exactly, so there all servers share one sentence.
     (fact) => (part.at === undefined ? String(fact.waited) : ""),
   );
   const withActiveLeader = decided.filter(({ leaderState }) => leaderState === "LEADING");
@@ -169,8 +176,8 @@ function decisionSentences(decided: readonly DecidedFact[], part: Part, context:
 }
 
 /**
- * Checks whether a leader's new epoch resulted from this election, because one scenario step can contain several
- * elections.
+ * Checks whether a leader started its new epoch as a result of the election in `decided`. One scenario step can contain
+ * several elections, so the epoch may belong to another one.
  */
 function resultsFromDecisions({ sid, events }: EstablishedFact, decided: readonly DecidedFact[], part: Part): boolean {
   const last = events.at(-1) ?? 0;
@@ -183,7 +190,10 @@ function resultsFromDecisions({ sid, events }: EstablishedFact, decided: readonl
 /** The output lists at most this many different quorums for one vote. With more, it prints a summary. */
 const maxListedSupporterSets = 4;
 
-/** Describes who counted a quorum for which vote. Servers that counted the same supporters share a sentence. */
+/**
+ * Describes the votes that each server had counted when it chose a leader. Servers that counted votes from the same
+ * senders share one sentence.
+ */
 function countedTexts(decided: readonly DecidedFact[], context: ExplainContext): string[] {
   const { words, explanation } = context;
   const observers = explanation.servers.filter(({ role }) => role === "observer").map(({ sid }) => sid);
@@ -229,7 +239,10 @@ function describeJoins(joined: readonly JoinedFact[], context: ExplainContext): 
   });
 }
 
-/** Describes the crashes that real logs show after a server has chosen a leader. */
+/**
+ * Returns a sentence such as "S3 fails 40 ms after the decision", for servers that crashed after the leader was chosen.
+ * Used only for real logs.
+ */
 function crashesAfter(part: Part, facts: readonly Fact[], { words }: ExplainContext): ExplanationEntry[] {
   const crashes = findCrashesAfterDecision(part).filter((fact) => facts.includes(fact));
   if (crashes.length === 0) return [];

@@ -23,15 +23,18 @@ import {
 } from "./rendering-options.ts";
 import { formatJavaReferences } from "./zookeeper-source-references.ts";
 
-/** Checks whether servers only joined an existing leader in this scenario step or election. */
+/**
+ * Checks whether this part of the trace has servers that joined an existing leader, and no server that elected a new
+ * one.
+ */
 export function hasOnlyJoins({ facts }: Part): boolean {
   return factsOfKind(facts, "joined").length > 0 && factsOfKind(facts, "decided").length === 0;
 }
 
 /**
- * Renders one heading, and below it what each server did in these voting rounds.
+ * Renders one heading of the `explain --full` output, followed by what each server did in these voting rounds.
  *
- * @param rounds usually one round number; several if servers only join an existing leader
+ * @param rounds the numbers of the rounds that share the heading; usually just one
  * @param facts the events of these rounds
  */
 export function renderRounds(
@@ -53,7 +56,10 @@ export function renderRounds(
   return [heading(maxOf(rounds), facts, part, context), ...blocks];
 }
 
-/** Builds the heading of a voting round in the explanation, normally the round's number. */
+/**
+ * Builds the heading for a voting round in the `explain --full` output. The heading gives the round's number while
+ * servers are still casting votes. Other headings are "The votes are counted" and "Answers and older votes".
+ */
 function heading(round: number, facts: readonly Fact[], part: Part, { messages, words }: ExplainContext): Block {
   const isOwn = facts.every((fact) => fact.kind === "initial-vote" && isForItself(fact));
   if (hasOnlyJoins(part) && !isOwn) {
@@ -106,7 +112,8 @@ function describeServerActions(facts: readonly Fact[], context: ExplainContext):
   const bySid = groupBy(reactions, (fact) => ("sid" in fact ? String(fact.sid) : ""));
   const sentences = bySid.map((own) => {
     const sid = sidsOf(own.flatMap((fact) => ("sid" in fact ? [fact] : [])))[0] ?? 0;
-    // Describe the actions with the dummy sid -1, so that servers that did the same thing get the same key.
+    // Servers that did the same thing should share one sentence. To find them, render each server's sentence with the
+    // dummy sid -1, and use the text as a grouping key.
     return { sid, own, key: describeActions([-1], own, context) };
   });
   return groupBy(
@@ -119,7 +126,10 @@ function describeServerActions(facts: readonly Fact[], context: ExplainContext):
 }
 
 /**
- * Checks whether a sentence can describe several servers at once: it must contain the placeholder sid -1 exactly once.
+ * Checks whether a sentence about one server can be reused for a group of servers. That works only if the sentence
+ * names the server exactly once.
+ *
+ * @param key the sentence, rendered with the dummy sid -1 in place of the server's sid
  */
 function canBeShared(key: string): boolean {
   return key.split("-1").length === 2;
@@ -127,7 +137,8 @@ function canBeShared(key: string): boolean {
 
 /** Describes what these servers did in a round, in order. Returns "" if there is nothing to report. */
 function describeActions(sids: readonly number[], facts: readonly Fact[], context: ExplainContext): string {
-  // Split the server's actions wherever it joined a newer election, so that each election is described separately.
+  // A server that adopts a higher electionEpoch moves on to a new election. Split its list of actions at those points,
+  // so that each election is described separately.
   const moves = facts.flatMap((fact, at) => (fact.kind === "election-joined" ? [at] : []));
   const bounds = [0, ...moves, facts.length];
   const stretches = bounds.slice(1).map((end, at) => facts.slice(bounds[at], end));
@@ -149,7 +160,8 @@ function describeActionsInOneElection(
       words.waitBroken(sids, formatVote(vote, context), formatVote(better, context), waited),
     ),
   ];
-  // Agreeing votes and reached quorums are described only if the user passed `--server` or `--round`.
+  // The remaining details are printed only with `--server` or `--round`. They say who voted the same way as this
+  // server, and when it had a quorum.
   if (selection.server === undefined && selection.round === undefined) return texts;
   const agreed = groupBy(factsOfKind(facts, "agreed"), ({ vote }) => formatVote(vote, context)).map((group) =>
     words.agrees(sids, sendersOf(group), formatVote(group[0].vote, context)),
@@ -203,8 +215,8 @@ function describeVoteChanges(sids: readonly number[], facts: readonly Fact[], co
 }
 
 /**
- * Formats a vote that a server rejected. If the server has changed its own vote since, the text also names the vote
- * that it held at the time.
+ * Formats a vote that a server received and rejected. The server may have changed its own vote later in the round. In
+ * that case, the result also names the vote that the server used for the comparison.
  */
 function formatLostVote(
   { vote, against, comparison }: VoteLostFact,
@@ -216,7 +228,10 @@ function formatLostVote(
   return { ...judged, to: formatVote(against, context) };
 }
 
-/** Returns the field in which a server's own vote was higher than the vote that it adopted, such as "sid". */
+/**
+ * A server can give up its vote for itself despite a higher sid or zxid. For example, a higher zxid beats a higher sid.
+ * Returns the field that was higher but did not help, or undefined.
+ */
 function findIgnoredAdvantage(changed: readonly VoteChangedFact[]): "zxid" | "sid" | undefined {
   const [first] = changed;
   return first?.comparison && first.was?.leader === first.sid ? findUncomparedField(first.comparison) : undefined;
@@ -248,7 +263,8 @@ function describeLeaderReports(
 ): string[] {
   const reported = factsOfKind(facts, "reported");
   if (reported.length === 0) return [];
-  // Large ensembles keep only some of the replies that name the leader, so do not print the incomplete list.
+  // For a large ensemble, the explanation stores only some of the replies that tell a server who leads. A list of their
+  // senders would be incomplete, so print none.
   const isCondensed = explanation.unknown.some(({ kind }) => kind === "condensed");
   if (isCondensed && reported.some(({ joined }) => joined)) return [];
   const states = groupBy(reported, ({ state, leader }) => `${state} ${leader}`).map((group) => {

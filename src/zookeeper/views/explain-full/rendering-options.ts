@@ -7,7 +7,10 @@ import type { ComparedVote, ExplainMessages } from "../../locales/en/explain-ful
 import { formatRoundVote, formatRoundZxid, type RoundNotation } from "../common/vote-and-zxid-notation.ts";
 
 export interface ExplanationSelection extends FactFilter {
-  /** Whether to name the Java class and method behind each sentence. */
+  /**
+   * True if the user passed `--source`. Each paragraph of the explanation then names the ZooKeeper Java methods that it
+   * describes.
+   */
   readonly source: boolean;
 }
 
@@ -49,7 +52,10 @@ export function toComparedVote(vote: Vote, comparison: Comparison | undefined, c
   return { vote: formatVote(vote, context), by: comparison?.rule, sign: formatComparison(comparison, context) };
 }
 
-/** Returns a field in which the losing vote was higher, such as "sid" if it lost on zxid despite a higher sid. */
+/**
+ * Finds a field that was higher in the losing vote, but was never compared. For example, a vote with a higher sid can
+ * lose on its zxid. The result is then "sid".
+ */
 export function findUncomparedField({ rule, zxid, sid }: Comparison): "zxid" | "sid" | undefined {
   if (rule === "peerEpoch" && zxid[1] > zxid[0]) return "zxid";
   return (rule === "peerEpoch" || rule === "zxid") && sid[1] > sid[0] ? "sid" : undefined;

@@ -39,7 +39,8 @@ export function renderShortExplanation(
 ): Block[] {
   const { words, electionTable, step } = options;
   const timeline = timelineOf(view);
-  // The short explanation formats votes like the election table does, so collect the votes in that table.
+  // Votes should look the same here as in the election table. Their format depends on which votes that table contains,
+  // so collect those votes first.
   const rows = buildChapters(view).flatMap(({ frames }) => frames.map(votesIn));
   const context = { words, electionTable, view, notation: chooseElectionTableNotation(view, rows) };
   const answer = describeAnswer(conclusion.answer, timeline);
@@ -107,7 +108,7 @@ function shortenList(items: readonly StepItem[], { words, view }: SentenceContex
   return [...items.slice(0, first), note, ...kept, ...items.slice(-last)];
 }
 
-/** Describes the servers whose state is unknown at first, because the logs show them only later. */
+/** Returns sentences such as "The state of S2 is unknown before 10:15:03", for servers whose log begins late. */
 function renderUnknownStretches({ unknownStretches, view }: Timeline, words: ShortExplanationMessages): string[] {
   const first = view.trace.events[0];
   const late = unknownStretches.flatMap(({ sid, reason, to }) => {

@@ -23,7 +23,10 @@ const maxListedVotes = 5;
 /** If the first election takes at least this many ms, the explanation says how long clients had no service. */
 const slowStartMs = 1000;
 
-/** For this many ms after a printed timestamp, events get a relative label such as "+20 ms". */
+/**
+ * The "What happened" list labels an event from real logs with its time of day. Events in the following ms, up to this
+ * limit, get a relative label such as "+20 ms" instead.
+ */
 const maxRelativeMs = 5000;
 
 const majorKinds: ReadonlySet<string> = new Set(["step", "elected", "two-leaders", "takes-over", "serves"]);
@@ -65,7 +68,10 @@ function continues(statement: StepStatement, before: StepStatement): boolean {
   }
 }
 
-/** Checks whether the previous sentence says that these servers start. "They become LOOKING" is then redundant. */
+/**
+ * Checks whether these servers became LOOKING because the scenario step in `before` started them. The output then omits
+ * "They become LOOKING", which would add nothing.
+ */
 function isStartedByStep({ sids, from, t }: Statement<"looking">, before: StepStatement | undefined): boolean {
   if (before?.kind !== "step" || from !== "DOWN" || t !== before.t) return false;
   const started = parseSidList(before.action["start"] ?? before.action["restart"]);
@@ -73,8 +79,10 @@ function isStartedByStep({ sids, from, t }: Statement<"looking">, before: StepSt
 }
 
 /**
- * Returns a function that labels the items of the explanation's "What happened" list with a step number, a time of day,
- * or an offset such as "+20 ms". Call that function in list order.
+ * Creates a function that labels the items in the "What happened" list. A label is a step number, a time of day, or an
+ * offset such as "+20 ms".
+ *
+ * The function remembers the last time of day that it returned, so call it on the items in order.
  */
 function createLabeller({ words, view: { steps } }: SentenceContext): (statement: StepStatement) => string {
   let logStart: number | undefined;

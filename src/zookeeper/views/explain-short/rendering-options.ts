@@ -11,7 +11,10 @@ export interface SentenceContext {
   readonly view: ZooKeeperView;
 }
 
-/** Formats a comparison such as `7 < 8` for one field of the votes. Undefined if a side has several values. */
+/**
+ * Formats a comparison of one field, such as the zxid, between two groups of votes. Example: `7 < 8`. Returns undefined
+ * if the votes within a group differ in that field.
+ */
 export function formatFieldComparison(
   field: "peerEpoch" | "zxid" | "sid",
   left: readonly Vote[],

@@ -93,8 +93,8 @@ function writtenTexts({ step, batches, written, commits }: Section, context: Sec
   const texts = [
     ...commits.map((commit) => {
       const zxid = formatRoundZxid(commit.zxid, batchNotation(batches));
-      // List every server that logged the write. The `commit` event names only those that had logged it by the time of
-      // the commit.
+      // List every server that has this write in its transaction log. The `commit` event alone is not enough, because
+      // slower servers log the write after the commit.
       const loggedBy = batches.findLast(({ committed }) => committed === commit)?.servers ?? commit.servers;
       return messages.commit(commit.count, commit.sid, zxid, votersAmong(cluster, loggedBy));
     }),
@@ -126,7 +126,10 @@ function leadsText(decision: DecideEvent, section: Section, { cluster, messages 
   return epoch === undefined ? leads : messages.sentences([leads, messages.established(epoch)]);
 }
 
-/** Returns the servers that voted for an elected leader, including followers whose votes it did not count. */
+/**
+ * Returns the sids of all servers that voted for the elected leader. The leader stops counting at a quorum, so this
+ * list can be longer than the leader's own count.
+ */
 function votersFor({ leader, electionEpoch, supporters }: DecideEvent, { decisions }: Section): number[] {
   const same = decisions.filter(
     (other) => other.via === "quorum" && other.leader === leader && other.electionEpoch === electionEpoch,

@@ -157,7 +157,8 @@ function lookingText(
   // the start of the line.
   const epochLabel = (epoch: number) => (epochs.length > 1 ? [named(epoch)] : []);
   const parts = epochs.length > 1 ? [] : epochs.map(named);
-  // Group servers by when they became LOOKING, except in real logs, where times never match exactly.
+  // Servers that become LOOKING at the same time are listed together. Times in real logs never match exactly, so ignore
+  // the time for logs.
   const time = (t: number) => (section.at === undefined ? t : "");
   const detailOf = ({ reason, detail = "" }: StateEvent) => (reason === "left" ? sanitize(detail) : "");
   const groups = groupBy(
@@ -192,12 +193,15 @@ function isSelected(round: number, { rounds }: RoundSelection): boolean {
   return !rounds || (round >= rounds.from && round <= rounds.to);
 }
 
-/** Checks whether servers only joined an existing leader in this scenario step or election. */
+/** Checks whether every server that chose a leader here joined an existing one. False if no server chose a leader. */
 function joinsOnly({ decisions }: Section): boolean {
   return decisions.length > 0 && decisions.every(({ via }) => via === "joined");
 }
 
-/** Merges all rounds after the first votes into one. Used when servers only join an existing leader. */
+/**
+ * Shortens the output for servers that join an existing leader. Their first votes stay a separate round, and all later
+ * rounds are merged into one.
+ */
 function mergeReplyRounds([first, ...rest]: readonly Round[]): Round[] {
   if (!first) return [];
   const [next, ...later] = first.rows.some(hasReceivedVotes) ? [first, ...rest] : rest;
@@ -211,7 +215,8 @@ function hasReceivedVotes({ heard, heardCount }: Row): boolean {
 }
 
 /**
- * Returns a function that checks whether a vote arrived late, after its sender had already found a leader.
+ * Creates a function that detects outdated votes. A vote is outdated if its sender chose a leader before the vote
+ * arrived.
  *
  * @param before each server's state before this scenario step or election
  */

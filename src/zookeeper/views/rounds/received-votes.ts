@@ -8,7 +8,7 @@ import { formatRoundVote, formatRoundZxid, type RoundNotation } from "../common/
 export interface ReceivedVoteText {
   readonly text: string;
   readonly tone: Tone;
-  /** The offset in `text` at which a table cell may wrap, such as after the sender and its vote. */
+  /** The character offset at which `text` may be split into two lines, if its table cell is too narrow. */
   readonly breakAt?: number;
 }
 
@@ -44,14 +44,17 @@ export function describeReceivedVote(
   return { text: `${sent} ${isOld(event) ? messages.old(text) : text}`, tone, breakAt: sent.length };
 }
 
-/** Checks whether a server ignored an agreeing vote because it already had a quorum. */
+/**
+ * Checks whether a received vote came too late to be counted. The vote is the same as the receiver's own vote, but the
+ * receiver already had a quorum.
+ */
 export function isUncounted({ by, from }: ReceiveEvent, tally: TallyEvent | undefined): boolean {
   return by === "equal" && tally?.quorum === true && !tally.supporters.includes(from);
 }
 
 /**
- * Formats a received notification in which the sender reports its existing leader. The epoch is shown only if it
- * differs from `notation.epoch`.
+ * Formats a notification from a server that already has a leader, such as "S1 FOLLOWING S3". The sender's epoch is
+ * appended, unless it is the epoch that the table's legend already gives.
  */
 function reportText({ event }: ReceivedVote, notation: RoundNotation, messages: TableMessages): ReceivedVoteText {
   const { leader, peerEpoch } = event.vote;
@@ -59,7 +62,8 @@ function reportText({ event }: ReceivedVote, notation: RoundNotation, messages: 
   const reported = (epoch?: number) => `S${event.from} ${messages.reports(event.state, leader, epoch)}`;
   const text = reported(otherEpoch);
   const tone = event.outcome === "joined" ? "won" : event.outcome === "ignored" ? "lost" : "agreed";
-  // Let the table cell wrap before the epoch. The + 1 skips the comma.
+  // In a text such as "S1 FOLLOWING S3, epoch 2", allow a line break before "epoch". The + 1 keeps the comma on the
+  // first line.
   return otherEpoch === undefined ? { text, tone } : { text, tone, breakAt: reported().length + 1 };
 }
 

@@ -93,7 +93,7 @@ function loggedCell(batch: Batch, { cluster, messages, zab, signs }: ZabContext)
   }
 }
 
-/** Checks whether these transactions were proposed, logged or committed during this scenario step. */
+/** Checks whether a batch of writes was proposed, logged or committed during the given scenario step. */
 function isWrittenIn({ written, commits }: Section, { range: [first, last], proposed, committed }: Batch): boolean {
   if (committed?.type === "commit" && commits.includes(committed)) return true;
   return written.some((event) => {
@@ -107,7 +107,10 @@ function leaderOf({ proposed, committed }: Batch): number | undefined {
   return proposed?.sid ?? committed?.sid;
 }
 
-/** Merges consecutive writes into one table row if their leader, outcome and logging voters are the same. */
+/**
+ * Merges consecutive writes into one table row. Writes are merged if they have the same leader and the same outcome,
+ * and were logged by the same voting servers.
+ */
 function mergeSimilarBatches(batches: readonly Batch[], { cluster }: ZabContext): Batch[] {
   const keyOf = (batch: Batch) => `${leaderOf(batch)} ${batchOutcomeOf(batch)} ${votersAmong(cluster, batch.servers)}`;
   const found: Batch[] = [];

@@ -17,7 +17,10 @@ export const zabColumns = ["epoch", "was", "mode", "why", "had", "drops", "gets"
 
 type Record = Readonly<globalThis.Record<string, string | number | undefined>>;
 
-/** Returns one CSV record per discovery, synchronization and broadcast event, in chronological order. */
+/**
+ * Builds the CSV records for Zab's work after an election: agreeing on an epoch, synchronizing followers and committing
+ * writes. There is one record per event, in time order.
+ */
 export function buildZabCsvRecords({ phases, epochs, refusals, written, commits }: Section): Record[] {
   return [...phases, ...epochs, ...refusals, ...written, ...commits].sort((a, b) => a.t - b.t).map(recordOf);
 }

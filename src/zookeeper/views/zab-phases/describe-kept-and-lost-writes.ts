@@ -41,14 +41,17 @@ export function describeSettledWrites({ batches, serving }: Section, context: Za
   ];
 
   /**
-   * Checks whether these writes are known to have been uncommitted. In real logs, a write from before the first line
-   * may have been committed long ago.
+   * Checks whether these writes were certainly uncommitted before the new leader took over. Real logs prove that only
+   * if they show the proposal. A write from before the logs begin may have been committed long ago.
    */
   function wasUncommitted({ proposed }: Batch): boolean {
     return context.simulated || proposed !== undefined;
   }
 
-  /** Checks whether the trace shows if these writes were committed. It may not for writes from before its start. */
+  /**
+   * Checks whether the commit status of these writes is known. For writes older than the trace, it is known only if the
+   * trace's header names a leader or a last committed zxid.
+   */
   function isCommitStatusKnown({ proposed }: Batch): boolean {
     const { leader, committed } = context.cluster;
     return proposed !== undefined || leader != null || committed !== undefined;

@@ -41,8 +41,8 @@ function whyText(detail: PhaseEvent["detail"], zab: PhaseMessages, { notation }:
     case "other-epoch":
       return zab.otherEpoch(extraCount);
     case "too-far":
-      // A follower that lacks no writes is not "too far behind". It gets a snapshot because the leader has no recent
-      // transactions in memory.
+      // "Too far behind" would be misleading for a follower that already has every write. Such a follower gets a
+      // snapshot only because the leader has no recent transactions in memory.
       return missingCount || zxid === undefined ? zab.tooFar : zab.keepsNone(formatRoundZxid(zxid, notation));
     case "unknown":
       return zab.unknown;

@@ -28,7 +28,8 @@ function captionOf({ leader, members }: LeaderAttempt, context: ZabContext): str
     return zab.newEpoch(
       epoch,
       heard.map(({ sid }) => sid),
-      // Omit the previous epoch if it is 0 only because the scenario starts with a leader and specifies no epoch.
+      // A scenario that starts with a leader but specifies no epoch gets epoch 0. Do not print this default as the
+      // previous epoch.
       highest === 0 && cluster.leader != null ? undefined : highest,
     );
   }
@@ -40,7 +41,8 @@ function captionOf({ leader, members }: LeaderAttempt, context: ZabContext): str
   if (!simulated) return zab.under(leader, knownEpochs[0]);
   if (own) return zab.noEpoch(leader);
   if (knownEpochs[0] === undefined && section.states.get(leader) !== "LEADING") return zab.notReached(leader);
-  // True if the leader, elected in an earlier scenario step, starts serving clients only in this step.
+  // The leader was elected in an earlier scenario step. Check whether it had to wait until the current step to start
+  // serving clients.
   const startsServing = section.serving.some(({ sid }) => sid === leader);
   return startsServing ? zab.under(leader, knownEpochs[0]) : zab.inOffice(leader, knownEpochs[0]);
 }
@@ -76,7 +78,10 @@ function columnsOf(attempt: LeaderAttempt, context: ZabContext): Column[] {
   ];
 }
 
-/** Builds a table column with each server's time since the election began, in ms. It is empty for a simulation. */
+/**
+ * Builds a table column that shows when each server reached a Zab phase, in ms since the election began. The column is
+ * empty for a simulation.
+ */
 export function elapsedTimeColumn(timeOf: (member: AttemptMember) => number | undefined, context: ZabContext): Column {
   const { zab, simulated, section } = context;
   return {
@@ -88,7 +93,10 @@ export function elapsedTimeColumn(timeOf: (member: AttemptMember) => number | un
   };
 }
 
-/** Builds the table cell that says whether the leader counted this server when it chose the new epoch. */
+/**
+ * A new leader computes its epoch from the first quorum of servers that connect. Builds the table cell that says
+ * whether a server was in that quorum, connected later, or was refused.
+ */
 function countedCell(
   { sid, accepted, refused }: AttemptMember,
   { leader, members }: LeaderAttempt,

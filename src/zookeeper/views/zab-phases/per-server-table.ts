@@ -10,7 +10,10 @@ export interface Column {
   readonly cell: (member: AttemptMember) => Cell;
   /** Whether the column's text may wrap. */
   readonly flexible?: true;
-  /** On a narrow terminal, this column merges with the column headed `into`, under the new heading `head`. */
+  /**
+   * Lets a narrow terminal combine this table column with another one. `into` is the heading of the other column, and
+   * `head` is the heading of the combined column.
+   */
   readonly joins?: { readonly into: string; readonly head: string };
 }
 

@@ -38,7 +38,10 @@ function zxidsOf({ phases, refusals, batches }: Section, simulated: boolean): bi
   ];
 }
 
-/** Chooses the zxid format for these transactions: epoch:counter if any has an epoch, or else plain numbers. */
+/**
+ * Chooses how to display the zxids of these writes. If all are in epoch 0, they are plain numbers such as `8`.
+ * Otherwise, they are written as epoch:counter, such as `1:8`.
+ */
 export function batchNotation(batches: readonly Batch[]): RoundNotation {
   return {
     withEpoch: false,
