@@ -1,8 +1,14 @@
 /** The event rate is estimated only after this many events. A smaller sample varies too much. */
 const minSample = 20_000;
-/** Allows for prediction error: a run is refused only if its predicted event count is 5% over the limit. */
+/**
+ * A simulation is aborted early if it is predicted to produce too many events. The prediction is not exact, so it must
+ * exceed the maximum by 5%.
+ */
 const safetyFactor = 1.05;
-/** Length of the warm-up before a simulation's event rate is measured, in multiples of the cluster's settling time. */
+/**
+ * How long to simulate before measuring the event rate of a cluster that keeps changing. The unit is `quietMs`: the
+ * time without a change after which a cluster counts as stable.
+ */
 const quietPeriodsBeforeSampling = 50;
 
 interface Sample {
@@ -11,18 +17,23 @@ interface Sample {
 }
 
 /**
- * Predicts whether a long simulated wait will produce too many events. Heartbeats and similar events repeat at a steady
- * rate, so a short sample is enough. The prediction does not depend on the machine's speed.
+ * Predicts whether a scenario's long `wait` step will produce too many events, so that it can be aborted early.
+ *
+ * Events such as heartbeats repeat at a steady rate, so a short sample is enough. The rate is measured in virtual time,
+ * which gives the same prediction on every machine.
  */
 export class WaitForecast {
   readonly #endMs: number;
   readonly #quietMs: number;
   readonly #limit: number;
   readonly #warmUpEndMs: number;
-  /** The time and event count at the simulated cluster's last state change, for measuring the event rate. */
+  /**
+   * The starting point for measuring events per ms in a stable cluster. It is reset whenever the cluster's state
+   * changes.
+   */
   #sinceLastChange: Sample | undefined;
   /**
-   * The time and event count after the simulation's warm-up, for measuring the event rate if the cluster never settles.
+   * The starting point for measuring events per ms in a cluster that keeps changing. It is set once, at `#warmUpEndMs`.
    */
   #sinceWarmUp: Sample | undefined;
 
@@ -35,7 +46,8 @@ export class WaitForecast {
   }
 
   /**
-   * Returns true if the number of events will probably exceed the limit before the wait ends.
+   * Predicts the total number of events at the end of a `wait` step. Returns true if that total exceeds the `limit`
+   * given to the constructor.
    *
    * @param count the number of events up to virtual time `nowMs`
    * @param lastChangeMs the time of the cluster's last state change; heartbeats do not count
@@ -55,7 +67,7 @@ export class WaitForecast {
     const spanMs = nowMs - sample.startMs;
     const counted = count - sample.startCount;
     if (spanMs < minSpanMs || counted < minSample) return false;
-    // Events per ms. The duration is padded so that a short burst does not inflate the rate.
+    // Calculate the events per ms. Adding `quietMs` to the measured time keeps a short burst from inflating the rate.
     const rate = counted / (spanMs + this.#quietMs);
     return count + rate * (this.#endMs - nowMs) > safetyFactor * this.#limit;
   }

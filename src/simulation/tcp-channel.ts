@@ -69,7 +69,10 @@ export class Channels<Process> {
   readonly #conditionsOf: ChannelConditionsLookup<Process>;
   readonly #random: () => number;
   readonly #bySender = new Map<Process, Map<Process, Channel>>();
-  /** One channel for all links, used if latency is constant and nothing is lost. Messages then stay in order anyway. */
+  /**
+   * A single channel that serves all links, if the network has constant latency and no loss. Separate channels only
+   * keep each link's messages in order, and on such a network no message can overtake another.
+   */
   readonly #sharedChannel: Channel | undefined;
 
   /** @param conditionsOf per-link conditions; if omitted, all links are the same */

@@ -65,7 +65,8 @@ function stripLinePrefixes(coloured: string): string {
   if (lines.length > 0 && lines.every((line) => line.startsWith("+")))
     return mapLinesKeepingLength(text, (line) => line.slice(1));
   const begin = Number(numbered.exec(first)?.[1] ?? Number.NaN);
-  // In a one-line input such as "5 servers start", the number is not a line number unless a separator follows (`1:`).
+  // A single line such as "5 servers start" only looks as if it had a line number. So for one-line input, require a
+  // separator after the number, as in `1:`.
   const mayBeNumbered = lines.length > 1 || /^\s*\d+[:\t|│]/.test(first);
   const isNumbered = mayBeNumbered && lines.every((line, at) => Number(numbered.exec(line)?.[1]) >= begin + at);
   const isText = /^[^\S\n]*[\p{L}{["'#<-]/u.test(first.replace(numbered, ""));
@@ -73,8 +74,8 @@ function stripLinePrefixes(coloured: string): string {
 }
 
 /**
- * Extracts one JSON object per line, removing surrounding text such as a file name, a timestamp or HTML tags. Input
- * that starts with JSON is returned unchanged. The length stays the same.
+ * Extracts the JSON object from each line, dropping extras such as a file name, a timestamp or HTML tags. Each line is
+ * then padded with spaces to its original length. Input that starts with JSON is returned unchanged.
  */
 export function extractJsonLines(text: string): string {
   if (!nonJsonStart.test(text)) return text;

@@ -56,7 +56,8 @@ export function detectUtf16(bytes: Uint8Array): "utf-16le" | "utf-16be" | undefi
   const zeros = [0, 0];
   for (const [at, byte] of head.entries()) if (byte === 0) zeros[at % 2] = (zeros[at % 2] ?? 0) + 1;
   const [even = 0, odd = 0] = zeros;
-  // In UTF-16, each ASCII character has a zero byte, but few Chinese characters do. So require only 5% zero bytes.
+  // Treat the input as UTF-16 even if only 5% of its bytes are zero. ASCII text in UTF-16 has 50% zeros, but Chinese
+  // text has far fewer.
   const minZeros = Math.max(1, head.length / 20);
   if (odd >= minZeros && odd > 4 * even) return "utf-16le";
   return even >= minZeros && even > 4 * odd ? "utf-16be" : undefined;

@@ -18,7 +18,7 @@ export function parsePromptHost(line: string): string | undefined {
   return /^\[?[\w.-]+@([\w.-]+)(?=[\s:~\]])/.exec(line)?.[1];
 }
 
-/** Returns whether any line of a text starts with a prompt that has a user, a host and a folder. */
+/** Returns true if any line starts with a shell prompt that shows the user, host and folder, such as `ops@zk1:~$`. */
 export function containsFullPrompt(text: string): boolean {
   return /^(?:\[[\w.-]+@[\w.-]+[ :][^\]]*\]|[\w.-]+@[\w.-]+:\S*) ?[#$] /m.test(text);
 }

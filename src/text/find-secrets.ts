@@ -1,6 +1,6 @@
 /**
- * Finds passwords and other secrets in text. The search takes linear time, because it examines only a fixed number of
- * characters around each setting's name.
+ * This file finds passwords and other secrets in text. The search takes linear time, because it examines only a fixed
+ * number of characters around each setting's name.
  */
 
 /** A range of offsets; `to` is exclusive. */
@@ -23,7 +23,10 @@ const secretOrTokenKey =
 /** In a JAAS file, `user_NAME="…"` sets the password of NAME. */
 const jaasKey = /^user_./;
 
-/** Maximum number of characters examined before a setting's name. A longer name is also cut to this length. */
+/**
+ * How many characters the search for secrets may look back from a setting such as `password=`. It also limits how much
+ * of the setting's name is examined.
+ */
 const lookBehind = 80;
 
 const separator = /(?:\\?["'])?[ \t]*[=:：][ \t]*/y;
@@ -31,7 +34,10 @@ const spaces = /[ \t]+(?![ \t-])/y;
 /** Matches `, value: ` in `name: DB_PASSWORD, value: x`. Kubernetes writes environment variables this way. */
 const pairedValue = /(?:\\?["'])?[\s,]+(?:\\?["'])?value(?:\\?["'])?[ \t]*:[ \t]*/y;
 const xmlValue = /(?:<\/name>\s*<value)?>/y;
-/** Matches the text after `value` in `value: x, name: DB_PASSWORD`. Captures the value and the name. */
+/**
+ * Matches a Kubernetes environment variable whose value comes first, as in `value: x, name: DB_PASSWORD`. The match
+ * begins right after the word `value`, and captures `x` and `DB_PASSWORD`.
+ */
 const valueThenName = /["']?: ?([^\r\n]{1,200}?)(?:,|\r?\n)\s{0,80}["']?name["']?: ?["']?([\w.-]{1,80})/dy;
 /** Matches `user:password` after the words `digest`, `-u` and `--user`. Each pattern captures the password. */
 const credentials: ReadonlyMap<string, RegExp> = new Map([
@@ -51,7 +57,8 @@ const nextSetting = /[ \t](?:--?[A-Za-z]|[\w.-]{1,80}=)|[\r\n]/g;
 /** Matches the end of an unquoted value inside braces: a line break, or `, sid: ` in `{ password: a, sid: 1 }`. */
 const nextField = /, ["']?[\w.-]{1,80}["']?: |[\r\n]/g;
 const closingQuotes: Readonly<Record<string, RegExp>> = {
-  // The closing pattern for each opening quote. It skips quotes inside a word, as in 'it''s'.
+  // Each key is an opening quote, and its regex finds the end of the quoted value. A quote in the middle of a word does
+  // not end the value.
   '"': /(?<!\\)"(?![^\s,;)\]}\\"])|[\r\n]/g,
   "'": /(?<![\\'])'(?![^\s,;)\]}"])|[\r\n]/g,
   '\\"': /(?<!\\)\\"|[\r\n]/g,
@@ -87,7 +94,8 @@ function secretAfter(text: string, word: string, start: number): Span | undefine
   const [from, to] = found?.indices?.[1] ?? [];
   if (from === undefined || to === undefined) return undefined;
   if (word !== "value") return { from, to };
-  // A Kubernetes `value:` belongs to the `name:` below it only if `value:` starts the YAML list item.
+  // In a Kubernetes `env` list, the `name:` after this `value:` could belong to the next variable. The two belong
+  // together only if `value:` is the first key of its item, after `- ` or `{`.
   return /(?:- |\{\s*)["']?$/.test(textBefore(text, start)) && isSecretKey(found?.[2] ?? "") ? { from, to } : undefined;
 }
 

@@ -25,8 +25,10 @@ export function maskSecretsIn<T>(data: T, maskText: (text: string) => string = m
 }
 
 /**
- * Returns a function that masks the secrets in an excerpt of `source`, even if the excerpt cuts off the `password=`
- * before them. Undefined if `source` has no secrets.
+ * Returns a function that masks the secrets in any excerpt of `source`, or undefined if `source` has no secrets.
+ *
+ * Secrets are located in the full text. So `hunter2` from `password=hunter2` is masked even in an excerpt that lacks
+ * `password=`.
  */
 export function createExcerptMasker(source: string): ((excerpt: string, offset: number) => string) | undefined {
   const secrets = findSecrets(source);

@@ -1,4 +1,4 @@
-/** Builds commands that the user can copy into a shell. */
+/** This file formats zk-elect command lines, quoted so that the user can paste them into a shell. */
 
 /** Formats a zk-elect command with its arguments quoted for a shell. */
 export function formatShellCommand(words: readonly string[]): string {

@@ -4,7 +4,7 @@ import type { ErrorCode } from "../../errors/error-codes.ts";
 /** A pattern for each kind of unsupported input, and the error to report. */
 const kinds: readonly (readonly [begin: RegExp, fault: ErrorCode])[] = [
   [/^(?:\s|#[^\n]*(?:\n|$))*$/, ["empty"]],
-  // zk-elect's own messages, piped in from standard error.
+  // An error or warning that zk-elect itself printed, and that was passed back in as input.
   [/^\s*zk-elect: /, ["ownMessage"]],
   [/^\s*(?:\[\s*)?\{(?:[^\n]*|\s*)"type"\s*:\s*"trace"/, ["isTrace"]],
   [/^\s*\d{4}-\d{2}-\d{2} \d{2}:\d{2}:\d{2}.* - (?:TRACE|DEBUG|INFO|WARN|ERROR)\b/, ["isLog"]],
@@ -16,7 +16,8 @@ const kinds: readonly (readonly [begin: RegExp, fault: ErrorCode])[] = [
 
 /** Returns an error code if the text is a known kind of input that is not a scenario. */
 export function detectUnsupportedInput(text: string): ErrorCode | undefined {
-  // Search only the start of the text, except with the first pattern, which detects empty input.
+  // The first pattern detects empty input, so it needs the whole text. For the other patterns, the first 2000
+  // characters are enough.
   return kinds.find(([begin], at) => begin.test(at === 0 ? text : text.slice(0, 2000)))?.[1];
 }
 

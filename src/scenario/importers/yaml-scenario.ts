@@ -38,7 +38,7 @@ export async function readYamlScenario(text: string, file: string): Promise<Desc
   const typo = findPunctuationTypo(parsed, knownFields);
   const broken = { data: undefined, errors: typo ? [typo] : [], isBroken: true, offset: () => 0 };
   const { data, errors, isBroken, offset } = typo ? broken : await readYaml(parsed);
-  // Invalid YAML that has no scenario field was probably not meant as YAML, so parse it as sentences.
+  // The text is not valid YAML. If it also has no key such as `servers:`, the user probably wrote plain sentences.
   if (isBroken && !mentionsField(text, knownFields)) return readProseOnly(text, file);
   if (errors.length > 0) {
     throw new InputError(errors.map((error) => ({ file, ...positionAt(text, error.offset), fault: error.fault })));
@@ -47,8 +47,8 @@ export async function readYamlScenario(text: string, file: string): Promise<Desc
   // has a colon.
   if (typeof data === "string" || isSentenceWithColon(data, text)) return readProseOnly(text, file);
   return {
-    // Replace an overlong `steps` list, which the parser skipped, with placeholders so that validation reports its
-    // length.
+    // If `steps` had too many items, it was removed before parsing. Put back a dummy list of the same length, so that
+    // validation reports "too many steps".
     data: longList && isMapping(data) ? { ...data, steps: new Array(longList.count).fill(null) } : data,
     faults: [],
     place: (path, key) => ({ file, ...positionAt(text, offset(path, key)), ...pathToLocation(path) }),

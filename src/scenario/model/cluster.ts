@@ -17,8 +17,8 @@ export interface Server {
   /** The highest epoch that the server has accepted from a leader. Never lower than `epoch`. */
   acceptedEpoch: number;
   /**
-   * The zxids logged since the last snapshot, in ascending order. The last one is `zxid`. If absent, the server has the
-   * same transactions as the other servers, up to `zxid`.
+   * The zxids that the server has logged since its last snapshot, in ascending order. The last one equals `zxid`. By
+   * default, the server shares its history with the other servers, and that history ends at its own `zxid`.
    */
   log?: bigint[];
   /** The last zxid included in the server's latest snapshot. If absent, all of its data is in the log. */
@@ -35,11 +35,12 @@ export interface Server {
 }
 
 /**
- * The ZooKeeper releases that can be simulated. They differ in the order in which a follower or observer saves data
- * while it syncs with the leader:
- * - "3.8.0" (also 3.8.1 to 3.8.4, 3.9.0, 3.9.1): first its currentEpoch, then the received transactions
- * - "3.8.5" (also 3.8.6, 3.9.2): first the transactions, then its currentEpoch
- * - "3.9.3": like "3.8.5", but uncommitted proposals are not yet saved when NEWLEADER arrives
+ * The ZooKeeper releases that can be simulated. They differ in the order in which a follower saves data to disk while
+ * it syncs with a new leader:
+ * - "3.8.0" saves its currentEpoch, then the transactions. So do 3.8.1 to 3.8.4, 3.9.0 and 3.9.1.
+ * - "3.8.5" saves the transactions, then its currentEpoch. So do 3.8.6 and 3.9.2.
+ * - "3.9.3" saves the committed transactions, then its currentEpoch. It saves uncommitted ones later, when it starts
+ *   serving clients.
  */
 export const releases = ["3.8.0", "3.8.5", "3.9.3"] as const;
 export type Release = (typeof releases)[number];
@@ -58,8 +59,8 @@ export type CrashPoint = (typeof crashPoints)[number];
 export type Action =
   | { kind: "start" | "restart" | "wipe" | "pause" | "resume"; sids: number[] }
   /**
-   * Crashes the servers in `sids`. If `at` is set, the crash interrupts their sync with the leader in the previous
-   * step.
+   * Crashes the servers in `sids`. Set `at` to crash a server while it is syncing with the leader. The previous step
+   * then runs only until the server reaches that point.
    */
   | { kind: "fail"; sids: number[]; at?: CrashPoint }
   | { kind: "partition"; groups: number[][] }
@@ -67,8 +68,8 @@ export type Action =
   /** Blocks the given network links until the next `heal` step. */
   | { kind: "cut"; links: LinkEnds[] }
   /**
-   * The leader proposes `count` transactions. If `reach` is set, only those servers receive them, and nothing is
-   * committed before the next step.
+   * Makes the leader propose `count` transactions. `reach` simulates an unfinished write: only the followers listed in
+   * it receive the proposals. The transactions then stay uncommitted during this step.
    */
   | { kind: "write"; count: number; reach?: number[] }
   | { kind: "wait"; ms: number }

@@ -16,7 +16,10 @@ export const defaultTiming: Timing = {
   maxNotificationInterval: 60_000,
 };
 
-/** The ZooKeeper release that is simulated by default, because it matches the published articles and recorded logs. */
+/**
+ * The ZooKeeper release that is simulated by default. The simulation is tested against real servers of this release,
+ * and articles about ZooKeeper describe its behaviour.
+ */
 export const defaultRelease: Release = "3.8.0";
 
 /** The default number of committed proposals that a leader keeps in memory (ZKDatabase.DEFAULT_COMMIT_LOG_COUNT). */

@@ -1,11 +1,11 @@
 /**
- * A note for the user about how an input was interpreted, such as a column that was skipped. It never changes the
- * cluster.
+ * A note that tells the user how their input was interpreted, for example that a table column was skipped. It is only
+ * printed and has no effect on the simulation.
  */
 import type { NamedServer } from "./server-names.ts";
 
 export type ImportNotice =
-  /** Shows a scenario that the user wrote in sentences as the equivalent command-line arguments. */
+  /** The user described the scenario in plain sentences. `args` are the command-line arguments that mean the same. */
   | { readonly kind: "read-as"; readonly args: readonly string[] }
   /** Tells the user how a vote with three unlabelled numbers was read, for example as (epoch, zxid, sid). */
   | { readonly kind: "assumed-vote-order"; readonly vote: string; readonly order: string }
@@ -31,7 +31,10 @@ export function unreadFieldNotices(names: readonly string[]): ImportNotice[] {
   return names.length > 0 ? [{ kind: "unread-fields", names }] : [];
 }
 
-/** Returns a note that lists the sids given to servers named A, B, …, or `[]` if there are no such servers. */
+/**
+ * Builds the note that tells the user which sid each named server got, such as A = 1 and B = 2. Returns `[]` if
+ * `servers` is empty.
+ */
 export function renamedServerNotices(servers: readonly NamedServer[]): ImportNotice[] {
   return servers.length > 0 ? [{ kind: "renamed-servers", servers }] : [];
 }

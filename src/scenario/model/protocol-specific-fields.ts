@@ -33,7 +33,10 @@ export type ProtocolExtensions = Readonly<Record<string, ProtocolExtension<unkno
 
 export interface StepCommand {
   readonly argument: GenericSchema;
-  /** Set if the command shuts down the servers that it names. Later steps are validated with those servers down. */
+  /**
+   * Set if the command stops the servers in its argument, like Kafka's `shut-down`. Validation then allows a later
+   * scenario step to restart them.
+   */
   readonly stopsServers?: true;
 }
 

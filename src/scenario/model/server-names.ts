@@ -19,7 +19,10 @@ function sidOfLetter(name: string): string {
   return String(1 + Math.max(...letterSequences.map((order) => order.indexOf(name.toLowerCase()))));
 }
 
-/** Replaces each server name in the text with its sid: `S3`, `zk-3`, `3号` and `C` all become 3. */
+/**
+ * Replaces each server name in the text with its sid: `S3`, `zk-3` and `3号` all become 3. Letters are numbered
+ * alphabetically, so `A` becomes 1 and `C` becomes 3.
+ */
 export function replaceNamesWithSids(text: string): string {
   return text
     .replace(namePrefix, "")
@@ -42,7 +45,7 @@ export interface NamedServer {
   readonly sid: string;
 }
 
-/** Returns the servers whose names have a letter instead of a number. */
+/** Picks out server names such as "A" or "Server B", and pairs each with its sid (A is 1, B is 2). */
 export function findLetteredServers(names: readonly unknown[]): NamedServer[] {
   return names.flatMap((name) => {
     const sid = typeof name === "string" && !/\d/.test(name) ? sidFromName(name) : undefined;

@@ -50,7 +50,10 @@ const filler = /^(?:is|are|the|and|but|now|has|have|goes|went|是|为|為|已|�
 
 const wasLeader = /\bwas\s+(?:the\s+)?lead|(?:原来|原本|之前|此前|曾经?)是?\s*(?:leader|领导|領導|主)/;
 
-/** Matches words such as "former" or "old" before "leader". "Former leader" is valid only together with "down". */
+/**
+ * Matches the word "former" or "old" in a server status such as "former leader, down". The status parser rejects a
+ * former leader that is not also marked as down.
+ */
 const formerPrefix = /(?:\b(?:was|old|former|previous)\s+(?:the\s+)?|\bex-|原|旧|舊|前)(?=lead|领导|領導|主)/;
 
 /** Matches word boundaries: whitespace, or a change between Latin and Chinese script. */
@@ -71,8 +74,8 @@ export function parseStatusWords(cell: string): ReportedStatus | undefined {
 }
 
 /**
- * Appends ", down" to a status such as "was the leader" in the user's input, because a former leader is assumed to have
- * crashed.
+ * Turns the server status "was the leader" into "was the leader, down". A user who writes this is assumed to mean that
+ * the leader has crashed.
  */
 export function markFormerLeaderDown(words: string): string {
   return wasLeader.test(words.toLowerCase()) && !parseStatusWords(words) ? `${words}, down` : words;

@@ -28,7 +28,10 @@ export interface Description {
   readonly data: unknown;
   /** Errors found before validation, while parsing the scenario's text or the command-line flags. */
   readonly faults: readonly LocatedError[];
-  /** The scenario fields that were generated instead of written by the user, such as "steps". */
+  /**
+   * The scenario fields that the importer filled in by itself. For example, it adds "steps" if a table marks a server
+   * as down.
+   */
   readonly implied?: readonly string[];
   /** Notes for the user about what the importer assumed or skipped, at most one of each kind. */
   readonly notices?: readonly ImportNotice[];
@@ -41,8 +44,10 @@ export interface Description {
   /** The line numbers of the table in the input, if there is one. All other lines are text around the table. */
   readonly tableLines?: ReadonlySet<number>;
   /**
-   * Finds where the user wrote the value at `path`, for an error message. With `key`, finds that field name instead. If
-   * the value is missing, finds the object or list that should contain it.
+   * Returns where in the user's input the value at `path` was written, for an error message. For a missing value, it
+   * returns the location of the parent object or list.
+   *
+   * @param key a field of the object at `path`; pass it to locate that field's name, such as a misspelt one
    */
   place(path: Path, key?: string): InputLocation;
 }

@@ -40,7 +40,10 @@ export function formatChanges(changes: readonly Change[]): string {
   return changes.map(formatChange).join(" ");
 }
 
-/** Returns what a `--what-if` change sets: `4.zxid` for `4.zxid=9`. The user may set each target only once. */
+/**
+ * Returns the left-hand side of a `--what-if` change: "4.zxid" for `4.zxid=9`. Two changes with the same result
+ * conflict, which is why `4.up` and `4.down` both give "4.up".
+ */
 export function targetOf(change: Change): string {
   if (change.field === "start") return "start";
   return `${change.sid}.${change.field === "down" ? "up" : change.field}`;

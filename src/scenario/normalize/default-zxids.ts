@@ -25,7 +25,8 @@ export function fillUnknownZxids(
 }
 
 /**
- * Returns the servers whose zxid was given as unknown, and the zxid assumed for them. Undefined if there are none.
+ * Finds the servers for which the user wrote `-` (unknown) as the zxid. Returns their sids and the zxid that was filled
+ * in, or undefined if there are no such servers.
  *
  * @param data the scenario data from which the cluster was built
  */

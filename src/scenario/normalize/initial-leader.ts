@@ -29,17 +29,18 @@ export interface InitialSetup {
 }
 
 /**
- * Returns true if the servers must be started automatically: the scenario has no leader, and its steps start only
- * servers listed as `down`, if any.
+ * Returns true if a scenario needs an automatic first step that starts the servers. This is the case if it has neither
+ * an initial leader nor a `start` step. A `start` step that names only servers from the `down` list does not count.
  */
 function startsImplicitly({ leader, down, steps }: InitialSetup): boolean {
   return leader === null && [...firstStartSteps(steps).keys()].every((sid) => down.includes(sid));
 }
 
 /**
- * Returns the step to insert before the user's steps, if one is needed:
- * - If the scenario has a leader, the step crashes the servers in `down`.
- * - If it has no leader and no `start` step, the step starts all servers except those in `down`.
+ * Returns the automatic first step of a scenario, or `[]` if none is needed.
+ * - With an initial leader, the servers are already running. The step crashes those in the `down` list.
+ * - Without a leader, the step starts every server that is not in `down`. It is omitted if the user's own steps start
+ *   any of these servers.
  */
 export function implicitFirstSteps(setup: InitialSetup): Step[] {
   const { leader, down, servers } = setup;

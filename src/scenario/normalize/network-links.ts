@@ -8,7 +8,10 @@ import type { ValidationIssue } from "../model/unvalidated-scenario.ts";
 /** A link as written in a scenario: one direction (`from`, `to`) or both (`between`). */
 export type NamedLink = LinkEnds | { readonly between: readonly [number, number] };
 
-/** Converts a link to one-way links: two for `between`, otherwise one. */
+/**
+ * Converts a network link to a list of one-way links. For example, `{ between: [1, 2] }` becomes a link from 1 to 2 and
+ * a link from 2 to 1.
+ */
 export function expandLinkDirections(link: NamedLink): LinkEnds[] {
   if ("between" in link) {
     const [a, b] = link.between;

@@ -17,7 +17,8 @@ export function extractProtocolFields(data: object, extensions: ProtocolExtensio
 /**
  * Reports an error for each feature of the cluster that the selected protocol does not support.
  *
- * @param writtenStepCount the number of steps that the user wrote, not counting a generated first step
+ * @param writtenStepCount the number of steps that the user wrote. `cluster.steps` may begin with one more, such as an
+ *   automatic step that starts the servers.
  */
 export function checkProtocolOptions(
   cluster: Cluster,
@@ -50,7 +51,10 @@ export function resolveProtocolOptions(cluster: Cluster, extensions: ProtocolExt
   return protocol === undefined ? undefined : extensions[protocol]?.options(cluster.parts?.[protocol], cluster);
 }
 
-/** Switches the cluster to the protocol `name`. Drops `expect` and `source`, which apply only to the old protocol. */
+/**
+ * Returns the cluster with its protocol changed to `name`, such as "raft". The expected leader (`expect`) and the cited
+ * article (`source`) are dropped, because they describe the old protocol.
+ */
 export function switchProtocol(cluster: Cluster, name: string): Cluster {
   const { protocol = "zookeeper", expect, source, ...others } = cluster;
   if (protocol === name) return cluster;

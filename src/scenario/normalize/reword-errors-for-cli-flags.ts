@@ -2,14 +2,14 @@
 import type { LocatedError } from "../../errors/input-error.ts";
 
 /**
- * The errors that an earlier flag would fix, each with its new error code and that flag. For example, `--restart` needs
- * an earlier `--fail`.
+ * Errors that the user can fix by adding another flag first. For example, `--restart 3` fails if S3 is up, and needs
+ * `--fail 3` before it. Each value is `[error code to report, flag to add]`.
  */
 const fixedByEarlierStep = { isUp: ["failFirst", "--fail"], isNotPaused: ["pauseFirst", "--pause"] } as const;
 
 /**
- * Maps a scenario error code to the command-line flag to suggest instead. For example, a paused server needs
- * `--resume`, not `--restart`.
+ * Errors that mean the user chose the wrong flag, each with the right flag. For example, `--restart` on a paused server
+ * should have been `--resume`.
  */
 const fixedByOtherFlag = {
   startInstead: "--start",

@@ -56,7 +56,7 @@ export function checkStepPreconditions(
     if (action.kind === "partition") {
       for (const [group, sids] of action.groups.entries()) checkSidList([...path, group], sids, conditions, report);
     } else if (action.kind === "cut") {
-      // Nothing to do here: `checkCuts` validates a `cut` step.
+      // A step that cuts network links needs no check here, because `checkCuts` validates it.
     } else if (action.kind === "write") {
       checkSidList([...path, "reach"], action.reach ?? [], conditions, report);
     } else if ("sids" in action) {
@@ -67,7 +67,7 @@ export function checkStepPreconditions(
         conditions.set(sid, conditionAfterStep[action.kind] ?? condition);
       }
     } else if (action.kind === "command" && commands[action.name]?.stopsServers) {
-      // Mark the servers that this command stops as down, so that a later scenario step may restart them.
+      // A command such as Kafka's `shut-down` stops servers. Mark them as down, so that a later step may restart them.
       for (const sid of action.argument as number[]) if (conditions.get(sid) === "up") conditions.set(sid, "down");
     }
   }

@@ -9,7 +9,12 @@ import type { ServerData } from "../schema/cluster-schema.ts";
 
 type Report = (finding: ValidationIssue) => void;
 
-/** Checks one server's epochs, log and snapshot. `written` is the server as the user wrote it, at `path`. */
+/**
+ * Checks that one server's epochs, log and snapshot are consistent with each other.
+ *
+ * @param written the same server before defaults were applied
+ * @param path the server's position in the scenario, for error messages
+ */
 export function checkHistory(server: Server, written: ServerData, path: Path, report: Report): void {
   const { zxid, epoch, acceptedEpoch, log, snapshot } = server;
   // A real server refuses to start if its acceptedEpoch is lower than its currentEpoch (QuorumPeer.loadDataBase).
@@ -32,7 +37,7 @@ function checkLog(log: readonly bigint[], path: Path, report: Report): void {
     if (counterOf(zxid) === 0) {
       report({ path: at, fault: ["noTransaction", shortZxid(zxid)] });
     } else if (before === undefined) {
-      // Accept any zxid counter in the log's first entry, because earlier transactions may be in a snapshot.
+      // The log does not have to begin at counter 1, because the earlier transactions may be in a snapshot.
     } else if (zxid <= before) {
       report({ path: at, fault: ["logDescends", shortZxid(zxid), shortZxid(before)] });
     } else if (epoch === epochOf(before)) {
@@ -51,8 +56,8 @@ function checkSnapshot(snapshot: bigint, { zxid, log }: Server, path: Path, repo
     return;
   }
   const first = log?.[0];
-  // Check for a gap between the snapshot and the log, unless the log starts a new epoch, whose previous zxid is
-  // unknown.
+  // The snapshot must include the transaction just before the log's first entry. If that entry is the first of its
+  // epoch, the previous zxid cannot be calculated, so skip the check.
   if (first === undefined || counterOf(first) <= 1 || snapshot >= first - 1n) return;
   report({ path, fault: ["snapshotGap", shortZxid(first - 1n), shortZxid(first), shortZxid(snapshot)] });
 }

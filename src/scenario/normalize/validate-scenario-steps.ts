@@ -74,8 +74,8 @@ export function checkWriteTargets(
 }
 
 /**
- * Checks that a crash with `at`, such as `at: "epoch-written"`, names one server, because servers get there at
- * different times.
+ * Checks that a `fail` step with a crash point, such as `at: "epoch-written"`, crashes only one server. Several servers
+ * would not reach that point at the same moment.
  */
 export function checkCrashPoints(steps: readonly Step[], report: (finding: ValidationIssue) => void): void {
   for (const [index, { action }] of steps.entries()) {

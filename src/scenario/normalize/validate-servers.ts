@@ -15,12 +15,12 @@ function listServers(servers: ClusterData["servers"]): ServerData[] {
 }
 
 /**
- * Validates the servers, fills in their defaults, and sorts them by sid. The defaults are:
+ * Validates a scenario's servers, fills in their defaults, and sorts them by sid. The defaults are:
  * - `epoch`: the scenario's `epoch`, or else the upper 32 bits of the zxid
  * - `electionEpoch`: 0 (FastLeaderElection.logicalclock)
  *
- * Servers that begin with a leader have already been through one election. So their `electionEpoch` defaults to 1, and
- * an epoch taken from the zxid is raised to the leader's epoch if it is lower.
+ * If the scenario begins with a leader, the running servers have already been through one election. Their
+ * `electionEpoch` then defaults to 1, and their `epoch` defaults to at least the leader's.
  *
  * @param describePath describes a path in the scenario, for use in an error message
  */
@@ -56,7 +56,9 @@ export function normalizeServers(
 
 interface Defaults {
   epoch: number | undefined;
-  /** The minimum for a server's epoch, if that epoch is derived from its zxid. */
+  /**
+   * The lowest default epoch. A server with no configured epoch gets the epoch of its zxid, but at least this value.
+   */
   minEpoch: number;
   electionEpoch: number;
   /** The default voting weight of a server that belongs to a quorum group (`group.N`). */

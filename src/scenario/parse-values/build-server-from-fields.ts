@@ -49,10 +49,10 @@ export function buildServerFromFields(fields: readonly ServerField[]): ParsedSer
 }
 
 /**
- * Converts parsed servers to a scenario's `servers`, `leader` and `steps`.
+ * Converts the servers of a table or list to a scenario's `servers`, `leader` and `steps`.
  *
- * With a leader, the servers marked as down crash, and those marked as LOOKING start later. Without a leader, the
- * servers marked as down never start.
+ * If there is a leader, steps are added to crash the "down" servers and then to start the "LOOKING" servers. If there
+ * is no leader, the "down" servers are never started.
  *
  * @param hasLeaderElsewhere true if another part of the scenario names the leader
  */
@@ -68,7 +68,8 @@ export function serversToDescription(
   const written = convertZxidPairs(parsed.map(({ server }) => server));
   const servers = parsed.map((one, at) => {
     const { role } = one.status;
-    // Scenarios list the leader as a "participant". A second "leader" is left as it is, so that validation rejects it.
+    // "leader" is not a valid role in a scenario, so the leader gets the role "participant". If the input has a second
+    // leader, that server keeps the invalid role, and validation reports it.
     if (role === "leader") return { ...written[at], role: one === leader ? "participant" : role };
     return { ...written[at], ...(role && { role }) };
   });
@@ -77,7 +78,8 @@ export function serversToDescription(
   const [down, up] = [sids(true), sids(false)];
   const voters = parsed.filter(({ status }) => status.role !== "observer");
   const looking = voters.filter(({ status }) => status.isLooking && !status.isDown);
-  // LOOKING servers can be simulated as late joiners only if there is a leader and the other voters are a majority.
+  // A LOOKING server is simulated by starting it late, so that it joins the existing leader. This requires that the
+  // leader has a majority without the LOOKING servers.
   const hasLeader = hasLeaderElsewhere || leader !== undefined;
   const canJoinLater = hasLeader && (voters.length - looking.length) * 2 > voters.length;
   const steps = [

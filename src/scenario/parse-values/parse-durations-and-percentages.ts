@@ -55,7 +55,8 @@ export function parseNumberWithUnit(field: string, text: string): unknown {
 }
 
 /**
- * Converts strings such as `30s` or `S3` to numbers, anywhere inside the value of a scenario field.
+ * Converts the strings in a scenario field to numbers, including nested ones. For example, the duration "30s" becomes
+ * 30000 (ms), and the server name "S3" becomes the sid 3.
  *
  * @param cache a cache of converted objects, because YAML aliases can repeat one object many times
  */

@@ -1,4 +1,4 @@
-/** Parses votes as articles write them, such as `(1, 8)`, and labels such as `(sid, zxid)`. */
+/** This file parses votes that are written as tuples, such as `(1, 8)`, and their legends, such as `(sid, zxid)`. */
 
 import type { ErrorCode } from "../../errors/error-codes.ts";
 import { quote } from "../../errors/quote-value-in-error.ts";
@@ -47,10 +47,11 @@ const commonOrders: readonly (readonly Column[])[] = [
 ];
 
 /**
- * Works out what each number in votes such as `(1, 8)` means: sid, zxid or epoch. Returns undefined if that is unclear.
+ * Works out which number is the sid, the zxid or the epoch in votes such as `(1, 8)`. Returns undefined if that is
+ * unclear.
  *
- * @param sids each vote's sid, if known; otherwise the sid is a number that differs in every vote
- * @param heading the order given in the input, such as `(sid, zxid)`; by default, the common orders are tried
+ * @param sids the sid of each vote, if known. Without them, the only clue is that no two votes have the same sid.
+ * @param heading the order that the input states, such as `(sid, zxid)`. By default, the common orders are tried.
  */
 export function detectTupleOrder(
   votes: readonly (readonly string[])[],
@@ -64,7 +65,8 @@ export function detectTupleOrder(
     return at !== -1 && new Set(votes.map((vote) => vote[at])).size === votes.length;
   });
   const [first, second] = fitting;
-  // If only one field order, such as (sid, zxid), fits the votes, use it. With known sids, any order that fits will do.
+  // `fitting` holds the possible readings of the votes, such as (sid, zxid). Use the first if it is the only one, or if
+  // the caller's sids have confirmed it.
   if (sids || !second) return first;
   if (first?.length !== 2 || first[0] !== "sid") return undefined;
   // The votes could be (sid, zxid) or (zxid, sid). Prefer the order that gives the sids 1, 2, 3 and so on.
@@ -97,8 +99,8 @@ interface Columns {
 }
 
 /**
- * Splits a table column of votes such as `(1, 8)` into one column per number. It adds only the columns that the table
- * lacks.
+ * Splits a table column of votes such as `(1, 8)` into separate columns, such as sid and zxid. If the table already has
+ * a sid column, no second one is added. The same goes for the other fields.
  */
 export function expandVoteColumns<Table extends Columns>(table: Table, sidAt: number): Table {
   const { header, rows } = table;
@@ -106,7 +108,7 @@ export function expandVoteColumns<Table extends Columns>(table: Table, sidAt: nu
   const textAt = (row: Row, at: number) => row.cells[at]?.text ?? "";
   for (const [at, cell] of header.cells.entries()) {
     const heading = parseTupleHeading(cell.text);
-    // In a zxid column, `(1, 3)` is not a vote but epoch 1, counter 3.
+    // Do not split a column that is headed "zxid". There, `(1, 3)` only looks like a vote: it means epoch 1, counter 3.
     const isZxid = known[at] === "zxid" && !heading;
     if (sidAt === -1 || at === sidAt || (known.includes("zxid") && known.indexOf("zxid") !== at) || isZxid) continue;
     const given = rows.filter((row) => textAt(row, at) !== "");

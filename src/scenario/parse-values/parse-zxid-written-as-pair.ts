@@ -1,5 +1,6 @@
 /**
- * Converts zxids written in brackets. `(1, 3)` usually means epoch 1, counter 3, but can also be a (sid, zxid) vote.
+ * This file converts a zxid that the user wrote in brackets to the usual form. For example, `(1, 3)` becomes "1:3"
+ * (epoch 1, counter 3).
  */
 
 import { detectTupleOrder, parseVoteTuple } from "./parse-vote-tuples.ts";

@@ -81,10 +81,10 @@ const hexadecimal = /zxid.*(?:\bhex|十六进制|十六進位|16\s*进制)/i;
 const unknown = /^(?:|[-–—?？/]|n\/?a|null|none|unknown|未知|不详|不明)$/i;
 
 /**
- * Converts a table cell to a scenario value. Numbers may be in any spreadsheet format. A sid may be a name or host name
- * such as `zk3`. Other text is returned as a string.
+ * Parses one cell of a server table. It accepts numbers as spreadsheets format them, such as `4,294,967,304`. In the
+ * sid column, a name such as `zk3` becomes 3. Any other text stays a string.
  *
- * @param name the column's name, which may declare the numbers to be hexadecimal
+ * @param name the column's heading; a heading such as "zxid (hex)" makes the numbers hexadecimal
  */
 export function parseCellValue(field: Field, cell: string, name = ""): unknown {
   const text = cell.normalize("NFKC").trim();
@@ -92,7 +92,7 @@ export function parseCellValue(field: Field, cell: string, name = ""): unknown {
   const named = field === "sid" ? sidFromName(text) : field === "epoch" ? labelledEpoch.exec(text)?.[1] : undefined;
   const digits = wholeNumber(text) ?? named;
   if (hexadecimal.test(name) && /^[\da-f]+$/i.test(digits ?? text)) return `0x${digits ?? text}`;
-  // Return a cell that is not a number as a string. A zxid written as `1-3` becomes `1:3` (epoch:counter).
+  // The cell is not an integer, so it stays a string. In a zxid, `1-3` is corrected to `1:3` (epoch:counter).
   if (digits === undefined) return field === "zxid" ? text.replace(/^(\d+)\s?[-–]\s?(\d+)$/, "$1:$2") : cell;
   const number = Number(digits);
   return Number.isSafeInteger(number) ? number : BigInt(digits);

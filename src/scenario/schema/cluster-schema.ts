@@ -67,8 +67,8 @@ const zxid = dualSchema(
 );
 
 /**
- * The schema of a server's last zxid. `-` is accepted for an unknown zxid, because examples in articles often give none
- * for a crashed server.
+ * The schema of a server's last zxid. It also accepts `-` for "unknown", because users often copy examples that give no
+ * zxid for a crashed server.
  */
 const lastZxid = dualSchema(
   v.union([zxid, required(v.literal(unknownZxid), "Unknown: the highest zxid of the other servers is assumed")]),

@@ -15,7 +15,8 @@ type Schema = v.GenericSchema;
  * @param choose picks the schema to validate an input against
  */
 export function dualSchema<Documented extends Schema>(documented: Documented, choose: (input: unknown) => Schema) {
-  // Return the schema for export if `input` is undefined, which happens only while the JSON Schema is generated.
+  // The JSON Schema generator calls this callback with undefined, so it gets `documented`. During validation, `input`
+  // is always defined.
   return v.lazy<Documented>((input) => (input === undefined ? documented : (choose(input) as Documented)));
 }
 

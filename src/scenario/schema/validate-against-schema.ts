@@ -26,8 +26,8 @@ export function checkShape(data: unknown, extensions: ProtocolExtensions): Shape
     return { data: {}, broken: new Set(["servers"]), findings: [{ path: [], fault }] };
   }
   if (hasTooManySteps(data)) {
-    // Validate the scenario without its overlong `steps` list. Otherwise the schema would check every step before
-    // reporting the length.
+    // There are too many steps. Report that here, and validate only the other fields. Passing `steps` to the schema
+    // would waste time on checking every step.
     const { steps, ...others } = data;
     const rest = checkShape(others, extensions);
     const tooMany: ValidationIssue = { path: ["steps"], fault: ["tooManySteps", maxSteps, steps.length] };

@@ -3,18 +3,21 @@ import type { Cluster } from "../model/cluster.ts";
 import type { Description } from "../model/unvalidated-scenario.ts";
 
 /**
- * Returns the sids given to `--fail` if the user probably forgot `--leader`.
+ * Detects that the user passed `--fail` but probably forgot `--leader`. Returns the sids given to `--fail`, or
+ * undefined if there is nothing to warn about.
  *
- * Without `--leader`, all servers copy the first winner's data before the crash, so the user's zxids no longer decide
- * the next election.
+ * Without `--leader`, the servers elect a leader before the crash, and all copy its data. So the different zxids that
+ * the user gave have no effect on the election after the crash.
  */
 export function findFailWithoutLeader({ data, place }: Description, cluster: Cluster): readonly number[] | undefined {
   const writtenStepCount = isMapping(data) && Array.isArray(data["steps"]) ? data["steps"].length : 0;
   const [start, fail] = cluster.steps.map(({ action }) => action);
   if (cluster.steps.length === writtenStepCount || start?.kind !== "start" || fail?.kind !== "fail") return undefined;
-  // Warn only about `--fail`, and only if the servers get far enough to copy the first leader's data.
+  // The warning about a forgotten `--leader` is only for users of the `--fail` flag. It also does not apply with
+  // `until: elected`, because the servers then never copy the leader's data.
   if (place(["steps", 0]).path !== "--fail" || cluster.until === "elected") return undefined;
-  // Do not warn if some servers are `down` from the start, because the user then knows that `--fail` is a later crash.
+  // The user has marked some servers as `down` from the start. So they chose `--fail` on purpose, for a crash after the
+  // first election, and need no warning.
   if (start.sids.length < cluster.servers.length) return undefined;
   return new Set(cluster.servers.map(({ zxid }) => zxid)).size > 1 ? fail.sids : undefined;
 }

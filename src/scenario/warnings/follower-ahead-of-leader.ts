@@ -8,7 +8,10 @@ export interface FollowersAhead {
   readonly by: "epoch" | "zxid";
 }
 
-/** Finds followers that begin the scenario with a higher epoch than the leader, or else with a higher zxid. */
+/**
+ * Finds the followers that have newer data than their leader when the scenario begins. Epochs are compared first. Zxids
+ * are compared only if no follower has a higher epoch.
+ */
 export function findFollowersAhead({ leader, servers, steps }: Cluster): FollowersAhead | undefined {
   const initialLeader = servers.find(({ sid }) => sid === leader);
   if (!initialLeader) return undefined;

@@ -10,7 +10,7 @@ import { findMissingServers } from "./missing-servers.ts";
 import { findRedundantStart } from "./redundant-start-step.ts";
 import { detectSidsAsEpochs } from "./server-id-mistaken-for-epoch.ts";
 
-/** The result type of a function that checks a scenario for a warning, excluding undefined ("nothing found"). */
+/** The return type of a function such as `findMissingServers`, without `undefined`. */
 type Found<Check extends (...args: never[]) => unknown> = NonNullable<ReturnType<Check>>;
 
 export type ScenarioNotice =

@@ -3,7 +3,8 @@ import type { Cluster } from "../model/cluster.ts";
 import type { Description } from "../model/unvalidated-scenario.ts";
 
 /**
- * Describes a server table that seems incomplete: the `sids` that it lists, and the likely size (`of`) of the ensemble.
+ * Data for the warning that a user's table seems to omit servers, as in "only 3 of 5 are listed". `sids` are the listed
+ * servers, and `of` is the guessed total.
  */
 export interface MissingServers {
   readonly sids: readonly number[];
@@ -25,6 +26,7 @@ export function findMissingServers(
   if (!isTable || leader !== null || !startsAllServers || sids.length < 2) return undefined;
   const [lowestSid = 0, highestSid = 0] = [sids[0], sids.at(-1)];
   const of = highestSid % 2 === 0 ? highestSid + 1 : highestSid;
-  // Trust the guessed ensemble size only if the user's table lists a majority of its servers and has no sid 0.
+  // `of` is a guess at the total number of servers. It assumes that sids count from 1, so a sid 0 rules it out. The
+  // table must also list more than half of that total.
   return lowestSid > 0 && of > sids.length && sids.length * 2 > of ? { sids, of } : undefined;
 }

@@ -1,6 +1,6 @@
 /**
- * Detects a first step that starts all servers together. That is the default anyway, so the user may have meant to
- * start them one by one.
+ * This file detects a likely mistake in a scenario. `start: [1, 2, 3]` starts the servers at the same time, but the
+ * user may have meant one after another.
  */
 
 import { isMapping } from "../../parsers/object-type-guards.ts";
@@ -8,8 +8,10 @@ import type { Cluster } from "../model/cluster.ts";
 import type { Description } from "../model/unvalidated-scenario.ts";
 
 /**
- * Returns the sids to warn about if a scenario's first step starts all servers at once, which is already the default. A
- * scenario with `title` or `expect` is assumed to do so on purpose.
+ * Detects a needless first step that starts all servers at once, which happens by default anyway. Returns their sids
+ * for a warning, or undefined.
+ *
+ * A scenario with a `title` or an `expect` field gets no warning, because its author probably knows what the step does.
  */
 export function findRedundantStart(
   { data, implied = [], place }: Description,
@@ -18,7 +20,7 @@ export function findRedundantStart(
   const { steps, title, expect }: Readonly<Record<string, unknown>> = isMapping(data) ? data : {};
   const [first] = Array.isArray(steps) && title === undefined && expect === undefined ? steps : [];
   const start: unknown = isMapping(first) && !implied.includes("steps") ? first["start"] : undefined;
-  // Do not warn about `--start 1+2+3`, because that flag clearly asks to start the servers together.
+  // A step that comes from the flag `--start 1+2+3` is not a mistake: the `+` explicitly means "at the same time".
   if (!Array.isArray(start) || place(["steps", 0]).path?.startsWith("--")) return undefined;
   const sids = servers.map(({ sid }) => sid);
   return sids.length > 1 && sids.every((sid) => start.includes(sid)) ? sids : undefined;

@@ -23,11 +23,15 @@ export function applyChangesToSteps(cluster: Cluster, changes: readonly Change[]
   if (leader === null && !steps.some(({ action }) => action.kind === "start")) {
     throw new InputError([{ path: whatIfFlag, fault: ["nobodyToStart"] }]);
   }
-  // If the scenario has an initial leader, all servers are already running, so `--what-if 4.down` must crash S4 first.
+  // A scenario with an initial leader begins with its servers running. To apply `--what-if 4.down` there, add a first
+  // step that crashes S4.
   return leader === null || down.length === 0 ? steps : [{ action: { kind: "fail", sids: down } }, ...steps];
 }
 
-/** Assigns the server groups in `order` to the scenario's `start` steps, adding steps if needed. */
+/**
+ * Rewrites a scenario's `start` steps to start the servers in the given order. With `[[1], [2, 3]]`, the first `start`
+ * step starts S1, and the second starts S2 and S3. Steps are added or removed as needed.
+ */
 function reorder(steps: readonly Step[], order: readonly (readonly number[])[], leader: number | null): Step[] {
   const last = steps.findLastIndex(({ action }) => action.kind === "start");
   if (last < 0) {
@@ -43,8 +47,10 @@ function reorder(steps: readonly Step[], order: readonly (readonly number[])[], 
 }
 
 /**
- * Changes the steps so that server `sid` starts and never crashes. Its `fail`, `restart` and `wipe` steps are removed.
- * If there is an initial leader, the server runs from the beginning.
+ * Rewrites a scenario's steps so that server `sid` starts and never crashes, as for `--what-if 5.up`.
+ *
+ * In a scenario with an initial leader, a server without a `start` step runs from the beginning. So in that case the
+ * server is removed from the `start` steps too.
  */
 function keepServerUp(steps: readonly Step[], sid: number, leader: number | null): Step[] {
   if (leader !== null) return removeServerFromSteps(steps, sid, ["start", "fail", "restart", "wipe"]);
@@ -70,7 +76,10 @@ function removeServerFromSteps(steps: readonly Step[], sid: number, kinds: reado
   });
 }
 
-/** Replaces a scenario step that `--what-if` left without servers. Returns a `wait` step if the timing needs one. */
+/**
+ * Returns the replacement for a scenario step whose only server was removed by `--what-if`. Usually the step is simply
+ * dropped. But if this step or the previous one has a time limit, a `wait` step preserves the timing.
+ */
 function replaceEmptyStep({ forMs }: Step, previous: Step | undefined): Step[] {
   if (forMs !== undefined) return [{ action: { kind: "wait", ms: forMs }, forMs }];
   return previous?.forMs === undefined ? [] : [{ action: { kind: "wait", ms: 0 } }];

@@ -59,7 +59,10 @@ function updateDependentFields(changed: Server, before: Server): Server {
   return { ...(changed.zxid === before.zxid ? changed : others), acceptedEpoch };
 }
 
-/** Returns the `--what-if` change that set the server field at an error's path, formatted as "--what-if: 4.zxid=9". */
+/**
+ * Finds the `--what-if` change that caused a validation error, given the error's path such as `["servers", 3, "zxid"]`.
+ * Returns a label such as "--what-if: 4.zxid=9", or undefined if no change set that field.
+ */
 function describeChangeAt(
   [list, index, field]: Path,
   servers: readonly Server[],

@@ -25,7 +25,8 @@ const namesOfServers = /[\p{L}\p{N}_-]+(?=\.[a-z])|(?<=\bstart=)[\p{L}\p{N}+,_-]
 const example = "4.zxid=9";
 
 /**
- * Parses a list of changes such as `4.zxid=9 5.up`. Only the syntax is checked; `applyChanges` validates the result.
+ * Parses the value of `--what-if`. For example, `4.zxid=9 5.up` has two changes: set S4's zxid to 9, and keep S5
+ * running. Only the syntax is checked; `applyChanges` validates the result.
  *
  * @throws {InputError} listing every problem in the text
  */

@@ -2,8 +2,11 @@ import type { Cluster } from "../../scenario/model/cluster.ts";
 import { Links } from "../network-links.ts";
 
 /**
- * Counts the voters in the election caused by a scenario's first step, so that a huge simulation can be rejected early.
- * Returns 0 if no election is sure to finish.
+ * Counts the servers that will vote in the election after a scenario's first step. The caller uses this to reject a
+ * huge simulation before running it.
+ *
+ * Returns 0 if the step causes no election. Also returns 0 if the election might not finish, for example because of cut
+ * links.
  *
  * @param up the servers that are up before the first step
  */

@@ -16,7 +16,9 @@ export interface Envelope<M> {
    * unreachable.
    */
   readonly heartbeat: boolean;
-  /** True if the message changes nothing, so the simulation need not wait for its delivery. */
+  /**
+   * True if the message will have no effect on its receiver. The scenario step may then end before the message arrives.
+   */
   readonly redundant: boolean;
 }
 
@@ -33,7 +35,10 @@ export class Network<M> {
   readonly #random: () => number;
   readonly #channels: Channels<Address>;
   readonly #inFlight = new Timeline<Envelope<M>>();
-  /** Number of messages in flight that must be delivered before the current scenario step can end. */
+  /**
+   * The number of messages in flight, not counting heartbeats and other messages without effect. The cluster is not
+   * settled until this is 0.
+   */
   #awaited = 0;
 
   /**
@@ -47,7 +52,7 @@ export class Network<M> {
     this.#channels = new Channels(conditions, this.#random, conditionsOf);
   }
 
-  /** True if no message in flight can change anything: all are heartbeats or are marked as redundant. */
+  /** True if no important message is in flight. Heartbeats and other messages without effect are ignored. */
   get idle(): boolean {
     return this.#awaited === 0;
   }

@@ -25,20 +25,27 @@ export type ActorState = "LOOKING" | "FOLLOWING" | "LEADING" | "OBSERVING" | "DO
  * Something that a simulated process reacts to, such as a message or an expired timer. It is passed to `Protocol.step`.
  */
 export type Input<M> =
-  /** Sets up a scenario that begins with a leader. The process becomes leader or follower without an election. */
+  /**
+   * Tells a server who leads, in a scenario that begins with a leader. The server becomes the leader or a follower
+   * without an election.
+   */
   | { readonly kind: "initial-leader"; readonly leader: number; readonly up: readonly number[] }
   /** The process starts with the data on its disk. */
   | { readonly kind: "start"; readonly reason: "start" | "restart" }
   | { readonly kind: "message"; readonly from: Address; readonly message: M }
   | { readonly kind: "timer"; readonly name: string }
-  /** The server `from` has crashed, which broke the connection. Not sent for a pause or a partition. */
+  /**
+   * Tells a process that its connection to server `from` broke, because that server crashed. Pauses and network
+   * partitions do not break connections.
+   */
   | { readonly kind: "disconnected"; readonly from: number }
   /** Clients request `count` writes. If `reach` is set, only those servers get them before the next scenario step. */
   | { readonly kind: "write"; readonly count: number; readonly reach?: readonly number[] }
   /** A protocol-specific command from a scenario step. It is sent to every running process. */
   | { readonly kind: "command"; readonly name: string; readonly argument: unknown }
   /**
-   * Tells a leader that a new scenario step has begun, so it must send any writes that it held back from some servers.
+   * Tells a leader to send its pending writes, because the next scenario step has begun. Writes are pending after a
+   * `write` step that was limited to some followers (`reach`).
    */
   | { readonly kind: "release" };
 
@@ -47,9 +54,10 @@ export type Input<M> =
  */
 export type Effect<M, E> =
   /**
-   * Sends a message. Two flags let the scenario step end before the message arrives:
-   * - `heartbeat`: the message is not counted or traced, and is dropped if the receiver is unreachable
-   * - `redundant`: the message changes nothing, but is counted and traced
+   * Sends a message to another process. Normally, the current scenario step continues until the message has arrived.
+   * The step does not wait for a message with one of these flags:
+   * - `heartbeat`: a heartbeat. It is not counted or traced, and is dropped if the receiver is unreachable.
+   * - `redundant`: a message that has no effect on the receiver. It is still counted and traced.
    */
   | {
       readonly kind: "send";
@@ -59,21 +67,26 @@ export type Effect<M, E> =
       readonly redundant?: true;
     }
   /**
-   * Sets a named timer, replacing any running timer of that name. If `ms` is a range, the delay is random. With
-   * `awaited`, a timer set before the scenario step goes quiet must fire before the step ends.
+   * Sets a named timer, replacing any running timer of that name. If `ms` is a range, the delay is random.
+   *
+   * A scenario step normally ends once nothing has changed for a while. If an `awaited` timer is running at that
+   * moment, the step continues until the timer fires.
    */
   | {
       readonly kind: "timer";
       readonly name: string;
       readonly ms: number | readonly [min: number, max: number];
       readonly awaited?: true;
-      /** A group name. Initial timers with the same name and delay range share one random delay. */
+      /**
+       * A key that synchronizes timers at the start of a simulation. Timers with the same key use the same random
+       * number to choose their delay.
+       */
       readonly together?: string;
     }
   | { readonly kind: "cancel"; readonly name: string }
   /**
-   * Adds an event to the trace. A `redundant` event, such as a failed retry, does not delay the end of the scenario
-   * step.
+   * Adds an event to the trace. Each event normally keeps the current scenario step running longer, because the cluster
+   * is still changing. Set `redundant` for an event that changes nothing, such as a failed retry.
    */
   | { readonly kind: "event"; readonly event: E; readonly redundant?: true };
 
@@ -108,7 +121,8 @@ export interface ClusterView<S> {
 }
 
 /**
- * The outcome of a simulation: who leads and who could lead. Any extra fields are copied into the trace's result line.
+ * The result of a simulation: the leader, and the servers that the protocol would allow to be leader. Any extra fields
+ * are copied into the trace's result line.
  */
 export interface Outcome {
   /** The leader that has the support of a quorum, or null. */
@@ -144,16 +158,16 @@ export interface Protocol<S, M extends Message, E extends UntimedEvent, O> {
   /** Returns how long the cluster must stay unchanged, in ms, before it counts as settled. */
   quietMs(ensemble: Ensemble<O>): number;
   /**
-   * Returns a lower bound for the number of messages and timeouts in one election on a healthy network. An overestimate
-   * can make the simulation refuse to start.
+   * Returns the minimum number of messages and timeouts that one election needs on a healthy network. Never
+   * overestimate it: a scenario is rejected without being run if this number exceeds `maxInputs`.
    */
   minElectionInputs?(servers: number): number;
   outcome(view: ClusterView<S>, ensemble: Ensemble<O>): Outcome;
   /**
-   * Returns true if nothing more will change in this scenario step, so that the simulation can stop early. Returning
-   * false is always safe.
+   * Returns true if the cluster has reached its final state, so that the simulation can stop early. Returning false is
+   * always safe. This is called only if the network loses no messages.
    *
-   * @param latencyMs the maximum message delay; no messages are lost
+   * @param latencyMs the maximum message delay
    */
   atRest?(view: ClusterView<S>, ensemble: Ensemble<O>, latencyMs: number): boolean;
 }

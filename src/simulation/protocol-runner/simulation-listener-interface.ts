@@ -3,11 +3,14 @@ export interface RunListener {
   /** If false, the simulation counts the servers' messages but emits no `message` trace events. */
   readonly messages?: boolean;
   /**
-   * True if the caller keeps all trace events in memory. A `wait` step that would produce too many events is then
-   * refused.
+   * True if the caller keeps all trace events in memory. To protect that memory, the simulation then throws an error if
+   * a long `wait` step would produce too many events.
    */
   readonly keepsEvents?: boolean;
-  /** If true, the last scenario step ends as soon as the protocol reports that nothing more will change. */
+  /**
+   * If true, the simulation ends as soon as the cluster has reached its final state (`Protocol.atRest`). Otherwise it
+   * runs until nothing has changed for a while.
+   */
   readonly untilRest?: boolean;
   /** Called whenever the simulation uses a random number. If it is never called, every seed gives the same result. */
   readonly onRandomNumber?: () => void;

@@ -30,12 +30,18 @@ const seedOfTimers = 0x7135;
  * Maximum number of messages, timer expiries and other inputs in one simulation. It stops a protocol that never ends.
  */
 export const maxInputs = 5_000_000;
-/** Maximum number of trace lines kept in memory for the time that a scenario spends waiting (`wait`, `for`). */
+/**
+ * Maximum number of trace lines that a scenario's timed steps (`wait`, `for`) may produce in total. It applies only if
+ * the caller keeps the trace in memory.
+ */
 export const maxKeptWaitLines = 500_000;
 
 /**
- * The delay in ms before a resumed server handles the messages and timers that it missed. Meanwhile, a replaced leader
- * still answers clients, as real servers can (Curator's Tech Note 10).
+ * How long a paused server still acts on its old state after it resumes, in ms. Only then does it handle the messages
+ * and timers that it missed.
+ *
+ * This simulates a real hazard: a leader that was replaced during a pause can still answer clients (Curator's Tech Note
+ * 10).
  */
 const catchUpMs = 1;
 
@@ -53,13 +59,16 @@ export class ActorSimulation<S, M extends Message, E extends UntimedEvent, O> {
   readonly #random: () => number;
   readonly #backlog = new Backlog<M>();
   /**
-   * The resumed servers (by sid) that have yet to handle the messages and timers they missed while paused, ordered by
-   * when they will.
+   * The sids of servers that have just resumed from a pause. Each is scheduled for the time when it will handle its
+   * missed messages and timers.
    */
   readonly #catchingUp = new Timeline<number>();
   /** True if the scenario sets conditions for individual links. */
   readonly #hasLinks: boolean;
-  /** Number of trace lines produced so far by `wait` steps and `for` durations. */
+  /**
+   * The number of trace lines written while the simulation ran for a fixed time (`wait`, `for`). It is checked against
+   * `maxKeptWaitLines`.
+   */
   #waitLines = 0;
   #now = 0;
   #lastChangeMs = 0;
@@ -108,11 +117,14 @@ export class ActorSimulation<S, M extends Message, E extends UntimedEvent, O> {
   }
 
   /**
-   * Performs a scenario step's action, and sends the writes that the previous step delayed. A crash or partition takes
-   * effect first, so those writes may never arrive.
+   * Performs a scenario step's action, such as a crash, and lets leaders send their pending writes.
+   *
+   * Writes are pending if the previous step sent them to only some followers. A crash or partition is applied first, so
+   * the other followers may never get them.
    */
   #beginStep(action: Action): void {
-    // Let a leader send its delayed writes before it is paused, because it cannot send afterwards.
+    // A leader may have writes that it has sent to only some followers. Let it send them to the rest now, because it
+    // cannot send while paused.
     if (action.kind === "pause") {
       for (const sid of action.sids) if (this.#availability.runs(sid)) this.#dispatch(sid, { kind: "release" });
     }
@@ -180,8 +192,8 @@ export class ActorSimulation<S, M extends Message, E extends UntimedEvent, O> {
   }
 
   #start(sid: number, reason: "start" | "restart"): void {
-    // Before starting a server, crash it if it is still marked as up. That happens if it shut itself down or ignored a
-    // stop command.
+    // After a command such as Kafka's `shut-down`, the simulation still lists the server as up. Crash it first, so that
+    // it starts from a clean state.
     if (this.#availability.isUp(sid)) {
       this.#crash(sid);
       this.#disconnect(sid);
@@ -192,7 +204,8 @@ export class ActorSimulation<S, M extends Message, E extends UntimedEvent, O> {
   }
 
   #wipe(sid: number): void {
-    // A server that ignored a command to stop is still up. Crash it before its disk is erased.
+    // After a command such as Kafka's `shut-down`, the simulation still lists the server as up. Crash it before erasing
+    // its disk.
     if (this.#availability.isUp(sid)) {
       this.#crash(sid);
       this.#disconnect(sid);
@@ -221,7 +234,10 @@ export class ActorSimulation<S, M extends Message, E extends UntimedEvent, O> {
     }
   }
 
-  /** Gives a resumed server the events it missed: first its timers, then broken connections and messages. */
+  /**
+   * Lets a server handle everything that it missed while it was paused. Its overdue timers fire first. Then it learns
+   * which servers have crashed, and receives its queued messages.
+   */
   #catchUp(sid: number): void {
     if (!this.#availability.catchUp(sid)) return;
     this.#timers.invalidateCache();
@@ -311,9 +327,10 @@ export class ActorSimulation<S, M extends Message, E extends UntimedEvent, O> {
   }
 
   /**
-   * Schedules a process's timer.
+   * Schedules a timer for the process at `address`.
    *
-   * @param fraction picks the delay if `ms` is a range: 0 is the minimum, 0.5 the middle; random by default
+   * @param fraction selects the delay from the timer's range: for `ms: [100, 200]`, 0 gives 100 and 0.5 gives 150. By
+   *   default, it is random.
    */
   #setTimer(address: Address, { name, ms, awaited }: TimerEffect<M, E>, fraction?: number): void {
     const delay = typeof ms === "number" ? ms : ms[0] + Math.floor((fraction ?? this.#random()) * (ms[1] - ms[0] + 1));
@@ -339,8 +356,8 @@ export class ActorSimulation<S, M extends Message, E extends UntimedEvent, O> {
       const linesBefore = this.#report.lines;
       this.#now = next;
       this.#runDueEvents();
-      // The start of a wait is exempt from the trace line limit, because a large cluster's election can produce
-      // millions of lines.
+      // Count the new trace lines toward `maxKeptWaitLines`, except during the first `quietMs` of the step. An election
+      // may run in that time, and in a large cluster it can produce millions of lines.
       if (next > begin + quietMs) this.#waitLines += this.#report.lines - linesBefore;
       if (inputs.exceedsLimit(next, this.#inputs, this.#lastChangeMs)) {
         throw new InputError([{ fault: ["waitTooLong", index + 1, ms, maxInputs] }]);

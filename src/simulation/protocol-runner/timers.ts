@@ -4,7 +4,10 @@ interface Timer {
   readonly address: Address;
   readonly name: string;
   readonly due: number;
-  /** When the timer was set, in virtual ms. Only present if the scenario step must wait for this timer. */
+  /**
+   * The virtual time in ms at which the timer was set. It is recorded only for a timer that keeps the current scenario
+   * step running until it fires.
+   */
   readonly awaitedSince: number | undefined;
   /** A sequence number. Timers that are due at the same time fire in the order they were set. */
   readonly sequence: number;
@@ -72,7 +75,10 @@ export class Timers {
     return next;
   }
 
-  /** Returns true if a timer set before `time` must still fire before the scenario step can end. */
+  /**
+   * Returns true if the current scenario step has to continue until a timer fires. Only timers that were set with the
+   * `awaited` flag before `time` count.
+   */
   hasAwaitedTimer(time: number): boolean {
     for (const { address, awaitedSince } of this.#timers) {
       if (awaitedSince !== undefined && awaitedSince < time && !this.#isStalled(address)) return true;

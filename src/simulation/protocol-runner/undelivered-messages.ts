@@ -9,9 +9,10 @@ export class Backlog<M> {
    */
   readonly #missedCrashes = new Map<Address, number[]>();
 
-  /** Keeps a message until it can be delivered. Heartbeats are dropped instead. */
+  /** Queues a message for a receiver that is paused or unreachable. Heartbeats are never queued. */
   add(envelope: Envelope<M>): void {
-    // A delayed message is no longer marked `redundant`, because it may have an effect by the time it arrives.
+    // The sender may have marked the message as having no effect (`redundant`). Clear that mark, because the receiver's
+    // state can change before the delayed message arrives.
     if (!envelope.heartbeat) this.#envelopes.push({ ...envelope, redundant: false });
   }
 

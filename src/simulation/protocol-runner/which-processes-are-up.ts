@@ -10,7 +10,10 @@ import type { Address } from "./protocol-interface.ts";
 export class ProcessAvailability {
   readonly #up: Set<Address>;
   readonly #paused = new Set<Address>();
-  /** The processes that are paused or have only just resumed. They handle no messages or timers. */
+  /**
+   * The processes whose messages and timers are on hold. A process is added when it is paused, and removed shortly
+   * after it resumes.
+   */
   readonly #stalled = new Set<Address>();
   /** The groups of the current partition, or null if there is no partition. */
   #groups: readonly ReadonlySet<Address>[] | null = null;
@@ -25,7 +28,10 @@ export class ProcessAvailability {
     this.#links = links;
   }
 
-  /** The processes that are paused or have only just resumed. The returned set is live, not a copy. */
+  /**
+   * The processes whose messages and timers are on hold because of a pause. The returned set is not a copy, so it
+   * reflects later changes.
+   */
   get stalled(): ReadonlySet<Address> {
     return this.#stalled;
   }
@@ -37,7 +43,10 @@ export class ProcessAvailability {
   /** Returns true if a process is up and not paused. */
   readonly runs = (address: Address): boolean => this.#up.has(address) && !this.#paused.has(address);
 
-  /** Returns true if a process handles messages and timers now. After a pause, this is true only after `catchUp`. */
+  /**
+   * Returns true if a process can handle messages and timers now. This is false while it is down or paused, and for a
+   * brief moment after it resumes.
+   */
   canHandleInput(address: Address): boolean {
     return this.#up.has(address) && !this.#stalled.has(address);
   }
@@ -97,7 +106,10 @@ export class ProcessAvailability {
   }
 }
 
-/** Returns the groups of a network partition, with the simulated ZooKeeper service added to the largest group. */
+/**
+ * Decides which side of a network partition can still reach ZooKeeper. Protocols such as Kafka's use ZooKeeper as an
+ * external service. Returns the groups, with the address "zookeeper" added to the largest one.
+ */
 function withService(groups: readonly (readonly number[])[]): ReadonlySet<Address>[] {
   const side = findZooKeeperSide(groups);
   return groups.map((group) => new Set<Address>(group === side ? [...group, "zookeeper"] : group));

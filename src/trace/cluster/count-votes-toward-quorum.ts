@@ -17,18 +17,24 @@ export interface Support {
   readonly guessed?: "members" | "weights";
 }
 
-/** The votes for a server within one group of a hierarchical quorum, counted by weight. */
+/**
+ * In a hierarchical quorum, each group of servers needs its own majority by weight. This shows how close one group is
+ * to that majority for a candidate.
+ */
 export interface GroupSupport {
   readonly group: number;
-  /** The total weight of the votes in favour from this group of servers. */
+  /** The total weight of the servers in this group that vote for the candidate. */
   readonly have: number;
-  /** The weight of votes that is required in this group of servers. */
+  /** The weight that a candidate needs to win this group: more than half of the group's total. */
   readonly need: number;
   /** The total weight of all servers in the group. */
   readonly of: number;
 }
 
-/** The voting servers of an ensemble with a simple majority quorum, and whether that list was guessed from logs. */
+/**
+ * The sids that can vote in an ensemble without quorum groups. `guessed` is set if they were guessed from logs, so the
+ * list may be wrong.
+ */
 interface MajorityVoters {
   readonly voters: readonly number[];
   readonly guessed: Support["guessed"];

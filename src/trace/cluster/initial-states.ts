@@ -1,8 +1,10 @@
 import type { ServerState, TraceCluster } from "../format/events.ts";
 
 /**
- * Returns each server's state before the first trace event. By default, a server is up only if the trace begins with a
- * leader and no later `start` step names that server.
+ * Returns each server's state before the first trace event. A state given in the trace header is used as it is.
+ *
+ * Otherwise, a trace without an initial leader begins with all servers DOWN. With a leader, only the servers that have
+ * a `start` step begin DOWN.
  */
 export function initialServerStates({ servers, leader, steps }: TraceCluster): Map<number, ServerState> {
   const late = startedLater(steps);

@@ -7,7 +7,7 @@ export interface Link {
   readonly to?: number;
 }
 
-/** Parses a list of links, skipping invalid items. */
+/** Parses a JSON list of network links, such as `[{ "from": 1, "to": 2 }]`. Invalid items are skipped. */
 export function parseLinks(value: unknown): Link[] {
   return objectsIn(value).flatMap(({ from, to }) => {
     const link = { ...(typeof from === "number" && { from }), ...(typeof to === "number" && { to }) };

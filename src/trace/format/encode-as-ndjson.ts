@@ -12,7 +12,8 @@ export function encodeLine(line: TraceLine | AnyLine): string {
 
 /** Converts a trace line of any protocol into plain JSON data, with zxids as `"0x…"`. */
 export function toJson(line: TraceLine | AnyLine): object {
-  // Convert the most common ZooKeeper events field by field, which is twice as fast as the generic `zxidsToHex`.
+  // The zxids must become hex strings. For the most common ZooKeeper events, convert the known zxid fields directly.
+  // That is twice as fast as searching the whole event with `zxidsToHex`.
   const event = line as TraceEvent;
   switch (event.type) {
     case "vote":

@@ -17,16 +17,19 @@ export type ServerState = PeerState | "DOWN";
 export type Rule = "peerEpoch" | "zxid" | "sid" | "weight" | "equal";
 
 /**
- * Why a server handled a notification as it did. The value is a vote comparison rule, or one of these:
- * `electionEpoch`: the notification is from a newer election, or from an older one if the outcome is "replied".
- * `observer`: the sender or the receiver cannot vote.
- * `zxid-unknown`: the sender's or the receiver's zxid is -1.
- * `member`: the sender or the proposed leader is not a voting member.
- * `decided`: neither server is LOOKING.
- * `looking`: only the sender is LOOKING.
- * `quorum`: the sender reports an existing leader, but too few servers have confirmed it.
- * `leader`: a quorum reports a leader, but that leader has not confirmed that it leads.
- * `established`: a quorum reports a leader, and that leader confirms it.
+ * Why a server adopted, ignored or answered an election notification. Usually it is the `Rule` that decided between two
+ * votes. The other values are:
+ *
+ * - `electionEpoch`: the notification is from a different election. That election is older if the outcome is "replied",
+ *   and otherwise newer.
+ * - `observer`: the sender or the receiver cannot vote.
+ * - `zxid-unknown`: the sender's or the receiver's zxid is -1.
+ * - `member`: the sender or the proposed leader is not a voting member.
+ * - `decided`: neither server is LOOKING.
+ * - `looking`: only the sender is LOOKING.
+ * - `quorum`: the sender reports an existing leader, but too few servers have confirmed it.
+ * - `leader`: a quorum reports a leader, but that leader has not confirmed that it leads.
+ * - `established`: a quorum reports a leader, and that leader confirms it.
  */
 export type Reason =
   | Rule
@@ -69,15 +72,18 @@ export type StateReason =
    */
   | "elected"
   | "joined"
-  /** Logs only: the server stopped following or leading, and the log gives no reason. */
+  /** The server stopped following or leading, and its log does not say why. Simulations never use this reason. */
   | "left"
-  /** Logs only: a reconfiguration changed the leader without an election (QuorumPeer.updateServerState). */
+  /**
+   * A reconfiguration changed the leader without an election (QuorumPeer.updateServerState). This occurs only in traces
+   * made from real logs.
+   */
   | "reconfigured"
-  /** Logs only: the process logged its exit. */
+  /** The server's log says that its process exited. Simulations never use this reason. */
   | "exited"
   /**
-   * Logs only: the server was already in this state when its log began. If the server has no log, the state comes from
-   * the notifications that it sent.
+   * The state change itself was not logged, so its reason is unknown. Either the server's log begins after the change,
+   * or the state is known only from the notifications that the server sent. Simulations never use this reason.
    */
   | "heard";
 
@@ -95,9 +101,15 @@ export interface TraceServer {
   readonly role: "participant" | "observer";
   readonly weight?: number;
   readonly group?: number;
-  /** Logs only: false if the server is not a member and so cannot vote. Absent for members. */
+  /**
+   * False if the server is not a member of the ensemble and so cannot vote. Absent for members. It occurs only in
+   * traces made from real logs.
+   */
   readonly member?: false;
-  /** Logs only: the server's state at the start of the trace. `inferred` lists the fields that had to be guessed. */
+  /**
+   * The server's state at the start of a trace that was made from real logs. If the state had to be guessed, "state" is
+   * listed in the server's `inferred` field.
+   */
   readonly state?: ServerState;
   readonly inferred?: readonly string[];
 }
@@ -110,7 +122,8 @@ export interface TraceCluster {
   readonly title?: LocalizedText;
   readonly servers: readonly TraceServer[];
   /**
-   * The leader at the start of the trace. If there is one, all servers are up except those that a step starts later.
+   * The sid of the server that already leads when the trace begins. The other servers are then running too, unless they
+   * have their own `start` step in the scenario.
    */
   readonly leader?: number | null;
   /** The last committed zxid at the start of the trace, if the scenario gives it. */
@@ -126,16 +139,19 @@ export interface Header {
   readonly protocol: string;
   readonly cluster: TraceCluster;
   /**
-   * Set if `zk-elect check` wrote this trace to show that a property can be violated. Simulating `cluster` does not
-   * reproduce it.
-   * `property`: the violated property.
-   * `line`: the trace line of the violation; the header is line 1.
-   * `step`: from this scenario step on, `check` chose the message delays.
+   * Set if this trace is a counterexample found by `zk-elect check`. Such a trace uses specially chosen message delays,
+   * so simulating its scenario again does not reproduce it.
+   *
+   * - `property`: the name of the violated property.
+   * - `line`: the trace line that shows the violation; the header is line 1.
+   * - `step`: the first scenario step in which `check` chose the delays.
    */
   readonly check?: { readonly property: string; readonly step: number; readonly line: number };
   /**
-   * Logs only: `files` lists the log files that were read. `skew` says, by sid, how many ms each server's clock was
-   * ahead of the first server's clock.
+   * Set if the trace was made from real logs.
+   *
+   * - `files`: the log files that were read.
+   * - `skew`: for each sid, how many ms that server's clock was ahead of the first server's clock.
    */
   readonly logs?: { readonly files: readonly string[]; readonly skew?: Readonly<Record<string, number>> };
 }
@@ -146,7 +162,7 @@ export type StepAction = Readonly<Record<string, unknown>>;
 interface At {
   /** The time in ms since the first event. In a simulation, this is virtual time. */
   readonly t: number;
-  /** Logs only: the timestamp as written in the log. `log` is the event's `file:line`. */
+  /** The event's timestamp as it was written in the server's log. Absent in simulations. */
   readonly at?: string;
   readonly log?: string;
   /** Set if the event was not logged, but inferred from other servers' logs. */
@@ -209,11 +225,11 @@ export interface ReceiveEvent extends OfServer {
   readonly outcome: "adopted" | "kept" | "ignored" | "replied" | "joined";
   readonly by: Reason;
   /**
-   * Set only if the notification is from a newer election: the rule that decided between the sender's vote and the
-   * receiver's initial vote.
+   * The rule that picked the better vote, such as "zxid". It is set only if the notification made the receiver join a
+   * newer election. The receiver then compares the sender's vote with its own initial vote.
    */
   readonly rule?: Rule;
-  /** Set if this notification was received by a second process that ran with the same sid at the same time. */
+  /** Set if two processes ran with the same sid at once, and the duplicate process received this notification. */
   readonly claimed?: true;
 }
 
@@ -252,24 +268,30 @@ export interface DecideEvent extends OfServer {
 export type ZxidRange = readonly [bigint, bigint];
 
 /**
- * Why the leader chose a synchronization mode (LearnerHandler.syncFollower):
- * `same`: the learner has the same last zxid as the leader (an empty DIFF).
- * `behind`: the learner lacks proposals that the leader has in memory or in its newest log file (DIFF).
- * `new-epoch`: the learner's last zxid is from a snapshot at the start of an epoch, not a transaction (DIFF).
- * `ahead`: the learner's last zxid is higher than any that the leader has (TRUNC).
- * `diverged`: the learner's last proposals differ from the leader's (TRUNC, then the leader's proposals).
- * `other-epoch`: like `diverged`, but the leader continues in a later epoch, which TRUNC cannot cross (SNAP).
- * `too-far`: the learner's last zxid is older than every proposal that the leader can send (SNAP).
- * `unknown`: none of the above (SNAP).
+ * Why the leader chose DIFF, TRUNC or SNAP to bring a learner up to date (LearnerHandler.syncFollower).
+ *
+ * - `same` (empty DIFF): the learner has the same last zxid as the leader.
+ * - `behind` (DIFF): the learner lacks proposals that the leader has in memory or in its newest log file.
+ * - `new-epoch` (DIFF): the learner's last zxid marks the start of an epoch. It comes from a snapshot, not a
+ *   transaction.
+ * - `ahead` (TRUNC): the learner's last zxid is higher than any that the leader has.
+ * - `diverged` (TRUNC): the learner's last proposals differ from the leader's, and are replaced by them.
+ * - `other-epoch` (SNAP): as for `diverged`, but the leader's next proposal is from a later epoch. ZooKeeper does not
+ *   use TRUNC across epochs.
+ * - `too-far` (SNAP): the learner's last zxid is older than every proposal that the leader can send.
+ * - `unknown` (SNAP): none of the above.
  */
 export type SyncReason = "same" | "behind" | "new-epoch" | "ahead" | "diverged" | "other-epoch" | "too-far" | "unknown";
 
 /**
- * A server enters a Zab phase. Simulations provide more details than logs.
+ * A server enters one of the three Zab phases that follow an election:
  *
- * `discovery`: the server has chosen a leader and connects to it.
- * `synchronization`: a quorum has accepted the leader's epoch, or a learner has received DIFF, TRUNC or SNAP.
- * `broadcast`: the server is serving clients in the new epoch.
+ * - `discovery`: the server has chosen a leader and connects to it.
+ * - `synchronization`: the leader brings the other servers up to date. A leader enters this phase when a quorum has
+ *   accepted its epoch. A learner enters it on receiving DIFF, TRUNC or SNAP.
+ * - `broadcast`: the server is serving clients in the new epoch.
+ *
+ * In a trace made from real logs, some fields of `detail` may be missing.
  */
 export interface PhaseEvent extends OfServer {
   readonly type: "phase";
@@ -289,8 +311,10 @@ export interface PhaseEvent extends OfServer {
     /** The zxid ranges of the transactions that the learner drops while synchronizing with the leader, in order. */
     readonly discarded?: readonly ZxidRange[];
     /**
-     * Transactions that TRUNC removed from the learner's log, but not from its data tree, because its snapshot contains
-     * them (ZOOKEEPER-1549). In a trace from logs, this field is on the `broadcast` event.
+     * Transactions that the learner should have dropped, but that remain in its data tree (ZOOKEEPER-1549). TRUNC
+     * removes them only from the log, and the learner loads them again from its snapshot.
+     *
+     * In a trace made from real logs, this field appears in the `broadcast` phase instead of `synchronization`.
      */
     readonly inTree?: readonly ZxidRange[];
     readonly received?: readonly ZxidRange[];
@@ -327,8 +351,8 @@ export interface ProposeEvent extends OfServer {
   /** The zxid of the last proposed transaction. */
   readonly zxid: bigint;
   /**
-   * The only followers that get these proposals before the next scenario step. Absent unless the scenario's `write`
-   * step limits the receivers.
+   * Set if the scenario sends this write to only some followers. It lists their sids. The other followers get nothing
+   * before the next scenario step.
    */
   readonly reach?: readonly number[];
 }
@@ -359,7 +383,10 @@ export interface SettledEvent extends At {
   readonly repeats?: number;
 }
 
-/** Logs only: a reconfiguration changes the membership without an election. */
+/**
+ * A reconfiguration changed the ensemble's members without an election. This event occurs only in traces made from real
+ * logs.
+ */
 export interface MembersEvent extends At {
   readonly type: "members";
   /** The sorted sids of the voting servers after the reconfiguration. */

@@ -7,7 +7,10 @@ import type { Header, ServerState, SettledEvent, StepEvent } from "./events.ts";
 /** The sender or receiver of a message: a server's sid, or "zookeeper" for an external ZooKeeper service. */
 export type Party = number | "zookeeper";
 
-/** A server changes its role. Every server that considers itself the leader is LEADING. */
+/**
+ * A trace event in which a server changes its role, such as from FOLLOWING to LEADING. The role is the server's own
+ * view, so several servers can be LEADING at once.
+ */
 export interface RoleEvent {
   readonly type: "state";
   readonly t: number;

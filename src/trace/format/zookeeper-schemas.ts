@@ -1,4 +1,7 @@
-/** The schemas of ZooKeeper's trace events. The header and the shared lines are in schema.ts. */
+/**
+ * This file has the schemas of the trace events that are specific to ZooKeeper. The trace header, and the events that
+ * all protocols have, are in schema.ts.
+ */
 import * as v from "valibot";
 import {
   integerFrom,

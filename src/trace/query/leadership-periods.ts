@@ -34,7 +34,8 @@ export interface Leaderships {
 }
 
 /**
- * Finds who led when in a trace, including the periods with several leaders or none.
+ * Lists the periods in which each server was the leader. Also lists the periods with several leaders, and those with no
+ * leader.
  *
  * @param initial the leaders before the first event
  * @param occurrence returns the event at an index, with its position
@@ -58,7 +59,10 @@ export function findLeaderships(
     all.push(leadership);
     return leadership;
   };
-  /** Ends the current period, and records it if it had several leaders or none. */
+  /**
+   * Called when the set of leaders changes or the trace ends. Adds the time since the previous change to `overlaps`
+   * (several leaders) or to `vacancies` (no leader).
+   */
   const close = (ended: Occurrence | undefined) => {
     if (ended && ended.event.t === (began?.event.t ?? 0)) return;
     if (current.length > 1) overlaps.push({ leaderships: current, began, ended });
@@ -89,5 +93,5 @@ export function findLeaderships(
   return { all, overlaps, vacancies };
 }
 
-/** A time period in a trace whose `ended` field is writable, because the period may still be in progress. */
+/** A period of a trace that is still being built. It is `T` with a writable `ended` field. */
 type Open<T extends Span> = Omit<T, "ended"> & { ended: Occurrence | undefined };

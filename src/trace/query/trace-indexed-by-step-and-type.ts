@@ -1,8 +1,8 @@
 /**
- * Looks up steps, leaders, events and server statuses in a trace of any protocol. Each lookup table is built on first
- * use.
+ * This file provides fast lookups in a trace, such as all events of one type, or the leaders at a given moment. Each
+ * lookup table is built on first use.
  *
- * An `index` parameter means the moment just before `events[index]`. Pass `events.length` for the end of the trace.
+ * A moment is given as an `index`: the time just before `events[index]`. Use `events.length` for the end of the trace.
  */
 
 import { applyMembershipToCluster } from "../cluster/apply-membership-change.ts";
@@ -30,8 +30,8 @@ export interface Range {
 /** The trace events of one scenario step, or the events before the first step. */
 export interface Segment<E extends AnyEvent = AnyEvent> extends Range {
   /**
-   * The trace event that starts this segment's scenario step. Undefined before the first step, and in a trace made from
-   * logs.
+   * The `step` event that begins this range of trace events. Undefined for the events before the first scenario step,
+   * and in a trace made from logs.
    */
   readonly step: StepEvent | undefined;
   /** The 1-based number of the scenario step that these events belong to, or 0 if they belong to none. */
@@ -39,7 +39,7 @@ export interface Segment<E extends AnyEvent = AnyEvent> extends Range {
   readonly events: readonly E[];
   /** Returns the line number in the trace file of `events[at]`. */
   readonly lineOf: (at: number) => number;
-  /** The time of this segment's first trace event, in ms. */
+  /** The time of the first trace event in this range of events, in ms. */
   readonly start: number;
   /** The time at which the next scenario step starts or the trace ends, in ms. */
   readonly end: number;
@@ -130,7 +130,10 @@ export class TraceView<E extends AnyEvent = AnyEvent> {
     return this.#leaderships.overlaps;
   }
 
-  /** The periods of at least 1 ms without a leader. The time before the first server runs does not count. */
+  /**
+   * The periods of at least 1 ms in which the cluster has no leader. If the trace begins with all servers down, that
+   * initial period is not included.
+   */
   get vacancies(): readonly Span[] {
     return this.#leaderships.vacancies;
   }
@@ -232,7 +235,10 @@ export function oncePerTrace<T extends WholeTrace, R>(make: (trace: T) => R): (t
 
 const views = oncePerTrace((trace) => new TraceView(trace));
 
-/** Returns the cached view of a trace. */
+/**
+ * Returns a `TraceView`, which indexes the trace for lookups such as "all vote events". It is created once per trace
+ * and then cached.
+ */
 export function viewOf<E extends AnyEvent>(trace: WholeTrace<E>): TraceView<E> {
   return views(trace) as unknown as TraceView<E>;
 }

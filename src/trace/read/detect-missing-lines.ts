@@ -2,16 +2,16 @@ import { initialServerStates } from "../cluster/initial-states.ts";
 import type { ServerState } from "../format/events.ts";
 import { type AnyLine, isHeader, isResult, type RoleEvent } from "../format/non-zookeeper-event-types.ts";
 
-/** A position in a trace at which some events of one server have been removed. */
+/** A place where a trace file lacks events of server `sid`, for example because the user filtered it with grep. */
 interface ServerGap {
   readonly sid: number;
-  /** The line number of the first trace line after the missing events. */
+  /** The line number at which the trace stops being consistent. Some earlier lines must have been removed. */
   readonly place: number;
 }
 
 /**
- * A gap in the received votes of a trace: `votes` is the number of `receive` events found, and `of` is the number
- * expected.
+ * Reports that `receive` events are missing from a trace file. The file contains `votes` of them, but its result line
+ * says that there were `of`.
  */
 interface VoteGap {
   readonly votes: number;
@@ -31,7 +31,10 @@ export class GapFinder {
   #states = new Map<number, ServerState>();
   readonly #awaitingInitialVote = new Set<number>();
   #isZooKeeper = false;
-  /** Missing lines are reported only for simulations, because a trace from logs is never complete. */
+  /**
+   * True if the trace comes from a simulation. Only such a trace is checked for completeness, because real logs are
+   * never complete.
+   */
   #isSimulation = false;
   #receiveCount = 0;
   #first: Gap | undefined;
@@ -47,14 +50,15 @@ export class GapFinder {
       this.#states = initialServerStates(line.cluster);
       this.#isSimulation = line.source === "simulation";
       this.#isZooKeeper = line.protocol === "zookeeper";
-      // Outside ZooKeeper's protocol, treat an observer's initial state as unknown, because some protocols run
-      // observers as ordinary servers.
+      // Some other protocols run an observer as an ordinary server, so it may not begin as OBSERVING. Forget its
+      // assumed state, or its first state change would look inconsistent.
       for (const { sid, role } of line.cluster.servers)
         if (!this.#isZooKeeper && role === "observer") this.#states.delete(sid);
     } else if (isResult(line)) {
       for (const { sid, state } of line.servers) this.#recordGapUnless(sid, this.#matchesState(sid, state), place);
       const count = "notifications" in line ? Number(line.notifications) : 0;
-      // Report missing `receive` events, unless the trace omits all of them on purpose.
+      // The result line says how many `receive` events the trace should have. Fewer means that lines were removed. Zero
+      // is fine, because a trace can be written without these events.
       if (this.#isSimulation && this.#receiveCount > 0 && this.#receiveCount < count)
         this.#first ??= { votes: this.#receiveCount, of: count };
     } else if (line.type === "receive") {

@@ -1,6 +1,6 @@
 /**
- * Validates trace lines twice as fast as the valibot library, by collecting no error details. Unusual or invalid lines
- * still go to valibot.
+ * This file is a fast path for validating trace lines. It collects no error details, which makes it twice as fast as
+ * the valibot library. Unusual or invalid lines are still passed to valibot.
  */
 import { type JsonSchema, toJsonSchema } from "@valibot/to-json-schema";
 import { zxidTransform } from "../format/common-field-schemas.ts";
@@ -55,7 +55,8 @@ function buildValidator(schema: JsonSchema): FastValidator {
 }
 
 function anyOf(schemas: readonly JsonSchema[]): FastValidator {
-  // Leave a union of object or array types to the valibot library, because a failed fast check may modify the value.
+  // Object and array validators convert zxids in place, even if they then fail. The next alternative of the union would
+  // get a modified value. So leave unions with several such types to the valibot library.
   if (schemas.filter(({ type }) => type === "object" || type === "array").length > 1) return deferToValibot;
   const checks = schemas.map(buildValidator);
   return (value) => {
@@ -124,7 +125,7 @@ function object({ properties = {}, required = [] }: JsonSchema): FastValidator {
   };
 }
 
-/** Builds a fast validator for an object with arbitrary keys. */
+/** Builds a validator for an object that may have any keys, like TypeScript's `Record<string, unknown>`. */
 function record({ additionalProperties }: JsonSchema): FastValidator {
   const isAny = additionalProperties !== undefined && Object.keys(additionalProperties).length === 0;
   const unsafe = ["__proto__", "prototype", "constructor"];

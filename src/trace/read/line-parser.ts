@@ -41,8 +41,8 @@ export class LineParser {
     if (!schema) return undefined;
     const check = this.#fastValidators.get(type);
     if (!check) return maskDetail(validate(schema, value, fragment.line));
-    // If fast validation fails, parse the trace line again for the full schema check, because the value may have been
-    // modified.
+    // `check` is quick but gives no error details, so a line that it rejects goes to `validate`. Parse the JSON again
+    // for that, because `check` may already have converted some zxids in `value`.
     return maskDetail(
       (check(value) as TraceLine | undefined) ?? validate(schema, JSON.parse(fragment.text), fragment.line),
     );

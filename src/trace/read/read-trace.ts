@@ -28,10 +28,16 @@ export interface NumberedTraceLine<Line extends AnyLine = TraceLine> {
   readonly place: number;
 }
 
-/** Looks up the schemas of a protocol's own line types. Returns an error code if the protocol is unknown. */
+/**
+ * Given a protocol name such as "raft", returns the schemas of that protocol's trace events. Returns an error code if
+ * the protocol is unknown.
+ */
 export type EventSchemas = (protocol: string) => Promise<{ own: readonly LineSchema[] } | { fault: ErrorCode }>;
 
-/** The default schema lookup, which accepts only ZooKeeper traces. */
+/**
+ * Returns the trace event schemas for the protocol "zookeeper", and an error for any other protocol. It is used unless
+ * the caller supplies its own lookup.
+ */
 const onlyZooKeeper: EventSchemas = async (protocol) =>
   protocol === "zookeeper"
     ? { own: zookeeperSchemas }
@@ -182,7 +188,10 @@ async function* splitIntoFragments(chunks: AsyncIterable<string> | Iterable<stri
 
 /** The maximum length of other text before a pasted trace, in UTF-16 units. */
 const maxPreambleLength = 4096;
-/** The first line shows whether the input is NDJSON. Stop waiting for its end after this many UTF-16 units. */
+/**
+ * Maximum number of UTF-16 units to buffer while waiting for the input's first line break. The reader needs the first
+ * line to distinguish NDJSON from pretty-printed JSON.
+ */
 const maxFirstLineLength = 1 << 16;
 
 function stripByteOrderMark(begin: string): string {

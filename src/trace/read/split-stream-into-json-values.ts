@@ -4,11 +4,17 @@ import { extractJsonLines, stripPasteArtifacts } from "../../text/clean-copied-t
 export interface JsonFragment {
   readonly text: string;
   readonly line: number;
-  /** True if the value may be truncated: the input ends inside it, or no line break follows it. */
+  /**
+   * True if this JSON value is at the very end of the input and may have been cut off. In NDJSON, that means a last
+   * line without a line break.
+   */
   readonly isUnterminated: boolean;
 }
 
-/** Splits text that arrives in arbitrary chunks into batches of JSON fragments. */
+/**
+ * Splits a stream of text into its top-level JSON values, without parsing them. A chunk may end in the middle of a
+ * value. The values are returned in batches.
+ */
 export interface Splitter {
   take(chunk: string): Iterable<JsonFragment[]>;
   /** Returns the remaining fragments at the end of the input. */

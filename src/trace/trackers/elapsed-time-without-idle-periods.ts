@@ -2,10 +2,10 @@ import type { StepEvent } from "../format/events.ts";
 import type { AnyEvent } from "../format/non-zookeeper-event-types.ts";
 
 /**
- * Measures the elapsed time of a trace, without idle periods.
+ * A clock that measures the time in a trace, skipping the simulation's idle time.
  *
- * After each scenario step, the simulation idles to confirm that the cluster is stable. That takes longer for some
- * protocols than for others, so it is left out. The time of a `wait` step does count.
+ * After each scenario step, the simulation runs on for a while to confirm that the cluster is stable. This idle time
+ * differs between protocols, so counting it would distort the durations. An explicit `wait` step is not idle time.
  */
 export class ActiveTimeClock {
   #now = 0;
@@ -14,15 +14,18 @@ export class ActiveTimeClock {
   /** The trace timestamp at which the current `wait` step ends. Up to then, the clock runs even if nothing happens. */
   #waitUntil = 0;
 
-  /** The elapsed time so far in ms, without the idle period at the end of each scenario step. */
+  /**
+   * The elapsed time so far, in ms. It excludes the time that the simulation spent only on confirming that the cluster
+   * was stable.
+   */
   get now(): number {
     return this.#now;
   }
 
   /**
-   * Advances the clock to an event. No time passes for simultaneous or out-of-order events.
+   * Advances the clock to a trace event's timestamp. The clock never runs backwards.
    *
-   * @returns the ms since the previous event, without any idle period at the end of a scenario step
+   * @returns the ms since the previous event, excluding any time spent only on confirming that the cluster was stable
    */
   add(event: AnyEvent): number {
     const { t, type } = event;

@@ -2,8 +2,10 @@ import type { StepEvent } from "../format/events.ts";
 import type { AnyEvent, RoleEvent } from "../format/non-zookeeper-event-types.ts";
 
 /**
- * Tracks which servers lead, in a trace of any protocol. A leader is a server that is LEADING and not paused. After a
- * pause, an old leader counts as a leader until it learns that it was replaced.
+ * Tracks which servers are leaders, in a trace of any protocol.
+ *
+ * A server counts as a leader while it is LEADING, except when it is paused. So a leader that was replaced during a
+ * pause counts again after it resumes, until it steps down.
  */
 export class LeadershipTracker {
   /** The servers whose last state is LEADING, including paused ones. */

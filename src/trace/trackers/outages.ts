@@ -16,13 +16,18 @@ import { ActiveTimeClock } from "./elapsed-time-without-idle-periods.ts";
 import { Reachability } from "./reachability.ts";
 
 /**
- * A period in which no write could be committed, from a failure until a leader serves clients again.
- * Its durations leave out the idle time at the end of each scenario step.
+ * A period in which the ensemble could commit no writes. It lasts from a failure until a leader serves clients again.
+ *
+ * After each scenario step, the simulation runs on to confirm that nothing more changes. The durations here exclude
+ * that time.
  */
 export interface Outage {
   /** The leader that serves clients after the outage. */
   readonly leader: number;
-  /** The trace timestamp at which `leader` was elected. Undefined if it already led before the outage. */
+  /**
+   * The trace timestamp of the election that restored service. Undefined if the old leader resumed serving without a
+   * new election.
+   */
   readonly decided: number | undefined;
   /** The trace timestamp at which the outage began, in ms. */
   readonly began: number;
@@ -34,8 +39,10 @@ export interface Outage {
    */
   readonly endedBy: number | null;
   /**
-   * The scenario step that ended the outage, such as a restart, and the ms from that step until recovery.
-   * Absent if the cluster recovered by itself, or if a `wait` step ran during the outage.
+   * Set if the cluster recovered only after a scenario step, such as a restart. Holds that step, and the ms from the
+   * step until clients were served again.
+   *
+   * It is omitted if the outage included a `wait` step, because the scenario then sets the outage's length on purpose.
    */
   readonly revival?: RecoveryStep;
   /** The first phase of the outage: the ms until some server noticed the failure and started an election. */
@@ -46,7 +53,7 @@ export interface Outage {
   readonly tooFewMs: number;
   /** The ms wasted on leaders that were elected but never served clients. */
   readonly vainMs: number;
-  /** The ms of the outage that were spent voting, until the new leader had a quorum. */
+  /** The voting phase of a ZooKeeper outage: the ms that the new leader needed to collect a quorum of votes. */
   readonly votesMs: number;
   readonly waitMs: number;
   readonly servingMs: number;
@@ -59,7 +66,10 @@ export interface RecoveryStep {
 
 /** Two moments in a server's latest election: when its vote got a quorum, and when it became the leader. */
 interface ElectionProgress {
-  /** When the server's vote reached a quorum, in ms. The idle time at the end of each scenario step is not counted. */
+  /**
+   * The time at which the server's vote reached a quorum. It is a reading of `ActiveTimeClock` in ms, not a trace
+   * timestamp.
+   */
   readonly quorum?: number;
   readonly decided?: number;
   /** The trace timestamp at which the server decided that it is the leader. */
@@ -67,8 +77,9 @@ interface ElectionProgress {
 }
 
 /**
- * Finds the outages in a trace: the periods in which no leader with a reachable quorum serves clients.
- * Finds none if Zab is not simulated.
+ * Finds the outages in a ZooKeeper trace. An outage is a period in which no leader can serve clients.
+ *
+ * A scenario with `until: elected` has no outages, because its simulation stops before any leader serves clients.
  */
 export class OutageTracker {
   #cluster: TraceCluster;
@@ -78,7 +89,8 @@ export class OutageTracker {
   readonly #serving = new Set<number>();
   readonly #electionProgress = new Map<number, ElectionProgress>();
   /**
-   * For each sid, the leader that the server chose during the outage and the electionEpoch, as a string such as "3 5".
+   * Maps each sid to the leader that this server elected during the current outage. The value "3 5" means leader S3, in
+   * electionEpoch 5.
    */
   readonly #choices = new Map<number, string>();
   readonly #failedChoices = new Set<string>();
@@ -90,8 +102,8 @@ export class OutageTracker {
   readonly #outages: Outage[] = [];
   #servingLeader: number | undefined;
   /**
-   * When the current outage began: as a trace timestamp (`t`), and on a clock that skips the idle time between scenario
-   * steps (`at`).
+   * The start of the current outage, or undefined if there is no outage. `t` is the trace timestamp. `at` is the same
+   * moment on `#clock`, which is used to calculate durations.
    */
   #outageStart: { readonly at: number; readonly t: number } | undefined;
   /** The timestamp of the latest event. Events with the same timestamp are evaluated together. */
@@ -100,7 +112,10 @@ export class OutageTracker {
   #step: { readonly number: number; readonly action: StepAction; readonly at: number } | undefined;
   /** True if the cluster did not recover by itself: a scenario step ended while the outage was still going on. */
   #needsScenarioStep = false;
-  /** True if a `wait` step ran during the current outage. The scenario then specifies how long the outage lasts. */
+  /**
+   * True if a `wait` step ran during the current outage. In that case, the scenario's author made the outage longer on
+   * purpose.
+   */
   #hadWaitStep = false;
   #changed = true;
   #reachChanged = false;
@@ -135,7 +150,8 @@ export class OutageTracker {
   }
 
   add(event: TraceEvent): void {
-    // Ignore message and timeout events, so that a trace without them gives the same outages.
+    // A trace can be written with or without these events. Ignore them, so that both kinds of trace give the same
+    // result.
     const { type } = event;
     if (type === "send" || type === "receive" || type === "timeout") return;
     const { t } = event;
@@ -175,7 +191,7 @@ export class OutageTracker {
     this.#reachChanged = true;
   }
 
-  /** Call this at the end of the trace. It checks whether the last events started or ended an outage. */
+  /** Processes the final events, which may still begin or end an outage. Call this once, at the end of the trace. */
   finish(): void {
     this.#updateOutage();
   }
@@ -193,8 +209,8 @@ export class OutageTracker {
     const choice = this.#choices.get(sid);
     if (choice === undefined) return;
     this.#choices.delete(sid);
-    // Count a failed leader once, not once per follower. The leader's own timeout still counts, as it can come much
-    // later.
+    // Several servers give up on the same failed leader, so record only the first. The exception is the leader's own
+    // timeout ("quorum-never"). It can come much later than the others, so it is recorded too.
     if (this.#failedChoices.has(choice) && reason !== "quorum-never") return;
     this.#failedChoices.add(choice);
     this.#failureTimes.push(now);
@@ -205,7 +221,8 @@ export class OutageTracker {
   }
 
   #handleDecision({ sid, leader, via, t, electionEpoch }: DecideEvent): void {
-    // During an outage, mark the state as changed, because a server's choice of leader may end the outage.
+    // No leader is serving clients. This server's choice could complete a leader's quorum, so check again whether the
+    // outage is over.
     if (this.#servingLeader === undefined) this.#changed = true;
     this.#following.set(sid, leader);
     if (via !== "quorum") return;

@@ -23,14 +23,16 @@ export class Reachability {
   }
 
   /**
-   * Marks a server as unreachable until its next state change. Real logs need this, because they have no event for a
-   * pause or a network partition.
+   * Marks a server as unreachable until its next state change.
+   *
+   * A trace made from real logs has no events for pauses or network partitions. So the caller has to detect these
+   * itself and report them here.
    */
   silence(sid: number): void {
     this.#silent.add(sid);
   }
 
-  /** Checks whether a server is up, is not paused, and has not been marked as unreachable. */
+  /** Returns true if a server is up and not paused. A server that was passed to `silence()` counts as paused. */
   isRunning(sid: number): boolean {
     return this.#up.has(sid) && !this.#paused.has(sid) && !this.#silent.has(sid);
   }
@@ -46,7 +48,10 @@ export class Reachability {
     return this.isRunning(sid) && this.#split.reachesZooKeeper(sid);
   }
 
-  /** The running servers, grouped by their side of the network. There is one group if the network is intact. */
+  /**
+   * The running servers, in groups that can reach each other. For example, a network partition gives `[[1, 2], [3]]`,
+   * and an intact network gives `[[1, 2, 3]]`.
+   */
   get sides(): number[][] {
     const running = [...this.#up].filter((sid) => this.isRunning(sid));
     if (this.#split.isWhole) return [running];

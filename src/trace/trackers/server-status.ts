@@ -27,9 +27,15 @@ export interface ServerStatus {
    * The sorted sids on this server's side of a network partition, including its own. Absent if there is no partition.
    */
   readonly reaches?: readonly number[];
-  /** True if the network connects this server to too few servers for a quorum, even if all of them were up. */
+  /**
+   * True if a partition or cut links keep this server from reaching a quorum. Only the network matters here: crashed
+   * servers still count as reachable.
+   */
   readonly isCutOff: boolean;
-  /** Logs only: true if the server seems frozen or cut off, because other servers receive nothing from it. */
+  /**
+   * True if real logs suggest that the server is frozen or cut off, because the other servers receive nothing from it.
+   * Never set in simulations.
+   */
   readonly isUnheard?: true;
 }
 
@@ -50,8 +56,8 @@ export function trackServerStatuses(
   const silences = findSilentServers(header, events, states, end);
   const now = new Map(
     [...states].map(([sid, state]): [number, ServerStatus] => {
-      // A log may begin with two LEADING servers, if the old leader does not know that it was replaced. Treat the old
-      // leader as frozen or cut off.
+      // Real logs can begin with two LEADING servers: the current leader, and an old one that has not noticed its
+      // replacement. The old one has evidently lost contact with the others, so it gets `isUnheard`.
       const isReplacedLeader =
         header.source === "log" && state === "LEADING" && cluster.leader != null && sid !== cluster.leader;
       const presence = state === "DOWN" ? "off" : "up";
@@ -136,8 +142,8 @@ function createReachLookup(
   cluster: TraceCluster,
 ): (sid: number) => Pick<ServerStatus, "reaches" | "isCutOff"> {
   if (split.isWhole) return () => ({ isCutOff: false });
-  // Caches `isCutOff` for each side of the network partition. Servers on the same side share one array of sids, which
-  // is the key.
+  // Calculate `isCutOff` only once per side of the network partition. An array works as the key, because `reachedBy`
+  // returns the same array object for all servers on one side. (With cut links it does not, and nothing is reused.)
   const isCutOffBySide = new Map<readonly number[], boolean>();
   return (sid) => {
     const [reaches, reached] = [split.sideOf(sid), split.reachedBy(sid)];

@@ -1,4 +1,7 @@
-/** Finds the servers in real logs that went silent, although no log says that they were down. */
+/**
+ * This file detects, from real logs, the servers that stopped responding without logging a shutdown. A frozen process
+ * is one example.
+ */
 
 import { applyMembershipToCluster } from "../cluster/apply-membership-change.ts";
 import { isQuorum, supportOf } from "../cluster/count-votes-toward-quorum.ts";
@@ -6,8 +9,8 @@ import type { DecideEvent, Header, PhaseEvent, ServerState, TraceCluster } from 
 import type { AnyEvent, RoleEvent } from "../format/non-zookeeper-event-types.ts";
 
 /**
- * A period in real logs during which no other server hears from server `sid`. It ends at that server's next state
- * change.
+ * Records that server `sid` stopped responding to the other servers, according to real logs. It counts as unresponsive
+ * until it next changes its state.
  */
 export interface Silence {
   readonly sid: number;
@@ -95,7 +98,10 @@ class FollowedLeaders {
     this.#recordLeadersWithQuorum();
   }
 
-  /** Updates the servers' leaders from a trace event. Returns true if the event may have changed any of them. */
+  /**
+   * Processes a trace event to track which leader each server follows. Returns false if the event's type is irrelevant
+   * to that.
+   */
   add(any: AnyEvent): boolean {
     const event = any as RoleEvent | DecideEvent | PhaseEvent;
     if (event.type === "decide") this.#handleDecision(event);
@@ -108,10 +114,11 @@ class FollowedLeaders {
   }
 
   /**
-   * Returns the servers that have not noticed a failure. These are:
+   * Returns the servers that should have gone back to LOOKING but have not done so yet:
    *
-   * - followers whose leader has stepped down;
-   * - a leader that has lost its quorum, and its remaining followers.
+   * - the followers of a leader that has stepped down
+   * - a leader that has lost its quorum
+   * - the remaining followers of such a leader
    */
   findUnawareServers(): number[] {
     const serversWithoutQuorum = [...this.#leadersThatHadQuorum].flatMap((leader) => {

@@ -53,13 +53,19 @@ export async function buildConclusionWithView(
 }
 
 export function simulateAndExplain(cluster: Cluster): ExplainedRun {
-  // `condenses` omits the individual notifications of a large ensemble, which are not needed to compare two runs.
+  // This explanation is used only to compare two simulations. That needs no individual notifications, so let the
+  // explainer omit them for a large ensemble.
   const explainer = new Explainer(traceHeader(cluster), { condenses: true });
   const { result, line } = feedCluster(cluster, explainer);
   return { explanation: explainer.finish(result, line), result };
 }
 
-/** Returns the input's scenario. For real logs, which cannot be simulated again, returns their explanation. */
+/**
+ * Extracts the scenario from the input, so that the caller can simulate it again with changes.
+ *
+ * Real logs contain no scenario to simulate. For them, the function returns an explanation of the logged election
+ * instead.
+ */
 export async function clusterOf(
   source: Source,
   { normalize, reportTruncatedTrace }: Pick<ExplainTools, "normalize" | "reportTruncatedTrace">,
@@ -143,7 +149,8 @@ async function feedTrace(
       }
     }
   } catch (error) {
-    // A truncated trace can still be explained up to its end. Rethrow any other error.
+    // If the error only says that the trace is truncated, continue with the events read so far. Rethrow all other
+    // errors.
     if (!(sink && error instanceof TraceError && error.cut)) throw addFileToError(source.name, error);
     // Find the number of the last complete line of the truncated trace.
     last = Math.max(last, error.fault[0] === "cutLine" ? error.line - 1 : error.line);

@@ -38,7 +38,8 @@ export class ZooKeeperSummary {
 
   finish({ leader }: ResultEvent): ProtocolMeasurements {
     return {
-      // In ZooKeeper only the actual winner could have won, because the result is fixed if every vote arrives.
+      // `eligible` lists the servers that could have been elected. In Raft there can be several, depending on timing.
+      // ZooKeeper always elects the same server as long as every vote arrives.
       eligible: leader === null ? [] : [leader],
       watches: null,
       attempts: { count: this.#rounds.finish(), unit: "round" },
@@ -58,7 +59,7 @@ export class ZooKeeperSummary {
   }
 
   #writeOutcome(leader: number | null): Summary["write"] {
-    // The comparison measures only what a leader failure does to writes, so there is no outcome without one.
+    // This result describes what a leader failure did to the writes. If no leader failed, there is nothing to report.
     if (!this.#lostLeader) return "none";
     if (this.#history.committedLosses.length > 0) return "committed-lost";
     const known = this.#history.batches().filter(({ proposed }) => proposed !== undefined || this.#knowsInitialCommits);
@@ -79,7 +80,10 @@ function isCommittedByNewLeader({ committed }: Batch): boolean {
 
 /** One period in which a server is LOOKING. */
 interface LookingPeriod {
-  /** The number of leaders that had been elected before this period began. */
+  /**
+   * The number of leaders that had already been elected when the server became LOOKING. It identifies the election that
+   * the server takes part in.
+   */
   readonly leadersBefore: number;
   /** The highest voting round that the server has reached since it became LOOKING. */
   round: number;
@@ -88,7 +92,10 @@ interface LookingPeriod {
 /** Counts the voting rounds of all elections in a simulation, including elections without a winner. */
 class RoundCounter {
   readonly #lookingPeriods = new Map<number, LookingPeriod>();
-  /** The number of voting rounds in each election, keyed by how many leaders had been elected before it. */
+  /**
+   * Maps each election to its number of voting rounds. Elections are numbered from 0, and the number increases whenever
+   * a leader is elected.
+   */
   readonly #roundsByElection = new Map<number, number>();
   #elected = 0;
 

@@ -22,7 +22,8 @@ type Result = StepResult<ServerState>;
 const rules: readonly Rule[] = ["peerEpoch", "zxid", "sid", "weight", "equal"];
 const broadcast: ElectionEffect = Object.freeze({ kind: "broadcast" });
 const poll: ElectionEffect = Object.freeze({ kind: "poll" });
-// The effects of keeping or adopting a vote are built in advance for speed, because these cases are the most common.
+// Most notifications just make a server keep its vote or adopt the sender's. For speed, the effect lists for these two
+// cases are created once and reused.
 const kept = effectsByRule((by) => [handled("kept", by), poll]);
 const adopted = effectsByRule((by) => [handled("adopted", by), { kind: "vote", by }, broadcast, poll]);
 
@@ -106,7 +107,8 @@ function becomeDecided(server: ServerState): Result {
 /**
  * Handles an incoming notification, and replies to it as ZooKeeper's receiver thread (WorkerReceiver) does.
  *
- * Unlike in ZooKeeper, an observer never replies to a voter. Otherwise the two would reply to each other forever.
+ * There is one deliberate difference from ZooKeeper: an observer never replies to a voter. A voter answers every
+ * message from an observer, so in the simulation the exchange would never end.
  */
 function receive(server: ServerState, n: Notification): Result {
   const sender = server.self.verifier.indexOf(n.from);
@@ -167,8 +169,8 @@ function adopt(server: ServerState, sender: number, leader: number, n: Notificat
 }
 
 /**
- * Handles a vote from a newer election than the server's own. The server joins that election and forgets the votes that
- * it has received. It then votes for the better of the sender's vote and its own initial vote.
+ * Moves a server into the sender's election, which is newer than its own. The server forgets the votes that it has
+ * received. It adopts the sender's vote if that beats its own initial vote. Otherwise it goes back to its initial vote.
  */
 function joinNewerElection(
   server: ServerState,
@@ -186,7 +188,10 @@ function joinNewerElection(
   ]);
 }
 
-/** Adds a received vote to recvset. If the server's own vote now has a quorum, finalizeWait begins. */
+/**
+ * Stores a received vote, and checks whether the server's own vote now has a quorum. If so, the server starts a last
+ * short wait for a better vote (ZooKeeper's finalizeWait).
+ */
 function countVote(
   server: ServerState,
   logicalClock: number,

@@ -50,7 +50,10 @@ export class QuorumVerifier {
     return this.voters[index]?.weight ?? 0;
   }
 
-  /** Returns `support` plus the weight of the voter at `index`, or minus that weight if `sign` is -1. */
+  /**
+   * Adds one voter's weight to a vote total, and returns the new total. With `sign` -1, it subtracts the weight. In a
+   * hierarchical quorum, the total is an array with one number per group.
+   */
   add(support: Support, index: number, sign: 1 | -1 = 1): Support {
     const weight = sign * this.weightOf(index);
     if (typeof support === "number") return support + weight;

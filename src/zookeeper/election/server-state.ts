@@ -37,7 +37,10 @@ export interface ServerState {
   /** The server's vote for itself in this election (getInitId, getInitLastLoggedZxid, getPeerEpoch). */
   readonly initial: Vote;
   readonly proposal: Vote;
-  /** The voting round: 1 for the server's initial vote, and n + 1 for a vote caused by a received vote of round n. */
+  /**
+   * The round of the server's current vote. Its initial vote is round 1. When a received vote makes it vote again, the
+   * new round is the sender's round plus 1.
+   */
   readonly round: number;
   /**
    * The vote that the server last decided on (QuorumPeer.currentVote). Before any decision, it is a vote for itself.
@@ -105,8 +108,8 @@ export function decisionNotification(server: ServerState): Notification {
 }
 
 /**
- * Builds the reply that tells an observer which leader this server last chose, even during a new election
- * (WorkerReceiver).
+ * Builds the reply to an observer's notification, as ZooKeeper's WorkerReceiver does. The reply names the leader that
+ * this server last settled on. During a new election, that is still the old leader.
  */
 export function observerReply(server: ServerState): Notification {
   return { ...decisionNotification(server), electionEpoch: server.logicalClock };

@@ -10,12 +10,13 @@ export type ElectionInput =
   | { readonly kind: "look"; readonly zxid: bigint; readonly currentEpoch: number }
   | { readonly kind: "receive"; readonly notification: Notification }
   /**
-   * No notification arrived in time. `delivered` is true if at least one other voter got all of this server's messages.
+   * The server waited for a notification, but none arrived in time. It resends its vote only if `delivered` is true.
+   * That flag means that at least one other voter has received all its messages (QuorumCnxManager.haveDelivered).
    */
   | { readonly kind: "timeout"; readonly delivered: boolean }
   /**
-   * The leader has established `epoch`, which becomes the peerEpoch of this server's vote
-   * (QuorumPeer.updateElectionVote).
+   * The new leader's epoch has been confirmed after the election. The server writes this `epoch` into its stored vote,
+   * as the peerEpoch (QuorumPeer.updateElectionVote).
    */
   | { readonly kind: "established"; readonly epoch: number };
 
@@ -23,16 +24,19 @@ export type ElectionInput =
 export type NotificationOutcome = "adopted" | "kept" | "ignored" | "replied" | "joined";
 
 /**
- * Why a server handled a notification as it did. The value is a vote comparison rule, or one of these:
- * `electionEpoch`: the notification is from a newer election, or from an older one if the outcome is "replied".
- * `observer`: the sender or the receiver cannot vote.
- * `zxid-unknown`: the sender's or the receiver's zxid is -1.
- * `decided`: neither server is LOOKING.
- * `looking`: only the sender is LOOKING.
- * `member`: the sender or the proposed leader is not a voting member.
- * `quorum`: the sender reports an existing leader, but too few servers have confirmed it.
- * `leader`: a quorum reports a leader, but that leader has not confirmed that it leads.
- * `established`: a quorum reports a leader, and that leader confirms it.
+ * Why a server adopted, ignored or answered an election notification. Usually it is the `Rule` that decided between two
+ * votes. The other values are:
+ *
+ * - `electionEpoch`: the notification is from a different election. That election is older if the outcome is "replied",
+ *   and otherwise newer.
+ * - `observer`: the sender or the receiver cannot vote.
+ * - `zxid-unknown`: the sender's or the receiver's zxid is -1.
+ * - `decided`: neither server is LOOKING.
+ * - `looking`: only the sender is LOOKING.
+ * - `member`: the proposed leader is not a voting member.
+ * - `quorum`: the sender reports an existing leader, but too few servers have confirmed it.
+ * - `leader`: a quorum reports a leader, but that leader has not confirmed that it leads.
+ * - `established`: a quorum reports a leader, and that leader confirms it.
  */
 export type OutcomeReason =
   | Rule
@@ -47,22 +51,27 @@ export type OutcomeReason =
   | "established";
 
 /**
- * An output of the election state machine: an action to perform, or an event to report. For speed, details such as the
- * new vote are only in the returned state.
+ * Something that the election state machine asks its caller to do or to report, such as sending a vote.
+ *
+ * For speed, an effect carries little data. For example, "broadcast" does not contain the vote. The caller reads it
+ * from the server's new state.
  */
 export type ElectionEffect =
   /** Send the server's current vote (`proposalNotification`) to every voter, including the server itself. */
   | { readonly kind: "broadcast" }
   | { readonly kind: "answer"; readonly to: number; readonly notification: Notification }
-  /** Wait up to `pollMs` for the next notification. If none arrives, pass a `timeout` input. */
+  /**
+   * The caller must wait up to `pollMs` for the server's next notification. If none arrives, it must call
+   * `stepElection` with a `timeout` input.
+   */
   | { readonly kind: "poll" }
   | {
       readonly kind: "handled";
       readonly outcome: NotificationOutcome;
       readonly by: OutcomeReason;
       /**
-       * For a notification from a newer election: the rule, such as "higher zxid", that decided between its vote and
-       * the receiver's initial vote.
+       * The rule that picked the better vote, such as "zxid". It is set only if the notification made the server join a
+       * newer election. The server then compares the sender's vote with its own initial vote.
        */
       readonly rule?: Rule;
     }

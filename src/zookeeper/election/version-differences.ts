@@ -4,26 +4,30 @@ import type { VoteEquality } from "./vote-set.ts";
 export interface ReportRules {
   /** Which fields must match for two votes of the current election (recvset) to count as the same. */
   readonly recvset: VoteEquality;
-  /** Which fields must match for two votes from any election (outofelection) to count as the same. */
+  /**
+   * Which fields must be equal for two votes to match in ZooKeeper's `outofelection` set. That set holds the votes of
+   * FOLLOWING and LEADING servers, whichever election they come from.
+   */
   readonly outofelection: VoteEquality;
   /**
-   * The set of received votes in which a LOOKING server looks for the leader's own confirmation that it leads
-   * (checkLeader).
+   * Before a server joins an existing leader, it needs a LEADING notification from that leader (checkLeader). This
+   * field names the set of received votes that it searches for that notification.
    */
   readonly leaderIn: "recvset" | "outofelection";
 }
 
-/** The ZooKeeper releases that changed how a LOOKING server counts the votes of servers that already have a leader. */
+/** The ZooKeeper releases that changed the rules for joining an existing leader. */
 export type ReportRelease = "3.4.0" | "3.4.6" | "3.6.0";
 
 /**
- * The rules by which each ZooKeeper release counts votes from FOLLOWING and LEADING servers.
+ * The rules for joining an existing leader, by ZooKeeper release. A LOOKING server joins once a quorum has sent it
+ * matching votes. The releases differ in what "matching" means:
  *
- * Since 3.4.6, votes from any election (outofelection) need only the same leader and peerEpoch, because one leader's
- * followers can differ in the other fields (ZOOKEEPER-1732, ZOOKEEPER-1805).
- *
- * Since 3.6, votes from the current election (recvset) need only the same leader. They are stored without a message
- * version, so Vote.equals assumes a rolling upgrade.
+ * - In 3.4.0, all fields of the votes must be equal.
+ * - Since 3.4.6, the set `outofelection` compares only the leader and the peerEpoch. Followers of the same leader can
+ *   differ in the other fields (ZOOKEEPER-1732, ZOOKEEPER-1805).
+ * - Since 3.6, the set `recvset` compares only the leader. This is a side effect: ZooKeeper stores these votes without
+ *   their message version. Vote.equals takes the differing versions for a rolling upgrade, and skips the other fields.
  */
 export const reportRules: Readonly<Record<ReportRelease, ReportRules>> = {
   "3.4.0": { recvset: "all", outofelection: "all", leaderIn: "outofelection" },

@@ -10,17 +10,26 @@ import type { Notification } from "./vote-notification.ts";
  */
 export type VoteEquality = "all" | "peerEpoch" | "leader";
 
-/** The total weight of the voters that cast one vote, split into LOOKING voters and those that have chosen a leader. */
+/**
+ * The combined weight of all voters that cast the same vote. `looking` sums the voters that are still LOOKING, and
+ * `decided` sums those that have chosen a leader.
+ */
 interface VoteTotal {
   readonly vote: Vote;
   readonly electionEpoch: number;
   readonly looking: Support;
   readonly decided: Support;
-  /** The next entry in the linked list of vote totals for one candidate. The entries differ in zxid or epoch. */
+  /**
+   * Votes for the same candidate are counted separately if they differ in zxid or epoch. These counts form a linked
+   * list, and this is its next entry.
+   */
   readonly next: VoteTotal | undefined;
 }
 
-/** A storage block for up to 32 voters. It holds each voter's last notification and the votes cast for that voter. */
+/**
+ * An array with the data of up to 32 voters, in two slots each. The first slot holds the voter's last notification. The
+ * second counts the votes that name this voter as leader.
+ */
 type Chunk = readonly (Notification | VoteTotal | undefined)[];
 
 const chunkBits = 5;
@@ -28,7 +37,9 @@ const votersPerChunk = 1 << chunkBits;
 
 /**
  * An immutable set of each voter's last notification, like `recvset` and `outofelection` in ZooKeeper's lookForLeader.
- * It keeps running totals and is copied in blocks, so it stays fast with a thousand voters.
+ *
+ * Two things keep it fast with a thousand voters. The vote count of each candidate is updated on every change, so
+ * nothing is recounted. And the voters are stored in arrays of 32, so an update copies only the arrays that it changes.
  */
 export class VoteSet {
   readonly #verifier: QuorumVerifier;
@@ -89,7 +100,10 @@ export class VoteSet {
     return next;
   }
 
-  /** Returns a writable copy of the storage block that holds this voter. Each block is copied once per update. */
+  /**
+   * Implements copy-on-write: returns the array in `chunks` that holds this voter's data, ready to be modified. The
+   * array is copied first if it is still shared with the old vote set.
+   */
   #writableChunk(chunks: Chunk[], voter: number): (Notification | VoteTotal | undefined)[] {
     const at = voter >> chunkBits;
     const chunk = chunks[at] ?? [];
@@ -99,7 +113,7 @@ export class VoteSet {
     return copy;
   }
 
-  /** Adds (sign 1) or removes (sign -1) one voter's vote, and returns the updated list of vote totals. */
+  /** Returns a candidate's vote counts with one vote added. If `sign` is -1, the vote is subtracted instead. */
   #updateCount(count: VoteTotal | undefined, voter: number, ballot: Notification, sign: 1 | -1): VoteTotal {
     const { vote, electionEpoch, state } = ballot;
     if (count && !isTotalFor(count, vote, electionEpoch)) {
@@ -125,7 +139,12 @@ export class VoteSet {
     return this.#verifier.none;
   }
 
-  /** Returns the total weight of the voters that agree with a FOLLOWING or LEADING server's vote. */
+  /**
+   * Counts the support for a leader that a FOLLOWING or LEADING server has reported. Returns the total weight of the
+   * voters whose vote matches `vote`.
+   *
+   * @param equality the fields that must match; the vote of a LOOKING voter must always match exactly
+   */
   supportOfReport(leader: number, vote: Vote, electionEpoch: number, equality: VoteEquality): Support {
     let support = this.#verifier.none;
     for (let count = this.#countsOf(leader); count; count = count.next) {
@@ -160,7 +179,10 @@ function isTotalFor(count: VoteTotal, vote: Vote, electionEpoch: number): boolea
   return count.electionEpoch === electionEpoch && sameVote(count.vote, vote);
 }
 
-/** Returns whether two votes match in leader and, if required, in peerEpoch. Always false for the equality "all". */
+/**
+ * Compares two votes loosely: by leader only, or by leader and peerEpoch. If `equality` is "all", no loose match is
+ * allowed, so this returns false. The callers test for an exact match themselves.
+ */
 function reportsMatch(a: Vote, b: Vote, equality: VoteEquality): boolean {
   if (equality === "all" || a.leader !== b.leader) return false;
   return equality === "leader" || a.peerEpoch === b.peerEpoch;

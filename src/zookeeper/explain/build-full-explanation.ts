@@ -36,7 +36,8 @@ export class Explainer {
 
   /** Processes the next trace event. `line` is its line number in the trace, where the header is line 1. */
   add(event: TraceEvent, line: number): void {
-    // Skip a notification that was received by a second process with the same sid (`claimed`).
+    // Real logs can show two processes running with the same sid. Ignore the notifications that the duplicate process
+    // received.
     if (event.type === "receive" && event.claimed) return;
     this.#notes.add(event, line);
     this.#conclusion.add(event, line);

@@ -20,7 +20,7 @@ export class ConclusionTracker {
   readonly #heardFrom = new Set<number>();
   #hasSends = false;
   #hasReceives = false;
-  /** The sid most recently added to `seen`, kept for speed to avoid adding it again. */
+  /** The sid of the previous event. It saves a `seen.add` call when consecutive events come from the same server. */
   #lastSid = -1;
 
   constructor(header: Header) {
@@ -31,10 +31,11 @@ export class ConclusionTracker {
   /** Processes the next trace event. `line` is its line number in the trace, where the header is line 1. */
   add(event: TraceEvent, line: number): void {
     if (event.type === "receive") {
-      // Skip a notification that was received by a second process with the same sid (`claimed`).
+      // Real logs can show two processes running with the same sid. Ignore the notifications that the duplicate process
+      // received.
       if (event.claimed) return;
-      // Record that a vote came from another server, to detect later whether the trace lacks the matching `send`
-      // events.
+      // Remember that the trace shows received votes. If it shows no sent votes, `finish` tells the user that they are
+      // missing.
       if (event.from !== event.sid) this.#hasReceives = true;
       if (this.seen.size < this.#header.cluster.servers.length) this.#heardFrom.add(event.from);
     } else if (event.type === "send") {
@@ -83,7 +84,10 @@ export class ConclusionTracker {
   }
 }
 
-/** Replaces a server's reason for losing with "unknown", because the trace has no events of that server. */
+/**
+ * Returns a copy of `Loss` that says "it is unknown why this server lost the election". It is used for a server that
+ * has no events in the trace.
+ */
 function withUnknownReason({ sid, winner }: Loss): Loss {
   return { sid, criterion: "unknown", own: null, winner, comparison: undefined, events: [] };
 }

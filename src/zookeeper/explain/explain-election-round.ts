@@ -78,7 +78,7 @@ function buildReceivedVoteFact(
     };
   }
   if (by === "equal") return { kind: "agreed", ...common, vote, events };
-  // This test only narrows the type, because one of these four criteria always decides between two different votes.
+  // At this point, `by` is always one of these four values. The check is there only for TypeScript.
   const rule = by === "peerEpoch" || by === "zxid" || by === "sid" || by === "weight" ? by : undefined;
   const comparison = comparisonOf(vote, against, rule);
   if (outcome === "adopted")

@@ -61,7 +61,8 @@ function buildSynchronizedFact(
   const epochWrite = epochs.find(
     (other) => isCurrentEpochOf(other, leader) && other.sid === sid && eventIndex.lineOf(other) > line,
   );
-  // Find the event in which the learner starts serving, because it shows which truncated writes are still in memory.
+  // After TRUNC, a learner's snapshot can bring dropped writes back into its data tree (`inTree`). Real logs reveal
+  // this only later, so look for it in the learner's `broadcast` event.
   const broadcastEvent = phases.find(
     (other) =>
       other.sid === sid && other.phase === "broadcast" && eventIndex.lineOf(other) > line && other.detail.inTree,

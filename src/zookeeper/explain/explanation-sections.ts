@@ -128,13 +128,16 @@ function decisionFacts(section: Section, context: PartContext): Fact[] {
   });
 }
 
-/** Returns the state of the server that was chosen as leader, which may have crashed in the meantime. */
+/**
+ * Returns the state of the leader that a server chose in `event`. It is not always LEADING: for example, a server can
+ * choose a leader that has just crashed.
+ */
 function leaderState(event: DecideEvent, section: Section, { eventIndex, seen, elections }: PartContext): ServerState {
   const { leader, electionEpoch } = event;
   const decides = section.decisions.some(
     (other) => other.sid === leader && other.leader === leader && other.electionEpoch === electionEpoch,
   );
-  // True if the trace does not show the state of the chosen leader. That server is then assumed to be LEADING.
+  // The trace may not show what state `leader` was in, for example if its log is missing. In that case, assume LEADING.
   const isUnknown = !seen.has(leader) || elections.isUnknownAt(leader, eventIndex.lineOf(event));
   return decides || isUnknown ? "LEADING" : eventIndex.leaderStateAt(event);
 }
@@ -163,7 +166,8 @@ function buildEpochAndCommitFacts(section: Section, { eventIndex, seen }: PartCo
       const { leader, epoch } = detail;
       if (epoch === undefined) return [];
       const sids = sidsOf(phases);
-      // Report no new epoch if followers only joined a leader that was already serving.
+      // If the leader is not among these servers, it was already serving, and they only joined it. Its epoch is then
+      // not new, so leave it out of the explanation.
       if (!sids.includes(leader) && seen.has(leader)) return [];
       return [
         { kind: "established", sid: leader, t, epoch, sids, events: phases.map((phase) => eventIndex.lineOf(phase)) },

@@ -59,7 +59,10 @@ function isAboutServer(fact: Fact, server: number): boolean {
   return concerns.includes(fact.kind) && "sids" in fact && fact.sids.includes(server);
 }
 
-/** Returns the voting round under which `explain` lists a fact, or undefined if it is listed outside the rounds. */
+/**
+ * Returns the voting round that an entry of the `explain` output belongs to. Returns undefined for entries such as a
+ * crash or the final choice of a leader.
+ */
 export function roundOf(fact: Fact): number | undefined {
   return "round" in fact && fact.kind !== "decided" ? fact.round : undefined;
 }

@@ -14,13 +14,13 @@ export type CastFact = InitialVoteFact | VoteChangedFact | ElectionJoinedFact;
 
 /** What one server did at the point where two runs first differ. */
 export type ServerAction =
-  /** The server cast a vote at the point where two runs first differ. */
+  /** The server cast a vote. `fact` has the details. */
   | { readonly kind: "voted"; readonly fact: CastFact }
   /** The server chose a leader. */
   | { readonly kind: "settled"; readonly fact: DecidedFact | JoinedFact }
   /**
-   * The server neither voted nor decided at the point where two runs first differ. `vote` is the sid that it last voted
-   * for, or null.
+   * The server did nothing in this simulation, while it voted or chose a leader in the other one being compared. `vote`
+   * is the sid that it last voted for, or null.
    */
   | { readonly kind: "nothing"; readonly vote: number | null; readonly down: boolean };
 
@@ -29,16 +29,23 @@ export type FirstDivergence =
   | {
       readonly kind: "server";
       /**
-       * For each of the two runs, the number of the explanation section (`parts[].number`) in which they first differ.
-       * Null for a run that has no such section.
+       * Where the original and the `--what-if` simulation first differ, as `[original, changed]`. Each value is a
+       * section number (`parts[].number`) in that simulation's explanation. It is null if the simulation has no
+       * matching section.
        */
       readonly parts: readonly [number | null, number | null];
-      /** The election round of the first vote that differs between the two runs; null if only the decisions differ. */
+      /**
+       * The voting round in which the original and the `--what-if` simulation first differ. Null if the first
+       * difference is not a vote, but a server's final choice of leader.
+       */
       readonly round: number | null;
       readonly sid: number;
       readonly deeds: readonly [ServerAction, ServerAction];
     }
-  /** All servers acted the same way, but the runs end with different leaders, or only one has a leader. */
+  /**
+   * The original and the `--what-if` simulation have the same votes, but end with different leaders. Null in `leaders`
+   * means that a simulation ends without a leader.
+   */
   | { readonly kind: "leader"; readonly leaders: readonly [number | null, number | null] };
 
 /** Returns the leader at the end of the run, or null if there is none. */
@@ -47,13 +54,16 @@ export function finalLeaderOf({ answer }: Explanation): number | null {
 }
 
 /**
- * Finds the first difference between two runs, or returns null. It looks for these differences, in this order:
+ * Finds the first difference between two simulations of an election. Returns null if there is none.
  *
- * 1. a vote or decision for a different leader;
- * 2. a vote that changed by a different rule;
- * 3. a vote with a different epoch or zxid.
+ * It tries these kinds of difference in order:
  *
- * If several servers differ, it reports the earliest. On a tie, it reports the lowest sid.
+ * 1. A server votes for, or settles on, a different leader.
+ * 2. The simulations end with different leaders.
+ * 3. A server changes its vote because of a different rule.
+ * 4. A vote has a different epoch or zxid.
+ *
+ * Within one kind, the earliest event wins. On a tie, the lowest sid wins.
  */
 export function findFirstDivergence(one: Explanation, other: Explanation): FirstDivergence | null {
   const votes = [createVoteLister(observersOf(one)), createVoteLister(observersOf(other))] as const;
@@ -79,7 +89,7 @@ function observersOf({ servers }: Explanation): ReadonlySet<number> {
 
 interface Pair {
   readonly parts: readonly [Part | undefined, Part | undefined];
-  /** For each of the two runs, the servers that are down at the end of this scenario step or election. */
+  /** The sids that are down after this scenario step or election, as `[original simulation, changed simulation]`. */
   readonly down: readonly [readonly number[], readonly number[]];
 }
 
@@ -106,7 +116,10 @@ function downAfter(part: Part | undefined, before: Part | undefined): readonly n
   return (part ?? before)?.down ?? [];
 }
 
-/** Returns which of two compared runs has an extra scenario step at this position, or undefined if that is unclear. */
+/**
+ * Helps to align the steps of two simulations when their next steps differ. Returns the simulation ("one" or "other")
+ * whose next step must be skipped to make them match again. Returns undefined if that is unclear.
+ */
 function findExtraPart(
   [one, nextOne]: readonly Part[],
   [other, nextOther]: readonly Part[],
@@ -118,8 +131,8 @@ function findExtraPart(
 }
 
 /**
- * Checks whether two explanation sections describe similar scenario steps. Example: `fail: [1, 2]` matches `fail: [2]`,
- * but not `fail: [3]`.
+ * Returns true if two simulations are at corresponding scenario steps. `--what-if` can add servers to a step or remove
+ * them, so one shared server is enough: `fail: [1, 2]` corresponds to `fail: [2]`.
  */
 function isSameStep(one: Part, other: Part): boolean {
   if (!one.step || !other.step) return one.step === other.step;
@@ -130,7 +143,7 @@ function isSameStep(one: Part, other: Part): boolean {
   return kind === "partition" || value.some((sid) => otherValue.includes(sid));
 }
 
-/** A vote or decision by a server, with the leader that it chose. */
+/** One action of a server in an election: it votes for `leader`, or it makes its final choice of `leader`. */
 interface Act {
   readonly t: number;
   readonly round: number | null;
@@ -138,7 +151,10 @@ interface Act {
   readonly action: ServerAction;
 }
 
-/** A function that picks the value by which two runs are compared, such as the leader named in a vote or decision. */
+/**
+ * Extracts one property of a vote, such as its candidate or its zxid. Two simulations are then compared by that
+ * property.
+ */
 type ComparedValue = (act: Act) => string | number | null;
 
 const chosenLeader: ComparedValue = ({ leader }) => leader;
@@ -156,13 +172,16 @@ const epochAndZxidOf: ComparedValue = ({ action }) => {
 type Acts = ReadonlyMap<number, readonly Act[]>;
 type ActsOf = (part: Part) => Acts;
 
-/** Returns a function that lists each server's votes in a scenario step or election, keeping one change per round. */
+/**
+ * Returns a function that lists each server's votes in one scenario step or election. If a server votes several times
+ * in a round, only its last vote is listed.
+ */
 function createVoteLister(observers: ReadonlySet<number>): ActsOf {
   return ({ facts }) => {
     const acts = new Map<number, Act[]>();
     for (const fact of facts) {
       if (fact.kind !== "initial-vote" && fact.kind !== "vote-changed" && fact.kind !== "election-joined") continue;
-      // An observer's proposal does not count as a vote.
+      // Skip observers, because their votes do not count in an election.
       if (fact.vote?.leader == null || observers.has(fact.sid)) continue;
       const { sid, t, round, vote } = fact;
       const list = acts.get(sid) ?? [];
@@ -173,7 +192,7 @@ function createVoteLister(observers: ReadonlySet<number>): ActsOf {
   };
 }
 
-/** Lists each server's decisions for a leader in one scenario step or election. */
+/** Maps each sid to the leaders that this server settled on during one scenario step or election. */
 function decisionsOf({ facts }: Part): Acts {
   const acts = new Map<number, Act[]>();
   for (const fact of facts) {
@@ -185,11 +204,12 @@ function decisionsOf({ facts }: Part): Acts {
 }
 
 /**
- * Finds the earliest vote or decision that differs between two runs, within one scenario step.
+ * Compares one scenario step in two simulations, and returns the earliest action in which a server differs.
  *
- * @param actsOf lists the votes or decisions to compare, for each run
- * @param votes lists each run's votes, used to describe a server that took no action
- * @param aspect extracts the value to compare
+ * @param actsOf for each simulation, a function that lists the actions to compare: votes, or final choices of a leader
+ * @param votes for each simulation, a function that lists the votes. If a server acted in only one simulation, the
+ *   result shows its last vote in the other.
+ * @param aspect selects the property to compare, such as the chosen leader
  */
 function divergenceIn(
   pair: Pair,
@@ -207,7 +227,8 @@ function divergenceIn(
   }
   if (!first) return undefined;
   const { sid, act, acts } = first;
-  // Returns what the server did in run 0 or run 1, in the round where the runs differ.
+  // Describes what the server did at the first difference. `side` is 0 for the original simulation and 1 for the
+  // changed one.
   const actionInRun = (side: 0 | 1): ServerAction => {
     const own = acts[side];
     return own && own.round === act.round ? own.action : describeInaction(sid, act.t, pair, side, votes[side]);
@@ -242,7 +263,8 @@ function earlier(one: Act | undefined, other: Act | undefined): Act | undefined 
 }
 
 /**
- * Describes a server that did nothing at time `t` in one of two compared runs: its last vote, and whether it was down.
+ * Handles a server that acted at time `t` in one simulation, but not in the simulation given by `side`. Returns its
+ * status there: its last vote, and whether it was down.
  */
 function describeInaction(sid: number, t: number, { parts, down }: Pair, side: 0 | 1, votes: ActsOf): ServerAction {
   const part = parts[side];

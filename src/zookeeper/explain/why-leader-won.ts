@@ -19,7 +19,8 @@ export function buildAnswer(elections: ElectionTracker): Answer {
     const ofLog = header.source === "log" && { ofLog: true };
     if (ledFromTheStart(leader, elections)) return { kind: "in-office", leader, ...ofLog, events: resultLines };
     const last = elections.standings.get(leader)?.changed;
-    // Report a takeover by reconfiguration only if the members changed, because a gap in a log can look the same.
+    // The leader seems to have taken over through a reconfiguration. Missing log lines can give the same impression, so
+    // believe it only if the ensemble's members really changed.
     return last?.event.reason === "reconfigured" && elections.hasChangedMembers
       ? { kind: "unseen", leader, tookOver: true, events: [last.line, ...resultLines] }
       : { kind: "unseen", leader, events: resultLines };
@@ -37,7 +38,7 @@ export function buildAnswer(elections: ElectionTracker): Answer {
   const field = compareInitialVotes(won, servers);
   const cast = field.sids.flatMap((sid) => won.standings.get(sid)?.initial?.line ?? []);
   const candidates = event.supporters.filter((sid) => servers.some((server) => server.sid === sid && canWin(server)));
-  // True for a server that the winner counted as a supporter, but that then voted for another candidate.
+  // A server can change its vote after the winner has counted it. Returns true for such a server.
   const hasChangedVote = (sid: number) => !field.sids.includes(sid) && won.standings.get(sid)?.vote !== undefined;
   const by = findDecidingField(
     field,
@@ -51,7 +52,8 @@ export function buildAnswer(elections: ElectionTracker): Answer {
     vote: event.vote,
     supporters: event.supporters,
     support: supportOf(won.cluster, event.supporters),
-    // Do not claim that the winner was the only candidate if one of its supporters could also have been elected.
+    // "only" means that the winner had no rival. That is false if another electable server voted for it, so report the
+    // reason as unknown (null).
     by: by === "only" && candidates.some((sid) => sid !== leader) ? null : by,
     field,
     inOffice: result?.event.leader === leader || isFollowedByQuorum(elections, leader),
@@ -80,7 +82,8 @@ function compareInitialVotes({ decide, standings }: WonElection, servers: readon
     if (sid === leader) return vote;
     if (sameVote(holds?.event.vote ?? null, vote)) return own;
     if (decision && sameVote(decision.event.vote, vote) && decision.event.electionEpoch === electionEpoch) return own;
-    // The server may have voted for the winner before it started a new election, so check its earlier vote too.
+    // This server may already be in a later election. So also check whether it voted for the winner in its previous
+    // one.
     const held = before?.vote?.event;
     return held && sameVote(held.vote, vote) && held.electionEpoch === electionEpoch ? ownVote(before.initial) : null;
   };

@@ -21,7 +21,8 @@ export function explainLosses(elections: ElectionTracker, answer: Answer): Loss[
         : lossWithoutWinner(server, elections, answer),
     )
     .map((loss): Loss => {
-      // True if the server has not yet appeared in the logs, so it may be running although it is recorded as DOWN.
+      // A server is recorded as DOWN until it first appears in the logs, although it may be running. In that case, "it
+      // was down" is not a reliable reason for its loss.
       const isUnknown = elections.isUnknownAt(loss.sid, won?.decide.line ?? Number.POSITIVE_INFINITY);
       return isUnknown && loss.criterion === "down" ? { ...loss, criterion: "unknown" } : loss;
     })
@@ -33,7 +34,10 @@ function isLookingAtEnd({ sid }: TraceServer, { header, standings }: ElectionTra
   return header.source === "log" && standings.get(sid)?.state === "LOOKING";
 }
 
-/** A losing server's vote and the winner's vote, before the reason for the loss (`criterion`) is known. */
+/**
+ * A partly built record of why a server lost an election. It has the server's vote and the winner's vote, but not yet
+ * the reason.
+ */
 type LossWithoutReason = Omit<Loss, "criterion">;
 
 /**
@@ -64,7 +68,7 @@ function explainLossToLeader(
   const { vote: winner, leader, supporters, t } = decide.event;
   const standing = standings.get(sid);
   const { decision, state } = standing ?? {};
-  // True if the server had crashed and was still down during the election, as opposed to not started yet.
+  // A DOWN server has either crashed or never started. True if this one crashed and missed the election.
   const crashed = state === "DOWN" && standing?.changed !== undefined && !(isLookingAtLogEnd && later.has(sid));
   const { electionEpoch } = decide.event;
   const last = (decision ?? standing?.vote)?.event;
@@ -80,7 +84,8 @@ function explainLossToLeader(
   const isCompared =
     !cut || supporters.includes(sid) || didVoteArrive(sid, cut, initial?.line ?? 0, { leader, standings, reach });
   if (own && !isBetterVote(own, winner) && isCompared) return { ...partialLoss, criterion: lostBy(own, winner) };
-  // The server backs the winner, but the trace lacks its own first vote, so the reason why it lost is unknown.
+  // The server supported the winner, but the trace does not show its initial vote. Without that vote, there is no way
+  // to say why it lost.
   if (!own && (supporters.includes(sid) || decision?.event.leader === leader))
     return { ...partialLoss, criterion: "unknown" };
   if (cut) return { ...partialLoss, criterion: "cut-off", how: cut.how, events: sortLines(...events, cut.line) };
@@ -111,7 +116,8 @@ interface Cut {
 }
 
 /**
- * Returns whether the vote of a server that was cut off from the leader still arrived, such as through a third server.
+ * Returns true if a server's vote reached the leader even though their connection was broken. The vote may have been
+ * sent before the break, or passed on by a third server.
  */
 function didVoteArrive(
   sid: number,
@@ -120,7 +126,7 @@ function didVoteArrive(
   { leader, standings, reach }: Pick<WonElection, "standings" | "reach"> & { readonly leader: number },
 ): boolean {
   if (how === "loss" || voteLine < line) return true;
-  // A server that was paused, or was not LOOKING ("away"), did not vote during the election, so no vote could arrive.
+  // The server cast no vote in this election: it was paused, or it was not LOOKING (`how` is "away").
   if (how === "pause" || how === "away") return false;
   return [...standings.values()].some((other) => {
     const isUp = other.state !== "DOWN" && !reach.paused.has(other.sid);
@@ -164,14 +170,16 @@ function lossWithoutWinner(server: TraceServer, elections: ElectionTracker, answ
   const { sid } = server;
   const standing = elections.standings.get(sid);
   const best = answer.kind === "none" ? findBestSupportedVote(elections) : null;
-  // In real logs, only a LOOKING server counts as voting, because a follower's vote may be out of date.
+  // Decide whether to compare this server's vote with the best one. In real logs, do so only for a LOOKING server,
+  // because a follower's last logged vote may be from an old election.
   const isVoting = standing?.state === "LOOKING" || elections.header.source !== "log";
   const own = (isVoting && standing?.own) || null;
   const winner = best?.vote ?? null;
   const lines = [...(own && standing?.initial ? [standing.initial.line] : []), ...(best ? [best.line] : [])];
   const partialLoss = { sid, own, winner, comparison: comparisonOf(own, winner), events: sortLines(...lines) };
   const logsShowLeader = elections.header.source === "log" && answer.kind !== "none";
-  // True if the logs show that the server changed state after the last election, so being down now is not why it lost.
+  // A server that is DOWN at the end of the logs may have stopped only after the last election. In that case, being
+  // down is not the reason why it lost.
   const stoppedAfterElection =
     logsShowLeader && (standing?.changed?.line ?? 0) > elections.lastDecision && elections.lastDecision > 0;
   const disqualification = findDisqualification(
@@ -188,14 +196,18 @@ function lossWithoutWinner(server: TraceServer, elections: ElectionTracker, answ
   if (answer.kind !== "none") return { ...partialLoss, criterion: "unknown" };
   if (!winner || own?.leader === winner.leader) return { ...partialLoss, criterion: "short" };
   const cut = standing && findCut(standing, winner.leader ?? sid, best?.supporters ?? [], elections.reach);
-  // The server lost because its vote was worse, unless the network separated it from the best candidate.
+  // Normally, a worse vote is the reason for losing. But if a partition or a cut link separated the server from the
+  // best candidate, report that instead (below).
   if (own && !isBetterVote(own, winner) && cut?.how !== "partition" && cut?.how !== "link")
     return { ...partialLoss, criterion: lostBy(own, winner) };
   if (cut) return { ...partialLoss, criterion: "cut-off", how: cut.how, events: sortLines(...lines, cut.line) };
   return { ...partialLoss, criterion: own ? "short" : "unknown" };
 }
 
-/** If the server joined an existing leader, reports that it came too late. Otherwise returns undefined. */
+/**
+ * Explains that a server lost because the election was already over, so it only joined the existing leader. Returns
+ * undefined if the server did not join that leader.
+ */
 function explainLateJoin(standing: VoteTracker | undefined, leader: number): Loss | undefined {
   const { sid, own, initial, decision } = standing ?? {};
   if (sid === undefined || !own || !initial || decision?.event.via !== "joined") return undefined;

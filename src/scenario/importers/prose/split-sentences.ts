@@ -14,8 +14,8 @@ export interface TextFragment {
 export interface Sentence extends TextFragment {
   readonly parsed: ParsedSentence;
   /**
-   * The statements of a general rule such as "If the leader fails, …", kept apart so that they are not simulated as
-   * events.
+   * Set if the sentence describes a general rule, such as "If the leader fails, a new one is elected". Its facts are
+   * stored here instead of in `parsed`, so that the simulation does not crash the leader.
    */
   readonly generalRuleFacts?: readonly Fact[];
 }
@@ -49,7 +49,10 @@ export function splitAtBoundaries(text: string, from: number, end: RegExp): read
   return [...parts, { text: text.slice(begin), at: from + begin }].filter((part) => part.text.trim() !== "");
 }
 
-/** Parses a sentence as a real event, even if it looks like a general rule such as "If the leader fails, …". */
+/**
+ * Parses a sentence without checking whether it is a general rule. For example, "If the leader fails, …" is read as a
+ * crash to simulate.
+ */
 export function readAsRealEvent({ text, at }: TextFragment): Sentence {
   const plain = toSimplifiedChinese(text);
   return { text, at, parsed: parseSentence(plain, tokenize(plain)) };
@@ -59,7 +62,8 @@ export function readSentence({ text, at }: TextFragment): Sentence {
   const plain = toSimplifiedChinese(text);
   const words = tokenize(plain);
   const parsed = parseSentence(plain, words);
-  // Find the sentence's subject, to tell "When it crashes, …" (a specific server) from a general rule.
+  // Check whether the sentence's subject is "it". "When it crashes, …" looks like a general rule, but refers to a
+  // server that was named earlier.
   const subject = words.find(({ kind }) => /^(?:it|leader|follower|observer|kind|others|all|elected)$/.test(kind));
   const refersBack = subject?.text === "it" || subject?.text === "它";
   if (
@@ -84,7 +88,10 @@ export function readSentence({ text, at }: TextFragment): Sentence {
   };
 }
 
-/** Returns true if a statement is about particular servers ("S3 crashes"), so it is not a general rule. */
+/**
+ * Returns true if a parsed fact is about particular servers. "S3 crashes" is such a fact, but "a follower crashes" is
+ * not.
+ */
 function isAboutSpecificServers(fact: Fact): boolean {
   if (fact.says === "event" || fact.says === "start" || fact.says === "absent") return fact.who.sids.length > 0;
   if (fact.says === "split") return fact.who === undefined;

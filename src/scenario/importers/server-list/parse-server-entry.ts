@@ -48,7 +48,7 @@ export function parseServerEntry(text: string): ServerEntry | undefined {
   const values = new Map<string, string>();
   const [bullet = ""] = /^(?:[\s*•,-]|and\s|和|以及)*/i.exec(text) ?? [];
   const [first = ""] = /^\p{L}+\s+/u.exec(text.slice(bullet.length)) ?? [];
-  // Skip a status word before the server's name, as in `leader S3 (3, 8)`.
+  // The server's name may not be the first word. In `leader S3 (3, 8)`, look for the name after "leader".
   const begin = bullet.length + (parseStatusWords(first) ? first.length : 0);
   const name = findLeadingName(text.slice(begin));
   if (name !== undefined) values.set("sid", name);
@@ -63,8 +63,8 @@ export function parseServerEntry(text: string): ServerEntry | undefined {
   rest = rest.replace(namedNumberPattern, (all: string, title: string, given: string) => {
     const own = findColumnSuffix(title);
     const column = columnFields.find((field) => field === matchColumnName(own ?? "")?.column);
-    // Skip a field that is unknown or already set. An explicit sid still overrides the one in the server's name, so
-    // `zk1 myid=3` has sid 3.
+    // Ignore a `field=value` pair if the field is unknown or already has a value. The exception is a sid that was only
+    // guessed from the server's name: `zk1 myid=3` has sid 3, not 1.
     if (own === undefined || column === undefined || (values.has(column) && !(column === "sid" && isSidFromName)))
       return all;
     if (column === "sid") isSidFromName = false;
@@ -73,8 +73,8 @@ export function parseServerEntry(text: string): ServerEntry | undefined {
     return all.slice(0, before) + blank(all.slice(before));
   });
   const [zxid = "", hex, given] = bareZxid.exec(rest.slice(end)) ?? matchZxidAfterColon(name, rest.slice(end)) ?? [];
-  // Read a bare number as the zxid only after a name with a digit (`zk1: 8`), because `a: 8` could be any program's
-  // setting.
+  // In `zk1: 8`, the 8 has no label and is read as the zxid. This requires a digit in the server's name, because a line
+  // such as `a: 8` could come from any configuration file.
   if (zxid !== "" && /\d/.test(name ?? "") && !values.has("zxid") && numbers.length === 0) {
     values.set("zxid", hex ?? given ?? "");
     rest = rest.slice(0, end) + blank(zxid) + rest.slice(end + zxid.length);
@@ -99,8 +99,8 @@ export function parseServerEntry(text: string): ServerEntry | undefined {
   }
   const all = markFormerLeaderDown(states.filter((state) => state !== "").join(", "));
   if (all !== "") values.set("state", all);
-  // Report unknown words only if the whole status is invalid, because a part such as "was leader" is valid only in
-  // context.
+  // Some words can be parsed only together: "was leader" is rejected, but "was leader, crashed" is accepted. So report
+  // unknown words only if the combined text is rejected too.
   return { values, numbers, ...(unknown && !parseStatusWords(all) && { unknown }) };
 }
 

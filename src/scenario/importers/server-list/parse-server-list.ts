@@ -92,8 +92,8 @@ function splitBeforeNames(text: string): readonly ListFragment[] {
   const [first, word] = firstName.exec(text) ?? [];
   if (first === undefined) return [];
   const name = word === undefined ? String.raw`[a-j]\s*[(:=]` : String.raw`${word}[\s_=:#-]*\d`;
-  // In a list with separators such as commas, a server name right after a word does not start a new item. In `S1 (1,
-  // 8), leader S2 (2, 8)`, "leader" must stay with S2.
+  // Decide where a list item can begin. If the list has separators, an item may have a word before the server's name.
+  // For example, `S1 (1, 8), leader S2 (2, 8)` must be split before "leader", not before "S2".
   const hasSeparators = /[,;、]/.test(text.replace(/\([^()]*\)/g, ""));
   const before = hasSeparators ? String.raw`(?<=^|[,;、:)\n]\s*|\d\s+|\sand\s+)` : String.raw`(?<![\p{L}\d])`;
   // Find where each server name begins. The lookahead is only for speed.
@@ -112,7 +112,8 @@ function parseFragments(parts: readonly ListFragment[]): readonly ParsedFragment
   const entries: (ListFragment & { readonly phrase: ServerEntry | undefined })[] = [];
   for (const part of all) {
     const phrase = parseServerEntry(part.text);
-    // Reject the list if an item is not a server, except for the first item, which may be a title.
+    // The first item may be a title such as `Servers:`. Every later item must describe a server, or the text is not a
+    // server list.
     if (!phrase && entries.length > 0) return undefined;
     entries.push({ ...part, phrase });
   }
@@ -125,7 +126,10 @@ function parseFragments(parts: readonly ListFragment[]): readonly ParsedFragment
   return isList ? servers : undefined;
 }
 
-/** Removes a title such as `Servers:` from the start of a list, and parses the server after it, if there is one. */
+/**
+ * Parses the first item of a server list without its title. For example, `Servers: S1 (1, 8)` is parsed as `S1 (1, 8)`.
+ * Returns `[]` if the item has no digits, as it is then only a title.
+ */
 function withoutTitle(part: ListFragment): readonly (ListFragment & { readonly phrase: ServerEntry | undefined })[] {
   if (!/\d/.test(part.text)) return [];
   const [title = ""] = /^[^\d:]*:\s*/.exec(part.text) ?? [];

@@ -16,12 +16,14 @@ import {
 import { tableToDescription } from "../table/rows-to-servers.ts";
 import { countWordsToDigits, hasSignificantWords } from "./detect-crash-and-role-keywords.ts";
 
-/** Maximum length of a vote list, in characters. The examples in articles are much shorter. */
+/** Maximum length of a pasted list of votes such as `(1, 8) (2, 9)`, in characters. Real lists are much shorter. */
 export const maxLength = 10_000;
 
 /**
- * Builds a scenario from a list of votes, with one server per distinct vote. Returns undefined if there are fewer than
- * two votes, or if other words in the text could change the scenario.
+ * Builds a scenario from a pasted list of votes such as `(1, 8) (2, 9)`. Each distinct vote becomes one server.
+ *
+ * Returns undefined if there are fewer than two votes. Also returns undefined if the text says more than the votes do,
+ * such as "S2 crashes".
  *
  * @throws {InputError} if the input has only votes, and it is unclear which number in a vote is the sid
  */
@@ -61,25 +63,27 @@ export function readVoteList(text: string, file: string): Description | undefine
 const outcome =
   /[[(]\s*(?:(?:not |un)?elected|(?:new |the )?leader|winner|wins|loses|lost|[未没]?(?:被?选中|当选)(?:为?新?的?\s*(?:leader|领导者))?|落选|胜出)\s*[\])]/giu;
 
-/**
- * Matches words such as "and" or "round" that can be ignored between votes. Any other word might change the scenario.
- */
+/** Matches the filler words that the parser may skip in a list of votes, such as "and" in `(1, 8) and (2, 9)`. */
 const harmlessWords =
   /(?:server|node|zk|sid|myid|votes?|voted|for|and|or|round|服务器|伺服器|节点|節點|机器|機器|投票|投给|选票|選票|第?[一二三四]?[次轮輪]|还是|[和与或])/gi;
 
 const voter =
   /(?<![\p{L}\d])(?:server|node|s|服务器|节点)\s*(\d+)(?=\s*(?:votes?|voted|的?投票|投给?)(?![\p{L}\d]))/giu;
 
-/** Returns whether the text around a pasted list of votes could change the scenario. */
+/**
+ * Returns true if a pasted list of votes comes with text that must not be ignored, such as "S2 crashes". `around` is
+ * the input without the votes.
+ */
 function hasOtherInformation(around: string, sids: readonly string[]): boolean {
   const counted = /(\d+)(\s*(?:[台个個]|servers?\b|nodes?\b|votes?\b))?/gi;
-  // Ignore "Server 1" in `Server 1 votes (1, 8)`, because it adds no information.
+  // Remove "Server 1" from `Server 1 votes (1, 8)`. It only repeats a sid that is already in one of the votes.
   const unnamed = around.replace(voter, (all, sid: string) => (sids.includes(sid) ? " " : all));
   const others = countWordsToDigits(unnamed).replace(counted, (all, number: string, of?: string) =>
     (of === undefined ? sids.includes(number) : Number(number) === sids.length) ? " " : all,
   );
   const afterFirstVote = others.slice(others.indexOf("\0")).replace(harmlessWords, " ");
-  // Server names such as the A in `A (7, 1)` count as information too, because 7 may then not be a sid.
+  // The last test detects servers that are named by a letter. In `A (7, 1)`, the A identifies the server, so it would
+  // be wrong to assume that 7 is the sid.
   return (
     hasSignificantWords(others) ||
     /\p{L}{2}/u.test(afterFirstVote) ||

@@ -106,7 +106,10 @@ function isSidHeader({ cells: [first, ...others] }: Row): boolean {
   return isName && others.length > 1 && others.every(({ text }) => typeof parseCellValue("sid", text) === "number");
 }
 
-/** Adds the empty top-left cell to a header such as `S1 S2 S3`. That cell is lost when a row is split at spaces. */
+/**
+ * Adds an empty first cell to a table header that starts with a server name, such as `S1 S2 S3`. Such a table has a
+ * blank top-left corner, which splitting the line at spaces does not detect.
+ */
 function withCornerCell(row: Row): Row {
   const { cells, line } = row;
   const [first] = cells;
@@ -156,7 +159,8 @@ function readOneCellPerLine(lines: readonly string[]): Table | undefined {
       return { cells: own, line: own[0]?.line ?? 1, isSeparated: true };
     });
     const [header, ...servers] = rows;
-    // If the cell after the header row is also a column name, the table has more than `count` columns.
+    // `count` is a guess at the number of columns. The guess is too low if the next cell is still a column name, such
+    // as "zxid".
     if (matchColumnName(cells[count]?.text ?? "")) continue;
     const isServer = (row: Row) => header && startsWithSid({ header, rows: [row] });
     if (header && isHeader(header) && servers.every(isServer)) return { header, rows: servers };

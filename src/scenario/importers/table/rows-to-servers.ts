@@ -58,7 +58,7 @@ export function tableToDescription(written: Table, file: string): Description {
     const isDuplicate = matchColumnName(cell.text) && header.cells.slice(0, at).some(({ text }) => text === cell.text);
     if (isDuplicate) report(cell, ["givenTwice", quote(cell.text)]);
     const known = matchColumnName(cell.text)?.column;
-    // Skip the "unknown column" warning for a known table column, or one without a heading.
+    // The rest of this loop handles unrecognized headings. Skip an empty heading, or a recognized one such as "zxid".
     if (cell.text === "" || columns[at] || columnFields.some((field) => field === known)) continue;
     const fault = known ? undefined : unknownNameErrorCode("field", cell.text, columnFields);
     if (fault?.[0] === "unknownNear") report(cell, fault);
@@ -78,8 +78,8 @@ export function tableToDescription(written: Table, file: string): Description {
       columns.flatMap((column, at) => {
         const { text = "" } = cells[at] ?? {};
         if (!column || (text === "" && !isRequiredCell(column, isUsed[at]))) return [];
-        // Make an empty epoch cell a validation error (null), because a default could be wrong for merged spreadsheet
-        // cells.
+        // Turn an empty epoch cell into null, which validation rejects. The cell may have been merged with its
+        // neighbour in a spreadsheet, so the default epoch could be wrong.
         return { column, name: header.cells[at]?.text ?? "", value: text === "" && column === "epoch" ? null : text };
       }),
     );
@@ -104,7 +104,8 @@ export function tableToDescription(written: Table, file: string): Description {
       const cell = (row ?? header).cells[at] ?? (row ?? header).cells[0];
       const place = { file, line: cell?.line ?? header.line, column: cell?.column ?? 1 };
       if (!row) return { ...place, ...pathToLocation(path) };
-      // Name the table column in the error, except for the sid column, whose errors already do.
+      // Add the column's heading to the error's location. This is not needed for the sid column, because those errors
+      // already mention the sid.
       const { text = "" } = header.cells[at] ?? {};
       return text === "" || columns[at] === "sid" ? place : { ...place, path: text };
     },
@@ -141,15 +142,17 @@ function expandSidRange(row: Row, at: number): readonly Row[] {
 }
 
 /**
- * Returns true if this column of a user's server table must not have empty cells. `isUsed` is true if any of its cells
- * has a value.
+ * Returns true if every row of a server table needs a value in this column.
+ *
+ * @param isUsed true if at least one row has a value in the column
  */
 function isRequiredCell(column: Column, isUsed: boolean | undefined): boolean {
   return column === "zxid" || (isUsed === true && ["epoch", "counter", "isUp"].includes(column));
 }
 
 /**
- * Replaces the unusable columns of a user's server table with undefined, such as a "down" column that cannot be parsed.
+ * Decides which columns of a server table to ignore, and sets their entries to undefined. For example, an "up" column
+ * is ignored if it contains anything but yes or no.
  */
 function keepUsableColumns(columns: Columns, { rows }: Table): Columns {
   const needsCounter = columns.includes("epoch") && !columns.includes("zxid");
@@ -157,7 +160,8 @@ function keepUsableColumns(columns: Columns, { rows }: Table): Columns {
     if (column === "counter") return needsCounter ? column : undefined;
     if (!isStatusColumn(column)) return column;
     const given = rows.map(({ cells }) => cells[at]?.text ?? "");
-    // An empty "is up" cell is ambiguous if other cells in the column say "down" explicitly.
+    // An empty cell in the "up" column normally means no. But if other rows say "no" explicitly, it is unclear what an
+    // empty cell means.
     const isAmbiguous =
       column === "isUp" && given.includes("") && given.some((text) => text && parseStatusCell(column, text)?.isDown);
     return !isAmbiguous && given.every((text) => parseStatusCell(column, text)) ? column : undefined;
@@ -175,7 +179,8 @@ function serverRows({ rows }: Table, columns: Columns, report: (cell: Cell, faul
   return rows.slice(0, second === -1 ? undefined : second).filter((row) => {
     if (row.cells.some(({ text }) => summaryRowLabel.test(text))) return false;
     if (row.isSeparated || typeof parseCellValue("sid", row.cells[sid]?.text ?? "") === "number") return true;
-    // Report a line such as `leader: 3` below the server table, so that it is not silently ignored.
+    // This line is not a table row, so it is dropped. If it looks like a setting, such as `leader: 3`, report an error:
+    // the user expects it to have an effect.
     const [first] = row.cells;
     if (first && !cell && /^[\w-]+\s*[:=]/.test(first.text)) report(first, unexpectedCellError(first));
     return false;

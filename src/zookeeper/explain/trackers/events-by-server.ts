@@ -8,7 +8,11 @@ import type {
   VoteEvent,
 } from "../../../trace/format/events.ts";
 
-/** A server's timeout (`ms` is its length) or change to LOOKING (`ms` is its time), with the trace line. */
+/**
+ * Records one event of a server and its line in the trace. The meaning of `ms` depends on the event:
+ * - for a timeout, how long the server waited
+ * - for a change to LOOKING, when it happened
+ */
 export interface WaitState {
   readonly sid: number;
   readonly ms: number;
@@ -38,7 +42,7 @@ export class EventIndex {
   /** Maps each sid to that server's initial vote in its current election. */
   readonly #initial = new Map<number, VoteEvent>();
   readonly #ownAt = new WeakMap<object, VoteEvent>();
-  /** The event in which each server counted a quorum for its current vote, by sid. */
+  /** Maps each sid to the trace event in which that server's current vote first reached a quorum. */
   readonly #reached = new Map<number, TallyEvent>();
   /** Maps each sid to the time at which that server last handled a notification or counted votes, in ms. */
   readonly #lastNews = new Map<number, number>();
@@ -48,7 +52,10 @@ export class EventIndex {
   readonly #lostLeader = new WeakMap<object, number>();
   readonly #states: Map<number, ServerState>;
   readonly #leaderStates = new WeakMap<object, ServerState>();
-  /** Maps each sid to its latest vote that the explanation leaves out, and that can therefore be freed. */
+  /**
+   * Maps each sid to that server's most recent vote that the explanation will not mention. `discard` may delete the
+   * data of such a vote.
+   */
   readonly #uncited = new Map<number, VoteEvent>();
   readonly #condensed: boolean;
 
@@ -59,7 +66,8 @@ export class EventIndex {
    */
   constructor(states: ReadonlyMap<number, ServerState>, leader: number | null, condensed: boolean) {
     this.#condensed = condensed;
-    // Use plain Maps for a large ensemble: they are faster than WeakMaps, and `discard` keeps them small.
+    // A large ensemble has many events, so use Maps, which are faster than WeakMaps. Their entries are not
+    // garbage-collected, so the `discard` method deletes the unneeded ones.
     this.#lines = condensed ? new Map() : new WeakMap();
     this.#castOn = condensed ? new Map() : new WeakMap();
     this.#states = new Map(states);
@@ -71,7 +79,10 @@ export class EventIndex {
     return this.#lines.get(event) ?? 0;
   }
 
-  /** Returns the vote that a server cast because of this received notification, if any. */
+  /**
+   * A received notification can make a server change its vote. Returns that new vote, or undefined if `event` caused
+   * none.
+   */
   castOn(event: ReceiveEvent): VoteEvent | undefined {
     return this.#castOn.get(event);
   }
@@ -81,17 +92,23 @@ export class EventIndex {
     return this.#quietBefore.get(decision);
   }
 
-  /** Returns the first vote that the deciding server cast in this election. */
+  /** Given the event in which a server chose its leader, returns that server's initial vote in the same election. */
   ownAt(decision: object): VoteEvent | undefined {
     return this.#ownAt.get(decision);
   }
 
-  /** Returns the quorum that a server gave up by changing to this vote, if any. */
+  /**
+   * A server whose vote has a quorum can still switch to a better vote. If `cast` was such a switch, returns the quorum
+   * that the server abandoned.
+   */
   brokenBy(cast: VoteEvent): AbandonedQuorum | undefined {
     return this.#broken.get(cast);
   }
 
-  /** Returns the vote that originally elected the leader chosen in this decision, if known. */
+  /**
+   * Given the event in which a server joined an existing leader, returns the vote that had elected this leader earlier.
+   * Returns undefined if the trace does not show that election.
+   */
   electedVote(decision: object): Vote | undefined {
     return this.#electedAt.get(decision);
   }
@@ -101,12 +118,17 @@ export class EventIndex {
     return this.#leaderStates.get(decision) ?? "DOWN";
   }
 
-  /** Returns the leader that a server was following before this change to LOOKING, if any. */
+  /**
+   * Given the event in which a server became LOOKING, returns the sid of the leader that it had been following, if any.
+   */
   lostLeader(looking: object): number | undefined {
     return this.#lostLeader.get(looking);
   }
 
-  /** Frees the memory for a trace event that the explanation does not mention, unless it is still needed. */
+  /**
+   * Deletes the stored data of a trace event that the explanation will not mention, to save memory. A notification is
+   * kept if it made a server abandon a quorum, because the explanation reports that.
+   */
   discard(event: VoteEvent | ReceiveEvent): void {
     if (event.type === "vote") {
       if (this.#uncited.get(event.sid) === event) this.#lines.delete(event);
@@ -128,8 +150,9 @@ export class EventIndex {
     switch (event.type) {
       case "receive":
         this.#lastReceived.set(sid, event);
-        // An observer's notification does not restart finalizeWait, because lookForLeader never sees it
-        // (WorkerReceiver).
+        // Record the time of the server's latest notification, because each one restarts its final wait for a better
+        // vote (finalizeWait). An observer's notification does not: ZooKeeper's WorkerReceiver answers it without
+        // passing it on to the election.
         if (event.by !== "observer") this.#lastNews.set(sid, event.t);
         break;
       case "vote":

@@ -6,7 +6,8 @@ interface LastWrite {
 }
 
 /**
- * Tracks the zxid of each server's last transaction throughout a trace. Zxids that only mark a new epoch do not count.
+ * Tracks the zxid of each server's last transaction throughout a trace. A zxid with counter 0, such as 0x200000000, is
+ * skipped: it marks the start of an epoch and is not a transaction.
  */
 export function trackLastWrites(view: ZooKeeperView): ServerTimeline<LastWrite> {
   const now = new Map(view.trace.header.cluster.servers.map(({ sid, zxid }) => [sid, zxid]));

@@ -20,7 +20,10 @@ import type { Batch } from "../../rounds/transactions-proposed-together.ts";
 import { HistoryTracker } from "../../rounds/zxid-and-epoch-tracker.ts";
 import type { EventAtLine } from "../../timeline/vote-tracker.ts";
 
-/** The uncommitted writes and the last commit at the moment when a leader was elected. */
+/**
+ * The state of the writes at the start of a leader's term. It records which writes were committed, and which were not,
+ * when the leader was elected.
+ */
 interface Term {
   readonly decide: EventAtLine<DecideEvent>;
   readonly open: readonly Batch[];
@@ -50,7 +53,9 @@ export class TransactionTracker {
   readonly #cluster: Header["cluster"];
   readonly #atFirst: ReadonlyMap<number, ZxidSet>;
   readonly #tells: boolean;
-  /** Maps each leader's sid to the committed and uncommitted writes at the time of its election. */
+  /**
+   * Maps each newly elected leader's sid to a record of which writes were committed, and which were not, when it won.
+   */
   readonly #terms = new Map<number, Term>();
   /** Maps each sid to the event in which that server was last synchronized with a leader. */
   readonly #brought = new Map<number, EventAtLine<PhaseEvent>>();
@@ -103,8 +108,8 @@ export class TransactionTracker {
   }
 
   /**
-   * Returns the outcome, such as "survived" or "lost", of transactions that are uncommitted or went through a leader
-   * change.
+   * Returns what finally happened to the transactions that were at risk, such as "survived" or "lost". This covers
+   * those that existed during a change of leader, and those that are still uncommitted at the end.
    */
   fates(): Fate[] {
     const batches = this.#history.batches();
@@ -222,7 +227,8 @@ export class TransactionTracker {
     for (const { range, servers } of open) {
       const fate = now.find(({ range: [first, last] }) => first <= range[0] && last >= range[0]);
       if (!fate) continue;
-      // Report a write if it was lost, or if the trace shows it being sent to another server.
+      // The explanation always mentions a lost write. It mentions a surviving write only if the trace shows a leader
+      // sending it to another server.
       const shouldReport = fate.lost !== undefined || passedOn.includes(range);
       const kind = fate.lost ? "lost" : "survived";
       const doubt = fate.lost && !fate.proposed && findPossibleConfirmation(this.#cluster, this.#hadAtFirst(range));
