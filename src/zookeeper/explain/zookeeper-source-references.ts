@@ -42,7 +42,7 @@ function precedingMethods(fact: Fact): readonly string[] {
 }
 
 const methodsOf: Record<Fact["kind"], readonly string[]> = {
-  // The Java method in which the other servers notice a crash, because their connection to the crashed server closes.
+  // Other servers notice a crash in this Java method, when their connection to the crashed server closes.
   crashed: ["QuorumCnxManager.RecvWorker.run"],
   looking: ["QuorumPeer.run", "FastLeaderElection.lookForLeader"],
   "still-looking": ["FastLeaderElection.lookForLeader"],

@@ -24,7 +24,10 @@ export interface LookingFact extends OfServer {
   /** The leader that the server lost; null if it had none, or if the trace does not show which. */
   readonly lost: number | null;
   readonly electionEpoch: number;
-  /** The reason for becoming LOOKING, as written in the server's log. Present only if `reason` is "left". */
+  /**
+   * The log's own text on why the server stopped following or leading. Present only if zk-elect does not recognize the
+   * cause; `reason` is then "left".
+   */
   readonly detail?: string;
 }
 
@@ -45,7 +48,9 @@ export interface CrashedFact extends OfServer {
 
 interface InRound extends OfServer {
   readonly t: number;
-  /** The round of voting in which this happened, as numbered in the `--messages` tables. */
+  /**
+   * The number of the voting round. Servers cast their initial votes in round 1, and react to those votes in round 2.
+   */
   readonly round: number;
 }
 
@@ -76,13 +81,13 @@ export interface ElectionJoinedFact extends InRound {
   readonly from: number;
   /** The electionEpoch of the newer election that the server joined. */
   readonly electionEpoch: number;
-  /** The vote that the server received from the newer election. */
+  /** The vote that arrived from a server with a higher electionEpoch. */
   readonly received: Vote;
   /** The vote that the server cast after joining the newer election; null if the trace does not show it. */
   readonly vote: Vote | null;
   /**
-   * How the vote from the newer election compares with the receiver's initial vote. Absent if the initial vote is
-   * unknown.
+   * A vote with a higher electionEpoch is compared with the receiver's initial vote. This is the result of that
+   * comparison. Absent if the initial vote is unknown.
    */
   readonly comparison: Comparison | undefined;
 }
@@ -115,18 +120,16 @@ export interface OlderElectionFact extends InRound {
 }
 
 /**
- * A server did not count a notification as a vote. `reason` says why:
- * `observer`: the sender or the receiver cannot vote.
- * `member`: the sender or the proposed leader is not a voting member.
- * `zxid-unknown`: the sender's or the receiver's zxid is -1.
+ * A server received a notification, but did not count it as a vote. The `reason` is one of:
+ * - `observer`: the sender or the receiver cannot vote.
+ * - `member`: the sender or the proposed leader is not a voting member.
+ * - `zxid-unknown`: the sender's or the receiver's zxid is -1.
  */
 export interface NotCountedFact extends InRound {
   readonly kind: "not-counted";
   readonly from: number;
   readonly reason: "observer" | "member" | "zxid-unknown";
-  /**
-   * Whether the receiver replied to the notification although it did not count it, as happens if an observer sent it.
-   */
+  /** True if the receiver sent a reply. For example, a server replies to an observer without counting its vote. */
   readonly answered: boolean;
 }
 
@@ -140,11 +143,10 @@ export interface ReportedFact extends InRound {
   /** Whether the receiver joined the reported leader because of this notification. */
   readonly joined: boolean;
   /**
-   * Why the LOOKING server has not yet joined the leader that the notification names:
-   * - `quorum`: too few servers report this leader
-   * - `leader`: the leader itself has not confirmed that it leads
-   *
-   * Other values are copied from the trace.
+   * Why a LOOKING server did or did not join a leader that another server told it about. The usual values are:
+   * - `quorum`: too few servers have named this leader so far.
+   * - `leader`: the leader itself has not yet confirmed that it leads.
+   * - `established`: a quorum has named this leader and the leader has confirmed it, so the server joins.
    */
   readonly reason: Reason;
 }
@@ -164,9 +166,9 @@ export interface WaitBrokenFact extends InRound {
   readonly from: number | null;
   /** The vote that had a quorum before a better vote replaced it. */
   readonly vote: Vote;
-  /** The better vote, which replaced the vote that had a quorum. */
+  /** The vote that the server switched to, although its previous vote already had a quorum. */
   readonly better: Vote;
-  /** How long the server had waited with a quorum before the better vote arrived, in ms. */
+  /** The time from when the server's vote reached a quorum until the server switched to a better vote, in ms. */
   readonly waited: number;
 }
 
@@ -183,15 +185,17 @@ export interface DecidedFact extends OfServer {
   readonly supporters: readonly number[];
   readonly support: Support;
   /**
-   * How long the server waited before it decided, in ms. The wait begins when the server reaches a quorum, and restarts
-   * with each vote that arrives. Absent if the trace does not show the wait.
+   * How long the server waited for a better vote before it chose its leader, in ms. The time is measured from when it
+   * reached a quorum, or from the last vote that it received after that. Absent if the trace does not show the wait.
    */
   readonly waited: number | undefined;
   /** The state of the server that was chosen as leader: normally LEADING, but DOWN if it had already crashed. */
   readonly leaderState: ServerState;
 }
 
-/** The server joined an existing leader, after a quorum told it who leads. That quorum included the leader. */
+/**
+ * A LOOKING server joined an existing leader. A quorum of servers, including the leader itself, had told it who leads.
+ */
 export interface JoinedFact extends OfServer {
   readonly kind: "joined";
   readonly t: number;
@@ -200,8 +204,8 @@ export interface JoinedFact extends OfServer {
   /** The servers that told the joining server who the leader is. */
   readonly told: readonly number[];
   /**
-   * The joining server's initial vote for itself, which had no effect. Null for an observer, or if the trace does not
-   * show it.
+   * The vote that the server cast for itself before it learned that a leader already exists. Null for an observer, or
+   * if the trace does not show the vote.
    */
   readonly own: Vote | null;
   /** The vote with which the leader was elected; null if the trace does not show it. */
@@ -234,15 +238,18 @@ export interface CommittedFact extends OfServer {
   readonly sids: readonly number[];
 }
 
-/** At the end of a scenario step or election, some servers have the same vote but are still LOOKING. */
+/**
+ * An unfinished election: some servers agree on a candidate, but are still LOOKING. This is usually because they are
+ * too few for a quorum.
+ */
 export interface ShortFact extends Proven {
   readonly kind: "short";
   /** The LOOKING servers that hold this vote. */
   readonly sids: readonly number[];
   readonly vote: Vote;
   /**
-   * The servers known to support this vote. If the LOOKING servers have counted different supporters, this is the
-   * longest of their lists.
+   * The servers that are known to vote for this candidate. Each LOOKING server counts votes separately, so this list
+   * comes from the server that has counted the most.
    */
   readonly supporters: readonly number[];
   readonly support: Support;

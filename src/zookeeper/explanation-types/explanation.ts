@@ -1,7 +1,8 @@
 /**
- * The explanation of a trace as data. It consists of "facts": typed records of what happened, such as a vote change,
- * each with the trace lines that prove it. `zookeeper/locales/en/explain-full.ts` turns them into sentences, and
- * `--json` prints them unchanged.
+ * Types for the result of `zk-elect explain`, which `--json` prints unchanged.
+ *
+ * An explanation consists of "facts". A fact records one thing that happened, such as a vote change, and the trace
+ * lines that prove it. `zookeeper/locales/en/explain-full.ts` turns facts into sentences.
  */
 
 import type { GroupSupport, Support } from "../../trace/cluster/count-votes-toward-quorum.ts";
@@ -18,7 +19,9 @@ export type * from "./zab-phase-types.ts";
 export interface Part {
   /** The position of this section in the explanation, starting at 1. */
   readonly number: number;
-  /** The scenario step that this section explains; null if servers became LOOKING without a step, as in real logs. */
+  /**
+   * The scenario step that caused this election, such as a crash. Null if no step caused it. Real logs have no steps.
+   */
   readonly step: { readonly index: number; readonly action: StepAction; readonly events: readonly number[] } | null;
   /** The start time of this section of the explanation, in ms since the trace's first event. */
   readonly start: number;
@@ -36,7 +39,7 @@ export interface Part {
   readonly facts: readonly Fact[];
 }
 
-/** The servers that elected the winner, and how their initial votes compare. */
+/** The servers that voted for the winner of an election, and which of them had the highest epoch and zxid. */
 export interface Field {
   /** The servers that ended up voting for the winner, in sid order. */
   readonly sids: readonly number[];
@@ -86,7 +89,10 @@ export type Answer =
       /** The server was the leader before the trace began, and there has been no election since. */
       readonly kind: "in-office";
       readonly leader: number;
-      /** True if the trace comes from real logs, so this leader's election and quorum are unknown. */
+      /**
+       * True if the trace was made from real logs. They begin after this leader was elected, so they do not show who
+       * voted for it.
+       */
       readonly ofLog?: boolean;
     })
   | (Proven & {
@@ -113,8 +119,8 @@ export type Answer =
     });
 
 /**
- * Why a server did not win. If several reasons apply, the first one listed is used, except that `member` beats all
- * others.
+ * Why a server did not win the election. If several reasons apply, `member` has the highest priority, followed by the
+ * others in the order below.
  */
 export type Criterion =
   | "down"
@@ -129,7 +135,7 @@ export type Criterion =
   | "late"
   /** The server's vote did not reach the other servers, because of a partition, a pause or lost messages. */
   | "cut-off"
-  /** The server was not elected although no known vote beat its own, and the election has no winner. */
+  /** No server won the election. As far as is known, no vote was better than this server's. */
   | "short"
   /** There was no election in this trace. */
   | "no-election"
@@ -149,8 +155,8 @@ export interface Loss extends OfServer {
   readonly began?: number;
   readonly decided?: number;
   /**
-   * When the winner became LOOKING, in ms. Present only if the losing server voted before that, so its vote was
-   * ignored.
+   * When the winner became LOOKING, in ms. Present only if the losing server voted earlier than that. The winner was
+   * not counting votes yet, so it missed that vote.
    */
   readonly leaderBegan?: number;
   /**
@@ -182,7 +188,7 @@ export interface Explanation {
   readonly source: "simulation" | "log";
   /** The configured servers, in sid order. */
   readonly servers: readonly TraceServer[];
-  /** The ensemble's quorum size: `need` out of `of`, such as 3 of 5. The field `have` is unused and always 0. */
+  /** The size of a quorum. If 3 of 5 votes are needed, `need` is 3 and `of` is 5. The field `have` is always 0. */
   readonly quorum: Support;
   /** The leader at the start of the trace; null if there was none. */
   readonly leader: number | null;

@@ -12,7 +12,10 @@ export interface DiscoveredFact extends OfServer {
   readonly kind: "discovered";
   readonly t: number;
   readonly epoch: number;
-  /** The acceptedEpoch of each server in the first quorum that answered the leader. Includes the leader's own. */
+  /**
+   * The acceptedEpochs from which the new leader computed its epoch. It collects one per server, including its own,
+   * until it has a quorum.
+   */
   readonly heard: readonly { readonly sid: number; readonly epoch: number }[];
   /** The servers that reported the highest acceptedEpoch to the leader. */
   readonly highest: readonly number[];
@@ -30,7 +33,7 @@ export interface RefusedFact extends OfServer {
   readonly kind: "refused";
   readonly t: number;
   readonly from: number;
-  /** The currentEpoch of the follower that the leader rejected. */
+  /** A leader rejects a follower that has newer data than the leader. This is that follower's currentEpoch. */
   readonly currentEpoch: number;
   /** The last zxid of the follower that the leader rejected. */
   readonly zxid: bigint;
@@ -51,7 +54,10 @@ export interface SynchronizedFact extends OfServer {
   readonly zxid: bigint | undefined;
   /** The transactions that the learner discards. */
   readonly discarded: readonly ZxidRange[];
-  /** The transactions that the learner removes from its log but keeps in its data tree; absent if there are none. */
+  /**
+   * Transactions that the follower or observer has in memory after synchronizing, although they are not in its
+   * transaction log. Absent if there are none.
+   */
   readonly inTree?: readonly ZxidRange[];
   readonly received: readonly ZxidRange[];
   /** True if the learner has saved the leader's data and the new currentEpoch, and has acknowledged NEWLEADER. */
@@ -59,8 +65,8 @@ export interface SynchronizedFact extends OfServer {
 }
 
 /**
- * Synchronization: the servers that have written the new epoch and acknowledged NEWLEADER. A quorum of them establishes
- * the epoch.
+ * Lists the servers that have finished synchronizing with a new leader. Each has saved the new epoch and acknowledged
+ * the leader's NEWLEADER packet. The leader starts serving clients once these servers form a quorum.
  */
 export interface AcknowledgedFact extends OfServer {
   readonly kind: "acknowledged";
@@ -72,24 +78,30 @@ export interface AcknowledgedFact extends OfServer {
   readonly established: boolean;
 }
 
-/** Broadcast: transactions that were proposed during a scenario step, and are still uncommitted at its end. */
+/** A leader proposed transactions during a scenario step, but had not committed them by the end of that step. */
 export interface LoggedFact extends OfServer {
   readonly kind: "logged";
   readonly t: number;
   readonly range: ZxidRange;
-  /** The servers that have logged the uncommitted transactions by the end of the scenario step, in sid order. */
+  /**
+   * The servers that have written the leader's proposal to their transaction log by the end of the scenario step, in
+   * sid order.
+   */
   readonly sids: readonly number[];
   readonly support: Support;
 }
 
-/** Common fields of the explanation entries that say whether transactions survived a leader change. */
+/** A change of leader can keep or lose transactions. The records for both outcomes share these fields. */
 interface Settled extends OfServer {
   /** When the new leader started serving clients, in ms since the trace's first event. */
   readonly t: number;
-  /** The servers that had the transactions, in sid order. */
+  /** The servers that had logged a range of transactions before the leader changed, in sid order. */
   readonly sids: readonly number[];
   readonly voters: readonly number[];
-  /** The servers that both had the transactions and voted for the leader. */
+  /**
+   * The overlap of `sids` and `voters`: servers that had logged a range of transactions and also voted for the new
+   * leader.
+   */
   readonly both: readonly number[];
 }
 
@@ -99,13 +111,16 @@ export interface SurvivedFact extends Settled {
   readonly range: ZxidRange;
 }
 
-/** Transactions that are lost because the new leader does not have them. The trace shows no commit for them. */
+/**
+ * Transactions that are lost because the new leader does not have them. As far as the trace shows, they were never
+ * committed.
+ */
 export interface LostFact extends Settled {
   readonly kind: "lost";
   readonly range: ZxidRange;
   /**
-   * Why these lost writes may have been committed before the trace began, such as "quorum" if a quorum had them.
-   * Otherwise absent.
+   * Lost writes may have been committed before the trace began. This names the evidence for that: for example, "quorum"
+   * means that a quorum of servers had them. Absent if there is no such evidence.
    */
   readonly mayBeConfirmed?: PossibleConfirmation;
 }
@@ -161,43 +176,59 @@ export type ZabFact =
   | CommittedLostFact
   | SnapshotVoteFact;
 
-/** The final outcome of transactions that are still uncommitted, or that a leader change affected. */
+/**
+ * The status of a range of transactions at the end of a trace, such as lost in a leader change or still uncommitted.
+ */
 export type Fate = Readonly<{
   /**
-   * What happened to the transactions:
-   * `survived`: uncommitted, until a new leader committed them.
-   * `lost`: lost, and not known to be committed.
-   * `open`: still uncommitted.
-   * `kept`: committed, and still present after a leader change.
-   * `undone`: committed, but lost in a leader change.
-   * `committed-lost`: committed, but lost because disks were wiped.
+   * What happened to a range of transactions.
+   *
+   * If they were not known to be committed:
+   * - `survived`: a new leader had them and committed them.
+   * - `lost`: a new leader started without them.
+   * - `open`: they are still waiting to be committed.
+   *
+   * If they were committed:
+   * - `kept`: a new leader still has them.
+   * - `undone`: a server without them won the election, so they are gone.
+   * - `committed-lost`: they are gone because disks were wiped.
    */
   kind: "survived" | "lost" | "undone" | "open" | "kept" | "committed-lost";
-  /** The zxids of the first and the last transaction. For transactions of kind "kept", the range starts at zxid 0. */
+  /**
+   * The zxids of the first and the last transaction. An entry of kind "kept" covers everything committed before a
+   * leader change, so its range starts at zxid 0.
+   */
   range: ZxidRange;
   /**
-   * The sid of the new leader that kept or lost the transactions. For transactions that are still uncommitted (kind
-   * "open"), it is the leader that proposed them.
+   * The sid of the new leader whose election decided whether these writes survived. If `kind` is "open", this is
+   * instead the leader that proposed the writes.
    */
   leader: number;
   /**
-   * The servers that had the transactions when the new leader was elected. There are two exceptions, by `kind`:
-   * `open`: the servers that have the transactions now.
-   * `committed-lost`: the servers whose disks were wiped.
+   * The servers that had this range of transactions when the new leader was elected.
+   *
+   * If `kind` is "open", these are the servers that have the range now. If `kind` is "committed-lost", these are the
+   * servers whose disks were wiped.
    */
   sids: readonly number[];
-  /** If the transactions are lost: the servers that have already discarded them. */
+  /**
+   * The servers that have already discarded their copy of a lost range of transactions. Empty unless `kind` is "lost"
+   * or "undone".
+   */
   dropped: readonly number[];
   /** If the transactions are lost: the servers that still have them. */
   left: readonly number[];
   /** Every server that ever had the transactions, in sid order. Present only if `kind` is "lost". */
   had?: readonly number[];
   /**
-   * Why the lost writes may have been committed before the trace began, such as "quorum" if a quorum had them.
-   * Otherwise absent.
+   * Lost writes may have been committed before the trace began. This names the evidence for that: for example, "quorum"
+   * means that a quorum of servers had them. Absent if there is no such evidence.
    */
   mayBeConfirmed?: PossibleConfirmation;
-  /** The servers that removed the transactions from their log but keep them in their data tree; absent if none. */
+  /**
+   * The servers that still have lost writes in memory, although they removed those writes from their transaction log.
+   * Absent if there are none.
+   */
   inTree?: readonly number[];
   events: readonly number[];
 }>;

@@ -16,8 +16,8 @@ export class ReplayCounters implements ElectionListener {
   decisions = 0;
   readonly divergences: Divergence[] = [];
   /**
-   * The number of logged votes and decisions that cannot be checked, for example because the received votes were not
-   * logged.
+   * The number of logged votes and decisions that could not be checked against the election algorithm. For example, a
+   * log may omit the votes that the server received.
    */
   unknown = 0;
   readonly #wanted: (election: ElectionSummary) => boolean;
@@ -25,7 +25,10 @@ export class ReplayCounters implements ElectionListener {
   /** True once the logs are being read live, as the servers write them. */
   #isLive = false;
   #lastReported = 0;
-  /** The servers whose latest choice of leader cannot be verified from their logs. These choices are not counted. */
+  /**
+   * The sids of the servers whose logs contain too little to verify their latest choice of leader. Such a choice is
+   * left out of the total in `decisions`.
+   */
   readonly #uncheckable = new Set<number>();
   #current = { notifications: 0, votes: 0, decisions: 0, divergences: [] as Divergence[] };
 

@@ -86,7 +86,10 @@ export class ElectionSummarizer {
     };
   }
 
-  /** Records that a server chose a leader. The leader's own log is preferred to a follower's. */
+  /**
+   * Records that a server chose a leader. The result and time of the election are taken from the winner's own log, if
+   * that log is available.
+   */
   #decide(event: DecideEvent, point: LogPoint): void {
     this.#electionEpoch = Math.max(this.#electionEpoch, event.electionEpoch);
     if (event.via === "joined") this.#joined.push(event);
@@ -99,7 +102,8 @@ export class ElectionSummarizer {
   #outcome(): ElectionSummary["outcome"] {
     const elected = this.#elected;
     if (elected && elected.sid !== elected.leader && elected.leader === this.#previousLeader) {
-      // A slow server that "elects" the existing leader from old votes has really just joined that leader.
+      // A slow server can count a quorum for a leader that was elected earlier. Report this as joining that leader, not
+      // as a new election.
       const sids = [elected, ...this.#joined].map(({ sid }) => sid);
       return { kind: "joined", leader: elected.leader, sids: sortUnique(sids) };
     }

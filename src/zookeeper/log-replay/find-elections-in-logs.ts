@@ -18,10 +18,16 @@ export interface ElectionListener {
   begin(before: Snapshot): void;
   /** Called for each event with the log record that it comes from. `event.t` is in ms since 1970. */
   event(event: TraceEvent, record: LogRecord): void;
-  /** Called after the events of each election. `summary` is undefined if these events contained no election. */
+  /**
+   * Called after each group of events from the logs. A group normally contains one election, which `summary` describes.
+   * Otherwise `summary` is undefined.
+   */
   end(summary: ElectionSummary | undefined, after: Snapshot): void;
   divergence(divergence: Divergence): void;
-  /** Called with the latest election while waiting for new log lines, unless an election is in progress. */
+  /**
+   * Called when logs that are still being written have no new lines for now. `summary` describes the latest election.
+   * This is never called in the middle of an election.
+   */
   pause?(summary: ElectionSummary | undefined): void;
 }
 
@@ -49,7 +55,10 @@ export class ElectionFinder implements SegmentSink {
     for (const timed of records) this.#segmenter.add(timed);
   }
 
-  /** Tells the election finder that the live logs have no new records for now. */
+  /**
+   * Call this when logs that are still being written have no new lines for now. It reports the latest election to the
+   * listener, if that election is over.
+   */
   pause(): void {
     if (this.#segmenter.pause() && this.#begun)
       this.#listener.pause?.(this.#summary.finish(this.#number + 1, undefined));

@@ -48,9 +48,10 @@ export class InferredServers {
   }
 
   /**
-   * Records the vote of a server that has no log and is LOOKING although a leader already exists.
+   * Records a vote from server `sid`, which is searching for a leader that already exists. The log of `sid` is missing,
+   * so the vote was found in the receiver's log.
    *
-   * @param leaderBallot the vote for the existing leader, which the server gets as a reply
+   * @param leaderBallot the receiver's own vote, which names the existing leader
    */
   look(sid: number, ballot: Ballot, look: InferredLooking, leaderBallot: Ballot, t: number, record: LogRecord): void {
     const { electionEpoch, vote } = ballot;
@@ -63,14 +64,17 @@ export class InferredServers {
     if (vote.leader !== null) this.#cast(sid, ballot, was, t, record);
   }
 
-  /** Assumes that servers with missing logs have joined the leader if their votes have stopped by `now`. */
+  /**
+   * A LOOKING server stops resending its vote when it finds the leader. If a server's log is missing, that silence is
+   * the only evidence. This marks each such server as FOLLOWING if it has gone silent by `now`.
+   */
   emitCompletedJoins(now: number): void {
     this.#joins.emitCompletedJoins(now);
   }
 
   /**
-   * Applies an election result to the servers whose logs are missing. The winner becomes LEADING, and its voters become
-   * FOLLOWING.
+   * Uses the result of an election to guess the state of each server whose log is missing. The winner becomes LEADING,
+   * and the servers that voted for it become FOLLOWING.
    */
   applyDecision({ vote: { leader }, electionEpoch }: Ballot, t: number, record: LogRecord): void {
     if (leader === null) return;
@@ -96,8 +100,8 @@ export class InferredServers {
   }
 
   /**
-   * Emits a `state` event for a server that has no log. The state may repeat, because LOOKING again marks a new
-   * election.
+   * Emits a state change for a server whose log is missing. A change from LOOKING to LOOKING is valid: it means that
+   * the server started another election.
    */
   #emitState(sid: number, to: ServerState, electionEpoch: number, t: number, record: LogRecord): void {
     const from = this.#context.states.get(sid) ?? "DOWN";

@@ -7,7 +7,7 @@ const joinsWithinMs = 1000;
 /** A server's attempt to join the existing leader, as seen in other servers' logs. Its own log is missing. */
 interface JoinAttempt {
   readonly ballot: Ballot;
-  /** The vote for the existing leader, which the LOOKING server gets as a reply. */
+  /** A vote that names the existing leader. A LOOKING server gets this vote as the reply to its own. */
   readonly leaderBallot: Ballot;
   readonly firstMs: number;
   readonly lastMs: number;
@@ -16,7 +16,10 @@ interface JoinAttempt {
   readonly record: LogRecord;
 }
 
-/** Guesses when a server with a missing log joined the leader: when its votes stopped arriving. */
+/**
+ * Guesses when a server joined the leader, if that server's own log is missing. A LOOKING server keeps sending votes,
+ * so the guess is the time of its last vote in the other servers' logs.
+ */
 export class InferredJoins {
   readonly #context: ReplayContext;
   readonly #attempts = new Map<number, JoinAttempt>();
@@ -26,23 +29,26 @@ export class InferredJoins {
   }
 
   /**
-   * Records that server `sid`, whose own log is missing, sent a LOOKING notification to another server.
+   * Records that server `sid` is searching for the leader. Its own log is missing, but another server logged its vote.
    *
-   * @param leaderBallot the reply that the server gets: a vote for the existing leader
+   * @param leaderBallot the reply that `sid` gets, which names the existing leader
    */
   look(sid: number, ballot: Ballot, leaderBallot: Ballot, t: number, record: LogRecord): void {
     const { firstMs, lastMs } = this.#attempts.get(sid) ?? { firstMs: t, lastMs: t };
     this.#attempts.set(sid, { ballot, leaderBallot, firstMs, lastMs: t, gapMs: t - lastMs, record });
   }
 
-  /** Discards a server's attempt to join the leader, because the server has died or moved to another election. */
+  /**
+   * Stops assuming that server `sid` is about to join the leader. Called if the server dies or votes in another
+   * election.
+   */
   forget(sid: number): void {
     this.#attempts.delete(sid);
   }
 
   /**
-   * Infers that a server whose log is missing has joined the leader once it stops resending its vote, and emits the
-   * join.
+   * Emits a "joined the leader" event for each server that has stopped resending its vote by `now`. This is a guess for
+   * servers whose own logs are missing.
    */
   emitCompletedJoins(now: number): void {
     for (const [sid, look] of this.#attempts) {
@@ -52,7 +58,10 @@ export class InferredJoins {
     }
   }
 
-  /** Emits the events in which server `sid` joins the existing leader, if that server was trying to join. */
+  /**
+   * Records in the trace that server `sid` joined the existing leader and became FOLLOWING. Does nothing unless the
+   * server was searching for that leader.
+   */
   emitJoin(sid: number): void {
     const look = this.#attempts.get(sid);
     if (!look) return;

@@ -16,13 +16,14 @@ import { CastVoteRegistry, type ElectionTimeouts, type ReplayContext } from "./s
 import type { Snapshot } from "./server-states-at-one-moment.ts";
 
 /**
- * If server clocks differ, a vote can seem to arrive before it was sent. Errors of up to this many ms are corrected.
+ * The largest clock difference between servers that is corrected, in ms. Such a difference can make a vote seem to
+ * arrive before it was sent.
  */
 const maxReorderMs = 1000;
 
 /**
- * Replaces a negative electionEpoch in an event with 0. `send` and `receive` events are not changed, because a real
- * notification can carry -1.
+ * Replaces a negative electionEpoch with 0, because the trace format does not allow it in most events. The exceptions
+ * are `send` and `receive` events, which keep the -1 that a real notification can carry.
  */
 function clampElectionEpoch(event: TraceEvent): TraceEvent {
   if (!("electionEpoch" in event) || event.electionEpoch >= 0) return event;
@@ -48,7 +49,10 @@ export class Replay {
   readonly #departures: ReadonlyMap<LogRecord, number>;
   readonly #context: ReplayContext;
   readonly #inferred: InferredServers;
-  /** The log replay of each server process, keyed by sid. If two processes use sid 3, the second has the key "3 1". */
+  /**
+   * One `Replica` per server process, which replays that process's log. The key is the sid. If further processes use
+   * the same sid by mistake, their keys are strings: "<sid> <process number>".
+   */
   readonly #replicas = new Map<number | string, Replica>();
   readonly #logged: ReadonlySet<number>;
   readonly #listener: ReplayListener;
@@ -167,7 +171,10 @@ export class Replay {
     for (const replica of this.#replicas.values()) if (replica.sid !== leader) replica.follow(leader);
   }
 
-  /** Returns which server, other than `sid`, leads at time `ms`. Looks up to 1 s ahead in the logs. */
+  /**
+   * Returns the sid of the leader at time `ms`, ignoring server `sid`. A server that becomes LEADING within the next
+   * second also counts.
+   */
   #leaderBesides(sid: number, ms: number): number | undefined {
     const leadingRecord = this.#leadingRecords.findLast(
       ({ record, ms: at }) => record.sid !== sid && at <= ms + maxReorderMs,
@@ -236,8 +243,8 @@ export class Replay {
   }
 
   /**
-   * Picks the server with the earliest log record that can be replayed. A received vote must wait until its sender has
-   * cast it.
+   * Picks the server whose log line to replay next, normally the one with the earliest timestamp. But sending a vote
+   * must come before receiving it, even if the timestamps say otherwise.
    */
   #pickNextServer<T extends { replica: Replica; ahead: Lookahead }>(all: readonly T[]): T | undefined {
     const first = earliest(all);
@@ -257,12 +264,13 @@ export class Replay {
     const ballot = ballotOf(entry);
     const { casts, verifier } = this.#context;
     if (entry.state === "LOOKING") {
-      // An observer may get a reply that names the sender's previous leader, even while the sender is LOOKING
-      // (FastLeaderElection.WorkerReceiver.run).
+      // A LOOKING server can answer an observer with an old vote that names its previous leader
+      // (FastLeaderElection.WorkerReceiver.run). For such a reply, do not wait for the sender to cast a new vote.
       const answer = verifier.indexOf(sid) === undefined && casts.hasDecidedOn(entry.from, ballot.vote.leader);
       return answer || casts.hasCast(entry.from, ballot);
     }
-    // Replay a notification from a FOLLOWING or LEADING server only after that server's own election has been replayed.
+    // The sender says that it is FOLLOWING or LEADING. Wait until the replay of the sender's own log has reached that
+    // state.
     return this.states.get(entry.from) !== "LOOKING" || casts.hasDecided(entry.from, ballot);
   }
 

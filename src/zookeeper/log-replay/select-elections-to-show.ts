@@ -17,7 +17,10 @@ import {
 /** Decides which of the elections in the logs are shown. Null means the latest elections. */
 export type ElectionFilter = ((election: ElectionSummary) => boolean) | null;
 
-/** The maximum number of elections shown by default. Joining the existing leader also counts as one election. */
+/**
+ * The maximum number of elections that are shown by default. Each time a server joins an existing leader, that counts
+ * toward this limit too.
+ */
 const maxSegments = 50;
 
 interface SourcedEvent {
@@ -41,7 +44,10 @@ export class SelectedElections implements ElectionListener {
   readonly #filter: ElectionFilter;
   readonly #onDivergence: (divergence: Divergence) => void;
   #kept: Segment[] = [];
-  /** The last part of the logs, normally one election. It is shown if the user's filter matches nothing. */
+  /**
+   * The most recent group of events from the logs, normally the last election. It is shown as a fallback if no election
+   * matches what the user asked for.
+   */
   #last: Segment | undefined;
   #before: Snapshot = emptySnapshot;
   #events: SourcedEvent[] = [];
@@ -69,7 +75,8 @@ export class SelectedElections implements ElectionListener {
     this.#events = [];
     this.#last = segment;
     if (!summary) {
-      // Add log events without an election, such as the leader's crash, to the last selected election.
+      // These events contain no election; for example, they may show only the leader's crash. Append them to the
+      // previous election, unless the user asked for specific elections.
       const last = this.#filter ? undefined : this.#kept.pop();
       if (last) this.#kept.push({ before: last.before, events: [...last.events, ...segment.events], after });
       return;
@@ -89,9 +96,10 @@ export class SelectedElections implements ElectionListener {
   }
 
   /**
-   * Returns the events of the elections selected so far, including the election in progress.
+   * Returns the events to show while the logs are still being read. By default, they begin with the last election that
+   * chose a leader.
    *
-   * @param summary describes the election in progress
+   * @param summary describes the most recent election, whose events may still be arriving
    */
   eventsSoFar(summary: ElectionSummary | undefined): {
     readonly before: Snapshot;
@@ -137,7 +145,10 @@ export class AllElections implements ElectionListener {
   readonly #onDivergence: (divergence: Divergence) => void;
   readonly #counts: EventCounts = { notifications: 0, rounds: new Map() };
   #before: Snapshot = emptySnapshot;
-  /** Events held back until the first election ends, because the trace header is built from them. Null afterwards. */
+  /**
+   * Collects the events of the first election, because the trace's header line is built from them and must be written
+   * first. Null once the header has been written.
+   */
   #buffered: SourcedEvent[] | null = [];
   #start = 0;
   #end = 0;

@@ -30,7 +30,10 @@ export interface EnsembleInfo extends Ensemble {
   readonly timing: Readonly<Record<string, number>>;
 }
 
-/** Removes irrelevant servers from both snapshots: non-members that were down at the start and have no trace events. */
+/**
+ * Removes servers that play no part in a trace from the server lists `before` and `after`. A server is removed if it is
+ * not an ensemble member, was down at the start, and has no events.
+ */
 export function dropIdleNonMembers(
   before: Snapshot,
   after: Snapshot,
@@ -75,13 +78,13 @@ function buildTraceServer(
   const ownEvents = events.filter(
     (event) => ("sid" in event && event.sid === member.sid) || (event.type === "receive" && event.from === member.sid),
   );
-  // True if the logs show no vote and no state change of this server.
+  // True if the server's zxid is unknown and it is recorded as DOWN throughout. It may still have been running.
   const isUnseen = unknown && (previous?.state ?? "DOWN") === "DOWN" && !ownEvents.some(({ type }) => type === "state");
   const isStateKnown = isKnown(member.sid) && !(isUnseen && (ownEvents.length > 0 || !wasRefused(member.sid)));
   const guessedFields = [
     ...(inferred ? ["role"] : []),
-    // Mark a weight as guessed if the server's quorum group is unknown, because ZooKeeper uses weights only with
-    // groups.
+    // ZooKeeper uses weights only together with groups. So if the server's group is unknown, its weight is only a
+    // guess.
     ...(member.weight !== undefined && member.group === undefined ? ["weight"] : []),
     ...(unknown ? ["zxid", "epoch", "electionEpoch"] : []),
     ...(isStateKnown ? [] : ["state"]),

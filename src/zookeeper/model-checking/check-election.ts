@@ -22,22 +22,30 @@ import { violationLabel, winnerLabel } from "./safety-properties.ts";
 
 /** The options of `zk-elect check`. Each field has the name of its command-line flag. */
 export interface CheckSettings {
-  /** Limits when a server's election timer may expire. The default, `any`, allows it at any time. */
+  /**
+   * Whether a server's election timer must wait for the messages in flight. With the default, `any`, the timer can
+   * expire at any moment.
+   */
   readonly wait?: WaitRule | undefined;
   /**
-   * How many connections may delay their messages during model checking. Default: no limit, or 2 if there are five or
-   * more voters and neither `wait` nor `walks` is set.
+   * The maximum number of connections on which the model checker may delay messages. By default there is no limit.
+   *
+   * With five or more voters, the default is 2, to keep the search small. Setting `wait` or `walks` turns that default
+   * off.
    */
   readonly slow?: number | undefined;
   /** The maximum number of lost messages, resend timeouts and crashes in one run. Each defaults to 0. */
   readonly faults?: Partial<CheckBounds["faults"]> | undefined;
-  /** The properties to check. Default: all. */
+  /** The safety properties of the election to check, such as "one-leader". Default: all. */
   readonly property?: readonly PropertyName[] | undefined;
-  /** The maximum number of states to visit. Default: 8 million, reduced if necessary to fit in 500 MB. */
+  /**
+   * The model checker stops after this many distinct states of the cluster. Default: 8 million, or fewer if they would
+   * not fit in 500 MB.
+   */
   readonly states?: number | undefined;
   /** If set, the check tries this many random runs instead of searching all runs. */
   readonly walks?: number | undefined;
-  /** The seed for the random runs of `walks`. Default: 1. */
+  /** The random seed for `--walks`, which checks randomly chosen message orders instead of all of them. Default: 1. */
   readonly seed?: number | undefined;
 }
 
@@ -57,7 +65,7 @@ interface CheckControl {
  * and each voter needs one bit in a bit mask.
  */
 export const maxVoters = 15;
-/** With this many running voters or more, there are too many message orders to try them all. */
+/** With this many running voters or more, an election is too large for the model checker to try every message order. */
 const largeElection = 5;
 const defaultSlow = 2;
 const defaultStates = 8_000_000;

@@ -55,8 +55,8 @@ export function buildCounterexample(
 }
 
 /**
- * Returns the default network settings plus the given network's broken links. Latency and loss are dropped, because the
- * model checker controls message delivery.
+ * Simplifies network settings so that only the completely broken links remain. Latency and random loss are reset to
+ * their defaults, because the model checker decides when each message arrives.
  */
 function keepOnlyCuts({ cut = [], slow = [] }: Network): Network {
   const dead = [...cut, ...slow.filter(({ loss }) => loss === 1).map(({ latency, loss, ...ends }) => ends)];

@@ -38,7 +38,7 @@ export const down = 0;
 export class ServerTable {
   readonly #servers = new IdTable<ServerEntry | undefined>();
   readonly #messages = new IdTable<Notification | undefined>();
-  /** Cached results of `stepElection`, indexed by the id of the server's state and then by the message id. */
+  /** Caches what a server does when it receives a message. The lookup is `#transitions[serverStateId][messageId]`. */
   readonly #transitions: (Transition | undefined)[][] = [[]];
 
   constructor() {
@@ -102,9 +102,10 @@ export class ServerTable {
 const timeout: ElectionInput = { kind: "timeout", delivered: true };
 
 /**
- * Returns a key that is equal for server states that behave alike, so that the model checker visits them only once.
+ * Returns a string that identifies a server's election state, so that the model checker can detect duplicates.
  *
- * The key ignores round numbers and the timeout length. Once the server has decided, it also ignores received votes.
+ * It leaves out details that cannot affect the result, such as round numbers and the duration of the resend timer. Once
+ * the server has chosen a leader, the votes that it received are left out too.
  */
 export function serverKey(server: ServerState): string {
   const { self, peerState, logicalClock, current } = server;

@@ -8,20 +8,27 @@ import { createLabeller } from "./safety-properties.ts";
 interface Queue {
   readonly messages: readonly number[];
   readonly rest: number;
-  /** Caches, for each message id, the id of the queue that results from appending that message. */
+  /** A cache for appending a message to this queue: `afterAppend[messageId]` is the id of the longer queue. */
   readonly afterAppend: number[];
 }
 
-/** How many more faults a run may have, and which connections have already delayed a message. */
+/**
+ * Tracks the model checker's limits along one sequence of actions. `faults` says how many more lost messages, timeouts
+ * and crashes are allowed. `slow` lists the connections that have delayed a message so far.
+ */
 interface Budget {
   readonly faults: CheckBounds["faults"];
   readonly slow: readonly number[];
-  /** Caches the result of using up one more fault or slow connection: the id of the remaining `Budget`. */
+  /**
+   * A cache for updating the model checker's limits. The key is what happened: a kind of fault, or the index of a
+   * connection that delayed a message. The value is the id of the updated limits.
+   */
   readonly next: Map<FaultKind | number, number>;
 }
 
 /**
- * An action of the model checker, such as a crash, with its server and connection as array indexes (-1: no connection).
+ * One thing that the model checker can make happen, such as a crash or a message delivery. `server` and `connection`
+ * are indexes into the lists in `ElectionStart`. `connection` is -1 if the action involves no message.
  */
 interface IndexedAction {
   readonly kind: CheckAction["kind"];
@@ -30,16 +37,20 @@ interface IndexedAction {
 }
 
 const emptyQueue = 0;
-/** Means that an action would exceed the model checker's limit on faults or slow connections. */
+/**
+ * Returned instead of an id if an action is not allowed, because it would cause more faults or delayed connections than
+ * the model checker permits.
+ */
 const exceeded = -1;
 
 /**
- * Models one election as a state machine for the model checker. A state is an array of numeric ids for:
+ * Models one election as a state machine for the model checker. A state is an array of numbers, each the id of an
+ * object in a lookup table. The array holds, in this order:
  *
  * - the state of each server;
  * - the message queue of each connection;
- * - the budget, which holds the faults that are still allowed;
- * - if servers may crash, the last message on each connection, which is sent again when its receiver restarts.
+ * - how many more faults and delays are allowed;
+ * - the last message on each connection, which is resent when its receiver restarts (only if servers may crash).
  */
 export class ElectionModel implements Model {
   readonly initial: Uint16Array;
@@ -136,10 +147,13 @@ export class ElectionModel implements Model {
   }
 
   /**
-   * Marks a connection as slow if another delivery or a timer overtakes its message. Normally, connections deliver in
-   * index order and before any timer. Returns the id of the remaining `Budget`.
+   * Enforces `--slow`, the limit on how many connections may delay messages.
    *
-   * @param connection the connection that delivers, or -1 for a timer
+   * Without delays, the connection with the lowest index delivers first, and timers expire last. If an action skips a
+   * connection that has a message waiting, that connection counts as slow.
+   *
+   * @param connection the connection that delivers now, or -1 if a timer expires
+   * @returns the id of the updated limits, or `exceeded` if too many connections are slow
    */
   #markSkippedAsSlow(state: Uint16Array, budget: number, connection: number): number {
     if (this.#bounds.slow === undefined || budget === exceeded) return budget;
@@ -153,8 +167,8 @@ export class ElectionModel implements Model {
   }
 
   /**
-   * Uses up one of the faults or slow connections that the model checker allows, and returns the remaining `Budget`'s
-   * id.
+   * Counts one fault or one delayed connection against the model checker's limits. `budget` is the id of the current
+   * limits. Returns the id of the updated limits, or `exceeded`.
    */
   #spend(budget: number, on: FaultKind | number): number {
     const { faults, slow, next } = this.#budgets.get(budget);
@@ -198,7 +212,9 @@ export class ElectionModel implements Model {
   }
 
   /**
-   * Clears the messages kept for restarting servers once no more crashes are allowed, so the model has fewer states.
+   * The model keeps each connection's last message, to resend it if the receiver restarts. Once no more crashes are
+   * allowed, a running server cannot restart. This then clears the messages kept for it, so that there are fewer
+   * distinct states.
    */
   #forgetLastSent(state: Uint16Array): void {
     if (this.#budgets.get(state[this.#budgetAt]).faults.crash > 0) return;

@@ -2,18 +2,19 @@
 
 export const propertyNames = ["agreement", "one-leader", "best-vote"] as const;
 /**
- * `agreement`: all servers that decide choose the same leader.
- * `one-leader`: no two servers are LEADING at the same time.
- * `best-vote`: a new leader is at least as up to date (by epoch, then zxid) as a quorum of servers.
+ * A safety property of an election that `zk-elect check` tests:
+ * - `agreement`: no two servers choose different leaders.
+ * - `one-leader`: no two servers are LEADING at the same time.
+ * - `best-vote`: a new leader is at least as up to date (by epoch, then zxid) as a quorum of servers.
  */
 export type PropertyName = (typeof propertyNames)[number];
 
 export const waitRules = ["any", "own", "all"] as const;
 /**
- * When a server's election timer may expire:
- * `any`: at any time.
- * `own`: when no message is in flight to that server.
- * `all`: when no message is in flight to any server.
+ * Controls when `zk-elect check` lets a server's election timer expire.
+ * - `any`: at any time.
+ * - `own`: only after all messages to that server have arrived.
+ * - `all`: only after all messages to all servers have arrived.
  */
 export type WaitRule = (typeof waitRules)[number];
 
@@ -24,8 +25,8 @@ export type FaultKind = (typeof faultKinds)[number];
 export interface CheckBounds {
   readonly wait: WaitRule;
   /**
-   * The maximum number of one-way connections on which `check` may delay messages. If this limit is set, all other
-   * messages arrive in a fixed order, before any timer expires.
+   * The maximum number of one-way connections on which `check` may delay messages. The remaining connections deliver in
+   * a fixed order, before any timer expires. Absent if there is no limit.
    */
   readonly slow?: number;
   /** The maximum number of lost messages, resend timeouts and crashes in one run. */
@@ -37,20 +38,25 @@ export type CheckAction =
   /** The oldest message from server `from` to server `sid` arrives, or is lost. */
   | { readonly kind: "deliver" | "loss"; readonly sid: number; readonly from: number }
   /**
-   * A server crashes, restarts, or reaches a timeout. With `decide`, its wait for a better vote ends. With `timeout`,
-   * it has no quorum and sends its vote again.
+   * Something happens to server `sid`:
+   * - `decide`: its wait for a better vote ends, so it chooses its leader.
+   * - `timeout`: it has waited without reaching a quorum, so it sends its vote again.
+   * - `crash` or `restart`: it stops or starts again.
    */
   | { readonly kind: "decide" | "timeout" | "crash" | "restart"; readonly sid: number };
 
 export interface CheckViolation {
   readonly property: PropertyName;
   /**
-   * The number of entries in `actions`. If the search was complete, this is the shortest run that violates the
-   * property.
+   * How many actions, such as message deliveries, lead to the violation of a safety property. If the search was
+   * complete, no shorter sequence violates that property.
    */
   readonly steps: number;
   readonly actions: readonly CheckAction[];
-  /** The servers that have chosen a leader at the end of the violating run, each with its choice. */
+  /**
+   * Which leader each server had chosen when the safety property was violated. Servers that had not chosen one are left
+   * out.
+   */
   readonly decisions: readonly { readonly sid: number; readonly leader: number }[];
 }
 
@@ -59,10 +65,10 @@ export interface CheckDocument {
   readonly version: 1;
   /** The scenario step whose election was checked. The first step is 1. */
   readonly step: number;
-  /** The sids of the voters in the checked election: those that are running and not paused. */
+  /** The sids of the voting servers that take part in the election. Servers that are down or paused are left out. */
   readonly voters: readonly number[];
   readonly bounds: CheckBounds;
-  /** The properties that were checked. */
+  /** The safety properties of the election that `zk-elect check` tested, such as "one-leader". */
   readonly properties: readonly PropertyName[];
   /** The number of distinct states that the search visited. Absent with `--walks`. */
   readonly states?: number;
@@ -74,7 +80,10 @@ export interface CheckDocument {
   readonly edges: number;
   /** The depth that `check` reached, as the number of actions from the initial state. */
   readonly depth: number;
-  /** True if every state within the bounds was visited. If false, the check may have missed violations. */
+  /**
+   * True if the search covered every state that its limits on faults and delays allow. If false, it may have missed
+   * violations.
+   */
   readonly complete: boolean;
   /** The servers that become LEADING in at least one run. There may be more if `complete` is false. */
   readonly winners: readonly number[];

@@ -15,8 +15,10 @@ export function winnerLabel(server: number): number {
 const [disagreement, twoLeaders, staleLeader] = propertyNames.map(violationLabel) as [number, number, number];
 
 /**
- * Creates a function that labels a state explored by `zk-elect check` with its leaders and safety violations, as bit
- * flags. It does not reuse the election logic, so a bug there cannot hide a violation.
+ * Creates the function with which `zk-elect check` inspects each state of the cluster. The function returns bit flags:
+ * which servers are LEADING, and which safety properties are violated.
+ *
+ * It does not reuse the election code, so a bug in that code cannot hide a violation.
  */
 export function createLabeller(
   { servers, absent, isQuorum }: ElectionStart,
@@ -29,8 +31,9 @@ export function createLabeller(
     }));
     return isQuorum([...running, ...absent].filter(({ data }) => !isNewer(data, leader)).map(({ sid }) => sid));
   };
-  // Collect every server's initial data. No server gets newer data during an election, so part of the check can be done
-  // once.
+  // The `best-vote` property requires a leader's data to be at least as new as the data of a quorum. No server gets
+  // newer data during an election. So a server that meets this requirement at the start does not have to be tested in
+  // every state.
   const atStart = [...servers.map(({ state, data }) => ({ sid: state.self.sid, data })), ...absent];
   const alwaysPasses = servers.map(({ dataOnDisk }) =>
     isQuorum(atStart.filter(({ data }) => !isNewer(data, dataOnDisk)).map(({ sid }) => sid)),

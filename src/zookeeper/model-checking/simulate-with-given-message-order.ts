@@ -1,4 +1,4 @@
-/** Runs a scenario in the simulation, but lets the caller schedule the messages and timers of one election. */
+/** Simulates an election one action at a time. The caller chooses which message arrives or which timer expires next. */
 
 import type { Cluster, Step } from "../../scenario/model/cluster.ts";
 import { serializeStep } from "../../scenario/normalize/cluster-to-scenario-json.ts";
@@ -47,7 +47,8 @@ export function runWithManualElection<Value>(
     values.push(schedule(election));
     election.deliverRemaining();
   };
-  // Keep the scenario's later `start` steps, because servers without one would be running from the beginning.
+  // A server that has no `start` step runs from the beginning. So keep the `start` steps that come after this election,
+  // or those servers would take part in it.
   const lateStarts = cluster.steps
     .slice(position.step + 1)
     .flatMap(({ action }) => (action.kind === "start" && cluster.leader !== null ? [{ action }] : []));
@@ -60,8 +61,9 @@ export function runWithManualElection<Value>(
 }
 
 /**
- * A simulated election in which each message is held until the caller delivers it. Messages take at least 1 ms, timers
- * never fire early, and synchronization waits until the caller has finished.
+ * A simulated election in which the caller decides when each message arrives. A message still takes at least 1 ms, and
+ * a timer never expires early. Followers synchronize with the winner only after the caller hands control back to the
+ * simulation.
  */
 export class ManualElection {
   readonly parts: SimulationParts;

@@ -35,13 +35,21 @@ export class RoundLogBuilder {
   readonly #history: HistoryTracker;
   readonly #progress = new Map<number, ServerProgress>();
   readonly #sections: Section[] = [];
-  /** For each sid, the output section (a scenario step or election) that lists the server's Zab phases. */
+  /**
+   * The output has one section per scenario step or election. This maps each sid to the section that shows how the
+   * server synchronizes with its leader and starts serving.
+   */
   readonly #homes = new Map<number, NumberedSection>();
   readonly #served = new Set<number>();
   #opened = 0;
   #section: Section;
 
-  /** @param condenses if true, the notifications of a large ensemble are counted instead of kept */
+  /**
+   * Starts grouping the events of the trace that begins with `header`.
+   *
+   * @param condenses true to save memory if the ensemble is large. Received votes are then counted, but most are not
+   *   stored.
+   */
   constructor(header: Header, condenses: boolean, onDiscard?: OnDiscard) {
     this.#onDiscard = onDiscard;
     this.#header = header;
@@ -53,7 +61,10 @@ export class RoundLogBuilder {
     this.#section = this.#newSection(0, undefined);
   }
 
-  /** The transactions and their current outcomes, except those already committed when the trace began. */
+  /**
+   * The transactions in the trace so far, each with its status: committed, lost or undecided. Transactions that were
+   * committed before the trace began are left out.
+   */
   get batches(): readonly Batch[] {
     return this.#history.batches();
   }
@@ -108,7 +119,8 @@ export class RoundLogBuilder {
         if (line.repeats !== undefined) this.#section.repeats = line.repeats;
         break;
     }
-    // Update the transaction history last, because this event may have started a new scenario step or election above.
+    // This must come last. The code above may close the previous step or election and save the servers' zxids, and
+    // those saved values must not include this event.
     this.#history.add(line);
   }
 
@@ -147,15 +159,18 @@ export class RoundLogBuilder {
   }
 
   /**
-   * Chooses the output section for the Zab phases of server `sid`: the election that its leader won, or the current
-   * section if that leader already serves clients.
+   * Decides under which election the output shows server `sid` synchronizing with `leader`. Normally, this is the
+   * election that `leader` won. If `leader` already serves clients, it is the current step or election.
    */
   #begin(sid: number, leader: number): void {
     const leaderSection = sid === leader || this.#served.has(leader) ? undefined : this.#homes.get(leader);
     this.#homes.set(sid, leaderSection ?? { section: this.#section, number: this.#opened });
   }
 
-  /** Moves a follower's Zab phases to the output section of its leader's election, if that section is later. */
+  /**
+   * Makes the output show a follower's next events under the election that `leader` won. This is needed if the follower
+   * chose `leader` in an earlier scenario step or election.
+   */
   #follow(sid: number, leader: number): void {
     const [own, leaderSection] = [this.#homes.get(sid), this.#homes.get(leader)];
     if (leaderSection && own && leaderSection.number > own.number) this.#homes.set(sid, leaderSection);
@@ -201,8 +216,8 @@ export class RoundLogBuilder {
   }
 
   /**
-   * Checks whether a server that now becomes LOOKING had already chosen a leader in the current election. Applies only
-   * to real logs.
+   * Checks whether a server is LOOKING again after it chose a leader in the current election. Always returns false for
+   * a simulation.
    */
   #looksAgain({ sid }: StateEvent): boolean {
     if (this.#header.source !== "log") return false;
@@ -210,7 +225,8 @@ export class RoundLogBuilder {
   }
 
   /**
-   * Starts a new section of the output when a leader crashes. Crashes just before it are moved into the new section.
+   * Starts a new section of the output for a leader's crash. If other servers crashed at almost the same time, their
+   * crashes move to the new section too.
    */
   #openCrash(event: StateEvent): void {
     const { crashed, decisions } = this.#section;
@@ -236,7 +252,8 @@ export class RoundLogBuilder {
     section.proposals = this.#looking().map((server) => server.proposal);
     section.standings = this.#history.standings;
     if (!section.step && section.looking.length === 0) {
-      // Discard this output section, because it has no scenario step and no election.
+      // Neither a scenario step nor an election happened, so leave this section out of the output. Also remove all
+      // references to it.
       for (const [sid, home] of this.#homes) if (home.section === section) this.#homes.delete(sid);
       return;
     }
@@ -247,13 +264,14 @@ export class RoundLogBuilder {
   #addState(event: StateEvent): void {
     const server = this.#server(event.sid);
     if (event.to === "LOOKING") {
-      // Start a new election in the output if the previous one is over, or if this server has already chosen a leader
-      // in it.
+      // Decide whether the server is starting a new election or entering the current one. A new election gets its own
+      // section in the output.
       if (this.#isOver() || this.#looksAgain(event)) this.#open(event);
       this.#section.looking.push(event);
     }
     if (event.to === "DOWN") {
-      // Logs have no scenario steps to divide the output into sections, so a leader's crash starts a new section.
+      // The output for a simulation has one section per scenario step, such as a crash. Real logs have no steps, so
+      // start a section when the leader crashes.
       if (this.#header.source === "log" && event.from === "LEADING" && this.#isOver()) this.#openCrash(event);
       this.#section.crashed.push(event);
     }
@@ -266,7 +284,8 @@ export class RoundLogBuilder {
   }
 
   #addReceive(event: ReceiveEvent): void {
-    // Skip notifications that had no effect, such as the server's own vote or a vote that arrived after its decision.
+    // Skip notifications that had no effect. Examples are a server's vote to itself, and a vote that arrives after the
+    // receiver has chosen its leader.
     if (event.from === event.sid || event.claimed || event.by === "decided") return;
     const server = this.#server(event.sid);
     if (server.state !== "LOOKING") return;

@@ -36,14 +36,15 @@ export function findInitialUncommitted(cluster: TraceCluster, disks: ReadonlyMap
 }
 
 /**
- * Splits the zxids into ranges, so that no server has only part of a range. Example: disks with 1-5 and 1-8 give 1-5
- * and 6-8.
+ * Splits the zxids on the servers' disks into ranges. Each server has either all of a range or none of it. Example: if
+ * one server has 1-5 and another has 1-8, the result is 1-5 and 6-8.
  */
 function splitIntoSharedRanges(disks: ReadonlyMap<number, ZxidSet>): ZxidRange[] {
   const ranges = [...disks.values()].flatMap((disk) => disk.ranges);
   const ends = [...new Set(ranges.flatMap(([first, last]) => [first - 1n, last]))].sort(compareZxids);
   return ends.slice(1).flatMap((last, at): ZxidRange[] => {
-    // A range of zxids must stay within one epoch, because the length of the previous epoch is unknown.
+    // Never let a range start in an earlier epoch. The last zxid of that epoch is unknown, so the range would include
+    // zxids that never existed.
     const least = firstOfEpoch(last);
     const before = (ends[at] ?? 0n) + 1n;
     return before > last || least > last ? [] : [[before < least ? least : before, last]];
@@ -71,15 +72,17 @@ export function findInitialCommitPoint(
 }
 
 /**
- * Why a write may have been committed before the trace began:
+ * Evidence that a write may have been committed before the trace began:
  * - `quorum`: a quorum had the write.
  * - `observer`: an observer had the write, and observers receive only committed writes.
- * - `members`: a quorum had the write, if empty servers are ignored. They may have been added later.
+ * - `members`: a quorum of the servers that have any data had the write. The empty servers may have been added to the
+ *   ensemble after the commit.
  */
 export type PossibleConfirmation = "quorum" | "observer" | "members";
 
 /**
- * Looks for evidence that a write was committed before the trace began, such as a quorum having it.
+ * Checks whether a write may have been committed before the trace began. Returns the evidence, such as "quorum" if a
+ * quorum of servers has the write, or undefined.
  *
  * @param sidsWithWrite the servers that have the write when the trace begins
  */

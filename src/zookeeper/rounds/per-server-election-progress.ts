@@ -18,7 +18,7 @@ export class ServerProgress {
   #rows: Row[] = [];
   /** The voting rounds in which the server has voted during the current scenario step or election. */
   readonly #castRounds = new Set<number>();
-  /** The voting round under which the round-by-round table shows the server's latest vote. */
+  /** The number of the voting round that contains the server's latest vote. */
   #castIn = 1;
 
   readonly #onDiscard: OnDiscard | undefined;
@@ -97,10 +97,11 @@ export class ServerProgress {
   }
 
   /**
-   * Adds a received notification to this server's table row for the right round.
+   * Adds a received notification to the table of voting rounds, in the receiver's row.
    *
-   * @param ofThisSection true if the sender cast the vote during the current scenario step or election
-   * @param keepsAll false to store only a notification that made the server change its vote or join a leader
+   * @param ofThisSection true if the sender cast this vote during the current scenario step or election
+   * @param keepsAll if false, saves memory: the notification is stored only if it made the receiver change its vote or
+   *   join a leader
    */
   hear(event: ReceiveEvent, ofThisSection: boolean, keepsAll: boolean): void {
     const row = this.#row(this.#roundOf(event, ofThisSection));
@@ -113,7 +114,10 @@ export class ServerProgress {
     }
   }
 
-  /** Returns the table round in which to show a received vote: normally the round after the vote was cast. */
+  /**
+   * Returns the voting round in which a received vote is shown. Normally, a vote cast in round 1 is shown as received
+   * in round 2, and so on.
+   */
   #roundOf(event: ReceiveEvent, ofThisSection: boolean): number {
     const casts = event.outcome === "adopted" || (event.by === "electionEpoch" && event.rule !== undefined);
     if (casts) return event.round + 1;
@@ -122,7 +126,8 @@ export class ServerProgress {
   }
 
   /**
-   * Returns this server's row for a voting round, creating it if needed. A round that has passed gets the latest row.
+   * Returns this server's table row for a voting round, and creates the row if needed. If the server is already in a
+   * later round, returns the row of that later round.
    */
   #row(round: number): Row {
     const last = this.#rows.at(-1);

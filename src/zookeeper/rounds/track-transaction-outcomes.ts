@@ -14,7 +14,10 @@ interface Entry {
 
 type Holders = (range: ZxidRange) => number[];
 
-/** Tracks whether transactions are committed or lost, in batches that were proposed together. */
+/**
+ * Tracks whether each transaction is committed or lost. Transactions that were proposed together are stored as one zxid
+ * range, called a batch.
+ */
 export class Batches {
   readonly #entries: Entry[] = [];
   /** The batches of transactions that are neither committed nor lost yet. This set stays small even in a long trace. */
@@ -77,8 +80,8 @@ export class Batches {
   }
 
   /**
-   * Resolves uncommitted transactions when a new leader starts serving: commits those that it has, and marks the others
-   * from earlier epochs as lost.
+   * Decides what happens to uncommitted transactions when a new leader starts serving. A transaction is committed if
+   * the leader has it. A transaction from an earlier epoch is lost if the leader lacks it.
    */
   settle(event: PhaseEvent, epoch: number, has: (range: ZxidRange) => boolean): void {
     for (const entry of this.#open) {
@@ -106,7 +109,10 @@ export class Batches {
     this.#changed.add(entry);
   }
 
-  /** Returns the batches of transactions inside a zxid range. First splits any batch that is only partly inside. */
+  /**
+   * Returns the stored batches of transactions from zxid `first` to `last`. A batch that crosses either boundary is
+   * split there.
+   */
   #within([first, last]: ZxidRange): Entry[] {
     this.#cut(first - 1n);
     this.#cut(last);

@@ -14,7 +14,7 @@ export interface Batch {
    * TRUNC removes transactions that a snapshot already contains.
    */
   readonly inTree: readonly number[];
-  /** The synchronization events in which a server discarded these transactions. */
+  /** One event for each server that discarded this range of transactions while it synchronized with a leader. */
   readonly dropped: readonly PhaseEvent[];
   /**
    * The event that committed these transactions. Either a quorum logged them, or a new leader started serving with

@@ -23,7 +23,10 @@ import type { LogPosition } from "./zxid-and-epoch-tracker.ts";
 /** A received notification, and the receiver's vote that it was compared with. */
 export interface ReceivedVote {
   readonly event: ReceiveEvent;
-  /** The receiver's own vote in the comparison. It is the initial vote if the sender is in a newer election. */
+  /**
+   * The receiver's own vote, with which the received vote was compared. A vote from a newer election is compared with
+   * the receiver's initial vote, not its current one.
+   */
   readonly against: Vote | null;
 }
 
@@ -37,17 +40,24 @@ export interface Row {
   holds: Vote | null;
   /** The last vote that the server cast in this round, if any. */
   cast: VoteEvent | undefined;
-  /** The server's votes in this voting round, except the last one. Not recorded for a large ensemble. */
+  /**
+   * A server can change its vote several times in one round. These are the votes before its final one. Always empty for
+   * a large ensemble.
+   */
   readonly castBefore: VoteEvent[];
   /**
-   * The notifications that the server handled in this round. Large ensembles keep only the last one that had an effect.
+   * The notifications that the server handled in this round. For a large ensemble, at most one is stored: the last that
+   * made the server change its vote or join a leader.
    */
   readonly heard: ReceivedVote[];
   /** The number of notifications from other servers that the server handled. */
   heardCount: number;
-  /** The count of supporters of the server's vote at the end of the round. */
+  /** Which servers have the same vote as this server, according to its own count at the end of the round. */
   tally: TallyEvent | undefined;
-  /** The vote counts with which the server reached a quorum in this voting round. */
+  /**
+   * One event for each time the server counted a quorum in this round. After changing its vote, a server can reach a
+   * quorum again.
+   */
   readonly reached: TallyEvent[];
 }
 
@@ -86,7 +96,10 @@ export interface Section {
   /** The timestamp of the first log line of this election, as written in the log. Only in traces made from logs. */
   at: string | undefined;
   end: number;
-  /** The length of one repetition in ms, if this scenario step would repeat the same events forever. */
+  /**
+   * Set if this scenario step never settles, because the same events repeat forever. The value is the time between
+   * repetitions, in ms.
+   */
   repeats?: number;
   /** The events in which servers became LOOKING, in order. */
   readonly looking: StateEvent[];
@@ -125,5 +138,8 @@ export interface RoundLog {
   readonly result: ResultEvent;
 }
 
-/** Crashes in real logs within this many ms count as simultaneous, because they may be noticed at different times. */
+/**
+ * Two crashes count as simultaneous if the logs show them at most this many ms apart. Other servers may notice one
+ * crash later than the other.
+ */
 export const simultaneousCrashMs = 1000;

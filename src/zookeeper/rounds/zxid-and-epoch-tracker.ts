@@ -47,7 +47,10 @@ export class HistoryTracker {
   readonly #trees = new Map<number, ZxidSet>();
   readonly #standings: Map<number, LogPosition>;
   readonly #batches: Batches;
-  /** The synchronization event of each learner that has not yet written the leader's data to disk, by sid. */
+  /**
+   * The followers and observers that are still synchronizing with their leader. Maps each sid to the event that says
+   * what data the leader sends.
+   */
   readonly #pending = new Map<number, PhaseEvent>();
   /** The event in which the newest leader (by epoch) began to serve. */
   #latest: PhaseEvent | undefined = undefined;
@@ -160,7 +163,10 @@ export class HistoryTracker {
     this.#pending.delete(sid);
   }
 
-  /** Takes a server's last zxid from its vote for itself, which is more reliable than earlier events. */
+  /**
+   * Updates a server's last zxid when it votes for itself. That vote contains the real value, so it overrides the zxid
+   * computed from earlier events.
+   */
   #voted({ sid, by, vote: { leader, zxid } }: VoteEvent): void {
     if (by !== "initial" || leader !== sid) return;
     this.#note(sid, { lastZxid: zxid });
@@ -169,8 +175,8 @@ export class HistoryTracker {
 
   #wroteEpoch({ sid, file, epoch }: EpochEvent): void {
     this.#note(sid, { [file]: epoch });
-    // A learner writes currentEpoch only after saving the leader's data, so that data is now on disk
-    // (Learner.syncWithLeader, NEWLEADER).
+    // A follower saves the leader's data before it writes currentEpoch (Learner.syncWithLeader, NEWLEADER). So this
+    // event proves that the data is on disk.
     if (file === "currentEpoch") this.#completeSync(sid);
   }
 
@@ -178,7 +184,8 @@ export class HistoryTracker {
     const { sid, phase, detail } = event;
     if (phase === "synchronization" && detail.leader !== sid) {
       this.#pending.set(sid, event);
-      // A TRUNC cuts the learner's log at once, while DIFF and SNAP reach its disk only when synchronization completes.
+      // If the leader says to truncate the log (TRUNC), the follower does so at once. In contrast, data that the leader
+      // sends (DIFF or SNAP) is saved only at the end of synchronization.
       if (detail.mode === "TRUNC") this.#truncate(event, event.detail.zxid);
     } else if (phase === "broadcast") {
       const pendingSync = this.#pending.get(sid);
@@ -269,7 +276,8 @@ export class HistoryTracker {
       const first = epochOf(own) === epochOf(last) ? own + 1n : firstOfEpoch(last);
       const wiped = this.#wiped.filter((sid) => !this.#disk(sid).has([last, last]));
       if (wiped.length > 0) this.#losses.push({ event, range: [first, last], wiped: sortUnique(wiped) });
-      // Record a loss if the new leader lacks writes that were committed before the trace began.
+      // No disk was wiped, but the new leader lacks transactions that were committed before the trace began. Record
+      // them as lost.
       else if (last <= this.#committedAtFirst) this.#losses.push({ event, range: [first, last], wiped: [] });
     }
     this.#committedUpTo = own;
@@ -282,7 +290,8 @@ export class HistoryTracker {
     this.#disk(event.sid).add(range);
     this.#note(event.sid, { lastZxid: event.zxid });
     const epoch = epochOf(event.zxid);
-    // The newer leader's event, if this proposal comes from a replaced leader. Such a proposal is lost at once.
+    // An old leader can still propose transactions after a newer leader has started serving. They can never be
+    // committed, so they are lost from the start. `lost` is then the event in which the newer leader started serving.
     const lost = epoch < (this.#latest?.detail.epoch ?? 0) ? this.#latest : undefined;
     this.#batches.propose(range, event, lost);
   }

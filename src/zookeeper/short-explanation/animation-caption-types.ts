@@ -27,7 +27,8 @@ export type CaptionClaim =
   | { readonly kind: "own-votes" | "sent"; readonly sids: readonly number[] }
   | { readonly kind: "taken"; readonly sids: readonly number[]; readonly vote: Vote; readonly rule: VoteRule }
   /**
-   * The servers in `sids` reject a vote for server `from`. That server has a higher sid, but an older epoch or zxid.
+   * A caption that says why the servers in `sids` do not vote for the candidate `from`. The candidate has a higher sid,
+   * but an older epoch or zxid.
    */
   | {
       readonly kind: "refused";

@@ -8,15 +8,19 @@ import type { Outage } from "../../trace/trackers/outages.ts";
 import type { Proven } from "../explanation-types/references-to-trace-lines.ts";
 
 /**
- * Why a server changed its vote. Example: "zxid" if the new vote has a higher zxid. "restart" means that it joined a
- * new election and went back to a worse vote.
+ * Why a server changed its vote. Normally, this names the field in which the new vote is higher, such as "zxid".
+ *
+ * "restart" is used if the new vote is worse. That happens when a server joins a newer election and votes again from
+ * scratch.
  */
 export type VoteRule = "peerEpoch" | "zxid" | "sid" | "restart";
 
 export type StepClaim =
   /** A step of the scenario. `leader` is the server that is LEADING just before it. */
   | { readonly kind: "step"; readonly action: StepAction; readonly leader: number | undefined }
-  /** Servers become LOOKING for the same reason, and each votes for itself. */
+  /**
+   * One or more servers become LOOKING, and each votes for itself. Servers are grouped only if they share a `reason`.
+   */
   | {
       readonly kind: "looking";
       readonly sids: readonly number[];
@@ -36,11 +40,13 @@ export type StepClaim =
       readonly kind: "vote-changed";
       readonly sids: readonly number[];
       readonly vote: Vote;
-      /** The votes that these servers had before the change, if the explanation has shown them. */
+      /** The votes that the new vote replaces. Only votes that appeared earlier in the explanation are included. */
       readonly was: readonly Vote[];
       /** Why the new vote replaced the previous one. Undefined for a first or unchanged vote. */
       readonly rule: VoteRule | undefined;
-      /** The electionEpoch of the newer election that these servers joined, if they joined one. */
+      /**
+       * If the servers changed their vote on joining a newer election, this is its electionEpoch. Otherwise undefined.
+       */
       readonly newerElection: number | undefined;
     }
   /**
@@ -56,8 +62,9 @@ export type StepClaim =
       readonly kind: "elected";
       readonly leader: number;
       /**
-       * How the leader learned that it won. "quorum": it counted a quorum of votes. "joined": its followers reported it
-       * as leader.
+       * How the server learned that it is the leader:
+       * - "quorum": it counted a quorum of votes for itself.
+       * - "joined": other servers told it that they already follow it.
        */
       readonly via: "quorum" | "joined";
       readonly voters: readonly number[];
@@ -70,7 +77,8 @@ export type StepClaim =
       readonly followers: readonly number[];
     }
   /**
-   * Servers count a quorum of votes for `leader` and follow it. `leaderState` is the state of `leader` at that moment.
+   * The servers in `sids` elect `leader` and start following it. The elected server may not be LEADING at that moment,
+   * so `leaderState` gives its actual state.
    */
   | {
       readonly kind: "follows";
@@ -78,7 +86,7 @@ export type StepClaim =
       readonly leader: number;
       readonly leaderState: ServerState | undefined;
       readonly observes: boolean;
-      /** True if the trace shows the votes that the followers counted before they chose the leader. */
+      /** True if the trace shows which votes led these servers to choose their leader. Real logs may omit them. */
       readonly isCounted: boolean;
     }
   /** Servers learn of an existing leader, and follow or observe it without an election. */
@@ -99,7 +107,9 @@ export type StepClaim =
       readonly reason: StateReason;
       readonly wasLeading: boolean;
     }
-  /** The logs show that servers are, for example, FOLLOWING, but not how they got there. */
+  /**
+   * The logs show that these servers are in `state`, such as FOLLOWING. They do not show the election that led to it.
+   */
   | { readonly kind: "seen"; readonly sids: readonly number[]; readonly state: PeerState }
   | { readonly kind: "members"; readonly sids: readonly number[] }
   /** A server becomes the leader through a reconfiguration. */

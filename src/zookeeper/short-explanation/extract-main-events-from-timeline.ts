@@ -39,7 +39,8 @@ class StepNarrator {
   readonly #tallies = new Map<number, Occurrence<TallyEvent>>();
   readonly #quorums = new Map<number, Occurrence<TallyEvent>>();
   /**
-   * The explanation's "S1 is LOOKING" items, by sid, that are still waiting for the server's first vote to be added.
+   * The explanation reports in one item that a server becomes LOOKING and votes for itself. This map holds each
+   * server's item until its first vote has been filled in.
    */
   readonly #looking = new Map<number, DraftItem<"looking">>();
   /** The servers that change their state anywhere in the trace. */
@@ -57,7 +58,8 @@ class StepNarrator {
     for (const term of timeline.terms)
       for (const one of [term.began, term.serving]) if (one) this.#terms.set(one.index, term);
     this.#overlaps = new Map(timeline.overlaps.map((overlap) => [overlap.began?.index ?? 0, overlap]));
-    // Assume that the ensemble has served clients before if the trace is from real logs or starts with a leader.
+    // The explanation reports the startup time only for an ensemble that has never served clients. An ensemble from
+    // real logs, or one that starts with a leader, is assumed to have served them already.
     this.#hasServed = this.#view.trace.header.source === "log" || timeline.terms.some(({ began }) => !began);
   }
 
@@ -189,7 +191,8 @@ class StepNarrator {
     const term = this.#terms.get(occurrence.index);
     const decision = term && findElectingDecision(term, this.#timeline);
     if (!decision) {
-      // Report a takeover by reconfiguration only if the members changed, because a gap in a log can look like one.
+      // A reconfiguration can make a server the leader without an election. But a log with missing lines can look the
+      // same. So also require a membership change in the trace.
       const isHandover = reason === "reconfigured" && this.#view.ofType("members").length > 0;
       this.#addItem(
         isHandover ? { kind: "takes-over", leader: sid } : { kind: "seen", sids: [sid], state: "LEADING" },
@@ -208,7 +211,7 @@ class StepNarrator {
   #decide(occurrence: Occurrence<DecideEvent>, segment: ZooKeeperSegment): void {
     const { sid, leader, via } = occurrence.event;
     if (sid === leader) return;
-    // `index + 2` gives the server's state after the state change that directly follows its `decide` event.
+    // The server's state change is the event right after its decision. So look two events ahead to get the new state.
     const observes = this.#timeline.stateAt(sid, occurrence.index + 2) === "OBSERVING";
     if (via === "joined") {
       this.#addOrMergeItem({ kind: "joins", sids: [sid], leader, observes }, occurrence);
@@ -222,7 +225,10 @@ class StepNarrator {
     this.#addOrMergeItem({ kind: "follows", sids: [sid], leader, leaderState, observes, isCounted }, occurrence);
   }
 
-  /** Checks whether a follower's chosen leader becomes LEADING within 100 ms, so that one sentence can cover both. */
+  /**
+   * Checks whether the server that a follower has just chosen becomes LEADING within 100 ms. If so, the explanation
+   * names the leader and the follower in one sentence.
+   */
   #isLeaderAboutToLead(
     { event: { sid, leader, t }, index }: Occurrence<DecideEvent>,
     { to }: ZooKeeperSegment,
@@ -231,13 +237,15 @@ class StepNarrator {
     if (!term?.began || term.began.index >= to || term.began.event.t - t > mergeWindowMs) return false;
     const isFollowing = this.#timeline.leaderOf(sid, term.began.index) === leader;
     if (!isFollowing || !findElectingDecision(term, this.#timeline)) return false;
-    // Add the pending vote changes to the explanation, but not twice in a row for a large ensemble.
+    // List the vote changes collected so far. To keep the text short for a large ensemble, skip this if the previous
+    // item is already a vote change.
     if (!this.#isLarge || this.#list.statements.at(-1)?.kind !== "vote-changed") this.#changes.flush(this.#list);
     return true;
   }
 
   /**
-   * Adds a follower to the latest "What happened" item, if that item is its leader's election. Returns true if it did.
+   * Tries to mention a new follower in the explanation's item about its leader's election. This works only if that item
+   * is the last one so far. Returns true on success.
    */
   #addFollower({ event, line }: Occurrence<DecideEvent>): boolean {
     if (this.#isLarge) this.#changes.reset(event.sid);
@@ -262,8 +270,8 @@ class StepNarrator {
   }
 
   /**
-   * Adds the next unreported outage to the explanation's "What happened" list, if it ended before the trace event at
-   * `index`.
+   * Adds an outage to the explanation once it is over. An outage is a period in which the ensemble serves no clients.
+   * `index` is the position of the next trace event.
    */
   #endOutages(index: number, { step }: ZooKeeperSegment, hasEnded: (t: number) => boolean): void {
     const outage = this.#timeline.service.outages[this.#outagesListed];
@@ -278,8 +286,8 @@ class StepNarrator {
   #finish(segment: ZooKeeperSegment): void {
     const { to, end, settled, events } = segment;
     const isLast = to === this.#timeline.end;
-    // Find when this scenario step's servers last chose a leader or changed Zab phase. An outage ending then belongs to
-    // this step.
+    // An outage can end at the very moment when the next scenario step begins. Report it under the current step if this
+    // step's last decision or phase change happened at that moment.
     const lastT = events.findLast(({ type }) => type === "phase" || type === "decide")?.t;
     this.#endOutages(to, segment, (ended) => isLast || ended < end || ended === lastT);
     this.#changes.flush(this.#list);

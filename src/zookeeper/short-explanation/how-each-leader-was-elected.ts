@@ -1,4 +1,6 @@
-/** Reads from a trace's timeline how each leader was elected. */
+/**
+ * Extracts the details of a leader's election from a trace: who voted for it, and how long it waited before it decided.
+ */
 
 import { supportOf } from "../../trace/cluster/count-votes-toward-quorum.ts";
 import type { DecideEvent } from "../../trace/format/events.ts";
@@ -11,8 +13,8 @@ import type { StepClaim } from "./event-list-item-types.ts";
 const sameElectionMs = 1000;
 
 /**
- * Returns the trace event in which a leader was elected, from a follower's log if necessary. Undefined if the trace
- * shows no votes.
+ * Returns the trace event in which a leader was elected. If the leader's own log is missing, the event in which a
+ * follower chose it is used instead. Returns undefined if the trace shows no votes for the leader.
  */
 export function findElectingDecision(term: LeaderTerm, { view }: Timeline): Occurrence<DecideEvent> | undefined {
   const { sid, began, decision } = term;

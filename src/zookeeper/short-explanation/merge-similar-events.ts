@@ -35,8 +35,8 @@ export class StatementList {
   }
 
   /**
-   * Finds a recent item in the explanation's "What happened" list into which this server's event can be merged. For
-   * example, "S1 is down" can become "S1 and S2 are down".
+   * Finds a recent item in the explanation that reports the same event for other servers. The caller can then extend
+   * it: "S1 is down" becomes "S1 and S2 are down".
    */
   findMergeTarget<Kind extends StepClaim["kind"]>(
     kind: Kind,

@@ -6,17 +6,23 @@ import type { ZooKeeperView } from "../../trace/query/zookeeper-trace-type.ts";
 import type { VoteRule } from "./event-list-item-types.ts";
 import type { StatementList } from "./merge-similar-events.ts";
 
-/** The short explanation summarizes a series of vote changes if it is longer than this. */
+/**
+ * The explanation lists at most this many vote changes in a row. If there are more, all but the last are merged into
+ * one item.
+ */
 const maxGroups = 5;
 
 /** Buffers vote changes for the "What happened" list, so that only each server's latest vote is listed. */
 export class VoteChanges {
   readonly #view: ZooKeeperView;
-  /** Each server's latest vote that is still waiting to be listed, as an event index, by sid. */
+  /**
+   * The votes that the explanation has yet to mention. Maps each sid to the trace event index of that server's latest
+   * vote.
+   */
   readonly #pending = new Map<number, number>();
   /** Each server's vote as last shown in the "What happened" list, by sid. */
   readonly #lastListed = new Map<number, Vote>();
-  /** The servers that have moved to a higher electionEpoch since the "What happened" list last showed their vote. */
+  /** The sids of the servers that have joined a newer election, if the explanation has not mentioned this yet. */
   readonly #joinedNewerElection = new Set<number>();
 
   constructor(view: ZooKeeperView) {
@@ -29,9 +35,10 @@ export class VoteChanges {
   }
 
   /**
-   * Discards a server's buffered vote change, so that the "What happened" list does not show it.
+   * Forgets any vote change of server `sid` that the explanation has not mentioned yet.
    *
-   * @param vote the server's vote that was just listed; omit it if the server no longer has a vote
+   * @param vote the server's current vote, which the caller shows in the explanation. Omit it if the server has no
+   *   vote.
    */
   reset(sid: number, vote?: Vote): void {
     this.#pending.delete(sid);

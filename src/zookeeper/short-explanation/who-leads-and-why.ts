@@ -20,7 +20,10 @@ export type AnswerClaim =
       /** True if two servers are LEADING, and the logs show a quorum for neither. */
       readonly isContested: boolean;
     }
-  /** The leader won because of the vote field `by`. The servers in `tied` had the same epoch and zxid as the leader. */
+  /**
+   * Why the leader won: `by` says whether its epoch, its zxid or its sid decided the election. The servers in `tied`
+   * had the same epoch and zxid as the leader.
+   */
   | {
       readonly kind: "won-by";
       readonly vote: Vote;
@@ -29,7 +32,10 @@ export type AnswerClaim =
       /** True if all servers that voted for the winner had the same epoch and zxid as the winner. */
       readonly isAllTied: boolean;
     }
-  /** This server leads, but the trace shows no election that it won. */
+  /**
+   * A server is the leader, but the trace does not show it winning an election. `how` gives the reason: for example, it
+   * has led from the start.
+   */
   | {
       readonly kind: "leads-unelected";
       readonly leader: number;
@@ -46,15 +52,16 @@ export type AnswerClaim =
    */
   | { readonly kind: "leader-unknown"; readonly why: "cut" | "open" | "no-votes" | "not-shown" }
   /**
-   * There is no leader.
-   * - "too-few": too few voters are running; `support` counts them
-   * - "split": no vote has a quorum; `support` counts the most popular vote
+   * There is no leader, for one of two reasons:
+   * - "too-few": not enough voting servers are running. `support` says how many are.
+   * - "split": no candidate has a quorum. `support` says how many votes the strongest candidate has.
    */
   | { readonly kind: "no-leader"; readonly why: "too-few" | "split"; readonly support: Support }
   | { readonly kind: "no-leader"; readonly why: "other" }
   /**
-   * At the end of real logs, a quorum votes for `candidate` but no server has decided. `isOverdue` is true if this has
-   * lasted much longer than finalizeWait.
+   * The logs end after `candidate` has gained a quorum of votes, but before any server has chosen it as leader.
+   * Normally, servers wait only 200 ms at this point (finalizeWait). `isOverdue` is true if they have waited much
+   * longer.
    */
   | { readonly kind: "undecided"; readonly candidate: number; readonly support: Support; readonly isOverdue: boolean }
   /** Says that the servers `sids` were last seen in `state`. Used if the logs contain no votes. */
@@ -63,7 +70,8 @@ export type AnswerClaim =
 export type AnswerStatement = AnswerClaim & Proven;
 
 /**
- * Servers that have had a quorum for this many ms should have decided. Normally they wait only 200 ms (finalizeWait).
+ * A server is reported as overdue if it is still LOOKING this many ms after it counted a quorum. Normally, it chooses
+ * its leader after 200 ms (finalizeWait).
  */
 const overdueMs = 2000;
 
@@ -81,8 +89,8 @@ export function describeAnswer(answer: Answer, timeline: Timeline): AnswerStatem
 }
 
 /**
- * Reports that several servers were once LEADING together. If different groups did so, names the group with the longest
- * total time.
+ * Reports a past period in which two or more servers were LEADING at the same time. If this happened to several sets of
+ * servers, only the set with the longest total time is reported.
  */
 function summarizeEndedOverlaps({ overlaps }: Timeline): AnswerStatement[] {
   const totals = new Map<string, TwoLeadersClaim & Proven>();

@@ -22,24 +22,28 @@ export interface LossReason {
     | "silent"
     /** The server took no part in the election because it still considered itself the leader. */
     | "led"
-    /** The server is LEADING at the end of the trace, at the same time as the winner. */
+    /** The server is one of several that are LEADING when the trace ends. */
     | "leading"
     /** The server is FOLLOWING at the end, but the trace does not show how it voted. */
     | "follower"
     /** The server is still LOOKING at the end of the trace. */
     | "looking";
   /**
-   * A vote field in which the loser was better than the winner. Example: "sid" if it had a higher sid but a lower zxid.
+   * A losing server can have a higher zxid or sid than the winner. This says which: for example, "sid" if the server
+   * had a higher sid but lost on zxid.
    */
   readonly ahead: "zxid" | "sid" | undefined;
-  /** If a losing server's vote was better than the winner's but arrived too late: the field in which it was better. */
+  /**
+   * A server with the better vote can lose because its vote arrives too late. In that case, this names what made its
+   * vote better, such as "zxid".
+   */
   readonly better: "peerEpoch" | "zxid" | "sid" | undefined;
   /**
    * The latency between the losing server and the leader, in ms. Set only if the server's vote arrived too late, and
    * the scenario gives this link its own latency.
    */
   readonly latency: Loss["latency"] | undefined;
-  /** True if the server lost because it voted too early, before the winner became LOOKING. */
+  /** True if the winner missed this server's vote, because the winner was not LOOKING yet when the vote was sent. */
   readonly isEarly: boolean;
   /**
    * The number of voters on the server's side of a partition, and the number needed. Set only if that side has no
@@ -70,8 +74,8 @@ export function describeLosses(
     let reason = findLossReason(loss, moment, timeline);
     const { presence, reaches } = view.servers.of(loss.sid, moment) ?? {};
     const side = isSplit && presence === "up" && reaches ? supportOf(view.clusterAt(moment), reaches) : undefined;
-    // If the server's side of a partition has no quorum, report that as the reason. Its vote never reached the other
-    // side.
+    // A network partition may have left this server on a side without a quorum. Give that as the reason why it lost,
+    // because the other side never saw its vote.
     const isCutOff = side !== undefined && !isQuorum(side) && !cannotWinAnyway.has(reason.criterion);
     if (isCutOff) reason = { ...reason, criterion: "side", side, ahead: undefined };
     else if (isAgreed && reason.criterion === "short") reason = { ...reason, criterion: "looking" };
@@ -126,8 +130,8 @@ function findCriterion(
 
 function findBetterField(own: Vote, winner: Vote): LossReason["better"] {
   const field = firstDifference(own, winner);
-  // A loser's zxid from a later epoch does not count as better, because the loser got those writes from the winner
-  // after the election.
+  // If the loser's zxid is from a later epoch than the winner's, the loser got those writes from the winner after the
+  // election. So they do not show that the loser was the better candidate.
   const isFromLaterEpoch = field === "zxid" && epochOf(winner.zxid) < epochOf(own.zxid);
   return field === "equal" || isFromLaterEpoch || !isBetterVote(own, winner) ? undefined : field;
 }

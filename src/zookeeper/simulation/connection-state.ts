@@ -34,10 +34,14 @@ export interface RoleConnections {
   leader: ConnectionToLeader | null;
   /** If this server is a leader, its end of the connection to each learner. */
   readonly learners: Map<Node, ConnectionSide>;
-  /** True if this server is a leader that has had a quorum of followers. */
+  /**
+   * True once this leader has gained a quorum of followers, even if it loses them later. If Zab's phases are simulated,
+   * it is set only for the initial leader, so read it through `isEstablished`.
+   */
   established: boolean;
   /**
-   * The virtual time at which a leader will notice that it lost its quorum, in ms. Infinity if no quorum has been lost.
+   * A leader that loses its quorum steps down only at its next periodic check. This is the time of that check, in
+   * virtual ms. Infinity unless the leader has lost its quorum.
    */
   givesUpAt: number;
   /** If set, the server must start a new election for this reason, regardless of its connections. */

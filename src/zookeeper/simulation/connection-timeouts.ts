@@ -9,8 +9,8 @@ const connectPauseMs = 100;
 const never = Number.POSITIVE_INFINITY;
 
 /**
- * Computes the timeouts between a leader and its learners: initLimit ticks while they synchronize, then syncLimit
- * ticks. If Zab's phases are not simulated, only syncLimit applies.
+ * Computes when a connection between a leader and a follower or observer times out. The limit is initLimit during
+ * synchronization, and syncLimit afterwards. If the simulation skips synchronization, only syncLimit applies.
  */
 export class ConnectionTimeouts {
   readonly #tickMs: number;
@@ -41,7 +41,10 @@ export class ConnectionTimeouts {
     return isUpToDate(learner) ? this.#syncMs : never;
   }
 
-  /** Returns when a synchronizing learner gives up waiting for the leader's next packet (Learner's socket timeouts). */
+  /**
+   * Returns the deadline for the leader's next packet during synchronization, in virtual ms. The follower or observer
+   * gives up at that time (the socket timeouts in ZooKeeper's Learner).
+   */
   syncUntil(node: Node, { heardAt }: ConnectionToLeader): number {
     if (isUpToDate(node)) return never;
     return heardAt + (node.learner?.stage === "newleader" ? this.#syncMs : this.#initMs);
@@ -70,8 +73,11 @@ export class ConnectionTimeouts {
   }
 
   /**
-   * Returns the deadline for acknowledging a proposal that is sent now, in virtual ms. This is syncLimit ticks later,
-   * rounded up to the leader's next ping (LearnerHandler.ping, SyncLimitCheck). Pings come twice per tick.
+   * Returns the time at which a leader disconnects a follower that has not acknowledged a proposal sent `now`, in
+   * virtual ms.
+   *
+   * The follower has syncLimit ticks to answer. The leader checks this only when it sends a ping, twice per tick
+   * (LearnerHandler.ping, SyncLimitCheck). So the result is rounded up to the next ping.
    */
   ackUntil({ since }: RoleConnections, now: number): number {
     const pingMs = this.#tickMs / 2;

@@ -21,7 +21,10 @@ export interface Clock {
   now: number;
 }
 
-/** Runs the election state machine of every server: feeds it inputs and performs the resulting effects. */
+/**
+ * Runs the election algorithm for every simulated server. It passes messages and timeouts to the algorithm, then sends
+ * the votes and sets the timers that the algorithm asks for.
+ */
 export class ElectionRunner {
   readonly #nodes: readonly Node[];
   readonly #bySid: ReadonlyMap<number, Node>;
@@ -40,9 +43,15 @@ export class ElectionRunner {
   /** When a server last started an election, decided, or lengthened its timeout, in virtual ms. */
   lastProgressMs = 0;
   #inputs = 0;
-  /** Counts changes of server state. An election is stuck if resending votes no longer increases this. */
+  /**
+   * Increases whenever any server's election state changes. If the servers resend their votes and this number stays the
+   * same, the election is stuck.
+   */
   #changes = 0;
-  /** The total number of state changes as of each server's last timeout, for detecting a stuck election. */
+  /**
+   * For each server, the value of `#changes` when its election timer last expired. If that value is still current,
+   * resending its vote had no effect.
+   */
   readonly #changesAtLastTimeout: number[];
   /** The last notification that each server received from each sender. Recorded only on a lossy network. */
   readonly #lastReceived = new Map<Node, Map<number, Notification>>();
@@ -80,7 +89,7 @@ export class ElectionRunner {
     return this.#inputs;
   }
 
-  /** Returns how many rounds of vote exchange the election with this electionEpoch had, or 0 if it had no votes. */
+  /** Returns the number of voting rounds in an election, or 0 if no server voted in it. */
   highestRound(electionEpoch: number): number {
     return this.#rounds.get(electionEpoch) ?? 0;
   }
@@ -125,7 +134,10 @@ export class ElectionRunner {
     this.#perform(node, before, effects);
   }
 
-  /** Sets the peerEpoch of the server's vote to the epoch in which it now serves. */
+  /**
+   * Updates a server's stored vote when the server starts serving clients. The vote's peerEpoch becomes the new
+   * leader's `epoch`.
+   */
   establish(node: Node, epoch: number): void {
     this.#step(node, { kind: "established", epoch });
   }
@@ -162,9 +174,10 @@ export class ElectionRunner {
   }
 
   /**
-   * Returns whether the server's timeout for resending its vote has grown to the maximum.
+   * Checks whether the interval at which a server resends its vote has grown to the maximum.
    *
-   * It then fires before a simultaneous message, or two servers could reset each other's timers forever.
+   * At that interval, the caller fires the timer before it delivers a message that arrives in the same ms. Otherwise,
+   * two servers could reset each other's timers forever.
    */
   #hasMaxTimeout({ fle }: Node): boolean {
     return fle !== null && !fle.finalizing && fle.notTimeout === fle.self.maxNotificationInterval;
@@ -270,8 +283,8 @@ export class ElectionRunner {
   }
 
   /**
-   * Checks whether the election is over or stuck, so that resending votes changes nothing. Assumes that no notification
-   * is in flight.
+   * Returns true if the election is over or stuck. It is stuck if resending the votes would change nothing. Call this
+   * only when no notification is in flight.
    */
   settled(): boolean {
     return isSettled(

@@ -20,7 +20,8 @@ function historyOf(server: Disk, common: TransactionLog, commitLogCount: number)
   const { zxid, epoch, acceptedEpoch } = server;
   const snapshot = server.snapshot ?? impliedSnapshot(server);
   const log = server.log ? appendToLog(logUpTo(common, beforeLog(server)), runsOf(server.log)) : logUpTo(common, zxid);
-  // ZooKeeper starts a new transaction log file after a snapshot. Find the transactions with which that file begins.
+  // Work out the first zxid of each transaction log file. One file begins with the oldest transaction. Another begins
+  // after the snapshot, because ZooKeeper starts a new file there.
   const [newest] = logAfter(log, snapshot);
   const [oldest] = log;
   const begins = [oldest, newest].flatMap((run) => run?.first ?? []);
@@ -52,8 +53,8 @@ function beforeLog({ log = [] }: Disk): bigint {
 }
 
 /**
- * Builds the transaction history that the servers share at the start. Each epoch runs from counter 1 to the highest
- * counter that any server has in that epoch.
+ * Builds a shared transaction history from the servers' last zxids. It has every zxid up to the highest one in each
+ * epoch. Example: the last zxids 0x100000003 and 0x100000005 give 0x100000001 to 0x100000005.
  */
 function commonHistory(servers: readonly Server[]): TransactionLog {
   const counters = new Map<number, number>();

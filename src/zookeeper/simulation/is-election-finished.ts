@@ -5,8 +5,8 @@ import type { Network } from "./network-for-election-messages.ts";
 import type { Node } from "./simulated-server.ts";
 
 /**
- * Checks whether the simulated election is over or stuck, so that resending votes would change nothing. Call it only
- * when no notification is in flight.
+ * Returns true if the simulated election is over or stuck. It is stuck if resending the votes would change nothing.
+ * Call this only when no notification is in flight.
  */
 export function isSettled(
   nodes: readonly Node[],
@@ -28,7 +28,8 @@ export function isSettled(
   function hasHeard(node: Node, sender: Node): boolean {
     const newest = newestFor(node, sender);
     if (!newest || !network.isLinkIntact(sender.index, node.index)) return true;
-    // A server that has left the election sends votes only as replies, so expect none if it cannot be reached.
+    // A sender that is no longer LOOKING only replies to votes. If this server's votes cannot reach it, no reply will
+    // come.
     if (sender.fle?.peerState !== "LOOKING" && !network.isLinkIntact(node.index, sender.index)) return true;
     const last = lastReceived(node, sender);
     return (
@@ -40,7 +41,7 @@ export function isSettled(
 /** Returns the notification that `sender` would send to `node` now, or undefined if it would send none. */
 function newestFor(node: Node, sender: Node): Notification | undefined {
   if (!sender.fle) return undefined;
-  // Servers send to an observer only in reply, and an observer asks only while it is LOOKING.
+  // An observer receives votes only as replies to its own notifications. It sends those only while it is LOOKING.
   if (node.voter === undefined && node.fle?.peerState !== "LOOKING") return undefined;
   if (node.voter === undefined) return sender.voter === undefined ? undefined : observerReply(sender.fle);
   if (sender.fle.peerState === "LOOKING") return proposalNotification(sender.fle);

@@ -48,8 +48,8 @@ export class LeaderConnections {
   /** True if a leader has just disconnected a learner, and the learner has not reacted yet. */
   #hasDropped = false;
   /**
-   * The first zxid whose packets are held back until the next scenario step, to simulate a write that reaches only some
-   * servers.
+   * A scenario can make a write reach only some servers. This is the first zxid of such a write, or null if there is
+   * none. Its remaining packets wait until the next scenario step.
    */
   #heldFrom: bigint | null = null;
 
@@ -108,10 +108,14 @@ export class LeaderConnections {
     this.#zab.install(leader, learners, committed);
   }
 
-  /** Opens and closes connections until nothing more changes at the current time. */
+  /**
+   * Makes all connection changes that are due now, such as a follower connecting or timing out. One change can cause
+   * another, so this repeats until none is left.
+   */
   update(): void {
     this.#links.unblock(this.#clock.now);
-    // If packets are due now, let them be delivered first. Otherwise a server could time out waiting for them.
+    // Do nothing while packets are still due at this instant. Otherwise, a server could time out just before its packet
+    // is delivered.
     if (this.nextArrival() <= this.#clock.now) return;
     let changed = true;
     while (changed) {
@@ -140,7 +144,8 @@ export class LeaderConnections {
   deliver(): void {
     this.#zab.reportCommits();
     for (const { link, to, packet } of this.#links.arrivals()) {
-      // Skip the packet if an earlier one in this batch closed the connection or stopped the receiver.
+      // Handling a packet in this loop can close a connection or stop a server. Later packets for that connection or
+      // server are skipped.
       if (!link.open || to.paused) continue;
       const leadership = this.#connectionsOf(to);
       if (leadership.leader) leadership.leader.heardAt = this.#clock.now;
@@ -173,8 +178,8 @@ export class LeaderConnections {
   }
 
   /**
-   * Returns the virtual time in ms at which a leader next disconnects a learner whose acknowledgement the scenario
-   * holds back. Returns Infinity if there is none.
+   * Returns the next time at which a leader gives up waiting for a follower to acknowledge a write, in virtual ms.
+   * Returns Infinity unless the scenario is delaying acknowledgements.
    */
   nextAckTimeout(): number {
     let next = Number.POSITIVE_INFINITY;
@@ -203,7 +208,7 @@ export class LeaderConnections {
    * Sends `count` client writes to the leader. If no leader has a quorum, sends them to a server that still believes
    * that it leads.
    *
-   * @param reach the servers that receive the proposals before the next step; by default, all reachable ones
+   * @param reach if set, only these servers get the writes for now. The others must wait until the next scenario step.
    */
   write(count: number, reach: readonly number[] | undefined): void {
     const leader = this.leader() ?? this.#nodes.find((node) => !node.paused && node.leader?.stage === "broadcast");
@@ -214,8 +219,8 @@ export class LeaderConnections {
   }
 
   /**
-   * Starts the leader's timeout for each follower's acknowledgement. Needed only if the scenario holds acknowledgements
-   * back.
+   * Sets a deadline for each follower to acknowledge a write. This is needed only if the scenario delays the
+   * acknowledgements on purpose, to leave a write uncommitted.
    */
   #expectAcks(leader: Node): void {
     const leadership = this.#connectionsOf(leader);
@@ -226,8 +231,8 @@ export class LeaderConnections {
   }
 
   /**
-   * Simulates a write that reaches only the servers in `reach`. Holds back the proposals to the other serving learners,
-   * and all acknowledgements.
+   * Simulates a write that reaches only the servers in `reach`, and stays uncommitted. It blocks the write on its way
+   * to every other synchronized server. It also blocks all acknowledgements to the leader.
    *
    * @param from the first zxid of the write
    */
@@ -241,7 +246,8 @@ export class LeaderConnections {
   }
 
   /**
-   * Releases the proposals and acknowledgements that were held back to simulate a write that reaches only some servers.
+   * A scenario can make a write reach only some servers, by blocking packets. This lifts the block, so the waiting
+   * proposals and acknowledgements can be delivered.
    */
   release(): void {
     if (this.#heldFrom === null) return;
@@ -310,7 +316,7 @@ export class LeaderConnections {
         leadership.givesUpAt = Number.POSITIVE_INFINITY;
         return undefined;
       }
-      // A leader notices a lost quorum only at its next periodic check, so schedule it to step down then.
+      // The leader has lost its quorum, but notices this only at its next periodic check. It steps down at that time.
       if (leadership.givesUpAt === Number.POSITIVE_INFINITY) {
         leadership.givesUpAt = this.#limits.nextQuorumCheck(leadership, this.#clock.now);
       }
@@ -352,15 +358,19 @@ export class LeaderConnections {
     return !side.link.open;
   }
 
-  /** Checks whether `node` receives nothing from `other`. For a leader, a cut in either direction counts. */
+  /**
+   * Checks whether `node` has stopped hearing from `other`. A follower only replies to its leader's pings, so a leader
+   * hears nothing if either direction of the link is cut.
+   */
   #isSilent(node: Node, other: Node): boolean {
     if (node.fle?.peerState === "LEADING") return this.#cannotReply(node, other);
     return other.paused || !this.#isLinkUp(other.index, node.index);
   }
 
   /**
-   * Checks whether a learner's connection attempts are refused at once instead of timing out. This is the case if its
-   * chosen leader is reachable.
+   * Checks whether a failed attempt to connect to the chosen leader fails at once. A reachable host refuses the
+   * connection immediately if the server on it is not leading. An unreachable host never answers, so the attempt has to
+   * time out.
    */
   #isRefused(node: Node): boolean {
     const leader = this.#chosenLeader(node);

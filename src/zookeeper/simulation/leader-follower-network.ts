@@ -13,7 +13,10 @@ interface LinkDirection {
   readonly channel: Channel;
   /** Packets that the receiver has not read yet because it is paused or unreachable. */
   readonly waiting: Packet[];
-  /** The first zxid whose packets are held back on this connection until the next scenario step. Null if none are. */
+  /**
+   * Blocks packets about this zxid and later ones until the next scenario step. This simulates a write that reaches
+   * only some servers. Null if nothing is blocked.
+   */
   heldFrom: bigint | null;
 }
 
@@ -33,7 +36,10 @@ interface Transit {
   readonly packet: Packet;
 }
 
-/** Mixed into the scenario's seed, so that Zab packets get separate random numbers and cannot affect the election. */
+/**
+ * A constant that is XORed with the scenario's seed. It gives leader-follower packets their own random number sequence,
+ * so that sending them does not change the random delays of votes.
+ */
 const seedOfQuorumNetwork = 0x5ab;
 
 /** Simulates the connections between leaders and learners, and the packets in flight on them. */
@@ -82,7 +88,10 @@ export class QuorumNetwork {
     return this.#inFlight.next();
   }
 
-  /** Removes and returns the packets that arrive next. Packets that the receiver cannot read yet are buffered. */
+  /**
+   * Removes and returns the packets that arrive next. A packet is buffered instead if its connection is blocked, for
+   * example by a partition or a paused receiver.
+   */
   arrivals(): { readonly link: Link; readonly to: Node; readonly packet: Packet }[] {
     const readable: { link: Link; to: Node; packet: Packet }[] = [];
     for (const { link, stream, packet } of this.#inFlight.take()) {
@@ -111,8 +120,10 @@ export class QuorumNetwork {
   }
 
   /**
-   * Blocks the delivery to server `to` of packets about zxid `from` and later zxids of that epoch. Pass null as `from`
-   * to lift the block.
+   * Stops one direction of a connection from delivering packets about certain transactions.
+   *
+   * @param to the server that must not receive the packets
+   * @param from the first blocked zxid; later zxids of the same epoch are blocked too. Null lifts the block.
    */
   hold(link: Link, to: Node, from: bigint | null): void {
     (to === link.leader ? link.toLeader : link.toLearner).heldFrom = from;

@@ -3,20 +3,27 @@ import type { Node } from "./simulated-server.ts";
 
 /** How many times the cluster's state must repeat at equal intervals before it counts as a livelock. */
 const minRepeats = 3;
-/** Repeats needed for a livelock if latency or loss is random. The number is high because luck can end a cycle. */
+/**
+ * How often the cluster must return to the same state to count as a livelock, if latency or loss is random. The number
+ * is high because a different random delay can still break the cycle.
+ */
 const minRandomRepeats = 50;
 
 /** The state of all servers at one moment. */
 interface ClusterSample {
   /**
-   * The state of all servers as a string, for detecting repeats. It omits epochs, because they grow during a livelock.
+   * The state of all servers as a string, so that two moments can be compared. It leaves out the epochs, because they
+   * keep rising even if the same election repeats forever.
    */
   readonly text: string;
   readonly clocks: readonly EpochCounter[];
 }
 
 interface EpochCounter {
-  /** A key shared by counters that can be compared, because they have the same kind and network partition. */
+  /**
+   * Says which epoch values may be compared with each other, such as "election 0" for the electionEpochs in network
+   * partition 0. Values are compared only if this string is equal.
+   */
   readonly group: string;
   readonly value: number;
 }
@@ -42,7 +49,10 @@ export class LivelockDetector {
    */
   readonly #timeUntilTimeout: (node: Node) => number;
   readonly #componentOf: ReadonlyMap<Node, number>;
-  /** How long a cycle must last to count as a livelock, in ms. Set only if latency or loss is random. */
+  /**
+   * With random latency or loss, elections must keep repeating for at least this many ms to count as a livelock.
+   * Undefined if the network is not random.
+   */
   readonly #minLivelockMs: number | undefined;
   readonly #seen = new Map<string, Sighting>();
 
@@ -59,7 +69,10 @@ export class LivelockDetector {
     this.#minLivelockMs = minRandomMs;
   }
 
-  /** Checks for a livelock after a server abandons its leader. Returns the length of one cycle in ms, or undefined. */
+  /**
+   * Checks whether the cluster keeps repeating the same elections. Call it after a server has given up on its leader.
+   * Returns the time between repetitions in ms, or undefined if no livelock is detected.
+   */
   check(now: number): number | undefined {
     const { text, clocks } = this.#sample(now);
     const before = this.#seen.get(text);
@@ -100,8 +113,8 @@ export class LivelockDetector {
 }
 
 /**
- * Returns whether epochs grew as in a livelock: the highest ones all rose equally, and the rest did not change.
- * Example: [1, 3, 4] to [1, 5, 6].
+ * Compares the servers' epochs at two moments, to see whether the same election may be repeating. Returns true if the
+ * highest epochs rose by the same amount and the others stayed the same. Example: from [1, 3, 4] to [1, 5, 6].
  */
 function haveGrownEvenly(before: readonly EpochCounter[], after: readonly EpochCounter[]): boolean {
   const scales = new Map<string, { growth: number; lowestGrown: number; highestUnchanged: number }>();

@@ -1,4 +1,7 @@
-/** The messages of the rules page, in English. The keys also serve as the ids in JSON output. */
+/**
+ * The English text of `zk-elect rules`, which explains how ZooKeeper elects a leader. The keys also serve as ids in its
+ * JSON output.
+ */
 export const en = {
   title: "The rules of ZooKeeper's leader election",
   source: "FastLeaderElection, as implemented in version 3.8",
@@ -170,7 +173,7 @@ export const en = {
   more: "Look up a term, such as epoch, quorum or LOOKING",
   /** Printed above a related entry when no entry answers the user's question exactly. */
   nearest: "There is no exact answer to this question. The nearest match is:",
-  /** Printed above the entry that matches all words of the user's question. */
+  /** Printed above the answer when `zk-elect rules` finds a good match for the user's question. */
   bestMatch: "Best match:",
   otherMatches: "Other matches",
   misconception: (claim: string) => `Misconception: "${claim}"`,

@@ -17,12 +17,17 @@ import type { Rule, ServerState, StateReason } from "../../../trace/format/event
 import type { Criterion, Field, Loss, ReportedFact } from "../../explanation-types/explanation.ts";
 import { zab } from "./explain-zab-phases.ts";
 
-/** A vote and why it won or lost, as text. `sign` is the reason, such as "zxid 8 > 7", or empty if unknown. */
+/**
+ * A vote and the comparison that made it win or lose, formatted for a sentence. `sign` holds the comparison, such as
+ * "zxid 8 > 7", or "" if it is unknown.
+ */
 export interface ComparedVote {
   readonly vote: string;
   readonly by: Rule | undefined;
   readonly sign: string;
-  /** The vote that beat this one, as text. Omitted if the sentence being built has already named it. */
+  /**
+   * The winning vote: Y in the sentence "The vote X loses to Y". If omitted, the sentence is just "The vote X loses".
+   */
   readonly to?: string | undefined;
 }
 
@@ -32,7 +37,10 @@ export interface WinnerNumbers {
   /** How many votes the leader had counted when it decided, and how many it needed. */
   readonly support: Support;
   readonly supporters: readonly number[];
-  /** All servers that ended up voting for the leader, whether it counted them or not. */
+  /**
+   * All servers that ended up voting for the leader. This includes votes that reached the leader too late to be
+   * counted.
+   */
   readonly voters: readonly number[];
   readonly voted: Support;
   readonly field: Field;
@@ -43,16 +51,17 @@ export interface WinnerNumbers {
 /** The values for the sentence that explains why a server lost the election. */
 export interface LossNumbers {
   readonly loss: Loss;
-  /** The comparison that the server lost, as text such as "7 < 8". The losing server's number comes first. */
+  /** The loser's and the winner's value, in that order, as text. Example: "7 < 8" for a server that lost on zxid. */
   readonly sign: string;
   /**
-   * The vote field in which the losing server was ahead of the winner. For example, "sid" if it had a higher sid but
-   * lost on zxid.
+   * A losing server can have a higher zxid or sid than the winner. This says which: for example, "sid" if the server
+   * had a higher sid but lost on zxid.
    */
   readonly ahead: "zxid" | "sid" | undefined;
   readonly votes: Support | undefined;
   /**
-   * For a server that missed the election because it was down: whether it has restarted since, or was never started.
+   * Adds detail about a server that was down during the election. "restarted" means that it is running again now, and
+   * "unstarted" that it has never run.
    */
   readonly since: "restarted" | "unstarted" | undefined;
   /** True if the server lost although its vote was better than the winner's. */
@@ -74,9 +83,10 @@ function candidatesHave(candidates: readonly string[], support: Support): string
 }
 
 /**
- * Describes a hierarchical quorum, one sentence per group. Each sentence starts with a space.
+ * Describes how close each server group is to a majority, for hierarchical quorums. Returns one sentence per group,
+ * each with a leading space.
  *
- * @param holder the words before the weight, such as "the running servers have"
+ * @param holder the subject and verb of each sentence, such as "the running servers have"
  */
 function groupsText(groups: readonly GroupSupport[] | undefined, holder: string): string {
   const texts = groups?.map(
@@ -270,7 +280,10 @@ export const en = {
   /** States that no vote has reached a quorum. `tied` lists the candidates that share first place. */
   nobodyShort: (tied: readonly string[], support: Support) =>
     `There is no leader: ${candidatesHave(tied, support)}, but a quorum is ${support.need}.`,
-  /** States that there is no leader, for logs that do not show the size of the ensemble. */
+  /**
+   * Says that there is no leader, and how many votes the best candidates have. Used if the logs do not show the size of
+   * the ensemble.
+   */
   nobodyKnown: (votesFor: readonly string[], support: Support) =>
     `There is no leader: ${candidatesHave(votesFor, support)}. The logs do not show how many votes are needed.`,
   nobodyYet: (vote: string, support: Support) =>
@@ -291,7 +304,7 @@ export const en = {
     `${servers(sids)} ${pluralForm(sids, "does", "do")} not start: ${pluralForm(sids, "its", "their")} currentEpoch is older than the epoch of ${pluralForm(sids, "its", "their")} last zxid. A server in this state exits immediately.`,
   crashedLater: (sids: readonly number[], afterMs: Span) =>
     `${servers(sids)} ${pluralForm(sids, "fails", "fail")} ${span(afterMs)} ms after the decision.`,
-  /** Printed instead of elections that only repeat the previous election in a log. */
+  /** Real logs can show the same election many times in a row. This sentence replaces the repetitions. */
   repeated: (times: number, until: string) =>
     times === 1
       ? `The same election repeats once, at ${until}.`
@@ -434,7 +447,7 @@ export const en = {
   /** States which servers voted for a candidate, and the total number of those votes. */
   voted: (voters: readonly number[], vote: string, voted: Support) =>
     `${servers(voters)} have the vote ${vote}. That is ${votes(voted)}${voted.guessed ? "" : `, and a quorum is ${voted.need}`}.`,
-  /** States whose votes each server had counted when it reached a quorum and stopped counting. */
+  /** Explains that a server stops counting votes once it has a quorum, and lists the votes that each server counted. */
   stopped: (counts: readonly { readonly sids: readonly number[]; readonly supporters: readonly number[] }[]) => {
     if (counts.length === 0) return "";
     const each = counts.map(
@@ -445,7 +458,7 @@ export const en = {
   },
   countedEach: (sids: readonly number[], vote: string, least: Support) =>
     `${servers(sids)} each count at least ${votes(least)} for candidate ${vote}. That is a quorum.`,
-  /** Explains why an observer can receive a different vote than the voters do. */
+  /** Explains why a LOOKING server may send an older vote to an observer than to the voting servers. */
   toldObserver:
     "An observer may receive a different vote than the voters do. A LOOKING server sends its latest vote to the voters. It answers an observer with its stored vote (currentVote), which may be older.",
   inElection: (epoch: number, text: string) => `Election epoch ${epoch}: ${text}`,

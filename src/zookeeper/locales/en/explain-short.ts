@@ -124,7 +124,7 @@ function describeLoss(
   }
 }
 
-/** The messages of the short explanation, in English. */
+/** The English messages that `zk-elect explain` prints without `--full`: a summary of who won the election and why. */
 export const en = {
   ...frame,
 
@@ -295,7 +295,8 @@ export const en = {
   // Messages that explain why the other servers did not win.
   loss: describeLoss,
 
-  // The following message is for the section "What the trace does not show" of the short explanation.
+  // Says that the logs do not show the state of these servers. `at` is the time from which their state is known, if
+  // any.
   unknownUntil: (sids: readonly number[], at: string | undefined) =>
     `The state of ${shortServers(sids)} is unknown${at === undefined ? "" : ` before ${at}`}.`,
 };

@@ -42,15 +42,16 @@ export interface SyncDescription {
   readonly to: string | undefined;
   readonly discarded: ZxidListText | undefined;
   /**
-   * Transactions that are in a server's data tree but not in its log, because a TRUNC removed them only from the log.
+   * Transactions that a server has in memory but not in its transaction log. This can happen after a leader tells it to
+   * truncate that log (TRUNC).
    */
   readonly inTree: ZxidListText | undefined;
   readonly received: ZxidListText | undefined;
 }
 
 /**
- * Relates the servers that stored certain transactions (`sids`) to those that elected the leader (`voters`). `both` is
- * the intersection.
+ * Two lists of servers that explain why transactions survived an election or were lost. `sids` had stored the
+ * transactions, `voters` elected the new leader, and `both` is their intersection.
  */
 export interface HoldersAndVoters {
   readonly leader: number;
@@ -59,7 +60,9 @@ export interface HoldersAndVoters {
   readonly both: readonly number[];
 }
 
-/** Returns a sentence such as "S3 was elected by S1 and S3. Of these, S3 had these transactions." */
+/**
+ * Returns a sentence that says which of a leader's voters had certain transactions. `what` names those transactions.
+ */
 function votersHad(what: string, { leader, voters, both }: HoldersAndVoters): string {
   return both.length === voters.length
     ? `All servers that elected S${leader} (${servers(voters)}) had ${what}.`
@@ -92,7 +95,10 @@ export const zab = {
   epochSign: (epoch: number) => `epoch ${epoch}`,
   zxidSign: (zxid: string) => `zxid ${zxid}`,
 
-  /** Describes a DIFF that sends missing transactions. Returns "" if none were missing. */
+  /**
+   * Says which missing transactions the leader sends to some servers (ZooKeeper's DIFF synchronization). Returns "" if
+   * the leader sends none.
+   */
   lacked: ({ sids, leader, received }: SyncDescription) =>
     received
       ? `${servers(sids)} ${pluralForm(sids, "lacks", "lack")} ${transactions(received)} and ${pluralForm(sids, "gets", "get")} ${it(received)} from S${leader} (DIFF).`
@@ -152,8 +158,8 @@ export const zab = {
   survived: (txns: ZxidListText, electors: HoldersAndVoters) =>
     `${Transactions(txns)} ${was(txns)} logged on ${servers(electors.sids)}, but not committed. ${votersHad(theTransactions(txns), electors)} The highest zxid wins the election, so S${electors.leader} has ${it(txns)} too. S${electors.leader} commits ${theTransactions(txns)} when it starts to serve clients.`,
   /**
-   * Explains why the new leader lacks some transactions. `doubt` is true if they may have been committed before the
-   * trace begins.
+   * Explains why the new leader lacks some transactions. If `doubt` is true, the text warns that they may have been
+   * committed before the recorded events began.
    */
   lost: (txns: ZxidListText, { leader, sids, voters, both }: HoldersAndVoters, doubt: boolean) =>
     both.length === 0
@@ -178,7 +184,10 @@ export const zab = {
       dropped: readonly number[],
       left: readonly number[],
       inTree: readonly number[],
-      /** True if the transactions may have been committed before the trace begins. */
+      /**
+       * If true, the message warns that the lost writes may have been committed. If false, it says that they never
+       * were.
+       */
       doubt: boolean,
     ) => {
       const logged = `${Transactions(txns)} ${was(txns)} logged only on ${servers(sids)}`;
@@ -208,5 +217,8 @@ export const zab = {
   },
 };
 
-/** The messages about the phases after an election that each language must provide. */
+/**
+ * The messages that explain how a new leader chooses its epoch and synchronizes its followers. Each translation must
+ * have this type.
+ */
 export type ExplainPhasesMessages = typeof zab;

@@ -1,9 +1,9 @@
 /**
- * The English words that `zk-elect rules` recognizes in a user's question. Changing them changes which questions it
- * understands.
+ * The English words that `zk-elect rules` recognizes in a user's question, as comma-separated synonyms. Editing them
+ * changes which questions the command understands.
  *
- * Each value lists synonyms, separated by commas. `for ?` matches "for" at the end of a question. Technical terms are
- * in the glossary instead.
+ * A `?` stands for the end of the question, so `for ?` matches "what is a zxid for". Technical terms such as "zxid" are
+ * listed in the glossary instead.
  */
 export const en = {
   why: "why, how come, reason, rationale",

@@ -12,7 +12,7 @@ interface TermText {
   readonly found?: readonly string[];
   /** The glossary term's definition. If absent, the definition that `zk-elect rules` prints is used. */
   readonly what?: string;
-  /** Corrects a misunderstanding. It is printed after "is not", as in "is not: a priority". */
+  /** What the glossary term is often mistaken for. The value "a priority" is printed as "is not: a priority". */
   readonly not?: string;
 }
 

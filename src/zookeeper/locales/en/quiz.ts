@@ -41,7 +41,10 @@ export const en = {
     const already = hasQuorum ? ` That vote has a majority, and S${sid} is waiting for a better one.` : "";
     return `S${sid} has the vote ${holds}${where}.${already} Then it receives ${listReceivedVotes(heard)}. What is its vote now?`;
   },
-  /** The quiz question "Who leads in the end?", with the current leader and the initial votes if they are given. */
+  /**
+   * Builds the quiz question "Who leads in the end?". The text first names the current leader (`leads`) and the initial
+   * `votes`, unless the caller leaves them out.
+   */
   leader: (leads: number | undefined, votes: readonly string[]) => {
     const now = leads === undefined ? "" : `S${leads} leads now. `;
     return `${now}${votes.length === 0 ? "" : `The votes are ${list(votes)}. `}Who leads in the end?`;

@@ -11,7 +11,7 @@ export interface QuorumCounts {
   readonly mayFail: number;
   /** The number of failed servers in the user's question, such as 2 in "what if 2 of 5 servers fail?". */
   readonly failed?: number;
-  /** True if the user asks for the number of servers, as in "how many servers survive 2 failures?". */
+  /** True if the user asks how large the ensemble must be, for example to tolerate 2 failed servers. */
   readonly isSought?: true;
 }
 

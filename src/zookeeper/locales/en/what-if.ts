@@ -4,9 +4,14 @@ import type { NoChange } from "../../what-if/result-types.ts";
 
 /** One change to a scenario, with its values formatted for display. */
 export interface ChangeText {
-  /** The part of the scenario that was changed. "stays" means that a server no longer goes down during the run. */
+  /**
+   * Which setting of a server `--what-if` or `--why-not` changes. The value "stays" keeps a server running that fails
+   * in the original scenario.
+   */
   readonly field: "zxid" | "epoch" | "electionEpoch" | "weight" | "group" | "role" | "up" | "stays" | "down" | "start";
-  /** The sid of the changed server, or undefined to call that server "it" in the message. */
+  /**
+   * The sid of the server that a change applies to. If undefined, the message says "it" instead of a name such as "S3".
+   */
   readonly other: number | undefined;
   readonly value: string;
   /** The original value; null if there was none. */
@@ -26,7 +31,8 @@ export type ActionText =
 /** The moment at which a `--what-if` run first differs from the original run, such as "in round 2 of step 3". */
 export interface FirstDifferenceText {
   /**
-   * The scenario step (from 1) in which a `--what-if` run first differs from the original run, if it is within a step.
+   * The number of the scenario step (from 1) in which a `--what-if` run first differs from the original run. Undefined
+   * if the difference is not part of a step.
    */
   readonly step: number | undefined;
   readonly afterMs: number | undefined;
@@ -56,9 +62,10 @@ function changeText({ field, other, value, was }: ChangeText): string {
 }
 
 /**
- * Describes a smaller version of a change that `--why-not` suggests, such as "with zxid 7" or "if it is not up".
+ * Describes a change that is too small to make a server win, such as "with zxid 7" if it needs zxid 8. `--why-not` uses
+ * this to show that its suggestion is minimal.
  *
- * @param instead the smaller value, or null if the change is left out
+ * @param instead the value that is too small, or null to describe the scenario without the change
  */
 function reducedChangeText({ field, other, was }: ChangeText, instead: string | null): string {
   const who = other === undefined ? "it" : `S${other}`;
@@ -142,14 +149,17 @@ export const en = {
   tried: (changes: readonly ChangeText[], loss: string) =>
     `This server does not win even if ${list(changes.map(changeText))}. ${capitalize(loss)}.`,
 
-  /** States who leads with the changes (`after`), compared with the original run (`before`). */
+  /**
+   * Says how a `--what-if` change affects who leads. `before` is the leader of the original run, and `after` is the
+   * leader of the changed run.
+   */
   outcome: (changes: string, before: number | null, after: number | null) => {
     if (before === after)
       return `With ${changes}, ${after === null ? "there is still no leader" : `S${after} still leads`}.`;
     if (before === null) return `With ${changes}, S${after} leads. Without the change, there is no leader.`;
     return `With ${changes}, ${leads(after)}${after === null ? `. Without the change, S${before} leads` : ` instead of S${before}`}.`;
   },
-  /** Messages for two runs that have the same leader but differ in other ways. */
+  /** Used if a `--what-if` change does not affect who leads. These messages list what it does affect. */
   differences: {
     all: (texts: readonly string[]) =>
       `What changes: ${texts.map((text, at) => (at === 0 ? text : capitalize(text))).join(". ")}.`,
@@ -166,7 +176,10 @@ export const en = {
   columns: {
     asItIs: "original",
     changed: (changes: string) => `with ${changes}`,
-    /** The short heading of the `--what-if` run's column, used if a heading such as "with 4.zxid=9" is too long. */
+    /**
+     * A fallback column heading for the `--what-if` table. The normal heading spells out the user's changes, which can
+     * be too long to fit.
+     */
     long: "changed",
   },
   rows: {

@@ -22,7 +22,9 @@ export const en = {
     drops: "drops",
     gets: "gets",
     has: "has",
-    /** The heading of a column that shows a server's last zxid both before and after synchronization. */
+    /**
+     * The heading of a column with two zxids: a server's last zxid before and after it synchronized with the leader.
+     */
     hadAndHas: "had, has",
     /** The column that shows whether the server acknowledged NEWLEADER. */
     acknowledges: "ACK",
@@ -79,7 +81,10 @@ export const en = {
   unknown: "history unknown",
   mode: (mode: string, why: string) => `${mode}, ${why}`,
 
-  /** States that servers acknowledge the leader's NEWLEADER packet, and whether they form a quorum. */
+  /**
+   * Says that these servers have saved the new leader's epoch and confirmed this to the leader. Adds whether they form
+   * a quorum.
+   */
   acknowledged: (sids: readonly number[], epoch: number, support: Support | undefined, isQuorum: boolean) => {
     const many = sids.length > 1;
     const says = `${servers(sids)} ${many ? "write" : "writes"} currentEpoch ${epoch} and ${many ? "acknowledge" : "acknowledges"} NEWLEADER`;
@@ -106,7 +111,10 @@ export const en = {
     `${namedTransactions(zxids, count)} ${pluralForm(count, "was", "were")} committed but ${are(count)} lost: leader S${leader} serves clients without ${pluralForm(count, "it", "them")}${on.length === 0 ? "" : `. Only ${servers(on)} still ${pluralForm(on, "has", "have")} ${pluralForm(count, "it", "them")}`}.`,
   drops: (sids: readonly number[], zxids: string, mode: string | undefined) =>
     `${servers(sids)} ${pluralForm(sids, "drops", "drop")} ${zxids}${mode === undefined ? "" : ` (${mode})`}.`,
-  /** Labels a transaction that a follower removes from its log (TRUNC) but keeps in memory. */
+  /**
+   * Marks a zxid in the "drops" column of a table. "log only" means that the follower drops the transaction only from
+   * its log, and still has it in memory.
+   */
   logOnly: (zxid: string) => `${zxid}, log only`,
   keepsInTree: (sids: readonly number[], zxids: string, count: number) =>
     `${servers(sids)} ${pluralForm(sids, "removes", "remove")} ${zxids} from ${pluralForm(sids, "its log", "their logs")} (TRUNC), but ${pluralForm(sids, "keeps", "keep")} ${pluralForm(count, "it", "them")} in ${pluralForm(sids, "its data tree", "their data trees")}, because the last snapshot contains ${pluralForm(count, "it", "them")}.`,

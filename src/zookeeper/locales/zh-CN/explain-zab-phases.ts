@@ -14,12 +14,18 @@ function transactions({ count, zxids }: ZxidListText): string {
 
 const it = ({ count }: ZxidListText) => (count === 1 ? "它" : "它们");
 
-/** Formats transactions for use before a Chinese word. Adds a space if the text ends in a number. */
+/**
+ * Names transactions in Chinese, and appends a space if the result ends in a digit. The space separates that digit from
+ * the Chinese text that follows.
+ */
 function spaced(what: ZxidListText): string {
   return what.count <= 2 ? `${transactions(what)} ` : transactions(what);
 }
 
-/** The full explanation's messages about the phases after an election, in simplified Chinese. */
+/**
+ * Simplified Chinese messages for `zk-elect explain --full`. They describe what a new leader does after its election,
+ * such as synchronizing its followers.
+ */
 export const zab: ExplainPhasesMessages = {
   epochSkipped: (epoch, highest, most) =>
     `新的 epoch 是 ${epoch}：${servers(highest)} 已经接受过 epoch ${most}，而同一个 epoch 不会提出两次。`,

@@ -1,6 +1,6 @@
 import type { MythMessages } from "../en/misconceptions.ts";
 
-/** The simplified Chinese texts of the extra misconceptions that only `zk-elect rules --myths` lists. */
+/** Common misconceptions and their corrections, in simplified Chinese, for `zk-elect rules --myths`. */
 export const zhCN: MythMessages = {
   title: "常见误解",
   note: "每条都附有可以验证的命令",

@@ -4,7 +4,10 @@ import type { ActionText, ChangeText, FirstDifferenceText, WhatIfMessages } from
 
 const leads = (leader: number | null) => (leader === null ? "没有 Leader" : `S${leader} 是 Leader`);
 
-/** The names of scenario fields. English names have a space on each side, to separate them from Chinese text. */
+/**
+ * What each scenario field is called in a Chinese sentence. English words such as "zxid" are padded with spaces, to
+ * separate them from the Chinese characters around them.
+ */
 const names = {
   zxid: " zxid ",
   epoch: " epoch ",
@@ -14,7 +17,7 @@ const names = {
 };
 const roles: Record<string, string> = { participant: "参与者", observer: "观察者" };
 
-/** Describes one change as a clause, such as 「它的 zxid 为 8（原为 7）」. */
+/** Describes a change to a scenario in Chinese. An example in translation: "its zxid is 8 (was 7)". */
 function changeText({ field, other, value, was }: ChangeText): string {
   const who = other === undefined ? "它" : `S${other} `;
   const before = was === null ? "" : `（原为 ${was}）`;

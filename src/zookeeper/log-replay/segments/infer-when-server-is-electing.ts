@@ -5,10 +5,16 @@ const maxLateVoteMs = 1000;
 /** A LOOKING server resends its vote within this time, in ms: maxNotificationInterval plus a margin for delivery. */
 const maxResendIntervalMs = 65_000;
 
-/** Whether a vote from a server without a log is its first attempt to find the leader, or a retry. */
+/**
+ * A LOOKING server sends its vote repeatedly until it finds the leader. "first" marks the first of these votes, and
+ * "again" marks a repetition.
+ */
 export type InferredLooking = "first" | "again";
 
-/** Detects that a server without a log is LOOKING again, because its votes reach the others well after an election. */
+/**
+ * Detects that a server has become LOOKING, if its own log is missing. The evidence is in another server's log: a vote
+ * arrives long after the last election ended.
+ */
 export class InferredLookingTracker {
   readonly #logged: ReadonlySet<number>;
   /** The time at which each server found its leader, by sid. Infinity while the server has none. */
@@ -21,7 +27,12 @@ export class InferredLookingTracker {
     this.#logged = logged;
   }
 
-  /** Checks whether a log record is a vote from a server that has no log and is looking for the leader. */
+  /**
+   * Checks whether a log line proves that another server is LOOKING, by showing a vote from it. Only senders whose own
+   * logs are missing are considered.
+   *
+   * @returns "first" for the sender's first vote, "again" for a repetition, and undefined for any other line
+   */
   classifyRecord({ record: { sid, entry }, ms, processNumber, died }: TimedRecord): InferredLooking | undefined {
     if (died) for (const gone of died) this.#lastLookingMs.delete(gone);
     if (processNumber > 0) return undefined;

@@ -8,7 +8,10 @@ const maxElectionBatchSize = 50_000;
 /** If two servers become LOOKING within this many ms, they are assumed to have lost the same leader. */
 const sameLeaderLossMs = 1000;
 
-/** A log record, annotated with whether it shows that a server without its own log is LOOKING. */
+/**
+ * A log record with one extra field, `inferredLooking`. The field is set if the record reveals that another server,
+ * whose log is missing, is LOOKING.
+ */
 export interface AnnotatedRecord extends TimedRecord {
   readonly inferredLooking?: InferredLooking;
 }
@@ -29,7 +32,9 @@ export class Segmenter {
   /** The servers that have logged their state since they last started. */
   readonly #hasLoggedState = new Set<number>();
   readonly #lookingTracker: InferredLookingTracker;
-  /** When a server whose log is missing appeared to start the current election, in ms. */
+  /**
+   * The time of the vote that seemed to begin the current election, in ms. Set only if the voter's own log is missing.
+   */
   #inferredStartMs = Number.NEGATIVE_INFINITY;
   #leader: number | undefined;
   /** True if an election is about to start or in progress. */
@@ -45,16 +50,16 @@ export class Segmenter {
     const inferredLooking = this.#lookingTracker.classifyRecord(timed);
     const opens = this.#startsElection(timed);
     if (!this.#isElectionOpen && (opens || inferredLooking === "first")) {
-      // True if a server whose log is missing began voting just before this record, so both are probably in the same
-      // election.
+      // A server whose log is missing may have voted a moment ago. In that case it probably lost the same leader, so
+      // keep its vote and this record in one election.
       const isSame = timed.ms - this.#inferredStartMs <= sameLeaderLossMs;
       if (!isSame) {
         this.#flush();
         this.#sink.endSegment();
       }
       this.#inferredStartMs = opens ? Number.NEGATIVE_INFINITY : timed.ms;
-      // A vote from a server whose log is missing does not open an election, because that server may only be joining
-      // the leader.
+      // If the only evidence is a vote from a server whose log is missing, do not assume that an election is in
+      // progress. That server may just be joining the existing leader.
       this.#isElectionOpen = opens;
     }
     this.#trackLooking(timed);
@@ -62,7 +67,10 @@ export class Segmenter {
     if (this.#records.length >= (this.#isElectionOpen ? maxElectionBatchSize : maxIdleBatchSize)) this.#flush();
   }
 
-  /** Flushes the buffered log records, unless an election is in progress. Returns whether it flushed them. */
+  /**
+   * Passes on the buffered log records while no new lines are arriving, and returns true. During an election it keeps
+   * them and returns false, because replaying an election needs to look ahead in its records.
+   */
   pause(): boolean {
     if (!this.#isElectionOpen) this.#flush();
     return !this.#isElectionOpen;
@@ -78,7 +86,8 @@ export class Segmenter {
     if (entry.kind === "look" || entry.kind === "left") return true;
     if (entry.kind === "exit" && sid === this.#leader) return true;
     if (entry.kind === "notification") return entry.myState === "LOOKING" && !this.#hasLoggedState.has(sid);
-    // The leader's death starts an election, unless it is noticed at startup, after the whole ensemble was down.
+    // A record that shows the leader to be dead also starts an election. The exception is a server's startup line: if
+    // the death is only noticed there, the whole ensemble was down.
     return entry.kind !== "start" && this.#leader !== undefined && died?.includes(this.#leader) === true;
   }
 
@@ -87,15 +96,15 @@ export class Segmenter {
     this.#records = [];
   }
 
-  /** Tracks which servers are LOOKING. Ignores a second process that claims the same sid. */
+  /** Tracks which servers are LOOKING. If two processes run with the same sid by mistake, only the first is tracked. */
   #trackLooking({ record: { sid, entry }, processNumber, died }: TimedRecord): void {
     const before = this.#looking.size;
     if (died) for (const gone of died) this.#looking.delete(gone);
     if (processNumber === 0) {
       if (entry.kind === "start") this.#hasLoggedState.delete(sid);
       else if (entry.kind === "look" || entry.kind === "state" || entry.kind === "phase") this.#hasLoggedState.add(sid);
-      // A starting server can log a notification just before "LOOKING", so treat that notification as the start of
-      // LOOKING.
+      // During startup, a server can log a received vote before it logs "LOOKING". Count the server as LOOKING from
+      // that earlier line.
       const isFirst = entry.kind === "notification" && entry.myState === "LOOKING" && this.#looking.size === 0;
       if (entry.kind === "look" || (isFirst && this.#isElectionOpen && !this.#hasLoggedState.has(sid)))
         this.#looking.add(sid);

@@ -8,10 +8,11 @@ import type { Ballot } from "./replay-settings-and-callbacks.ts";
 export type DecidedEffect = Extract<ElectionEffect, { kind: "decided" }>;
 
 /**
- * Guesses which leader a server chose, when its log shows a decision that the election algorithm did not predict.
+ * Guesses which leader a server chose. Used if its log shows it leaving LOOKING, but the election algorithm cannot
+ * explain that.
  *
- * @param reportedLeader the last vote received from a FOLLOWING or LEADING server during the election
- * @param leading the server whose own log says that it leads, if any
+ * @param reportedLeader the last reply that told the server about an existing leader, or null if there was none
+ * @param leading the sid of a server whose own log says that it leads, if any
  * @param hasVotes false if the log has no votes for this election
  */
 export function inferLoggedDecision(

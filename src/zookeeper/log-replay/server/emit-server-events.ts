@@ -7,13 +7,15 @@ import { type ReportedServer, TraceReporter } from "../../simulation/emit-trace-
 import type { Divergence } from "./mismatch-between-log-and-algorithm.ts";
 import type { ReplayContext } from "./replay-settings-and-callbacks.ts";
 
-/** Emits one replayed server's trace events, each with the log record that it comes from. */
+/**
+ * Emits the trace events that are derived from one server's log. Each event refers to the log line that it comes from.
+ */
 export class ServerReporter {
   /** The log record that is being replayed. Each emitted event refers to it. Null before the first record. */
   currentRecord: LogRecord | null = null;
   /**
-   * True if this server is a second process that wrongly uses another server's sid. Only its `receive` events are added
-   * to the trace.
+   * True if another process already uses this sid, which is a configuration mistake. A trace has only one state and one
+   * vote per sid, so it shows only the notifications that this process receives.
    */
   readonly isDuplicateSid: boolean;
   readonly #sid: number;
@@ -38,7 +40,7 @@ export class ServerReporter {
     else if (event.type === "receive") this.#context.emit({ ...event, claimed: true }, this.currentRecord);
   }
 
-  /** Emits trace events for what the election state machine did in response to one input. */
+  /** Converts the output of one step of the election algorithm, such as a vote change, into trace events. */
   effects(
     t: number,
     node: ReportedServer,
@@ -58,7 +60,10 @@ export class ServerReporter {
     this.#reporter.forget(node);
   }
 
-  /** Emits a `receive` event for a notification that was not passed to the state machine. */
+  /**
+   * Records in the trace that the server received a notification outside an election. The caller says whether the
+   * server replied or ignored it (`outcome`).
+   */
   receive(
     t: number,
     { from, electionEpoch, round, vote, state }: Notification,

@@ -17,26 +17,30 @@ export class PhaseReporter {
     this.#emit = emit;
   }
 
-  /** True once the server has reached the broadcast phase. */
+  /** True once the server serves clients. ZooKeeper calls this the broadcast phase. */
   get isServing(): boolean {
     return this.#reported.has("broadcast");
   }
 
-  /** Forgets which Zab phases have been reported for the server. Called when it gets a new leader. */
+  /** Starts over when the server gets a new leader. Each phase, such as synchronization, can then be emitted again. */
   begin(): void {
     this.#reported.clear();
     this.#zxid = undefined;
     this.#inTree = undefined;
   }
 
-  /** Stores the zxid up to which the leader synchronizes this server, for use in later `phase` trace events. */
+  /**
+   * Remembers the zxid in a follower's log line about synchronizing with its leader. Later trace events of this
+   * follower include that zxid.
+   */
   sync(zxid: bigint | null): void {
     this.#zxid = zxid ?? undefined;
   }
 
   /**
-   * Records that a follower reloaded its snapshot after truncating its log (TRUNC). This can bring the truncated
-   * transactions back into memory (ZKDatabase.truncateLog, ZOOKEEPER-1549).
+   * Detects transactions that a follower removed from its transaction log (TRUNC) but still has in memory. After
+   * truncating, the follower reloads its last snapshot. That snapshot may still contain the removed transactions
+   * (ZKDatabase.truncateLog, ZOOKEEPER-1549).
    *
    * @param zxid the last zxid in the reloaded data
    */

@@ -1,8 +1,10 @@
 /**
- * Works out the order in which a server really handled its notifications. It can differ from the order in the log.
+ * Works out the order in which a server really handled the votes that it received. This can differ from the order in
+ * its log.
  *
- * If a better vote arrives during finalizeWait, ZooKeeper puts it at the end of the receive queue (`recvqueue.put` in
- * lookForLeader). The log does not show the length of that queue, so it is inferred from the server's next votes.
+ * After reaching a quorum, a server waits briefly for a better vote (finalizeWait). If one arrives, ZooKeeper moves it
+ * to the back of the receive queue (`recvqueue.put` in lookForLeader). The log does not show how many votes were in
+ * that queue. So this module tries each possible number, until the result matches the log.
  */
 import { stepElection } from "../../election/fast-leader-election.ts";
 import type { ServerState } from "../../election/server-state.ts";
@@ -17,8 +19,8 @@ export function endsFinalizeWait({ finalizing, proposal, self }: ServerState, vo
 }
 
 /**
- * Infers how many notifications were ahead of a vote that a server put back in its receive queue. Returns the first
- * count that reproduces the logged votes, or else 0.
+ * Works out how many notifications a server handled before it returned to a postponed vote (`requeued`). Tries 0, 1, 2
+ * and so on, until the election algorithm casts the same votes as the log shows. Returns 0 if no number fits.
  *
  * @param later the notifications logged after `requeued` in the same election, including the server's own votes
  */

@@ -63,7 +63,10 @@ export class Lookahead {
     return false;
   }
 
-  /** Returns the next notifications that the server logs while it is still LOOKING in this election, at most 100. */
+  /**
+   * Returns the notifications that follow the current line of the server's log. Stops at the end of the election, or
+   * after 100 notifications.
+   */
   notificationsWhileLooking(): Notification[] {
     const found: Notification[] = [];
     for (const { record } of this.#rest()) {

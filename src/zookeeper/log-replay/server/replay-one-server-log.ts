@@ -23,8 +23,8 @@ import { findLeaveReason } from "./why-server-stopped-leading-or-following.ts";
 type LoggedNotification = Extract<Entry, { kind: "notification" }>;
 
 /**
- * Runs the inputs from one server's log through the election algorithm, and emits the resulting events. Reports any
- * logged vote or decision that the algorithm does not predict.
+ * Replays one server's log: passes each logged notification and timeout to the election algorithm, and emits trace
+ * events. It reports a mismatch if the real server voted or decided differently from the algorithm.
  */
 export class Replica {
   readonly sid: number;
@@ -44,7 +44,10 @@ export class Replica {
   #clockKnown = false;
   /** True while the server is in an election (FastLeaderElection.lookForLeader). */
   #looking = false;
-  /** The server's predicted decision to join an existing leader. It is pending until the server's log confirms it. */
+  /**
+   * Set when the election algorithm says that the server should now join an existing leader. Cleared when the log shows
+   * the server leaving LOOKING.
+   */
   #pendingJoin: DecidedEffect | null = null;
   /** The reason for the next election, if the server has just stopped leading or following. */
   #leaveReason: { readonly reason: StateReason; readonly detail: string } | null = null;
@@ -52,20 +55,29 @@ export class Replica {
   #reportedLeader: Ballot | null = null;
   /** Notifications received before the election began and queued for it (FastLeaderElection.recvqueue). */
   #queuedBeforeElection: TimedRecord[] = [];
-  /** A received vote that the server put back in its queue, with the number of notifications ahead of it. */
+  /**
+   * ZooKeeper sometimes moves a received vote to the back of its receive queue. This holds such a vote, and the number
+   * of notifications to handle before it.
+   */
   #requeued: { readonly record: LogRecord; notificationsAhead: number } | null = null;
   readonly #votesBeforeElection = new VotesBeforeElection();
   /** When the server last handled a notification, in ms since 1970. */
   #lastNotificationMs = Number.NEGATIVE_INFINITY;
   /** When the server last began to wait for a notification, in ms since 1970. */
   #waitingSinceMs = 0;
-  /** True if the server has waited longer than its notification timeout, and has not logged that timeout yet. */
+  /**
+   * True if the server's wait for a notification must have timed out, judging by the timestamps. The log line about
+   * that timeout is still to come.
+   */
   #isTimeoutOverdue = false;
   /** True if the server's log contains any vote of its current election, including its own. */
   #hasVotes = false;
   /** True if the log has only state changes, so the server's votes are unknown. */
   #hasOnlyStates = false;
-  /** True after a reconfiguration. From then on, the server's membership list is unknown. */
+  /**
+   * True once the server has logged a reconfiguration. The server may then use a different member list than the replay
+   * does, so a mismatch with the algorithm proves nothing.
+   */
   #reconfigured = false;
   /** The ZooKeeper release, detected from the format of the logged notifications. */
   #release: LoggedNotification["release"] = "3.6.0";
@@ -76,7 +88,12 @@ export class Replica {
   /** True once the leader has synchronized this server. Needed only for releases that do not log Zab phases. */
   #isSynchronized = false;
 
-  /** @param silent true for a second process that wrongly uses the same sid; it emits only `receive` events */
+  /**
+   * Prepares to replay the log of one server process.
+   *
+   * @param silent true if another process already uses this sid. The trace then shows only the votes that this process
+   *   receives.
+   */
   constructor(sid: number, context: ReplayContext, silent: boolean) {
     this.sid = sid;
     this.#context = context;
@@ -204,7 +221,7 @@ export class Replica {
     this.#requeued = null;
     this.#waitingSinceMs = ms;
     this.#isTimeoutOverdue = false;
-    // True if the server's log suggests that this election began because the server process started.
+    // True if the server seems to be LOOKING because it has just started up.
     const isStart = from === "DOWN" && (hasStarted || this.decided !== null || initial?.electionEpoch === 1);
     const { reason, detail } = this.#leaveReason ?? { reason: isStart ? this.#startReason() : "left", detail: "" };
     this.#leaveReason = null;
@@ -231,7 +248,8 @@ export class Replica {
     if (entry.from === this.sid && entry.state === "LOOKING") this.#checkVote(timed, entry);
     if (entry.myState !== "LOOKING") {
       if (this.#looking && ahead.isStillLooking()) {
-        // The server replied to this vote without counting it, because the vote arrived just before the election began.
+        // This vote arrived just before the server's election began, but was logged afterwards. Treat it as not counted
+        // in that election.
         this.#votesBeforeElection.add(entry, timed);
         this.#answer(timed.ms, entry);
         return;
@@ -259,8 +277,8 @@ export class Replica {
   }
 
   /**
-   * Puts a received vote back in the queue if the log shows that the server handled later votes first. Returns true if
-   * the vote was requeued.
+   * Postpones a received vote if the log shows that the server handled later votes first. ZooKeeper does this by moving
+   * the vote to the back of its receive queue (recvqueue). Returns true if the vote was postponed.
    */
   #requeue({ record }: TimedRecord, entry: LoggedNotification, ahead: Lookahead): boolean {
     if (!this.fle || !endsFinalizeWait(this.fle, entry.vote)) return false;
@@ -278,7 +296,10 @@ export class Replica {
     return endsFinalizeWait(this.fle, vote) && ahead.decidesWithoutVotingFor(this.sid, vote.leader);
   }
 
-  /** Switches to the vote counting rules (Vote.equals) of the ZooKeeper release that logged this notification. */
+  /**
+   * Makes the replay count votes as this server's ZooKeeper release does, because releases compare votes differently
+   * (Vote.equals). The format of the notification's log line reveals the release.
+   */
   #selectReleaseRules({ release, state, unversioned }: LoggedNotification): void {
     if (state === "FOLLOWING" || state === "LEADING") this.#versioned.add(unversioned === undefined);
     const isMixed = this.#versioned.size > 1;
@@ -330,8 +351,8 @@ export class Replica {
       const proposal = proposalNotification(this.fle);
       const isNewer = notification && before.logicalClock < proposal.electionEpoch;
       if (isNewer && this.self.canVote && !sameVote(before.proposal, proposal.vote)) {
-        // Also accept the old vote with the new electionEpoch, because ZooKeeper's WorkerReceiver thread can send a
-        // reply after lookForLeader has updated only the electionEpoch.
+        // ZooKeeper's lookForLeader updates the electionEpoch first and the vote afterwards. Another thread
+        // (WorkerReceiver) can send a reply in between. So the log may show the old vote with the new electionEpoch.
         this.#votes.add({ vote: before.proposal, electionEpoch: proposal.electionEpoch }, true);
       }
       if (!this.#reporter.isDuplicateSid) this.#context.casts.cast(this.sid, proposal, proposal.round, ms);
@@ -340,8 +361,9 @@ export class Replica {
   }
 
   /**
-   * Counts a vote that the server logged just before its election began and then adopted. This is possible because
-   * WorkerReceiver.run logs a vote before it checks the server's state.
+   * Handles a vote that arrived just as the server began an election. The log says that the server was not LOOKING yet,
+   * because WorkerReceiver.run logs a vote before it checks the state. If the server's next vote (`own`) shows that it
+   * adopted the received vote anyway, the replay adopts it too.
    */
   #countLateVote(own: Ballot, ms: number): void {
     const before = this.fle;
@@ -351,7 +373,8 @@ export class Replica {
     const notification = this.#notificationOf(late);
     const { state, effects } = stepElection(before, { kind: "receive", notification });
     this.fle = state;
-    // Apply the vote's effects, except `handled`, which would emit a second `receive` event for the same vote.
+    // The trace already has a `receive` event for this vote. Leave out the `handled` effect, which would add a second
+    // one.
     this.#perform(
       ms,
       before,
@@ -359,7 +382,9 @@ export class Replica {
     );
   }
 
-  /** Emits a trace event for a received vote that the server ignores, because it has already chosen a leader. */
+  /**
+   * Records in the trace that the server received a vote and ignored it. Used after the server has chosen its leader.
+   */
   #ignore({ ms }: TimedRecord, entry: LoggedNotification): void {
     this.#reporter.receive(ms, this.#notificationOf(entry), "ignored", "decided");
   }
@@ -377,7 +402,10 @@ export class Replica {
     if (this.#looking && !this.#pendingJoin) this.#correctVote(ms, ballot);
   }
 
-  /** Switches the replayed server to the vote that its log shows, so that the replay can continue after a mismatch. */
+  /**
+   * Overwrites the vote that the election algorithm computed with the vote in the server's log. This lets the replay
+   * continue after the two have disagreed.
+   */
   #correctVote(t: number, { vote, electionEpoch }: Ballot): void {
     const before = this.fle;
     if (!before) return;
@@ -390,7 +418,8 @@ export class Replica {
 
   #timeOut(next: number, ms: number): void {
     if (!this.fle || !this.#looking || this.#pendingJoin) return;
-    // True if this timeout probably expired before the server's vote reached a quorum, and was only logged late.
+    // A server that has a quorum should choose its leader instead of logging a timeout. But the timeout may be from
+    // before the quorum, and just logged late. `isLate` is true if the timestamps suggest this.
     const isLate =
       this.fle.finalizing && (this.#isTimeoutOverdue || ms - this.#lastNotificationMs < this.self.finalizeWait);
     this.#waitingSinceMs = ms;
@@ -459,7 +488,10 @@ export class Replica {
     this.#ignoreQueued();
   }
 
-  /** Reports notifications as ignored if they were queued for an election that never started. */
+  /**
+   * Empties the queue of notifications that were kept for the server's next election, because that election did not
+   * start. Each appears in the trace as received and ignored.
+   */
   #ignoreQueued(): void {
     const [now, early] = [this.#reporter.currentRecord, this.#queuedBeforeElection];
     this.#queuedBeforeElection = [];
@@ -523,7 +555,10 @@ export class Replica {
     this.#reporter.changeState(ms, fle.logicalClock, "LOOKING", state, reason);
   }
 
-  /** Replays the log line in which a follower synchronizes with its leader (DIFF, TRUNC or SNAP). */
+  /**
+   * Records in the trace that a follower synchronizes with its leader. Used for releases before ZooKeeper 3.6, which do
+   * not log phase changes.
+   */
   #synchronize(mode: PhaseEvent["detail"]["mode"], ms: number): void {
     this.#isSynchronized = true;
     this.#enterPhase("synchronization", mode ?? null, ms);
@@ -532,8 +567,8 @@ export class Replica {
   }
 
   /**
-   * Marks this follower as serving clients once its leader has a quorum, because old ZooKeeper releases do not log
-   * that.
+   * Called when `leader` gains a quorum. If this server has synchronized with that leader, it is marked as serving
+   * clients. Needed only for releases before ZooKeeper 3.6, which do not log this change.
    */
   established(leader: number, ms: number, record: LogRecord): void {
     const follows = this.#isSynchronized && !this.#looking && this.fle?.current.vote.leader === leader;
@@ -542,7 +577,10 @@ export class Replica {
     this.#enterPhase("broadcast", null, ms);
   }
 
-  /** Records that the server entered a Zab phase. Entering broadcast also raises the peerEpoch of the server's vote. */
+  /**
+   * Records that the server entered a phase such as synchronization or broadcast. In the broadcast phase the server
+   * serves clients, so this also gives it the new leader's epoch.
+   */
   #enterPhase(phase: PhaseEvent["phase"], mode: PhaseEvent["detail"]["mode"] | null, ms: number): void {
     const leader = this.fle?.current.vote.leader;
     if (!this.fle || leader == null || this.#looking) return;

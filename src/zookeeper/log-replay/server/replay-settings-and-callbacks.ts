@@ -9,8 +9,8 @@ import type { Divergence } from "./mismatch-between-log-and-algorithm.ts";
 export interface ReplayContext {
   verifier: QuorumVerifier;
   /**
-   * Returns the quorum rules that a server applies, and whether it can vote. A non-member is assumed to see itself as a
-   * voter.
+   * Returns how server `sid` counts a quorum, and whether it can vote. If the server is missing from the member list,
+   * its own configuration is assumed to list it as a voter.
    */
   electorateOf(sid: number): Pick<ServerConfig, "verifier" | "canVote">;
   readonly timing: ElectionTimeouts;
@@ -20,7 +20,10 @@ export interface ReplayContext {
   /** The epoch that each leader has established, by the leader's sid. */
   readonly established: Map<number, number>;
   decided(ballot: Ballot, t: number, record: LogRecord): void;
-  /** Returns the sid of another server that leads at time `ms` or shortly afterwards, if there is one. */
+  /**
+   * Returns the sid of the leader at time `ms` or shortly afterwards, ignoring server `sid`. Undefined if there is
+   * none.
+   */
   leaderBesides(sid: number, ms: number): number | undefined;
   /** Called when a server becomes the leader through a reconfiguration, without an election. */
   handedOver(sid: number, t: number, record: LogRecord): void;
@@ -53,7 +56,10 @@ interface Cast extends Ballot {
 class Ballots {
   /** Each server's recent votes, oldest first, by sid. */
   readonly bySid = new Map<number, Cast[]>();
-  /** If true, votes are compared only by leader and electionEpoch, because peerEpoch can change after an election. */
+  /**
+   * If true, two votes of one election count as equal if they name the same leader. This is needed for final votes,
+   * because a server raises their peerEpoch after the election.
+   */
   readonly #isByLeader: boolean;
 
   constructor(isByLeader: boolean) {
@@ -66,7 +72,8 @@ class Ballots {
     if (casts.length >= maxKept) casts.splice(0, maxKept / 2);
     const at = this.#indexIn(casts, ballot);
     const known = at < 0 ? undefined : casts.splice(at, 1)[0];
-    // A resent vote keeps its first send time, because a receiver may have got the first copy.
+    // If the server sends the same vote again, keep the earlier time. The copy that another server received may be the
+    // first one.
     casts.push(known?.round === round ? known : { vote: ballot.vote, electionEpoch: ballot.electionEpoch, round, t });
   }
 
@@ -86,7 +93,10 @@ class Ballots {
   }
 }
 
-/** Records which server cast each vote, when, and in which round. Real notifications do not include the round. */
+/**
+ * Records when each server cast each vote, and in which round of voting. These rounds are zk-elect's own numbering
+ * within one election. They are unrelated to `n.round` in ZooKeeper's logs, which is the electionEpoch.
+ */
 export class CastVoteRegistry {
   readonly #cast = new Ballots(false);
   readonly #decided = new Ballots(true);
@@ -126,7 +136,10 @@ export class CastVoteRegistry {
     return this.#cast.get(from, ballot)?.round ?? this.#earliestPossibleRound(from, ballot);
   }
 
-  /** Returns the voting round in which a server chose its leader, or the earliest possible round if that is unknown. */
+  /**
+   * Returns the voting round in which server `from` chose its leader. If the logs do not show that choice, returns the
+   * first round in which the server could have cast this vote.
+   */
   roundOfDecision(from: number, ballot: Ballot): number {
     return this.#decided.get(from, ballot)?.round ?? this.#earliestPossibleRound(from, ballot);
   }

@@ -7,15 +7,19 @@ export class ExpectedVotes {
   #last: Ballot | undefined;
 
   /**
-   * Adds a vote that the election algorithm predicts the server will log.
+   * Adds a vote that should appear later in the server's log, according to the election algorithm.
    *
-   * @param optional true if the server may never send this vote; after a timeout, for example, it may reconnect instead
+   * @param optional true if the vote may be absent from the log. After a timeout, for example, a server may reconnect
+   *   instead of resending its vote.
    */
   add(ballot: Ballot, optional: boolean): void {
     this.#expected.push({ ballot, optional });
   }
 
-  /** Marks all expected votes as optional, because a new election has begun and they may never be logged. */
+  /**
+   * Stops requiring the votes that have not appeared in the server's log yet. Called when a new election begins,
+   * because the server may then never send them.
+   */
   makeAllOptional(): void {
     for (const each of this.#expected) each.optional = true;
   }
@@ -26,9 +30,12 @@ export class ExpectedVotes {
   }
 
   /**
-   * Checks a logged vote against the votes that the algorithm predicted.
+   * Checks whether a vote in the server's log is the one that the election algorithm would cast next.
    *
-   * @returns undefined if it matches; otherwise the predicted vote, or null if none was predicted
+   * @returns one of:
+   * - undefined if the logged vote is correct
+   * - the vote that the server should have cast instead
+   * - null if the server should not have cast a vote at all
    */
   matchLoggedVote(ballot: Ballot): Ballot | null | undefined {
     const at = this.#expected.findIndex((each) => same(each.ballot, ballot));
@@ -41,7 +48,7 @@ export class ExpectedVotes {
     if (this.#last && same(this.#last, ballot)) return undefined;
     this.#last = ballot;
     const due = this.#expected.findIndex(({ optional }) => !optional);
-    // The logged vote was not predicted, so return the vote that the server should have cast, if any.
+    // The election algorithm would not have cast the logged vote. Return the vote that it would have cast, or null.
     return due < 0 ? null : (this.#expected.splice(0, due + 1).at(-1)?.ballot ?? null);
   }
 }

@@ -10,7 +10,10 @@ const maxKept = 8;
 /** A server that adopts a received vote is expected to log the change within this many ms. */
 const maxLogLineGapMs = 1000;
 
-/** Remembers the votes that a server received just before an election, because it may still adopt one of them. */
+/**
+ * Remembers the last few votes that a server logged while it was not LOOKING. If the server starts an election just
+ * then, it can still count one of these votes.
+ */
 export class VotesBeforeElection {
   #kept: readonly { readonly heard: NotificationEntry; readonly ms: number }[] = [];
 
@@ -18,7 +21,10 @@ export class VotesBeforeElection {
     if (heard.state === "LOOKING") this.#kept = [...this.#kept.slice(1 - maxKept), { heard, ms }];
   }
 
-  /** Removes and returns the recently received vote that equals the server's own vote, if there is one. */
+  /**
+   * Finds the received vote that explains why the server now votes for `own`: an equal vote from the last second.
+   * Returns it and removes it from the remembered votes, or returns undefined.
+   */
   take(own: Ballot, ms: number): NotificationEntry | undefined {
     const late = this.#kept.find(({ heard, ms: heardMs }) => {
       const { vote, electionEpoch } = ballotOf(heard);
