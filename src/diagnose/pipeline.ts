@@ -89,7 +89,10 @@ function mergeFindings(findings: readonly Finding[], facts: Facts): Finding[] {
   return mergeByRule(mergeServerTraits(merged, rules), facts, rules);
 }
 
-/** Diagnoses pasted stack traces as a last resort, if the input shows neither a leader nor another cause. */
+/**
+ * Diagnoses the stack traces in the input, as a last resort. This happens only when the other findings are all notes or
+ * symptoms, and the input shows no working leader.
+ */
 function fallBackOnStackTraces(findings: readonly Finding[], facts: Facts): Finding[] {
   const isSymptom = (finding: Finding) =>
     finding.severity === "note" || finding.kind === "killed" || rules.hasTag(finding, "symptom-only");

@@ -30,7 +30,8 @@ export function readZooCfgTargets(text: string, file: string, tls: boolean): Tar
     ]);
   };
   const targets = properties.flatMap(toTarget);
-  // Remove the sid from servers that share a client address, because it is unknown which of them answers there.
+  // Several `server.N` lines can have the same client address. We cannot know which server answers there, so such
+  // addresses get no sid.
   return targets.map(({ sid, ...target }) =>
     sid === undefined || targets.filter(({ address }) => address === target.address).length > 1
       ? target
@@ -38,7 +39,7 @@ export function readZooCfgTargets(text: string, file: string, tls: boolean): Tar
   );
 }
 
-/** Returns whether a configuration file sets `syncLimit`. A zoo.cfg.dynamic file does not. */
+/** Returns whether a ZooKeeper configuration file has timing settings, judged by the presence of `syncLimit`. */
 export function hasTiming(text: string): boolean {
   return readProperties(text).some(({ key }) => key === "syncLimit");
 }

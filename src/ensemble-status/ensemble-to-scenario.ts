@@ -25,8 +25,8 @@ export interface Snapshot {
 export function takeSnapshot(view: EnsembleView): Snapshot | undefined {
   const { leader, followers, membership, unmatched } = view;
   if (leader?.zxid === undefined) return undefined;
-  // A server that reported no zxid gets the highest follower zxid, because the leader's is too high just after an
-  // election.
+  // Some servers report no zxid, so assume the highest zxid among the followers. The leader's would be a bad guess:
+  // after an election, it jumps to the new epoch while the followers still report the old one.
   const zxids = followers.flatMap(({ zxid }) => zxid ?? []).sort(compareZxids);
   const assumedZxid = zxids.at(-1) ?? leader.zxid;
   const servers = (unmatched ? matchMembers(view) : listGivenServers(view))?.map((server) => ({
@@ -51,7 +51,8 @@ function matchMembers({
   notAsked,
   unmatched = [],
 }: EnsembleView): ServerWithoutZxid[] | undefined {
-  // If some members were not queried and others did not answer, it is unknown which of them are down.
+  // `unmatched` holds the members that we have no answer from. If it mixes servers that are down with servers that were
+  // never queried, we cannot tell which is which.
   if (notAsked > 0 && notAsked < unmatched.length) return undefined;
   const members = membership?.members ?? [];
   const unlistedObservers = reports.flatMap(({ sid, state }): Member[] =>

@@ -7,8 +7,8 @@ import type { QuorumStatus } from "./status-json-types.ts";
 /** Returns how many voters are serving and how many more may fail. The ensemble must have a leader. */
 export function assessQuorum(view: EnsembleView): QuorumStatus {
   const { leader, followers, membership, voters, votersNotAsked } = view;
-  // The most followers that can be serving. The leader's own count may be higher, because it includes paused followers
-  // for syncLimit ticks.
+  // An upper limit on the serving followers: those that answered, plus the voters that were not queried. The leader's
+  // own count can be too high, because a frozen follower stays in it for syncLimit ticks.
   const maxFollowers = followers.length + votersNotAsked;
   const isKnown = votersNotAsked === 0 || leader?.synced !== undefined;
   const serving = isKnown ? 1 + Math.min(maxFollowers, leader?.synced ?? maxFollowers) : null;
@@ -17,7 +17,10 @@ export function assessQuorum(view: EnsembleView): QuorumStatus {
   return { voters, serving, mayFail: spare >= 0 ? spare : null, assumes };
 }
 
-/** Returns how many more voters may fail in an ensemble with `group.N` lines, or -1 if it is unclear who is serving. */
+/**
+ * Returns how many more voters can fail before an ensemble with `group.N` lines loses its quorum. Returns -1 if we do
+ * not know exactly which servers are working now.
+ */
 function countSpareInGroups(view: EnsembleView): number {
   const { leader, followers, membership, unmatched, votersNotAsked } = view;
   if (!membership || !unmatched || votersNotAsked > 0 || hasUnsyncedFollowers(view)) return -1;

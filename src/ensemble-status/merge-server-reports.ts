@@ -7,12 +7,18 @@ import { isServing, type ServerReport } from "./query-servers.ts";
 
 export interface EnsembleView {
   readonly reports: readonly ServerReport[];
-  /** The leader's report. Undefined unless exactly one server says that it is the leader. */
+  /** The leader's answer to the status query. Undefined if no server, or more than one, claims to be the leader. */
   readonly leader: ServerReport | undefined;
   readonly followers: readonly ServerReport[];
-  /** The members according to the servers, or else according to the user's zoo.cfg. */
+  /**
+   * The ensemble's member list. It comes from the servers' answers or from the user's zoo.cfg. Undefined if neither has
+   * one.
+   */
   readonly membership: Membership | undefined;
-  /** The ensemble members that are down or were not queried. Undefined if they cannot be identified. */
+  /**
+   * The members that did not answer, because they are down or were not queried. Undefined if the member list or a
+   * serving server's id is unknown.
+   */
   readonly unmatched: readonly Member[] | undefined;
   /**
    * The number of voting servers in the ensemble. If it is unknown, the queried servers other than observers are
@@ -49,7 +55,8 @@ export function buildEnsembleView(reports: readonly ServerReport[], configured: 
 }
 
 /**
- * Returns whether the leader reports too few synchronized followers. Voters that were not queried count as followers.
+ * Returns whether the leader counts fewer synchronized followers than expected. We expect every server that answered as
+ * a follower, plus every voter that was not queried.
  */
 export function hasUnsyncedFollowers({ leader, followers, votersNotAsked }: EnsembleView): boolean {
   return leader?.synced !== undefined && leader.synced < followers.length + votersNotAsked;

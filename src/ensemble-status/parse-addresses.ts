@@ -25,7 +25,8 @@ export const defaultClientPort = 2181;
  * @throws InputError with one problem per malformed address
  */
 export function parseTargets(argument: string, tls: boolean): Target[] {
-  // A password may contain a comma, so a URL ends only where the next URL starts.
+  // Do not split URLs at every comma, because a password in a URL can contain one. Split only at a comma that is
+  // followed by `http://` or `https://`.
   const parts = argument
     .split(/,\s*(?=https?:\/\/)/i)
     .flatMap((part) => (/@|:\/\//.test(part) ? part : part.replace(/\/[^,]*$/, "").split(",")))

@@ -15,7 +15,8 @@ export function predictNextLeader(view: EnsembleView): Prediction {
   const noWinner = { address: null, sid: null, candidates: [], decidedBy: null, doubts };
   if (!snapshot || winner === undefined) return { outcome: "unknown", ...noWinner };
   const elected = snapshot.servers.find(({ sid }) => sid === winner);
-  // For a "no quorum" prediction, drop the doubts about zxids and sids, because they cannot change that result.
+  // `doubts` lists the reasons why the prediction may be wrong. Writes in progress and unknown sids affect only who
+  // wins, so they do not apply to a "no quorum" prediction.
   const quorumDoubts = doubts.filter((doubt) => doubt !== "writes" && doubt !== "sids");
   if (!elected) return { outcome: "no-quorum", ...noWinner, doubts: quorumDoubts };
 
@@ -45,7 +46,8 @@ export function predictNextLeader(view: EnsembleView): Prediction {
  * undefined if the reported ensemble is invalid.
  */
 function simulateCrash(snapshot: Snapshot): number | null | undefined {
-  // Drop the timeout settings, because followers notice a leader's crash without a timeout.
+  // The result does not depend on tickTime or syncLimit, so `timing` is left out. A crash closes the leader's
+  // connections, and the followers notice that at once.
   const { timing, ...scenario } = toScenarioData(snapshot);
   const data = { ...scenario, until: "elected", steps: [{ fail: [snapshot.leader] }] };
   try {
@@ -59,7 +61,7 @@ function simulateCrash(snapshot: Snapshot): number | null | undefined {
 function findDoubts(view: EnsembleView): Doubt[] {
   const { reports, leader, followers, voters, votersNotAsked } = view;
   const notServing = voters - 1 - followers.length - votersNotAsked;
-  // True if the voters that serve no clients are certainly down, and so cannot vote.
+  // A voter that does not serve clients may still be running, and could then vote. True if the responses rule that out.
   const areConfirmedDown =
     leader?.synced === followers.length &&
     !reports.some(({ state }) => state === "NOT_SERVING" || state === "READ_ONLY");

@@ -13,7 +13,7 @@ export interface Poll {
 export class ChangeTracker {
   #previous: Poll | undefined;
   #lastWithLeader: Poll | undefined;
-  /** The first poll that found the leader missing. Undefined while there is a leader. */
+  /** The first round of status queries in which the ensemble had no leader. Undefined while there is a leader. */
   #firstWithoutLeader: Poll | undefined;
 
   /**

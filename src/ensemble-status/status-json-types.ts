@@ -44,16 +44,21 @@ export interface QuorumStatus {
    */
   readonly mayFail: number | null;
   /**
-   * What zk-elect assumed when it counted the quorum. "majority": the ensemble has no groups or weights. "members": it
-   * has no groups or weights, and no servers besides the given addresses. Null if the configuration is known.
+   * What zk-elect had to assume about the ensemble to count its quorum. Null if the configuration is known.
+   * - "majority": a simple majority is a quorum (no groups or weights).
+   * - "members": a simple majority is a quorum, and the queried servers are the whole ensemble.
    */
   readonly assumes: "majority" | "members" | null;
 }
 
 /**
- * A reason why the predicted leader may be wrong. "writes": writes may be in progress. "sids": the sids are unknown.
- * "members": the member list is unknown. "not-asked": some voters were not queried. "not-serving": a voter that seems
- * down may still vote. "unsynced": the leader reports too few synchronized followers.
+ * A reason why the prediction of the next leader may be wrong.
+ * - "writes": writes may be in progress, so the zxids may have changed.
+ * - "sids": the server ids are unknown.
+ * - "members": the member list is unknown.
+ * - "not-asked": some voters were not queried.
+ * - "not-serving": a voter that serves no clients is treated as down, but may be running and able to vote.
+ * - "unsynced": the leader counts fewer synchronized followers than expected.
  */
 export type Doubt = "writes" | "sids" | "members" | "not-asked" | "not-serving" | "unsynced";
 
@@ -64,7 +69,10 @@ export interface Prediction {
    * sids are unknown.
    */
   readonly outcome: "elected" | "tie" | "no-quorum" | "unknown";
-  /** The address of the next leader. Null unless a server is elected and its address was given. */
+  /**
+   * The address of the server that is predicted to become leader. Null if no winner is predicted, or if the winner was
+   * not among the queried servers.
+   */
   readonly address: string | null;
   readonly sid: number | null;
   /** The addresses of the followers that could win, because they have the highest zxid. */
@@ -76,11 +84,14 @@ export interface Prediction {
 
 /** An observation about the whole ensemble, such as several servers claiming to be the leader. */
 export type StatusNote =
-  /** Several addresses answer as the leader. */
+  /** More than one of the queried servers claims to be the leader. */
   | { readonly kind: "several-leaders"; readonly addresses: readonly string[] }
   /** These servers run standalone, although they were expected to be part of an ensemble. */
   | { readonly kind: "standalone"; readonly addresses: readonly string[] }
-  /** These servers have a later epoch than the leader, or name another leader. */
+  /**
+   * The servers at `addresses` seem to belong to a different leader. They report a later epoch than the current leader,
+   * or a different leader id.
+   */
   | { readonly kind: "other-leader"; readonly addresses: readonly string[] }
   /** The servers report different members. */
   | { readonly kind: "members-differ" }
@@ -101,7 +112,10 @@ export type StatusNote =
    * command.
    */
   | { readonly kind: "no-sids"; readonly refused: boolean }
-  /** Nothing has been written since the election, so it is normal that a follower's zxid is lower than the leader's. */
+  /**
+   * The followers' zxids are lower than the leader's, but this is normal. A new leader reports the first zxid of its
+   * epoch, while followers report their old zxid until the first write.
+   */
   | { readonly kind: "new-epoch" }
   /** After a network partition, servers may report outdated roles for up to `ms` (syncLimit times tickTime). */
   | { readonly kind: "partition-delay"; readonly ms: number | null }
@@ -112,8 +126,7 @@ export type StatusNote =
 export interface LeaderGap {
   readonly minMs: number;
   /**
-   * The longest that the ensemble may have been without a leader, in ms. Null if there was no leader when `--watch`
-   * started.
+   * An upper bound on the time without a leader, in ms. Null if the leader was already missing when `--watch` started.
    */
   readonly maxMs: number | null;
 }
@@ -125,7 +138,10 @@ export type StatusChange =
       readonly from: ServerState | null;
       readonly to: ServerState | null;
     }
-  /** A leader was elected. `gap` is the time without a leader, or null if there were several leaders just before. */
+  /**
+   * The ensemble has a new leader. `gap` says how long there was no leader. It is null if the previous update showed
+   * several leaders.
+   */
   | { readonly kind: "leader"; readonly gap: LeaderGap | null }
   | { readonly kind: "no-leader" | "several-leaders" };
 
@@ -133,8 +149,10 @@ export interface StatusDocument {
   readonly type: "status";
   readonly version: 1;
   /**
-   * The overall health of the ensemble. "healthy" (exit code 0): all queried servers serve under one leader, or a
-   * single server runs standalone. "problems" gives exit code 1, and "undecided" gives exit code 4.
+   * The overall health of the ensemble.
+   * - "healthy" (exit code 0): all queried servers serve under one leader, or a single server runs standalone.
+   * - "problems" (exit code 1): something is wrong.
+   * - "undecided" (exit code 4): the responses are not enough to tell.
    */
   readonly verdict: "healthy" | "problems" | "undecided";
   /** The address of the leader. Null unless exactly one address answers as the leader. */
@@ -148,7 +166,10 @@ export interface StatusDocument {
    * only one server is known.
    */
   readonly quorum: QuorumStatus | null;
-  /** The server that would be elected if the leader crashed now. Null whenever `quorum` is null. */
+  /**
+   * Predicts which server would be elected if the leader crashed now. Null if there is no leader, if the responses
+   * conflict, or if only one server is known.
+   */
   readonly next: Prediction | null;
   readonly notes: readonly StatusNote[];
   /** With --watch: the local time of this update, such as 2026-11-22T09:54:13+08:00. */

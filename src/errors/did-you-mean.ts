@@ -74,7 +74,7 @@ function isSynonym(word: string, name: string): boolean {
   return Object.hasOwn(synonyms, name) && synonyms[name]?.split(" ").includes(word.toLowerCase()) === true;
 }
 
-/** A partial name must have at least this many characters to get a suggestion. */
+/** Minimum length of an unknown word for "did you mean" to suggest the known words that contain it. */
 const minPartialLength = 2;
 /** The maximum number of suggestions. If more words match, none is suggested. */
 const maxSuggestions = 3;

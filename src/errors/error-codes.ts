@@ -152,7 +152,7 @@ export type ErrorCode = Readonly<
 
   // The following error codes are about zoo.cfg files.
   | ["noServerLine"]
-  /** A scenario field appears in a zoo.cfg. */
+  /** A zoo.cfg contains a key that is a field of zk-elect's scenario files, not a ZooKeeper setting. */
   | ["notInZooCfg"]
   /** A zoo.cfg line ends with a comment, which ZooKeeper would read as part of the value. */
   | ["commentBehind"]
@@ -166,7 +166,10 @@ export type ErrorCode = Readonly<
   | ["weightAgain", sid: number]
 
   // The following error codes are about containers in Compose files and Kubernetes manifests.
-  /** Several containers have the same server id. `isUnset` is true if one just uses its Docker image's default id. */
+  /**
+   * Several containers have the same server id. `isUnset` is true if one of the containers sets no id, and so gets the
+   * default id of its Docker image.
+   */
   | ["sameId", id: string, containers: readonly string[], variable: string, isUnset: boolean]
   | ["idNotListed", container: string, id: string, sids: readonly number[]]
   /** Two containers' server lists disagree about the servers in `sids`. */
@@ -184,13 +187,16 @@ export type ErrorCode = Readonly<
   | ["isDown", sid: number]
   | ["isUp", sid: number]
   | ["isNotPaused", sid: number]
-  /** A step restarts a server that has never started. `word` is the flag to suggest, such as `--start`. */
+  /**
+   * A scenario tries to restart a server that was never started. `word` is what the user should write instead, such as
+   * `--start`.
+   */
   | ["startInstead", sid: number, word?: string]
   | ["resumeInstead", sid: number, word?: string]
   | ["restartCrashed", sid: number, word?: string]
   /**
-   * A flag such as `--restart` was given for servers that have not crashed. `flags` is a suggestion that crashes them
-   * first.
+   * The user asked to restart servers that are still running. `flags` is the suggested command-line fix, which adds
+   * `--fail` before `--restart`.
    */
   | ["failFirst", sids: readonly number[], flags: string]
   | ["pauseFirst", sids: readonly number[], flags: string]
@@ -206,7 +212,10 @@ export type ErrorCode = Readonly<
   | ["leaderUnsaid"]
   /** A sentence such as "two servers crash" does not say which servers. */
   | ["whichUnsaid", found: string]
-  /** A scenario written in sentences makes more than `max` statements about the servers. */
+  /**
+   * The user described a scenario in plain sentences, and the text is too long: it states more than `max` facts about
+   * the servers.
+   */
   | ["tooMuchSaid", max: number]
   | ["tooWordy", max: number]
   | ["unclearSentence", found: string]
@@ -223,15 +232,23 @@ export type ErrorCode = Readonly<
   /** The user passed a command-line option that exists only as a field of scenario files. */
   | ["fieldAsOption", option: string, field: string, example: string]
   | ["noScenarioTerm", name: string, command: string]
-  /** The user typed numbers such as `5` as a scenario name. The error suggests `option`, such as `--servers 5`. */
+  /**
+   * The user typed a number where a scenario name belongs. `option` is what they probably meant, such as `--servers 5`.
+   */
   | ["noScenarioNumber", name: string, option: string]
   | ["noScenarioNear", name: string, meant: readonly string[]]
   | ["noBuiltin", name: string]
   | ["noBuiltinNear", name: string, meant: string]
   | ["noTrace"]
-  /** The user passed a built-in scenario instead of a trace. The error suggests `command`, which runs it. */
+  /**
+   * The user passed the name of a built-in scenario where a trace is needed. `command` is a suggested command line for
+   * running that scenario.
+   */
   | ["scenarioAsTrace", name: string, command: string]
-  /** The user passed a scenario or a log instead of a trace. The error suggests `command`, which reads it. */
+  /**
+   * The user passed a scenario or a log where a trace is needed. `command` is a suggested command line that accepts
+   * such a file.
+   */
   | ["otherThanTrace", kind: "description" | "log", command: string]
   | ["wholeTrace", format: string]
   | ["onlyScenario"]
@@ -291,7 +308,7 @@ export type ErrorCode = Readonly<
   /** The user wrote `--zxid 8 7` or similar. `option` is the correct form, such as `--zxid 8,7`. */
   | ["valuesApart", option: string]
   | ["optionOf", option: string, commands: readonly string[]]
-  /** The output file has the name of a format, such as `json`. The user probably meant `--format`. */
+  /** The user gave a format name such as `json` as the output file, and probably meant `--format json`. */
   | ["formatAsFile", name: string, format: string]
   | ["noArgument", name: string]
   | ["noOptionArgument", option: string]

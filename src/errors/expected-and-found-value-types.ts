@@ -1,4 +1,7 @@
-/** A code for a phrase inside an error message, such as X or Y in "expected X, found Y". */
+/**
+ * A phrase to insert into an error message, such as "a list" in "expected a number, found a list". It is stored as a
+ * code with arguments, so that it can be translated.
+ */
 export type MessagePart = Readonly<
   /**
    * Text that an error message includes without translation, because it comes from the user, a parser or the operating
@@ -22,7 +25,7 @@ export type MessagePart = Readonly<
   | ["commaOr", close: string]
   | ["end"]
   | ["clusterDescription"]
-  /** In an error message, describes the expected YAML field by an example such as `leader: 3`. */
+  /** The phrase "a field and its value, such as `leader: 3`", for an error message. `example` is the field to show. */
   | ["field", example: string]
   | ["columnNames", example: string]
   | ["tableRow"]

@@ -13,8 +13,8 @@ interface MessageModule<Texts> {
 
 interface LanguageEntry<Code> {
   /**
-   * Matches this language's name in `--lang` or in a locale, such as `zh_CN` (without `.UTF-8`). If several languages
-   * match, the last one wins.
+   * Matches the names for this language in `--lang` or in a locale, such as `zh_CN` (without `.UTF-8`). When a name
+   * matches several entries of the language list, the later entry is used.
    */
   readonly called: RegExp;
   /** The messages in this language. If absent, the messages of the `fallback` language are used. */

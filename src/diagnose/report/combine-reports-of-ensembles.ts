@@ -4,7 +4,7 @@ import { sortUnique } from "../../trace/cluster/sort-server-ids.ts";
 import type { Diagnosis } from "../model/diagnosis.ts";
 import { groupsToArguments } from "../parse/assign-files-to-ensembles-by-name.ts";
 
-/** Empty leader information for a report that combines several ensembles, which have no single leader. */
+/** The "no leader known" value, used in a report that covers several ensembles. Such a report has no single leader. */
 const noLeadership = {
   leader: null,
   elected: null,
@@ -34,7 +34,7 @@ export function combineEnsembles(
   return {
     verdict: worstOf(diagnoses),
     service: noLeadership,
-    // A combined report has no server names, because the same id can mean a different server in each ensemble.
+    // This report covers several ensembles, and id 1 can be a different server in each. So it maps no ids to names.
     names: [],
     looked: {
       logs: sum(({ logs }) => logs),

@@ -10,7 +10,7 @@ import { diagnoseMessagesOf } from "./translations.ts";
 type JsonForm<T> = Omit<T, "findings" | "explained"> & {
   /** Whether the input shows that the ensemble is healthy. There may still be notes. */
   readonly healthy: boolean;
-  /** All findings: causes first, then by severity, then by time. Findings that are only symptoms come last. */
+  /** All findings, with the most urgent and severe ones first. Findings that are only symptoms of others come last. */
   readonly findings: readonly (Finding & {
     /** Present if the finding is only a symptom of other findings, and needs no separate fix. */
     readonly explained?: true;
@@ -45,7 +45,10 @@ export function formatDiagnosis(diagnosis: Diagnosis, format: DiagnosisFormat, s
   return renderBlocks(blocks, format, look);
 }
 
-/** Converts a diagnosis to its JSON form, in which symptoms are listed in `findings` and marked as `explained`. */
+/**
+ * Converts a diagnosis to its JSON form. The JSON has a single `findings` list. Symptoms of other findings go at the
+ * end of that list, with `explained: true`.
+ */
 function documentOf<T extends Omit<Diagnosis, "ensembles">>(diagnosis: T): JsonForm<T> {
   const { explained, findings, ...rest } = diagnosis;
   const all = [...findings, ...explained.map((one) => ({ ...one, explained: true as const }))];

@@ -18,12 +18,13 @@ export function findLeaderChanges(
   let before: number | null = null;
   let outageStart: LogPoint | undefined;
   let isLoss = false;
-  // True if a server that voted for the new leader has no log in the input. The outage is then assumed to end when that
-  // leader has a quorum.
+  // True if the input lacks the log of a server that voted for the new leader. In that case, the outage is measured up
+  // to the moment when the new leader has a quorum.
   let isVoterLogMissing = false;
   for (const election of elections) {
     const { number, start, outcome, established, withoutServiceMs } = election;
-    // A server that merely joins an existing leader does not start an outage, but it can end one.
+    // Skip elections without a known winner. Also skip a server that only joins the current leader, unless an outage is
+    // in progress: then the join can be the end of the outage.
     if (outcome.kind === "none" || outcome.kind === "unknown" || (outcome.kind === "joined" && !outageStart)) continue;
     outageStart ??= start;
     isLoss ||= isReelection(election);
@@ -32,8 +33,8 @@ export function findLeaderChanges(
     const { leader } = outcome;
     const hasLeaderLog = sidsWithLog.size === 0 || sidsWithLog.has(leader);
     if (!established && hasLeaderLog) continue;
-    // Without the new leader's log, report a leader change only if the previous leader is known to be a different
-    // server.
+    // The input may lack the new leader's log. In that case, a change is reported only when the old and the new leader
+    // are known to be different servers.
     if (isLoss && (hasLeaderLog || (before !== null && before !== leader))) {
       const outageMs = isVoterLogMissing ? undefined : withoutServiceMs;
       const recoveryMs = established ? (outageMs ?? established.ms - outageStart.ms) : null;

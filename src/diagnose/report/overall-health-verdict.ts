@@ -25,8 +25,8 @@ export function decideVerdict(
 ): Verdict {
   if (findings.some(({ severity }) => severity !== "note")) return { kind: "problems" };
   const { logs, answers, tallies } = facts;
-  // Judging a client's problem needs server logs, because servers that are healthy now may have been faulty at the
-  // time.
+  // A client's log shows a problem in the past, and a status response shows only how a server is now. So without server
+  // logs, we cannot say whether the servers caused the client's problem.
   const hasClientProblem = facts.clients.some(({ trouble }) => trouble !== "none");
   if (logs.length === 0 && (hasClientProblem || (facts.clients.length > 0 && answers.length === 0)))
     return { kind: "undecided", doubt: { why: "client" } };
@@ -50,7 +50,8 @@ export function decideVerdict(
   if (!hasCurrentResponses && facts.isExcerpt) return { kind: "undecided", doubt: { why: "excerpt" } };
   if (logs.length > 0 && logs.every(({ isStarting }) => isStarting))
     return { kind: "undecided", doubt: { why: "starting" } };
-  // Checks whether a server is known to be down, even if its log ends in LOOKING.
+  // A log that ends in LOOKING can mean that the server is still joining, or that it died during the election. This
+  // check recognizes a server that died.
   const isKnownDown = ({ sid, exit, until }: ServerLog) =>
     isServerGone(sid, facts) && (exit !== undefined || facts.endMs - until >= graceMs);
   const stillLooking = lastLogs(logs).filter(
@@ -70,7 +71,10 @@ export function decideVerdict(
   return { kind: "undecided", doubt: doubtOf(facts, service) };
 }
 
-/** Returns the unreachable peers that may not have started yet, if all logs show only the first lines after startup. */
+/**
+ * Returns the unreachable servers that may simply not have started yet. This excuse applies only when every log is cut
+ * off a few lines after its server's startup.
+ */
 function findServersNotYetStarted(current: readonly ServerLog[], { unlogged }: Leadership): readonly number[] {
   const [length, ...lengths] = new Set(current.map((log) => log.length));
   const isCut = current.length > 1 && lengths.length === 0 && length !== undefined && length <= maxFragmentLines;

@@ -77,7 +77,8 @@ function summaryBlock(
   words: DiagnoseMessages,
 ): Block {
   if (verdict.kind === "undecided") return { kind: "line", text: words.looked(null, looked), tone: "quiet" };
-  // Name the leader in the summary only if there are server logs, and they show no split brain or standalone server.
+  // The summary normally says which server leads. Leave that out if there are no server logs, if two servers lead, or
+  // if a server runs standalone.
   const namesLeader =
     looked.servers.length > 0 &&
     findings.every(({ kind, past }) => kind !== "two-leaders" && (kind !== "stand-alone" || past));
@@ -169,7 +170,10 @@ export function describeFinding(
   };
 }
 
-/** Returns a copy of the finding in which an unknown server id is a placeholder, printed as "a server". */
+/**
+ * Prepares a finding about an unidentified server for printing. Returns a copy with a placeholder id, which the report
+ * prints as "a server".
+ */
 function withPlaceholderSid(finding: Finding): Finding {
   const placeholder = { sids: [unknownSid] };
   return finding.kind === "no-quorum"

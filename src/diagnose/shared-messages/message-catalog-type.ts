@@ -7,7 +7,7 @@ export type Messages<Kinds extends Kind = Kind> = {
   readonly [K in Kinds]: {
     /** The heading: the problem, and the servers that have it. */
     readonly what: (finding: FindingOf<K>) => string;
-    /** The effect on the ensemble or its clients. */
+    /** Describes how a diagnosed problem affects the ensemble or its clients. */
     readonly effect: (finding: FindingOf<K>) => string;
     /** How to fix the problem. Use `numberSteps` to get a numbered list. */
     readonly fix: (finding: FindingOf<K>) => string;

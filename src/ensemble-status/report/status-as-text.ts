@@ -26,7 +26,10 @@ export function renderStatus(status: StatusDocument, style: Style): string {
   return `${sections.flatMap((lines) => (lines.length > 0 ? lines.join("\n") : [])).join("\n\n")}\n`;
 }
 
-/** Renders one line per change, each with the time of day. */
+/**
+ * Renders what changed in the ensemble since the last `status --watch` update, such as a new leader. Each change is one
+ * line that starts with the time.
+ */
 export function renderChanges(status: StatusDocument, style: Style): string {
   const messages = statusMessagesOf(style.messages.language);
   const time = status.at?.slice(11, 19) ?? "";

@@ -102,17 +102,23 @@ export const en = {
   },
   ofSteps: (steps: readonly number[]) =>
     `"To step ${steps.join(", ")}" means that the period lasted until that step of the scenario.`,
-  /** Says which run the tables show, if `--runs` made several. */
+  /** `compare --runs` simulates many seeds, but its tables show only one run. This sentence names that run's seed. */
   ofSeed: (seed: number) => `The two tables show the run with seed ${seed}.`,
   believing: "A server shown in brackets wrongly believes that it is still the leader.",
-  /** A note for runs with Raft's default timeout. It warns that the times for etcd would be longer. */
+  /**
+   * Warns that the simulated Raft elections are faster than etcd's, because they use the shorter timeout from the Raft
+   * paper.
+   */
   paperTimeout:
     "The Raft times above use the election timeout of the Raft paper, 150 to 300 ms. etcd waits 1000 to 2000 ms by default. To use etcd's timeout, add:",
   nobody: "none",
   nothing: "-",
   toTheEnd: "to the end",
   never: "never",
-  /** A cell of the `compare` table: a period that lasted until scenario step `step` (counted from 1). */
+  /**
+   * Replaces a duration in the `compare` table. It means that a state, such as having two leaders, lasted until
+   * scenario step `step` (counted from 1).
+   */
   toStep: (step: number) => `to step ${step}`,
   attempts: (count: number, unit: NonNullable<Row["attempts"]>["unit"]) => plural(count, unit),
   write: {
@@ -127,7 +133,10 @@ export const en = {
   zookeeper: "the server with the highest epoch, then zxid, then sid (ZooKeeper 3.4 to 3.9)",
 
   differences: "What differs",
-  /** Names the seed of the run whose differences `compare --runs` lists. */
+  /**
+   * Goes with the heading "What differs" when `compare` made several runs. It says which run the listed differences
+   * come from.
+   */
   withSeed: (seed: number) => `with seed ${seed}`,
   difference,
 
@@ -135,10 +144,13 @@ export const en = {
     count === 1 ? `1 run, seed ${first}` : `${count} runs, seeds ${first} to ${last}`,
   medianAndWorst: "median / worst, times in ms",
   single: (protocols: readonly string[]) => `There is no randomness in ${list(protocols)}, so one run is enough.`,
-  /** Reports protocols that use randomness but gave the same result in every run. */
+  /**
+   * Says that the random seed made no difference for these protocols: `compare --runs` got the same result with every
+   * seed.
+   */
   alike: (protocols: readonly string[]) =>
     `Randomness has no effect on ${list(protocols)}: every run has the same leader and the same time without a leader.`,
-  /** Lists the number of runs that each leader won. */
+  /** Says how often each server won across several simulations: "leader S3: 7 runs, leader S2: 3 runs". */
   led: (leaders: Runs["leaders"]) =>
     leaders
       .map(({ leader, runs }) => `${leader === null ? "no leader" : `leader S${leader}`}: ${plural(runs, "run")}`)

@@ -42,14 +42,14 @@ export type BetterBy = "peerEpoch" | "zxid" | "sid";
 /** The reason why a server did not become the leader, although it was the previous leader or had a better vote. */
 export type PassedOverReason =
   /**
-   * Why the server lost, by its situation when the leader was elected:
-   * - `late`: it had not started.
-   * - `back`: it was down, and came back later.
-   * - `led`: it was a former leader and was down.
-   * - `early`: it had voted while the winner was still FOLLOWING.
-   * - `leading`: it was LEADING itself.
-   * - `uncounted`: the winner did not count its vote for another reason.
-   * - `weightless`: it had weight 0.
+   * Why a server with a good claim to lead lost the election:
+   * - `late`: it started only after the election.
+   * - `back`: it was down during the election, and came back later.
+   * - `led`: it was the previous leader, but was down during the election.
+   * - `early`: its vote arrived too early, while the later winner was still FOLLOWING.
+   * - `leading`: it was still LEADING, so it did not vote.
+   * - `uncounted`: the winner did not count its vote, for some other reason.
+   * - `weightless`: it has weight 0.
    */
   | { readonly kind: "late" | "back" | "led" | "early" | "leading" | "uncounted" | "weightless" }
   | { readonly kind: "slow"; readonly latency: Span }
@@ -83,16 +83,16 @@ function passedOverText(sid: number, leader: number, why: PassedOverReason): str
 /** Explains why some lost writes may already have been confirmed to clients. */
 interface PossiblyConfirmedWrites {
   /**
-   * Why the lost writes may have been committed:
-   * - `quorum`: a quorum had them.
-   * - `observer`: an observer had them.
-   * - `members`: a majority of the servers with data had them.
+   * Why writes that are now lost may have been committed earlier:
+   * - `quorum`: a quorum of servers had the writes.
+   * - `observer`: an observer had the writes, and observers receive only committed writes.
+   * - `members`: the servers without data may be new members. Among the old members, a majority had the writes.
    */
   readonly why: "quorum" | "observer" | "members";
   readonly empty: readonly number[];
   /**
-   * True if the scenario starts in a state that a real ensemble reaches only through a ZooKeeper bug: writes are lost
-   * although no disk was wiped.
+   * True if the writes were lost although no disk was wiped. A real ensemble gets into such a state only through a
+   * ZooKeeper bug.
    */
   readonly isOddStart: boolean;
 }
@@ -169,8 +169,8 @@ export const en = {
   /** The heading of a column that stands for several servers, such as "S1-S4". */
   columns: (sids: readonly number[]) => serverLabel(sids),
   /**
-   * The text of an election table cell for each server state. ZooKeeper's own election shows names such as FOLLOWING
-   * instead.
+   * Words for a server's state in a cell of the election table. Tables for ZooKeeper use its official state names, such
+   * as FOLLOWING, in place of "follows".
    */
   holding: {
     follows: "follows",
@@ -194,10 +194,13 @@ export const en = {
     return `${texts.join(", ")}${counts.length > maxCandidates ? " …" : ""}`;
   },
 
-  /** The label of an arrow in the election picture that shows the leader's votes, such as "3 of 5 votes". */
+  /** Says how many votes the leader has, such as "3 of 5 votes". It labels an arrow in the election diagram. */
   votes: ({ have, of: total, unit, guessed }: Support) =>
     guessed ? plural(have, "vote") : `${have} of ${total} ${unit}`,
-  /** A two-line label for the time in which servers wait for a better vote before they decide. */
+  /**
+   * Labels the pause at the end of an election, when servers wait in case a better vote arrives. Returns two lines of
+   * text.
+   */
   waited: (ms: number): readonly string[] => [`${duration(ms)} pass:`, "no better vote comes"],
 
   /** The legend of the election picture: what a solid blue and a solid orange shape mean. */
@@ -222,7 +225,7 @@ export const en = {
   wins: (text: string, leader: number) => `${text}: S${leader} wins`,
   moreSteps: (from: number, to: number) =>
     from === to ? `step ${from} is hidden; use --full` : `steps ${from} to ${to} are hidden; use --full`,
-  /** A note in a sequence diagram that has too many messages to draw. */
+  /** Tells the user that a sequence diagram shows only some of the messages. */
   someMessages: (drawn: number, total: number) => `${drawn} of ${total} messages are drawn (use --full to draw all)`,
   /**
    * Labels a round of votes, such as "round 2". If a new election starts in this round, `newElectionEpoch` is its
@@ -254,7 +257,10 @@ export const en = {
   again: (ms: number) => `again every ${duration(ms)}`,
   lastWrite: "last zxid",
   epoch: "epoch",
-  /** Introduces the abbreviations in a narrow table, such as "S3" for a vote for S3. */
+  /**
+   * Builds the legend that explains the abbreviated cells of a narrow table. Each of the `parts` explains one
+   * abbreviation.
+   */
   shortCells: (parts: readonly string[]) => `In the cells below, ${parts.join("; ")}.`,
   shortVote: (leader: number) => `"S${leader}" means a vote for S${leader}`,
   shortFollower: (arrow: string, leader: number) => `"${arrow}S${leader}" means FOLLOWING S${leader}`,
@@ -364,7 +370,10 @@ export const en = {
     const changed = `${shortServers(sids)} changed ${pluralForm(sids, "its vote", "their votes")}`;
     return `${changed}${to === undefined ? "" : ` to S${to}`}: ${why}${numbers === undefined ? "" : ` (${numbers})`}`;
   },
-  /** The summary below the election table if servers always changed their votes for the same reason (`rule`). */
+  /**
+   * A one-line summary below the election table. It is used when every change of a vote had the same reason, such as a
+   * higher zxid.
+   */
   always: (rule: BetterBy | "restart", held: ZxidMeaning) =>
     ({
       peerEpoch: "Votes always changed to a server with a higher epoch",
@@ -376,7 +385,7 @@ export const en = {
     isOver
       ? `${shortServers(sids)} were LEADING at the same time for ${duration(ms)}.`
       : `${shortServers(sids)} are LEADING at the same time.`,
-  /** The note that only one of two LEADING servers can have a majority and commit writes. */
+  /** Explains that two servers in state LEADING are not a split brain, because only one can have a majority. */
   overlapMeaning: (isLog: boolean) =>
     `${isLog ? "If their server lists are the same, only" : "Only"} one of them can have a majority and commit writes. A leader without a majority gives up after initLimit or syncLimit.`,
   lateVotes: (sids: readonly number[], leader: number, isPast: boolean) =>
@@ -407,7 +416,8 @@ export const en = {
   fromSnapshot: (zxid: string, sids: readonly number[], leader: number) =>
     `No write has zxid ${zxid}. ${shortServers(sids)} got this zxid from a snapshot when ${pluralForm(sids, "it", "they")} joined S${leader}.`,
   /**
-   * The sentence that says which server would have won, by its higher sid, if a client had written anything in `epoch`.
+   * Explains how a single client write in `epoch` would affect the election. All voters would then have the same zxid,
+   * so the highest sid would win.
    */
   afterAnyWrite: (epoch: number, wins: number, isSame: boolean) =>
     `After any client write in epoch ${epoch}, all voters would have that write's zxid, and S${wins} would ${isSame ? "still " : ""}win because its sid is higher.`,
@@ -417,14 +427,18 @@ export const en = {
       ? `${deletes}. ${doubtText(doubt, written.count)}`
       : `${deletes}: no other server ever had ${them(written.count)}, and no client was told that ${pluralForm(written.count, "it", "they")} succeeded.`;
   },
-  /** Reports writes that a server removed from its log, but that clients can still read (ZOOKEEPER-1549). */
+  /**
+   * Explains that a deleted write is still visible to clients. The server removed the write from its log, but not from
+   * its snapshot (ZOOKEEPER-1549).
+   */
   staysInTree: (written: WriteList, sids: readonly number[]) =>
     `${shortServers(sids)} ${pluralForm(sids, "removes", "remove")} ${write(written)} from ${pluralForm(sids, "its log", "their logs")}. But the last snapshot still contains ${write(written)}, so clients that read from ${shortServers(sids)} keep seeing ${them(written.count)} (ZOOKEEPER-1549).`,
   /** Reports a server that fails the epoch check at startup, in QuorumPeer.loadDataBase. */
   cannotStart: (sid: number, zxid: string) =>
     `S${sid} does not start: the epoch in its currentEpoch file is lower than the epoch of its last write (zxid ${zxid}). It exits at once and does not vote.`,
   /**
-   * The sentence about uncommitted writes that reappear because the leader sends them to other servers in a snapshot.
+   * Explains why an uncommitted write reappears. The leader still has the write in memory, so the write gets into the
+   * snapshot that the leader sends to followers.
    */
   comesBack: (written: WriteList, leader: number, sids: readonly number[]) =>
     `Uncommitted ${write(written)} ${pluralForm(written.count, "comes", "come")} back. S${leader} still has ${pluralForm(written.count, "the write", "the writes")} in memory, and includes ${them(written.count)} in the snapshot that it sends to ${shortServers(sids)}.`,
@@ -434,7 +448,10 @@ export const en = {
       ? `${lost}. ${doubtText(doubt, written.count)}`
       : `${lost}, and no client was told that ${pluralForm(written.count, "it", "they")} succeeded.`;
   },
-  /** The sentence about committed writes that were lost because the new leader had a newer epoch but older data. */
+  /**
+   * Explains a loss of committed writes (ZOOKEEPER-4643). A server that lacked the writes won the election, because
+   * votes are compared by epoch first and by zxid second.
+   */
   undone: (written: WriteList, leader: number, left: readonly number[]) =>
     `${capitalize(write(written))} ${pluralForm(written.count, "is", "are")} lost, though clients were told that ${pluralForm(written.count, "it", "they")} succeeded.${left.length > 0 ? ` Only ${shortServers(left)} still ${pluralForm(left, "has", "have")} ${them(written.count)}.` : ""} S${leader} won without ${pluralForm(written.count, "the write", "the writes")}, because epochs are compared before zxids. This loss can happen if a server saves a new epoch and crashes before it saves the data. The bug is ZOOKEEPER-4643, in releases up to 3.8.4 and 3.9.1.`,
   survived: (written: WriteList, leader: number, sids: readonly number[]) =>
@@ -449,7 +466,7 @@ export const en = {
   expected: (leader: number | null) =>
     leader === null ? "No leader was expected." : `The expected leader was S${leader}.`,
   noService: (outages: readonly Outage[]) => `${capitalize(service.noService(outages))}.`,
-  /** The last sentence below the table of a single scenario step, if the ensemble is not serving clients. */
+  /** Printed below the table for one scenario step, when the ensemble is unavailable after that step. */
   noServiceNow: "Clients cannot write now.",
   noServiceAnyMore: "From then on clients cannot write.",
 };

@@ -104,7 +104,8 @@ export const en: ErrorMessages = {
     `the heartbeat interval is ${heartbeat} ms; expected less than the shortest electionTimeout, ${least} ms`,
   intervalsReversed: (min, max) => `minNotificationInterval (${min}) is larger than maxNotificationInterval (${max})`,
 
-  // Errors about the list of servers, and about a step, round or server that does not exist.
+  // The following messages are mostly about references to something that does not exist, and about invalid server
+  // lists.
   noStep: (step, total) => `no step ${step}; ${total === 0 ? "the scenario has no steps" : `the last one is ${total}`}`,
   noRound: (round, last) => `no round ${round}; ${last === 0 ? "no vote was cast" : `the last one is ${last}`}`,
   noServer: (sid, known) =>
@@ -143,7 +144,7 @@ export const en: ErrorMessages = {
   committedAhead: (zxid, leader) =>
     `zxid ${zxid} is marked as committed, but the leader, server ${leader}, does not have it`,
 
-  // Errors in Kafka's partitions.
+  // The following messages are about invalid Kafka partitions in a scenario.
   partitionTaken: (name, index) => `the name ${name} is already used by partitions[${index}]`,
   notReplica: (sid, replicas) =>
     `server ${sid} has no replica of this partition; the servers with a replica are: ${sidsText(replicas)}`,
@@ -152,7 +153,7 @@ export const en: ErrorMessages = {
   tooFewBrokers: (factor, brokers) =>
     `a replication factor of ${factor} needs that many servers, but the cluster has ${brokers}`,
 
-  // Errors in Elasticsearch's initial master.
+  // The following message is about an Elasticsearch scenario that cannot elect its first master.
   tooFewEligible: (need, have) =>
     `electing the initial master needs ${need} master-eligible nodes, but the cluster has ${have}`,
 
@@ -169,7 +170,7 @@ export const en: ErrorMessages = {
   inOtherGroup: (sid, group) => `server ${sid} is already in group ${group}`,
   weightAgain: (sid) => `server ${sid} already has a weight`,
 
-  // Errors in the steps and the initial leader.
+  // The following messages are about an invalid step or an invalid initial leader in a scenario.
   listedTwice: (sid) => `server ${sid} is in this list twice`,
   startUnclear: (found) =>
     `${formatPart(found)} is ambiguous; write start: [1, 2] to start servers together, or one start step per server to start them in turn`,

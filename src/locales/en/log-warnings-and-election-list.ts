@@ -66,13 +66,19 @@ export const en = {
   },
   inferred: (sids: readonly number[]) =>
     `note: members inferred from the logs: ${servers(sids)}; pass --config for the exact list`,
-  /** Reports servers that appear to have weight 0: their votes are better, but no other server adopts them. */
+  /**
+   * Suggests that some servers have weight 0 in zoo.cfg. The logs show that their votes should have won by epoch, zxid
+   * or sid, yet no other server adopted those votes.
+   */
   weightless: (sids: readonly number[]) =>
     `note: ${servers(sids)} had a better vote, but no other server adopted it. This suggests that zoo.cfg defines groups and gives ${servers(sids)} weight 0. Pass zoo.cfg with --config so that quorums are counted correctly`,
   /** Says how many more files have the same warning, such as "3 more files: …". */
   moreFiles: (count: number, text: string) => `${plural(count, "more file", "more files")}: ${text}`,
   configured: (file: string) => `note: members read from ${file}`,
-  /** Reports configuration files that list different members. `folder` is set if the user passed a folder. */
+  /**
+   * Warns that the user's zoo.cfg files disagree about the members. `folder` is the folder that was searched for those
+   * files, if any.
+   */
   differ: (folder: string | undefined) =>
     `note: the configurations${folder === undefined ? "" : ` in ${folder}`} list different members; run zk-elect diagnose for details`,
   /** Warns that servers run standalone. `place` is the log line that shows this, as `file:line`. */
@@ -87,7 +93,7 @@ export const en = {
     `note: ${plural(count, "line")} ${pluralForm(count, "disagrees", "disagree")} with the election algorithm; use --replay for details`,
   picked: (shown: number, total: number) =>
     `note: showing ${shown} of ${plural(total, "election")}; use --list to list them, or --all to show them all`,
-  /** Reports that only the last of several elections is explained. */
+  /** Tells the user that the logs contain several elections, and that `explain` shows only the last one. */
   last: (total: number) =>
     `note: showing the last of ${total} elections. To list them, run "zk-elect trace … --list". To explain another one, run "zk-elect trace … --election N | zk-elect explain"`,
   reading: (megabytes: number) => `reading: ${megabytes} MB`,

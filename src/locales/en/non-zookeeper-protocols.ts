@@ -15,7 +15,10 @@ export const en = {
   servers: (count: number) => plural(count, "server"),
   /** Names the initial leader. `office` is the protocol's term for it: leader, controller or master. */
   inOffice: (office: string, sid: number) => `S${sid} is the ${office} at the start`,
-  /** Returns the sentence that says who leads at the end of a run, and each server's state. */
+  /**
+   * Describes the end of a simulation in one sentence: "In the end S3 is the leader: …", followed by the state of each
+   * server. `office` is the protocol's word for its leader, such as "controller".
+   */
   end: (office: string, leader: number | null, others: readonly number[], states: ServersByState) => {
     const one = leader === null ? `there is no ${office}` : `S${leader} is the ${office}`;
     const too = others.length === 0 ? "" : `; ${considersItselfText(others, office)}${leader === null ? "" : ", too"}`;
@@ -42,8 +45,8 @@ export const en = {
 export type ProtocolMessages = typeof en;
 
 /**
- * English messages of the election table, shared by all protocols except ZooKeeper's own. `office` is the protocol's
- * term for the elected server: leader, controller or master.
+ * English labels for the table that shows an election step by step, for protocols other than ZooKeeper's own. An
+ * `office` parameter in these messages is the protocol's word for its leader: leader, controller or master.
  */
 export const protocolElectionTable = {
   /** Cell text for a running server that has no leader. */

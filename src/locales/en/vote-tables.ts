@@ -170,7 +170,8 @@ export const en = {
   votesArrive: "servers compare votes by epoch, then zxid, then sid",
   counting: "The votes are counted",
   /**
-   * The heading of the table of replies and outdated votes that a server receives while it joins an existing leader.
+   * Heading for the messages that a server receives when it joins an ensemble that already has a leader. They are its
+   * peers' replies, and votes left over from the earlier election.
    */
   answers: "Answers and older votes",
   noChange: "no vote changes",
@@ -179,9 +180,14 @@ export const en = {
   wins: (sign: string) => `wins, ${sign}`,
   loses: (sign: string) => `loses, ${sign}`,
   agrees: "agrees",
-  /** Marks a vote that matches the receiver's own vote, but arrived after the receiver had a quorum. */
+  /**
+   * Label for a vote that came too late to count. The receiver votes for the same candidate, but already had a quorum.
+   */
   agreesLate: "agrees late",
-  /** Marks a vote as outdated, because its sender now has a leader. Example: "old, agrees". */
+  /**
+   * Adds "old" to the label of a vote, as in "old, agrees". A vote is old if its sender has found a leader since
+   * sending it.
+   */
   old: (comparisonText: string) => `old, ${comparisonText}`,
   oldVotes: '"old" marks a vote sent before its sender found a leader',
   weightless: "loses, weight 0",
@@ -198,7 +204,10 @@ export const en = {
   observer: "observer, answered",
   first: "wins, the first vote",
   noVote: "none",
-  /** The text shown instead of a vote count if a server learned of an existing leader from other servers' answers. */
+  /**
+   * A server that joins an existing leader counts no votes, and relies on its peers' answers. This text then takes the
+   * place of its vote count.
+   */
   answersInstead: "answers instead",
   quorumReached: "quorum",
   /** Formats a vote count with the servers that were counted: "2 of 5: S1,S4". */

@@ -38,14 +38,17 @@ export const en = {
   /** Lists the scenario fields that the given protocols ignore. */
   ignored: (protocols: readonly string[], what: readonly string[]) =>
     `note: ${list(protocols)} ${pluralForm(protocols, "ignores", "ignore")} ${what.join(", ")}`,
-  /** Lists the zoo.cfg settings that enable features which are not simulated. */
+  /** Tells the user that some zoo.cfg settings are ignored, because the simulator does not support those features. */
   unsimulated: (settings: readonly string[]) =>
     `note: ${list(settings)} ${pluralForm(settings, "is", "are")} ignored: ${pluralForm(settings, "this feature is", "these features are")} not simulated`,
   /** Lists the table columns or server fields that were ignored. The names are already quoted. */
   unread: (columns: readonly string[]) => `note: ${list(columns)} ${pluralForm(columns, "is", "are")} ignored`,
   /** Shows how a scenario written in sentences was understood, as the equivalent command or flags. */
   readAs: (command: string) => `note: read as: ${command}`,
-  /** A vote such as (1, 8, 3) has no field names. This note says how its three numbers were read. */
+  /**
+   * The user wrote a vote as three bare numbers, such as (1, 8, 3). This note says which field zk-elect took each
+   * number to be.
+   */
   votesAs: (vote: string, order: string) =>
     `note: ${vote} is read as ${order}; if the numbers are in another order, write the field names above the votes`,
   /** Reports the sids that were assigned to servers named by letters: A is S1, B is S2, and so on. */
@@ -67,10 +70,13 @@ export const en = {
   /** Warns that the user's table of servers may lack the servers that are down. */
   leftOut: (sids: readonly number[], total: number) =>
     `note: the ${sids.length} servers in the table are assumed to be the whole ensemble. If the ensemble has ${total} servers and the others are down, add --servers ${total} --start ${sids.join("+")}`,
-  /** Warns that `--server` was given without a scenario, probably as a typo for `--servers`. */
+  /**
+   * Warns that the user probably meant `--servers`, which defines an ensemble. `--server` only selects which servers to
+   * show, and the user gave no scenario to select from.
+   */
   serverOfExample: (sids: readonly number[]) =>
     `note: --server ${sids.join(",")} only shows ${list(sids.map((sid) => `S${sid}`))} in the default example; to define your own ensemble, use --servers`,
-  /** Reports that standard input is an open pipe, but no data arrived. */
+  /** Tells the user that zk-elect stopped waiting for data on standard input. */
   silentPipe: (seconds: number) =>
     `note: standard input is ignored, because no data arrived within ${seconds} s; to wait longer, pass - as the file name`,
   /**
@@ -79,10 +85,16 @@ export const en = {
    */
   bareHex: (zxid: string) =>
     `note: the zxid ${zxid} is read as decimal; if it is hexadecimal, as in the names of transaction log files, write 0x${zxid}`,
-  /** Warns that `--fail` was given without a leader, so the servers first elect one and only then fail. */
+  /**
+   * The user passed `--fail`, but did not say which server leads at the start. This note explains that an election
+   * therefore runs first, before any server fails.
+   */
   failWithoutLeader: (sids: readonly number[]) =>
     `note: no leader was given, so the servers elect one before --fail takes effect. After this first election, all servers have the same zxid. To skip the first election, use --down ${sids.join(",")} instead, or add --leader SID`,
-  /** Warns that a single `start` step starts all its servers at the same time. */
+  /**
+   * Points out that servers in one `start` step start simultaneously. The user may have expected them to start one
+   * after another.
+   */
   startsTogether: (sids: readonly number[]) =>
     `note: a single start step starts the servers together; to start them in turn, use one step per server or --start ${sids.join(",")}`,
   /** Explains the order in which Kubernetes starts the servers. There is one message per `PodOrder`. */
@@ -100,7 +112,10 @@ export const en = {
   /** Reports members that have no container in the file and are assumed to run elsewhere. */
   elsewhere: (sids: readonly number[], others: readonly number[]) =>
     `note: the file has no container for ${anyServer(sids)}, so ${pluralForm(sids, "it is", "they are")} assumed to run elsewhere; if ${pluralForm(sids, "it is", "they are")} not running, use --start ${others.join("+")}`,
-  /** Warns that zxids such as "1:8,2:8" were read as `epoch:counter`, although the user may have meant `sid:zxid`. */
+  /**
+   * Warns about a likely misuse of `--zxid`. In "1:8,2:8", the number before each colon is an epoch, but the user may
+   * have meant it as a server id.
+   */
   sidsAsEpochs: ({ text, sid, counter }: ZxidPair, counters: readonly string[]) =>
     `note: ${text} is read as write ${counter} of epoch ${sid}. If you meant that S${sid} has zxid ${counter}, use --zxid ${counters.join(",")}`,
   /** Warns that lines were removed from a trace, for example by grep. */

@@ -1,11 +1,13 @@
 import type { Group } from "../../compare/protocol-difference-types.ts";
 
 /**
- * Splits the compared protocols into two lists, by how their servers use ZooKeeper watches:
+ * Splits protocols by whether they have a herd effect, where one change in ZooKeeper wakes up many servers. Returns two
+ * lists of protocol names:
  * - `herd`: all servers watch the same znode.
- * - `line`: each server watches only the one ahead of it in a queue.
+ * - `line`: the servers form a queue, and each watches only its predecessor's znode.
  *
- * @param groups the protocols, grouped by how many watches they trigger, with the fewest last
+ * @param groups the protocols, grouped by the number of watches that they trigger. The last group has the fewest, and
+ *   becomes `line`.
  */
 export function groupByWatchPattern(groups: readonly Group<number>[]): readonly [herd: string[], line: string[]] {
   const names = (of: readonly Group<number>[]) => of.flatMap(({ protocols }) => protocols);

@@ -2,7 +2,10 @@ import type { Difference, Group } from "../../compare/protocol-difference-types.
 
 type Fate = Extract<Difference, { kind: "writes" }>["fates"][number]["is"];
 
-/** Splits the compared protocols into those that lost committed writes (`committed`) and all others (`uncommitted`). */
+/**
+ * Splits protocols by what happened to their writes. `committed` names the protocols that lost a committed write.
+ * `uncommitted` keeps the remaining groups, whose outcomes concern only uncommitted writes.
+ */
 export function splitWriteOutcomes(groups: readonly Group<Fate>[]) {
   const uncommitted = groups.filter(
     (group): group is Group<Exclude<Fate, "committed-lost">> => group.is !== "committed-lost",

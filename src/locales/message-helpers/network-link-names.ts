@@ -1,7 +1,7 @@
 /** A network link to name in a message, such as "from S1 to S2". */
 
 export interface LinkName {
-  /** The sid of the sending server. If it is absent, the link is from every server. */
+  /** The sid of the sending server. Absent means "from any server". */
   readonly from?: number;
   readonly to?: number;
   /** Set if the link is meant in both directions. */

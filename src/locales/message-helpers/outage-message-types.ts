@@ -21,22 +21,28 @@ export interface OutagePhaseMessages {
   readonly serving: (ms: string, leader: number) => string;
 }
 
-/** A summary of the outages that ended only when the scenario brought servers back or repaired the network. */
+/**
+ * Summarizes outages that the ensemble could not end by itself. Each lasted until a scenario step brought servers back
+ * or repaired the network.
+ */
 export interface RevivedOutages {
   /** The servers whose start, restart or resumption ended the outage. Empty if this summary covers several outages. */
   readonly sids: readonly number[];
   /** True if every outage ended because servers came back, and none because the network was repaired. */
   readonly endedByServers: boolean;
   /**
-   * The time from the return of the servers or the network until the outage ended, in ms. For several outages, the
-   * longest.
+   * How long the outage continued after the servers came back or the network was repaired, in ms. For several outages,
+   * the longest such time.
    */
   readonly ms: string;
   readonly times: number;
   readonly areAllEqual: boolean;
 }
 
-/** Splits outages into those that ended by themselves (`timed`) and those that a scenario step ended (`revived`). */
+/**
+ * Splits outages by how they ended. `timed` lists those from which the ensemble recovered unaided. `revived` summarizes
+ * those that lasted until the scenario brought servers back or repaired the network.
+ */
 export function splitOutages(outages: readonly Outage[]) {
   return { timed: outages.filter(({ revival }) => !revival), revived: summarizeRevivedOutages(outages) };
 }
@@ -56,7 +62,10 @@ function summarizeRevivedOutages(outages: readonly Outage[]): RevivedOutages | u
 }
 
 export interface OutageTotal {
-  /** The duration to print, in ms: that of one outage if all outages were equally long, and otherwise their total. */
+  /**
+   * The outage time to print, in ms. If all outages were equally long, this is the length of one. Otherwise it is their
+   * sum.
+   */
   readonly ms: string;
   readonly times: number;
   readonly areAllEqual: boolean;

@@ -14,8 +14,8 @@ export function linkText({ from, to, both }: LinkName): string {
 const maxNamedLinks = 4;
 
 /**
- * Lists the links, or only counts them if there are many. Adds a space after a final digit, because Chinese text
- * follows.
+ * Names network links between servers in Chinese, or only counts them if there are many. A result that ends in a digit
+ * gets a trailing space, to separate it from the Chinese text after it.
  */
 export function linksText(links: readonly LinkName[]): string {
   return links.length > maxNamedLinks ? `${links.length} 条链路上` : list(links.map(linkText)).replace(/\d$/, "$& ");

@@ -24,7 +24,10 @@ export function explainUnknownQuorum(voters: number, guessed: NonNullable<Suppor
     : `日志提到 ${voters} 台服务器；是否还有别的、需要多少票，日志没有说明。`;
 }
 
-/** Formats the votes or groups received: 「3/5」, 「2/3 组」, or 「3 票」 if the total is unknown. */
+/**
+ * Formats a candidate's vote count in Chinese: 「3/5」, or 「3 票」 if the total is unknown. With hierarchical quorums, it
+ * counts server groups instead: 「2/3 组」.
+ */
 export function formatSupport({ have, of, unit, guessed }: Support): string {
   if (guessed) return `${have} 票`;
   return unit === "votes" ? `${have}/${of}` : `${have}/${of} 组`;
@@ -41,7 +44,7 @@ export function duration(ms: number): string {
   return ms < 1000 ? `${ms} ms` : `${Number((ms / 1000).toFixed(1))} 秒`;
 }
 
-// By convention, a space separates Chinese characters from ASCII letters, digits and symbols.
+// The following functions add the space that Chinese typography puts between Chinese characters and ASCII text.
 
 /** Prepares a string to follow Chinese text: adds a leading space if it starts with an ASCII character. */
 export function padAfterChinese(text: string): string {
@@ -53,7 +56,10 @@ export function padBeforeChinese(text: string): string {
   return /[!-~]$/.test(text) ? `${text} ` : text;
 }
 
-/** Prepares a string to appear inside Chinese text: adds a space at each end that is an ASCII character. */
+/**
+ * Adds spaces around ASCII text that goes into a Chinese sentence: "S1" becomes " S1 ". A side with a Chinese character
+ * gets no space.
+ */
 export function padWithinChinese(text: string): string {
   return padAfterChinese(padBeforeChinese(text));
 }

@@ -99,7 +99,8 @@ function* findRecords(value: unknown, outerFields: Fields, depth: number): Gener
   const fields = value as Fields;
   const table = parseAzureRows(fields);
   const entries = Object.entries(table ? { rows: table } : fields);
-  // The JSON fields that hold no nested log records. They are copied into each nested record.
+  // A JSON export can wrap log records in an object with shared fields, such as a pod name. Collect those fields, so
+  // that each nested record inherits them.
   const labels = Object.fromEntries(entries.filter(([, each]) => !containsRecords(each)));
   const nestedRecords = entries
     .filter(([, each]) => containsRecords(each))

@@ -1,4 +1,4 @@
-/** Derives server ids from the names of files, hosts, containers and pods. */
+/** The functions in this file guess server ids from the names of files, hosts, containers and pods. */
 
 /** Returns true if the files are numbered from 0, as Kubernetes pods are (`zk-0.log`). */
 export function areNamesZeroBased(files: readonly string[]): boolean {
@@ -17,7 +17,8 @@ const numberedName =
  * convention a pod's sid is its number plus one.
  */
 export function sidFromName(name: string, isPod: boolean): number | undefined {
-  // Docker Swarm names look like `zk2.1.ID` or `zk.2.ID`. Both of these mean server 2.
+  // Docker Swarm names a container SERVICE.REPLICA.TASK_ID. Use the number in the service name (`zk2.1.…` is server 2).
+  // If there is none, use the replica number (`zk.3.…` is server 3).
   const [, service, task] = /^(.+)\.(\d{1,3})\.[a-z\d]{20,}(?:@.*)?$/.exec(name) ?? [];
   if (service !== undefined) return sidFromName(service, isPod) ?? Number(task);
   for (const part of name.split(/[/\\]/).reverse()) {

@@ -24,7 +24,8 @@ export interface LineTime {
  */
 export interface LoggingServer {
   /**
-   * The id that links log records to this server. Undefined until the server is known to differ from the previous one.
+   * A number that marks all log records of this server. Undefined while these lines could still turn out to belong to a
+   * server seen earlier in the file.
    */
   stream: number | undefined;
   readonly clock: YearAndZoneResolver;
@@ -43,17 +44,26 @@ export interface LoggingServer {
    * twice.
    */
   readonly firstLines: Set<string>;
-  /** Log lines up to this time (ms since 1970) are skipped, because the file has already contained them once. */
+  /**
+   * A file can contain the same log twice. While the second copy is read, lines up to this time (ms since 1970) are
+   * skipped.
+   */
   duplicateUntilMs: number;
   /** The server whose log comes just before this server's log in the same file. */
   readonly previousServer: LoggingServer | undefined;
-  /** True if this server is certainly not `previousServer`, because it started before that server's log ended. */
+  /**
+   * True if this is certainly a different server from `previousServer`, and not a restart of it. The proof is that
+   * their logs overlap in time.
+   */
   readonly differsFromPrevious: boolean;
   /** If two objects turn out to describe the same server, this points to the one that is kept. */
   duplicateOf: LoggingServer | undefined;
 }
 
-/** A group of servers whose log lines start with the same prefix, such as "zk1 |" in Docker Compose output. */
+/**
+ * The servers that wrote the log lines with one prefix, such as "zk1 |" in Docker Compose output. Usually that is one
+ * server, but concatenated logs without a prefix put several servers under the prefix "".
+ */
 interface PrefixGroup {
   readonly prefix: string;
   readonly pod: boolean;
@@ -67,8 +77,9 @@ interface PrefixGroup {
 const ownIdMessage =
   /\b(?:my ?id ?[=:] {0,2}|Detected Zookeeper ID |EXISTING_ID=)(\d{1,16})\b|\b(\d{1,16}) (?:\(myid\)|is accepting connections now)/i;
 /**
- * Keywords of the log lines that help to identify which server wrote a log. Avoid keywords shorter than those in
- * `logs/patterns/`, because they slow the search.
+ * Keywords of the log lines that help to identify which server wrote a log.
+ * Do not add one that is shorter than the keywords in `logs/patterns/`. The search moves through a file in steps, and
+ * the shortest keyword limits the step size.
  */
 export const idKeywords: readonly string[] = [
   "my id = ",
@@ -130,8 +141,10 @@ export class ServerAttribution {
   }
 
   /**
-   * Detects where another server's log may begin in a concatenated file: at a process start, or where time jumps back.
-   * Returns a new, unidentified server in that case, and otherwise `server`.
+   * Checks whether a line may be the start of another server's log, in a file of concatenated logs. The signs are a
+   * process start or a jump back in time.
+   *
+   * @returns a new server object without an id if a new log may start here, and otherwise `server`
    */
   detectNewLog(server: LoggingServer, line: Line, ms: number | undefined): LoggingServer {
     if (line.myid !== undefined) return server;
@@ -172,7 +185,10 @@ export class ServerAttribution {
     return this.placeholder;
   }
 
-  /** Assigns a sid to the server that is currently logging, and merges it with any known server that has this sid. */
+  /**
+   * Records that the latest log lines were written by server `sid`. If that server was seen earlier in the file, merges
+   * the two entries for it.
+   */
   private name(group: PrefixGroup, sid: number): void {
     const { current } = group;
     const known = group.servers.find((server) => server.sid === sid);
@@ -194,15 +210,16 @@ export class ServerAttribution {
   private mergeServers(group: PrefixGroup, server: LoggingServer, known: LoggingServer): void {
     server.duplicateOf = known;
     known.last = server.last;
-    // If the new lines directly continue this server's log, trust their time even if the clock was set back.
+    // A server's clock can be set back in the middle of its log. So if the merged lines come directly after the lines
+    // of `known`, their time replaces the old one even if it is earlier.
     known.latestMs = known === server.previousServer ? server.latestMs : Math.max(known.latestMs, server.latestMs);
     known.duplicateUntilMs = Math.max(known.duplicateUntilMs, server.duplicateUntilMs);
     if (group.current === server) group.current = known;
   }
 
   /**
-   * Attributes log lines without a server id to the server that wrote the lines above them, unless the log shows that a
-   * different server wrote them.
+   * Decides who wrote the parts of a log file that never reveal a server id. Each part goes to the server of the
+   * preceding part, unless the log proves that wrong.
    */
   assignUnidentifiedLines(): void {
     for (const group of this.groups.values()) this.assignUnidentifiedLinesIn(group);
@@ -225,13 +242,14 @@ export class ServerAttribution {
   }
 
   /**
-   * Guesses missing server ids from the file name or from a line prefix such as "zk2".
+   * Guesses an id for each server whose log does not state one. The guess comes from the file name, or from a line
+   * prefix such as "zk2 |".
    *
-   * @param isFromZero true if the files are numbered from 0, like pods
-   * @param pods the names that are known to be pods
-   * @param fallbackSid the id to use if the name has no number
-   * @param serversWithMessages the servers that logged a known ZooKeeper message; only their ids are guessed
-   * @returns each name that was tried, with the sid found in it, if any
+   * @param isFromZero true if file names are numbered from 0, so that zk-0.log belongs to server 1
+   * @param pods the names of Kubernetes pods, which are always numbered from 0
+   * @param fallbackSid the id to use if a name gives no usable id
+   * @param serversWithMessages the servers that logged a known ZooKeeper message. Only these get a guess.
+   * @returns the file name or prefix used for each server, and the id guessed from it (undefined if none)
    */
   guessMissingSids(
     file: string,
@@ -241,7 +259,8 @@ export class ServerAttribution {
     serversWithMessages: ReadonlySet<LoggingServer>,
   ): { name: string; sid: number | undefined }[] {
     const resolved = [];
-    // If any line prefix has the number 0 (zk-0), assume that all prefixes are numbered from 0, like pods.
+    // Log lines can start with a container name. If one such name is numbered 0, as in "zk-0", assume that all the
+    // names count from 0. Then zk-0 is server 1.
     const arePrefixesZeroBased = [...this.groups.values()].some(
       ({ prefix }) => prefix !== "" && sidFromName(prefix, false) === 0,
     );
@@ -251,12 +270,13 @@ export class ServerAttribution {
       const name = prefix === "" ? file : prefix;
       const isPod = pods.has(serverLabelFromName(name) ?? "");
       const shown = sidFromName(name, isPod || (prefix === "" ? isFromZero : pod || arePrefixesZeroBased));
-      // True if the host names seem to count from 0. For example, if "zk-1" connects to sid 1, it is probably sid 2.
+      // A server does not connect to itself. So if the log named "zk-1" shows failed connections to sid 1, the names
+      // probably count from 0, and its own sid is 2.
       const isOffByOne =
         shown !== undefined && current.unreachableSids.has(shown) && !current.unreachableSids.has(shown + 1);
       const isPeerSid = shown !== undefined && current.unreachableSids.has(shown);
       const sid = isOffByOne ? shown + 1 : isPeerSid ? undefined : shown;
-      // True if no server already has the guessed sid, so that the guess can be used.
+      // Discard the guessed id if another server with the same line prefix already has that id.
       const isFree = !servers.some((server) => server.sid === sid);
       current.sid = isFree ? (sid ?? fallbackSid) : fallbackSid;
       resolved.push({ name, sid: isFree ? sid : undefined });

@@ -3,8 +3,8 @@ import { completeTimestamp, findTimestamps, type Timestamp, timestampFromEpochMs
 
 export interface JsonLine {
   /**
-   * The first line of the JSON record's message. It is usually a complete ZooKeeper log line, with its own time and
-   * level.
+   * The first line of the message field in a JSON log entry. It is usually a complete ZooKeeper log line, with its own
+   * time and level.
    */
   readonly text: string;
   readonly continuationLines: readonly string[];

@@ -41,7 +41,7 @@ export class MessageFinder {
   readonly #patterns: readonly Pattern[];
   readonly #idKeywords: readonly string[];
 
-  /** @param idKeywords keywords of log lines that are useful only because they show a server id */
+  /** @param idKeywords strings that mark log lines to read only for the server id in them, such as "my id = " */
   constructor(patterns: readonly Pattern[], idKeywords: readonly string[]) {
     this.#patterns = patterns;
     this.#idKeywords = idKeywords;
@@ -65,8 +65,8 @@ export class MessageFinder {
         const { end = 0, ...found } = messageFrom(text, from, pattern, thread) ?? {};
         // One message can be a prefix of another, so the longest match wins.
         if (!("entry" in found) || end <= longestEnd) continue;
-        // Accept "LOOKING" and `server.N=` only directly after a log header, because they also occur inside other
-        // messages.
+        // "LOOKING" and `server.N=` also occur in the middle of other messages. Treat them as a message of their own
+        // only if they directly follow the line's header (time, level, class).
         const { kind } = found.entry;
         if ((kind === "state" || kind === "member") && (first < at || !endsLikeHeader(text.slice(0, from)))) continue;
         [longest, longestEnd] = [found, end];
@@ -78,7 +78,9 @@ export class MessageFinder {
     return longest;
   }
 
-  /** Checks whether the text contains a search keyword of any known ZooKeeper message. */
+  /**
+   * Checks whether the text contains a fixed phrase from one of the ZooKeeper log messages that zk-elect recognizes.
+   */
   hasKeyword(text: string): boolean {
     for (const { pattern } of this.#hits(text, this.#patterns)) return pattern !== undefined;
     return false;
@@ -92,7 +94,8 @@ export class MessageFinder {
         const at = findKeyword(word, text);
         if (at < 0 || at >= maxContextLength) continue;
         isKnown = true;
-        // Skip any spaces or punctuation at the start of the keyword, because they are not part of the message.
+        // `word` may begin with spaces or punctuation that come before the log message itself. Report the position of
+        // its first letter or digit.
         yield { at: at + Math.max(0, word.search(/\w/)), pattern };
       }
     }
@@ -115,7 +118,10 @@ function parseIdOnlyLine(text: string, at: number): FoundMessage {
   return { line: lineAround(text, at, text.length), entry: undefined, cause: undefined };
 }
 
-/** Yields the offsets at which a log message may start, going back word by word from its keyword at `at`. */
+/**
+ * Yields the possible start offsets of a log message, given that a known phrase of it is at offset `at`. Yields `at`
+ * first, and then the start of each earlier word, from right to left.
+ */
 function* startsBefore(text: string, at: number): Generator<number> {
   yield at;
   let count = 1;
@@ -158,7 +164,10 @@ function messageFrom(
   return undefined;
 }
 
-/** Yields the offsets at which the message at the start of `text` may end, beginning with the end of the line. */
+/**
+ * Yields the possible end offsets of a log message, longest message first. `text` starts with the message, but other
+ * fields may follow it on the line.
+ */
 function* endsOf(text: string): Generator<number> {
   yield text.length - (trailingClass.exec(text.slice(-maxContextLength))?.[0].length ?? 0);
   const ends = [...text.slice(0, maxContextLength).matchAll(afterMessage)]
@@ -186,7 +195,8 @@ function endsLikeHeader(before: string): boolean {
     /^\d*:?$/.test(last)
   )
     return true;
-  // The last word before the log message, without a prefix: `INFO` in `zk1:INFO`.
+  // Drop a leading name such as "zk1:" from the header's last word, so that `zk1:INFO` is recognized as the level
+  // `INFO`.
   const own = last.slice(last.lastIndexOf(":", last.length - 2) + 1).replace(/:$/, "");
   if (onlyLevel.test(own) || onlyClass.test(own) || /^[\w.-]+=\S+$/.test(last)) return true;
   // A log header can also end in a Java class and method, such as `QuorumPeer run`.
@@ -266,8 +276,8 @@ const commonWords =
  * @param timestampOffset where the first timestamp was. A word in brackets after it is a thread, not a server.
  */
 function nameIn(text: string, timestampOffset: number): string {
-  // Matches a server name in brackets. Unless a timestamp follows, the name must end in a digit, like `[zk1]`, to tell
-  // it from a thread name.
+  // A word in brackets at the start of a line can be a server name or a thread name. Before a timestamp, it is a server
+  // name. Otherwise it must end in a digit, like `[zk1]`, to count as one.
   const inBrackets = timestampOffset > 0 ? /^\s*\[([a-z][\w.@-]*)\]/i : /^\s*\[([a-z][\w.@-]*\d)\]/i;
   const named =
     /\bpod\/([\w.-]+)/.exec(text) ?? inBrackets.exec(timestampOffset > 0 ? text.slice(0, timestampOffset) : text);
@@ -284,8 +294,8 @@ function nameIn(text: string, timestampOffset: number): string {
 }
 
 /**
- * Returns where the server or container name at the start of a log line must end: at the first log level, bracket or
- * class name.
+ * Returns the offset of the first log level, bracket or Java class name in a log line. A server or container name can
+ * only appear before that offset.
  */
 function endOfName(text: string): number {
   const at = text.search(/\[(?!\d+\])|\b(?:TRACE|DEBUG|INFO|WARN|WARNING|ERROR|FATAL|SEVERE)\b/);

@@ -13,7 +13,8 @@ export interface Ensemble {
   /** The ensemble's membership over time, if reconfigurations change it. */
   readonly history?: MemberHistory | undefined;
   /**
-   * The sid of each server that stopped after a reconfiguration, keyed by the leader's log record of the disconnection.
+   * The servers that stopped, in an ensemble that was reconfigured. Each key is a log record in which the leader closes
+   * a server's connection, and the value is that server's sid.
    */
   readonly departures?: ReadonlyMap<LogRecord, number>;
 }
@@ -36,7 +37,8 @@ export function inferEnsemble(
   latest: readonly ConfiguredMember[] = configured,
 ): Ensemble {
   const members = seen.list(configured.length > 0 ? new Set() : findZeroWeightServers(records));
-  // Membership changes are tracked only after a reconfiguration, and not for quorum groups, which logs do not show.
+  // Without a reconfiguration, the members never change and need no history. Ensembles with `group.N` lines get no
+  // history either, because logs do not show the groups.
   if (!isReconfigured(records) || latest.some(({ group }) => group !== undefined)) return { members };
   const all = sortByTime(records, (sid) => skew.get(sid) ?? 0);
   const history = buildMemberHistory(all, latest.length > 0 ? membershipOf(latest) : undefined);

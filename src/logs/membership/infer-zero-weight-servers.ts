@@ -14,8 +14,8 @@ interface Ballots {
 }
 
 /**
- * Finds the servers that must have weight 0: they were the best candidate, but no other server voted for them.
- * ZooKeeper never switches its vote to a server with weight 0 (FastLeaderElection.totalOrderPredicate).
+ * Infers from the logs which servers have weight 0. Such a server can be the best candidate and still get no votes from
+ * others. ZooKeeper never switches its vote to a server with weight 0 (FastLeaderElection.totalOrderPredicate).
  *
  * @param records the records of all servers, each server's in log order
  */
@@ -25,7 +25,8 @@ export function findZeroWeightServers(records: Iterable<LogRecord>): Set<number>
   const ruledOut = new Set<number>();
   for (const { sid, ms, tickMs = 1, entry } of records) {
     if (entry.kind === "failure" && entry.signature.endsWith("-stranger")) {
-      // The vote was ignored because the server is not a member, so it does not suggest weight 0.
+      // An ignored vote normally hints that its candidate has weight 0. But this log message gives another reason: the
+      // server is not a member.
       ruledOut.add(Number(entry.args["leader"] ?? entry.args["from"]));
     } else if (entry.kind === "notification" && entry.state === "LOOKING" && entry.myState === "LOOKING") {
       const { from, vote } = entry;

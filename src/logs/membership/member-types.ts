@@ -34,7 +34,10 @@ const stateRevealingKinds: ReadonlySet<LogRecord["entry"]["kind"]> = new Set([
   "exit",
 ] as const);
 
-/** A starting server needs at most this many ms to try every peer, because the connection timeout is 5 s. */
+/**
+ * How long after a server's start we assume that it has tried to connect to its peers, in ms. This is ZooKeeper's 5 s
+ * connection timeout plus a margin.
+ */
 const connectMs = 6000;
 
 /** Collects the members of an ensemble from a configuration, or else from the logs. */
@@ -53,7 +56,10 @@ export class Members {
   readonly #withLoggedState = new Set<number>();
   /** The time of each server's last start, in ms since 1970. */
   readonly #started = new Map<number, number>();
-  /** True once any server has run long enough for its log to mention every ensemble member. */
+  /**
+   * A starting server tries to connect to every member, and logs the results. True once some log has continued long
+   * enough after a start that no member should be missing from it.
+   */
   #mentionsAllMembers = false;
 
   constructor(configured: readonly Omit<Member, "inferred">[]) {
@@ -107,7 +113,10 @@ export class Members {
     }
   }
 
-  /** Checks whether the server's state is known from its own log, its notifications or a refused connection. */
+  /**
+   * Checks whether the logs reveal anything about the state of server `sid`. The evidence can be its own log, a vote
+   * that it sent, or a peer getting "Connection refused" from it.
+   */
   isKnown(sid: number): boolean {
     return this.#withLoggedState.has(sid) || this.heard.has(sid) || this.refused.has(sid);
   }

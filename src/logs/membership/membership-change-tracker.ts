@@ -8,8 +8,8 @@ type Role = TraceServer["role"];
 export interface UnlistedServer {
   readonly sid: number;
   /**
-   * The version of the configuration that omits this server: 0 for a static zoo.cfg, null if the server resigned as
-   * leader.
+   * The version of the ensemble configuration in which this server is missing, or 0 for a static zoo.cfg. Null if the
+   * only evidence is that the server gave up leadership during a reconfiguration.
    */
   readonly version: bigint | null;
   readonly record: LogRecord;
@@ -57,7 +57,8 @@ export class MemberTracker {
       const role = entry.state === "OBSERVING" ? "observer" : "participant";
       if (entry.from !== sid) this.#markMember(entry.from, role, ms);
     } else if (tickMs === Number.POSITIVE_INFINITY) {
-      // Skip a log record that has no timestamp, because it may describe an outdated list of members.
+      // This log record has no timestamp, so we cannot tell whether it is from before or after a membership change.
+      // Ignore it.
       return;
     } else if (entry.kind === "learner") {
       if (entry.role !== null) this.#markMember(entry.sid, entry.role, ms);

@@ -24,8 +24,8 @@ export class ContactedPeerTracker {
   }
 
   /**
-   * Returns the peers that this LOOKING server has not contacted since a reconfiguration, and that were therefore
-   * probably removed.
+   * Returns the peers that a reconfiguration probably removed. A LOOKING server contacts every voter, so these are the
+   * peers that it has not contacted since the reconfiguration.
    *
    * @param lookingMs how long the server has been LOOKING
    */

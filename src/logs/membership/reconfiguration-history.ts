@@ -92,8 +92,8 @@ class MembershipHistoryBuilder {
       contacts: new ContactedPeerTracker(),
     };
     this.#activities.set(sid, activity);
-    // Trust "Restarting Leader Election" only from a serving server, because a joining one logs it for old
-    // reconfigurations.
+    // The log message "Restarting Leader Election" marks a reconfiguration. But a server that is joining also logs it
+    // when it catches up on an old one. So count the message only from servers that have already joined.
     const isServing = activity.state !== undefined && activity.state !== "LOOKING" && !activity.isJoining;
     if (entry.kind === "reconfigured" && isServing) {
       if (ms - this.#periodStart.ms > sameChangeMs) {
@@ -125,7 +125,10 @@ class MembershipHistoryBuilder {
     return isUnchanged ? undefined : { first, changes };
   }
 
-  /** Stores the ensemble's members for the period that a reconfiguration, or the end of the logs, has just closed. */
+  /**
+   * Records who the ensemble's members were since the previous reconfiguration. Called at each reconfiguration and at
+   * the end of the logs.
+   */
   #closePeriod(): void {
     const known = this.#members.list(new Set());
     const sids = known.map(({ sid }) => sid);
@@ -133,7 +136,8 @@ class MembershipHistoryBuilder {
       const others = sids.filter((sid) => sid !== own);
       return state === "LOOKING" ? contacts.findUncontacted(others, untilMs - sinceMs) : [];
     });
-    // A LOOKING server contacts every voter, so a voter that it skipped must have been removed from the ensemble.
+    // A LOOKING server contacts every voter. If it did not contact a former voter, that voter has been removed from the
+    // ensemble.
     const removed = uncontacted.filter((sid) => this.#tracker.roleOf(sid) !== "observer");
     const former = [...this.#removedAtMs].flatMap(([sid, ms]) =>
       this.#tracker.lastSeenAsMemberMs(sid) <= ms ? [sid] : [],
@@ -164,7 +168,8 @@ function updateActivity(activity: ServerActivity, { entry, ms }: LogRecord): voi
 }
 
 /**
- * Returns the ensemble's members between two reconfigurations. An incomplete list is filled in from the `next` period.
+ * Returns the ensemble's members during the time between two reconfigurations. The logs of that time may not mention
+ * every member. In that case, adds the members from after the next reconfiguration (`next`).
  */
 function membershipIn({ roles, outsiders, isPartial }: MembershipPeriod, next: Membership | undefined): Membership {
   const all = new Map(roles);

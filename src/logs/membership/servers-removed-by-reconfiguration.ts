@@ -1,17 +1,21 @@
 /**
- * Detects from the leader's log which servers stop after a reconfiguration. Broken election connections cannot show
- * this, because a reconfiguration closes them anyway.
+ * Uses the leader's log to detect servers that shut down in a reconfigured ensemble.
+ * Normally, a broken election connection shows that a peer has stopped. That does not work here, because a
+ * reconfiguration closes all election connections.
  */
 
 import type { LogRecord } from "../model/log-record-types.ts";
 import type { OrderedRecord } from "../timeline/sort-by-time.ts";
 
-/** How long the logs must continue after a server disconnects, in ms, to rule out a shutdown of the whole ensemble. */
+/**
+ * A disconnected server counts as stopped only if the other servers keep logging for this many ms. If all logs end
+ * sooner, the whole ensemble may have been shut down.
+ */
 export const minSurvivalMs = 3000;
 
 /**
- * Filters out the "closing socket to learner" log records that come before the first reconfiguration. Only later ones
- * are needed to detect stopped servers.
+ * Removes the leader's "closing socket to learner" log records up to the first reconfiguration. These records are used
+ * only to detect servers that stop after a reconfiguration.
  */
 export async function* filterDepartureRecords(batches: AsyncGenerator<LogRecord[]>): AsyncGenerator<LogRecord[]> {
   let hasReconfigured = false;
@@ -24,15 +28,18 @@ export async function* filterDepartureRecords(batches: AsyncGenerator<LogRecord[
 }
 
 /**
- * Finds the followers and observers that stopped. A server counts as stopped if the leader closed its connection and
- * its process never appears again.
+ * Finds the followers and observers that stopped. The sign is that the leader disconnects a server, and the logs then
+ * show no more activity from that server until a restart.
  *
- * @returns a map from the leader's log record to the sid of the stopped server
+ * @returns a map from the leader's log record about the disconnection to the sid of the stopped server
  */
 export function findDepartures(records: readonly OrderedRecord[]): Map<LogRecord, number> {
   const endMs = records.at(-1)?.ms ?? 0;
   const found = new Map<LogRecord, number>();
-  /** For each sid, whether the same server process is still active after the current log record. */
+  /**
+   * The loop goes backwards in time. For each sid, this says whether the server shows any later activity without
+   * restarting first.
+   */
   const isActiveLater = new Map<number, boolean>();
   for (const { record, ms } of records.toReversed()) {
     const { sid, entry } = record;

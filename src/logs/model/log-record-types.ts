@@ -10,7 +10,10 @@ export interface LogRecord {
   readonly file: string;
   /** The 1-based line number. */
   readonly line: number;
-  /** A number that identifies one server's lines in a log file, because Docker Compose output mixes several servers. */
+  /**
+   * Groups the lines that one server wrote to one log file: they all have the same number. One file can mix several
+   * servers, as Docker Compose output does.
+   */
   readonly stream: number;
   /** The sid of the server that wrote the log line. */
   readonly sid: number;
@@ -96,10 +99,11 @@ export type Entry =
       readonly tookMs?: number;
     }
   /**
-   * The server stops following, observing or leading. `reason` may be "". `joining` is set if the server was still
-   * connecting to its leader or synchronizing.
+   * The server stops following, observing or leading. `reason` may be "". `joining` is set if the server had not
+   * finished connecting to its leader and synchronizing.
    *
-   * A follower that loses its leader logs this twice: "Exception when following the leader", then "shutdown Follower".
+   * One lost leader gives two such entries in a follower's log: one for "Exception when following the leader" and one
+   * for "shutdown Follower".
    */
   | {
       readonly kind: "left";
@@ -117,8 +121,8 @@ export type Entry =
    */
   | { readonly kind: "unreachable"; readonly to: number; readonly address: string }
   /**
-   * A follower or observer has connected to the leader: "Follower sid: 4 : info : …". `unlisted` is set if the leader's
-   * configuration does not list that server. Its value is the configuration's version.
+   * A follower or observer has connected to the leader: "Follower sid: 4 : info : …". If that server is missing from
+   * the leader's configuration, `unlisted` holds the version number of that configuration.
    */
   | {
       readonly kind: "learner";
@@ -160,7 +164,8 @@ export type Entry =
 /** Describes how to find one kind of message in a log and how to parse it. */
 export interface Pattern {
   /**
-   * Keywords for finding this log message quickly. The message must contain one, and each needs at least 8 characters.
+   * Fixed strings for a fast first search of the log. A line is parsed only if it contains one of these strings. Each
+   * string must be at least 8 characters long.
    */
   readonly words: readonly string[];
   /**
@@ -178,14 +183,15 @@ export interface LogWarning {
   /** The 1-based line number. Absent if the warning concerns the whole file. */
   readonly line?: number;
   /**
-   * The kind of warning. The contents of `args` depend on the kind:
+   * The kind of problem found while reading a log. It determines what `args` holds:
    * - `half-line`, `long-line`, `not-utf8`, `unknown-notification`: the number of affected lines (`line` is the first)
    * - `clock-backwards`: the size of the jump in ms
    * - `no-server`: the number of records dropped because their server is unknown
    * - `voted-server`: the sid, taken from the first vote received
    * - `assumed-server`: the sid, and the name that it was taken from, if any
-   * - `guessed` (unknown layout): the timestamp found in `line`, if any
-   * - `broken-archive`: "told" if the damage was already reported for the enclosing archive
+   * - `guessed`: the timestamp found in `line`, if any. This warning means that the log's line format had to be
+   *   guessed.
+   * - `broken-archive`: the string "told" if the user was already warned about the archive that contains this file
    * - `older-config`: the number of configurations in an archive that were skipped
    */
   readonly kind:

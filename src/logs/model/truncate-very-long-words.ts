@@ -1,11 +1,14 @@
 /** Shortens extremely long words and runs of spaces in the input, because they make regular expressions very slow. */
 
-/** Words and runs of spaces are shortened to this length, which still fits the longest Linux path. */
+/**
+ * Maximum length of a word, or of a run of spaces, in a log line. Longer ones are cut. The limit is high enough to keep
+ * any Linux file path intact.
+ */
 export const maxRun = 4096;
 
 /**
- * Regex character classes for words, spaces and separators. Separators keep compact JSON from counting as one long
- * word.
+ * Regex character classes for three kinds of text: a word, spaces, and the separators `"`, `,` and `;`. Without the
+ * separators, a line of JSON with no spaces would be cut as one very long word.
  */
 const characterClasses = ['[^\\s",;]', "[^\\S\\r\\n]", '[",;]'];
 const longRun = new RegExp(characterClasses.map((one) => `(?<!${one})${one}{${maxRun + 1},}`).join("|"), "g");

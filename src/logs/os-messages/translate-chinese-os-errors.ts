@@ -73,7 +73,10 @@ function chineseDigitValue(digit: string): number {
   return digit === "" ? 0 : "一二三四五六七八九".indexOf(digit) + 1;
 }
 
-/** The usual English message of each Java network exception. It replaces a message that cannot be translated. */
+/**
+ * The usual English message of each Java network exception. Used when a log has the exception's message in a language
+ * that we cannot translate.
+ */
 const defaultMessageByException: Readonly<Record<string, string>> = {
   "java.net.ConnectException": "Connection refused",
   "java.net.NoRouteToHostException": "No route to host",
@@ -88,8 +91,8 @@ export function translateOsMessages(text: string): string {
   );
   const [, name = "", rest = ""] = /(java\.net\.\w+Exception): (.*)$/.exec(translated) ?? [];
   const defaultMessage = defaultMessageByException[name];
-  // Keep the Java exception's message if it already has a known English phrase. Some JDKs print the message in two
-  // languages.
+  // An untranslated exception message is replaced by the usual English one, such as "Connection refused". Skip that if
+  // the message already contains a known English phrase, as some JDKs print both languages.
   if (
     defaultMessage === undefined ||
     /refused|timed out|route|in use|assign|reset|unreachable|denied|forbidden/i.test(rest)

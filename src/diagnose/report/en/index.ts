@@ -63,7 +63,9 @@ export const texts = {
       .replace(/\bS-1\b/g, "the server"),
   /** The heading, effect and fix that `diagnose` prints for a problem that was corrected before the logs end. */
   past: { what: inPast, effect: servedAfterRestart, fix: "No action is needed. The problem is already resolved." },
-  /** Messages for a problem that has ended but may return, because the logs do not show that it was corrected. */
+  /**
+   * Messages for a problem that stopped before the end of the logs. Nothing shows that it was fixed, so it may return.
+   */
   over: {
     effect: (sids: readonly number[]) =>
       `The problem has ended. ${sids.length === 0 ? "The servers are" : `${servers(sids)} ${pluralForm(sids, "is", "are")}`} serving at the end of the logs.`,
@@ -82,7 +84,7 @@ export const texts = {
       ? weight
       : `${weight}; ${servers(others)} ${pluralForm(others, "reports", "report")} the same problem`;
   },
-  /** Formats the first and last time of a log message, and its count. */
+  /** Says when and how often a message was logged, such as "first 10:00:01, last 10:05:30, 12 times". */
   seen: (from: string, to: string, count: number) =>
     count === 1 ? `at ${from}` : `first ${from}, last ${to}, ${count} times`,
   /**

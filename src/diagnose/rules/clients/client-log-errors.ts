@@ -42,8 +42,8 @@ function isReportedByServer(
   if (cause.kind === "client-log") return false;
   if (trouble === "unknown-user")
     return cause.kind === "client-refused" || (cause.kind === "mishap" && isLoginError(cause));
-  // If a container stops, its name no longer resolves. So a stopped server can explain why a client cannot resolve a
-  // name.
+  // Docker stops resolving a container's name when the container stops. So a client's failed name lookup can be the
+  // result of a server being down.
   if (trouble === "unresolved")
     return cause.severity === "error" && (hasTag(cause, "process-down") || cause.kind === "not-running");
   const affectsClients = cause.severity === "error" || cause.first !== null || cause.kind === "killed-by-hand";
@@ -75,7 +75,9 @@ function findClientErrors({ clients, expired }: Facts): FindingOf<"client-log">[
 }
 
 /**
- * Drops the logs of clients that fail only because their local proxy (as in Strimzi's pods) cannot reach the servers.
+ * Drops client errors that only repeat a proxy's error.
+ * In Strimzi's Kubernetes pods, a client connects to ZooKeeper through a proxy on localhost. When the proxy cannot
+ * reach the servers, the client fails too, but only the proxy's log shows the cause.
  */
 function withoutProxied(clients: readonly ClientLog[]): readonly ClientLog[] {
   const usesLocalProxy = ({ trouble, servers }: ClientLog) =>

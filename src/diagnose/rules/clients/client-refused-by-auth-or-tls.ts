@@ -44,7 +44,8 @@ function findFailedHandshakes(facts: Facts): FindingOf<"client-refused">[] {
       const seen = group.map((one) => one.seen);
       const sids = sidsOf(group.map(({ log }) => log));
       const finding = findingFromLogs("warning", sids, seen, { kind: "client-refused", plain: false, tls });
-      // Append the "Caused by" log line separately, so that it is not counted as another failed TLS handshake.
+      // Quote the "Caused by" line as evidence too. It is not part of `seen`, because every entry there counts as a
+      // failed TLS handshake.
       return { ...finding, evidence: [...finding.evidence.slice(0, 3), ...(reason ? [reason] : [])] };
     });
   // Find the failed TLS handshakes that were logged without their exception, as happens at log level ERROR.
@@ -80,7 +81,8 @@ function messageIn({ text }: Evidence): string {
 }
 
 /**
- * Rejected clients are reported if there are at least this many rejections. Fewer may just be a user trying a command.
+ * Minimum number of rejected client attempts to report. One or two may just come from a user who tries a command by
+ * hand.
  */
 const minRefusals = 3;
 

@@ -39,7 +39,8 @@ function areBothInEpochZero(text: string): boolean {
 function findClientsAhead({ tallies, logs }: Facts): FindingOf<"client-ahead">[] {
   const all = tallies.of("client-ahead");
   const reported = all.filter(({ sid, first, last }) => {
-    // True if a log excerpt shows a client and the server in different epochs, which is more than normal lag.
+    // A client that is briefly ahead of a lagging server is normal, but a short log excerpt cannot show how long that
+    // lasted. So for an excerpt, it is enough that the two zxids are in different epochs.
     const isEpochGapInExcerpt = logs.some((log) => log.sid === sid && isFragment(log)) && isOtherEpoch(first.text);
     return (
       isEpochGapInExcerpt ||

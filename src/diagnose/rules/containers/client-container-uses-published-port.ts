@@ -13,8 +13,8 @@ export const hostPortRule: Rule<"host-port"> = {
 };
 
 /**
- * Reports client containers that use a server's published host port. Between containers, only the container's own port
- * works.
+ * Reports clients in Docker containers that connect to the wrong port of a ZooKeeper container. With the mapping
+ * `22181:2181`, another container must use 2181. Port 22181 exists only on the host.
  */
 function findHostPortUses({ containers }: Facts): FindingOf<"host-port">[] {
   const all = containers.flatMap(({ wrongPortAddresses }) => wrongPortAddresses);

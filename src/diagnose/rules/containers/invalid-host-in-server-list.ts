@@ -26,8 +26,8 @@ export const noSuchHostRule: Rule<"no-such-host"> = {
 };
 
 /**
- * Finds configurations that use 0.0.0.0 as the address of other servers. That works only if all servers run on one host
- * with different ports.
+ * Finds configurations in which the `server.N` lines of other servers have the address 0.0.0.0. A connection to 0.0.0.0
+ * goes to the local machine, so it cannot reach a server on another host.
  */
 function findWildcardPeers(
   { servers, neighbours, ignored }: ConfigFile,
@@ -38,7 +38,8 @@ function findWildcardPeers(
   const ports = new Set(wildcardLines.flatMap(({ endpoints }) => endpoints.map(({ electionPort }) => electionPort)));
   const isOneHost = wildcardLines.length === all.length && ports.size === wildcardLines.length;
   const others = wildcardLines.filter(({ id }) => id !== owner);
-  // Report nothing if all servers share one host. Container configurations are checked separately.
+  // 0.0.0.0 is a valid peer address when all servers run on one machine with different ports. Configurations of
+  // containers (`neighbours` is set) are left to `findWrongContainerHosts`.
   if (neighbours !== undefined || ignored !== undefined || isOneHost || wildcardLines.length < 2) return [];
   const ids = others.map(({ id }) => id);
   const hosts = [...new Set(others.flatMap(({ endpoints }) => endpoints.map(({ host }) => host)))];
@@ -57,7 +58,10 @@ interface WrongHost {
   readonly evidence: Evidence;
 }
 
-/** Finds server lines whose host Docker cannot resolve, or resolves to the container itself. */
+/**
+ * Finds `server.N` lines with a host that does not work inside a Docker container. The host is either an unknown
+ * container name, or a local address such as localhost given for another server.
+ */
 function findWrongContainerHosts(facts: Facts): FindingOf<"no-such-host">[] {
   const wrong = facts.configs.flatMap((config) => findUnusableHosts(config, facts));
   return groupBy(wrong, ({ self }) => String(self)).map((group) => {
@@ -85,8 +89,8 @@ function findUnusableHosts(config: ConfigFile, { myids, configs }: Facts): Wrong
   // The list of container names may be incomplete if this file defines fewer containers than the ensemble has servers.
   const areNamesUnknown = neighbours === "untold" || configsInSameFile.length < config.servers.size;
   const owner = findConfigOwner(config, myids, configs);
-  // A host in a `server.N` line should be a container's name. IP addresses, qualified names and variables cannot be
-  // checked, so they pass.
+  // Docker resolves the names of containers, so a plain host name must be one of those names. A host such as
+  // `10.0.0.1`, `zk1.example.com` or `$HOST` cannot be checked, and is assumed to be right.
   const isKnown = (host: string) => areNamesUnknown || known.includes(host) || /[.:$]/.test(host);
   return [...config.servers.values()].flatMap(({ id, endpoints, evidence }): WrongHost[] => {
     const host = endpoints.map((one) => one.host).find((one) => containerLocalAddress.test(one) || !isKnown(one));

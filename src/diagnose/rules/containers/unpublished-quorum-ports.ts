@@ -61,8 +61,8 @@ function findInDeploymentFiles({ configs, myids }: Facts): FindingOf<"unpublishe
       others.length > 0 && others.every(({ endpoints }) => endpoints.every(({ host }) => isRemoteHost(host)));
     if (!published || !own || !arePeersRemote) return [];
     const ports = own.endpoints.flatMap(({ quorumPort, electionPort }) => [quorumPort, electionPort]);
-    // Checks whether the Docker container publishes a port. A remapped port counts too if the server binds its host's
-    // address, because another rule reports that mistake.
+    // Checks whether Docker publishes a port from the server's own `server.N` line. That line may wrongly name the
+    // Docker host's address and host-side ports. Another rule reports that mistake, so accept those ports here.
     const isOpen = (port: number) =>
       published.includes(port) || (bindsHostAddress(own.id) && config.forwarded?.has(port));
     const missing = sortUnique(new Set(ports.filter((port) => !isOpen(port))));

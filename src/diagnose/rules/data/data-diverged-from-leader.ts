@@ -20,7 +20,10 @@ export const divergedRule: Rule<"diverged"> = {
   ],
 };
 
-/** Reports servers that kept transactions in a snapshot although the leader told them to discard those transactions. */
+/**
+ * Reports servers whose snapshot still contains transactions that should be gone. The leader had told the server to
+ * discard those transactions (TRUNC).
+ */
 function findUntruncatedData({ data }: Facts): FindingOf<"diverged">[] {
   return [...data].flatMap(([sid, { remnant }]): FindingOf<"diverged">[] => {
     if (!remnant) return [];

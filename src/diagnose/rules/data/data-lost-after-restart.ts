@@ -18,12 +18,16 @@ export const dataLostRule: Rule<"data-lost"> = {
   check: findLostData,
 };
 
-/** Reports all servers that lost data in one finding, because together they could elect a leader without that data. */
+/**
+ * Reports servers that lost data in a restart. They all go into a single finding, because together they could elect a
+ * leader that lacks the data.
+ */
 function findLostData(facts: Facts): FindingOf<"data-lost">[] {
   const { data, members } = facts;
   // Do not report data loss for an id that two servers use, because it is unknown which of them had the data.
   const duplicateSids = new Set(findDuplicateServerLogs(facts.logs).map(([{ sid }]) => sid));
-  // Map each copy of a log to its original file, whose path is used below to tell ensembles apart.
+  // The input can contain the same log twice, under different paths. Always use the original's path, because the paths
+  // decide below whether two logs belong to the same ensemble.
   const originals = new Map(facts.copies.map(({ copy, of }) => [copy.first.file, of.first.file]));
   const fileOf = ({ evidence: { file } }: LoggedZxid) => originals.get(file) ?? file;
   const isSameEnsemble = (sid: number, { beforeRestart, afterRestart }: DataLoss) => {

@@ -14,8 +14,8 @@ export const aheadOfLeaderRule: Rule<"ahead-of-leader"> = {
   basis: "observed",
   recovery: ["serving-at-end"],
   check: findFollowersAhead,
-  // All running servers must recover before this fault counts as resolved, because the leader does not log which
-  // follower had the newer epoch.
+  // The leader logs that a follower is ahead of it, but not which follower. So the problem counts as resolved only when
+  // all running servers have recovered.
   servers: { recovered: (_, facts) => sidsOf(facts.logs).filter((sid) => !isServerGone(sid, facts)) },
 };
 

@@ -120,7 +120,7 @@ export const messages: Messages<"left-out" | "no-quorum" | "repeated-elections" 
           : ` ${servers(others)} ${pluralForm(others, "is running, but is not a member and has", "are running, but are not members and have")} no vote.`;
       if (voteless && support.have === 0)
         return `No quorum: ${servers(looking)} ${look}, but ${pluralForm(looking, "is not a member and has", "are not members and have")} no vote${away}.`;
-      // If no LOOKING server counts towards the quorum, they must all be observers.
+      // The LOOKING servers are members but have zero votes, so they are all observers.
       if (support.have === 0 && support.unit === "votes")
         return `No quorum: ${servers(looking)} ${look}, but ${pluralForm(looking, "is only an observer", "are only observers")}. A quorum needs ${support.need} of the ${support.of} voting servers${away}.`;
       return `No quorum: ${servers(looking)} ${look}. Only ${countSupport(support)} ${support.have === 1 ? "is" : "are"} present, but a quorum needs ${support.need}${away}.${more}`;

@@ -108,7 +108,7 @@ export const messages: Messages<"left-out" | "no-quorum" | "repeated-elections" 
       const others = voteless?.sids.filter((sid) => !looking.includes(sid)) ?? [];
       const more = others.length === 0 ? "" : `${servers(others)} 也在运行，但不在成员名单中，没有投票权。`;
       if (voteless && support.have === 0) return `没有过半：${who}，但不在成员名单中，没有投票权${short}。`;
-      // If the LOOKING servers together have no voting rights, they are all observers.
+      // The LOOKING servers are members but have zero votes, so they are all observers.
       if (support.have === 0 && support.unit === "votes")
         return `没有过半：${who}，但只是观察者；${support.of} 台有投票权的服务器中，需要 ${support.need} 台${short}。`;
       return `没有过半：${who}，只有 ${amount(support)}，需要 ${support.need} ${support.unit === "votes" ? "票" : "组"}${short}。${more}`;

@@ -26,7 +26,8 @@ export const noQuorumRule: Rule<"no-quorum"> = {
   check: (facts) => findingsOf("no-quorum", findStalledElections, facts),
   servers: { absent: missingSids },
   enrich: (finding, facts) => ({ ...finding, ...firewallHints(missingSids(finding), facts) }),
-  // Keep this finding even if one-way vote delivery is also reported for the server, because this one says more.
+  // A `one-way` finding may also report that a peer's votes do not arrive. Do not hide this "no quorum" finding behind
+  // it, because this finding already includes that fact.
   ignoresAsCause: (finding, other) => isReportedWithElection(other, finding),
   causedBy: [
     {
@@ -137,8 +138,8 @@ function lacksVoters({ missing, support }: FindingOf<"no-quorum">): boolean {
 }
 
 /**
- * Returns whether a server is missing from an election because its votes do not arrive, with no connection error
- * logged.
+ * Returns whether a server is absent from an election silently. Its votes do not arrive, but the other servers log no
+ * error when they connect to it.
  */
 function isUnheard({ why }: { readonly why: MissingCause }): boolean {
   return why === "silent" || why === "mute" || why === "unheard";
@@ -164,7 +165,7 @@ function isCausedByStalledPeer(one: Finding, other: Finding): boolean {
   return isTypicalSymptom && isStalledByPeer(other) && one.sids.every((sid) => other.looking.includes(sid));
 }
 
-/** Returns whether a finding shows a server that is not a voter in its own server list. */
+/** Returns whether a finding says that a server's own configuration does not list that server as a voter. */
 function isMissingFromOwnList(one: Finding): boolean {
   return one.kind === "members-disagree" && one.sids.every((sid) => sid === one.stranger);
 }

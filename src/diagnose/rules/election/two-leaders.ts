@@ -44,8 +44,8 @@ function findTwoLeadersByStatus(facts: Facts): FindingOf<"two-leaders">[] {
 }
 
 /**
- * Adds the cause to a finding about two simultaneous leaders: the configuration files whose server list differs from
- * the other files.
+ * Two servers can lead at once when their configurations list different members. In that case, adds the differing
+ * configuration files to the "two leaders" finding.
  */
 function addSecondMemberList(
   finding: FindingOf<"two-leaders">,
@@ -55,7 +55,7 @@ function addSecondMemberList(
   const differences = ofKind("members-differ", explained).filter((one) => explainsTwoLeaders(one, finding));
   if (differences.length === 0) return finding;
   const files = [...new Set(differences.flatMap((one) => one.files))];
-  // A leader is blamed for the split only if fewer than half of the configuration files have its server list.
+  // Name one of the two leaders as misconfigured only if the differing files are a minority of all configuration files.
   const isMinority = files.length * 2 < configs.length;
   const sids = isMinority ? finding.leaders.filter((sid) => differences.some((one) => one.sids.includes(sid))) : [];
   const evidence = [...finding.evidence.slice(0, 2), ...differences.flatMap((one) => one.evidence)].slice(0, 4);
@@ -94,8 +94,8 @@ function findTwoLeadersByLogs({ logs }: Facts): FindingOf<"two-leaders">[] {
 }
 
 /**
- * Returns whether the first leader was still running when the second got its quorum. Allows for timestamps in whole
- * seconds.
+ * Returns whether one leader's log continues past the time when another leader got its quorum. A timestamp without
+ * milliseconds can be up to 1 s too early, so it gets a margin of 1 s.
  */
 function overlaps({ log }: Leading, { from }: Leading): boolean {
   const { at, ms } = from;

@@ -16,8 +16,8 @@ export const harmlessRule: Rule<"harmless"> = {
   basis: "observed",
   stage: "late",
   check: (facts, { reported }) => {
-    // Point out log lines that only look like errors, unless the diagnosis found a real problem or includes a client's
-    // log.
+    // Tell the user which alarming log lines are harmless. Skip this if a real problem was found, or if the input
+    // includes a client's log.
     if (!areAllNotes(reported) || facts.clients.length > 0) return [];
     return findHarmlessLines(
       [...facts.logsWithoutElections, ...facts.logTails],
@@ -74,8 +74,8 @@ function findHarmlessLines(
     const sids = [...new Set(group.flatMap(({ sid }) => sid ?? []))];
     const [{ what, evidence: first }] = group;
     const finding = findingFromFiles("note", sids, [first], { kind: "harmless", what });
-    // Call an `early` connection failure harmless only in a short log, because in a longer one the peer may really have
-    // stopped.
+    // `early` stands for "Cannot open channel to N", which is harmless while a peer has not started yet. It gets a note
+    // only in a short log. In a longer log, the peer may really have stopped.
     const shouldReport = isShortExcerpt || what === "admin" || (what !== "early" && group.length >= minRepeats);
     const isShown = group.some(({ evidence: { file, line } }) => shown.has(`${file}:${line}`));
     return !shouldReport || isShown ? [] : [{ ...finding, count: group.length }];

@@ -16,14 +16,14 @@ export const otherTimesRule: Rule<"other-times"> = {
 };
 
 /**
- * Two logs cover the same period if the gap between them is at most this many ms. Some gap is normal, because idle
- * servers log nothing and clocks differ.
+ * Logs that are more than 10 minutes apart count as coming from different periods. A shorter gap is normal, because
+ * idle servers log nothing and clocks differ.
  */
 const maxGapMs = 600_000;
 
 /**
- * 1 January 2001, in ms since 1970. The parser puts timestamps without a date in the year 2000, so any earlier time is
- * not a real date.
+ * Earliest time that counts as a real date: 1 January 2001, in ms since 1970. Some logs have only the time of day, and
+ * the log parser gives those the year 2000.
  */
 const firstDatedMs = daysFromCivil(2001, 1, 1) * 86_400_000;
 
@@ -39,8 +39,8 @@ function groupByPeriod(logs: readonly ServerLog[]): ServerLog[][] {
 }
 
 /**
- * Returns each server's last log if some two servers have logs only from different periods. Otherwise returns an empty
- * list.
+ * Checks whether two servers' logs are from different times, such as one from Monday and one from Friday. If so,
+ * returns the last log of every server. Otherwise returns an empty list.
  */
 function findNonOverlappingLogs({ logs }: Pick<Facts, "logs">): ServerLog[] {
   // Compare only logs that have dates and INFO lines. A log with only warnings can have gaps of hours.

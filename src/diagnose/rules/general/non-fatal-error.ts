@@ -100,7 +100,10 @@ function innermostCause({ stream, first }: FailureCount, logs: Facts["logs"]): s
   return own?.errors.find(({ errorLine }) => errorLine.line === first.line)?.reason ?? null;
 }
 
-/** Maps each server error to the more detailed kinds of finding that replace it in the report. */
+/**
+ * For each non-fatal error in a server log, the kinds of finding that describe the same problem in more detail. When
+ * such a finding exists, the report shows it instead of the error.
+ */
 const moreSpecificKinds: Readonly<Record<RecoverableError, readonly Finding["kind"][]>> = {
   "members-unwritten": ["disk-failed"],
   "members-stale": ["members-differ", "members-disagree"],
@@ -133,7 +136,8 @@ function isRecoverableErrorExplained({ what }: FindingOf<"mishap">, other: Findi
   return (
     moreSpecificKinds[what].includes(other.kind) ||
     (what === "auth-refused" && other.kind === "mishap" && other.what === "auth-unloaded") ||
-    // An "unknown user" error is explained by a finding that the server's own SASL login (JAAS or Kerberos) failed.
+    // When a server cannot start because its own SASL login (JAAS or Kerberos) failed, an "unknown user" error is only
+    // a symptom.
     (what === "user-unknown" && other.kind === "aborted" && (other.problem === "jaas" || other.problem === "kdc"))
   );
 }

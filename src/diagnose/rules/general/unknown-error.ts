@@ -98,7 +98,8 @@ function findErrorsWhileServing({ logs, tallies }: Facts): FindingOf<"unknown-er
     if (state === undefined || looking || exit) return [];
     const sinceElection = errors.filter((one) => (one.errorLine.ms ?? 0) >= leaderFoundMs);
     const isKnown = (line: number) => sinceElection.some(({ errorLine }) => errorLine.line === line);
-    // Find the errors since the server's last start that do lasting damage, however early in the log they are.
+    // Some errors keep affecting a server until it restarts. Collect those even if they were logged before the last
+    // election.
     const lasting = tallies.of("lasting-error").flatMap(({ first, last, cause, stream: of }): LastError[] => {
       const isOver = (last.ms ?? 0) < (start?.ms ?? 0) || isKnown(first.line) || isKnown(last.line);
       return of !== stream || isOver

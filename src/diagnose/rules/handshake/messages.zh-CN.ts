@@ -34,7 +34,9 @@ function certificateValidity({ of, ends, begins }: Certificate): string {
   return "不在有效期内";
 }
 
-/** Returns true if the TLS rejection is mutual: every server that rejects a certificate has its own rejected too. */
+/**
+ * Returns true if the servers reject each other's TLS certificates: for example, S1 rejects S2's and S2 rejects S1's.
+ */
 const rejectEachOther = ({ of, by }: Certificate) => of.length > 1 && by.every((sid) => of.includes(sid));
 
 const certificateText: typeof englishCertificate = {

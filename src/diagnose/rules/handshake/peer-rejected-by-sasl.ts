@@ -30,10 +30,12 @@ function findSaslRefusals(facts: Facts): FindingOf<"sasl-refused">[] {
   const hosts = [...new Set(addresses.map(ipOf))];
   const refusing = sidsOf(refused);
   const misconfigured = findMisconfiguredServer(facts);
-  // If the only rejecting server also fails its own SASL logins, the `sasl-failed` rule reports it instead.
+  // One server with wrong SASL settings can both reject its peers and fail to log in to them. If no other server
+  // rejects a login, leave the report to the `sasl-failed` rule.
   const failed = tallies.of("sasl-failed").filter((one) => isSaslError(one) && one.sid === misconfigured);
   if (failed.length > 1 && refusing.every((sid) => sid === misconfigured)) return [];
-  // Find the server whose SASL login was rejected. It is probably still LOOKING, and has not rejected any peer itself.
+  // Guess which server's SASL login was rejected. A rejected server cannot join the ensemble, so look for one that is
+  // still LOOKING. Servers that reject logins themselves are not candidates.
   const candidates = logs.filter(({ sid, looking }) => looking !== undefined && !refusing.includes(sid));
   const onlyCandidate = new Set(sidsOf(candidates)).size === 1 ? (candidates[0]?.sid ?? null) : null;
   const peer = refusing.some((sid) => sid !== misconfigured) ? (misconfigured ?? onlyCandidate) : onlyCandidate;
@@ -43,7 +45,8 @@ function findSaslRefusals(facts: Facts): FindingOf<"sasl-refused">[] {
   const authError = refused.map(({ cause }) => cause).find((cause) => /GSS|DIGEST-MD5/.test(cause));
   const reason = authError === undefined ? null : (kerberosReason(authError) ?? exceptionMessageOf(authError));
   const detail = { kind: "sasl-refused", peer, addresses: hosts, observes, principal, reason } as const;
-  // Quote only the logs of the other servers, not the log of the rejected server.
+  // `peer` is the server that fails SASL authentication. The finding's evidence comes only from the logs of the servers
+  // that reject `peer`.
   const refusalsByOthers = refused.filter(({ sid }) => sid !== peer);
   return [findingFromLogs("error", sidsOf(refusalsByOthers), [...unlistedPrincipals, ...refusalsByOthers], detail)];
 }

@@ -69,7 +69,8 @@ function findRejectedCertificates(facts: Facts): FindingOf<"tls">[] {
   // Also report certificates that have the wrong host name. The log message gives the host, but no server id.
   const unverified = facts.tallies.of("host-unverified").flatMap((tally): Refusal[] => {
     if (wrongHostName.some(({ loggedBy }) => loggedBy === tally.sid)) return [];
-    // Find this server's failed TLS handshakes with clients, because since 3.9.4 they are logged like those with peers.
+    // Since ZooKeeper 3.9.4, a wrong host name in a client's certificate is logged in the same way as one in a peer's.
+    // So ignore the message if this server rejected a client's certificate for that reason.
     const clients = facts.logs.flatMap(({ stream, tls }) => (stream === tally.stream ? tls.clients : []));
     if (clients.some(({ exceptionText }) => classifyTlsError(exceptionText) === "name")) return [];
     const { sid, args, cause } = tally;
@@ -103,7 +104,10 @@ function isOngoing(
   return others.length === 0 || others.some((one) => (heard.get(one)?.last ?? 0) <= (seen.last.ms ?? 0));
 }
 
-/** Fills in missing reasons for TLS certificate rejections, because often only the other server logs the reason. */
+/**
+ * Fills in why each TLS certificate was rejected. Often only one end of a connection logs the reason (such as
+ * "expired"), so the reason is copied to the other end's entry.
+ */
 function addReasons(all: readonly Refusal[]): Refusal[] {
   const isReasonOf = (why: Refusal, one: Refusal) =>
     why.problem !== "refused" &&
@@ -138,7 +142,8 @@ function toTlsFinding(group: readonly [Refusal, ...Refusal[]], facts: Facts): Fi
 function summarizeCertificate(group: readonly Refusal[]): Certificate {
   const isKnown = (sid: number | null): sid is number => sid !== null && isKnownSid(sid);
   const pairs = group.map(({ certificateOwner, rejectedBy }) => ({ of: certificateOwner, by: rejectedBy }));
-  // Find the servers that take part in every failed TLS handshake. If there is just one, it is probably misconfigured.
+  // Each failed TLS handshake involves two servers. If one single server is involved in all the failures, it is
+  // probably the misconfigured one.
   const inEveryFailure = sortUnique(new Set(pairs.flatMap(({ of, by }) => [of, by]).filter(isKnown))).filter((sid) =>
     pairs.every(({ of, by }) => of === sid || by === sid),
   );
@@ -155,7 +160,8 @@ function summarizeCertificate(group: readonly Refusal[]): Certificate {
 }
 
 function serversExcludedByCertificate({ of, by, ends }: Certificate): readonly number[] {
-  // Blame the owners of the TLS certificates, unless one server rejects several unexpired ones.
+  // Normally the servers with the rejected TLS certificates are the ones left out of the ensemble. But when a single
+  // server rejects several unexpired certificates, that server is the one left out.
   return by.length === 1 && of.length > 1 && ends === null ? by : of;
 }
 
@@ -165,14 +171,16 @@ function isCausedByCertificate(one: Finding, other: FindingOf<"tls">): boolean {
   const excluded = serversExcludedByCertificate(other.certificate);
   const areExcluded = (sids: readonly number[]) => sids.length > 0 && sids.every((sid) => excluded.includes(sid));
   if (one.kind === "unreachable") {
-    // Treat "Connection refused" as part of the peer's TLS certificate finding, instead of reporting it separately.
+    // A peer with a rejected TLS certificate is already reported as left out of the ensemble. So "Connection refused"
+    // from that peer gets no finding of its own.
     if (one.cause === "refused") return areExcluded(one.peers);
     return one.cause === "other" && (areExcluded(one.sids) || areExcluded(one.peers));
   }
   if (one.kind === "tls")
     return !one.certificate && one.problem === "other" && (areExcluded(one.sids) || areExcluded(one.peers));
   if (one.kind === "cannot-follow") return one.cause === "tls" || (one.cause === "closed" && areExcluded(one.sids));
-  // If it is unknown whose TLS certificate was rejected, treat findings about the rejecting servers as symptoms.
+  // The logs may show which servers rejected a TLS certificate, but not whose it was. In that case, the rejection
+  // explains any finding that is only about those servers.
   const { of, by } = other.certificate;
   if (of.length === 0 && one.sids.length > 0 && one.sids.every((sid) => by.includes(sid))) return true;
   return areExcluded(one.sids) || ("peers" in one && areExcluded(one.peers));

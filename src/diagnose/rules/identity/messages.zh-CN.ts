@@ -8,7 +8,10 @@ import { firstServerName, subject } from "../../shared-messages/zh-CN/common-phr
 import { moveDataDir, nameServers, oneAtATime, restart } from "../../shared-messages/zh-CN/data-recovery-procedures.ts";
 import { copiesOf, uniqueReplicaIdsFix } from "../../shared-messages/zh-CN/docker-and-kubernetes-replicas.ts";
 
-/** Returns two steps that fix a container's id: apply `correction`, and then remove the old myid file. */
+/**
+ * Returns the instructions for fixing a wrong ZooKeeper server id in a container. Step 1 is `correction`. Step 2
+ * deletes the old myid file, because some images do not overwrite it.
+ */
 function recreateMyid(sids: readonly number[], correction: string): string {
   return numberSteps([
     correction,

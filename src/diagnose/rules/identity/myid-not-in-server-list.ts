@@ -56,7 +56,8 @@ function findUnlistedIds(facts: Facts): FindingOf<"not-in-list">[] {
     const detail = { ...kind, id, ids, listed, ...(wasMember(id) && { removed: true as const }) };
     return findingFromLogs("error", ids, group, { ...detail, ...containerSetup(facts, ids) });
   });
-  // Returns true if a log already reports this server id as unlisted, or shows that the server is running.
+  // The myid files are checked next, but a server's log is better evidence. Skip an id if a log already reports it as
+  // missing from the server list, or shows the server running.
   const isCoveredByLog = (id: number) =>
     inLogs.some((one) => one.ids.includes(id)) || logs.some(({ sid, state }) => sid === id && state);
   const unlistedMyids = configs.some(({ servers }) => servers.size > 0)
@@ -74,7 +75,10 @@ function idIn(tally: FailureCount): string {
   return String(notInPeerList.exec(fullTextOf(tally))?.[1]);
 }
 
-/** Returns whether the finding `other` shows that these servers are unlisted because of a faulty `server.N` line. */
+/**
+ * Servers fail to start when zoo.cfg has no `server.N` line for their id. Returns whether the finding `other` explains
+ * why the line is missing, for example by a typo in its key.
+ */
 function isServerLineMisread({ ids }: FindingOf<"not-in-list">, other: Finding): boolean {
   if (other.kind === "id-twice")
     return other.free === undefined ? ids.length < other.times : ids.every((id) => id === other.free);

@@ -86,10 +86,10 @@ function findSwappedAddresses({ logs, tallies }: Facts): FindingOf<"addresses-ex
       );
       return at ? [{ peer, at, own, evidence }] : [];
     });
-    // Keep only pairs of peers that are each contacted at the other's address. A single wrong address may just be a
-    // reassigned IP address.
+    // Look for true swaps: S2 is contacted at S3's address, and S3 at S2's. A single wrong address may only mean that
+    // an IP address was reassigned.
     const pairs = wrong.filter(({ peer, at }) => wrong.some((other) => other.peer === at.sid && other.at.sid === peer));
-    // Checks whether the server tried to reach the peer `at` at an address other than that peer's real one.
+    // Checks whether the last failed connection to a peer went to an address where that peer does not listen.
     const isContactedAtWrongAddress = (at: Listener) => {
       const place = parseSocketAddress(lastFailedAddresses.get(at.sid)?.address ?? "");
       return place !== undefined && !isSameAddress(place, at);

@@ -54,7 +54,10 @@ function isListed(id: number, { configs }: Facts): boolean {
   return configs.every(({ servers }) => servers.size === 0 || servers.has(id));
 }
 
-/** Finds servers that run on a different host than their server line names, for example after a machine was cloned. */
+/**
+ * Finds servers that run on the wrong host, for example after a machine was cloned. Example: the server on host zk3 has
+ * id 2, but zoo.cfg says `server.3=zk3`.
+ */
 function findInLogs(facts: Facts): FindingOf<"ids-moved">[] {
   const { tallies, logs, misnamed } = facts;
   const ms = ({ last }: FailureCount) => last.ms ?? 0;
@@ -68,7 +71,8 @@ function findInLogs(facts: Facts): FindingOf<"ids-moved">[] {
     const { sid: id, stream, args, first } = tally;
     const host = args["host"] ?? "";
     const wanted = idOfHost(host, facts) ?? idFromLoggedAddresses(host, facts);
-    // True if servers with different ids log the same host name, so they may share one machine.
+    // True if a server with another id logs the same host name. The two probably share a machine, so the host name does
+    // not tell which id is right.
     const isShared = latest.some((one) => one !== tally && one.args["host"] === host && one.sid !== id);
     const serves = logs.some((log) => log.stream === stream && log.roles.isSynchronised);
     const isIdDuplicated = latest.some((one) => one !== tally && one.sid === id);

@@ -23,10 +23,13 @@ export const membersDisagreeRule: Rule<"members-disagree"> = {
   ],
 };
 
-/** Returns one finding for each server id that other servers log as unknown. */
+/**
+ * Finds log messages in which a server complains about an id that is not in its server list. Returns one finding per
+ * such id.
+ */
 function findUnknownMembers({ tallies, lists }: Facts): FindingOf<"members-disagree">[] {
-  // Collect the log messages about an unknown server id since the last membership change. A negative id is only an
-  // observer's placeholder.
+  // Ignore messages from before the last membership change. Also ignore negative ids: those are temporary ids that
+  // ZooKeeper gives to observers.
   const all = tallies
     .of(...Object.keys(unknownMemberMessages))
     .filter((tally) => unknownSidOf(tally) >= 0 && (tally.last.ms ?? 0) >= lists.changedMs);

@@ -13,7 +13,10 @@ const refusals = {
   quorum: "too few of the new members are connected and up to date",
 };
 
-/** Returns whether the server that reports an unknown server id is reporting its own id. */
+/**
+ * Returns whether a server has been removed from its own server list. `stranger` is an id that is missing from a list,
+ * and `sids` are the servers that complain about it.
+ */
 const isRemoved = (sids: readonly number[], stranger: number) => sids.length === 1 && sids[0] === stranger;
 
 export const messages: Messages<

@@ -13,7 +13,10 @@ const refusals = {
   quorum: "新成员中连上并已同步的不过半",
 };
 
-/** Returns whether a server is missing from its own server list. */
+/**
+ * Returns whether a server has been removed from its own server list. `stranger` is an id that is missing from a list,
+ * and `sids` are the servers that complain about it.
+ */
 const isRemoved = (sids: readonly number[], stranger: number) => sids.length === 1 && sids[0] === stranger;
 
 export const messages: Messages<

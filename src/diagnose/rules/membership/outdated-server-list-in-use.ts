@@ -41,7 +41,8 @@ export const oldListRule: Rule<"old-list"> = {
 };
 
 /**
- * Matches zoo.cfg keys that exist only in ZooKeeper 3.5 and later, where servers send their server list to each other.
+ * Matches zoo.cfg keys that reveal ZooKeeper 3.5 or later. Only those versions can receive an outdated server list from
+ * a peer.
  */
 const settingsSince35 = /^(?:reconfigEnabled|standaloneEnabled|dynamicConfigFile|4lw\.commands\.whitelist|admin\.\w+)$/;
 
@@ -97,7 +98,8 @@ function findOldLists(facts: Facts): FindingOf<"old-list">[] {
     const strangers = sortUnique(new Set(group.flatMap((one) => one.strangers)));
     const seen = group.flatMap(({ log }) => strangers.flatMap((sid) => log.unreachable.get(sid)?.seen ?? []));
     const times = seen.flatMap(({ first, last }) => [first.ms ?? 0, last.ms ?? 0]);
-    // Report nothing if the server used the outdated server list only briefly, which can happen during startup.
+    // A server that is starting may briefly try to connect to members that were removed. Report this only if the
+    // attempts continue.
     if (seen.length === 0 || (how !== "unread" && Math.max(...times) - Math.min(...times) < graceMs)) return [];
     const sids = sidsOf(group.map(({ log }) => log));
     return [findingFromLogs(isLed ? "warning" : "error", sids, seen, { kind: "old-list", how, strangers, isLed })];

@@ -16,7 +16,8 @@ export const reconfigRefusedRule: Rule<"reconfig-refused"> = {
   needs: ["server logs"],
   basis: "observed",
   check: findRefusedReconfigs,
-  // Rank a `reconfig` that lacked a quorum lower in the report, because another finding may show the cause.
+  // A `reconfig` that was refused for lack of a quorum is probably the result of another problem. So it goes further
+  // down in the report.
   rank: ({ why }) => (why === "quorum" ? "server" : "host"),
 };
 

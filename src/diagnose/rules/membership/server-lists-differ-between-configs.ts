@@ -54,7 +54,10 @@ export const membersDifferRule: Rule<"members-differ"> = {
   ],
 };
 
-/** Adds the quorum state to a "server lists differ" finding, if the wrong addresses make some servers unreachable. */
+/**
+ * A server is cut off when its peers' zoo.cfg files have a different address for it than its own file. For such
+ * servers, adds to the finding whether the remaining servers still form a quorum.
+ */
 function addQuorumState(
   finding: FindingOf<"members-differ">,
   explained: readonly Finding[],
@@ -133,7 +136,8 @@ function findRenumbering(
     const [{ server }] = place;
     return id === undefined || other === undefined ? [] : [{ host: server.endpoints[0]?.host ?? "", id, other }];
   });
-  // If a configuration lacks one of the hosts, the files differ in more than their server ids.
+  // This check is for files that list the same hosts under different ids. Give up if one file does not list such a host
+  // at all.
   if (renamed.length < moved.length) return undefined;
   const [first] = moved;
   const lineIn = (config: ConfigFile) => first?.find((line) => line.config === config)?.server.evidence;
@@ -180,7 +184,8 @@ function findWrongAddress(
 ): Omit<Difference, "id" | "how"> {
   const { myids, configs, logs } = facts;
   const hasOwn = (group: readonly Line[]) => group.some(({ config }) => findConfigOwner(config, myids, configs) === id);
-  // A server that receives no votes probably has the wrong address in its own zoo.cfg.
+  // The zoo.cfg files disagree about the address of server `id`. If that server receives no votes, its own file is
+  // probably the wrong one.
   const receivesNoVotes = logs.some((log) => log.sid === id && log.looking !== undefined && log.heard.size === 0);
   const weightOf = (group: readonly Line[]) => group.length - (receivesNoVotes && hasOwn(group) ? 0.5 : 0);
   const [minority = [], ...others] = [...groups].sort((a, b) => weightOf(a) - weightOf(b));
@@ -189,14 +194,16 @@ function findWrongAddress(
   const hostsOf = ([line]: readonly Line[]) => line?.server.endpoints.map(({ host }) => host).join();
   const right = majority[0]?.server.evidence.text.trim();
   const isClear = others.length === 1 && weightOf(minority) < weightOf(majority);
-  // Suggest the majority's `server.N` line, unless the server's own zoo.cfg names another host: it may have moved.
+  // Normally, suggest the `server.N` line that most files have. But if the server's own zoo.cfg is the one with a
+  // different host, the server may have moved. Then suggest nothing.
   const isRightLineKnown =
     isClear && right !== undefined && (!hasOwn(minority) || hostsOf(minority) === hostsOf(majority));
   return isRightLineKnown ? { ...wrongFiles, right } : wrongFiles;
 }
 
 /**
- * Picks the files that disagree with most other files about a `server.N` line. Quotes each version of the line once.
+ * Takes the different versions of one `server.N` line, and returns the files that have the rarest version. The evidence
+ * shows one example of each version.
  */
 function describeMinority(groups: readonly (readonly Line[])[]): Pick<Difference, "files" | "evidence"> {
   const [fewest = [], ...others] = [...groups].sort((a, b) => a.length - b.length);

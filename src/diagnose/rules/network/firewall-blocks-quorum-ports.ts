@@ -20,7 +20,8 @@ export const firewalledRule: Rule<"firewalled"> = {
   summary: "A firewall is on, and does not open the quorum or election port. It is a warning if no log shows any harm.",
   severities: ["error", "warning"],
   needs: ["host output"],
-  // The finding is certain only if the firewall's rules show a closed port. Otherwise it is a guess.
+  // A firewall is a proven cause only if its rules show that a ZooKeeper port is closed. Otherwise, blaming the
+  // firewall is a guess.
   basis: ({ ports }) => (ports.length > 0 ? "observed" : "inferred"),
   rank: "link",
   tags: ["seen-from-outside"],
@@ -33,7 +34,7 @@ interface Blocked {
   readonly wall: Firewall;
   readonly sids: readonly number[];
   readonly ports: readonly number[];
-  /** The servers that fail to connect to the firewall's host. */
+  /** The servers that fail to connect to the host behind the firewall `wall`. */
   readonly callers: readonly number[];
   /** The servers that seem to be blocked: connections to them time out, or fail with "no route to host". */
   readonly peers: readonly number[];
@@ -86,7 +87,8 @@ function checkFirewall(wall: Firewall, facts: Facts): Blocked | undefined {
     const callers = sortUnique(new Set(cannotReachLeader.map(({ caller }) => caller)));
     return { wall, sids, ports, callers, peers: [], evidence: cannotReachLeader.map(({ seen }) => seen.first) };
   }
-  // If the firewall's host is unknown, any failed connection may be caused by this firewall.
+  // Keep the failed connections to servers behind this firewall. The input may not say which host the firewall runs on.
+  // In that case, keep all of them.
   const failed = failing.filter(({ peer }) => (wall.host === "" ? true : sids.includes(peer)));
   // A firewall causes timeouts and "no route to host". "Connection refused" usually means that the firewall let the
   // connection through.

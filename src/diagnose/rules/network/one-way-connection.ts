@@ -79,8 +79,8 @@ export const oneWayRule: Rule<"one-way"> = {
 const firstElectionMs = 60_000;
 
 /**
- * Returns whether the problem was brief and ended before the first leader was elected. Lost votes are normal while
- * hosts boot.
+ * Returns whether two servers missed each other's votes only briefly, before the first leader was elected. That is
+ * normal while their hosts are still booting.
  */
 function isSlowFirstElection(finding: FindingOf<"one-way">, { logs }: Facts): boolean {
   const firstLeaderMs = Math.min(...logs.flatMap(({ roles: { terms } }) => terms[0]?.from.ms ?? []));
@@ -88,8 +88,9 @@ function isSlowFirstElection(finding: FindingOf<"one-way">, { logs }: Facts): bo
 }
 
 /**
- * Returns whether `peers` stopped voting because they are, or follow, a leader whose voters switched to another
- * candidate. In the logs, this looks like a network fault.
+ * Returns whether `peers` are silent because they wait for a failed leadership, and not because of a network fault.
+ * Voters can switch to another candidate just as a server is elected. That server and its remaining followers consider
+ * the election finished, so they stop voting.
  */
 function belongToAbandonedLeader({ peers }: FindingOf<"one-way">, other: Finding): boolean {
   if (other.kind !== "never-synchronised" || !other.deserted) return false;

@@ -62,7 +62,8 @@ function findClosedConnections({ logs, members }: Facts): FindingOf<"ends-at-onc
 function closedAtOnce(log: ServerLog): [number, Occurrence][] {
   const { looking } = log;
   if (!looking) return [];
-  // The number of closed connections needed for a finding. One is enough in a short excerpt from a stuck election.
+  // How many times the connection to a peer must close before it is reported. Once is enough if the log is a short
+  // excerpt and the server has been LOOKING for a while.
   const minCount = isFragment(log) && lookingDurationMs(looking) >= graceMs ? 1 : minClosed;
   return [...looking.brokenConnections].filter(
     ([peer, { count }]) => count >= minCount && !looking.firstVoteMs.has(peer),

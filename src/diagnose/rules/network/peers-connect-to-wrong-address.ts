@@ -28,8 +28,8 @@ function findWrongHostAddresses(facts: Facts): FindingOf<"other-address">[] {
       return isWrong(name, number) ? [{ name, address: number, evidence: seen.first }] : [];
     }),
   );
-  // Find wrong IP addresses in /etc/hosts. Skip public ones, because a cloud host often does not know its public
-  // address.
+  // Find /etc/hosts entries that give a host an IP address which the host does not have. Check only private addresses.
+  // A cloud machine's public address is often missing from its own network interfaces, and would look wrong.
   const listed = addresses.filter(
     ({ host, name, address }) => host !== name && privateAddress.test(address) && isWrong(name, address),
   );

@@ -99,7 +99,10 @@ function seemsUnreachable(host: string, facts: Facts): boolean {
   );
 }
 
-/** Finds servers whose own server line has a loopback address, while the other server lines name other hosts. */
+/**
+ * Finds servers that list themselves with a loopback address in a multi-host ensemble. Example: server 1 has
+ * `server.1=localhost:2888:3888`, so it listens where other hosts cannot reach it.
+ */
 function findInServerLines(facts: Facts): FindingOf<"loopback">[] {
   const { configs, myids } = facts;
   const { isSeen, leader, following } = determineLeadership(facts);
@@ -110,8 +113,8 @@ function findInServerLines(facts: Facts): FindingOf<"loopback">[] {
     const isLoopback = (one: ConfigServer) => one.endpoints.every(({ host }) => loopbackPattern.test(`${host}:`));
     const isOpen = config.settings.get("quorumListenOnAllIPs")?.value === "true" || config.neighbours !== undefined;
     if (!own || isOpen || others.length === 0 || !isLoopback(own) || others.some(isLoopback)) return [];
-    // A loopback address does no harm if the server leads or follows. The server with the highest id can, because it
-    // opens all election connections itself.
+    // Report nothing if the server joined the ensemble anyway. That is possible for the server with the highest id: it
+    // opens all of its election connections, so no peer has to connect to it.
     if (isSeen && (own.id === leader || following.includes(own.id))) return [];
     return [own];
   });

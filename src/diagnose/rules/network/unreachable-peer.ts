@@ -94,7 +94,11 @@ export const unreachableRule: Rule<"unreachable"> = {
   ],
 };
 
-/** Finds peers that fail to connect back to a server, probably because they still use its old IP address. */
+/**
+ * Adds to an "unreachable" finding the servers that probably still use a peer's old IP address.
+ * When a server gets an election connection from a lower id, it closes that connection and opens its own. With an
+ * outdated address, the new connection never arrives.
+ */
 function findPeersNotConnectingBack(
   finding: FindingOf<"unreachable">,
   all: readonly Finding[],

@@ -108,7 +108,8 @@ export const messages: Messages<
   },
   killed: {
     what: ({ sids, by, restarts, severity, code }) => {
-      // Say how often the server restarted, not how often it was killed. Some restarts may have had other causes.
+      // `restarts` counts restarts for any reason, not only kills. So the text says "restarted 5 times" and not "killed
+      // 5 times".
       const restartsText = (restarts ?? 1) > 1 ? `, and restarted ${restarts} times` : "";
       if (by === "memory")
         return `${Servers(sids)} ${verb(sids, "was", "were")} killed for using too much memory${restartsText}.`;

@@ -85,8 +85,8 @@ interface Stop {
 }
 
 /**
- * Returns the log lines that begin and end a period in which a supervisor program had stopped too many servers for a
- * quorum.
+ * Finds the first period without a quorum that a supervisor program caused by stopping servers. Returns the
+ * supervisor's log entries for the start and the end of that period.
  */
 function findQuorumGap(
   stops: readonly Stop[],

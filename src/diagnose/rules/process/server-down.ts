@@ -91,7 +91,8 @@ function reportGoneServers(
       const mayHaveLeader = leader !== null || !facts.logs.some(({ hasInfoLines }) => hasInfoLines);
       const isRecent =
         lastedMs < (mayHaveLeader || facts.logs.every((log) => !sids.includes(log.sid)) ? minDownMs : graceMs);
-      // Skip a server that has been down only briefly, unless it ran earlier and the ensemble now has no leader.
+      // A server that went down only moments ago is normally not reported. The exception is a server that was running
+      // earlier, when the ensemble is now left without a leader.
       if (isRecent && (mayHaveLeader || since === undefined)) return [];
       const severity = have === need && !isRecent ? "warning" : "note";
       return [

@@ -22,7 +22,8 @@ export const killedRule: Rule<"killed"> = {
   basis: "observed",
   tags: ["process-down"],
   check: findKills,
-  // A process that exited by itself ranks as a symptom, because some other fault made it exit.
+  // A process that was not killed, but exited, did so in reaction to another fault. So the report sorts the exit among
+  // the symptoms.
   rank: ({ by }) => (by === "itself" ? "symptom" : "server"),
   causedBy: [
     {
@@ -56,7 +57,10 @@ export const killedRule: Rule<"killed"> = {
   ],
 };
 
-/** A kill for one of these reasons is only a warning, not an error, if the container is running again. */
+/**
+ * Causes of a killed process that a restart can overcome. If the container is running again, such a kill is a warning
+ * instead of an error.
+ */
 const transientKillers: ReadonlySet<Killer> = new Set(["memory", "signal"]);
 
 /** Returns one finding for each reason why servers were stopped, such as a memory limit or a failed probe. */
@@ -66,8 +70,8 @@ function findKills(facts: Facts): FindingOf<"killed">[] {
   const isRunningAgain = ({ by, name }: SystemKill) =>
     transientKillers.has(by) && name !== "" && answers.some(({ host, mode }) => host === name && mode === "running");
   const reported = kills.map((kill) => {
-    // If a message about a killed process names no server, assume that it means the server whose log is in the same
-    // file.
+    // A message about a killed process does not always name the server. If the same file also contains one server's
+    // log, assume that this server was killed.
     const { file } = kill.evidence;
     const own = kill.name === "" ? logs.filter(({ first }) => first.file === file) : [];
     const listed =
@@ -78,7 +82,8 @@ function findKills(facts: Facts): FindingOf<"killed">[] {
   const isCrashed = reported.some(({ by }) => by === "crashed");
   const isEmulated = reported.some(({ by, evidence }) => by === "emulated" || /^qemu/.test(evidence.text));
   const causeOf = ({ by }: SystemKill) => (by === "crashed" && isEmulated ? "emulated" : by);
-  // Returns a killed server's Kubernetes pod, from this record or from another record with the same pod name.
+  // Returns the Kubernetes pod of a killed server. Some kill messages have only the pod's name, so the details then
+  // come from another message about that pod.
   const podOf = ({ pod, name }: SystemKill) => pod ?? reported.find((other) => other.pod?.name === name)?.pod;
   const placeOf = (kill: SystemKill) => {
     const pod = podOf(kill);
@@ -103,7 +108,8 @@ function findKills(facts: Facts): FindingOf<"killed">[] {
       code,
       ...(unit !== undefined && others.length === 0 && { unit }),
       pod: firstPodName(group),
-      // Omit the count of ready pods if the logs show a working leader, because the pod list may be from another time.
+      // The report can say how many Kubernetes pods are ready. Leave that out if the logs show a working leader,
+      // because the pod list may be older or newer than the logs.
       ensemble: isSeen ? null : countReadyPods(podOf(group[0]), facts),
     });
   });

@@ -151,8 +151,8 @@ function wasDroppedByLeader(one: FindingOf<"cannot-follow">, other: FindingOf<"f
 }
 
 /**
- * Checks whether other servers resolve the leader's host name to a different IP address than `triedAddress`. Uses their
- * logs and /etc/hosts files.
+ * Looks for a second IP address for the leader's host name. The followers `sids` failed to reach the leader at
+ * `triedAddress`, so this searches the logs and /etc/hosts files of the remaining servers.
  */
 function findAlternativeAddress(
   triedAddress: string,
@@ -188,7 +188,8 @@ function findFailedFollows(facts: Facts): FindingOf<"cannot-follow">[] {
   const failed = logs.flatMap((log) => [
     ...[...log.roles.failedFollows].map(([cause, one]) => ({
       ...{ sid: log.sid, cause, ...one },
-      // True if a single failure to follow the leader is worth reporting, as in a short log excerpt.
+      // Normally a follower must fail twice to be reported. `isSure` means that once is enough: the log is a short
+      // excerpt, or the leader's quorum port seems to be blocked.
       isSure: (isFragment(log) && cause !== "closed") || one.isBlocked,
     })),
     ...findOngoingAttempts(log, logs),
@@ -223,7 +224,8 @@ function findFailedFollows(facts: Facts): FindingOf<"cannot-follow">[] {
       observes: logs.every(({ sid, observes }) => observes || !sids.includes(sid)),
       reason: /^Exception when /.test(reason) ? "" : exceptionMessageOf(reason),
     });
-    // If the leader has no usable address, quote the `server.N` lines that contain 0.0.0.0. They are the likely cause.
+    // The follower has no address for its leader, probably because a `server.N` line says 0.0.0.0. Add such lines to
+    // the finding's evidence.
     const lines =
       cause === "no-address" ? wildcards.flatMap((config) => findOwnServerLine(config, myids, configs) ?? []) : [];
     return { ...finding, evidence: [...finding.evidence, ...lines].slice(0, 4) };
@@ -269,8 +271,8 @@ function findLeaderAddress(leader: number | null, tried: readonly FailureCount[]
 }
 
 /**
- * Returns the part of the leader's address that an error is about: `host:port` if unreachable, the host if unresolved,
- * or "".
+ * Returns the leader's address as a follower tried it. That is `host:port` for a failed connection, and only the host
+ * for a failed name lookup. For other errors, returns "".
  */
 function leaderAddress(cause: FollowCause, reason: string, tried: string): string {
   const named = /Failed connect to (\S+:\d+)/.exec(reason)?.[1] ?? tried;
@@ -288,8 +290,9 @@ function findOngoingAttempts(log: ServerLog, logs: readonly ServerLog[]) {
   const triedMs = (failedLeaderConnections.last.ms ?? 0) - (failedLeaderConnections.first.ms ?? 0);
   const isTrying =
     (log.state === "FOLLOWING" || log.state === "OBSERVING") && !isSynchronised && triedMs >= maxPortOpeningMs;
-  // True if the failed connections should be reported although the log is only a short excerpt. Brief failures are
-  // normal while a new leader opens its port.
+  // A follower's connections normally fail for a moment, until the new leader opens its port. In a short log excerpt,
+  // report the failures if they last longer than that. Also report them if all logs are excerpts and none shows a
+  // leader.
   const isReportedFromExcerpt =
     isFragment(log) && (triedMs >= maxPortOpeningMs || logs.every((one) => isFragment(one) && one.state !== "LEADING"));
   if (!isReportedFromExcerpt && !(isTrying && log.until - (failedLeaderConnections.last.ms ?? 0) < partitionWindowMs))

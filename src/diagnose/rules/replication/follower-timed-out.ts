@@ -24,12 +24,14 @@ export const followerSilentRule: Rule<"follower-silent"> = {
 };
 
 /**
- * Reports the followers that timed out according to a leader's log, unless that leader also lost or lacked a quorum.
+ * Reports the followers that timed out, based on their leader's log. Reports nothing if the leader lost its quorum or
+ * never had one.
  */
 function findSilentFollowers(log: ServerLog, logs: readonly ServerLog[]): FindingOf<"follower-silent">[] {
   const { sid, roles } = log;
   const { followerTimeouts, quorumLost, neverSynchronised, droppedFollowers } = roles;
-  // If there is only a short log excerpt, assume that the leader's connections closed because followers timed out.
+  // When the only input is a short excerpt, it may show closed connections to followers without any timeout message.
+  // Report followers that the leader lost at about the same time as well.
   const ended = isFragment(log) && logs.length === 1 ? droppedFollowers.lostTogether : new Map<string, Occurrence>();
   const [closed] = ended.values();
   const nobody = new Set<number>();

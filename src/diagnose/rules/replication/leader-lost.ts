@@ -30,7 +30,10 @@ const simultaneousMs = 2000;
 /** A follower that loses its leader more often than this is reported. */
 const maxUnreportedLosses = 2;
 
-/** Reports followers that lost their leader repeatedly, which is the only sign of elections in a WARN-level log. */
+/**
+ * Reports followers that lost their leader repeatedly. A log at level WARN has no election messages, so these losses
+ * are the only hint that elections took place.
+ */
 function findLostLeaders(logs: readonly ServerLog[]): FindingOf<"leader-lost">[] {
   const lost = logs.flatMap((log) => {
     const { sid, roles } = log;
@@ -58,7 +61,8 @@ interface Loss extends Occurrence {
 }
 
 /**
- * Returns whether short log excerpts show two followers losing their leader together, both the first and the last time.
+ * Returns whether two followers repeatedly lost their leader at the same moments. Compares the times of their first
+ * losses and of their last losses. Applies only to short log excerpts.
  */
 function isSameLoss(one: Loss, other: Loss): boolean {
   const isAt = (a: Evidence, b: Evidence) => Math.abs((a.ms ?? 0) - (b.ms ?? 0)) < simultaneousMs;

@@ -41,7 +41,10 @@ const syncedText = (synced: readonly number[] | null) => {
   return synced.length === 0 ? "没有一台完成同步" : `只有 ${servers(synced)} 完成了同步`;
 };
 
-/** Returns "N servers are needed" in Chinese, if fewer servers than a quorum have synchronized. */
+/**
+ * Returns the Chinese suffix "; N servers are needed", where N is the quorum size. Returns "" if enough servers have
+ * already synchronized with the leader.
+ */
 const neededText = ({ need, synced }: { readonly need: number; readonly synced: readonly number[] | null }) =>
   need > 1 && (synced?.length ?? 0) < need ? `；需要 ${need} 台` : "";
 

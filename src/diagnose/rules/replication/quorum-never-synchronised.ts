@@ -64,10 +64,9 @@ function checkLeader(
 }
 
 /**
- * Returns the servers whose votes do not reach server `sid`.
+ * Returns the servers whose votes do not reach server `sid`, according to one finding about lost votes.
  *
- * @param sids the servers of a `one-way` finding: the first receives nothing from `peer`; includes `peer` if both
- * directions fail
+ * @param sids the finding's servers: `[A]` if A gets no votes from `peer`, or `[A, peer]` if votes are lost both ways
  */
 function unheardPeers(sid: number, sids: readonly number[], peer: number): number[] {
   if (sids[0] === sid) return [peer];

@@ -120,8 +120,8 @@ function checkValues(config: ConfigFile): Refusal[] {
 /** Finds settings that lack another setting they depend on, such as `clientPortAddress` without `clientPort`. */
 function checkPrerequisites(config: ConfigFile): Refusal[] {
   const { settings, isPartial, shown } = config;
-  // Returns undefined if zoo.cfg has the setting, true if it lacks the setting, and false if an excerpt may just omit
-  // it.
+  // Returns whether a setting is certainly missing from zoo.cfg. A partial file proves nothing, so the result is then
+  // false. Returns undefined for a setting that is present, so that the caller checks its value.
   const lacks = (key: string) => (settings.has(key) ? undefined : !isPartial && !shown);
   const needs = (key: string, other: string): Refusal[] => [
     { problem: "needs", key, other, evidence: [settings.get(key)?.evidence, settings.get(other)?.evidence] },
@@ -164,8 +164,8 @@ function checkClientAddress(config: ConfigFile, owner: number | undefined): Refu
   const port = numberOf(config, "clientPort");
   const host = settings.get("clientPortAddress")?.value ?? "0.0.0.0";
   const isIpv4 = (name: string) => /^[\d.]+$/.test(name);
-  // Checks whether an address conflicts with `clientPortAddress`. Two different host names never conflict, because they
-  // may be aliases.
+  // Checks whether the client address in a `server.N` line is certainly different from `clientPortAddress`. Host names
+  // are not compared, because two names can mean the same machine.
   const isOtherHost = (other = "0.0.0.0") =>
     !isWildcard(host) &&
     !host.includes(":") &&
@@ -186,8 +186,8 @@ function checkMembers(config: ConfigFile): Refusal[] {
   const { settings, servers, isPartial, shown, container } = config;
   const all = [...servers.values()];
   const several = all.find(({ endpoints }) => endpoints.length > 1);
-  // Report a `server.N` line with several addresses. ZooKeeper accepts it only with the system property
-  // zookeeper.multiAddress.enabled, which zoo.cfg cannot set.
+  // By default, ZooKeeper rejects a `server.N` line with several addresses, so report it as invalid. Allowing it takes
+  // the system property zookeeper.multiAddress.enabled, which zoo.cfg cannot set.
   const refusals: Refusal[] =
     several && settings.has("dataDir") && !container
       ? [{ problem: "several-addresses", key: `server.${several.id}`, evidence: [several.evidence] }]

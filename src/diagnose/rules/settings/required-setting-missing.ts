@@ -29,8 +29,8 @@ function findMissingLimits(
   // Skip a file without `dataDir`: it may be a zoo.cfg.dynamic, which never has initLimit or syncLimit.
   const dataDir = settings.get("dataDir");
   if (!dataDir || isPartial || !isEnsembleConfig(config)) return [];
-  // Checks for a zoo.cfg key, ignoring case and stray characters before it. Misspelled keys are reported by another
-  // rule.
+  // A slightly wrong key, such as `initlimit` or `.initLimit`, counts as present here. The rule for misspelled keys
+  // reports those.
   const hasKey = (key: string) => lines.some((line) => line.key.toLowerCase().endsWith(key.toLowerCase()));
   // True if a log confirms that initLimit or syncLimit is missing. A pasted zoo.cfg cannot prove it: it may be
   // incomplete.

@@ -27,7 +27,8 @@ const minSyncMs = 500;
 function checkTickTime({ settings, servers }: ConfigFile, sids: readonly number[]): FindingOf<"short-ticks">[] {
   const tick = settings.get("tickTime");
   const [tickMs, ticks] = [Number(tick?.value), Number(settings.get("syncLimit")?.value)];
-  // Report only if tickTime × syncLimit is too short but above 0. The `refused-setting` rule reports a value of 0.
+  // tickTime × syncLimit is how long the leader and a follower wait for each other, in ms. A value of 0 is left to the
+  // `refused-setting` rule.
   if (!tick || servers.size < 2 || !(tickMs * ticks > 0 && tickMs * ticks < minSyncMs)) return [];
   return [findingFromFiles("error", sids, [tick.evidence], { kind: "short-ticks", tickMs, ms: tickMs * ticks })];
 }

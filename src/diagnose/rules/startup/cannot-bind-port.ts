@@ -79,7 +79,10 @@ function addPortOwner(
   return { ...finding, evidence: [...finding.evidence.slice(0, 3), owner.evidence], holder };
 }
 
-/** Finds addresses on which a server could not listen, unless a duplicate server id caused the error. */
+/**
+ * Reports servers that could not listen on their election or quorum port. Skips servers that share their id with
+ * another process, because the duplicate id is the real cause.
+ */
 function findListenerErrors(facts: Facts): FindingOf<"cannot-bind">[] {
   const { tallies, logs } = facts;
   const duplicateIdStreams = new Set(
@@ -195,8 +198,8 @@ function showsSwappedIds(other: Finding): boolean {
 const defaultPorts = { client: 2181, admin: 8080, quorum: 2888, election: 3888, metrics: 7000 } as const;
 
 /**
- * The client port may be in use because the same server is still running in standalone mode. If so, adds the log of
- * that process to the finding.
+ * Explains "client port in use" when an earlier, standalone process of the same server probably holds the port. Adds
+ * that process's log line to the finding.
  */
 function addStandaloneOwner(one: FindingOf<"cannot-bind">, findings: readonly Finding[]): FindingOf<"cannot-bind"> {
   const loner = findings.find(

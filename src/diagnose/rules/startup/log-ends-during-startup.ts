@@ -32,7 +32,8 @@ function findUnfinishedStarts(facts: Facts, reported: ReadonlySet<number>): Find
   // Report nothing if all logs cover only a few seconds, because clock differences could make one log seem to end
   // early.
   if (current.every(({ first, until }) => until - (first.ms ?? until) < graceMs)) return [];
-  // If all logs have the same number of lines, they were cut off, for example with `head`.
+  // Complete logs rarely have exactly the same number of lines. If these do, the user probably shortened them, for
+  // example with `head`.
   const [length, ...lengths] = new Set(current.map((log) => log.length));
   if (current.length > 1 && length !== undefined && lengths.length === 0) return [];
   return current.flatMap(

@@ -37,7 +37,7 @@ const doesNotStart = "The server does not start.";
 
 type StandAlone = FindingOf<"stand-alone">;
 
-/** Returns the configuration change that makes the servers members of one ensemble. */
+/** Tells the user how to change the configuration so that standalone servers form an ensemble. */
 function describeChange({ unread, listed, image }: StandAlone): string {
   if (unread?.why === "later") return `Check that ${unread.read} now has the server lines.`;
   if (unread?.why === "elsewhere")
@@ -76,7 +76,8 @@ const standAlone: Messages["stand-alone"] = {
     if (!meant) return "No action is needed if you want only one server and no ensemble.";
     const change = describeChange(finding);
     if (sids.length + hosts.length > 1) return joinServers(change);
-    // Procedure A comes first because it does not stop the other servers.
+    // The user gets two options. A copies the leader's data to this server, and B forms a new ensemble from all
+    // servers. A comes first because the other servers keep running.
     return `If the other servers are already an ensemble with the data that you want, use procedure A. Otherwise use procedure B.\nA: ${resyncFromLeader(sids, { hosts, change })}\nB: ${joinServers(change)}`;
   },
 };
@@ -113,7 +114,10 @@ const settingFixes: Readonly<Record<SettingProblem, string>> = {
   other: "Correct zoo.cfg, then start the server again.",
 };
 
-/** Returns the fix for a start command that looks for ZooKeeper in a folder that the Docker image does not have. */
+/**
+ * Returns advice for a container that cannot start because ZooKeeper is not where the start script expects it. Usually
+ * the script was written for a different Docker image.
+ */
 function imageMismatchFix({ image, path }: { readonly image: string; readonly path: string }): string {
   const missing = `The image${image === "" ? "" : ` (${image})`} has no ZooKeeper ${path === "" ? "in the folder that the start script uses" : `at ${path}`}.`;
   const since = path.includes("apache-zookeeper")

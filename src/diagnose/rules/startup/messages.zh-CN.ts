@@ -68,7 +68,8 @@ const standAlone: Messages["stand-alone"] = {
     if (!meant) return "如果本来就是单机，不必处理。";
     const change = describeChange(finding);
     if (sids.length + hosts.length > 1) return joinServers(change);
-    // Offer plan A (resynchronize from the leader) before plan B, because plan A does not stop the other servers.
+    // The user gets two options. A copies the leader's data to this server, and B forms a new ensemble from all
+    // servers. A comes first because the other servers keep running.
     return `如果其余服务器已经组成集群，并且有你要保留的数据，按方案 A 处理；否则按方案 B。\nA：${resyncFromLeader(sids, { hosts, change })}\nB：${joinServers(change)}`;
   },
 };

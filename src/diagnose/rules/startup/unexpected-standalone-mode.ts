@@ -54,7 +54,8 @@ function findStandaloneByStatus(facts: Facts): FindingOf<"stand-alone">[] {
   const { answers } = facts;
   const standalone = responsesInMode("standalone", facts);
   if (standalone.length === 0) return [];
-  // If the user queried several servers, the standalone server was probably meant to be in an ensemble.
+  // A server answered "Mode: standalone". That is an error only if the user meant to run an ensemble. Assume so if the
+  // input has status responses from several servers.
   const meant =
     standalone.length > 1 ||
     answers.some(({ mode }) => mode === "leader" || mode === "follower") ||
@@ -71,8 +72,8 @@ function findStandaloneByLogs(facts: Facts): FindingOf<"stand-alone">[] {
   const standalone = tallies.of("stand-alone");
   if (standalone.length === 0) return [];
   const streams = new Set(standalone.map(({ stream }) => stream));
-  // A server id suggests that the user wanted an ensemble. The exception is id 1 in a container, which Docker images
-  // set by default.
+  // A standalone server needs no myid, so having one suggests that the user wanted an ensemble. A single container with
+  // id 1 does not count, because Docker images set that id by default.
   const hasId = myids.length > 1 || myids.some(({ id, setup }) => !setup || id !== 1);
   const isKnown = streams.size > 1 || hasId || members.sids.length > 1;
   const list = longestConnectString(facts);
@@ -80,7 +81,8 @@ function findStandaloneByLogs(facts: Facts): FindingOf<"stand-alone">[] {
   const meant = isKnown || others.length > 0;
   const read = readConfigs.find(({ evidence }) => standalone.some(({ first }) => first.file === evidence.file));
   const given = configs.find(({ servers }) => servers.size > 1);
-  // True if all logs are from standalone servers, so the user's zoo.cfg is assumed to belong to one of them.
+  // True if every log in the input is from a standalone server. Only then can we assume that the zoo.cfg in the input
+  // was meant for a standalone server, and not for a peer.
   const isOnlyServer = logs.every(({ stream }) => streams.has(stream));
   const unread = read && given && isOnlyServer ? { unread: explainUnreadConfig(given, read) } : {};
   const configsWithoutServers = configs.filter(
@@ -89,7 +91,8 @@ function findStandaloneByLogs(facts: Facts): FindingOf<"stand-alone">[] {
   const unseen = [read?.evidence ?? [], [...(given?.servers.values() ?? [])][0]?.evidence ?? []].flat();
   const lines = "unread" in unread ? unseen : configsWithoutServers.map(({ firstSetting }) => firstSetting);
   const seen = [...standalone, ...[...lines, ...(isKnown ? [] : others)].map(singleOccurrence)];
-  // Checks whether a logged server id belongs to another process, since a standalone server never logs its id.
+  // A standalone server never logs its id, so the id given to its log lines is only a guess. Distrust that id if an
+  // ensemble member with the same id had already started.
   const isIdOfOtherProcess = ({ sid, last }: FailureCount) =>
     logs.some((log) => log.sid === sid && log.logsState && (log.start?.ms ?? 0) <= (last.ms ?? 0));
   const named = sidsOf(standalone.filter((one) => !isIdOfOtherProcess(one))).filter(isKnownSid);
@@ -104,7 +107,8 @@ function findStandaloneByLogs(facts: Facts): FindingOf<"stand-alone">[] {
 }
 
 /**
- * Guesses the id of a standalone server, which never logs it: the only peer that refuses connections and has no log.
+ * Guesses the id of a standalone server from its peers' logs. A standalone server does not open its election port, so
+ * the peers get "Connection refused". Returns the refusing id that has no log in the input, if there is exactly one.
  */
 function findRefusingServer(logs: readonly ServerLog[]): number[] {
   const refused = logs.flatMap(({ unreachable }) =>

@@ -32,8 +32,8 @@ function findRefusalsByStatus(facts: Facts): FindingOf<"command-blocked">[] {
 }
 
 /**
- * Reports four-letter commands, such as `ruok`, whose refusal appears in a monitoring tool's output but not in a
- * server's log.
+ * Finds output of a monitoring tool in which ZooKeeper refuses a four-letter command such as `ruok`. Reports nothing if
+ * a server's log already shows such a refusal.
  */
 function findRefusalsInClientOutput(facts: Facts): FindingOf<"command-blocked">[] {
   const { refusedCommands, configs, tallies } = facts;
@@ -62,7 +62,10 @@ function findWhitelistSetting(facts: Facts, sids: readonly number[]): { readonly
   return variable ? { variable } : {};
 }
 
-/** The commands that liveness probes use. If one is refused, a healthy server gets restarted. */
+/**
+ * The four-letter commands that liveness probes send. If ZooKeeper's whitelist blocks such a command, the probe fails
+ * and a healthy server is restarted.
+ */
 const probeCommands: ReadonlySet<string> = new Set(["ruok", "srvr", "stat"]);
 
 function findRefusalsInLogs(facts: Facts): FindingOf<"command-blocked">[] {

@@ -13,11 +13,15 @@ export const probedRule: Rule<"probed"> = {
   needs: ["server logs"],
   basis: "inferred",
   stage: "late",
-  // Mention health checks only if there is no real problem, so that the note does not distract the user.
+  // Health checks that connect to a port and hang up are harmless. Mention them only if no real problem was found, so
+  // that they do not distract the user.
   check: (facts, { all }) => (areAllNotes(all) ? findProbes(facts) : []),
 };
 
-/** Minimum number of connections that send no data before they are reported as a health check. */
+/**
+ * A health check opens a connection and closes it without sending data. At least this many such connections are needed
+ * for a report.
+ */
 const minProbes = 3;
 
 interface Probed extends Occurrence {
@@ -29,8 +33,8 @@ function findProbes({ tallies, logs }: Facts): FindingOf<"probed">[] {
   const hangsUp = ({ cause }: { readonly cause: string }) => /EOFException|Connection reset/.test(cause);
   const elections = tallies.of("challenge").filter(hangsUp);
   const clients = tallies.of("netty-exception").filter(({ cause }) => /NullPointerException/.test(cause));
-  // Connections that close without sending a server id are probably health checks. Logs at level WARN omit ids, so they
-  // need a stack trace as proof.
+  // A connection to the quorum port that closes without sending a server id is probably a health check. But a log at
+  // level WARN does not show ids at all. In such a log, only a stack trace can prove that no id was sent.
   const quorums = logs.flatMap(({ sid, roles: { unidentifiedConnections }, logsState }) =>
     unidentifiedConnections && (logsState || unidentifiedConnections.areSure)
       ? [{ ...unidentifiedConnections, sid }]
@@ -40,7 +44,8 @@ function findProbes({ tallies, logs }: Facts): FindingOf<"probed">[] {
     seen.map((one) => ({ ...one, port }));
   const all = [...at("election", elections), ...at("quorum", quorums), ...at("client", clients)];
   const frequent = groupBy(all, ({ port, sid }) => `${port} ${sid}`).filter(
-    // Report even a single health check on the client port, because it logs a NullPointerException that worries users.
+    // On the client port, report even a single health check. The server logs a NullPointerException for it, which
+    // worries users.
     (group) => group[0].port === "client" || group.reduce((sum, { count }) => sum + count, 0) >= minProbes,
   );
   const isOfClients = ({ port }: Probed) => port === "client";

@@ -10,7 +10,7 @@ import type { Messages } from "../../shared-messages/message-catalog-type.ts";
 import { allServerNames, noRouteHint, timeOf } from "../../shared-messages/zh-CN/common-phrases.ts";
 import { nameServers, oneAtATime } from "../../shared-messages/zh-CN/data-recovery-procedures.ts";
 
-/** Returns the fix for a server whose own log does not say why it rejects clients. */
+/** Returns advice, in Chinese, for a server that refuses to serve clients for an unknown reason. */
 function notServingFix(name: string, restartedAt: string | undefined): string {
   return restartedAt === undefined
     ? `这些日志没有说明原因。检查${name}是否有 Leader（echo srvr | nc HOST 2181），并提供其他服务器的日志。`

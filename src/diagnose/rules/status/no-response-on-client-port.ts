@@ -56,8 +56,8 @@ function findUnansweredRequests(facts: Facts): FindingOf<"no-answer">[] {
 }
 
 /**
- * Returns the voters that remain without the `unreachable` servers, if they are too few for a quorum. Otherwise returns
- * undefined.
+ * Checks whether the `unreachable` servers cost the ensemble its quorum. If so, returns the remaining voters and the
+ * quorum size. Otherwise returns undefined.
  */
 function findRemainingMinority(
   unreachable: readonly StatusResponse[],

@@ -91,7 +91,10 @@ function findNonServingByStatus(facts: Facts): FindingOf<"not-serving">[] {
   );
 }
 
-/** Returns whether the server is known to be running. An error from `zkServer.sh status` alone does not show that. */
+/**
+ * Returns whether a status response comes from a server that is known to be running. `zkServer.sh status` prints "Error
+ * contacting service" for running and stopped servers alike, so that response needs other proof.
+ */
 function isRunning({ evidence, host }: StatusResponse, facts: Facts): boolean {
   return !evidence.text.startsWith("Error contacting service") || (host !== "" && isRunningOnHost(host, facts));
 }
@@ -117,7 +120,8 @@ function findNonServingByLogs(facts: Facts): FindingOf<"not-serving">[] {
   const { tallies, logs } = facts;
   const idle = tallies.of("not-running").filter(({ sid, first, last, count }) => {
     const log = logs.find((one) => one.sid === sid);
-    // Report the server as not serving if its log excerpt contains only rejected client connections.
+    // A short log excerpt cannot show how long a server has been rejecting clients. If every entry in it is such a
+    // rejection, that is proof enough.
     if (log && isFragment(log) && log.recordCount === count) return true;
     const isServing = log?.roles.isSynchronised === true && (log.state === "LEADING" || log.state === "FOLLOWING");
     const isNow = (log?.until ?? 0) - (last.ms ?? 0) < maxLagMs;
@@ -139,7 +143,10 @@ function findSilentRestart(stream: number, { logs, lives }: Facts): Evidence | u
     : undefined;
 }
 
-/** Returns whether `hostFinding` (no process, or a full disk) applies to every server that is not serving. */
+/**
+ * Returns whether a problem on the hosts explains a whole "not serving" finding. The problem (no ZooKeeper process, or
+ * a full disk) must affect all servers in that finding.
+ */
 function coversAllNonServing(
   { sids, hosts }: FindingOf<"not-serving">,
   hostFinding: FindingOf<"not-running" | "disk-full">,

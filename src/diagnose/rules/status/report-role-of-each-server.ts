@@ -18,7 +18,10 @@ export const answerRule: Rule<"answer"> = {
   check: summarizeResponses,
 };
 
-/** The server modes that the summary of roles leaves out, because they show no role or are reported elsewhere. */
+/**
+ * Status responses with these modes are left out of the note that lists each server's role. They either show no role,
+ * or are reported by other rules.
+ */
 const skippedModes: readonly StatusMode[] = [
   "not-serving",
   "refused",
@@ -49,7 +52,8 @@ function summarizeResponses(facts: Facts): FindingOf<"answer">[] {
 /** Returns whether responses to commands such as `srvr` add anything to what the logs show about the leader. */
 function addsToLogs(facts: Facts): boolean {
   if (facts.logs.length === 0) return true;
-  // Do not count responses from serving peers, because the finding about a server that cannot join already quotes them.
+  // When all logs are from servers stuck in LOOKING, another finding already quotes the `srvr` responses of the working
+  // servers. Those responses add nothing here.
   return (
     currentResponses(facts).length > responsesOfServingPeers(facts).length &&
     !determineLeadership({ ...facts, answers: [] }).isSeen

@@ -48,7 +48,10 @@ function mergeEmptyLogs(
   return { ...finding, evidence, empty: listed.flatMap((one) => one.empty ?? []) };
 }
 
-/** Database problems that always get their own finding, even if the server has other database problems. */
+/**
+ * Several database errors of one server are normally merged into one finding. These errors are always reported
+ * separately.
+ */
 const unmergedProblems: ReadonlySet<DatabaseProblem> = new Set([
   "current-epoch",
   "accepted-epoch",
@@ -95,7 +98,7 @@ function findDataProblem(epochs: readonly EpochFile[], files: readonly DataFile[
     const reason = `${large[0].which} ${large[0].epoch}`;
     return { problem: "epoch-large", reason, evidence: large.map(({ evidence }) => evidence) };
   }
-  // currentEpoch must not be above acceptedEpoch, or below the epoch of the newest data file.
+  // Valid data satisfies: epoch of the newest data file <= currentEpoch <= acceptedEpoch.
   if (current && accepted && current.epoch > accepted.epoch) {
     const reason = `currentEpoch ${current.epoch} > acceptedEpoch ${accepted.epoch}`;
     return { problem: "accepted-epoch", reason, evidence: [current.evidence, accepted.evidence] };
@@ -112,8 +115,8 @@ function findDataProblem(epochs: readonly EpochFile[], files: readonly DataFile[
       ...{ problem: "cut-short", reason: empty.evidence.file, evidence: [empty.evidence] },
       ...(empty.which === "log" && { empty: [empty.name] }),
     };
-  // Report a missing snapshot only if the data folder has epoch files, because the user may have copied only part of
-  // it.
+  // Transaction logs without a snapshot can simply mean that the user passed only some files. If the epoch files are
+  // there too, assume that the folder is complete and the snapshot is really missing.
   const isSnapshotMissing = epochs.length > 0 && files.every(({ which }) => which === "log");
   return isSnapshotMissing
     ? { problem: "no-snapshot", reason: newest.evidence.file, evidence: [newest.evidence] }

@@ -25,7 +25,8 @@ export const noDatabaseRule: Rule<"no-database"> = {
 const noZxid = 0xffff_ffff_ffff_ffffn;
 
 /**
- * Reports servers that cannot vote because they have no database. Reports nothing if a quorum is possible without them.
+ * Reports an election that cannot reach a quorum because some servers have no database. A server without a database
+ * cannot vote.
  */
 function findEmptyDatabases(facts: Facts): FindingOf<"no-database">[] {
   const { data, tallies, members, configs, logs } = facts;

@@ -23,7 +23,8 @@ function findStandstills({ logs }: Facts): FindingOf<"standstill">[] {
   return logs.flatMap((log): FindingOf<"standstill">[] => {
     const { sid, stalls, hasGaps } = log;
     const { slowestDataAccess, slowestShutdown } = stalls;
-    // Whether a long gap between log lines shows that the server hung, rather than that lines were removed.
+    // A long time between two log lines can mean that the server hung, or just that lines were cut from the log. True
+    // if the log is complete enough to conclude that the server hung.
     const canTrustPause = !hasGaps && (slowestDataAccess !== undefined || !isFragment(log));
     const slowShutdown =
       slowestShutdown && canTrustPause && slowestShutdown.ms >= minStandstillMs ? slowestShutdown : undefined;

@@ -54,11 +54,11 @@ interface AssignedPort extends PortUse {
 function findRepeatedPorts(config: ConfigFile, owner: number | undefined): FindingOf<"port-collision">[] {
   const uses = [...config.servers.values()].flatMap(({ id, endpoints, clientPort, evidence }): AssignedPort[] =>
     endpoints.flatMap(({ host, quorumPort, electionPort }) => {
-      // Two servers with the address 0.0.0.0 may be on different hosts. Add the server id so that they do not count as
-      // one host.
+      // `where` identifies the machine that a port is on. The address 0.0.0.0 can mean a different machine for each
+      // server, so it is made unique with the server id.
       const where = isWildcard(host) ? `${host} ${id}` : host;
       const use = (what: PortUse["what"], port: number): AssignedPort => ({ id, what, host: where, port, evidence });
-      // Skip the client ports of containers, because each container has its own ports.
+      // Containers can all use the same client port without a collision, because each has its own network.
       const client = clientPort === null || config.neighbours ? [] : [use("client", clientPort)];
       return [use("quorum", quorumPort), use("election", electionPort), ...client];
     }),
@@ -95,7 +95,8 @@ function findRepeatedPorts(config: ConfigFile, owner: number | undefined): Findi
 }
 
 /**
- * Builds a key, such as "1 quorum,1 election", for a server that uses one port as both its quorum and election port.
+ * Returns the list of uses that a port has if one server takes it for both quorum and election, as in `host:2888:2888`.
+ * For server 1, that is "1 quorum,1 election".
  */
 function peerPortsKey(use: AssignedPort | undefined): string {
   return `${use?.id} quorum,${use?.id} election`;
@@ -127,7 +128,7 @@ function ownClientPort(
 
 /** Finds servers on one host with the same `clientPort`. */
 function findSharedClientPorts(facts: Facts): FindingOf<"port-collision">[] {
-  // Skip containers, because each container has its own ports.
+  // Containers on one host can share a `clientPort` value without a collision, because each has its own network.
   const own = settingsByHost("clientPort", facts).filter(({ config }) => config.neighbours === undefined);
   const ports = own.map((one) => ({ ...one, port: Number(one.value) }));
   return groupBy(ports, ({ host, port }) => `${host} ${port}`).flatMap((group): FindingOf<"port-collision">[] => {
@@ -146,7 +147,10 @@ function findSharedClientPorts(facts: Facts): FindingOf<"port-collision">[] {
   });
 }
 
-/** Returns whether the port collision `one` is redundant, because the same servers also collide on the quorum port. */
+/**
+ * Returns whether two port collisions are about the same servers: `one` on the election or client port, and `other` on
+ * the quorum port. Reporting `other` is then enough.
+ */
 function isOtherPortOfSameServers(one: Collision, other: Collision): boolean {
   const ids = ({ uses }: Collision, what: string) =>
     uses.every((use) => use.what === what) ? uses.map(({ id }) => id).join() : undefined;

@@ -21,7 +21,7 @@ export const protocolNames: Readonly<Record<ForeignProtocol, string>> = {
 export const servedAfterRestart =
   "The server was unavailable until it restarted. After the restart, the server served clients again.";
 
-/** Returns the fix for the case that the servers in `to` receive no votes from the servers in `from`. */
+/** Returns advice for restoring a broken election connection, where votes sent by `from` do not reach `to`. */
 export function reconnectFix(from: readonly number[], to: readonly number[]): string {
   return numberSteps([
     `Check that ${servers(from)} can connect to ${servers(to)} on the election port (3888 by default). Also check the opposite direction.`,
@@ -136,11 +136,14 @@ export const pingHint = (sids: readonly number[], pinged: "all" | "none", open?:
     ? `${servers(sids)} ${pluralForm(sids, "does", "do")} not answer a ping. Check whether the ${pluralForm(sids, "host is off or has", "hosts are off or have")} a new address (ip addr), and correct /etc/hosts if needed.`
     : `${servers(sids)} ${pluralForm(sids, "answers", "answer")} a ping, so a firewall or security group probably blocks the connection. Open the election and quorum ports on ${servers(sids)}: ${openPortsFix(open)}.`;
 
-/** Returns the fix for unreachable servers whose firewalls are known to be off. */
+/** Returns advice for finding out why servers are unreachable, when their firewalls are already ruled out. */
 export const noFirewallHint = (sids: readonly number[]) =>
   `The firewall of ${servers(sids)} is off, so that firewall is not the cause. Check that the ${pluralForm(sids, "host answers", "hosts answer")} a ping, and that the address in the quoted line is correct (/etc/hosts). Then check the network between the servers (security groups, virtual machine networks).`;
 
-/** Returns the fix for "no route to host", an error that firewalld also causes when it rejects a connection. */
+/**
+ * Returns advice for a "no route to host" error. Despite its name, the error can come from a firewall: firewalld
+ * rejects connections this way.
+ */
 export const noRouteHint = (sids: readonly number[], isFirewallOff?: true, open?: readonly number[]) =>
   isFirewallOff
     ? noFirewallHint(sids)

@@ -55,9 +55,11 @@ export function resyncFromLeader(
 /**
  * Returns instructions for replacing the data of all servers with one server's data.
  *
- * - The user must empty the other servers, because a leader compares only zxids and would not notice different data
- * (`LearnerHandler.syncFollower`).
- * - The user first starts just enough servers for a quorum, so that the empty servers cannot elect one of themselves.
+ * The user must empty the other servers. A leader compares only zxids, and would not notice that a follower has
+ * different data (`LearnerHandler.syncFollower`).
+ *
+ * The user then starts the source server and only as many empty servers as a quorum needs. With more, the empty servers
+ * could form a quorum alone and elect a leader that has no data.
  *
  * @param source the server whose data is kept, or an instruction for choosing it
  * @param change an instruction to follow while all servers are stopped
@@ -77,8 +79,9 @@ export function rebuildFrom(source: number | string, change = ""): string {
 }
 
 /**
- * Returns the steps that form one ensemble from servers with different data. `change` says how to correct their
- * configuration.
+ * Returns instructions for combining separate servers into one ensemble. Only one server's data is kept.
+ *
+ * @param change tells the user how to correct the configuration
  */
 export function joinServers(change: string): string {
   return `ZooKeeper cannot merge the data of several servers. Build the ensemble from one server's data:${rebuildFrom(
@@ -87,7 +90,10 @@ export function joinServers(change: string): string {
   )}`;
 }
 
-/** Extends a configuration fix with the steps to form one ensemble, in case the servers already hold different data. */
+/**
+ * Appends a warning to the advice `fix`: if the servers already hold data, changing the configuration is not enough.
+ * Also appends the steps for rebuilding the ensemble from one server's data.
+ */
 export function addStepsForExistingData(fix: string): string {
   return `${fix}\nIf the servers already hold data, do not just restart with that change. ${joinServers("Change the configuration as described above.")}`;
 }
@@ -146,8 +152,8 @@ export function sortDataFiles(sids: readonly number[]): string {
 }
 
 /**
- * Returns instructions for starting a server whose transaction log has a gap. They use an older ZooKeeper release,
- * which ignores gaps.
+ * Returns instructions for starting a server whose transaction log has a gap. The workaround is to start it once with
+ * an older ZooKeeper release, which ignores gaps.
  */
 export function loadLogWithGap(sids: readonly number[]): string {
   return `Releases up to 3.9.3 read such a log to its end and write a new snapshot. The missing transactions stay lost.${changeFiles(sids, `Switch ${nameServers(sids)} to 3.9.3, or to its previous version, for one start.`)}`;
@@ -162,7 +168,10 @@ export function restoreFromBackup(sids: readonly number[], { isLogDamaged }: { i
   return `No other server has this data, so restore a backup:${changeFiles(sids, `Replace the version-2 folders of ${name} with those of an earlier backup. ${withoutBackup}`)}`;
 }
 
-/** Instructions to start the servers with data before the empty ones, so that an empty server is not elected. */
+/**
+ * Instructions for a safe start order when some servers have lost their data. The servers that still have data start
+ * first, so that an empty server cannot be elected.
+ */
 const startEmptyServersLast = [
   "Start every server that has data, if not running. Then start only as many of the empty servers as are needed for a quorum: more could elect a leader without the data.",
   `Wait until there is a leader (${askMode}), then start the remaining servers.`,
@@ -205,7 +214,10 @@ export function replaceStandalone(sids: readonly number[], log: string): string 
   ])}\nContinue only if the two servers share their folders. ${resyncFromLeader(sids)}`;
 }
 
-/** Returns the steps to force an election, which the server with the newest data wins. */
+/**
+ * Returns instructions for making the server with the newest data the leader. The user restarts the current leader,
+ * which triggers an election.
+ */
 export function electNewestData(leaders: readonly number[]): string {
   return numberSteps([
     `On every server, copy the ${folders} to a safe place.`,
@@ -216,8 +228,8 @@ export function electNewestData(leaders: readonly number[]): string {
 /**
  * Returns instructions for creating the empty databases of a new ensemble with `db.autocreate=false`.
  *
- * They avoid zkServer-initialize.sh, which puts its marker file in dataDir instead of dataLogDir
- * (`FileTxnSnapLog.restore`).
+ * The user creates the marker file `initialize` by hand. zkServer-initialize.sh would put it in dataDir, but ZooKeeper
+ * looks for it in dataLogDir (`FileTxnSnapLog.restore`).
  */
 export function initializeEnsemble(): string {
   return numberSteps([

@@ -1,6 +1,9 @@
 /** Puts the heading of a finding in the past tense, for a problem that is over. */
 
-/** The verbs that occur in headings, each with its past tense. */
+/**
+ * Present and past forms of verbs. The `diagnose` report uses them to describe a resolved problem: "S1 cannot start"
+ * becomes "S1 could not start".
+ */
 const verbs: readonly (readonly [now: string, then: string])[] = [
   ["cannot", "could not"],
   ["can", "could"],

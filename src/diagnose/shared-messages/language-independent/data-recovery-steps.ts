@@ -16,12 +16,12 @@ export function numberSteps(steps: readonly string[]): string {
 }
 
 /**
- * Returns how to recognize the data files that a server wrote after a leader overwrote its data. The user must move
- * those files away to recover the old data.
+ * Returns a way to tell new data files from old ones, after a leader has overwritten a server's data. The user must
+ * move the new files away to recover the old data.
  *
- * - `above`: the files have a zxid above this one. Used only if the server ran standalone before, because an ensemble's
- * zxids may repeat.
- * - `since`: the files were changed after this time. Null if the log has no timestamps.
+ * - `above`: new files have a higher zxid than this in their name. Used if the server ran standalone before. For a
+ *   former ensemble member, old and new zxids can overlap.
+ * - `since`: new files were modified at or after this time. Null if the log has no timestamps.
  */
 export function findNewFiles({ had, last }: Overwritten): { above: string } | { since: string | null } {
   const zxid = BigInt(had);

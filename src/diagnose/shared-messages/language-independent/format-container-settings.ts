@@ -13,7 +13,10 @@ export function formatImageServerList(idVariable: string, servers: readonly stri
   return places.map((place, at) => `server.${at + 1}=${place};2181`).join(" ");
 }
 
-/** Returns the hosts of addresses such as `zk1:2181`, or an empty list if two addresses share a host. */
+/**
+ * Turns `["zk1:2181", "zk2:2181"]` into `["zk1", "zk2"]`, for a suggested server list. Returns [] if a host occurs
+ * twice, because the suggestion gives every server the same ports.
+ */
 export function hostsIn(listed: readonly string[] = []): string[] {
   const hosts = [...new Set(listed.map((one) => one.replace(/:\d+$/, "")))];
   return hosts.length === listed.length ? hosts : [];

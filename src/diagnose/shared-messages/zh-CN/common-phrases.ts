@@ -13,7 +13,10 @@ import { replaceContainer, restart } from "./data-recovery-procedures.ts";
 /** The "effect" text of a finding, for a failure that ended when the server restarted. */
 export const servedAfterRestart = "该服务器在重启之前不可用，重启之后恢复了服务。";
 
-/** Lists the servers, with a trailing space because Chinese text follows: 「S1、S2 」. */
+/**
+ * Returns server names for use in a Chinese sentence, such as "S1、S2 ". The trailing space is the usual gap between
+ * Latin letters and Chinese characters.
+ */
 export const allServerNames = (sids: readonly number[]) =>
   sids.length === 0 ? firstServerName(sids) : `${servers(sids)} `;
 
@@ -24,7 +27,7 @@ export const protocolNames: Readonly<Record<ForeignProtocol, string>> = {
   text: "其他协议",
 };
 
-/** Returns the fix for the case that the servers in `to` receive no votes from the servers in `from`. */
+/** Returns advice for restoring a broken election connection, where votes sent by `from` do not reach `to`. */
 export function reconnectFix(from: readonly number[], to: readonly number[]): string {
   return numberSteps([
     `检查 ${servers(from)} 与 ${servers(to)} 之间的选举端口（默认 3888）双向是否都能连通。`,
@@ -121,11 +124,14 @@ export const pingHint = (sids: readonly number[], pinged: "all" | "none", open?:
     ? `${servers(sids)} ping 不通。检查主机是否已关机，或地址是否已改变（ip addr）；必要时改正 /etc/hosts。`
     : `${servers(sids)} 能 ping 通，所以很可能是防火墙或安全组拦截了连接。在 ${servers(sids)} 上开放选举端口和 quorum 端口（${openPortsFix(open)}）。`;
 
-/** Returns the fix for unreachable servers whose firewalls are known to be off. */
+/** Returns advice for finding out why servers are unreachable, when their firewalls are already ruled out. */
 export const noFirewallHint = (sids: readonly number[]) =>
   `${servers(sids)} 的防火墙已关闭，所以另有原因。检查主机能否 ping 通，所引行中的地址是否正确（/etc/hosts），再检查中间的网络（安全组、虚拟机网络）。`;
 
-/** Returns the fix for "no route to host", an error that firewalld also causes when it rejects a connection. */
+/**
+ * Returns advice for a "no route to host" error. Despite its name, the error can come from a firewall: firewalld
+ * rejects connections this way.
+ */
 export const noRouteHint = (sids: readonly number[], isFirewallOff?: true, open?: readonly number[]) =>
   isFirewallOff
     ? noFirewallHint(sids)

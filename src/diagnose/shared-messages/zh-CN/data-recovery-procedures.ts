@@ -10,7 +10,10 @@ const folders = "version-2 目录（dataDir 下的；如果设置了 dataLogDir�
 
 const askMode = "echo srvr | nc HOST 2181";
 
-/** Names the servers of a finding, with the spaces that Latin letters need between Chinese words. */
+/**
+ * Returns server names for use in a Chinese sentence, such as " S1、S2 ". The spaces separate the Latin letters from the
+ * Chinese characters around them.
+ */
 export function nameServers(sids: readonly number[], hosts: readonly string[] = []): string {
   const names = list([...(sids.length > 0 ? [servers(sids)] : []), ...hosts]);
   return names === "" ? "出问题的服务器" : ` ${names} `;
@@ -27,7 +30,10 @@ export function restart(sids: readonly number[]): string {
     : `重启${name.trimEnd()}（如果${name}正在提供服务，先确认其余服务器仍然过半）`;
 }
 
-/** Returns the steps to replace the data of servers with the leader's data, while the ensemble keeps serving. */
+/**
+ * Returns instructions for emptying the given servers, so that they copy fresh data from the leader. The rest of the
+ * ensemble keeps serving clients.
+ */
 export function resyncFromLeader(
   sids: readonly number[],
   { hosts = [] as readonly string[], change = "" } = {},
@@ -46,8 +52,9 @@ export function resyncFromLeader(
 }
 
 /**
- * Returns the steps that copy one server's data to all servers. `source` is that server's id, or a step that says how
- * to choose it.
+ * Returns instructions for replacing the data of all servers with one server's data.
+ *
+ * @param source the id of the server whose data is kept, or a sentence that tells the user how to choose that server
  */
 export function rebuildFrom(source: number | string, change = ""): string {
   const name = typeof source === "number" ? ` S${source} ` : "源服务器";
@@ -75,7 +82,10 @@ export function joinServers(change: string): string {
   )}`;
 }
 
-/** Extends a configuration fix with the steps to form one ensemble, in case the servers already hold different data. */
+/**
+ * Appends a warning to the advice `fix`: if the servers already hold data, changing the configuration is not enough.
+ * Also appends the steps for rebuilding the ensemble from one server's data.
+ */
 export function addStepsForExistingData(fix: string): string {
   return `${fix}\n如果这些服务器上已有数据，不要改完配置就直接重启。${joinServers("按上面的说明修改配置。")}`;
 }
@@ -135,8 +145,8 @@ export function sortDataFiles(sids: readonly number[]): string {
 }
 
 /**
- * Returns the steps to load a transaction log that lacks some transactions. They use an older release, which does not
- * check for that.
+ * Returns instructions for starting a server whose transaction log has a gap. The workaround is to start it once with
+ * an older ZooKeeper release, which ignores gaps.
  */
 export function loadLogWithGap(sids: readonly number[]): string {
   return `3.9.3 及以前的版本会把这样的日志读完，并写出新的快照。日志里缺少的事务无法找回。${changeFiles(sids, `把${nameServers(sids)}临时换成 3.9.3 或升级前的版本，用于下一次启动。`)}`;
