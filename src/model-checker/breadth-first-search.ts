@@ -4,21 +4,24 @@ import { hashOf, StateStore, slotsPerState } from "./visited-states.ts";
 export interface SearchProgress {
   readonly states: number;
   readonly depth: number;
-  /** The memory used by the stored states, in bytes. */
+  /** How many bytes the model checker uses to remember the states that it has visited. */
   readonly bytes: number;
 }
 
 export interface SearchOptions {
   readonly maxStates: number;
   /**
-   * A bit mask of conditions such as "two leaders" (`Model.labelsOf`). The model checker stops at the first state that
-   * meets one.
+   * Makes the model checker stop as soon as it finds one of these conditions, such as "two leaders". This is a bit
+   * mask, with the same bits as the result of `Model.labelsOf`.
    */
   readonly stopAt?: number;
   readonly onProgress?: ((progress: SearchProgress) => void) | undefined;
 }
 
-/** Returns the bytes needed to store one model checker state, including its parent link and hash table share. */
+/**
+ * Returns how many bytes the model checker needs to remember one visited state. Besides the state itself, this covers
+ * the index of the previous state and the space in the hash table.
+ */
 export function bytesPerState({ initial }: Model): number {
   return initial.byteLength + 4 + 4 * slotsPerState;
 }

@@ -2,14 +2,18 @@
 
 /** A finite state machine whose states are short arrays of 16-bit ids. */
 export interface Model {
-  /** The initial state. All states have the same length as this array, and that length must be even. */
+  /**
+   * The state from which the model checker starts exploring. Every other state has the same length. That length must be
+   * even, because the checker reads the array as 32-bit words.
+   */
   readonly initial: Uint16Array;
   /** The number of actions that the model checker can try in a state. Actions are numbered from 0. */
   readonly actionCount: number;
   /**
-   * Applies `action` to `state` and writes the result to `next`. Returns false if the action is not possible.
+   * Computes the state that follows `state` when `action` happens, and writes it to `next`. Returns false if the action
+   * is not possible in that state.
    *
-   * @throws IdOverflowError if the model needs an id that does not fit in 16 bits
+   * @throws IdOverflowError if there are too many distinct values. A state refers to each value by a 16-bit id.
    */
   apply(state: Uint16Array, action: number, next: Uint16Array): boolean;
   /** Returns which conditions are true in a state, such as "two servers are leading". Each condition has one bit. */
@@ -29,8 +33,8 @@ export interface Exploration {
   /** True if every reachable state was visited. */
   readonly complete: boolean;
   /**
-   * Maps each condition that the model checker found (a bit, such as "two leaders") to the shortest known list of
-   * actions that leads to it.
+   * For each condition that was found, such as "two leaders", the shortest known list of actions that causes it. The
+   * key is the condition's bit in the result of `Model.labelsOf`.
    */
   readonly paths: ReadonlyMap<number, readonly number[]>;
 }

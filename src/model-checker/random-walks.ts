@@ -1,10 +1,11 @@
 import { type Exploration, IdOverflowError, type Model, splitBits } from "./model-interface.ts";
 
 /**
- * Explores a model with `walks` random walks. Each walk starts at the initial state and takes random actions until none
- * is possible. The model must have no cycles, or a walk may never end.
+ * Explores a state machine with `walks` random walks. Each walk starts at the initial state and takes random actions
+ * until none is possible. The state machine must have no cycles, or a walk may never end.
  *
- * @param createModel creates the model; called again whenever the model has used up its 16-bit ids
+ * @param createModel creates the state machine. One instance can number only 65,536 distinct values, so a fresh one is
+ *   created whenever it throws IdOverflowError.
  * @param random returns numbers in [0, 1)
  */
 export function walkRandomly(
@@ -30,13 +31,17 @@ export function walkRandomly(
   return { edges, depth, complete: false, paths };
 }
 
-/** Applies random actions to the model until none is possible, and returns how many it applied. */
+/**
+ * Runs one random walk from the initial state of `model`, until no action is possible. Returns the number of actions
+ * taken.
+ */
 function walkOnce(model: Model, random: () => number, paths: Map<number, readonly number[]>): number {
   let [state, next] = [model.initial.slice(), model.initial.slice()];
   const actions = Array.from({ length: model.actionCount }, (_, action) => action);
   const path: number[] = [];
   let labelsSeen = 0;
-  // Try the model's actions in random order until none is possible.
+  // In each state, try the actions in random order and take the first one that is possible. The walk ends when all of
+  // them fail.
   for (let untried = actions.length; untried > 0; ) {
     const at = Math.floor(random() * untried--);
     const action = actions[at] as number;

@@ -1,4 +1,7 @@
-/** The hash table has at most this many slots for each state that the store can hold. */
+/**
+ * Sizes the model checker's hash table of visited states. The table grows to at most this many slots times the maximum
+ * number of states.
+ */
 export const slotsPerState = 1.4;
 
 /** Returns a 30-bit hash of a state. */
@@ -23,9 +26,10 @@ export class StateStore {
   readonly #words: Uint32Array;
   readonly #parents: Uint32Array;
   /**
-   * A hash table of the states, with linear probing. Each slot is 0 if free, and otherwise holds:
-   * - in its low bits, the state's index plus one
-   * - in its high bits, part of the state's hash, to reject most mismatches quickly
+   * A hash table of the states that the model checker has visited. It uses linear probing.
+   *
+   * A free slot is 0. A used slot holds the state's index plus one in its low bits. Its high bits hold part of the
+   * state's hash, so that most mismatches are rejected without comparing states.
    */
   readonly #slots: Int32Array;
   readonly #indexMask: number;
@@ -42,7 +46,10 @@ export class StateStore {
     this.#slotCount = Math.min(1 << 16, this.#slots.length);
   }
 
-  /** Loads the slot for `hash` into the CPU cache. Several calls in a row let the CPU load the slots in parallel. */
+  /**
+   * Speeds up a later hash table lookup of `hash`, by loading that part of the table into the CPU cache. Call it for
+   * several hashes in a row, so that the CPU can load them in parallel.
+   */
   prefetch(hash: number): void {
     this.prefetched |= (this.#slots[hash % this.#slotCount] as number) & 1;
   }

@@ -10,7 +10,10 @@ import { actionsFor, type InsertedStep } from "./scenario-edits/edit-types.ts";
 /** A network fault that the user is creating on the web page, and for which more servers must be clicked. */
 export interface PendingSelection {
   readonly kind: "cut" | "split";
-  /** The servers clicked so far, as column indexes in the election table. */
+  /**
+   * The servers that the user has clicked so far, to cut a link or split the network. Each is given by the index of its
+   * column in the election table.
+   */
   readonly columns: readonly number[];
 }
 
@@ -20,8 +23,10 @@ export function sidOf(name: string | undefined): number {
 }
 
 /**
- * Creates the scenario step for a user's action, such as crashing the clicked server. The step starts at the scene's
- * time. Returns undefined if the scene does not allow changes.
+ * Turns a user's action on the HTML page, such as crashing a server, into a scenario step. The step is placed at the
+ * point in time that the animation is showing.
+ *
+ * Returns undefined if the animation has no such point in a scenario, for example because it was built from logs.
  */
 export function toInsertedStep(
   action: { readonly kind: InsertedStep["kind"]; readonly columns: readonly number[] },
@@ -32,7 +37,10 @@ export function toInsertedStep(
   return moment && { kind: action.kind, sids, at: moment };
 }
 
-/** Checks whether the user may click a server. To cut a link, the two clicked servers must still be connected. */
+/**
+ * Checks whether the user may click a server in the cluster drawing. When the user is choosing the second end of a link
+ * to cut, only servers that are connected to the first end are allowed.
+ */
 export function canPick(picking: PendingSelection | undefined, column: number, { network }: Scene): boolean {
   const [first] = picking?.kind === "cut" ? picking.columns : [];
   if (first === undefined) return true;

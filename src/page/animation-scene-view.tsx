@@ -16,7 +16,10 @@ interface Props {
   readonly index: number;
   readonly messages: PageMessages;
   readonly isPlaying: boolean;
-  /** The server that the user selected in the animation, as the page's URL names it: by sid, or else by name. */
+  /**
+   * The server that the user has selected, such as "3" for S3. A participant without a sid is given by its name, such
+   * as "ZooKeeper". The URL stores the same value.
+   */
   readonly server: string | undefined;
   /** A warning to show if the URL holds scenario changes that could not be applied. */
   readonly notice: string | undefined;
@@ -29,7 +32,10 @@ interface Props {
    */
   readonly onChange: ((change: Change) => boolean) | undefined;
   readonly onUndo: (() => void) | undefined;
-  /** Opens the lesson's text when the user steps back from the first scene. */
+  /**
+   * Called when the user presses "back" at the very start of the animation. In a lesson, it returns to the
+   * introduction.
+   */
   readonly onBeforeFirst: (() => void) | undefined;
   readonly onAfterLast: (() => void) | undefined;
 }
@@ -190,7 +196,10 @@ function readingMs({ caption }: Scene): number {
 /** How long a vote takes to move to its receiver, in ms. This must match the CSS animation `fly` in page.css. */
 const flightMs = 900;
 
-/** Returns the animation scene to display: the previous one while votes are still moving, and then the current one. */
+/**
+ * A hook that delays the update of the servers' states in the animation. A server should change its vote only when the
+ * animated message reaches it. Until then, the hook returns `previous`, and afterwards `scene`.
+ */
 function useArrivalDelay(scene: Scene, previous: Scene | undefined): Scene {
   const visited = useRef({ before: scene, now: scene });
   const [arrived, setArrived] = useState<object | undefined>(undefined);

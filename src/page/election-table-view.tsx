@@ -11,7 +11,10 @@ import { useSize } from "./cluster/use-element-size.ts";
 
 /** The maximum number of table cells to draw. Older rows are omitted, to keep long animations fast. */
 const maxCells = 200;
-/** The minimum number of election table rows to draw, even if they have more than `maxCells` cells. */
+/**
+ * The HTML page always draws at least this many of the election table's latest rows. This overrides `maxCells` in
+ * clusters with many servers.
+ */
 const minRows = 5;
 
 interface Props {

@@ -1,4 +1,7 @@
-/** The entry point of the page: unpacks the embedded data and simulator, and renders the root component. */
+/**
+ * The browser entry point of the HTML page that zk-elect generates. It unpacks the data and the simulator that are
+ * embedded in the HTML file, and renders the user interface.
+ */
 import { render } from "preact";
 import type { Engine } from "./in-browser-simulator.ts";
 import { Page } from "./root-component.tsx";

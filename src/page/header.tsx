@@ -18,7 +18,7 @@ interface Props {
   readonly onShare: (() => void) | undefined;
 }
 
-/** The header offers a list of the scenario steps only if there are at least this many. */
+/** The HTML page shows a drop-down list for jumping to a scenario step only if there are at least this many steps. */
 const minStepsInList = 4;
 
 export function Header({ data, language, messages, title, show, steps, scene, ...on }: Props) {

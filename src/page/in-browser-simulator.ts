@@ -27,7 +27,10 @@ export interface Run {
   trace(): string;
 }
 
-/** Simulates a scenario with changes. Returns undefined if the page cannot run the scenario. */
+/**
+ * Simulates a scenario in the browser. `changes` are the user's edits, such as crashing a server. Returns undefined if
+ * the scenario is invalid.
+ */
 export type Engine = (description: unknown, changes: readonly Change[]) => Run | undefined;
 
 const english = { words: electionTable, messages: animation };

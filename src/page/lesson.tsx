@@ -1,4 +1,4 @@
-/** The components for a lesson's text, shown before its animation, and its questions, shown afterwards. */
+/** The two screens of a lesson on the HTML page: an introduction before the animation, and a quiz after it. */
 import { useState } from "preact/hooks";
 import type { PageLesson, PageMessages, PageQuestion } from "../render/animation/html-page-data.ts";
 import { useKeys } from "./browser-history-and-keyboard-hooks.ts";

@@ -10,7 +10,10 @@ export interface Question {
 
 const maxChoices = 5;
 
-/** Creates a quiz question about the next scene. Returns undefined if there is nothing to ask. */
+/**
+ * Creates a quiz question that asks the user to predict the animation's next step, such as how a server will vote.
+ * Returns undefined if that step offers nothing to ask about.
+ */
 export function createSceneQuestion(
   animation: Animation,
   scene: Scene,

@@ -17,7 +17,10 @@ import { ShareDialog } from "./share-dialog.tsx";
 import { Contents, listSteps } from "./table-of-contents.tsx";
 import { chooseLanguage, formatAddress } from "./url-state.ts";
 
-/** With more scenario steps than this, the page opens with a table of contents, unless the URL selects a scene. */
+/**
+ * If a scenario has more steps than this, the HTML page first shows a table of contents. A link to a specific point in
+ * the animation skips that table.
+ */
 const maxStepsWithoutContents = 12;
 
 /** The root component. Depending on the URL, it shows an animation, a lesson's text or a lesson's questions. */

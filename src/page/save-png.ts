@@ -6,8 +6,8 @@ const margin = 16;
 const captionHeight = 56;
 
 /**
- * Downloads the current scene of the animation as a PNG at twice its size. The image has the caption, and below it the
- * cluster and the election table.
+ * Saves the animation's current picture as a PNG file, at double resolution. The caption is at the top, the cluster
+ * drawing on the left, and the election table on the right.
  */
 export async function savePng(title: string, caption: string): Promise<void> {
   const theme = matchMedia("(prefers-color-scheme: dark)").matches ? "dark" : "light";

@@ -8,7 +8,10 @@ import { savePng } from "./save-png.ts";
 interface Props {
   readonly messages: PageMessages;
   readonly link: string;
-  /** The simulated run to share. Undefined if the page cannot simulate the scenario. */
+  /**
+   * The simulation whose scenario file and trace the Share dialog offers. Undefined if the scenario cannot be simulated
+   * in the browser.
+   */
   readonly run: Run | undefined;
   /** The name of the built-in scenario, if it is shown without changes. */
   readonly builtin: string | undefined;

@@ -3,13 +3,19 @@
 export interface Address {
   /** What the HTML page displays: the name of a scenario, or the number of a lesson (starting at 1). */
   readonly show?: string | undefined;
-  /** The user's changes to the scenario, such as `fail-5@2`, as written by `formatChanges`. */
+  /**
+   * The user's edits to the scenario, encoded by `formatChanges`. For example, `fail-5@2` means that server 5 crashes
+   * after step 2.
+   */
   readonly changes?: string | undefined;
   /** The number of the animation scene on display, starting at 1. If absent, a lesson shows its introduction. */
   readonly scene?: string | undefined;
-  /** The part of a lesson that the HTML page displays: "questions" for the lesson's questions. */
+  /** "questions" if the HTML page shows the quiz at the end of a lesson. Otherwise, this field is absent. */
   readonly part?: string | undefined;
-  /** The column that the user selected in the election table: a server's sid, or a heading such as "ZooKeeper". */
+  /**
+   * The server that the user has selected, such as "3" for S3. In some protocols, the user can also select the
+   * ZooKeeper service. The value is then "ZooKeeper".
+   */
   readonly server?: string | undefined;
   readonly lang?: string | undefined;
 }

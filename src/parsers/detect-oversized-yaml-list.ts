@@ -2,7 +2,9 @@
 
 interface LongList {
   readonly count: number;
-  /** The YAML text with the long list's items replaced by spaces. All offsets stay the same. */
+  /**
+   * A copy of the YAML text in which the oversized list is overwritten with spaces. Everything else keeps its offset.
+   */
   readonly text: string;
 }
 

@@ -65,8 +65,10 @@ export interface ParsedJson {
    */
   data: unknown;
   /**
-   * Returns the offset in the JSON text of the value at `path`, or of its field `key`. Falls back to the nearest
-   * parent.
+   * Returns the character offset at which the value at `path` starts in the JSON text. If `path` does not exist, its
+   * nearest existing parent is used.
+   *
+   * @param key if the value is an object with this key, the offset of the key is returned instead
    */
   offset(path: Path, key?: string): number;
   /** The keys that appear twice in one object. `offset` points to the later one. */

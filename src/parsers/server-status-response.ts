@@ -14,8 +14,8 @@ const roles = "(leader|follower|observer|standalone|read-only)";
 const refused = /^(\w{4}) is not executed because it is not in the whitelist/;
 
 /**
- * The patterns that detect a server's state in a status response. "role" means that the pattern captures the state,
- * such as "leader".
+ * Regular expressions for reading a server's state from its reply to a command such as `srvr`. Each is paired with the
+ * state that a match indicates. In the entry marked "role", the state is the captured text, such as "leader".
  */
 const modePatterns: readonly (readonly [ServerMode | "role", RegExp])[] = [
   ["not-serving", /This ZooKeeper instance is not currently serving requests/],

@@ -6,7 +6,8 @@ interface Separator {
   /** True if this cell separator can also appear before a row's first cell, as `|` does in a Markdown table. */
   readonly isFrame: boolean;
   /**
-   * True if this cell separator is strong evidence that the text is a table. Tabs and punctuation are; spaces are not.
+   * True if finding this separator strongly suggests that the text is a table. It is set for tabs and punctuation. It
+   * is not set for spaces, because any text has those.
    */
   readonly isSure?: true;
 }
@@ -37,8 +38,8 @@ export interface Row {
 }
 
 /**
- * Builds a table row from plain strings, for input that is not a table. Errors in any of its cells point to offset `at`
- * in `text`.
+ * Wraps a list of strings as a table row, so that other input formats can reuse the table importer. All cells get the
+ * same position for error messages: offset `at` in `text`.
  */
 export function rowFromCells(text: string, at: number, cells: readonly string[]): Row {
   const place = positionAt(text, at);

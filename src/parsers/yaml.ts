@@ -12,8 +12,10 @@ export interface ParsedYaml {
   /** Set if the text has a YAML syntax error, which may mean that it is not YAML at all. */
   isBroken?: true;
   /**
-   * Returns the offset in the YAML text of the value at `path`, or of its field name `key`. A missing path gives its
-   * nearest parent's offset.
+   * Returns the character offset at which the value at `path` starts in the YAML text. If `path` does not exist, its
+   * nearest existing parent is used.
+   *
+   * @param key if the value is a mapping with this key, the offset of the key is returned instead
    */
   offset(path: Path, key?: string): number;
 }

@@ -1,8 +1,10 @@
 /** Translates glibc's localized strerror and gai_strerror messages into English. */
 
 /**
- * The translations of each English message into French, German, Spanish, Portuguese (two variants), Italian, Russian,
- * Polish, Japanese, Korean, Dutch, Turkish, Ukrainian, Czech, Swedish and Vietnamese.
+ * Maps an English glibc error, such as "Connection refused", to its text in other system languages.
+ *
+ * The languages are French, German, Spanish, Portuguese (two variants), Italian, Russian, Polish, Japanese, Korean,
+ * Dutch, Turkish, Ukrainian, Czech, Swedish and Vietnamese.
  */
 const translations: Readonly<Record<string, readonly string[]>> = {
   "Connection refused": [

@@ -42,11 +42,13 @@ export type ThreadAwareEntry = Entry & { readonly isClosed?: true; readonly hand
 const learnerHandlerThread = /^LearnerHandler-\/?(\S+:\d+)/;
 
 /**
- * Extends a log pattern to read two details from the thread name: a learner's address, and whether the server has no
- * client port (since 3.5.5). The message "clientPort is not set" cannot prove that, because a `server.N` line can set
- * the port.
+ * Wraps a log pattern so that it also reads the name of the thread that logged the message.
+ *
+ * A thread name can show the address of a follower or observer. Since ZooKeeper 3.5.5, it can also show that the server
+ * has no client port.
  */
 export function withThreadDetails({ words, parse }: Pattern): Pattern {
+  // The log message "clientPort is not set" is not enough, because a `server.N` line can also set the client port.
   const isClosed = (thread: string) => thread.includes("(plain=disabled)(secure=disabled)");
   return {
     words,

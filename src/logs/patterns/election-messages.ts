@@ -11,8 +11,10 @@ import {
 } from "./vote-notifications.ts";
 
 /**
- * Search keywords for log messages that are just a state, such as LOOKING. Each includes the character before the
- * state, because longer keywords are faster to find ("m" ends a colour code).
+ * Keywords for finding log lines whose whole message is a server state, such as "LOOKING".
+ *
+ * The search is faster with longer keywords, so each one includes a character that can come before the state. That
+ * character can be "m", the end of a terminal colour code.
  */
 const stateWords = ["LOOKING", "FOLLOWING", "LEADING", "OBSERVING"].flatMap((state) => [
   ...[" ", "m", "\t", "\n", '"', "=", "|", "]"].map((before) => `${before}${state}`),

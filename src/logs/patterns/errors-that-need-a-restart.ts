@@ -1,11 +1,16 @@
-/** Matches logged errors that have no known fix. Their effect lasts until a restart, so even old ones are reported. */
+/**
+ * Matches ZooKeeper errors that leave a server damaged until it is restarted. `diagnose` knows no specific fix for
+ * them, but reports them even if they were logged long ago.
+ */
 
 import type { Pattern } from "../model/log-record-types.ts";
 import { defineFailure } from "./define-log-pattern.ts";
 
-// The first words of each error message. ZooKeeper logs them in these classes: SecretUtils, X509Util, ZKConfig,
-// MetricsProviderBootstrap, NIOServerCnxnFactory, NettyServerCnxnFactory, ZooKeeperServer, FileTxnSnapLog,
-// CommitProcessor, SaslServerCallbackHandler, SecurityUtils and ServiceUtils.
+// How ZooKeeper's log messages begin for errors that last until the server is restarted.
+//
+// The messages come from these Java classes: SecretUtils, X509Util, ZKConfig, MetricsProviderBootstrap,
+// NIOServerCnxnFactory, NettyServerCnxnFactory, ZooKeeperServer, FileTxnSnapLog, CommitProcessor,
+// SaslServerCallbackHandler, SecurityUtils and ServiceUtils.
 const messagePrefixes = [
   ...[
     "Exception occurred when reading secret from file",

@@ -84,8 +84,9 @@ export const recoverableErrorPatterns: readonly Pattern[] = [
     ],
     /^(?:Error from callback$|Failed to create (?:key|trust) manager$|Error creating SSL context and options$|unable to set up SslAuthProvider\b|No trust manager available\b|Failed to load authentication certificates for admin server)/,
   ),
-  // The server does not notice changes to its certificate files. FileChangeWatcher logs this if the watched folder is
-  // deleted or the watcher thread ends. NettyServerCnxnFactory also logs it, since 3.7.
+  // The server is not watching its certificate files, so it will not notice when they change. The watched folder was
+  // deleted or the watcher thread ended (FileChangeWatcher), or the watcher could not be set up
+  // (NettyServerCnxnFactory, since 3.7).
   defineFailure(
     "keys-unwatched",
     ["Watch key no longer valid", "unable to set up client certificate reload filewatcher", "Error in runLoop()"],

@@ -19,8 +19,8 @@ export const departurePatterns: readonly Pattern[] = [
 
 /** Messages about problems after a leader has been elected. */
 export const replicationErrorPatterns: readonly Pattern[] = [
-  // An exception made the server stop leading or following (QuorumPeer.run). On a leader, the stack trace shows which
-  // step timed out: Leader.getEpochToPropose or waitForEpochAck.
+  // An exception made the server stop leading or following (QuorumPeer.run). One cause is a new leader that waited too
+  // long for its followers. The stack trace then shows where it waited: Leader.getEpochToPropose or waitForEpochAck.
   defineFailure("peer-exception", ["Unexpected exception"], /^Unexpected exception$/),
   // The server could not connect to its leader's quorum port (Learner.connectToLeader; LeaderConnector since 3.6).
   defineFailure(
@@ -47,7 +47,8 @@ export const replicationErrorPatterns: readonly Pattern[] = [
   defineFailure("goodbye", ["******* GOODBYE "], /^\*+ GOODBYE (?<address>\S+) /),
   // A client is rejected because the server has no leader or has not started (NIOServerCnxn, NettyServerCnxn).
   defineFailure("not-running", ["ZooKeeperServer not running", ": ZK down"], /ZooKeeperServer not running|: ZK down$/),
-  // The thread for client requests ended (PrepRequestProcessor.run): at shutdown, or in a crash up to ZooKeeper 3.4.6.
+  // The thread that processes client requests has ended (PrepRequestProcessor.run). This is normal at shutdown.
+  // ZooKeeper 3.4.6 and older also log this line when the thread crashes.
   defineFailure("requests-end", ["PrepRequestProcessor exited loop!"], /^PrepRequestProcessor exited loop!$/),
   // An exception occurred on a client connection (NettyServerCnxnFactory.CnxnChannelHandler). Releases 3.6.0 to 3.6.3
   // and 3.7.0 log this if clients connect while there is no leader.
@@ -189,7 +190,8 @@ export const replicationErrorPatterns: readonly Pattern[] = [
   ),
   // The 32-bit counter of the zxid overflowed, which forces a new election (Leader.propose, XidRolloverException).
   defineFailure("zxid-rollover", ["zxid lower 32 bits have rolled over"], /zxid lower 32 bits have rolled over/),
-  // A new leader gives up because a voter is LOOKING again (Leader.reportLookingSid, since 3.6).
+  // A newly elected leader stops leading, because a server that voted for it has started another election
+  // (Leader.reportLookingSid, since 3.6).
   defineFailure("voter-left", ["Quit leading due to voter changed mind"], /^Quit leading due to voter changed mind/),
   // A four-letter command was refused because it is not in the whitelist (NIOServerCnxn, NettyServerCnxn and
   // AbstractFourLetterCommand, since 3.4.10).

@@ -26,11 +26,11 @@ const hostPattern = defineFailure(
 );
 
 /**
- * Matches the message of a server that fails to start, for example because of its member list, data folder or
- * AdminServer.
+ * Matches the last error of a server that fails to start, such as "Unexpected exception, exiting abnormally". The cause
+ * can be its member list, data folder or AdminServer, for example.
  *
- * Logged by QuorumPeerMain.main, ZooKeeperServerMain.main, DataTree.createWatchManager, Solr and Curator's
- * TestingServer.
+ * ZooKeeper logs such errors in QuorumPeerMain.main, ZooKeeperServerMain.main and DataTree.createWatchManager. Programs
+ * that embed ZooKeeper (Solr, Curator's TestingServer) have their own wording, which also matches.
  */
 export const abortedPattern: Pattern = defineFailure(
   "aborted",
@@ -52,8 +52,8 @@ export function isBeforeStart(entry: Entry): boolean {
 
 /** Messages about errors that prevent a server from starting or from taking part in elections. */
 export const startupErrorPatterns: readonly Pattern[] = [
-  // The server uses hierarchical quorums (QuorumHierarchical.parse). The message is just three numbers, such as "9, 9,
-  // 3", so the search keyword is the class name.
+  // The server uses hierarchical quorums (QuorumHierarchical.parse). The log message is only three numbers, such as
+  // "9, 9, 3", so it has no word to search for. Search for the Java class name in the line's header instead.
   defineFailure("hierarchical", ["QuorumHierarchical"], /^\d+, \d+, \d+$/),
   ...ensembleIdentityPatterns,
   hostPattern,

@@ -14,7 +14,7 @@ const notification = defineFailure(
   ),
 );
 
-/** Matches a truncated "Have quorum of supporters", which still has the sids but not the zxid. */
+/** Matches a leader's log message "Have quorum of supporters" if it was cut off after the list of sids. */
 const quorum = defineFailure(
   "half-quorum",
   ["Have quorum of supporters"],

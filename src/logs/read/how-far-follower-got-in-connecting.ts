@@ -13,17 +13,21 @@ const learnerHandlerFrame = /\bLearnerHandler\.run\(LearnerHandler\.java:(\d+)\)
 const frame = /^\W*(?:\S+ +\| +)?(?:at |\.\.\. )|Exception\b/;
 
 /**
- * Returns whether this line of LearnerHandler.java reads a follower's first packet. The read is before line 400 up to
- * ZooKeeper 3.5, and in lines 466 to 474 since then.
+ * Tells from a stack frame's line number whether the leader was still waiting for a follower's first packet.
+ *
+ * ZooKeeper reads that packet in LearnerHandler.java. In 3.5 and older, that code is above line 400. In newer releases,
+ * it is at lines 466 to 474.
  */
 function isFirstRead(line: number): boolean {
   return line < 400 || (line >= 466 && line <= 474);
 }
 
 /**
- * Uses the stack trace of a lost leader-follower connection to record how far the follower got:
- * - In the follower's log, sets `joining` if it was still connecting or synchronizing.
- * - In the leader's log, sets `args.unnamed` if the follower had not sent its sid yet.
+ * Marks a logged disconnect that happened while a follower was still joining its leader. The evidence is the stack
+ * trace below the log line.
+ *
+ * A follower's message gets `joining` if the follower was still connecting or synchronizing.
+ * A leader's message gets `args.unnamed` if the leader had not yet received the follower's sid.
  */
 export function addJoinProgress(entry: Entry, below: LineLookahead | undefined): Entry {
   const isBroken = entry.kind === "failure" && entry.signature === "learner-broken";

@@ -63,7 +63,11 @@ export class LineReader {
   /** A cache of parsed exception lines, keyed by their text. `prefix` is the line's container or host name. */
   readonly #exceptionCache = new Map<string, { readonly prefix: string; readonly cause: string }>();
 
-  /** @param idWords keywords of the log lines that match no pattern but show the server's id */
+  /**
+   * Creates a parser for ZooKeeper log lines.
+   *
+   * @param idWords text that marks a line as showing the server's id, such as "my id = "
+   */
   constructor(patterns: readonly Pattern[], idWords: readonly string[]) {
     this.#patterns = patterns;
     this.#messages = new MessageFinder(patterns, idWords);
@@ -83,8 +87,8 @@ export class LineReader {
     if (text.indexOf(text.slice(0, 8), minLineLength) < 0) return [text];
     const starts = [0];
     for (const { index } of text.matchAll(joinedEntryStart)) {
-      // Split the line only after a complete log message, because a log collector may add a second timestamp to one
-      // message.
+      // A second timestamp does not always start a new message: log collectors put their own timestamp in front of
+      // ZooKeeper's. So split only if the text before it has both a log level and a known keyword.
       const before = text.slice(starts.at(-1), index);
       if (level.test(before) && this.#messages.hasKeyword(before)) starts.push(index);
     }
@@ -102,7 +106,8 @@ export class LineReader {
     if (!json) return this.#readWithEscapedTrace(text, patterns);
     const { line, ...read } = this.#read(sanitizeLine(json.text), this.#patterns);
     const { continuationLines } = json;
-    // Report an unknown log layout only for lines with a timestamp, so that stack trace lines do not count.
+    // `isGuessed` makes the user see a warning about an unknown log format. Stack trace lines should not cause that
+    // warning, so require a timestamp.
     const isGuessed = read.isGuessed && line.stamp !== undefined;
     return {
       ...read,
@@ -128,7 +133,8 @@ export class LineReader {
         ? findException(line.message)
         : undefined;
     const known = { line, entry, cause, isGuessed: false, below: undefined };
-    // Accept the match, except for an error in an unknown log layout, where the message's start must still be found.
+    // A match is normally final. However, some error patterns can match in the middle of a line. If the line's format
+    // is unknown, the code below must still find where such an error message begins.
     if (entry && (line.certain || entry.kind !== "failure")) return known;
     if (line.certain) {
       const found = this.#messages.find(line.message, patterns, line.thread);
@@ -144,12 +150,15 @@ export class LineReader {
   }
 
   /**
-   * Checks whether the last line of a log may have been cut off. For example, "time out: 40" may be the start of "time
-   * out: 400". Always true for an unknown message.
+   * Checks whether the last line of a log may have been cut off. For example, "time out: 40" may be the start of
+   * "time out: 400".
+   *
+   * @param entry the parsed message, or undefined if no pattern matched; such a line always counts as possibly cut off
    */
   mayBeTruncated(line: Line, entry: Entry | undefined): boolean {
     if (!entry) return true;
-    // Never treat a process exit message as truncated, even though its exit code may be incomplete.
+    // A process's exit message is often the last line, and copied logs often lack the final line break. Keep that
+    // message, at the risk of an incomplete exit code.
     if (entry.kind === "exit") return false;
     const longer = matchPatterns({ ...line, message: `${line.message}1` }, this.#patterns);
     return longer !== undefined && serializeEntry(longer) !== serializeEntry(entry);
@@ -171,8 +180,8 @@ export class LineReader {
       if (known?.prefix === prefix) return known.cause;
       // Skip empty lines, and lines that have only a symbol or a log viewer's line number.
       if (/^\W*(?:\w|\d+)?\W*$/.test(text)) continue;
-      // Read the line's Docker Compose container name first, so that lines of other servers are skipped without slow
-      // parsing.
+      // Docker Compose mixes the lines of all containers. Skip lines whose container name is not `prefix`. Reading only
+      // the name is much faster than parsing the line.
       const name = isGuessed ? undefined : composePrefixOf(text);
       if (name !== undefined && name !== prefix) continue;
       const mayBeException = first !== undefined || /Exception|Error/.test(text);
@@ -193,12 +202,15 @@ export class LineReader {
     return first;
   }
 
-  /** Returns a stack trace line without its container or host name, or undefined if the line is from another server. */
+  /**
+   * Removes the container or host name from the start of a stack trace line. Returns undefined if that name is not
+   * `prefix`, because a different server then wrote the line.
+   */
   #messageOf(text: string, prefix: string, isGuessed: boolean): string | undefined {
     const json = text.includes('{"') ? parseJsonLine(text) : undefined;
     if (json) return json.name === prefix ? parseLine(sanitizeLine(json.text)).message : undefined;
-    // Accept a stack trace line that has no container or host name. Some log layouts print that name only on a
-    // message's first line.
+    // Some log formats print the container or host name only on the first line of a message. So accept a stack trace
+    // line that has no name at all.
     if (bareStackTraceLine.test(text)) return text.trim();
     if (isGuessed) return containsName(prefix, text) ? (findException(text) ?? text) : undefined;
     const line = parseLine(text);
@@ -225,7 +237,10 @@ function containsName(name: string, text: string): boolean {
   return (at >= 0 && !/[\w]/.test(text[at + first.length] ?? "")) || first === "";
 }
 
-/** Completes a log line that was wrapped in JSON. Missing fields, such as the time, come from the JSON object. */
+/**
+ * Fills in a log line's missing fields, such as its time or thread, from a JSON object. Log collectors often store each
+ * line inside such an object.
+ */
 function mergeJsonFields(json: JsonLine, line: Line): Line {
   const stamp = line.stamp ? completeTimestamp(line.stamp, json.stamp) : json.stamp;
   const myid = line.myid ?? (json.myid ? parseSid(json.myid) : sidOfThread(json.thread));

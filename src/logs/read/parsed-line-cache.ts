@@ -20,7 +20,7 @@ interface CachedLine {
   /** The offset of the timestamp in the line, or the line's length if it has none. */
   readonly timeAt: number;
   readonly read: ParsedLine;
-  /** The part of the cached line's timestamp after the milliseconds, such as a time zone. */
+  /** The text that follows the milliseconds in the log line's timestamp, such as "+08:00". Empty if there is none. */
   readonly zoneSuffix: string;
 }
 
@@ -28,14 +28,19 @@ export class LineCache {
   readonly #read: (line: FoundLine) => ParsedLine | undefined;
   readonly #time = new ByteTimestampParser();
   readonly #slots = new Array<CachedLine | undefined>(1 << slotBits).fill(undefined);
-  /** The hash of the last log line seen in each cache slot, so that only repeated lines are cached. */
+  /**
+   * A log line is cached only when it is seen for the second time. To detect that, this array remembers the last hash
+   * that was looked up in each cache slot.
+   */
   readonly #hashes = new Int32Array(1 << slotBits);
   readonly #lineBytes = new DataView(new ArrayBuffer(cacheBytes));
   #filled = 0;
 
   /**
-   * @param read parses a line that is not cached; must return undefined for a line that has several log messages or is
-   * not printable ASCII
+   * Creates a cache of parsed log lines.
+   *
+   * @param read parses a line on a cache miss. It must return undefined for lines that cannot be cached: lines with
+   *   several log messages, and lines with characters outside printable ASCII.
    */
   constructor(read: (line: FoundLine) => ParsedLine | undefined) {
     this.#read = read;
@@ -63,8 +68,10 @@ export class LineCache {
   }
 
   /**
-   * Returns whether a log line has only one timestamp. Only such lines can be cached, because a second timestamp may
-   * change the parsed time zone.
+   * Checks that a log line has exactly one timestamp, which is required for caching it.
+   *
+   * If a line has two timestamps, the parser may derive the time zone from their difference. A cached result could then
+   * have the wrong time zone.
    */
   #isOnlyStamp(line: FoundLine, { line: { stamp, prefix, thread, message }, cause }: ParsedLine): boolean {
     const { at, local } = this.#time;

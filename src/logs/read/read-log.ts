@@ -43,7 +43,8 @@ export interface ReadOptions {
   /** The sid to use for log records whose server cannot be identified. If omitted, such records are dropped. */
   readonly unnamed?: number;
   /**
-   * Whether to identify an unknown server by the first vote in its log. A server normally receives its own vote first.
+   * If true, a log that does not show its server's id is assigned to the sender of its first vote. This works because a
+   * server sends its vote to itself too, and that copy normally arrives first.
    */
   readonly takesOwnVote?: boolean;
   /** True if the server numbers in file names start at 0, as in `zk-0.log`. By default, they start at 1. */
@@ -71,8 +72,10 @@ const maxPendingRecords = 20_000;
 const maxRememberedLines = 50;
 
 /**
- * Reads a log and yields its records in batches, in line order. Memory use does not grow with the log's size. While a
- * live log has no new data, both the input chunks and the batches are empty.
+ * Reads a log and yields its records in batches, in line order. Memory use does not grow with the log's size.
+ *
+ * A log that is still being written sends an empty chunk when it has no new data. This function then yields an empty
+ * batch.
  *
  * @throws any error from reading the chunks, or RangeError for an unknown time zone
  */
@@ -119,7 +122,8 @@ const untimedSignatures: ReadonlySet<string> = new Set(["caused-by", "script-fai
 type RawLine = Pick<FoundLine, "text" | "ended" | "before" | "after" | "mayHaveException">;
 
 /**
- * Accessors for a log message that has no neighbouring lines, because it was joined into one line with later messages.
+ * Stubs that report no lines above or below a log message. They are used when one line holds several messages, because
+ * a stack trace below that line belongs only to the last message.
  */
 const noNeighbouringLines = {
   ended: true,
@@ -144,7 +148,10 @@ class LogReader {
   private firstUnknownLayout: { readonly number: number; readonly at: readonly string[] } | undefined;
   private readonly noTime: LineTime;
   private readonly warnings = new WarningCollector();
-  /** The log lines at which the timestamp jumps backwards, with the servers that logged before and after each jump. */
+  /**
+   * The places where the time in this log file jumps backwards. One file can hold the logs of several servers, so each
+   * entry names the server before the jump (`known`) and after it (`server`).
+   */
   private readonly backwardJumps: { known: LoggingServer; server: LoggingServer; line: number; backMs: number }[] = [];
 
   /** @param numberOf maps a line number after `repairLog` to the line number in the original file */
@@ -191,8 +198,10 @@ class LogReader {
   }
 
   /**
-   * Removes and returns the buffered log records that are ready. Stops at the first record whose server or time is
-   * still unknown.
+   * Returns the log records parsed so far, and removes them from the buffer.
+   *
+   * It may take later lines to reveal which server wrote a record, or when. Such a record stays in the buffer, and so
+   * do all records after it.
    */
   take(): LogRecord[] {
     const records: LogRecord[] = [];
@@ -224,8 +233,8 @@ class LogReader {
     }
     const text = found.text();
     if (text.includes("\ufffd")) this.warnings.count("not-utf8", number);
-    // For speed, try only the log patterns whose keywords are in the line. Non-ASCII lines need all patterns, because
-    // they may be translated first.
+    // For speed, try only the patterns whose keywords were found in the line. A non-ASCII line may be translated into
+    // English before matching, which changes its words. So try all patterns on such a line.
     const patterns = found.isPlain() ? this.patterns.of(found.words) : undefined;
     const texts = this.lines.splitJoinedLines(sanitizeLine(text));
     for (const [at, one] of texts.entries()) {
@@ -299,8 +308,8 @@ class LogReader {
   }
 
   /**
-   * Returns a placeholder server and the last known time for an exception that `sort` has separated from its log
-   * message.
+   * Assigns a dummy server and the last known time to an exception line of unknown origin. This is needed if the user
+   * ran the log through the Unix `sort` command, which separates exceptions from their log messages.
    */
   private placeholderServerAndTime(line: Line): Pick<PendingRecord, "server" | "time"> {
     return { server: this.attribution.placeholderServer(), time: this.attribution.serverOfLine(line).last };
@@ -390,14 +399,19 @@ function resolveMergedServer(server: LoggingServer): LoggingServer {
 
 const exceptionName = /^(?:[a-z]\w*\.)+(?:[A-Z][\w$]*)?(?:Exception|Error)\b/;
 
-/** Detects two exception lines in a row, which suggests that the log was piped through `sort`. */
+/**
+ * Checks whether two consecutive lines both name a Java exception.
+ *
+ * In a normal log, an exception is followed by its stack frames. The Unix `sort` command instead puts all exception
+ * lines next to each other.
+ */
 function isInSortedExceptions(text: string, next: string | undefined): boolean {
   return next !== undefined && exceptionName.test(next) && exceptionName.test(text.replace("Caused by: ", ""));
 }
 
 /**
- * Returns whether a log record is a "Caused by" line that could come from a client as well as a server. That is true
- * for every exception except ConfigException.
+ * Checks whether a log record is a "Caused by" line that does not prove that a ZooKeeper server wrote the log. Clients
+ * log such lines too. Only a ConfigException is specific to servers.
  */
 function isGenericCausedBy({ entry }: PendingRecord): boolean {
   if (entry.kind !== "failure" || entry.signature !== "caused-by") return false;

@@ -20,14 +20,16 @@ export function detectDuplication(lines: readonly string[], startsEntry: StartsE
     if (startsEntry(line) || entries.length === 0) entries.push(line);
     else entries.push(`${entries.pop()}\n${line}`);
   }
-  // Leave the last log message out of the duplicate check, because its stack trace may be cut off.
+  // Ignore the last log message. These lines may end in the middle of its stack trace, so it would differ from its
+  // copy.
   return arePairs(entries.slice(0, -1)) ? "entries" : undefined;
 }
 
 function arePairs(texts: readonly string[]): boolean {
   let [pairs, others] = [0, 0];
   for (let at = 0; at < texts.length; at++) {
-    // Count only lines that appear exactly twice. With more copies, the server itself repeated the line.
+    // A pair is the same text exactly twice in a row. Three or more copies suggest that the server really repeated
+    // itself.
     if (texts[at] === texts[at + 1] && texts[at] !== texts[at + 2]) {
       pairs++;
       at++;
@@ -42,7 +44,8 @@ export function removeDuplicatedLines(
   which: "lines" | "entries",
   startsEntry: StartsEntry,
 ): AsyncGenerator<Uint8Array> {
-  // The lines of the latest log message and its stack trace. Their duplicate is expected next.
+  // This log contains every message twice in a row. `entry` holds the lines of the first copy, so that the second copy
+  // can be recognized and removed.
   let entry: string[] = [];
   let repeatedCount = 0;
   const take = (line: string): string => {

@@ -1,12 +1,15 @@
 /**
- * Rejoins wrapped log lines when the wrap width is unknown, as in a short excerpt. It tries joining lines, and checks
- * whether the result is a known message.
+ * Repairs log messages that were wrapped onto several lines, without knowing the wrap width. A short excerpt has too
+ * few lines to show that width. So this module tries joining lines, and keeps the result if it is a known message.
  */
 import { mapLines } from "./apply-repair-to-each-line.ts";
 
 /** A log line with fewer characters than this is assumed not to be wrapped. */
 const minLength = 40;
-/** The length of the line prefix, such as a container name, that is compared to spot the start of a new log message. */
+/**
+ * If two log lines share this many leading characters, they are separate messages and are not joined. The shared text
+ * is usually a container name or a date.
+ */
 const nameLength = 8;
 /** The maximum number of line breaks that are removed to restore one wrapped log line. */
 const maxBreaks = 4;
@@ -18,8 +21,8 @@ const level = /\b(?:TRACE|DEBUG|INFO|WARN|ERROR|FATAL)\b/;
 const frame = /^\s*(?:at [\w$./@-]+\(|\.\.\. \d)/;
 
 /**
- * Parses a log line into a string that can be compared with the result for another line. Returns undefined if the log
- * message is not recognized.
+ * Parses a log line and returns its meaning as a string. Two lines that mean the same give equal strings. Returns
+ * undefined if the message is not recognized.
  */
 export type LineInterpreter = (line: string) => string | undefined;
 
@@ -73,17 +76,20 @@ function countContinuations(
   [line = "", ...below]: readonly string[],
   { startsOwnLine, meaningOf }: LineClassifier,
 ): number {
-  // A later line with this same prefix, such as a container name or date, starts a new log message.
+  // Take the first characters of the line, usually a container name or a date. A later line that starts the same way is
+  // a new log message.
   const name = line.slice(0, nameLength);
   const end = below.findIndex((next) => !/^\S/.test(next) || next.startsWith(name) || startsOwnLine(next));
   if (line.length < minLength || end === 0 || below.length === 0) return 0;
   const maxJoined = Math.min(end < 0 ? below.length : end, maxBreaks);
   const next = below[0] ?? "";
-  // Join a wrapped exception message up to its stack trace. Without a stack trace, join at most one line.
+  // The text of an exception can span several lines. If a stack frame follows, join all lines before that frame.
+  // Otherwise it is unclear where the text ends, so join at most one line.
   if (exception.test(line))
     return frame.test(below[maxJoined] ?? "") ? maxJoined : Number(/^[a-z\d]/.test(next) && !level.test(next));
   const meaning = meaningOf(line);
-  // Join nothing if the log message is already recognised and shows no sign of continuing on the next line.
+  // A line that already parses as a known message is probably complete. Do not append the next line unless it looks
+  // like the rest of this message.
   if (meaning !== undefined && (!startsOwnLine(line) || /^(?:[A-Z]|\d+$)/.test(next))) return 0;
   for (let breaks = 1; breaks <= maxJoined; breaks++) {
     if (meaningOf(below[breaks - 1] ?? "") !== undefined && !headerOnly.test(line)) return 0;

@@ -89,7 +89,10 @@ async function repairLines(
   return { chunks: hasServerHeadings(head) ? normalizeServerHeadings(whole) : whole, numberOf: (line) => line };
 }
 
-/** Rejoins lines that were wrapped or split, keeping the line numbers. */
+/**
+ * Joins the pieces of log lines that were wrapped or split. An empty line replaces each piece that is moved, so later
+ * lines keep their line numbers.
+ */
 function rejoinLines(
   all: AsyncGenerator<Uint8Array>,
   head: readonly string[],
@@ -212,8 +215,8 @@ async function* unwrapAtWidth(chunks: AsyncIterable<Uint8Array>, width: number):
 }
 
 /**
- * A log is treated as newest first only if its time goes backwards at least this many times. A few backward jumps may
- * just be clock changes.
+ * Some log viewers list the newest line first. To count as such a log, the timestamps must decrease at least this many
+ * times. Fewer decreases may just be clock changes.
  */
 const minBackwardSteps = 4;
 
@@ -221,7 +224,8 @@ const minBackwardSteps = 4;
 function isNewestFirst(lines: readonly string[]): boolean {
   let [backwardSteps, forwardSteps, last] = [0, 0, Number.NaN];
   for (const [at, line] of lines.entries()) {
-    // Stop early if the time has gone forwards so often that the log cannot be newest first.
+    // Stop early if too many timestamps have increased. The final check would then fail even if all remaining
+    // timestamps decreased.
     if (forwardSteps * 10 > backwardSteps + lines.length - at) return false;
     const stamp = findTimestamps(line.slice(0, timestampSearchLength))[0]?.stamp;
     if (!stamp) continue;
@@ -276,7 +280,8 @@ function chronologicalLineOrder(lines: readonly string[]): number[] {
 function isReversedByLine(lines: readonly string[], begins: readonly boolean[]): boolean {
   if (!begins[0]) return true;
   if (!begins.at(-1)) return false;
-  // In a log that was reversed line by line, no stack frame follows the first exception line.
+  // Normally, the "at ..." lines of a stack trace come below the exception's name. If they are missing there, the stack
+  // trace is upside down.
   const exceptionIndex = lines.findIndex((line, at) => begins[at] === false && exceptionLine.test(line));
   return exceptionIndex >= 0 && !frame.test(lines[exceptionIndex + 1] ?? "");
 }

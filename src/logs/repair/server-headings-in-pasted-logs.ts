@@ -1,6 +1,6 @@
 /**
- * Handles text into which the logs of several servers were pasted, as in a bug report. A heading line such as "zk1:"
- * above each log names its server.
+ * Finds headings such as "zk1:" in a file that contains the logs of several servers. People write such headings in bug
+ * reports, to show which server wrote the log below.
  */
 
 import { mapLines } from "./apply-repair-to-each-line.ts";

@@ -11,7 +11,10 @@ const code = "(?:0?[01247]|[349]\\d|10[0-7])(?:;\\d{1,3})*";
 const colour = `${escapeForms}\\[(?:${code})?[mK]|\\[${code}m`;
 const tag = "</?(?:br|p|div|span|code|pre|li|td|tr|b|i|font|mark|em|strong)\\b[^<>]*>";
 
-/** Maps HTML entities and typographic characters back to ASCII. Non-ASCII keys are written as their UTF-8 bytes. */
+/**
+ * Maps HTML entities and typographic characters to plain ASCII. The log is searched as raw bytes, so a character such
+ * as a curly quote is listed as its three UTF-8 bytes.
+ */
 const replacements: Readonly<Record<string, string>> = {
   "&lt;": "<",
   "&gt;": ">",
@@ -41,21 +44,27 @@ const markupKinds: readonly (readonly [sign: RegExp, marks: string])[] = [
   [/^(?:> ?)+(?=[^>]).*\d:\d\d:\d\d/m, "^(?:> ?)+"],
   [/<br ?\/?>\r?$|<\/(?:p|div|span|li|td)>\r?$/m, tag],
   [new RegExp(replaceableCharacters), replaceableCharacters],
-  // Collapse the double spaces that a text editor leaves when it joins log lines. ZooKeeper itself writes two spaces
-  // before "id" and "for".
+  // A text editor can leave double spaces where it joined lines. Reduce them to one space. Two spaces before "id" or
+  // "for" are no sign of such editing, because ZooKeeper itself writes them.
   [/[a-z,] {2}(?!id\b|for\b)[a-z(]|\] - {2}[A-Z]/, "(?<=\\S) +(?= \\S)"],
 ];
 
 /** How many bytes at the start of a log are examined for markup. */
 const headLength = 32 << 10;
 
-/** The code that `grep --color` prints after each match. Such colour codes can split a keyword, so they are removed. */
+/**
+ * The terminal escape sequence that `grep --color` prints around each match. It can land in the middle of a log
+ * message, which is then not recognized. So colours are removed from logs that contain this sequence.
+ */
 const grepHighlightEnd = "\x1b[K";
 
 /** Matches a line number added by an editor or `cat -n`. */
 const numbered = /^ *(\d{1,6})(?:\t|[:.|] ?| {2,})/;
 
-/** Detects line numbers or indentation in front of every line. Returns `[pattern]` to remove them, or else `[]`. */
+/**
+ * Detects whether every line starts with a line number or with indentation. Returns a list with one regular expression
+ * that matches this prefix, or an empty list if there is no such prefix.
+ */
 function detectLinePrefix(head: string): string[] {
   // Leave out the last line, which may be incomplete.
   const lines = head

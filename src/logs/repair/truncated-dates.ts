@@ -4,7 +4,10 @@ import { mapLines } from "./apply-repair-to-each-line.ts";
 /** Matches a line that starts with a complete date, year first or year last, followed by a time. */
 const completeDate = /^(\W{0,3})((?:\d{4}([-/.])\d\d\3\d\d|\d\d([-/.])\d\d\4\d{4})[ T])\d\d:\d\d:\d\d/;
 const truncatedDate = /^([\d/.-]{0,9}[ T]|)\d\d:\d\d:\d\d/;
-/** The maximum number of later log lines to search for the missing part of a truncated date. */
+/**
+ * If a log line has lost the start of its date, the missing digits are copied from the next line with a full date. This
+ * limits how many lines are searched for one.
+ */
 const maxLinesToDate = 50;
 
 /** Finds lines that have lost the start of their date. Maps each such line's index to the missing characters. */

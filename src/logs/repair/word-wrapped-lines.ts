@@ -30,10 +30,12 @@ export function detectWrapWidth(lines: readonly string[], startsOwnLine: StartsO
     const next = lines[at + 1] ?? "";
     return line.length >= minWidth / 2 && /^\S/.test(next) && !startsOwnLine(next) ? [[line, next] as const] : [];
   });
-  // Skip lines with only one word. A long word is never split, so it can exceed the wrap width.
+  // The longest line gives the wrap width. Leave out lines that are a single word, because a word is never split and so
+  // can be longer than the width.
   const multiWordLines = broken.filter(([line]) => line.includes(" "));
   const width = Math.max(0, ...multiWordLines.map(([line]) => line.length));
-  // If most lines start with the same word as the next line, they are separate messages, not wrapped text.
+  // Separate log messages often begin alike, for example with the date, but the pieces of a wrapped line rarely do. So
+  // the log is not wrapped if most of these line pairs share their first word.
   if (broken.filter(([line, next]) => firstWord(line) === firstWord(next)).length * 2 > broken.length) return undefined;
   const isText =
     multiWordLines.length * 3 >= broken.length && !broken.some((both) => /[^\P{Cc}\t\x80-\x9f]/u.test(both.join("")));

@@ -3,16 +3,16 @@ import { shortenLongRuns } from "../model/truncate-very-long-words.ts";
 import { createKeywordSearch, type KeywordSearch, sharedKeywordSearch } from "./keyword-search.ts";
 
 const maxBufferBytes = 2 << 20;
-/** How many bytes of a log are buffered before the first keyword search. */
+/** How many bytes of a log are buffered before the scanner starts searching them for known messages. */
 const firstScanBytes = 1 << 20;
 /**
- * How many bytes are read between keyword searches. A small size is faster: the bytes fit in the CPU cache, and the
- * parsed lines are freed sooner.
+ * How many new bytes of a log are searched for known messages at a time. A small size is faster: the bytes fit in the
+ * CPU cache, and the parsed lines are freed sooner.
  */
 export const chunkBytes = 256 << 10;
 /**
- * How many bytes at the start of a log are sampled to find its rare byte sequences. The keyword search is faster if it
- * looks for those.
+ * How many bytes at the start of a log are used to tune the text search. The search looks for the part of each keyword
+ * that is rarest in this sample, which gives fewer false matches.
  */
 const sampleBytes = 64 << 10;
 /** Lines are truncated after this many bytes. */
@@ -23,7 +23,8 @@ export const maxLookaheadLines = 16;
 const newline = 10;
 const carriageReturn = 13;
 /**
- * How many bytes after the container name (normally the date) are compared to find that container's next log message.
+ * A stack trace ends at the next line that begins like the log line above it. "Begins like" means the same container
+ * name, followed by this many equal bytes (normally the date).
  */
 const sharedPrefixBytes = 12;
 
@@ -50,9 +51,10 @@ export interface FoundLine {
   /** Returns the line that is `count` lines below, if any. `count` must be from 1 to `maxLookaheadLines`. */
   after(count: number): string | undefined;
   /**
-   * Quickly checks whether "Exception" or "Error" appears below this log line, before the same server's next message.
+   * Quickly checks whether a stack trace may follow this log line. It looks for "Exception" or "Error" in the lines
+   * below, and stops at the server's next log message.
    *
-   * @param name the line's prefix, such as a container name, or ""
+   * @param name the container or host name at the start of this line, or "" if there is none
    */
   mayHaveException(name: string): boolean;
 }
@@ -72,9 +74,12 @@ export class LineScanner {
   private start = 0;
   /** The Chinese encoding that was detected in this log, if any. It is used for lines that are not valid UTF-8. */
   private encoding: ReturnType<typeof detectChineseEncoding>;
-  /** Where lines end in the buffer: first the current line, then each line below it that has been looked at. */
+  /**
+   * The buffer offsets at which log lines end. Index 0 is the current line, index 1 is the line below it, and so on.
+   * The list grows as the lines below are read.
+   */
   private readonly ends: number[] = [];
-  /** The current matching line. The same object is reused for every line. */
+  /** The log line that is passed to the `onLine` callback. The same object is reused for every call. */
   private readonly line = {
     view: this.view,
     start: 0,
@@ -130,7 +135,10 @@ export class LineScanner {
     this.line.view = this.view;
   }
 
-  /** Scans all complete lines now, without waiting for the stack traces that may follow them. */
+  /**
+   * Searches the buffered log lines for keywords right away. Call it when a live log has no new data. Normally, the
+   * last few lines are searched later, because their stack traces may still arrive.
+   */
   pause(): void {
     const ends = this.filled === 0 ? 0 : this.bytes.lastIndexOf(newline, this.filled - 1) + 1;
     if (this.skipping || ends === 0) return;
@@ -170,7 +178,8 @@ export class LineScanner {
     const found = this.wordsBefore(ends);
     for (let next = 0; next < found.length; ) {
       const place = found[next] as number;
-      // Some search keywords start with a line break. Skip it, so that the match is assigned to the following line.
+      // A keyword such as "\nLOOKING" starts with the line break of the previous line. In that case, the line to report
+      // starts one byte later.
       const begin = this.bytes[place] === newline ? place + 1 : place;
       const end = this.advanceTo(begin);
       const words = clearInPlace(this.line.words);
@@ -267,7 +276,10 @@ export class LineScanner {
     return end > start && this.bytes[end - 1] === carriageReturn ? end - 1 : end;
   }
 
-  /** Checks for printable ASCII four bytes at a time, because this runs for every matching line. */
+  /**
+   * Checks whether a range of the buffer contains only printable ASCII. It is called very often, so it tests four bytes
+   * at once.
+   */
   private isPlain(start: number, end: number): boolean {
     let at = start;
     for (; at + 4 <= end; at += 4) {
@@ -281,7 +293,8 @@ export class LineScanner {
 
   private decoded(start: number, to: number, end: number): string {
     const text = this.bytes.toString("utf8", start, to);
-    // Keep the UTF-8 text if it is valid, or if truncating the line may have split a character.
+    // Decoding errors can mean that the log uses a Chinese encoding, which is tried below. Do not try that for an
+    // overlong line: cutting it to `maxLineBytes` may itself have split a UTF-8 character.
     if (!text.includes("\ufffd") || end - start > maxLineBytes) return text;
     this.encoding ??= detectChineseEncoding(this.bytes.subarray(start, to));
     return this.encoding ? new TextDecoder(this.encoding).decode(this.bytes.subarray(start, to)) : text;

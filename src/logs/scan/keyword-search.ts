@@ -12,30 +12,38 @@ export type KeywordSearch = (bytes: Uint8Array, end: number) => number[];
 interface KeywordFragment {
   readonly four: number;
   readonly offset: number;
-  /** A second four-byte sample of the keyword, used to reject most false matches quickly. */
+  /**
+   * The last four bytes of `word`, or its first four if `four` already holds the last. The search compares these bytes
+   * before the whole word, to reject most false matches quickly.
+   */
   readonly checkBytes: number;
   readonly checkOffset: number;
   readonly word: string;
   readonly keywordIndex: number;
-  /** The next keyword fragment in the same hash bucket. */
+  /** The next entry in the same hash table bucket, or undefined at the end of this linked list. */
   readonly next: KeywordFragment | undefined;
 }
 
 type FragmentChains = readonly (KeywordFragment | undefined)[];
 
-/** The number of slots in the hash table. Most stay empty, and the table still fits in the CPU cache. */
+/**
+ * The number of slots in the hash table for searching logs. It is large enough that most slots stay empty, and small
+ * enough to fit in the CPU cache.
+ */
 const hashTableSize = 0x10000;
 
 /**
- * Builds a function that searches bytes for all keywords at once.
+ * Builds a function that searches bytes for many keywords at once.
  *
- * A hash table holds four-byte fragments of every keyword. The search jumps through the input in fixed steps, and looks
- * up the four bytes at each stop. Fixed steps let the CPU run several lookups in parallel.
+ * The search does not read every byte. It jumps ahead by a fixed step, and looks up four bytes in a hash table of
+ * keyword pieces. Only after a hit does it compare a whole keyword. A fixed step lets the CPU run several lookups in
+ * parallel.
  *
- * The step is the shortest keyword's length minus 3, so at least one stop falls inside every keyword.
+ * The step is small enough that no keyword is jumped over. For example, if the shortest keyword has 8 bytes, the step
+ * is 5. Every keyword then contains all four bytes of at least one lookup.
  *
  * @param words the keywords as Latin-1 strings of at least 4 bytes
- * @param sample typical input, up to 64 KiB; the table prefers fragments that are rare in this sample
+ * @param sample typical input, up to 64 KiB; the table prefers pieces that are rare in this sample
  */
 export function createKeywordSearch(words: readonly string[], sample: Uint8Array): KeywordSearch {
   const step = Math.min(0xff, ...words.map(({ length }) => length - 3));
@@ -45,7 +53,10 @@ export function createKeywordSearch(words: readonly string[], sample: Uint8Array
 
 const sharedFinders = new WeakMap<readonly string[], KeywordSearch>();
 
-/** Returns a cached keyword search function for short logs, where building a new one would cost more than it saves. */
+/**
+ * Returns a function that searches for `words`, built once and shared by all short logs. A long log gets its own tuned
+ * function, but for a short log the tuning takes more time than it saves.
+ */
 export function sharedKeywordSearch(words: readonly string[]): KeywordSearch {
   const find = sharedFinders.get(words) ?? createKeywordSearch(words, new Uint8Array(0));
   sharedFinders.set(words, find);
@@ -77,8 +88,8 @@ function hashAt(bytes: DataView, at: number): number {
 }
 
 /**
- * Jumps `stepBytes` at a time until it finds four bytes that may be part of a keyword. Returns their offset, or `end`
- * if there are none.
+ * Finds the next offset at which any of the searched words may occur. It checks four bytes against the hash table
+ * `places`, then jumps `stepBytes` ahead. Returns `end` if nothing is found.
  */
 function nextFragmentOffset(
   bytes: DataView,

@@ -4,7 +4,10 @@ import type { Pattern } from "../model/log-record-types.ts";
 const maxWords = 8;
 const maxTrieNodes = 1000;
 
-/** A trie node that caches the log message patterns to try for one combination of keywords. */
+/**
+ * A cache entry that says which patterns to try on a log line that contains certain keywords. The entries form a trie:
+ * each child adds one more keyword.
+ */
 interface TrieNode {
   readonly keywordIndexes: ReadonlySet<number>;
   readonly patterns: readonly Pattern[];

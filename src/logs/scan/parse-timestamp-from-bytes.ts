@@ -11,7 +11,10 @@ const maxTimestampOffset = 120;
 const colon = 58;
 const hyphen = 45;
 
-/** Parses log timestamps directly from bytes. It caches the last second, which consecutive lines usually share. */
+/**
+ * Parses log timestamps directly from bytes. Consecutive lines often differ only in their milliseconds, so the parser
+ * reuses the rest of the previous timestamp if it can.
+ */
 export class ByteTimestampParser {
   /** The bytes of the most recently parsed timestamp, without its milliseconds. */
   readonly #bytes = new DataView(new ArrayBuffer(secondLength));

@@ -3,8 +3,8 @@ import { daysFromCivil, offsetOf, type Zone } from "./time-zone.ts";
 
 const dayMs = 86_400_000;
 /**
- * In a log without dates, a backward jump of more than this many ms begins a new day. It exceeds a daylight saving
- * shift.
+ * Some logs show only the time of day. If that time goes back by more than this many ms, a new day has begun. The limit
+ * is two hours, so that the end of daylight saving time does not count as a new day.
  */
 const newDayJumpMs = 2 * 3_600_000;
 
@@ -40,7 +40,8 @@ export class YearAndZoneResolver {
   /** Adds a date to a timestamp that has only a time of day. A jump such as from 23:59 to 00:01 begins a new day. */
   private onDay(time: number): number {
     const first = daysFromCivil(this.year, 1, 1);
-    // A slow thread can log 23:59:59 after another thread has logged 00:00:00. That line belongs to the previous day.
+    // Around midnight, threads can log out of order: 00:00:00 first, then 23:59:59. Put the late 23:59:59 line on the
+    // previous day.
     if (this.days > 0 && time - this.time > dayMs - newDayJumpMs) return (first + this.days - 1) * dayMs + time;
     if (this.time - time > newDayJumpMs) this.days++;
     this.time = time;

@@ -5,7 +5,7 @@ export const outOfOrderMs = 1000;
 
 /** Adjusts the times of one log so that they never decrease, even if the server's clock was set back. */
 export class MonotonicClock {
-  /** The adjusted time of the last log record, in ms. The caller must update it. */
+  /** The time of the previous log record in ms, as returned by `next`. The caller must store it here. */
   last = Number.NEGATIVE_INFINITY;
   /** The total ms by which the server's clock was set back. It is added to all later timestamps. */
   setBackMs = 0;

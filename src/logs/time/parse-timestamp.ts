@@ -12,10 +12,10 @@ export interface Timestamp {
   /** The time zone offset in ms east of UTC, or undefined if the timestamp has none. */
   readonly offset: number | undefined;
   /**
-   * Which part of the date is missing:
-   * - undefined: nothing
-   * - a number: the year (the number is the timestamp's month, 1 to 12)
-   * - "time": the whole date
+   * Describes a timestamp whose date is incomplete.
+   * - A number from 1 to 12: the timestamp has no year, and the number is its month.
+   * - "time": the timestamp has only a time of day.
+   * - undefined: the date is complete.
    */
   readonly yearless: number | "time" | undefined;
   /** The timestamp's resolution in ms: 1, or 1000 for whole seconds. */
@@ -55,8 +55,8 @@ const timestampFormats: readonly RegExp[] = [
 /** Matches a Unix timestamp in seconds, ms, µs or ns, from 2001 to 2033. */
 const epoch = /(?<![\w.:-])(1\d{9})(?:[.,](\d{1,9})|(\d{3}|\d{6}|\d{9}))?(?![\w.:-])/g;
 /**
- * Matches a TAI64N timestamp, as daemontools writes it. It has 16 hexadecimal digits for the seconds (plus 2^62), and 8
- * for the nanoseconds.
+ * Matches a timestamp in the TAI64N format of daemontools: "@" and 24 hexadecimal digits. The first digit is a fixed 4,
+ * the next 15 are the seconds, and the last 8 are the nanoseconds.
  */
 const tai = /@4([0-9a-f]{15})([0-9a-f]{8})\b/g;
 
@@ -170,14 +170,15 @@ export function completeTimestamp(own: Timestamp, outer: Timestamp | undefined):
 }
 
 /**
- * Adds a date to a time-only timestamp, from the log forwarder's timestamp (`outer`). Assumes they are under 12 hours
- * apart.
+ * Adds a date to a timestamp (`own`) that has only a time of day. The date comes from a second timestamp (`outer`),
+ * which a tool such as Docker or syslog added to the line. The two timestamps must be less than 12 hours apart.
  */
 function addForwarderDate(own: Timestamp, outer: Timestamp): Timestamp {
   const ofDay = ((outer.local % dayMs) + dayMs) % dayMs;
   const apart = own.local - ofDay;
   const nearest = apart - Math.round(apart / dayMs) * dayMs;
-  // The time zone difference between the server and the log forwarder, rounded to a quarter hour.
+  // ZooKeeper and the tool that added `outer`, such as Docker, may use different time zones. Estimate the difference,
+  // rounded to a quarter hour.
   const zones = Math.round(nearest / quarterMs) * quarterMs;
   return { ...own, local: outer.local + nearest - zones, offset: outer.offset, yearless: outer.yearless };
 }

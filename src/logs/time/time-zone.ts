@@ -20,7 +20,8 @@ export function offsetOf(zone: Zone, local: number): number {
   const quarter = Math.floor(local / quarterMs);
   let offset = known.get(quarter);
   if (offset === undefined) {
-    // Looking up a time zone's offset needs a UTC time, so first estimate the offset from the local time.
+    // `offsetAt` takes a UTC time, but only the local time is known. First treat the local time as UTC to get an
+    // approximate offset. Then use that offset to convert to UTC, and look up the exact offset.
     const estimatedOffset = offsetAt(zone, quarter * quarterMs);
     offset = offsetAt(zone, quarter * quarterMs - estimatedOffset);
     known.set(quarter, offset);

@@ -33,7 +33,8 @@ export class CausalOrder {
   readonly #cast = new Map<number, Set<string>>();
   readonly #progress = new Map<number, Progress>();
   /**
-   * Maps each sid to the number of elections that ended just before it became LOOKING, within the same log timestamp.
+   * For each server (by sid) that is about to start an election: how many earlier elections must come first in the
+   * timeline. Only elections with the same coarse timestamp are counted.
    */
   readonly #electionsBeforeLooking = new Map<number, number>();
 
@@ -57,7 +58,8 @@ export class CausalOrder {
   /** Updates the known votes and elections. Call it for each log record that is added to the timeline. */
   note(record: LogRecord): void {
     const { sid, entry, ms } = record;
-    // Forget a restarted server's votes. Its electionEpoch starts again, so new votes can look like old ones.
+    // A restart resets the server's election counter (electionEpoch), so its new votes can look exactly like its old
+    // ones. Forget the old votes.
     if (entry.kind === "start") this.#cast.delete(sid);
     if (entry.kind === "notification" && entry.from === sid && entry.state === "LOOKING") {
       const cast = this.#cast.get(sid) ?? new Set();
@@ -82,8 +84,10 @@ export class CausalOrder {
   }
 
   /**
-   * Ranks a server's next log record by election and by phase within it (voting, deciding, done). Lowest is merged
-   * first.
+   * Returns a sort key for a server's next log record. The record with the lowest key goes into the timeline first.
+   *
+   * Earlier elections get lower keys. Within an election, votes come first, then the decision, then whatever follows
+   * the decision.
    */
   #rankOf({ records, at }: PendingRecords, all: readonly (readonly [PendingRecords, number])[]): number {
     const record = records[at] as LogRecord;
@@ -101,8 +105,10 @@ export class CausalOrder {
   }
 
   /**
-   * Counts the elections that other servers finished without server `sid`, within the log timestamp at which it became
-   * LOOKING.
+   * Counts the elections that other servers finished before the vote of server `sid` reached them.
+   *
+   * Timestamps in whole seconds can hide several elections in one second. This count shows how many of them came before
+   * `sid` took part.
    */
   #countEarlierElections(sid: number, all: readonly (readonly [PendingRecords, number])[]): number {
     let after = 0;
@@ -122,9 +128,9 @@ export class CausalOrder {
   }
 
   /**
-   * Checks whether the event that caused a log record is already in the timeline:
-   * - A received vote must come after the sender cast it.
-   * - A broken connection must come after the last record of the peer that stopped.
+   * Checks whether a log record may be added to the timeline now, or must wait for a record from another server.
+   * - A received vote waits until the sender's log shows that vote.
+   * - A broken connection waits for the last log record of the peer that stopped.
    */
   #isCauseMerged({ sid, entry, ms }: LogRecord, all: readonly (readonly [PendingRecords, number])[]): boolean {
     if (entry.kind === "broken") return !all.some(([other]) => other.sid === entry.to && processEndsBy(other, ms));
@@ -157,7 +163,10 @@ function upcomingRecords({ records, at, next }: PendingRecords): readonly LogRec
   return own.length < maxAhead && next ? [...own, ...next.records.slice(next.at, next.at + maxAhead)] : own;
 }
 
-/** Returns whether a server's log ends, or breaks off until a restart, at or before the time `ms`. */
+/**
+ * Checks whether a server process writes its last log record at or before the time `ms`. Records after a restart belong
+ * to a new process, and are ignored.
+ */
 function processEndsBy(coming: PendingRecords, ms: number): boolean {
   const ahead = upcomingRecords(coming);
   const start = ahead.findIndex(({ entry }) => entry.kind === "start");

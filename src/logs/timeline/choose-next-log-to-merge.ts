@@ -5,11 +5,19 @@
 export class StreamQueue<T extends { readonly index: number }> {
   readonly #startMsOf: (stream: T) => number;
   readonly #active: T[] = [];
-  /** The logs that have not joined the merge yet. After sorting, the log that begins first is at the end. */
+  /**
+   * The logs that are not needed yet, because their first record is later than the current time. They are sorted latest
+   * first, so that `pop` returns the next one.
+   */
   readonly #pending: T[] = [];
   #isSorted = true;
 
-  /** @param startMsOf returns the time of a log's first record; called only from `activateNext` */
+  /**
+   * Creates a queue that activates logs in the order of their start times.
+   *
+   * @param startMsOf returns the time of a log's first record, in ms. It is not called when a log is added, but later,
+   *   in `activateNext`.
+   */
   constructor(startMsOf: (stream: T) => number) {
     this.#startMsOf = startMsOf;
   }
@@ -19,13 +27,16 @@ export class StreamQueue<T extends { readonly index: number }> {
     return this.#active;
   }
 
-  /** Adds a log that stays out of the merge until the time of its first record is reached. */
+  /** Adds a log to the waiting list. `activateNext` activates it once the time of its first record is reached. */
   enqueue(stream: T): void {
     this.#pending.push(stream);
     this.#isSorted = false;
   }
 
-  /** Adds the earliest pending log to the merge if it begins at or before `ms`. Returns true if it did. */
+  /**
+   * Activates the waiting log that starts first, if it starts at or before the time `ms`. Returns true if a log was
+   * activated.
+   */
   activateNext(ms: number): boolean {
     if (!this.#isSorted) this.#pending.sort((a, b) => this.#startMsOf(b) - this.#startMsOf(a));
     this.#isSorted = true;
@@ -36,12 +47,15 @@ export class StreamQueue<T extends { readonly index: number }> {
     return true;
   }
 
-  /** Adds a log to the set of logs whose records are being merged by time. The log must not be in this queue yet. */
+  /**
+   * Adds a log to `active`, the list of logs that are searched for the next record. The log must not be active or
+   * waiting already.
+   */
   activate(stream: T): void {
     this.#active.splice(this.#active.findLastIndex(({ index }) => index < stream.index) + 1, 0, stream);
   }
 
-  /** Removes a log from the merge when it has no records left. */
+  /** Removes a log from the `active` list. Call it when the log has no records left to read. */
   deactivate(stream: T): void {
     this.#active.splice(this.#active.indexOf(stream), 1);
   }

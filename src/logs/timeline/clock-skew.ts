@@ -5,7 +5,10 @@ import { MonotonicClock } from "../time/keep-timestamps-increasing.ts";
 const maxDeliveryMs = 300;
 /** Logging can lag, so a receiver may log a vote up to this many ms before its sender does. */
 const maxLoggingLagMs = 20;
-/** Two servers' clocks count as equal if at most 1 in this many votes seems to arrive too early or too late. */
+/**
+ * Tolerance for deciding that two servers' clocks agree. With 10, up to one vote in ten may have an implausible delay
+ * between the sender's log and the receiver's log.
+ */
 const toleranceRatio = 10;
 /** A LOOKING server resends its vote, so a copy may arrive up to this many ms after the vote was cast. */
 const maxResendMs = 600_000;
@@ -19,10 +22,13 @@ const maxCompared = 10_000;
 type Sightings = Map<string, number[]>;
 
 /**
- * Estimates the clock differences between servers, by comparing when a vote was cast and when it was received.
+ * Estimates how far the servers' clocks differ. It compares the times at which the sender and the receiver logged the
+ * same vote.
  *
- * @param records the records of all servers, each server's in log order
- * @returns for each sid, how many ms its clock is ahead of the lowest sid's clock; omitted if there is no difference
+ * The server with the lowest sid is the reference. For example, a result of 2 => 5000 means that the clock of S2 is
+ * 5000 ms ahead of S1's. Servers whose clocks agree with the reference are left out.
+ *
+ * @param records the log records of all servers; the records of one server must keep their original order
  */
 export function estimateClockSkew(records: Iterable<LogRecord>): Map<number, number> {
   const sightings = new Map<string, Sightings>();
@@ -93,8 +99,9 @@ function combinePairSkews(
 /** Returns how many ms the clock of `a` is ahead of that of `b`, or undefined if they exchanged no votes. */
 function estimatePairSkew(sightings: Map<string, Sightings>, a: number, b: number): number | undefined {
   const own = (sid: number) => sightings.get(`${sid} ${sid}`) ?? new Map<string, number[]>();
-  // Measure how long votes take in each direction. If the clock of `a` is 1 s ahead, votes to `a` seem 1 s too slow,
-  // and votes to `b` 1 s too fast.
+  // A vote's delay is the receiver's timestamp minus the sender's. The real delay is tiny, so this mostly measures the
+  // clock difference. If the clock of `a` is 1 s ahead, the delay is about +1 s for votes to `a`, and -1 s for votes to
+  // `b`.
   const [toA, toB] = [
     measureVoteDelays(sightings.get(`${b} ${a}`), own(b)),
     measureVoteDelays(sightings.get(`${a} ${b}`), own(a)),
@@ -131,13 +138,16 @@ function largestCluster(numbers: readonly number[]): readonly number[] {
 }
 
 /**
- * Measures how long votes took from one server to another.
+ * Measures how long votes took from one server to another, according to the two servers' logs.
  *
  * @param heard when the receiver logged each vote
  * @param castTimes when the sender logged each vote
- * @returns every delay in ms (`all`), and these counts of votes:
- * - `cast`: sent; `answered`: sent and received promptly
- * - `heard`: received; `possible`: received at a plausible time
+ * @returns an object with these fields:
+ * - `all`: every delay, in ms
+ * - `cast`: how many votes the sender logged
+ * - `answered`: how many of the sender's votes arrived promptly
+ * - `heard`: how many votes the receiver logged
+ * - `possible`: how many of the receiver's votes have a plausible arrival time
  */
 function measureVoteDelays(
   heard: Sightings | undefined,

@@ -11,8 +11,8 @@ export async function* dropDuplicateStarts(batches: AsyncGenerator<LogRecord[]>)
   /** For each log, the records of a process that is starting. They are held until the start succeeds or fails. */
   const starting = new Map<number, LogRecord[]>();
   /**
-   * The ids of the logs in which a server has just failed to start because its port was in use. The "exit" record that
-   * follows such a failure is dropped.
+   * The logs in which a second ZooKeeper process has just failed with "Address already in use". That process logs its
+   * exit next. The exit must be dropped too, or the running server would appear to have stopped.
    */
   const failedStreams = new Set<number>();
   for await (const records of batches) {

@@ -26,7 +26,10 @@ export class StateInference {
   #logsState = false;
   #logsOtherEntries = false;
   #logsVotes = false;
-  /** The last "New election" log record, kept until the server's next vote reveals its electionEpoch. */
+  /**
+   * The last "New election" line in this server's log. That line does not show the election's number (electionEpoch),
+   * so it is kept here until this server's next vote supplies the number.
+   */
   #electionAwaitingVote: LogRecord | undefined;
   readonly #rounds = new WeakMap<LogRecord, number>();
 
@@ -34,8 +37,8 @@ export class StateInference {
   /** True once the current election has a "New election" record, logged or inferred. */
   #hasElectionStartRecord = false;
   /**
-   * True if the server logged that it stopped following or leading. That explains its next election, so no restart is
-   * inferred.
+   * True if the server has logged that it stopped following or leading. A new election is then expected, and is not
+   * treated as a sign of an unlogged restart.
    */
   #hasLeft = false;
   /** The server's own last vote in this election. */
@@ -46,10 +49,16 @@ export class StateInference {
   readonly #lastVoteBySender = new Map<number, Notification>();
   /** The last notification that the server logged in the current election. */
   #last: LogRecord | undefined;
-  /** Logged votes that are held back until it is clear whether they belong to the current election or the next. */
+  /**
+   * Received votes that may belong to either the current election or the next one. They wait here, and are added to the
+   * output once a later log record shows which.
+   */
   readonly #held: LogRecord[] = [];
   readonly #voters = new Set<number>();
-  /** The highest number of votes that the log has shown to be too few for a quorum. */
+  /**
+   * A quorum needs more votes than this. For example, if the server kept waiting although a candidate had 2 votes, this
+   * becomes 2.
+   */
   #maxMinorityCount = 1;
 
   constructor(sid: number) {
@@ -58,8 +67,10 @@ export class StateInference {
   }
 
   /**
-   * Notes which kinds of message the server logs, so that only missing kinds are inferred. Call it for each record
-   * before `take`.
+   * Looks at a log record in advance, to learn what this server's log contains. For example, if the log has its own
+   * "New election" lines, they need not be guessed from the votes.
+   *
+   * Call it for each record before passing that record to `take`.
    */
   preview(record: LogRecord): void {
     const { entry } = record;
@@ -80,7 +91,11 @@ export class StateInference {
   }
 
   /**
-   * Appends a log record to `all`, preceded by any inferred records. Holds back a vote whose election is still unclear.
+   * Appends a log record to `all`. If the record reveals an event that the log omits, such as a restart, a record for
+   * that event is appended first.
+   *
+   * A received vote may belong to the current election or the next one. Such a vote is appended by a later call, once
+   * that is clear.
    */
   take(record: LogRecord, all: LogRecord[]): void {
     if (this.#isUnclear(record)) {
@@ -89,7 +104,8 @@ export class StateInference {
     }
     const inferred = this.#inferBefore(record);
     if (inferred.length > 0 || this.#held.length > 0) {
-      // Output an inferred state change first, because it happened before the buffered votes arrived.
+      // The previous election may have ended without a log line. In that case, the delayed votes in `#held` belong to
+      // the next election. So put the server's new state, such as FOLLOWING, before those votes.
       const decided = inferred.splice(0, inferred[0]?.entry.kind === "state" ? 1 : 0);
       all.push(...decided, ...this.#held.splice(0), ...inferred);
     }
@@ -143,8 +159,8 @@ export class StateInference {
   }
 
   /**
-   * Returns an inferred "New election" record if the server has just become LOOKING. Applies only to logs with no votes
-   * and no "New election" lines.
+   * Creates a "New election" record when a log line shows that the server has become LOOKING. This is only needed for
+   * logs that have neither votes nor real "New election" lines.
    */
   #inferLookFromState(record: LogRecord, state: PeerState): LogRecord[] {
     const startsLooking =
@@ -154,20 +170,20 @@ export class StateInference {
   }
 
   /**
-   * Returns the records that remain at the end of a server's log: its inferred final state, and any received votes not
-   * yet output.
+   * Returns the last records to add when a server's log has ended. These are the server's final state, if it must be
+   * guessed from the votes, and any votes that `take` has delayed.
    */
   finish(): LogRecord[] {
-    // Infer the server's final state only if it voted with the majority, because otherwise its log may end in
-    // mid-election.
+    // The log may end in the middle of an election. Assume that the election finished only if this server's last vote
+    // agrees with the majority.
     const isChosen = this.#vote !== undefined && this.#vote.leader === this.#majority();
     return [...(isChosen ? this.#decide(undefined) : []), ...this.#held];
   }
 
   /** Handles a notification received while the server is not LOOKING. */
   #receiveWhileNotLooking(record: LogRecord, { myState }: Notification): LogRecord[] {
-    // The "my state" field of a logged notification can be stale at the start of an election. Ignore it until the
-    // server has voted.
+    // ZooKeeper logs the receiver's own state with each received vote. Just after an election starts, that can still be
+    // the old state. So ignore it until the server has cast its own vote.
     const isStaleState = this.#state === "LOOKING" && this.#vote === undefined && myState !== "OBSERVING";
     const isStateChange = this.#state === undefined || this.#state === "LOOKING";
     return this.#logsState || isStaleState || !isStateChange ? [] : [this.#inferState(myState, record)];
@@ -198,8 +214,8 @@ export class StateInference {
       this.#vote = vote;
       this.#round = electionEpoch;
     }
-    // Remember received votes only if the log omits state changes or election starts, which are then inferred from the
-    // votes.
+    // The received votes are needed only to guess what the log leaves out. Do not store them if the log has both state
+    // lines, such as "FOLLOWING", and "New election" lines.
     if (!this.#logsState || !this.#logsNewElection) this.#lastVoteBySender.set(heard.from, heard);
     this.#last = record;
     return inferred;
@@ -216,18 +232,21 @@ export class StateInference {
   }
 
   /**
-   * Checks whether the server restarted without logging it, which shows as a new election without a higher
-   * electionEpoch.
+   * Detects a server restart that the log does not show. A running server increases its electionEpoch for every new
+   * election. So if `round`, the new electionEpoch, has not increased, the server must have restarted.
    */
   #impliesRestart(round: number | undefined): boolean {
     return !this.#logsStart && !this.#hasLeft && round !== undefined && round <= this.#round;
   }
 
-  /** Checks whether the server's own vote starts an election whose "New election" line is missing. */
+  /**
+   * Checks whether a vote that this server cast is its first in a new election. This finds the start of an election if
+   * the log has no "New election" line for it.
+   */
   #startsElection({ leader }: Notification["vote"], { tickMs }: LogRecord): boolean {
     if (this.#state === "LOOKING") return true;
-    // A log file may begin in mid-election, because of log rotation. Pasted votes are assumed to begin with the
-    // election.
+    // A real log file can begin in the middle of an election, because of log rotation. Input with only votes, or
+    // without timestamps, was probably pasted by the user. Assume that such input begins at the start of an election.
     const mayBeginMidElection = this.#logsOtherEntries && tickMs !== Number.POSITIVE_INFINITY;
     return this.#state === undefined
       ? !mayBeginMidElection && leader === this.#sid
@@ -260,17 +279,19 @@ export class StateInference {
   }
 
   /**
-   * Records that the top candidate's current vote count is not a quorum, because the server is still waiting for votes.
+   * Call this when the log shows that the server is still waiting for votes. Even the best candidate then has no
+   * quorum, so its vote count is remembered as too low.
    */
   #noteStillWaiting(): void {
     this.#maxMinorityCount = Math.max(this.#maxMinorityCount, this.#topCandidate()[1]);
   }
 
   /**
-   * Infers from the logged votes how the server's election ended, and returns a record of its new state, such as
-   * FOLLOWING.
+   * Works out from the logged votes who won an election. Returns a record with this server's new state, such as
+   * FOLLOWING, or an empty list if the winner is unclear.
    *
-   * @param isSure true if the election is known to have ended, so the top candidate needs only two votes
+   * @param isSure true if the election has certainly ended. Someone must then have won, so the best candidate is
+   *   accepted even without a visible majority. It still needs at least two votes.
    */
   #decide(next: LogRecord | undefined, isSure = false): LogRecord[] {
     if (this.#logsState || this.#state !== "LOOKING" || !this.#last) return [];

@@ -2,7 +2,10 @@
 import type { LogRecord } from "../model/log-record-types.ts";
 import { StateInference } from "./infer-server-state-from-votes.ts";
 
-/** How many log records are read ahead, because a restart may become visible only in a later vote. */
+/**
+ * How many log records are previewed before a record is processed. For example, only the vote after a "New election"
+ * line may show that the server has restarted.
+ */
 const lookaheadRecords = 100;
 
 /** Infers the process starts, elections and state changes that are missing from a log, and adds records for them. */

@@ -7,7 +7,7 @@ import type { TimedRecord } from "./timestamped-log-record.ts";
 
 /** After a connection breaks, the peer counts as dead if it refuses a new connection within this many ms. */
 const refusalWindowMs = 5000;
-/** How many of a server's upcoming log records are searched to find out which servers are up or down. */
+/** How many records to look ahead in a server's log, when searching for signs that another server is up or down. */
 const maxAhead = 500;
 
 const noServers: readonly number[] = [];
@@ -37,11 +37,17 @@ export class MergeQueue {
   readonly #streams = new Map<number, Stream>();
   readonly #all: Stream[] = [];
   readonly #queue = new StreamQueue<Stream>((stream) => this.#timeOf(stream) as number);
-  /** The log files that are still waiting to be merged, by sid. Every server that has a log has an entry. */
+  /**
+   * For each sid, the server's log files that have not yet contributed a record to the timeline. The key stays when its
+   * list becomes empty, so `has(sid)` tells whether a server has any log.
+   */
   readonly #unstarted = new Map<number, Stream[]>();
   readonly #aheadMs: (sid: number) => number;
   readonly #warn: (warning: LogWarning) => void;
-  /** Maps each sid to the log (`LogRecord.stream`) that is currently being merged for that server. */
+  /**
+   * A server can have several log files. This maps each sid to the id (`LogRecord.stream`) of the one that is being
+   * read now.
+   */
   readonly #currentStreams = new Map<number, number>();
   readonly #dead = new Set<number>();
   /**
@@ -52,11 +58,17 @@ export class MergeQueue {
   /** The last server that logged that it was leading. */
   #leader: number | undefined;
   #log = 0;
-  /** True if some timestamps have no milliseconds, so that `CausalOrder` must order the records. */
+  /**
+   * True if some log timestamps have no milliseconds. Time alone is then too coarse to sort the records, so they are
+   * also sorted by cause and effect (`CausalOrder`).
+   */
   #isCoarse = false;
   #now = Number.NEGATIVE_INFINITY;
   readonly #order = new CausalOrder();
-  /** The upcoming "Connection refused" log records, keyed by the sid of the server that refused. */
+  /**
+   * The "Connection refused" log records that have been read but are not in the timeline yet. The key is the sid of the
+   * server that refused the connection.
+   */
   readonly #refused = new Map<number, Set<LogRecord>>();
 
   /** The index of the log file that supplied the most recently merged record. */
@@ -117,7 +129,8 @@ export class MergeQueue {
     const firstMs = this.#isCoarse ? this.#now : (first.ms as number);
     this.#advance(first);
     first.processNumber ??= this.#startStream(first, record, firstMs);
-    // Use this log record to order later ones, unless it comes from a second process with the same sid.
+    // Tell `#order` about this record, so that it knows which votes and elections have already happened. Ignore records
+    // from a second process that uses the same sid.
     if (this.#isCoarse && first.processNumber === 0) this.#order.note(record);
     if (record.entry.kind === "unreachable") this.#refused.get(record.entry.to)?.delete(record);
     this.#dead.delete(record.sid);
@@ -129,7 +142,7 @@ export class MergeQueue {
     return died.length === 0 ? { record, ms: firstMs, processNumber } : { record, ms: firstMs, processNumber, died };
   }
 
-  /** Adds to the merge the log files whose start time has been reached. */
+  /** Starts reading from each waiting log file whose first record may be the next one in time order. */
   #activateDue(): void {
     let dueMs: number;
     do {
@@ -155,14 +168,18 @@ export class MergeQueue {
     return first;
   }
 
-  /** Returns the log whose record comes next by cause and effect, for timestamps too coarse to give the order. */
+  /**
+   * Chooses the log that supplies the timeline's next record, when timestamps are too coarse to decide. It relies on
+   * cause and effect: for example, a vote is sent before it is received.
+   */
   #firstByCause(): Stream | undefined {
     const open: [Stream, number][] = [];
     for (const stream of this.#queue.active) {
       const ms = this.#timeOf(stream);
       if (ms !== undefined && !this.#waitsForOlderFile(stream, ms)) open.push([stream, ms]);
     }
-    // Link each server's current log file to its next one, so that ordering the records can look ahead across files.
+    // A server's log can continue in another file, and `CausalOrder` needs to look ahead into that file. Call
+    // `#waitsForOlderFile` for its side effect: it stores the following file in `next`.
     for (const sid of this.#currentStreams.keys()) {
       const current = this.#currentStreamOf(sid) as Stream;
       if (current.at === current.records.length) continue;
@@ -177,7 +194,8 @@ export class MergeQueue {
     }
     const [first, shownMs] = this.#order.first(candidates) ?? [undefined, 0];
     if (!first) return undefined;
-    // Estimate the log record's time in ms, within its logged second and without going back in time.
+    // The timestamp may show only whole seconds, so choose a time in ms for this record. Stay within the logged second,
+    // and as far as possible not before the previous record.
     const timed = candidates.filter(([stream]) => isTimed(stream)).map(([, ms]) => ms);
     const earliestMs = isTimed(first) || timed.length === 0 ? this.#now : Math.max(this.#now, Math.min(...timed));
     this.#now = Math.max(shownMs, Math.min(earliestMs, shownMs + tickOf(first) - 1));
@@ -203,7 +221,8 @@ export class MergeQueue {
   }
 
   /**
-   * Returns true if a rotated log file must wait until the server's older file is merged. If so, links the two files.
+   * Checks whether a log file must wait because the same server's previous file still has unread records. This happens
+   * with log rotation. As a side effect, the waiting file is stored in the previous file's `next`.
    */
   #waitsForOlderFile(stream: Stream, ms: number): boolean {
     if (stream.processNumber !== undefined) return false;
@@ -219,7 +238,10 @@ export class MergeQueue {
   }
 
   /**
-   * Checks whether a server's log file ends before its next file begins at `ms`, usually tolerating a small overlap.
+   * Checks whether a server's log file ends before the time `ms`, at which another of its files begins.
+   *
+   * Threads can log slightly out of order, so the files may overlap by `outOfOrderMs`. No overlap is allowed if the
+   * other file begins with a server start and has coarse timestamps.
    */
   #endsBy(stream: Stream, ms: number, first: LogRecord | undefined): boolean {
     const last = lastOf(stream);
@@ -228,7 +250,12 @@ export class MergeQueue {
     return last.ms - this.#aheadMs(stream.sid) + stream.clock.setBackMs <= ms + slackMs;
   }
 
-  /** Starts merging a server's log. Returns 0, or a higher process number if another process is using the same sid. */
+  /**
+   * Registers a log file when its first record is reached, and returns a number for the process that wrote it.
+   *
+   * The number is normally 0. If the file overlaps in time with another log of the same sid, two processes share that
+   * sid. The user then gets a warning, and the number is 1 or higher.
+   */
   #startStream(stream: Stream, record: LogRecord, ms: number): number {
     const { sid, file, line } = record;
     const unstartedStreams = this.#unstarted.get(stream.sid) as Stream[];
@@ -251,13 +278,16 @@ export class MergeQueue {
   }
 
   /**
-   * Returns the servers that this log record shows to be dead. A server counts as dead if it refuses connections and
-   * its process logs nothing more.
+   * Returns the sids of the servers that are newly found to be dead at this log record.
+   *
+   * A server counts as dead if two things are true: it refuses connections, and its own log has no further lines before
+   * a restart.
    */
   #deathsSeenBy(record: LogRecord, ms: number, stream: Stream): readonly number[] {
     const { entry } = record;
     const isLost = entry.kind === "broken" || entry.kind === "unreachable";
-    // A start or a new election also reveals dead peers, because the server then connects to every peer.
+    // A server connects to all its peers when it starts or begins an election. So these are good moments to find dead
+    // peers.
     const begins = stream.processNumber === 0 && (entry.kind === "start" || entry.kind === "look");
     if (!isLost && !begins) return noServers;
     const suspects = isLost ? [entry.to] : this.#refusingServers(stream);
@@ -271,8 +301,10 @@ export class MergeQueue {
   }
 
   /**
-   * Checks whether server `sid` is down, given that server `by` failed to connect to it. `by` may just have a wrong
-   * address.
+   * Decides whether a failed connection from server `by` to server `sid` means that `sid` is down.
+   *
+   * If `by` has never reached `sid`, it may simply have the wrong address. In that case, `sid` counts as up while any
+   * other server is connected to it.
    */
   #isReallyDown(sid: number, by: number): boolean {
     if (this.#links.get(by)?.has(sid) !== false) return true;
@@ -280,10 +312,11 @@ export class MergeQueue {
   }
 
   /**
-   * Returns the servers that log nothing after the leader died. They must be dead too, because a running server would
-   * log that it lost the leader.
+   * Finds the servers that seem to have died together with the leader. A running server would log that it lost its
+   * leader. So a server counts as dead if the next thing in its log is a restart.
    *
-   * @param isLater true if the leader died some time ago; a server whose log has ended then also counts as dead
+   * @param isLater true if some time has passed since the leader died. In that case, servers whose logs have simply
+   *   ended count as dead too.
    */
   #silentAfterLeaderDied(isLater: boolean): number[] {
     return [...this.#currentStreams.keys()].filter((sid) => {
@@ -292,14 +325,19 @@ export class MergeQueue {
     });
   }
 
-  /** Checks whether any upcoming record is a notification from this server. */
+  /** Looks ahead in all servers' logs, and checks whether any of them receives another vote from server `sid`. */
   #sendsLaterVote(sid: number): boolean {
     return this.#all.some(({ records, at }) =>
       records.slice(at, at + maxAhead).some(({ entry }) => entry.kind === "notification" && entry.from === sid),
     );
   }
 
-  /** Returns a server's next log record. If a restart comes next, skips the configuration messages logged before it. */
+  /**
+   * Returns the next unread record in a server's log.
+   *
+   * A starting server logs its configuration before its start message. If those lines come next, the start message is
+   * returned instead.
+   */
   #nextOf(sid: number): LogRecord | undefined {
     const { records = [], at = 0 } = this.#currentStreamOf(sid) ?? {};
     for (let next = at; next < Math.min(records.length, at + maxAhead); next++) {
@@ -312,7 +350,8 @@ export class MergeQueue {
 
   /** Looks ahead in one server's log, and returns the peers that refuse its next connection attempt. */
   #refusingServers({ records, at }: Stream): number[] {
-    // Shortcut: skip the look-ahead unless a server that refuses connections could be newly found dead.
+    // Searching the log below is slow. Skip it if every server that refuses connections is either known to be dead
+    // already or still writing to its own log.
     if (![...this.#refused.keys()].some((sid) => this.#mayBeGone(sid))) return [];
     const first = new Map<number, boolean>();
     for (const record of records.slice(at, at + maxAhead)) {
@@ -329,8 +368,8 @@ export class MergeQueue {
   }
 
   /**
-   * Checks whether a server's process logs nothing more. This is true if the server has no log, if its log has ended,
-   * or if its next record is a restart.
+   * Checks whether there are no more log lines from a server's current process. This is true in three cases: the server
+   * has no log, its log has ended, or its next record is a restart.
    */
   #isSilent(sid: number): boolean {
     if (!this.#currentStreamOf(sid)) return !this.#unstarted.has(sid);

@@ -3,10 +3,16 @@ import { estimateClockSkew, toTimeOfDaySkew } from "./clock-skew.ts";
 import { MergeQueue } from "./log-merge-queue.ts";
 import type { TimedRecord } from "./timestamped-log-record.ts";
 
-/** How many log records are read in total before the merge starts, to identify the servers and estimate clock skew. */
+/**
+ * The maximum number of records, over all logs, that are read before the logs are combined into one timeline. These
+ * records are used to identify the servers and to estimate how far their clocks differ.
+ */
 export const totalReadAhead = 200_000;
 export const readAheadPerLog = 20_000;
-/** How many records of each log are read ahead to see whether its server has died. Kept small for speed. */
+/**
+ * How many records per log are buffered while the logs are combined into one timeline. Looking ahead in this buffer
+ * shows whether a server has stopped logging. A small buffer is faster.
+ */
 const laterReadAhead = 600;
 
 /** A log's records in line order, in batches. */
@@ -57,9 +63,10 @@ export class Timeline {
   }
 
   /**
-   * Returns a timeline for a subset of the logs. Call it only before `read`.
+   * Creates a new `Timeline` that combines only some of the logs. Call it before `read`, because `read` consumes the
+   * records that the new object needs.
    *
-   * @param logs the indexes of the logs
+   * @param logs the positions of the wanted logs in the list that was given to the constructor
    */
   subset(logs: readonly number[]): Timeline {
     const parts = logs.flatMap((at) => {

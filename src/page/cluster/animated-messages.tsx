@@ -99,7 +99,7 @@ function Label({ flight: { from, to, fate }, start, box: { x, y, width, height }
   const { colour, onColour } = messageStyles[fate];
   const isFilled = onColour !== undefined || text === "";
   return (
-    // Hide the label of a lost message if it has no text, because a cross already marks the loss.
+    // An empty label is drawn as a dot. A lost message already ends in a cross, so hide its dot.
     <g
       class="flight"
       opacity={fate === "lost" && text === "" ? 0 : 1}
@@ -124,11 +124,15 @@ function Label({ flight: { from, to, fate }, start, box: { x, y, width, height }
   );
 }
 
-/** The legend that explains the line styles of the scene's messages, such as adopted or lost. */
+/**
+ * Renders the legend for the arrows between servers in the animation. Each line style shows what happened to a message,
+ * for example that it was lost.
+ */
 export function FlightLegend({ scene, messages }: { readonly scene: Scene; readonly messages: PageMessages }) {
   const { flights = [] } = scene;
   const fates = [...new Set(flights.map(({ fate }) => fate))];
-  // The legend names the type of a message that has no short label, because the animation may draw it without text.
+  // If space is tight, a message without a `short` label is drawn as a plain dot. Show its text in the legend, so that
+  // the user can still tell what was sent.
   const kind = flights.find(({ short }) => short === undefined)?.text;
   return (
     <p class="legend quiet">

@@ -17,7 +17,10 @@ import { useSize } from "./use-element-size.ts";
 interface Props {
   readonly animation: Animation;
   readonly scene: Scene;
-  /** The animation scene whose server states are shown. While votes are still moving, this is the previous scene. */
+  /**
+   * The animation frame that supplies the servers' states and votes. It is normally the same as `scene`. It stays one
+   * frame behind until the animated messages reach their receivers.
+   */
   readonly shown: Scene;
   readonly messages: PageMessages;
   /** The servers that are selected in the cluster drawing. Each is given as its column index in the election table. */

@@ -12,7 +12,10 @@ interface Props {
   readonly layout: ClusterLayout;
   /** The label inside the server's circle that shows its last zxid. */
   readonly log: string | undefined;
-  /** True while the server has a quorum but still waits for a better vote before it decides. */
+  /**
+   * True during the short wait at the end of an election. A quorum already agrees with this server's vote, but a better
+   * vote could still arrive.
+   */
   readonly isWaiting: boolean;
   readonly isMarked: boolean;
   /** Called when the user clicks the server. Undefined if the server cannot be clicked now. */

@@ -71,7 +71,8 @@ function hasRoom(points: readonly Point[], minDistance: number): boolean {
 }
 
 function placeServers(count: number, area: Box, radius: number, isGrid: boolean): Point[] {
-  // Three servers in a tall area form a sideways triangle, which is mirrored in the leftmost area.
+  // If the drawing area is taller than it is wide, three servers form a triangle that points sideways. It points left
+  // in the leftmost area, and right in any other.
   const isLeftmost = area.x <= area.width / 2;
   const turn = count === 3 && area.height > area.width ? (isLeftmost ? -Math.PI / 2 : -Math.PI / 6) : 0;
   const width = Math.max(0, area.width - 2 * (radius + padding));
@@ -83,7 +84,8 @@ function placeServers(count: number, area: Box, radius: number, isGrid: boolean)
     const angle = (2 * Math.PI * at) / count + turn;
     return { x: Math.sin(angle), y: -Math.cos(angle) };
   });
-  // Stretch the ring of servers a little, to fill its area.
+  // Scale the server positions to fill `area`. A circle of servers may become an oval, but only slightly wider than
+  // tall.
   const xs = spread(
     shape.map(({ x }) => x),
     area.x,
@@ -134,7 +136,10 @@ export interface PlacedFlight {
   /** The end of the message's path: the edge of the receiver's circle, or the point at which a lost message stops. */
   readonly end: Point;
   readonly box: Box;
-  /** The text of the message's label. If no text fits, this is "" and the message is drawn as a dot. */
+  /**
+   * The text that is drawn on a message's arrow. It is "" if every position would overlap a server or another label.
+   * The message is then drawn as a dot.
+   */
   readonly text: string;
 }
 
@@ -146,7 +151,10 @@ const labelPositions = {
   arrived: [0.66, 0.58, 0.5, 0.74, 0.42, 0.34, 0.26, 0.18],
 };
 
-/** A scene with more messages than this is crowded: its lines are thin, and all labels are shortened equally. */
+/**
+ * The animation switches to a compact style if it shows more than this many messages at once. That style uses thinner
+ * arrows. If any label is too long, it shortens all labels.
+ */
 export const maxUncrowdedFlights = 12;
 
 /**

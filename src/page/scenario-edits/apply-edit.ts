@@ -44,8 +44,10 @@ function withZxid(cluster: Cluster, { sid, zxid: text }: ChangedZxid): Cluster |
 }
 
 /**
- * Inserts a user's step into the scenario. The step that is running at that time is cut short. Later steps are kept if
- * they are still possible.
+ * Inserts a step that the user chose, such as a crash, into the scenario at the time `change.at`.
+ *
+ * If that time is in the middle of an existing step, the existing step ends early. Later steps are kept if they are
+ * still possible.
  */
 function withStep(cluster: Cluster, change: InsertedStep): Cluster | undefined {
   const { steps: count, ms } = change.at;
@@ -62,7 +64,8 @@ function withStep(cluster: Cluster, change: InsertedStep): Cluster | undefined {
   if (!isPossible) return undefined;
   for (const step of cluster.steps.slice(count)) {
     const skipped = new Set<unknown>();
-    // Collect the servers to which this scenario step can no longer apply after the user's edit.
+    // The user's edit can make a later step impossible for some servers. For example, a server that has already crashed
+    // cannot crash again. Find those servers, so that they can be removed from the step.
     checkStepPreconditions(conditions, [step], {}, ({ path }) => skipped.add(path.at(-1)));
     const later =
       "sids" in step.action
@@ -90,7 +93,7 @@ function actionOf({ kind, sids }: InsertedStep): Action | undefined {
   };
 }
 
-/** Returns a copy of a scenario step that ends after `ms` milliseconds. */
+/** Shortens a scenario step so that it lasts `ms` milliseconds. Returns a new object. */
 function endAfter({ action }: Step, ms: number): Step {
   return { action: action.kind === "wait" ? { ...action, ms: Math.min(action.ms, ms) } : action, forMs: ms };
 }

@@ -40,7 +40,10 @@ export const actionsFor: Readonly<Record<Presence, readonly ServerAction[]>> = {
 };
 
 /**
- * Adds an edit to the user's scenario edits. A new step drops the later inserted steps, which may no longer make sense.
+ * Adds an edit, such as a crash, to the list of the user's scenario edits.
+ *
+ * If the user goes back in time and inserts a step there, any steps inserted after that point are removed. They may no
+ * longer make sense.
  */
 export function addChange(changes: readonly Change[], added: Change): Change[] {
   const isKept = (old: Change) =>
@@ -50,7 +53,10 @@ export function addChange(changes: readonly Change[], added: Change): Change[] {
   return [...changes.filter(isKept), added];
 }
 
-/** Returns the index of the first scene that shows the effect of a change. */
+/**
+ * Finds where the animation should continue after the user edits the scenario, for example by crashing a server.
+ * Returns the index of the first frame that shows the edit's effect.
+ */
 export function findSceneAfter(scenes: readonly Scene[], change: Change): number {
   if (change.kind === "zxid") return 0;
   const index = scenes.findIndex(({ moment }) => moment !== undefined && moment.steps > change.at.steps);
@@ -68,8 +74,10 @@ export function findSceneBefore(scenes: readonly Scene[], change: Change): numbe
 }
 
 /**
- * Formats the user's changes for the URL, as in `zxid-4-9,fail-5@1,cut-1-2@2-1ms`. Here, `fail-5@1` crashes S5 after
- * scenario step 1. `@2-1ms` means 1 ms into step 2.
+ * Formats the user's scenario edits as a comma-separated list for the URL. Examples:
+ * - `zxid-4-9`: server 4 starts with zxid 9.
+ * - `fail-5@1`: server 5 crashes when step 1 of the scenario has finished.
+ * - `cut-1-2@2-30ms`: the link between servers 1 and 2 is cut 30 ms after step 2 begins.
  */
 export function formatChanges(changes: readonly Change[]): string {
   const format = (change: Change) => {

@@ -1,6 +1,6 @@
 /**
- * Writes a cluster as a YAML scenario file. It uses no YAML library, to keep the page small, and writes nested values
- * in flow style (`{ sid: 1 }`).
+ * Writes a cluster as a YAML scenario file. This code is embedded in the generated HTML page, so it avoids a YAML
+ * library to keep that file small. Nested values are written inline, as in `{ sid: 1 }`.
  */
 
 import type { Cluster } from "../../scenario/model/cluster.ts";

@@ -33,7 +33,8 @@ export function runScenario(description: unknown, requested: readonly Change[]):
     cluster = changed ?? cluster;
     return changed !== undefined;
   });
-  // Simulate an unedited scenario only on demand, because the web page may already contain its animation.
+  // Without edits, the HTML page may already contain the finished animation. So delay the simulation until someone asks
+  // for the trace.
   if (changes.length === 0) return { cluster, changes, trace: () => recordTrace(original) };
   try {
     const trace = recordTrace(cluster);

@@ -63,7 +63,10 @@ export interface ExplainOptions {
 }
 
 export interface ExplainTools {
-  /** Returns the style for text output. It is a function so that JSON output does not have to load translations. */
+  /**
+   * Loads and returns the style for text output, including its translations. JSON output never calls this function, and
+   * so avoids that loading time.
+   */
   readonly style: () => Style;
   readonly normalize: (description: Description) => Cluster;
   readonly applyChanges: (cluster: Cluster, changes: readonly Change[]) => Cluster;
@@ -80,24 +83,33 @@ export interface ExplainResult {
   readonly text: string;
   /** False if the scenario has an expectation that was not met. */
   readonly met: boolean;
-  /** The final leader and server states. Present only if a scenario was simulated for the short explanation. */
+  /**
+   * The leader and the server states at the end of the run. It is set only when `explain` simulated a scenario and
+   * printed its short format.
+   */
   readonly outcome?: Pick<AnyResult, "leader" | "servers">;
 }
 
 /** Collects a trace line by line and renders it once it is complete. */
 export interface TracePrinter {
-  /** Adds one line of the trace. Returns undefined until the last line, and then the rendered output. */
+  /**
+   * Adds one line of a trace. The call for the trace's last line returns the rendered output. All earlier calls return
+   * undefined.
+   */
   add(line: AnyLine): string | undefined;
 }
 
-/** Simulates one cluster repeatedly with different seeds, for `compare`. */
+/**
+ * Measures a protocol for the `zk-elect compare` command, by simulating the same cluster with different random seeds.
+ */
 export interface MeasuredRuns {
   /**
-   * Simulates the cluster once and measures the run.
+   * Simulates the cluster once and returns the measurements. The result's `drawn` field is true if the simulation used
+   * any random numbers.
    *
    * @param seed the random seed for the network and the timers
-   * @param isRepeatRun true from the second run on; these runs are used only for statistics
-   * @returns the measurements; `drawn` is true if the run used randomness
+   * @param isRepeatRun true for every run except the first. Such runs only feed the statistics, so they may record less
+   *   detail.
    */
   run(seed: number, isRepeatRun?: true): { readonly run: Run; readonly drawn: boolean };
 }
@@ -109,7 +121,8 @@ export interface ProtocolService {
    * Simulates the cluster's scenario. The same cluster always gives the same events and result.
    *
    * @param emit called with each event as it happens
-   * @param options set `keepsEvents` if the caller stores all events; this limits how many a `wait` step may produce
+   * @param options set `keepsEvents` if the caller keeps all events in memory. The number of events in a scenario's
+   *   `wait` step is then limited.
    * @throws InputError if the run has, or would have, too many events
    */
   simulate(cluster: Cluster, emit?: (event: AnyEvent) => void, options?: { readonly keepsEvents: boolean }): AnyResult;

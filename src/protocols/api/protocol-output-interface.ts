@@ -46,7 +46,10 @@ export interface ProtocolExplanation<F extends Fact> {
   /** The main answer: which server leads and by which rule, or why there is no leader. */
   readonly answer: Statement<F>;
   readonly parts: readonly Part<F>[];
-  /** The notes at the end of the explanation: what has changed in current releases, and what the simulation omits. */
+  /**
+   * Notes that compare the simulation with the real software. They say what its current releases do differently, and
+   * what is not simulated. They are printed at the end of the explanation.
+   */
   readonly today: readonly F[];
 }
 
@@ -54,10 +57,12 @@ export interface ProtocolExplanation<F extends Fact> {
 export type FactMessages<F extends Fact> = { readonly [K in F["kind"]]: (fact: Extract<F, { kind: K }>) => string };
 
 /**
- * The sentences of a protocol's short explanation, with one function per kind of `Fact`. A missing function falls back
- * to the full explanation, and a result of undefined omits the sentence.
+ * The wording of a protocol's short explanation: for each kind of `Fact`, a function that returns a sentence.
  *
- * `isNew(rule)` is true the first time that an election rule comes up.
+ * A function can return undefined to print nothing. If a kind has no function here, the sentence from the full
+ * explanation is used.
+ *
+ * To explain an election rule only once, a function can call `isNew(rule)`. It returns true only the first time.
  */
 export type ShortFactMessages<F extends Fact> = {
   readonly [K in F["kind"]]?: (fact: Extract<F, { kind: K }>, isNew: (rule: string) => boolean) => string | undefined;
@@ -114,7 +119,10 @@ export interface Presenter<E extends OwnEvent, F extends Fact> {
     /** Returns sentences that say why each losing server is not the leader. */
     others(trace: ProtocolTrace<E>, language: Language): readonly ServerGroupFact[];
   };
-  /** Summarizes a trace for `compare`. The trace may lack `message` events. */
+  /**
+   * Summarizes a trace for the `zk-elect compare` command. Do not rely on `message` events here: repeated runs do not
+   * record them.
+   */
   summary(trace: ProtocolTrace<E>): Summary;
   /** Returns the protocol's term for the elected server: leader, controller or master. */
   leaderTitle(language: Language): string;

@@ -75,8 +75,8 @@ export function describeLeaderlessTime<E extends OwnEvent>(
 }
 
 /**
- * Returns a function that checks whether a period, such as an outage, ends within the given scenario steps. An
- * unfinished period belongs to the last step of the trace.
+ * Creates a filter for time spans, such as periods without a leader. The filter keeps the spans that end during the
+ * given scenario steps. A span that never ends is treated as ending in the trace's last step.
  */
 function endsIn<E extends OwnEvent>(
   chapters: readonly StepRows<E>[],

@@ -12,13 +12,17 @@ export interface LeaderChange {
   readonly formerLeaders: readonly number[];
 }
 
-/** If one leader steps down and the next is elected within this many ms, both share one row of the election table. */
+/**
+ * If a new leader is elected within this many ms after the old one steps down, the election table shows the handover as
+ * one row instead of two.
+ */
 const takeoverWindowMs = 100;
 
 /**
- * Finds the leader changes during one scenario step. It ignores:
- * - a server that leads for less than 1 ms
- * - a leader that the step itself stops or resumes, because the step has its own table row
+ * Finds the moments in a scenario step at which the leader changes. Each becomes a row in the election table.
+ *
+ * A leadership that lasts less than 1 ms is ignored. So is a change that the step causes directly, such as crashing the
+ * leader, because the election table already has a row for the step.
  */
 export function findLeaderChanges<E extends AnyEvent>(view: TraceView<E>, segment: Segment<E>): LeaderChange[] {
   const changes: (LeaderChange & { readonly t: number })[] = [];

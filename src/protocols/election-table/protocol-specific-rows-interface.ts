@@ -20,12 +20,13 @@ export interface ElectionTableExtension<E extends OwnEvent> {
     cell(index: number): ElectionTableCell;
   };
   /**
-   * Returns a running server's election table cell just before trace event `index`, or undefined for the default cell.
+   * Lets a protocol customize how a running server is shown in the election table. The cell should show the server's
+   * state just before the trace event at `index`. A result of undefined selects the default cell.
    */
   cell?(sid: number, status: ServerStatus, index: number): ElectionTableCell | undefined;
   /**
-   * Returns the row label for a protocol-specific scenario step, such as Curator's `close`. Return undefined to get the
-   * default label.
+   * Lets a protocol name its own kinds of scenario step in the election table, such as Curator's `close`. A result of
+   * undefined selects the default label.
    */
   step?(action: StepAction): string | undefined;
   /** Returns the label of the row in which the servers `sids` become leader, such as "S2 leads". */
@@ -41,7 +42,10 @@ export interface ProtocolRow {
   /** The index of the first trace event that this election table row covers. */
   readonly index: number;
   readonly label: string;
-  /** The index of the trace event before which this row shows the servers' states. Defaults to `index`. */
+  /**
+   * The point in the trace that this table row shows, as an event index. The servers' states are taken from just before
+   * that event. Defaults to `index`.
+   */
   readonly at?: number;
   /** The row's cells, by sid. A server without an entry gets its default cell, such as "follows". */
   readonly cells: ReadonlyMap<number, ElectionTableCell>;

@@ -39,7 +39,8 @@ export function buildStepRows<E extends OwnEvent>(
   const drafts: PlannedRow[] = [
     ...protocolRows,
     ...changes.map(({ index: began, electedAt, elected, formerLeaders }) => {
-      // True if the election table has a row for this leader's election, which the leader's own row must come after.
+      // The protocol may add its own rows, such as a round of votes, between the old leader's exit and the new leader's
+      // election. In that case, the row that announces the new leader must come after them.
       const isBetween = protocolRows.some((row) => row.index >= began && row.index < electedAt);
       const index = isBetween ? electedAt : began;
       return {

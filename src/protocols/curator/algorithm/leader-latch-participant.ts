@@ -1,12 +1,13 @@
 /**
- * Simulates one server that runs Curator 5.9's LeaderLatch or LeaderSelector. Each server creates an ephemeral
- * sequential znode. The owner of the lowest znode leads, and every other server watches the znode just before its own.
+ * Simulates one server in a leader election with Apache Curator 5.9 (its LeaderLatch or LeaderSelector class).
  *
- * A leader gives up when its connection is SUSPENDED (StandardConnectionStateErrorPolicy). For LeaderSelector, the
- * application is assumed to stop leading when it is interrupted (LeaderSelectorListenerAdapter).
+ * Each server creates an ephemeral sequential znode, so the servers form a queue. The server with the lowest number
+ * leads. Every other server watches the znode just before its own.
  *
- * After getting a new session, a simulated server creates a znode immediately. Real Curator first looks for its old
- * znode.
+ * A leader steps down when its ZooKeeper connection is SUSPENDED (StandardConnectionStateErrorPolicy). A LeaderSelector
+ * only interrupts the application, which is assumed to stop leading (LeaderSelectorListenerAdapter).
+ *
+ * One step is left out: with a new session, real Curator checks whether its old znode still exists before creating one.
  */
 import type { Input } from "../../../simulation/protocol-runner/protocol-interface.ts";
 import type { Reply, Request } from "../../zookeeper-clients/algorithm/client-server-messages.ts";
@@ -83,8 +84,8 @@ function withLeader(contender: Contender, leader: number, up: readonly number[])
 
 function onSessionChange(draft: Draft, change: SessionChange): void {
   if (draft.contender.role === "OBSERVING") {
-    // A LeaderSelector that left the election while disconnected could not delete its znode. Delete it now
-    // (LockInternals.deleteOurPathQuietly).
+    // This server has left the election. If it was disconnected at the time, its znode still exists. Delete the znode
+    // once the connection is back, as Curator does (LockInternals.deleteOurPathQuietly).
     if (change === "reconnected") deleteZnode(draft);
     else if (change === "expired") draft.contender = { ...draft.contender, znodePath: null };
     return;
@@ -99,8 +100,8 @@ function onSessionChange(draft: Draft, change: SessionChange): void {
       break;
     case "reconnected":
       if (draft.contender.creating) break;
-      // After reconnecting, a LeaderSelector loses its place in the queue. A LeaderLatch keeps its place
-      // (LeaderLatch.handleStateChange).
+      // After a reconnect, Curator's LeaderSelector deletes its znode, and so loses its place among the waiting
+      // servers. A LeaderLatch keeps its znode, and checks again whether it leads (LeaderLatch.handleStateChange).
       if (isSelector) requeue(draft);
       else listQueue(draft);
       break;
@@ -125,7 +126,8 @@ function onReply(draft: Draft, reply: Reply): void {
       if (reply.path === draft.contender.predecessor?.path) waitBehind(draft, reply.znode?.owner ?? null);
       break;
     case "failed":
-      // The znode that this server wanted to watch is already gone, so read the queue again.
+      // The znode that this server wanted to watch has just been deleted. List the remaining znodes again, to see
+      // whether this server now leads.
       if (reply.request === "get" && reply.path === draft.contender.predecessor?.path) listQueue(draft);
       break;
     case "watch":
@@ -165,7 +167,8 @@ function becomeLeader(draft: Draft): void {
   if (options.recipe === "LeaderLatch") return;
   draft.contender = { ...draft.contender, turns: turns + 1 };
   emitEvent(draft, { type: "turn", sid: draft.contender.sid, change: "begins" });
-  // Curator's LeaderSelector would rotate the leader forever, so end only each server's first turn in a scenario step.
+  // With Curator's LeaderSelector, the servers would take turns as leader forever, and the simulation would never
+  // settle. So only a server's first turn gets a timer. Its second turn lasts until the next scenario step.
   if (turns === 0) draft.effects.push({ kind: "timer", name: "turn", ms: options.turnMs });
 }
 
@@ -192,7 +195,10 @@ function requeue(draft: Draft): void {
   if (draft.contender.options.autoRequeue) createZnode(draft);
 }
 
-/** Restarts the rotation of Curator leaders (LeaderSelector) when a new scenario step begins. */
+/**
+ * Lets the servers take turns as leader again (Curator's LeaderSelector). The simulation pauses the turns after one
+ * full round, so that a scenario step can end.
+ */
 function onScenarioStepStart(draft: Draft): void {
   const { role, options, turns } = draft.contender;
   draft.contender = { ...draft.contender, turns: 0 };
@@ -211,8 +217,10 @@ function stopLeadingOrWaiting(draft: Draft, reason: "suspended" | "session-expir
 }
 
 /**
- * Makes a Curator server leave the election and delete its znode (LeaderLatch.internalClose). Only a LeaderLatch also
- * removes its watch (WatcherRemoveCuratorFramework.removeWatchers; compare LockInternals).
+ * Makes a server leave the Curator election and delete its znode (LeaderLatch.internalClose).
+ *
+ * A waiting server also has a watch on another server's znode. A LeaderLatch removes that watch
+ * (WatcherRemoveCuratorFramework.removeWatchers). A LeaderSelector leaves it in place (LockInternals).
  */
 function close(draft: Draft, sids: unknown): void {
   if (!Array.isArray(sids) || !sids.includes(draft.contender.sid)) return;

@@ -53,13 +53,14 @@ export const curator: Protocol<CuratorState, CuratorMessage, CuratorEvent, Curat
     return { state: role, leader: role === "LEADING" ? sid : null, behind: predecessor?.owner ?? null };
   },
   quietMs({ options: { sessionTimeout, turnMs } }: Ensemble<CuratorOptions>) {
-    // Wait long enough for a leader's turn to end, or for a session to expire and its client to notice (two ping
-    // intervals).
+    // Two things can still happen after a long silence: a session expires, or a LeaderSelector's time as leader
+    // (`turnMs`) runs out. Wait for the longer one. Add two ping intervals, so that a client has time to notice an
+    // expired session.
     return Math.max(sessionTimeout, turnMs) + 2 * pingIntervalMs(sessionTimeout);
   },
   outcome,
-  // The simulation can stop early once no ZooKeeper session can begin or expire. This excludes LeaderSelector, whose
-  // servers take turns as leader forever.
+  // Tells the simulator whether it can stop early. With LeaderLatch, it can once all ZooKeeper sessions are stable.
+  // With LeaderSelector, it never can, because the servers keep taking turns as leader.
   atRest(view, { options }, latencyMs) {
     const { states } = view;
     const service = states.get("zookeeper");
@@ -128,11 +129,12 @@ function nameOf(path: string): string {
 }
 
 /**
- * Returns the result of a Curator election.
+ * Returns the result of a Curator election, in which servers queue up by creating numbered znodes.
  *
- * - `leader`: the first server in the queue, if it is running and knows that it leads.
- * - `eligible`: who should lead. This is the first queued server that can reach ZooKeeper. If there is none, any server
- * that could join the queue may lead.
+ * `leader` is the first server in the queue, provided that it is running and knows that it leads.
+ *
+ * `eligible` lists the servers that would be correct leaders. Normally, this is just the first queued server that can
+ * reach ZooKeeper. If there is no such server, it lists all servers that could still join the queue.
  */
 function outcome(
   { states, running, reachable }: ClusterView<CuratorState>,

@@ -10,7 +10,10 @@ export interface CuratorOptions {
   readonly sessionTimeout: number;
   /** How long each server stays leader, in ms. LeaderSelector only: it models the run time of takeLeadership(). */
   readonly turnMs: number;
-  /** Whether a server rejoins the queue after its turn as leader (LeaderSelector only). */
+  /**
+   * Whether a server competes for leadership again after its turn as leader has ended. This applies only to Curator's
+   * LeaderSelector class, in which servers take turns.
+   */
   readonly autoRequeue: boolean;
 }
 
@@ -39,7 +42,10 @@ export interface Contender {
   readonly znodePath: string | null;
   /** Whether this server has asked ZooKeeper to create its znode and is waiting for the reply. */
   readonly creating: boolean;
-  /** The znode just ahead of this server in the queue. This server watches it. */
+  /**
+   * The znode that this server watches while it waits to become leader: the one numbered just below its own. Null if
+   * the server is not waiting.
+   */
   readonly predecessor: { readonly path: string; readonly owner: number | null } | null;
   /** Number of times that this server has become leader in the current scenario step (LeaderSelector only). */
   readonly turns: number;
@@ -54,8 +60,8 @@ export interface Service {
 export type CuratorState = Contender | Service;
 
 /**
- * A trace event that lists Curator's queue of znodes, in order. It is emitted at the start of each scenario step and
- * whenever the queue changes.
+ * A trace event that lists the servers in a Curator election, sorted by the sequence numbers of their znodes. It is
+ * emitted at the start of each scenario step, and whenever the list changes.
  */
 export interface QueueEvent {
   readonly type: "queue";
@@ -82,7 +88,7 @@ export type CuratorEvent = ZnodeEvent | QueueEvent | TurnEvent | CuratorRoleEven
 export type CuratorEffect = Effect<CuratorMessage, CuratorEvent>;
 export type CuratorStep = Step<CuratorState, CuratorMessage, CuratorEvent>;
 
-/** Returns the parent path of the znodes that form the election queue. */
+/** Returns the ZooKeeper path under which each server creates its znode to take part in a Curator election. */
 export function parentOf({ recipe }: CuratorOptions): string {
   return recipe === "LeaderLatch" ? "/latch" : "/selector";
 }

@@ -22,7 +22,10 @@ import {
 
 type CuratorStep = Step<CuratorTrace["events"][number]>;
 
-/** Builds the explanation of a Curator trace. The leader is the server that is first in the queue. */
+/**
+ * Builds the explanation of a Curator election from its trace. The server whose znode has the lowest sequence number
+ * leads.
+ */
 export function explain(trace: CuratorTrace): ProtocolExplanation<CuratorFact> {
   const inTurns = requeueModeOf(trace);
   const recipeNote: CuratorFact = inTurns ? { kind: "rounds", inTurns } : { kind: "keeps" };
@@ -102,7 +105,10 @@ function queueFacts({ events, lineOf }: CuratorStep): Statement<CuratorFact>[] {
   return sids.length === 0 ? [] : [{ fact: { kind: "line", sids }, lines: [lineOf(at)] }];
 }
 
-/** Reports leaders that gave up after losing their connection, and servers that left the election with `close`. */
+/**
+ * Lists the servers that stopped taking part in a Curator election during one scenario step. Either a leader lost its
+ * ZooKeeper connection, or a server called `close()`.
+ */
 function stopFacts({ events, lineOf, start, step }: CuratorStep, silence: number): Statement<CuratorFact>[] {
   const resumed = parseSidList(step.action["resume"]);
   return (events as readonly TracedCuratorEvent[]).flatMap((event, at): Statement<CuratorFact>[] => {
@@ -119,7 +125,9 @@ function stopFacts({ events, lineOf, start, step }: CuratorStep, silence: number
   });
 }
 
-/** Reports each znode that was deleted from the queue, and which servers' watches fired. */
+/**
+ * Lists each server whose znode was deleted in a Curator election, and the servers that ZooKeeper notified about it.
+ */
 function wakeUpFacts({ events: stepEvents, lineOf }: CuratorStep): Statement<CuratorFact>[] {
   const events = stepEvents as readonly TracedCuratorEvent[];
   return events.flatMap((event, at): Statement<CuratorFact>[] => {
@@ -147,7 +155,10 @@ function newLeaderFacts({ events: stepEvents, lineOf, start }: CuratorStep): Sta
   });
 }
 
-/** Reports each server that starts watching the znode ahead of it in the queue. */
+/**
+ * Lists who starts waiting for whom in a Curator election. A waiting server watches the znode numbered just below its
+ * own.
+ */
 function waitingFacts({ events: stepEvents, lineOf }: CuratorStep): Statement<CuratorFact>[] {
   const events = stepEvents as readonly TracedCuratorEvent[];
   return events.flatMap((event, at): Statement<CuratorFact>[] => {
@@ -167,22 +178,24 @@ function turnFacts(
 ): Statement<CuratorFact>[] {
   const events = stepEvents as readonly TracedCuratorEvent[];
   const turnEvents = events.flatMap((event, at) => (event.type === "turn" ? [{ event, line: lineOf(at) }] : []));
-  // The sids of the Curator servers, in the order in which they took turns as leader during the scenario step.
+  // The sids of the servers that were leader during this scenario step, in chronological order.
   const order = turnEvents
     .filter(({ event }, at) => event.change === "begins" || at === 0)
     .map(({ event }) => event.sid);
   const last = turnEvents.at(-1)?.event;
   if (order.length === 0) return [];
-  // Count the turns of the last Curator leader, because in the simulation a second turn lasts until the next scenario
-  // step.
+  // The simulation stops rotating the leadership when a server becomes leader for the second time. That server then
+  // leads until the next scenario step. Check whether this happened to the last leader.
   const turnsOfLast = turnEvents.filter(({ event }) => event.change === "begins" && event.sid === last?.sid).length;
   const holds = last?.change === "begins" && turnsOfLast > 1 ? last.sid : null;
   return [{ fact: { kind: "turns", order, ms, holds, inTurns }, lines: turnEvents.map(({ line }) => line) }];
 }
 
 /**
- * Summarizes a Curator trace for `compare`. With LeaderSelector, each turn as leader counts as an election attempt.
- * With LeaderLatch, an attempt is counted whenever a server checks its place in the queue.
+ * Summarizes a Curator trace for the `zk-elect compare` command.
+ *
+ * Curator has no voting rounds, so something else is reported as the number of election attempts. For LeaderSelector,
+ * it is how often a server became leader. For LeaderLatch, it is how often a server checked whether it leads.
  */
 export function summarize(trace: CuratorTrace): Summary {
   const events = trace.events as readonly TracedCuratorEvent[];
@@ -201,11 +214,12 @@ export function summarize(trace: CuratorTrace): Summary {
 }
 
 /**
- * Returns whether a Curator server checked if it is first in the queue of znodes. The trace shows only the result of a
- * check:
- * - the server becomes leader
- * - it watches the znode ahead of its own
- * - it fails to read that znode, which was just deleted
+ * Recognizes a trace event that results from Curator's "am I the leader?" check.
+ *
+ * The check has no event of its own, but it always ends in one of three ways:
+ * - The server becomes leader.
+ * - The server starts watching the znode before its own.
+ * - The server fails to read the znode before its own, because that znode was just deleted.
  */
 function isLeadershipCheck(event: TracedCuratorEvent): boolean {
   if (event.type === "state") return event.to === "LEADING";

@@ -18,22 +18,25 @@ export type CuratorFact =
    * queue.
    */
   | { readonly kind: "nobody"; readonly down: boolean; readonly empty: boolean }
-  /** The servers in Curator's queue when the scenario step begins, in order. */
+  /** The servers in a Curator election at the start of a scenario step, in the order in which they will lead. */
   | { readonly kind: "line"; readonly sids: readonly number[] }
   /**
-   * The znode of server `gone` was deleted, which fired the watches of the servers in `woken`. `asleep` counts the
-   * other servers in Curator's queue.
+   * ZooKeeper deleted the znode of server `gone`, and notified the servers in `woken`, which were watching it. `asleep`
+   * is the number of servers in the Curator election that were not notified.
    */
   | { readonly kind: "woken"; readonly gone: number; readonly woken: readonly number[]; readonly asleep: number }
   | { readonly kind: "first"; readonly sid: number; readonly since: number; readonly znode: string }
-  /** Server `sid` is waiting in the queue directly behind server `behind`. */
+  /** In a Curator election, server `sid` watches the znode of server `behind`, and is next in line after it. */
   | { readonly kind: "behind"; readonly sid: number; readonly behind: number }
   /**
-   * Leader `sid` stepped down because ZooKeeper was silent for `silence` ms. This happened `since` ms into the scenario
-   * step.
+   * Server `sid` stopped leading a Curator election, because it heard nothing from ZooKeeper for `silence` ms. `since`
+   * is the time from the start of the scenario step, in ms.
    */
   | { readonly kind: "stopped"; readonly sid: number; readonly since: number; readonly silence: number }
-  /** A paused leader resumed. It kept leading for `ms` milliseconds, until Curator reported the lost connection. */
+  /**
+   * Server `sid` was frozen while it was the leader, and then woke up. For another `ms` milliseconds it still believed
+   * that it was leading. Then Curator reported that its ZooKeeper connection was lost.
+   */
   | { readonly kind: "led-on"; readonly sid: number; readonly ms: number }
   | { readonly kind: "closed"; readonly sid: number; readonly led: boolean }
   | {
@@ -44,11 +47,14 @@ export type CuratorFact =
       readonly inTurns: RequeueMode;
     }
   | { readonly kind: "keeps" }
-  /** A note that says when a LeaderLatch gives up leadership by itself. */
+  /**
+   * A closing note about Curator's LeaderLatch class. It explains how a leader reacts when its ZooKeeper connection
+   * fails.
+   */
   | { readonly kind: "policy" }
   /**
-   * An explanatory note on when Curator's LeaderSelector gives up leadership. `interrupted` is true if a leader was
-   * interrupted in this run.
+   * A closing note that explains when Curator's LeaderSelector class stops leading. `interrupted` is true if, in this
+   * run, a leader had to stop before its turn was over.
    */
   | { readonly kind: "listener"; readonly interrupted: boolean }
   | { readonly kind: "names"; readonly znode: string }
@@ -77,7 +83,10 @@ export interface QueuePlace {
   readonly znode: string;
 }
 
-/** Returns Curator's queue of znodes at the start and at the end of the given events. */
+/**
+ * Returns which servers were in line for Curator leadership, at the start (`before`) and at the end (`after`) of
+ * `events`. In each list, the server with the lowest znode number comes first.
+ */
 export function findQueues(events: CuratorTrace["events"]): {
   readonly before: readonly QueuePlace[];
   readonly after: readonly QueuePlace[];

@@ -54,7 +54,10 @@ export const renderCuratorElectionTable: NonNullable<Presenter<TracedCuratorEven
   });
 };
 
-/** Returns the sids of the servers in Curator's queue, in order, just before the trace event at `index`. */
+/**
+ * Returns the sids of the servers in a Curator election, sorted by znode number. The list shows the situation just
+ * before the trace event at `index`.
+ */
 function queueAt(view: View, index: number): readonly number[] {
   const queues = view.ofType("queue");
   const last = queues.findLast((queue) => queue.index < index) ?? queues[0];

@@ -11,7 +11,10 @@ import {
 import type { LossReason } from "./en/explain-short.ts";
 import { messagesOf } from "./translations.ts";
 
-/** Curator's short explanation: which server is first in the queue, and why the others are not. */
+/**
+ * The short output of `zk-elect explain` for a Curator election. It says which server leads, and why each other server
+ * does not.
+ */
 export const shortExplanation: NonNullable<Presenter<TracedCuratorEvent, CuratorFact>["short"]> = {
   words: (language) => messagesOf(language).short.facts,
   others(trace, language) {

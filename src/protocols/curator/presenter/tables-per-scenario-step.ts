@@ -67,7 +67,8 @@ interface ZnodeHistory extends QueuePlace {
 }
 
 /**
- * Lists what happened to each znode in Curator's queue. Events of a server, such as a crash, go to its newest znode.
+ * Groups the events of a Curator election by znode. An event that concerns a server, such as a crash, is listed under
+ * the last znode that this server created.
  */
 function buildZnodeHistories(events: readonly TracedCuratorEvent[]): ZnodeHistory[] {
   const histories: ZnodeHistory[] = [];

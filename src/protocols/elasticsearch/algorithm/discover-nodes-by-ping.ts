@@ -30,7 +30,9 @@ export function startPingRound(node: Node): ZenStep {
   return chainSteps({ state, effects }, sendPings);
 }
 
-/** Effects that cancel a node's timers for finding, joining or following a master. */
+/**
+ * Instructions for the simulator to cancel an Elasticsearch node's timers for finding, joining and following a master.
+ */
 export const cancelAttemptTimers: readonly ZenEffect[] = [
   "round",
   "ask 2",

@@ -30,13 +30,13 @@ export interface PingRoundEvent {
   readonly type: "pinged";
   readonly sid: number;
   /**
-   * The master-eligible nodes that this node sees in the ping round, best candidate first. Includes the node itself if
-   * it is eligible.
+   * The candidates for master that this Elasticsearch node found by pinging the others, best first. The list includes
+   * the node itself if it is allowed to become master.
    */
   readonly sees: readonly number[];
-  /** The cluster state version of each master-eligible node found in the ping round, in the same order as `sees`. */
+  /** For each candidate listed in `sees`, the version number of its Elasticsearch cluster state. */
   readonly versions: readonly number[];
-  /** The masters that the answering nodes reported. */
+  /** The nodes that were named as the current master in the replies to this Elasticsearch node's pings. */
   readonly masters: readonly number[];
   /** Number of master-eligible nodes needed to elect a master (the minimumMasterNodes setting). */
   readonly need: number;
@@ -62,7 +62,10 @@ export interface JoinsEvent {
   readonly need: number;
 }
 
-/** The node failed to join a master or to become master, so it starts pinging again. */
+/**
+ * A trace event: an Elasticsearch node failed to join a master or to become one. The node starts its search for a
+ * master again.
+ */
 export interface RetryEvent {
   readonly type: "again";
   readonly sid: number;
@@ -103,7 +106,10 @@ export interface AnotherMasterEvent {
   readonly other: number;
   readonly version: number;
   readonly otherVersion: number;
-  /** The sid of the rival master that must step down because its cluster state is older. On a tie, this is `other`. */
+  /**
+   * Two Elasticsearch masters have found each other, and this is the sid of the one that must step down. It is the one
+   * with the lower cluster state version. If the versions are equal, it is `other`.
+   */
   readonly yields: number;
 }
 
@@ -113,8 +119,10 @@ export interface SteppedDownEvent {
   readonly sid: number;
   readonly why: "not-enough-nodes" | "failed-to-publish" | "older-state" | "told-to";
   /**
-   * Number of master-eligible nodes still in the master's cluster, including the master. If `why` is
-   * `failed-to-publish`, only the nodes that acknowledged the new cluster state count.
+   * How many master-eligible nodes still supported the Elasticsearch master when it stepped down, including itself.
+   *
+   * Normally, all such nodes in its cluster count. For `failed-to-publish`, only those that acknowledged its last
+   * update count.
    */
   readonly have: number;
   readonly need: number;

@@ -25,8 +25,8 @@ import {
 } from "./publish-cluster-state.ts";
 
 /**
- * Sends the master's regular ping to a node. The ping is repeated until the node answers, like a TCP retransmission. So
- * a single lost message does not cause a timeout.
+ * Sends a health check from an Elasticsearch master to one of its nodes. Without an answer, it is sent again, as TCP
+ * would do. So a single lost message does not cause a timeout.
  */
 export function pingNode(node: Node, to: number): ZenStep {
   if (node.role.kind !== "master" || !members(node).includes(to)) return withoutEffects(node);
@@ -74,8 +74,8 @@ export function onNodeTimeout(node: Node, from: number): ZenStep {
     const state: Node = { ...node, role: { ...role, unanswered: { ...role.unanswered, [from]: attempt } } };
     return { state, effects: [timeoutEvent, ...retryPing(node, from, attempt + 1)] };
   }
-  // Tell the silent node that it has been removed from the cluster. A real node learns this from the reply to its own
-  // next ping (NodeDoesNotExistOnMasterException).
+  // The node has missed too many pings, so the master removes it and sends it a message about that. Real Elasticsearch
+  // sends no such message: the node gets a NodeDoesNotExistOnMasterException when it next pings the master.
   const message = { kind: "not-in-cluster" } as const;
   return chainSteps({ state: node, effects: [timeoutEvent, { kind: "send", to: from, message }] }, (state) =>
     evictNode(state, from, "silent"),
@@ -112,10 +112,12 @@ export function onPingFromMaster(node: Node, from: number, version: number, atte
 }
 
 /**
- * Handles a ping that this master got from a second master. The master with the older cluster state must step down; on
- * a tie, the sender must (ZenDiscovery.handleAnotherMaster).
+ * Resolves the conflict when an Elasticsearch master is pinged by a second master (ZenDiscovery.handleAnotherMaster).
  *
- * The first few pings are ignored, because they may be outdated (NodeFaultDetectionListener.onPingReceived).
+ * The master with the lower cluster state version steps down. If the versions are equal, the master that sent the ping
+ * steps down.
+ *
+ * The first few such pings are ignored, because they may be outdated (NodeFaultDetectionListener.onPingReceived).
  */
 function onPingFromOtherMaster(node: Node, other: number, otherVersion: number): ZenStep {
   const { role, sid, version } = node;

@@ -14,12 +14,13 @@ export function quietMs({ options }: Ensemble<ZenOptions>): number {
 }
 
 /**
- * Returns the result of an Elasticsearch election.
+ * Returns the result of an Elasticsearch election. A network partition can leave several masters.
  *
- * - `masters`: all running masters. A network partition can leave several.
- * - `leader`: the master that reaches the most followers (on a tie, the lowest id). It must reach minimumMasterNodes
- *   master-eligible nodes, including itself.
- * - `eligible`: the master or best candidate on each side of the network that has enough nodes.
+ * - `masters` lists all running masters.
+ * - `leader` is the master that can reach the most followers. On a tie, the lowest id wins. A master counts only if it
+ *   can reach a quorum (minimumMasterNodes, including itself).
+ * - `eligible` lists the nodes that would be correct leaders. Each group of connected nodes with a quorum contributes
+ *   one: its master if it has one, or else its best candidate.
  */
 export function outcome({ states, running, reachable }: ClusterView<Node>): Outcome {
   const up = [...states.values()].filter(({ sid }) => running(sid));

@@ -61,7 +61,10 @@ function withLeader(node: Node, master: number, up: readonly number[]): ZenStep 
   return { state, effects: nodes.flatMap((sid) => (sid === master ? [] : startFaultDetection(node, sid))) };
 }
 
-/** Makes a master step down if it has too few master-eligible nodes. A scenario can start with such a master. */
+/**
+ * Makes an Elasticsearch master step down if its cluster has no quorum (minimumMasterNodes). This check is needed
+ * because a scenario can name an initial master while most nodes are down.
+ */
 function stepDownIfTooFewNodes(node: Node): ZenStep {
   if (node.role.kind !== "master") return withoutEffects(node);
   const have = countEligible(node, members(node));

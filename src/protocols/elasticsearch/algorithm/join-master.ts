@@ -1,4 +1,7 @@
-/** A node votes for a master by asking to join it (ZenDiscovery.joinElectedMaster, NodeJoinController). */
+/**
+ * Simulates join requests, which are the votes in an Elasticsearch election. Each node sends one to the node that it
+ * wants as master (ZenDiscovery.joinElectedMaster, NodeJoinController).
+ */
 
 import { startPingRound } from "./discover-nodes-by-ping.ts";
 import type { RetryEvent } from "./events.ts";
@@ -94,8 +97,8 @@ export function onJoinRequest(node: Node, from: number): ZenStep {
 }
 
 /**
- * Counts an Elasticsearch node's votes, and sends its first cluster state once it has enough
- * (NodeJoinController.checkPendingJoinsAndElectIfNeeded).
+ * Counts the votes (join requests) for an Elasticsearch node that wants to become master. With a quorum, the node
+ * announces itself by publishing a cluster state (NodeJoinController.checkPendingJoinsAndElectIfNeeded).
  */
 function countJoins(node: Node, from: readonly number[]): ZenStep {
   const nodes = [node.sid, ...node.joins].sort((a, b) => a - b);

@@ -16,7 +16,8 @@ export function findMaster(node: Node): ZenStep {
     seen.filter(({ sid }) => isEligible(node, sid)),
     order,
   );
-  // The masters that other nodes reported in their ping replies, excluding outdated reports of this node.
+  // Collect the masters that the ping replies name. Ignore replies that name this node: it is searching for a master
+  // itself, so they are out of date.
   const reportedMasters = pingAnswers.flatMap(({ master }) => (master === null || master === node.sid ? [] : [master]));
   const masters = [...new Set(reportedMasters)].sort((a, b) => a - b);
   const choice = chooseMaster(masters, pingAnswers, candidates, need);

@@ -5,7 +5,8 @@ interface Ping {
   readonly kind: "ping";
   readonly round: number;
   /**
-   * Set if the sender's ping rounds keep giving the same result, so that the simulation need not wait for this ping.
+   * Set if the Elasticsearch node is stuck: it keeps searching for a master, always with the same result. The
+   * simulation ignores such pings and their replies when it decides whether the cluster has settled.
    */
   readonly vain?: true;
 }

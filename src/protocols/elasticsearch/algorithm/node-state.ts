@@ -20,7 +20,10 @@ export type Role =
   /** The node has chosen itself as master and is waiting for other nodes to join it. */
   | { readonly kind: "elected" }
   | { readonly kind: "following"; readonly master: number; readonly unanswered: number }
-  /** The Elasticsearch node is master, and has received `pings` pings from a rival master. */
+  /**
+   * The Elasticsearch node is the master. `pings` counts the health checks that it has received from another node that
+   * also claims to be master.
+   */
   | { readonly kind: "master"; readonly unanswered: MissedPings; readonly pings: number };
 
 /** Number of consecutive unanswered pings, by sid. Responsive nodes have no entry. */
@@ -41,7 +44,10 @@ export interface Node {
   readonly version: number;
   /** The nodes in the last applied cluster state. */
   readonly nodes: readonly number[];
-  /** The nodes that asked to join while this node had no master (NodeJoinController's election context). */
+  /**
+   * The nodes that have sent this Elasticsearch node a join request while it was still searching for a master. If it
+   * tries to become master, these requests count as votes (NodeJoinController.ElectionContext).
+   */
   readonly joins: readonly number[];
   /** The new cluster state that this node has sent out but not yet committed, or null if there is none. */
   readonly publication: Publication | null;
@@ -73,8 +79,8 @@ export function createInitialNodes({ servers, leader, options }: Ensemble<ZenOpt
   return new Map(
     servers.map(({ sid, zxid }) => {
       const peers = sids.filter((other) => other !== sid);
-      // Use the zxid's counter as Elasticsearch's initial cluster state version. Avoid 0, which means "no cluster
-      // state".
+      // A scenario describes how new a server's data is with a zxid. Elasticsearch uses a cluster state version for
+      // that, so take the zxid's counter as the version. Use at least 1, because 0 means "no cluster state".
       const version = Math.max(1, counterOf(leaderZxid !== undefined && leaderZxid < zxid ? leaderZxid : zxid));
       return [sid, { ...downNodeDefaults, sid, options, peers, eligible, version }];
     }),
@@ -124,7 +130,10 @@ export function masterOf({ sid, role }: Node): number | null {
   return role.kind === "following" ? role.master : null;
 }
 
-/** Returns the node's state as shown in the trace, such as LEADING. A data-only node that has a master is OBSERVING. */
+/**
+ * Maps an Elasticsearch node's role to the ZooKeeper-style state that the trace shows, such as LEADING for the master.
+ * A follower that is not allowed to become master is shown as OBSERVING.
+ */
 export function stateOf(node: Node): ActorState {
   switch (node.role.kind) {
     case "down":
@@ -149,8 +158,8 @@ export function changeRole(node: Node, role: Role, reason: Reason, master?: numb
 }
 
 /**
- * Combines two actions of a node: `next` continues from the result of `step`. The messages, timers and events of both
- * actions are kept.
+ * Runs two actions of an Elasticsearch node in sequence. `step` is the result of the first action, and `next` is called
+ * with the node's updated state. The messages, timers and events of both actions are concatenated.
  */
 export function chainSteps(step: ZenStep, next: (node: Node) => ZenStep): ZenStep {
   const { state, effects } = next(step.state);
@@ -163,8 +172,8 @@ export function withoutEffects(state: Node): ZenStep {
 }
 
 /**
- * Returns whether an Elasticsearch node's last three ping rounds all had the same result. The simulation then stops
- * waiting for its pings.
+ * Checks whether an Elasticsearch node is stuck: its last three searches for a master all had the same result. The
+ * simulation can then end a scenario step even though this node is still sending pings.
  */
 export function isRepeatingRounds({ lastRound }: Node): boolean {
   return lastRound.times > 2;

@@ -7,7 +7,7 @@ export interface PingAnswer {
 /** The answers to a node's pings, newest first. It is a linked list, so that adding an answer copies nothing. */
 export type Answers = { readonly newest: PingAnswer; readonly earlier: Answers } | null;
 
-/** Returns each node's newest answer, by sid. */
+/** Returns the latest ping reply from each Elasticsearch node, keyed by the sender's sid. */
 export function answersBySid(answers: Answers): Map<number, PingAnswer> {
   const bySid = new Map<number, PingAnswer>();
   for (let rest = answers; rest; rest = rest.earlier) {

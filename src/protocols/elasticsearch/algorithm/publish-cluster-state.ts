@@ -99,8 +99,8 @@ export function stopFaultDetection(sids: readonly number[]): ZenEffect[] {
 }
 
 /**
- * Makes an Elasticsearch master step down (ZenDiscovery.rejoin). The simulation tells its nodes at once, whereas real
- * nodes notice at their next ping.
+ * Makes an Elasticsearch master step down (ZenDiscovery.rejoin). In the simulation, the master notifies its followers
+ * immediately. Real followers find out only when they next ping it.
  */
 export function stepDown(node: Node, why: SteppedDownEvent["why"], have: number): ZenStep {
   const { sid, options } = node;
@@ -127,8 +127,11 @@ export function refuseJoins(node: Node): ZenStep {
 }
 
 /**
- * Accepts or refuses a new cluster state from node `from` (ZenDiscovery.validateStateIsFromCurrentMaster). A node that
- * has a master refuses states from other masters, and outdated versions. A node without a master accepts any state.
+ * Decides whether an Elasticsearch node accepts a cluster state that node `from` has sent
+ * (ZenDiscovery.validateStateIsFromCurrentMaster).
+ *
+ * A node without a master always accepts. Any other node accepts only from its own master, and only if the version is
+ * at least as new as its own.
  */
 export function onStatePublished(node: Node, from: number, version: number, nodes: readonly number[]): ZenStep {
   const master = masterOf(node);

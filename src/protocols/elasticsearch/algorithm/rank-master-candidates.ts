@@ -20,15 +20,15 @@ type Choice =
   | { readonly why: "too-few"; readonly chosen: null };
 
 /**
- * Chooses a master after pinging the other nodes.
+ * Decides which master an Elasticsearch node chooses after it has pinged the other nodes.
  *
- * If they already have a master, it is chosen. If they have several, the lowest id wins
+ * If the replies name an existing master, the node chooses that master. If they name several, it chooses the lowest id
  * (ElectMasterService.tieBreakActiveMasters).
  *
- * If they have none, the best candidate wins. That takes at least `need` candidates
+ * Otherwise, the node chooses the best of `candidates`. With fewer than `need` candidates, it chooses nobody
  * (ElectMasterService.hasEnoughCandidates, electMaster).
  *
- * @param masters the masters that other nodes report, in id order and excluding this node
+ * @param masters the masters that the replies name, sorted by id and excluding this node
  */
 export function chooseMaster(
   masters: readonly number[],

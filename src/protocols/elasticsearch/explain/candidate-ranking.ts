@@ -3,11 +3,15 @@ import { oncePerTrace, viewOf } from "../../../trace/query/trace-indexed-by-step
 import { defaultOrder } from "../algorithm/options.ts";
 import type { ZenTrace } from "./events-to-explanation-entries.ts";
 
-/** Whether the newest cluster state wins the elections in this trace. If false, the lowest id wins. */
+/**
+ * Returns which election rule an Elasticsearch trace uses. True means that the node with the newest cluster state wins.
+ * False means that the node with the lowest id wins.
+ */
 export const ordersByStateVersion = oncePerTrace((trace: ZenTrace): boolean => {
   const given = trace.header.cluster["elasticsearch"];
   if (typeof given === "object" && given !== null && "order" in given) return given.order === "version";
-  // Detect a trace from zk-elect 0.1, which ranked Elasticsearch's candidates by id instead of by cluster state.
+  // A trace written by zk-elect 0.1 does not name its election rule, and always preferred the lowest id. Such a trace
+  // shows itself when a candidate is ranked below another one despite having a newer cluster state.
   const isOld = viewOf(trace)
     .ofType("pinged")
     .some(({ event: { versions } }) => versions.some((version, at) => version > (versions[at - 1] ?? version)));

@@ -95,7 +95,8 @@ function stateFact(
     case "not-in-cluster":
       return master === undefined ? undefined : { kind: "lost", sids: [sid], master, why: reason, ...context };
     default:
-      // Any other reason is unknown, or is explained by a separate trace event.
+      // No sentence is needed for this state change. For example, a master that steps down is already explained by its
+      // `stepped-down` event.
       return undefined;
   }
 }

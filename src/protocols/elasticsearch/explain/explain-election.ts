@@ -22,7 +22,10 @@ export function countEligibleNodes({ header }: ZenTrace): number {
   return header.cluster.servers.filter(({ role }) => role !== "observer").length;
 }
 
-/** Returns minimumMasterNodes from the last `pinged` event, or the default (a majority) if there is none. */
+/**
+ * Returns the quorum size (Elasticsearch's minimumMasterNodes setting) that was used in a trace. If no event records
+ * it, the default is returned: a majority of the master-eligible nodes.
+ */
 export function minimumMasterNodesOf(trace: ZenTrace): number {
   const { event } = listZenEvents(trace).findLast(({ event: { type } }) => type === "pinged") ?? {};
   return event?.type === "pinged" ? event.need : majority(countEligibleNodes(trace));

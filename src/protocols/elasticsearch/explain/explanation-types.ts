@@ -11,7 +11,7 @@ export interface Side {
 export interface RoundFact extends Pick<PingRoundEvent, "sees" | "versions" | "masters" | "need" | "chosen" | "why"> {
   readonly kind: "round";
   readonly sids: readonly number[];
-  /** Number of ping rounds that ended with this same result. */
+  /** How many times the Elasticsearch nodes searched for a master and got this result. */
   readonly times: number;
 }
 
@@ -24,7 +24,10 @@ export type NotMaster =
   | "older-state"
   /** The node joined the cluster after the master had been elected. */
   | "late"
-  /** The master did not see the node during the election, and the node has not joined since. */
+  /**
+   * The winner of the Elasticsearch election got no ping reply from this node, so this node was not a candidate. It has
+   * not joined the winner's cluster since.
+   */
   | "unseen";
 
 export type ZenFact =
@@ -33,7 +36,10 @@ export type ZenFact =
       readonly kind: "master";
       readonly sid: number;
       readonly sees: readonly number[];
-      /** The cluster state version with which the master won. Undefined if only its id decided the election. */
+      /**
+       * The cluster state version of the new Elasticsearch master, if having the newest state helped it win. Undefined
+       * if it won just by having the lowest node id.
+       */
       readonly newest: number | undefined;
       /** True if all candidates for master had equally new cluster states, so the node id decided the election. */
       readonly alike: boolean;

@@ -3,7 +3,12 @@ import { measureTimeWithoutService } from "../../../compare/time-without-service
 import { listZenEvents, type ZenTrace } from "./events-to-explanation-entries.ts";
 import { minimumMasterNodesOf } from "./explain-election.ts";
 
-/** Summarizes an Elasticsearch trace for `compare`, counting the slowest node's ping rounds as election attempts. */
+/**
+ * Summarizes an Elasticsearch trace for the `zk-elect compare` command.
+ *
+ * A node searches for a master in rounds of pings. The number of attempts in an election is the highest number of
+ * rounds that any node needed.
+ */
 export function summarize(trace: ZenTrace): Summary {
   let count = 0;
   let rounds = new Map<number, number>();

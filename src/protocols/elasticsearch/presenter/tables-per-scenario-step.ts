@@ -50,8 +50,8 @@ export function renderSection(
 const introductoryKinds: ReadonlySet<ZenFact["kind"]> = new Set(["lost", "removed", "stepped-down", "another-master"]);
 
 /**
- * Lists the candidates for master that a node saw.
- * If the newest cluster state won, it adds each candidate's version. Example: `S2 (v5),S1 (v4)`.
+ * Formats an Elasticsearch node's candidates for master, for a table cell. Cluster state versions are shown only if
+ * they affected the ranking, as in `S2 (v5),S1 (v4)`.
  */
 function formatCandidates({ sees, versions }: RoundFact, trace: ZenTrace): string {
   if (!isDecidedByStateVersion(trace, versions)) return serverCell(sees);

@@ -1,7 +1,9 @@
 /**
- * The controller election: brokers race to create the znode /controller (KafkaController.elect, formerly
- * ZookeeperLeaderElector). The winner then increments /controller_epoch in a second request, like Kafka up to 2.0.
- * Later versions write both znodes in one transaction.
+ * Simulates how Kafka's brokers elect a controller. The first broker to create the znode /controller wins
+ * (KafkaController.elect, formerly ZookeeperLeaderElector).
+ *
+ * The winner then sends a second request to ZooKeeper, to increment /controller_epoch. This is how Kafka 2.0 and older
+ * work. Newer versions write both znodes in one transaction.
  */
 
 import type { Reply, Znode } from "../../zookeeper-clients/algorithm/client-server-messages.ts";
@@ -26,11 +28,14 @@ export function registerBroker(draft: Draft): void {
 }
 
 /**
- * Handles ZooKeeper's reply to the broker's registration under /brokers/ids. If the broker's znode still exists from
- * its previous session, the broker exits (Kafka 0.8 retried instead).
+ * Handles ZooKeeper's reply when a Kafka broker tries to create its znode under /brokers/ids.
  *
- * See KafkaServer.startup, ZkUtils.registerBrokerInZk (0.9 to 1.0) and
- * KafkaZkClient.CheckedEphemeral.getAfterNodeExists (1.1 to 3.9).
+ * After a quick restart, the znode from before the restart can still exist. The request then fails, and the broker
+ * exits. (Kafka 0.8 retried instead.)
+ *
+ * In Kafka's source, see KafkaServer.startup and:
+ * - 0.9 to 1.0: ZkUtils.registerBrokerInZk
+ * - 1.1 to 3.9: KafkaZkClient.CheckedEphemeral.getAfterNodeExists
  */
 export function onRegistrationReply(draft: Draft, reply: Extract<Reply, { kind: "created" | "failed" }>): void {
   const { session } = draft.client;

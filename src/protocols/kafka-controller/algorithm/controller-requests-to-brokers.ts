@@ -41,16 +41,17 @@ export function notifyBrokers(draft: Draft, controller: Controller, work: Active
 }
 
 /**
- * Returns the broker that led a Kafka partition before the controller's current task, or undefined if the task did not
- * change that partition.
+ * Returns the broker that led a Kafka partition before the controller updated it in the given task. Returns null if the
+ * partition had no leader, and undefined if the task did not update it.
  */
 function previousLeaderOf({ asked }: ActiveTask, partition: string): number | null | undefined {
   return asked.get(statePath(partition))?.previous.leader;
 }
 
 /**
- * Tells `broker` to delete its replicas of partitions that have moved to other brokers. A broker that is shutting down
- * is also told to stop fetching records (KafkaController.doControlledShutdown).
+ * Sends Kafka's StopReplica requests from the controller to `broker`. There are two cases:
+ * - A partition has moved to other brokers, so `broker` must delete its copy.
+ * - `broker` is shutting down, so it must stop replicating, but keeps its data (KafkaController.doControlledShutdown).
  */
 function sendStopReplica(draft: Draft, controller: Controller, broker: number, work: ActiveTask): void {
   const { task, dropped } = work;

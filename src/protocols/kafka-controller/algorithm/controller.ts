@@ -1,9 +1,12 @@
 /**
- * Kafka's controller, which handles one task at a time (ControllerEventManager). It reads partition states from
- * ZooKeeper, writes new ones with a version check, and notifies the brokers.
+ * Simulates Kafka's controller, the broker that chooses the leader of each partition.
  *
- * An old controller must not write after a new one is elected. In the simulation, its expired session prevents this. A
- * real controller may open a new session, so Kafka 2.1 and later check /controller_epoch with every write.
+ * It handles one task at a time (ControllerEventManager). For each task, it reads partition states from ZooKeeper,
+ * writes the new states with a version check, and notifies the brokers.
+ *
+ * A controller that has been replaced must not write any more. In the simulation, its writes fail because its ZooKeeper
+ * session has expired. A real controller could write through a new session. To prevent that, Kafka 2.1 and later check
+ * /controller_epoch with every write.
  */
 
 import type { Reply, Znode } from "../../zookeeper-clients/algorithm/client-server-messages.ts";
@@ -102,7 +105,8 @@ function brokersFound(draft: Draft, found: ReadonlyMap<number, number>): void {
     readPartitions(draft, work.task);
     return;
   }
-  // The Kafka brokers that stayed live. Since Kafka 2.2, a restarted broker counts as having left and rejoined.
+  // Remove the brokers in `gone` from the controller's list of live brokers. A broker that has restarted is in both
+  // `gone` and `back`, so it is removed now and added again by a later task. Kafka does the same since 2.2.
   const live = new Map([...before].filter(([broker]) => !gone.includes(broker)));
   const tasks: Task[] = [];
   if (gone.length > 0) tasks.push({ kind: "gone", brokers: gone });

@@ -51,7 +51,10 @@ export function initialRecordCounts(servers: Ensemble<Options>["servers"]): Map<
   return new Map(servers.map(({ sid, zxid }) => [sid, counterOf(zxid)]));
 }
 
-/** Returns how many records a replica starts with. It never has more than the partition's leader. */
+/**
+ * Returns how many records of a Kafka partition broker `sid` has at the start. The number is capped so that no replica
+ * has more records than the partition's leader.
+ */
 function initialLogEnd({ leader }: Partition, counts: ReadonlyMap<number, number>, sid: number): number {
   return Math.min(counts.get(sid) ?? 0, counts.get(leader) ?? 0);
 }

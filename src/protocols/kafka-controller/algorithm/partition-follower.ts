@@ -17,7 +17,8 @@ function fetchRequestFor(partition: string, { log, epoch }: Replica): PartitionF
 }
 
 /**
- * Sends fetch requests to the partition leaders, for the replicas that are `waiting` for records.
+ * Makes a Kafka broker ask the leaders of its partitions for new records. Only replicas whose `waiting` flag is set are
+ * included.
  *
  * @param names the partitions to consider, or null for all
  */

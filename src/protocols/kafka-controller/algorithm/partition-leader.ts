@@ -45,7 +45,7 @@ function advanceHighWatermark(draft: Draft, partition: string, replica: Replica)
   return { ...replica, highWatermark: to };
 }
 
-/** Appends `count` client records to every partition that this broker leads. */
+/** Simulates Kafka producers writing to a broker: appends `count` records to every partition that the broker leads. */
 export function appendClientRecords(draft: Draft, count: number, reach: readonly number[] | undefined): void {
   const replicas = new Map(draft.replicas);
   if (reach) draft.reach = reach;

@@ -36,7 +36,7 @@ export function createInitialService({ servers, options }: Ensemble<Options>): S
   return { kind: "service", options, counts: initialRecordCounts(servers), store, hasEmittedPartitions: false };
 }
 
-/** Writes the initial partition states and controller epoch into the store's persistent znodes. */
+/** Fills the simulated ZooKeeper with Kafka's initial data: the state of each partition, and the controller epoch. */
 function withInitialData(store: Store, options: Options, up: readonly number[] | null): Store {
   const data = new Map(
     options.partitions.map((each) => [statePath(each.name), encodePartitionState(initialStoredPartition(each, up))]),

@@ -35,7 +35,8 @@ function sessionEndFacts(view: KafkaView, step: Range, start: number): KafkaStat
     const gone = view
       .ofType("znode", step)
       .filter(({ event: znode }) => znode.change === "deleted" && znode.session === session);
-    // Skip a session whose end deleted no znodes. It belonged to a Kafka broker that failed to register.
+    // A registered Kafka broker always has an ephemeral znode. A session without one belonged to a broker that failed
+    // to start, which `failedStartFacts` reports.
     if (gone.length === 0) return [];
     const controller = gone.some(({ event: znode }) => znode.path === controllerPath);
     const lines = [line, ...gone.map((znode) => znode.line)];
@@ -81,7 +82,10 @@ function registrationFacts(view: KafkaView, step: Range): KafkaStatement[] {
   return [{ fact: { kind: "registered", sids }, lines: found.map(({ line }) => line) }];
 }
 
-/** Reports each broker that could not start because its previous ZooKeeper session still existed. */
+/**
+ * Lists the Kafka brokers that failed to start because they were restarted too soon. Their old ZooKeeper sessions had
+ * not expired, so their ids were still registered.
+ */
 function failedStartFacts(view: KafkaView, step: Range): KafkaStatement[] {
   return view.ofType("state", step).flatMap(({ event, line }): KafkaStatement[] => {
     return event.reason === "already-registered"

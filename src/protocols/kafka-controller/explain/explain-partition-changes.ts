@@ -26,8 +26,10 @@ export function leaderSelectionFacts(trace: KafkaTrace, from: number, to: number
 }
 
 /**
- * Returns the trace lines at which Kafka's controller first changes each partition's stored state after the whole
- * cluster starts.
+ * Finds the trace lines that replace a Kafka partition state left over from before the cluster started. Such a line is
+ * the controller's first decision about that partition.
+ *
+ * The result is empty if the scenario begins with a running controller.
  */
 function findFirstDecisions({ events, header }: KafkaTrace): ReadonlySet<number> {
   if (header.cluster.leader != null) return new Set();

@@ -6,7 +6,10 @@ import type { StepAction } from "../../../trace/format/events.ts";
 import type { PartitionChangeReason, PartitionKeptReason } from "../algorithm/model/events.ts";
 import type { Selector } from "../algorithm/model/partition-leader-selectors.ts";
 
-/** A group of partitions to which the same thing happened: how many there are, and the names of the first few. */
+/**
+ * Kafka topic partitions that share one sentence in an explanation, because the same thing happened to them. `count` is
+ * their total number, and `names` lists only the first few.
+ */
 export interface Alike {
   readonly count: number;
   readonly names: readonly string[];
@@ -22,8 +25,8 @@ export interface ReplicaState {
 
 export type KafkaFact =
   /**
-   * Kafka broker `sid` became controller, because it created the znode /controller first. `tried` lists the competing
-   * brokers in order.
+   * Kafka broker `sid` became controller, because it created the znode /controller first. `tried` lists all brokers
+   * that tried to create that znode, earliest attempt first.
    */
   | ({
       readonly kind: "wonRace";
@@ -41,7 +44,10 @@ export type KafkaFact =
       readonly partitions: number;
       readonly replicas: number;
     }
-  /** The session of broker `sid` ended `ms` milliseconds into the scenario step, which deleted its znodes. */
+  /**
+   * The ZooKeeper session of Kafka broker `sid` ended, so ZooKeeper deleted the broker's ephemeral znodes. `ms` is the
+   * time since the start of the scenario step.
+   */
   | {
       readonly kind: "ended";
       readonly sid: number;
@@ -50,12 +56,11 @@ export type KafkaFact =
       readonly controller: boolean;
     }
   /**
-   * How many ZooKeeper watches fired when the Kafka controller changed.
+   * Counts the ZooKeeper watches that fired when Kafka's controller changed. `woken` watches fired when the znode
+   * /controller was deleted, and `again` watches fired when it was created again.
    *
-   * - `woken`: the watches fired by deleting the znode /controller
-   * - `again`: the watches fired by creating it again
-   * - `followers`: for comparison, the watches needed if there were no controller and every follower watched its
-   * partition's leader
+   * `followers` is the number of follower replicas in all partitions. It is shown for comparison: a design without a
+   * controller would need one watch for each of them.
    */
   | {
       readonly kind: "woken";
@@ -75,8 +80,10 @@ export type KafkaFact =
   /** No broker considered itself the controller for `ms` milliseconds. */
   | { readonly kind: "vacant"; readonly ms: number }
   /**
-   * Kafka broker `sid` was replaced as controller without knowing it. It finds out after `ms` milliseconds, in scenario
-   * step `step`, or never if both are null.
+   * Kafka broker `sid` still believes that it is the controller, although another broker has replaced it.
+   * - If it finds out during the same scenario step, `ms` is how long that takes.
+   * - If it finds out in a later step, `step` is the number of that step.
+   * - If it never finds out, both are null.
    */
   | {
       readonly kind: "stale";
@@ -97,7 +104,10 @@ export type KafkaFact =
       readonly by: number;
       readonly replicas: readonly number[] | null;
       readonly was: number | null;
-      /** True if the Kafka partition's previous leader was already stored in ZooKeeper when the cluster started. */
+      /**
+       * True if `was`, the Kafka partition's old leader, is only a leftover in ZooKeeper from before the cluster
+       * started.
+       */
       readonly fromBefore: boolean;
       readonly leader: number | null;
       readonly isrWas: readonly number[];
@@ -151,7 +161,7 @@ export type KafkaFact =
       readonly fell: readonly number[];
       readonly isr: readonly number[];
     }
-  /** Clients wrote while no partition had a running leader. */
+  /** Clients tried to write to Kafka, but nothing was written, because no topic partition had a running leader. */
   | { readonly kind: "notWritten" }
   /**
    * Kafka clients wrote records to partitions. `twoLeaders` counts the partitions in which two leaders accepted writes.
@@ -191,7 +201,7 @@ export type KafkaFact =
   | { readonly kind: "model" }
   | { readonly kind: "epochs" }
   /**
-   * A note that real Kafka automatically moves each partition back to its preferred leader. `asked` is true if the
-   * scenario's last step requests that move.
+   * A closing note about a difference from real Kafka, which automatically returns each partition to its preferred
+   * leader. The simulation does that only on request. `asked` is true if the scenario's last step is such a request.
    */
   | { readonly kind: "rebalance"; readonly asked: boolean };

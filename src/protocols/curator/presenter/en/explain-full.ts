@@ -3,7 +3,10 @@ import type { FactMessages } from "../../../api/protocol-output-interface.ts";
 import { en as sessions } from "../../../zookeeper-clients/presenter/en/explain-full.ts";
 import type { CuratorFact } from "../../explain/explanation-types.ts";
 
-/** One row of the event table: something that happened to a server or to its znode in the queue. */
+/**
+ * Something that happened to one server in a Curator election, such as a crash or the deletion of its znode. It is
+ * printed as one line in a table.
+ */
 export type CuratorTraceEvent =
   | { readonly kind: "crash" | "woken" | "leads" | "suspended" | "closed" | "expired" | "deleted" | "created" }
   | { readonly kind: "watches"; readonly sid: number };

@@ -6,12 +6,13 @@ import { en as sessions } from "../../../zookeeper-clients/presenter/en/explain-
 import type { CuratorFact } from "../../explain/explanation-types.ts";
 
 /**
- * Why a server is not the leader:
- * - `behind`: it is further back in the queue
- * - `back`: it was the leader, and has joined the queue again
- * - `waits`: it is waiting for its turn (LeaderSelector)
- * - `gone`: it has left the election
- * - `outside`: it has no znode
+ * Why a server is not the leader of a Curator election. In such an election, the servers wait in a queue, and the first
+ * one leads.
+ * - `behind`: the server is further back in the queue.
+ * - `back`: the server was the leader, and has rejoined at the back.
+ * - `waits`: the servers take turns as leader, and it is another server's turn.
+ * - `gone`: the server has left the election.
+ * - `outside`: the server has no znode, so it is not in the queue.
  */
 export type LossReason = Absence | "behind" | "back" | "waits" | "gone" | "outside";
 
@@ -20,8 +21,8 @@ export interface CuratorShortMessages {
   readonly facts: ShortFactMessages<CuratorFact>;
   readonly why: (why: LossReason) => ServerGroupFact["text"];
   /**
-   * Returns the sentence for a scenario's `close` command, such as "S3 closes its latch". Returns undefined for other
-   * commands.
+   * Describes a scenario step in which servers leave a Curator election by calling `close()`. Returns undefined if the
+   * step has any other command.
    */
   readonly command: (command: unknown) => string | undefined;
 }

@@ -6,7 +6,10 @@ import type { PingRoundEvent } from "../../algorithm/events.ts";
 import { listZenEvents, type ZenTrace } from "../../explain/events-to-explanation-entries.ts";
 import type { ZenElectionTableMessages } from "../en/election-table.ts";
 
-/** Nodes that finish pinging within this many ms of each other share one row of the election table. */
+/**
+ * Each Elasticsearch node chooses a master on its own timer. Choices that are less than this many ms apart count as one
+ * election attempt, and share one row in the election table.
+ */
 const sameAttemptMs = 1_000;
 
 type Ping = Occurrence<PingRoundEvent & { readonly t: number }>;

@@ -178,10 +178,11 @@ export const en = {
   },
   times: (count: number) => `${count} times`,
   /**
-   * Returns the table text for what Elasticsearch nodes did after pinging the other nodes, such as "follow S1".
+   * Describes what Elasticsearch nodes did after they searched for a master, such as "follow S1" or "ping again". The
+   * text is short because it fills a table cell.
    *
-   * @param event the nodes' next trace event
-   * @param count the number of nodes
+   * @param event the first trace event after the search, or undefined if there is none
+   * @param count how many nodes the text is about; it selects "follows" or "follow"
    */
   came: (event: ZenEvent | undefined, count: number): string => {
     const verb = (stem: string) => (count === 1 ? `${stem}s` : stem);

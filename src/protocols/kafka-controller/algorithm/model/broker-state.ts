@@ -64,9 +64,15 @@ export interface ActiveTask {
   readonly awaited: ShardedMap<true>;
   /** The brokers found under /brokers/ids so far. Maps each sid to the creation zxid of its znode. */
   readonly found: ReadonlyMap<number, number>;
-  /** The partition states that the Kafka controller has asked ZooKeeper to write, by znode path. */
+  /**
+   * The writes that the Kafka controller has sent to ZooKeeper for this task. Each changes the state of one partition,
+   * and is keyed by that partition's znode path.
+   */
   readonly asked: ShardedMap<PendingStateWrite>;
-  /** The brokers that the Kafka controller has dropped from each partition during its current task. */
+  /**
+   * The brokers that lost their replica of a Kafka partition in this task, because the partition moved to other
+   * brokers.
+   */
   readonly dropped: readonly { readonly partition: string; readonly brokers: readonly number[] }[];
   readonly changed: readonly string[];
   /** The partitions that stay unchanged because their leader is still alive. */
@@ -102,7 +108,10 @@ export type Writer = "controller" | number;
 export interface ShutdownState {
   /** Number of shutdown requests that have failed so far. */
   readonly failed: number;
-  /** The partitions that the broker still led after its last shutdown request. */
+  /**
+   * The Kafka partitions that this broker has not been able to hand over to another leader, as of its last attempt to
+   * shut down.
+   */
   readonly remaining: readonly string[];
   /** True while the broker waits to retry its shutdown request. False while it waits for the controller's reply. */
   readonly isWaitingToRetry: boolean;
@@ -117,7 +126,7 @@ export interface Broker {
   readonly role: "LOOKING" | "FOLLOWING" | "LEADING" | "DOWN";
   /** The current controller as far as this broker knows. */
   readonly knownController: number | null;
-  /** The highest controller epoch seen in an RPC. */
+  /** The highest controller epoch that this Kafka broker has seen in a request from a controller. */
   readonly epoch: number;
   readonly replicas: ReadonlyMap<string, Replica>;
   /** The followers to which this Kafka broker may send new records in the current scenario step, or null for all. */
@@ -125,8 +134,8 @@ export interface Broker {
   /** Followers that have not fetched for replicaLagMs. */
   readonly lagging: ReadonlySet<number>;
   /**
-   * The role (controller or partition leader) in which the broker sent each unanswered write, by znode path, oldest
-   * first.
+   * Remembers who is waiting for each ZooKeeper write that has no reply yet. A Kafka broker can write the same znode
+   * both as the controller and as a partition's leader. Each znode path maps to a list, oldest write first.
    */
   readonly pendingWriters: ShardedMap<readonly Writer[]>;
   readonly controller: Controller | null;
@@ -200,7 +209,8 @@ export function requestStateWrite(
 }
 
 /**
- * Removes the oldest pending write to `path`, and returns whether the broker sent it as controller or partition leader.
+ * Finds out which part of a Kafka broker a ZooKeeper reply is meant for: the controller or a partition's leader. It
+ * takes the oldest unanswered write to `path` off the list, and returns that write's sender.
  */
 export function takeWriter(draft: Draft, path: string): Writer | undefined {
   const [first, ...rest] = draft.pendingWriters.get(path) ?? [];

@@ -49,11 +49,14 @@ export type KafkaEvent =
       readonly type: "controller";
       readonly sid: number;
       /**
-       * What happened to the broker in the controller election:
-       * - `attempt`: it tries to create /controller
-       * - `lost-race`: another broker created /controller first
-       * - `elected`: it became the controller
-       * - `resigned`: it gave up the role. With the reason `epoch-raised`, it gave up before its election was complete.
+       * What happened to the broker in Kafka's controller election:
+       * - `attempt`: the broker tries to create the znode /controller.
+       * - `lost-race`: another broker created /controller first.
+       * - `elected`: the broker became the controller.
+       * - `resigned`: the broker gave up being the controller.
+       *
+       * `resigned` can also occur without `elected`, if the broker created /controller but then failed to increment
+       * /controller_epoch. `reason` is then `epoch-raised`.
        */
       readonly change: "attempt" | "lost-race" | "elected" | "resigned";
       /** The broker's controller epoch, or null if it has none. */

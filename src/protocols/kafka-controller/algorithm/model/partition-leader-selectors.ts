@@ -69,8 +69,8 @@ export function selectPreferred(
 }
 
 /**
- * Replaces a leader that is shutting down with the first replica that is live and in sync
- * (ControlledShutdownLeaderSelector). Brokers that are shutting down no longer count as in sync.
+ * Chooses a new leader for a Kafka partition whose leader is shutting down (ControlledShutdownLeaderSelector). The
+ * first replica that is live and in sync wins. Brokers that are shutting down do not count as in sync.
  */
 export function selectControlledShutdown(
   { replicas, isr }: PartitionState,
@@ -88,8 +88,11 @@ export function selectNoOp({ leader, isr }: PartitionState): Choice<"offline"> {
 }
 
 /**
- * Removes dead brokers from a Kafka partition's leader and in-sync replicas. The last in-sync replica stays, so that it
- * can lead when it returns (ReplicaStateMachine.removeReplicasFromIsr, since Kafka 1.1).
+ * Updates a Kafka partition after the brokers in `gone` have died. They leave the list of in-sync replicas. If one of
+ * them was the leader, the leader becomes null.
+ *
+ * The last in-sync replica is never removed, so that it can lead when it returns
+ * (ReplicaStateMachine.removeReplicasFromIsr, since Kafka 1.1).
  */
 export function withoutReplicas<P extends PartitionState>(partition: P, gone: readonly number[]): P {
   if (gone.length === 0) return partition;
