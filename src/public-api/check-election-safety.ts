@@ -2,7 +2,7 @@ import { validateCheckSettings } from "../app/run/run-model-checker.ts";
 import { type CheckResult, type CheckSettings, checkElection } from "../zookeeper/model-checking/check-election.ts";
 import { resolveCluster, type Scenario, type ScenarioOptions } from "./scenario-argument-types.ts";
 
-/** The options of `zk-elect check`, under the same names. */
+/** Options for checking an election from code. Each field is named after a command-line option of `zk-elect check`. */
 export interface CheckOptions extends CheckSettings, Pick<ScenarioOptions, "set"> {}
 
 /**

@@ -10,7 +10,10 @@ import { type TextOptions, validateFormat } from "./validate-options.ts";
 const tableFormats = ["text", "markdown", "csv", "svg", "mermaid"] as const;
 const explainFormats = ["text", "markdown", "json", "document"] as const;
 
-/** The options of `zk-elect table`, under the same names. */
+/**
+ * Options for rendering an election as tables from code. Each field is named after a command-line option of `zk-elect
+ * table`.
+ */
 export interface TableOptions extends TextOptions, ScenarioOptions {
   readonly format?: (typeof tableFormats)[number];
   readonly messages?: boolean;

@@ -16,9 +16,10 @@ export interface Verdict {
 }
 
 /**
- * Decides whether real servers agree with the simulation.
+ * Decides whether a run on real ZooKeeper servers agrees with the simulation.
  *
- * @param real the real leader at the start and after each step; shorter than `simulated` after a timeout
+ * @param real the leaders of the real run: one entry for the start and one per scenario step. The list ends early if
+ *   the run timed out.
  * @param divergences how often the real logs break the rules of the election
  */
 export function judgeRun(real: Leaders, simulated: Leaders, divergences: number): Verdict {

@@ -9,13 +9,19 @@ export type Refusal =
   | { readonly kind: "election-epoch" | "large-epoch"; readonly sid: number }
   /** The initial leader's zxid is too high: real servers would need more than `max` writes to reach it. */
   | { readonly kind: "large-counter"; readonly max: number }
-  /** A scenario step must last exactly `ms`, but the lab can only wait until the servers are stable. */
+  /**
+   * The scenario needs a step to last exactly `ms` milliseconds. On real servers, a step always lasts until the servers
+   * are stable.
+   */
   | { readonly kind: "exact-time"; readonly ms: number }
   | { readonly kind: "never-settles" }
   /** Server `sid` should start as a follower of `leader`, but its zxid, epoch or log makes that impossible. */
   | { readonly kind: "not-a-follower"; readonly sid: number; readonly leader: number }
   | { readonly kind: "leader-without-quorum" }
-  /** The lab would have to change the scenario's zxids, and that would change the result of an election. */
+  /**
+   * Real servers would elect differently from the simulation, because they cannot start with the scenario's exact
+   * zxids.
+   */
   | { readonly kind: "zxids-change-result" };
 
 export type LabProblem = (
@@ -31,7 +37,7 @@ export type LabProblem = (
   readonly step?: number;
 };
 
-/** The lab cannot run this scenario on this machine (exit code 2). */
+/** Thrown if a scenario cannot be run on real ZooKeeper servers on this machine. The command then exits with code 2. */
 export class LabError extends Error {
   readonly problems: readonly LabProblem[];
 
@@ -41,5 +47,5 @@ export class LabError extends Error {
   }
 }
 
-/** The servers did not reach the state that the lab was waiting for. */
+/** Thrown if real ZooKeeper servers take too long to reach an expected state, such as the end of an election. */
 export class LabTimeout extends Error {}

@@ -1,7 +1,7 @@
-/** Builds the zoo.cfg and the logging configuration of a lab server. */
+/** Builds the zoo.cfg and the logging configuration for a real ZooKeeper server that runs on this machine. */
 import type { Server, Timing } from "../scenario/model/cluster.ts";
 
-/** The only address on which the lab listens. */
+/** The ZooKeeper servers that zk-elect starts listen only on this address. */
 export const loopback = "127.0.0.1";
 
 export type Member = Pick<Server, "sid" | "role" | "weight" | "group">;
@@ -9,8 +9,8 @@ export type Member = Pick<Server, "sid" | "role" | "weight" | "group">;
 export type Ticks = Pick<Timing, "tickTime" | "initLimit" | "syncLimit">;
 
 /**
- * The default timing of lab servers. Ticks are short, so that the servers notice a pause or a partition after 2.5 s.
- * `initLimit` is long enough for a busy machine.
+ * The default timeouts for the real ZooKeeper servers that zk-elect starts. Ticks are short, so that the servers notice
+ * a pause or a partition after 2.5 s. `initLimit` is long enough for a busy machine.
  */
 export const labTicks: Ticks = { tickTime: 500, initLimit: 20, syncLimit: 5 };
 

@@ -1,4 +1,7 @@
-/** Builds the files in a server's `version-2` folder, so that the server starts with a chosen zxid and epoch. */
+/**
+ * Generates the data files of a real ZooKeeper server, so that it starts with a chosen zxid and epoch. ZooKeeper reads
+ * these files from `dataDir/version-2`.
+ */
 import { concat, int32, int64, utf8, viewOf, withLength } from "./jute-binary-encoding.ts";
 import { setDataType } from "./zookeeper-packets.ts";
 
@@ -37,7 +40,8 @@ function buildEmptySnapshot(): Uint8Array {
   );
   const end = withLength("/");
   const body = concat(utf8("ZKSN"), int32(2), int64(-1), sessions, acls, ...nodes, end);
-  // Write the end marker again after the checksum. Without it, the server ignores the snapshot and starts at zxid 0.
+  // A snapshot file must end with a second "/" marker, after the checksum. If that marker is missing, ZooKeeper ignores
+  // the snapshot and starts at zxid 0.
   return concat(body, int64(adler32(body)), end);
 }
 

@@ -1,4 +1,7 @@
-/** Encodes values in Jute, the big-endian format of ZooKeeper's files and packets. */
+/**
+ * This file has the byte-array helpers for writing ZooKeeper's files and packets. Both use a big-endian binary format
+ * called Jute.
+ */
 
 export function concat(...parts: readonly Uint8Array[]): Uint8Array {
   const bytes = new Uint8Array(parts.reduce((sum, { length }) => sum + length, 0));

@@ -1,13 +1,22 @@
 /** The result of running a scenario on real servers: the leaders and the logs. */
 export interface LabRun {
-  /** The leader before the first scenario step, and after each step. The list ends early after a timeout. */
+  /**
+   * The real servers' leader at the start, and then after each scenario step. If the servers did not become stable in
+   * time, the remaining steps have no entry.
+   */
   readonly leaders: readonly (number | null)[];
-  /** The log files of the real ZooKeeper servers that the lab started. */
+  /** The log files that the real ZooKeeper servers wrote during the run. */
   readonly logs: readonly {
-    /** The path of a lab server's log file, relative to the folder that holds the files of all lab servers. */
+    /**
+     * The path of the log file, such as `server-1/zookeeper.log`. It is relative to the folder that holds all servers'
+     * files.
+     */
     readonly file: string;
     readonly text: string;
-    /** The number of log lines written during setup, before the first scenario step. */
+    /**
+     * Number of lines that the server wrote to this log file before the first scenario step. They come from setting up
+     * the scenario's initial leader.
+     */
     readonly preludeLines: number;
   }[];
 }

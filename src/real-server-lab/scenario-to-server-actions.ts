@@ -17,9 +17,15 @@ export interface Plan {
   readonly settings: readonly string[];
   /** The data files to write before any server starts, by sid. Servers without an entry start with no data. */
   readonly disks: ReadonlyMap<number, Disk>;
-  /** The election and writes that set up the initial leader. Present only if the scenario starts with a leader. */
+  /**
+   * How to get the scenario's initial leader elected on real servers, and which writes to send afterwards. Absent if
+   * the scenario starts without a leader.
+   */
   readonly prelude?: Prelude;
-  /** The zxids that the real servers start with. Empty if these are exactly the scenario's zxids. */
+  /**
+   * Real ZooKeeper servers cannot always start with the zxids that a scenario asks for. In that case, this lists the
+   * zxid that each server gets instead. Otherwise it is empty.
+   */
   readonly changedZxids: readonly { readonly sid: number; readonly zxid: bigint }[];
   readonly actions: readonly Action[];
   /** The simulation's leader before the first step, and after each step. */

@@ -1,7 +1,9 @@
 /**
- * Plans how to set up real servers for a scenario that starts with a leader.
+ * Plans how to set up real ZooKeeper servers for a scenario that starts with a leader.
  *
- * The servers get their zxids from writes after the election, because an election would bring all followers up to date.
+ * A scenario may need followers that lag behind the leader. Their zxids cannot be prepared on disk, because followers
+ * catch up with the leader right after the election. So the election comes first, and real writes then produce the
+ * zxids.
  */
 import type { Cluster, Server } from "../scenario/model/cluster.ts";
 import { sidsOf } from "../trace/cluster/sort-server-ids.ts";
@@ -10,7 +12,10 @@ import { canReach, formsQuorum } from "./detect-stable-ensemble.ts";
 import type { LabProblem } from "./error-types.ts";
 import type { Disk } from "./generate-server-data-files.ts";
 
-/** The maximum number of writes in one scenario step, or during setup. More could take longer than syncLimit. */
+/**
+ * Limit on the number of writes sent to real ZooKeeper servers at once. A larger batch could take longer than the
+ * syncLimit timeout.
+ */
 export const maxWrites = 2000;
 
 /** The setup before a scenario's first step: an election, followed by some writes. */
@@ -24,7 +29,10 @@ export interface Prelude {
   readonly writes: readonly { readonly count: number; readonly reach: readonly number[] }[];
 }
 
-/** Returns the servers that run from the beginning: all except those in a `start` step. */
+/**
+ * Returns the servers that are already running when the scenario begins. A server that a `start` step launches later is
+ * not among them.
+ */
 function findRunningServers({ servers, steps }: Cluster): Server[] {
   const late = steps.flatMap(({ action }) => (action.kind === "start" ? action.sids : []));
   return servers.filter(({ sid }) => !late.includes(sid));
@@ -43,7 +51,7 @@ export function checkInitialLeader(cluster: Cluster, leader: Server): LabProblem
     (zxid === 0n || epochOf(zxid) === epochOf(leader.zxid)) &&
     log === undefined &&
     snapshot === undefined &&
-    // An observer receives only committed writes, so a quorum must have its zxid or a newer one.
+    // An observer receives a write only after a quorum has it. So an observer's zxid cannot be ahead of the quorum.
     (role === "participant" || isQuorum(running.filter((other) => other.zxid >= zxid)));
   const impossible = running.filter((server) => !canFollow(server));
   return impossible.map(({ sid }) => ({ path: "servers", kind: "not-a-follower", sid, leader: leader.sid }));
@@ -57,8 +65,8 @@ export function planPrelude(cluster: Cluster, leader: Server): { prelude: Prelud
   const running = findRunningServers(cluster);
   // An elected leader's epoch is at least 1.
   const epoch = Math.max(leader.epoch, 1);
-  // Add one write if a server's zxid counter is 0, because a real server's zxid depends on timing until its first
-  // write.
+  // Until a real server receives its first write, its zxid depends on timing. So if any server would get no write at
+  // all (zxid counter 0), send one extra write to every server.
   const extraWrites = running.some(({ zxid }) => counterOf(zxid) === 0) ? 1 : 0;
   const counterFor = (server: Server) => {
     const catchesUp = running.includes(server) && !isCutOffByFirstStep(cluster, server.sid, leader.sid);
@@ -89,7 +97,10 @@ export function planPrelude(cluster: Cluster, leader: Server): { prelude: Prelud
   return { prelude: { leader: leader.sid, disks, writes }, servers };
 }
 
-/** Returns whether the scenario's first step cuts follower `sid` off from the leader, by a crash or a partition. */
+/**
+ * Returns true if the scenario's first step separates a follower from its leader. That happens if either of them
+ * crashes, or if a network partition divides them.
+ */
 function isCutOffByFirstStep({ steps }: Cluster, sid: number, leader: number): boolean {
   const action = steps[0]?.action;
   if (action?.kind === "fail") return action.sids.includes(sid) || action.sids.includes(leader);

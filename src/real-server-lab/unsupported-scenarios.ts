@@ -5,7 +5,10 @@ import { epochOf } from "../zxid.ts";
 import type { LabProblem } from "./error-types.ts";
 import { maxWrites } from "./set-up-initial-leader.ts";
 
-/** The maximum number of servers in a lab. Each server is a JVM that needs about 100 MB of memory. */
+/**
+ * The maximum number of real ZooKeeper servers to start on this machine. Each is a JVM that needs about 100 MB of
+ * memory.
+ */
 const maxServers = 12;
 const maxSteps = 100;
 /** The highest supported epoch. From 2^31 on, a zxid would be negative in Java, so this limit stays well below that. */

@@ -17,10 +17,12 @@ export function simulateEachStep(cluster: Cluster): ResultEvent[] {
 }
 
 /**
- * Returns the first reason why real servers cannot reproduce the scenario, or undefined. Real servers run without step
- * durations and may get other zxids, so the results must not depend on either.
+ * Checks that real ZooKeeper servers could reproduce a scenario. Returns the first problem, or undefined.
  *
- * @param servers the servers with the zxids that `zk-elect lab` gives them
+ * A real run differs in two ways: its steps have no fixed duration, and its servers may start with other zxids. This
+ * function simulates both changes and checks that the results stay the same.
+ *
+ * @param servers the servers with the zxids that they would have in the real run
  * @param expected the state after each step of the unchanged scenario
  */
 export function checkLabRun(
@@ -67,7 +69,10 @@ function shouldBeRunning({ leader, steps }: Cluster, sid: number, index: number)
   return last === undefined ? leader !== null && !kinds.includes("start") : last !== "fail" && last !== "wipe";
 }
 
-/** Returns true if the simulated election is over and all `active` servers are still running. */
+/**
+ * Returns true if the election is over in a simulated `result`. `active` lists the servers that should be running. If
+ * one of them is down, the result is false.
+ */
 function isSettled(cluster: Cluster, active: readonly Server[], result: ResultEvent | undefined, partition: Partition) {
   const servers = (result?.servers ?? []).filter(({ sid }) => active.some((server) => server.sid === sid));
   const learners = servers.filter(({ state }) => state === "FOLLOWING" || state === "OBSERVING");

@@ -1,4 +1,4 @@
-/** The few ZooKeeper packets that the lab writes or reads. */
+/** Builds and parses the few ZooKeeper network packets that are needed to run a scenario on real servers. */
 import { concat, int32, int64, viewOf, withLength } from "./jute-binary-encoding.ts";
 
 /** The type code of a setData request (ZooDefs.OpCode.setData). */
@@ -13,7 +13,8 @@ export function buildConnectRequest(): Uint8Array {
 
 /** Builds `count` requests that write to the root znode. Each request uses exactly one zxid. */
 export function buildWriteRequests(count: number): Uint8Array {
-  const request = concat(int32(setDataType), withLength("/"), withLength(""), /* any znode version */ int32(-1));
+  // The final -1 is the expected znode version. It makes ZooKeeper skip the version check.
+  const request = concat(int32(setDataType), withLength("/"), withLength(""), int32(-1));
   return concat(...Array.from({ length: count }, (_, index) => withLength(concat(int32(index + 1), request))));
 }
 
@@ -41,8 +42,10 @@ function initialMessageLength(bytes: Uint8Array): number {
 }
 
 /**
- * Replaces the sender's address in the first packet of an election connection (InitialMessage). The receiver may
- * connect back to that address, so it must be the address of a proxy.
+ * Rewrites the sender's address in the first packet on ZooKeeper's election port (InitialMessage).
+ *
+ * The receiver may connect back to that address. zk-elect routes all traffic between servers through TCP proxies, so
+ * the address must point to the sender's proxy.
  */
 export function replaceSenderAddress(bytes: Uint8Array, address: string): Uint8Array {
   return concat(bytes.subarray(0, addressOffset), withLength(address), bytes.subarray(initialMessageLength(bytes)));

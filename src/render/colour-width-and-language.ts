@@ -20,7 +20,7 @@ export interface Symbols {
   readonly to: string;
   /** The character that histogram bars are drawn with. */
   readonly bar: string;
-  /** The hint printed with the term "election epoch", giving its other names, such as "n.round in logs". */
+  /** Other names for ZooKeeper's election epoch, such as "n.round in logs". They are printed as a hint for the user. */
   readonly electionEpoch: string;
 }
 

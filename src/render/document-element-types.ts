@@ -2,8 +2,8 @@ import type { HeaderJoiner } from "./election-table/merge-equal-columns.ts";
 import type { ElectionTable } from "./election-table/table-types.ts";
 
 /**
- * Selects the colour of a received vote. It `won` or `lost` against the receiver's own vote, or `agreed` with it. An
- * ignored vote counts as `lost`.
+ * How a received vote compares with the receiver's own vote: better (`won`), worse (`lost`) or the same (`agreed`). An
+ * ignored vote counts as `lost`. The value selects the colour in which the vote is printed.
  */
 export type Tone = "won" | "lost" | "agreed";
 
@@ -24,10 +24,11 @@ export interface Table {
   /** The index of the one column that grows or shrinks to fit the terminal. */
   readonly flexible: number | undefined;
   /**
-   * Two columns to merge if the table is too wide.
+   * Names two columns that can be stacked into one if the table is too wide.
    * - `column`, `into`: in each row, the text of `column` is printed above the text of `into`
    * - `head`: the merged column's heading
-   * - `marked`: indents the upper text to leave room for a `*`
+   * - `marked`: set if the lower text can start with a `*` that marks a change. The upper text is then indented to line
+   *   up.
    */
   readonly joins?: {
     readonly column: number;
@@ -42,8 +43,8 @@ export type Block =
   | { readonly kind: "title" | "heading" | "subheading"; readonly text: string; readonly note?: string }
   | { readonly kind: "line"; readonly text: string; readonly tone?: "strong" | "quiet" | "bad" }
   /**
-   * An indented paragraph with an optional label on its left. If `whole` is set, the text is a quotation and is never
-   * wrapped.
+   * An indented paragraph with an optional label on its left. Set `whole` to keep the text in one piece, without line
+   * wrapping, as a quotation requires.
    */
   | {
       readonly kind: "entry";
@@ -51,14 +52,14 @@ export type Block =
       readonly text: string;
       readonly note?: string;
       readonly whole?: boolean;
-      /** If set, the paragraph is a nested list item with this number. */
+      /** Turns the paragraph into an item of an indented, numbered list. For example, 2 prints "2." before the text. */
       readonly step?: number;
     }
   /** A shell command. It is never wrapped, so that it can be copied. */
   | { readonly kind: "command"; readonly text: string }
   | { readonly kind: "table"; readonly table: Table }
   /**
-   * An election drawn as a table with one column per server. `join` builds the heading of a column that several servers
-   * share.
+   * A table that shows an election, normally with one column per server. To save width, identical columns may be
+   * merged. `join` then builds the heading of the merged column.
    */
   | { readonly kind: "election-table"; readonly electionTable: ElectionTable; readonly join: HeaderJoiner };

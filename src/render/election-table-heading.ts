@@ -25,8 +25,8 @@ export function buildElectionTableHeading(
 }
 
 /**
- * Describes a trace's slow and cut network links, or returns "". If `zk-elect check` chose the message delays, the text
- * says so too.
+ * Returns a note on the unusual network conditions in a trace, or "" if there are none. The note lists slow and cut
+ * links. For a trace produced by `zk-elect check`, it adds that this command picked the message delays.
  */
 export function describeNetwork({ cluster, check }: Header, words: ElectionTableMessages): string {
   const links = words.network(cluster["network"]);

@@ -82,8 +82,11 @@ export function electionTableToText(electionTable: ElectionTable, join: HeaderJo
 }
 
 /**
- * Draws the election table in the shortest layout that fits the terminal. Prefers the first layout's cell texts, unless
- * others save more than two lines.
+ * Draws each variant of the election table that fits the terminal's width, and returns the one with the fewest lines.
+ * Returns undefined if none fits.
+ *
+ * The first variant has the most readable cells. A variant with abbreviated cells wins only if it saves more than two
+ * lines.
  */
 function drawShortestLayout(candidates: readonly TableLayout[], style: TextStyle): string[] | undefined {
   let best: { readonly lines: string[]; readonly cost: number } | undefined;
@@ -96,14 +99,15 @@ function drawShortestLayout(candidates: readonly TableLayout[], style: TextStyle
 }
 
 /**
- * Returns the election table's possible layouts: with two spaces between columns and, if the cells stay readable, with
- * one.
+ * Returns up to two ways to space the columns of the election table. A gap of two spaces is always offered. A gap of
+ * one space is offered only if neighbouring cells would not run together.
  */
 function withGapVariants(electionTable: ElectionTable, legend?: string): TableLayout[] {
   const widths = columnWidths({ electionTable, gap: margin });
   const hasRoom = electionTable.rows.every(({ cells }) =>
     cells.every(({ text, tight, changed }, at) => {
-      // Check that the `*` marking a changed vote would not touch the cell on its left if columns were one space apart.
+      // A changed vote is printed with a `*` in front, which fills a one-space gap completely. So the cell on its left
+      // must end in padding.
       const isApart = at === 0 || !changed || widthOf(cells[at - 1]?.text ?? "") < (widths[at - 1] ?? 0);
       return isApart && (tight !== undefined || !text.includes(" "));
     }),
@@ -171,7 +175,8 @@ function drawLayout(candidate: TableLayout, { chalk, width }: TextStyle): string
   const body = electionTable.rows.flatMap((row) => {
     const indent = indentOf(row);
     if (row.cells.length === 0) return wrap(row.label, width - indent.length).map((line) => indent + line);
-    // Wrap the row label early enough that it cannot touch the `*` that marks a changed vote.
+    // With a one-space gap, the `*` in front of a changed vote would touch the row label. So wrap the label one
+    // character earlier in that case.
     const wrapped = wrapLabel(row.label, labels - indent.length - (margin - gap));
     // If the row label would wrap onto more than two lines, print it above the cells at full width instead.
     const above = wrapped.length > 2 ? wrap(row.label, width - indent.length) : [];

@@ -48,9 +48,11 @@ const maxColumns = 9;
 const maxArrows = 16;
 
 /**
- * Renders the election table in `blocks` as a sequence diagram. The text above the table becomes the first note.
+ * Renders an election as a Mermaid sequence diagram.
  *
- * @param messages in the order of the trace
+ * @param blocks the output that contains the election table. Any text before the table is shown at the top of the
+ *   diagram.
+ * @param messages the network messages to draw as arrows, in chronological order
  */
 export function blocksToMermaid(
   blocks: readonly Block[],
@@ -98,7 +100,8 @@ function messagesOfRow(
   const { line = 0, cells } = row;
   const sameLine = rows.filter((other) => other.line === line);
   const owner = sameLine.find(({ count }) => count !== undefined) ?? sameLine[0];
-  // A table row without cells gets no message arrows, because it may stand for omitted scenario steps.
+  // A table row without cells may be a placeholder for omitted scenario steps. Their messages must not be drawn, so
+  // such a row gets none.
   if (row !== owner || cells.length === 0) return [];
   const after = rows.findLast((other) => other.line !== undefined && other.line < line)?.line ?? 0;
   return messages.filter((message) => message.line > after && message.line <= line);
@@ -158,7 +161,8 @@ function renderRow(
   const { elected } = row;
   const width = noteWidth(electionTable);
   return [
-    // Show the vote count as a note on the leader, not as an arrow, because counting votes sends no message.
+    // In a sequence diagram, an arrow means a network message. Counting votes sends none, so show the count as a note
+    // above the leader's lifeline.
     ...(elected ? [note(`s${elected.leader}`, [elected.count, ...elected.wait])] : []),
     ...noteOverAll([labelWithCount(row), ...packItems(describe(false), width)], electionTable),
     ...arrows.map(renderArrow),

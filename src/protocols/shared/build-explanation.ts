@@ -113,13 +113,19 @@ function formatBrief(answer: string, cut: string | undefined, language: Language
   return `${explanationMessagesOf(language).sentences([answer, ...(cut === undefined ? [] : [cut])])}\n`;
 }
 
-/** The servers that were leading at the last line of a truncated trace. They are reported instead of a winner. */
+/**
+ * The answer that `explain` gives for a truncated trace. The final winner is unknown, so it lists the servers that were
+ * leading when the trace broke off.
+ */
 interface TruncatedTraceFact extends Fact {
   readonly kind: "cut";
   readonly leading: readonly number[];
 }
 
-/** A truncated trace has no known winner, so make the explanation report who was leading at the last line. */
+/**
+ * Replaces the main answer of an explanation if the trace is truncated. The final winner is then unknown, so the new
+ * answer lists the servers that were leading when the trace broke off.
+ */
 function replaceAnswerIfTruncated(
   explanation: ProtocolExplanation<Fact>,
   trace: ProtocolTrace,
@@ -200,7 +206,8 @@ function formatShortExplanation(
       // Remove duplicates: several Kafka partitions can produce the same sentence.
       sentences: [...new Set([part.heading, ...part.told.map(({ fact }) => fact)].flatMap(formatFact))],
     }));
-  // Collect the explanation's closing notes, without the labelled ones that say why a server lost.
+  // Collect the general notes for the end of the explanation. Skip sentences that have a label: they say why one server
+  // lost.
   const closingNotes = parts.flatMap(({ at, told: all }) =>
     at === undefined ? all.filter(({ label }) => !label) : [],
   );

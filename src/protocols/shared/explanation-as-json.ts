@@ -20,8 +20,8 @@ interface PartDocument<F extends Fact> {
   /** Time at which the section's scenario step starts, in ms since the first event of the trace. */
   readonly start?: number;
   /**
-   * The heading of this explanation section. It is an object that can be printed in any language: `kind` selects the
-   * message.
+   * The heading of this section of the explanation, as data instead of text. Its `kind` says which heading it is, and
+   * its other fields are the values to fill in.
    */
   readonly heading: F;
   readonly facts: readonly (FactWithLines<F> & {
@@ -39,7 +39,10 @@ interface Envelope {
 
 /** The last fields of a full explanation document: the closing notes and the result of the run. */
 interface ClosingFields<F extends Fact> {
-  /** Closing notes on how the real software differs today, and on what the simulation omits. */
+  /**
+   * Background notes that end the explanation. They say what the simulation leaves out, and how current versions of the
+   * real software differ from it.
+   */
   readonly today: readonly F[];
   /** The last line of the trace, which holds the result of the run. Absent if the trace is truncated. */
   readonly result?: ProtocolResult | undefined;
@@ -49,8 +52,8 @@ interface BriefDocument<F extends Fact> extends Envelope {
   /** The main answer: which server leads and by which rule, or why there is no leader. */
   readonly answer: FactWithLines<F>;
   /**
-   * Gaps in the explanation. If the trace is truncated, there is one entry, whose `line` is the last usable trace line.
-   * Otherwise the list is empty.
+   * Tells whether the trace was truncated. If so, the list has one entry, with the number of the last usable line. For
+   * a complete trace, the list is empty.
    */
   readonly unknown: readonly { readonly kind: "cut"; readonly line: number }[];
   /** The leader that the scenario expects, and whether the expectation was met. */
@@ -137,7 +140,10 @@ function toDocument(
   return { ...short, parts: told, today, result };
 }
 
-/** Returns the scenario step that a section's heading names, or null if the section is not about a step. */
+/**
+ * Returns the index and action of the scenario step that a section of the explanation covers. Returns null if the
+ * section is about something else.
+ */
 function stepOf(
   heading: Fact & { readonly number?: number; readonly action?: StepAction },
 ): PartDocument<Fact>["step"] {

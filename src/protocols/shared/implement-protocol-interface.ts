@@ -8,7 +8,8 @@ import { createMeasuredRuns } from "./measure-runs-for-comparison.ts";
 import { createTracePrinter } from "./trace-printer.ts";
 
 /**
- * Creates the service that simulates, prints and explains a protocol other than ZooKeeper's, such as Raft.
+ * Wraps a protocol such as Raft in the interface that commands use to simulate it and explain the result. ZooKeeper's
+ * own protocol does not use this wrapper.
  *
  * @param extension reads the protocol's options from the scenario
  */

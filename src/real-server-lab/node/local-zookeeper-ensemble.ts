@@ -42,14 +42,17 @@ export interface EnsembleOptions {
   readonly zookeeper?: string | undefined;
   /** The environment in which to look for Java and ZooKeeper. */
   readonly env?: Readonly<Record<string, string | undefined>>;
-  /** Called many times a second while the lab waits for the servers, for example to show progress. */
+  /** Called many times a second while waiting for the ZooKeeper servers. Use it to show progress, for example. */
   readonly onWait?: () => void;
 }
 
 const pollEveryMs = 25;
 /** Extra waiting time on top of ZooKeeper's own timeouts, in ms. JVMs can start very slowly on a busy machine. */
 const extraTimeoutMs = 90_000;
-/** How long the lab waits before it concludes that there is no leader, in ms. Votes may still be on their way. */
+/**
+ * How long to wait before concluding that the real servers have elected no leader, in ms. Votes may still be on their
+ * way.
+ */
 const voteExchangeMs = 300;
 
 export class Ensemble {
@@ -66,9 +69,9 @@ export class Ensemble {
   #disposed: Promise<void> | undefined;
 
   /**
-   * Creates the servers' folders and configurations. It starts no server.
+   * Creates a folder and a configuration for each real ZooKeeper server, without starting any.
    *
-   * @throws LabError if Java or ZooKeeper is missing, or if the folder to keep is not empty
+   * @throws LabError if Java or ZooKeeper is not installed, or if `options.keep` names a folder that is not empty
    */
   static async create(options: EnsembleOptions): Promise<Ensemble> {
     const { members: given, keep, zookeeper, env = process.env, extraJars = [] } = options;
@@ -152,7 +155,8 @@ export class Ensemble {
   }
 
   /**
-   * Starts servers and waits until each has begun an election. Proxies, if enabled, delay votes until all JVMs are up.
+   * Starts the given ZooKeeper servers and waits until each has begun an election. With the ensemble option `proxied`,
+   * their votes are delayed until all of their JVMs are up.
    */
   async start(sids: readonly number[]): Promise<void> {
     const release = this.#proxies?.hold((_, from, to) => sids.includes(from) || sids.includes(to));
@@ -204,16 +208,18 @@ export class Ensemble {
   }
 
   /**
-   * Sends `count` writes to the leader, if there is one, and waits until they are committed. Each write uses one zxid.
+   * Sends `count` writes to the current ZooKeeper leader and waits until they are committed. Each write uses one zxid.
+   * Does nothing if there is no leader.
    *
-   * @param reach if given, wait only until the leader and these servers have logged the writes. Use `hold` to block the
-   * other servers.
+   * @param reach if given, the method does not wait for the commit. It returns once the leader and these servers have
+   *   logged the writes. Other servers still receive the writes, unless you block their traffic with `hold()`.
    */
   async write(count: number, reach?: readonly number[]): Promise<void> {
     const status = this.#readStatuses().find(({ state }) => state === "LEADING");
     if (!status || count === 0) return;
     const leader = this.server(status.sid);
-    // Ask the leader for its zxid, because just after an election its transaction log still ends in the old epoch.
+    // Get the leader's current zxid with the `srvr` command. Reading its transaction log is not enough: right after an
+    // election, the last logged zxid is from the previous epoch.
     const zxidMatch = await this.waitFor("the leader's zxid", async () =>
       /^Zxid: (\w+)/m.exec(await leader.sendCommand("srvr")),
     );
@@ -250,7 +256,7 @@ export class Ensemble {
    * Calls `check` until it returns a truthy value, and returns that value.
    *
    * @param what completes the error message "timed out while waiting for …"
-   * @throws LabTimeout after 90 s plus twice ZooKeeper's own timeouts
+   * @throws LabTimeout if the time runs out. The limit is 90 s + 2 × tickTime × (initLimit + syncLimit).
    */
   async waitFor<T>(what: string, check: () => T | Promise<T>): Promise<Truthy<T>> {
     const { tickTime, initLimit, syncLimit } = this.#options.ticks ?? labTicks;
@@ -273,7 +279,10 @@ export class Ensemble {
     }
   }
 
-  /** Kills all servers, closes all ports, and removes the folder unless `keep` is set. Calling it twice is safe. */
+  /**
+   * Kills all ZooKeeper servers and closes their ports. Also deletes their files, unless the ensemble was created with
+   * the `keep` option. Calling it twice is safe.
+   */
   dispose(): Promise<void> {
     this.#disposed ??= (async () => {
       try {

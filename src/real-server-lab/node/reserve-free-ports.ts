@@ -5,8 +5,8 @@ import { LabError } from "../error-types.ts";
 import { loopback, type Ports } from "../generate-server-config.ts";
 
 /**
- * The ports for lab servers. They are below the range that the operating system uses for outgoing connections, so no
- * such connection can take the port of a stopped server.
+ * The port range for the real ZooKeeper servers that zk-elect starts. The operating system uses higher ports for
+ * outgoing connections. So an outgoing connection cannot take a server's port while that server is stopped.
  */
 const range = { first: 10_000, blocks: 200, blockSize: 100 };
 const portsPerServer = 7;

@@ -7,7 +7,10 @@ import type { Plan } from "../scenario-to-server-actions.ts";
 import type { Prelude } from "../set-up-initial-leader.ts";
 import { Ensemble, type EnsembleOptions } from "./local-zookeeper-ensemble.ts";
 
-/** Creates the servers for a plan without starting them. The caller must call `dispose` on the result. */
+/**
+ * Prepares the real ZooKeeper servers on which a scenario will run, without starting them. The caller must call
+ * `dispose` on the result.
+ */
 export async function createEnsembleFor(
   plan: Plan,
   options: Pick<EnsembleOptions, "keep" | "zookeeper" | "env" | "onWait"> = {},
@@ -39,8 +42,8 @@ export async function runPlan(ensemble: Ensemble, plan: Plan, onStep: (index: nu
         leaders.push(leader);
         continue;
       }
-      // Inject a fault before releasing the delayed writes, so that the real servers can lose them as in the
-      // simulation.
+      // Writes from before this step may still be held back on their way to some followers. If this step is a fault,
+      // apply it before delivering those writes. The fault can then destroy them, as it does in the simulation.
       const isFault = action.kind === "fail" || action.kind === "pause" || action.kind === "partition";
       if (!isFault) release();
       await perform(ensemble, action);
@@ -61,13 +64,16 @@ export async function runPlan(ensemble: Ensemble, plan: Plan, onStep: (index: nu
 }
 
 /**
- * Brings real servers into the scenario's initial state: elects the planned leader, then writes until each server has
- * its planned zxid.
+ * Brings real ZooKeeper servers into a scenario's initial state. First gets `leader` elected, then sends writes until
+ * each server has the wanted zxid.
  *
- * @returns a function that releases the writes held back from followers that need an older zxid
+ * Some followers must lag behind, so the last writes to them are held back.
+ *
+ * @returns a function that delivers those writes
  */
 async function runPrelude(ensemble: Ensemble, { leader, disks, writes }: Prelude): Promise<() => void> {
-  // Let the servers talk only to the planned leader until it has won. If it starts slowly, they might elect another.
+  // Make sure that `leader` wins: block all traffic between the other servers during the election. Otherwise they might
+  // elect one of themselves while `leader` is still starting.
   const openAllLinks = ensemble.hold((_, from, to) => from !== leader && to !== leader);
   await ensemble.start([...disks.keys()]);
   await ensemble.waitFor("the first election", () => ensemble.server(leader).readStatus().state === "LEADING");
@@ -85,8 +91,8 @@ async function runPrelude(ensemble: Ensemble, { leader, disks, writes }: Prelude
 }
 
 /**
- * Sends writes that reach only the leader and the servers in `reach`. They stay uncommitted until the returned function
- * is called.
+ * Sends writes to real servers, but lets only the leader and the servers in `reach` receive them. The writes stay
+ * uncommitted until you call the returned function.
  */
 async function writeWithoutCommit(ensemble: Ensemble, leader: number | null, count: number, reach: readonly number[]) {
   const release = ensemble.hold(

@@ -5,7 +5,10 @@ import { concat } from "../jute-binary-encoding.ts";
 import { type Channel, parseSender, replaceSenderAddress } from "../zookeeper-packets.ts";
 import { listen } from "./reserve-free-ports.ts";
 
-/** Returns whether traffic from one server to another is held back. */
+/**
+ * A rule for blocking network traffic. Returns true if data from server `from` to server `to` must not be delivered
+ * yet.
+ */
 export type Hold = (channel: Channel, from: number, to: number) => boolean;
 
 /** How long a proxy retries a quorum port, in ms. A follower often connects before the new leader opens that port. */
@@ -31,7 +34,10 @@ interface Connection {
   callee: Socket | undefined;
   readonly forward: Pending;
   readonly backward: Pending;
-  /** True once the server at either end has crashed. The proxy then drops all data, but still closes the connection. */
+  /**
+   * True if one of the two servers on this proxied TCP connection has crashed. From then on, no data is forwarded, but
+   * the other server still sees the connection close.
+   */
   hasCrashedPeer: boolean;
 }
 
@@ -47,7 +53,10 @@ export class Proxies {
     this.#ports = ports;
   }
 
-  /** Opens the proxies of a server that is starting. Resolves to false if one of their ports has been taken. */
+  /**
+   * Starts two TCP proxies for server `sid`: one in front of its election port and one in front of its quorum port.
+   * Resolves to false if a proxy's port is already in use.
+   */
   async open(sid: number): Promise<boolean> {
     const ports = this.#ports.get(sid);
     if (!ports || this.#listeners.has(sid)) return true;
@@ -63,7 +72,10 @@ export class Proxies {
     return !(await Promise.all(opened.map(({ isListening }) => isListening))).includes(false);
   }
 
-  /** Blocks the traffic for which `hold` returns true. Call the returned function to deliver it and stop blocking. */
+  /**
+   * Starts buffering the network traffic between servers that matches the predicate `hold`. Returns a function that
+   * ends the buffering and delivers the buffered data.
+   */
   hold(hold: Hold): () => void {
     this.#holds.add(hold);
     return () => {

@@ -1,4 +1,4 @@
-/** Talks to the client port of a lab server. */
+/** A minimal ZooKeeper client. It sends writes and four-letter commands such as `srvr` to a server on this machine. */
 import { connect, type Socket } from "node:net";
 import { loopback } from "../generate-server-config.ts";
 import { buildConnectRequest, buildWriteRequests } from "../zookeeper-packets.ts";
@@ -32,7 +32,10 @@ export class Writer {
     this.#socket.on("error", () => {}).on("data", (bytes) => this.#receive(bytes));
   }
 
-  /** True once the server has answered the ConnectRequest and every write. */
+  /**
+   * True once the ZooKeeper server has replied to everything that this client sends: one ConnectRequest and `count`
+   * writes.
+   */
   get isAnswered(): boolean {
     return this.#replies > this.#count;
   }

@@ -9,7 +9,10 @@ import { sendFourLetterWord } from "./zookeeper-client.ts";
 
 const mainClass = "org.apache.zookeeper.server.quorum.QuorumPeerMain";
 
-/** One ZooKeeper server of a lab: its folder, and its process while it runs. Start and stop it through `Ensemble`. */
+/**
+ * One real ZooKeeper server on this machine, with its folder and its Java process. Start and stop it through the
+ * `Ensemble` class.
+ */
 export class LabServer {
   readonly sid: number;
   readonly ports: Ports;

@@ -63,14 +63,14 @@ export interface Moment {
 }
 
 /**
- * The vote that a scene highlights. `kind` says what the servers do with it:
+ * The vote to highlight at one moment of the animated election. `kind` says what the servers do with the vote:
  * - `taken`: they adopt it
  * - `refused`: they reject it
  * - `counted`: they elect a leader with it
  */
 export interface Focus {
   readonly kind: "taken" | "refused" | "counted";
-  /** The column indexes of the servers that adopt, reject or count the vote. */
+  /** The servers that react to the highlighted vote. Each is given as the index of its column in the election table. */
   readonly columns: readonly number[];
   readonly vote: string;
 }
@@ -96,8 +96,8 @@ export interface Flight {
 /** How many votes one candidate has. With hierarchical quorums, it counts groups of servers instead. */
 export interface Tally {
   /**
-   * The name of the server that these votes are for. Absent if the count stands for several candidates with one vote
-   * each.
+   * The name of the candidate whose votes are counted. Several candidates with one vote each can share an entry, which
+   * then has no name.
    */
   readonly candidate?: string;
   /** The count as text, such as "3 of 5 votes". */
@@ -117,7 +117,10 @@ export interface KnownVote {
 
 export interface ComparedField {
   readonly field: string;
-  /** The comparison, such as `8 > 7`, or a note that the field is not compared. */
+  /**
+   * Shows how two votes compare in one field, such as `8 > 7` for the zxid. If an earlier field has already decided,
+   * the text says that this field is not compared.
+   */
   readonly text: string;
   /**
    * The part that this field plays in comparing two votes: it `decides` the winner, it is `equal` in both votes, or it

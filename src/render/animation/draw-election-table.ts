@@ -25,7 +25,10 @@ const gaps = { plain: 10, taken: 46, elected: 54 };
 const labels = { width: 150, size: 13, lineHeight: 16 };
 /** If the server columns are narrower than this, a row's label goes above the row instead of to its left. */
 const minColumnWidthForSideLabels = 88;
-/** If the server columns are narrower than this, each row shows only one vote comparison, such as `zxid 8 > 7`. */
+/**
+ * The column width, in px, needed to label every vote arrow with a reason such as `zxid 8 > 7`. With narrower columns,
+ * only one arrow per table row is labelled.
+ */
 const minColumnWidthForComparisons = 62;
 /** The minimum width of a server's column. A table that is too wide scrolls sideways. */
 const minColumnWidth = 36;
@@ -71,7 +74,8 @@ export function drawElectionTable(
     const gap = arrows + heightOfCuts(cuts);
     const isBeside = left > 0 && row.cells.length > 0;
     const lines = isBeside ? [] : wrapToEmWidth(labelWithCount(row), available / labels.size, 2, !row.within);
-    // Arrows from the previous table row end here, above this row's label, so that they do not cross its text.
+    // The point where arrows from the previous table row end. It is above this row's label, so that the arrows do not
+    // cross the text.
     const start: RowPosition = { top: y + gap, bottom: y + gap, gap };
     const top = start.top + (isBeside ? 0 : lines.length * labels.lineHeight + 4);
     const place: RowPosition = { top, bottom: top + (row.cells.length > 0 ? rowHeight : 0), gap };
@@ -111,7 +115,8 @@ function drawArrows({ taken = [], elected }: ElectionTableRow, place: RowPositio
   const isNarrow = width < minColumnWidthForComparisons;
   const closest = taken.findLast((vote) => vote.closest);
   const shown = isNarrow ? taken.map((vote) => (vote === closest ? vote : { ...vote, why: "" })) : taken;
-  // In a narrow table, an arrow's label may be wider than its column, because each row has only one such label.
+  // In a narrow table, only one arrow per row has a label. That label has no neighbours to collide with, so let it be
+  // wider than its column.
   const widenedLayout = { ...layout, cellWidth: Math.max(layout.cellWidth, isNarrow ? 56 : 0) };
   // In a narrow table, omit the vote count from the arrow, because a row label already shows it.
   const count = width < minColumnWidthForSideLabels ? "" : (elected?.count ?? "");

@@ -10,8 +10,10 @@ import type { Animation, Flight, Scene } from "./animation-types.ts";
 import { splitIntoCaptions } from "./captions.ts";
 
 /**
- * Builds an animation from the election table in `blocks`, with one scene per row. Returns undefined if there is no
- * table. `subject` is the scenario's title.
+ * Turns a table of an election into an animation that reveals one row at a time.
+ *
+ * @param blocks the output to animate. If it contains no election table, the result is undefined.
+ * @param subject the scenario's title
  */
 export function animateElectionTable(
   blocks: readonly Block[],
@@ -57,7 +59,8 @@ function describeChanges(
 }
 
 /**
- * Returns the requests to animate for an election table row, such as a candidate's "RequestVote(term 2)" to each voter.
+ * Chooses the messages that fly between servers when the animation reveals a table row. These are the row's first
+ * request and all requests with the same text, such as "RequestVote(term 2)" to each voter.
  */
 function findFirstRequests(
   row: ElectionTableRow,
@@ -65,8 +68,8 @@ function findFirstRequests(
   columns: readonly string[],
   messages: readonly DiagramMessage[],
 ): Flight[] {
-  // The index of the election table's "ZooKeeper" column, or -1. It is the last column, unless that is a server (S1,
-  // S2, …).
+  // Some protocols add a final "ZooKeeper" column after the server columns (S1, S2, …). Find its index, or use -1 if
+  // there is none.
   const service = /^S\d/.test(columns.at(-1) ?? "") ? -1 : columns.length - 1;
   const columnOf = (party: Party) => (party === "zookeeper" ? service : columns.indexOf(`S${party}`));
   const requests = messages.filter(

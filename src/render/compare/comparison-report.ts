@@ -50,7 +50,10 @@ function outcomeLegend(rows: readonly Row[], { columns, meaning, ...words }: Com
   ];
 }
 
-/** Returns the scenario step numbers that the `compare` table mentions, such as the 3 in "to step 3". */
+/**
+ * Collects the numbers of the scenario steps that appear in the cells of the `compare` table. For example, the cell "to
+ * step 3" contributes 3.
+ */
 function referencedSteps(rows: readonly Row[]): number[] {
   const named = rows.flatMap(({ withoutServiceUntil, twoLeadersUntil }) => [withoutServiceUntil, twoLeadersUntil]);
   return sortUnique(named.filter((step) => typeof step === "number"));
@@ -123,7 +126,10 @@ function costLegend(rows: readonly Row[], { compare: { columns, meaning } }: Com
   ];
 }
 
-/** Returns true if the comparison can say whether this protocol kept or lost writes. */
+/**
+ * Returns true if a protocol's row in the `compare` table has something to report about lost or surviving writes. False
+ * if no write was at risk, or if the protocol stores no data.
+ */
 function hasWrites({ write }: Row): boolean {
   return write !== "none" && write !== "outside";
 }

@@ -13,8 +13,8 @@ export interface ComparisonContext {
 }
 
 /**
- * Formats the `compare` table cell for the time with two leaders: a duration, or when it ended ("to step N", "to the
- * end"), or "never".
+ * Formats how long a split brain (two leaders at once) lasted, for the `compare` table. The result is a duration, "to
+ * step N", "to the end" or "never".
  */
 export function formatTwoLeadersTime(
   { twoLeadersMs, twoLeadersUntil }: Pick<Row, "twoLeadersMs" | "twoLeadersUntil">,

@@ -3,20 +3,24 @@
 export const maxSlideRows = 9;
 
 /**
- * The functions that a protocol supplies to shorten its election table. `C` is one scenario step with its table rows.
+ * Callbacks for shortening an election table that has too many rows. Each protocol, such as Raft, has its own. The type
+ * `C` holds the table rows of one scenario step.
  */
 export interface RowCollapser<C> {
   readonly countRows: (chapter: C) => number;
   readonly electsLeader: (chapter: C) => boolean;
   readonly toOneRow: (chapter: C) => C;
   /**
-   * Drops whole scenario steps from an election table that is still too long. `last` is the last step with an election,
-   * or -1.
+   * Leaves whole scenario steps out of the election table. This is the last resort, if one row per step is still too
+   * long. `last` is the index of the last step that elects a leader, or -1.
    */
   readonly omitSteps: (chapters: readonly C[], last: number) => readonly C[];
 }
 
-/** Shortens an election table to `maxRows` rows by collapsing scenario steps. The last election stays in full. */
+/**
+ * Shortens an election table that has more than `maxRows` rows. Each scenario step normally takes several rows, and can
+ * be reduced to one. The step with the last election keeps all its rows.
+ */
 export function collapseSteps<C>(chapters: readonly C[], maxRows: number, folding: RowCollapser<C>): readonly C[] {
   const { countRows, electsLeader, toOneRow, omitSteps } = folding;
   const fits = (some: readonly C[]) => some.reduce((sum, chapter) => sum + countRows(chapter), 0) <= maxRows;

@@ -50,8 +50,10 @@ export function mergeEqualColumns(
 }
 
 /**
- * Updates a table row's vote arrows after columns were merged. Drops the network partition, because a merged column may
- * span both sides.
+ * Updates the column indexes of a table row's vote arrows, after identical columns were merged.
+ *
+ * Also removes the row's `network` field. A network partition cannot be drawn any more, because one column may now hold
+ * servers from both sides.
  */
 function remapArrows(
   { network: _, ...row }: ElectionTableRow,
@@ -82,7 +84,10 @@ function mergedCellOf({ cells }: ElectionTableRow) {
   };
 }
 
-/** Removes the extra rows, such as the row of zxids, that are needed only if the cells are abbreviated. */
+/**
+ * Removes the helper rows from an election table whose votes are printed in full. For example, a separate row of zxids
+ * is needed only when a vote `(1, 8)` is shortened to `S1`.
+ */
 export function dropShortOnlyRows(electionTable: ElectionTable): ElectionTable {
   return { ...electionTable, rows: electionTable.rows.filter(({ onlyShort }) => !onlyShort) };
 }

@@ -49,8 +49,10 @@ export function isLinked(network: NetworkState | undefined, from: number, to: nu
 }
 
 /**
- * Converts a network partition to non-overlapping sides and cut links, for drawing. For example, `1,2/2,3` becomes one
- * side with the link between S1 and S3 cut.
+ * Describes the network faults in a form that can be drawn: separate groups of servers, plus single cut links.
+ *
+ * The groups of a partition may overlap, such as {S1, S2} and {S2, S3}. They are then drawn as one group, {S1, S2, S3},
+ * with the link between S1 and S3 cut.
  */
 function describeNetwork(
   split: NetworkSplit,

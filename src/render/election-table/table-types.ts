@@ -7,16 +7,19 @@ export interface ElectionTable {
   /** The heading of the column with the vote counts. Absent if the table has no such column. */
   readonly counts?: string;
   readonly rows: readonly ElectionTableRow[];
-  /** The texts that explain abbreviated cells to the user, one per level of abbreviation. */
+  /**
+   * In a narrow terminal, the table's cells are abbreviated. For each style of abbreviation, this holds a note that
+   * tells the user how to read the cells.
+   */
   readonly legends?: Readonly<Record<CellForm, string | undefined>>;
 }
 
 /**
- * How strongly a cell of the election table is abbreviated, from least to most:
- * - `tight`: no spaces, such as `(1,8)`
- * - `narrow`: the cell's `tight` text if it has one, otherwise its `short` text
- * - `short`: for a vote, only the candidate, such as `S1`
- * - `shortest`: the cell's shortest text
+ * The styles for abbreviating the cells of an election table, from longest to shortest:
+ * - `tight`: votes lose their spaces, so `(1, 8)` becomes `(1,8)`
+ * - `narrow`: votes look like `(1,8)`, and the other cells are abbreviated too
+ * - `short`: votes show only the candidate, such as `S1`
+ * - `shortest`: every cell is as short as possible
  */
 export type CellForm = "tight" | "narrow" | "short" | "shortest";
 
@@ -29,17 +32,29 @@ export interface ElectionTableRow {
   readonly count?: string;
   /** A shorter text for the row's vote count, used if the table's cells are abbreviated. */
   readonly shortCount?: string;
-  /** True if this row appears only in an abbreviated election table, to show values that the short votes omit. */
+  /**
+   * True for a helper row, such as a row of zxids. It is shown only when votes like `(1, 8)` are shortened to `S1`,
+   * which hides the zxid.
+   */
   readonly onlyShort?: boolean;
   /** Whether the row's vote count is enough to decide the election. */
   readonly decides?: boolean;
-  /** The votes that were adopted since the row above. Pictures draw them as arrows. */
+  /**
+   * The votes that servers adopted from other servers since the previous table row. SVG output draws each one as an
+   * arrow.
+   */
   readonly taken?: readonly AdoptedVote[];
-  /** Set if a leader was elected between the row above and this row. Pictures draw the deciding votes as arrows. */
+  /**
+   * Set if a leader was elected since the previous table row. SVG output then draws an arrow from each supporter to the
+   * leader.
+   */
   readonly elected?: ElectedBy;
   /** The number of the last trace line that this row shows. The trace's header is line 1. */
   readonly line?: number;
-  /** The network partitions and cut links at the time of this row. Set only for pictures. */
+  /**
+   * The network partitions and cut links at the moment that this table row shows. It is filled in only when the table
+   * is drawn as SVG.
+   */
   readonly network?: NetworkState;
 }
 
@@ -47,9 +62,12 @@ export interface ElectionTableRow {
 export interface NetworkState {
   /** The groups of servers into which the network is partitioned. Empty if there is no partition. */
   readonly sides: readonly (readonly number[])[];
-  /** The links that are cut between servers on the same side of the partition. */
+  /** The broken links between pairs of servers, other than those that a network partition already breaks. */
   readonly cuts: readonly CutLink[];
-  /** True if a `heal` step would repair something. Links that are cut for the whole run cannot be healed. */
+  /**
+   * True if a scenario's `heal` step would repair any of these network faults. `heal` undoes only faults caused by
+   * earlier steps, not links that the scenario's network settings cut permanently.
+   */
   readonly canHeal: boolean;
 }
 
@@ -67,14 +85,18 @@ export interface AdoptedVote {
   /** The comparison that decided between the two votes, such as `zxid 8 > 7`. */
   readonly why: string;
   /**
-   * True if this vote comparison has the smallest margin in its row, such as `zxid 8 > 7`, so pictures highlight it.
+   * True if the adopted vote won most narrowly here. If one vote beats others with `zxid 8 > 7` and `zxid 8 > 5`, only
+   * the first is the closest. SVG output highlights that comparison.
    */
   readonly closest: boolean;
 }
 
 export interface ElectedBy {
   readonly leader: number;
-  /** The column indexes of the servers that voted for the leader, including the leader itself. */
+  /**
+   * The servers that voted for the leader, including the leader itself. Each is given as the index of its column in the
+   * election table.
+   */
   readonly voters: readonly number[];
   /** The vote count as text, such as `3 of 5 votes`. */
   readonly count: string;
@@ -94,8 +116,8 @@ export interface ElectionTableCell {
   readonly short?: string;
   readonly shortest?: string;
   /**
-   * The text to show if several servers share this column, such as "itself" for servers that vote for themselves.
-   * Defaults to `text`.
+   * Replaces `text` when the columns of several servers are merged into one. For example, S1's vote for S1 and S2's
+   * vote for S2 both become "itself".
    */
   readonly shared?: string;
   /** Whether the server changed its vote since the row above. */

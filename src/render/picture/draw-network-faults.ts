@@ -47,7 +47,7 @@ export function drawPartition({ network }: ElectionTableRow, span: Span, { lane 
   return walls.length === 0 ? [] : [...shades, faultPath(walls.join(""), 2)];
 }
 
-/** Returns the links that are cut in a row, but not in the row above it. */
+/** Returns the network links that were newly cut between the table row `above` and the given row. */
 export function findNewCuts({ network }: ElectionTableRow, above: ElectionTableRow | undefined): readonly CutLink[] {
   const old = new Set(above?.network?.cuts.map((cut) => JSON.stringify(cut)));
   return network?.cuts.filter((cut) => !old.has(JSON.stringify(cut))) ?? [];
@@ -68,7 +68,8 @@ export function drawCuts(cuts: readonly CutLink[], { top, bottom }: Span, { lane
     const [start, end] = [lane(from), lane(to)];
     const direction = Math.sign(end - start);
     const dot = (cx: number) => svgElement("circle", { cx, cy: y, r: 4, ...paintAttributes("fault") });
-    // Place the × between two columns. On a server's column, it would look as if that server had crashed.
+    // A cut link is marked with an ×. Put it halfway between two server columns, because an × on a column would look
+    // like a crashed server.
     const cross = (start + lane(from + direction)) / 2;
     return [
       faultPath(`M${start} ${y}H${cross - 10 * direction}M${cross + 10 * direction} ${y}H${end}`, 2, "5 4"),

@@ -32,8 +32,8 @@ export interface Slide {
 }
 
 /**
- * Builds a slide from output blocks, using the first line as its title. Returns undefined if the blocks have no
- * election table.
+ * Collects the content for a presentation slide: the election table and the text printed before it. The first line of
+ * text becomes the title. Returns undefined if `blocks` has no election table.
  */
 export function buildSlide(blocks: readonly Block[]): Slide | undefined {
   const at = blocks.findIndex(({ kind }) => kind === "election-table");
@@ -89,7 +89,8 @@ export function slideToSvg(slide: Slide, command: string | undefined, language: 
 }
 
 /**
- * Returns the network links that are cut at the end of the election table, unless its last row already shows them all.
+ * Returns the network links that are still cut when the run ends, to draw them below the slide's table. Returns none if
+ * they were all cut in the last row, because that row already draws them.
  */
 function findLastingCuts({ rows }: ElectionTable): readonly CutLink[] {
   const [above, last] = [rows.at(-2), rows.at(-1)];
@@ -98,8 +99,8 @@ function findLastingCuts({ rows }: ElectionTable): readonly CutLink[] {
 }
 
 /**
- * Returns the slide's legend that explains solid versus outlined shapes. Returns "" unless the slide has both kinds in
- * the same colour.
+ * Builds the slide's legend for its solid shapes, such as "Solid blue: the leader at the end." A colour is explained
+ * only if the slide also has outlined shapes of that colour. The result may be "".
  */
 function describeFills({ rows }: ElectionTable, language: Language): string {
   const { filled, sentences } = electionTableMessagesOf(language);

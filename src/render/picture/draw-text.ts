@@ -45,7 +45,10 @@ export interface FittedText {
   readonly height: number;
 }
 
-/** Chooses the font size at which text fits into a box. If one line would be too small to read, it tries two lines. */
+/**
+ * Finds the largest font size at which a text fits into a box. If that size is too small to read, also tries splitting
+ * the text into two lines.
+ */
 export function fitText(words: string, { width, height, maxFontSize, isBold }: TextBox): FittedText {
   const splits = [...words.matchAll(/ /g)].map(({ index }) => [words.slice(0, index), words.slice(index + 1)]);
   const fitLines = (lines: readonly string[]): FittedText => {

@@ -9,8 +9,11 @@ export const labelWidth = 216;
 /** Width of the column with the vote counts, if the election table has such a column. */
 export const countWidth = 120;
 /**
- * The gap in px above a row of the election picture, by the arrows drawn in it: none (`plain`), adopted votes
- * (`taken`), or votes for a new leader (`elected`).
+ * The vertical space above a table row in the SVG picture, in px. Arrows are drawn in this space, so its size depends
+ * on them:
+ * - `plain`: no arrows
+ * - `taken`: arrows for adopted votes
+ * - `elected`: arrows for the votes that elect a leader
  */
 const gaps = { plain: 10, taken: 54, elected: 78 };
 const maxRowHeight = 56;

@@ -39,7 +39,8 @@ export function emWidth(text: string, bold = false): number {
 /** Wraps text into at most `maxLines` lines that are `em` wide. Excess text and overlong words are truncated with "…". */
 export function wrapToEmWidth(text: string, em: number, maxLines: number, bold = false): string[] {
   const found: string[] = [];
-  // Chinese may break between any two characters, but not before punctuation.
+  // Split the text wherever a line break is allowed. In Chinese, that is between any two characters, except before a
+  // punctuation mark.
   const words = text.match(/[\u2e80-\u9fff](?:[，。、：；）」！？]*)|[^\s\u2e80-\u9fff]+[、。]*\s*|\s+/gu) ?? [];
   let line = "";
   for (const word of words) {

@@ -25,7 +25,10 @@ export { type ScenarioFlags, type StepFlag, stepFlags };
 
 type Data = Record<string, unknown>;
 
-/** One item of a scenario's `servers` list. `from` is its index in the input file, if it came from there. */
+/**
+ * One server of a scenario, with its original position. `from` is the server's index in the input file's `servers`
+ * list. It is absent if the file does not list the server.
+ */
 interface ServerEntry {
   server: unknown;
   from?: number;
@@ -61,7 +64,8 @@ export function applyFlags(base: Description | undefined, flags: ScenarioFlags):
   const setupSteps = base?.implied?.includes("steps") ? written.steps : undefined;
   const steps = setLeaderAndSteps(data, values, base?.pods ? resetToPodOrder(data, pods, base.off) : setupSteps);
   setNetwork(data, values);
-  // True if the flags leave the servers, leader and start order of a Compose or Kubernetes file unchanged.
+  // True if no flag overrides the servers, the leader or the start order. Only then does the information about
+  // containers from a Compose or Kubernetes file still apply.
   const keepsContainers = keepsStartOrder && !values.servers;
   const notices = base?.notices?.filter(({ kind }) => keepsContainers || kind !== "external-servers");
   const lettered = findLetteredServers(
@@ -95,7 +99,9 @@ function inferServerCount({ zxid = [], epoch = [], steps = [] }: FlagValues): nu
 }
 
 /**
- * Resets a scenario's leader to match the order in which Kubernetes starts the pods, and returns the matching steps.
+ * Recomputes how a scenario from a Kubernetes manifest begins, because flags may have changed its servers. Removes the
+ * old leader and steps from `data`. Then, depending on the pods' start order, sets a new initial leader or returns new
+ * `start` steps.
  */
 function resetToPodOrder(data: Data, pods: PodOrder | undefined, off: readonly unknown[] = []): unknown {
   delete data.leader;
@@ -176,7 +182,10 @@ function withObservers(
   });
 }
 
-/** Returns a copy of the server with a new zxid or epoch. A new zxid also removes its outdated log and snapshot. */
+/**
+ * Returns a copy of a scenario's server with a new zxid or epoch. Setting the zxid also drops the server's `log` and
+ * `snapshot` fields, because they describe the old zxid.
+ */
 function withField(server: Data, field: "zxid" | "epoch", value: unknown): Data {
   if (field === "epoch") return { ...server, epoch: value };
   const { log, snapshot, ...others } = server;
@@ -195,10 +204,12 @@ function dropStaleAcceptedEpoch(server: Data, defaultEpoch: unknown): Data {
 }
 
 /**
- * Applies `--leader` and flags such as `--fail` to the scenario `data`. Steps from flags replace the steps in the file.
+ * Applies `--leader` and step flags such as `--fail` to the scenario `data`. Steps from flags replace the steps that
+ * the user wrote in the file.
  *
- * @param setupSteps steps that are kept anyway, such as the `fail` step for a server that the input marks as down
- * @returns for each step, the flag that it came from, or undefined if it came from `setupSteps`
+ * @param setupSteps generated steps that create the initial state, such as a `fail` step for a server marked as down.
+ *   They are put before the steps from flags.
+ * @returns the flag behind each resulting step, or undefined for a generated step
  */
 function setLeaderAndSteps(
   data: Data,
@@ -209,7 +220,8 @@ function setLeaderAndSteps(
   const isStarted = (sid: unknown) => steps.some(({ step: { start } }) => Array.isArray(start) && start.includes(sid));
   const hadLeader = typeof data.leader === "number";
   if (leader !== undefined) data.leader = leader;
-  // A server named in `--start` is not running yet, so it cannot be the initial leader.
+  // An initial leader must already be running when the scenario begins. If `--start` starts the file's leader later,
+  // drop that leader.
   else if (isStarted(data.leader)) delete data.leader;
   const adaptedSetupSteps = adaptSetupSteps(data, setupSteps, hadLeader);
   // True if the first step is `--partition` and there is no leader yet. The servers then start in the split network.
@@ -228,14 +240,17 @@ function setLeaderAndSteps(
 }
 
 /**
- * Adapts a generated `start` step to a scenario whose leader is already running.
- * Example: with three servers and `--leader 1`, `start: [1, 2]` becomes `fail: [3]`.
+ * Adjusts the generated setup steps if the scenario has an initial leader.
+ *
+ * With an initial leader, servers are running by default. So instead of starting the servers that are up, the setup
+ * must crash those that are down. With three servers and `--leader 1`, `start: [1, 2]` becomes `fail: [3]`.
  */
 function adaptSetupSteps({ leader, servers }: Data, setupSteps: unknown, hadLeader: boolean): readonly Data[] {
   const steps = Array.isArray(setupSteps) ? setupSteps.filter(isMapping) : [];
   const start = steps.find((step) => Array.isArray(step.start))?.start;
   if (typeof leader !== "number" || !Array.isArray(start)) return steps;
-  // Remove the initial leader from the `start` step, because it is already running.
+  // If the input already had a leader before the flags were applied, keep its generated steps. Just do not start the
+  // leader, which runs from the beginning.
   if (hadLeader) {
     const others = start.filter((sid) => sid !== leader);
     return steps.flatMap((step) => (step.start !== start ? [step] : others.length > 0 ? [{ start: others }] : []));
@@ -272,7 +287,10 @@ function setNetwork(data: Data, { latency, loss, seed }: FlagValues): void {
   if (given.length > 0 && isMapping(written)) data.network = { ...written, ...Object.fromEntries(given) };
 }
 
-/** Returns the flag that set the scenario value at `path`, if any, for use in an error message. */
+/**
+ * Finds the command-line flag to blame for an invalid scenario field. For example, the path `["network", "seed"]` gives
+ * `--seed`. Returns undefined if the value did not come from a flag.
+ */
 function locateInFlags(
   values: FlagValues,
   steps: readonly (StepWithFlag | undefined)[],

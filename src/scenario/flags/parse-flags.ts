@@ -60,7 +60,10 @@ export interface StepValue {
 
 /** The parsed values of the flags that describe a scenario. Only their syntax has been checked so far. */
 export interface FlagValues {
-  /** `--servers`: the sids, or the number of servers if the array has only one element. */
+  /**
+   * The value of `--servers`. A single number is a count: [3] means three servers. Several numbers are server ids: [1,
+   * 2, 4].
+   */
   servers?: number[];
   zxid?: (number | bigint | string)[];
   epoch?: number[];

@@ -80,7 +80,8 @@ function readListWithProse(text: string, file: string, original: string): Descri
   const read = (input: string) => readProseWithList(withWholeRows(input, file), file, readList);
   const description = read(text);
   if (!description) return undefined;
-  // Parse again without Markdown code fences, because the text outside the code block may describe servers too.
+  // If the input has a Markdown code block, `text` may hold only the content of that block. But the sentences around
+  // the block may matter too. So parse the whole input again, with the fence lines blanked out.
   const unfenced = original.replace(fences, (line) => " ".repeat(line.length));
   return unfenced === original ? description : (read(cleanText(unfenced)) ?? description);
 }
@@ -101,8 +102,10 @@ function readTableOnly(text: string, file: string): Description | undefined {
 }
 
 /**
- * Throws an InputError for a scenario input that is too long. Only its start is examined for a more specific error,
- * because a regular expression could overflow the stack.
+ * Throws an InputError for a scenario input that is too long. If the input is recognized as something else, such as a
+ * log, the error says so.
+ *
+ * Only the first 10,000 characters are examined, because regular expressions can overflow the stack on huge strings.
  */
 function rejectTooLong(text: string, file: string): never {
   const fault = detectUnsupportedInput(cleanText(text.slice(0, 10_000))) ?? (["tooLong", maxLength] as const);

@@ -21,8 +21,8 @@ function vacantFacts(trace: KafkaTrace, { from, to }: Range): Statement<KafkaFac
 }
 
 /**
- * Reports each time that two brokers act as controller at once. The one with the lower epoch has been replaced but does
- * not know it.
+ * Finds the cases in which two Kafka brokers both act as the controller at the same time. The broker with the lower
+ * epoch has been replaced but does not know it yet.
  */
 function staleFacts(trace: KafkaTrace, step: Range): Statement<KafkaFact>[] {
   const { leaderships } = viewOf(trace);
@@ -32,7 +32,7 @@ function staleFacts(trace: KafkaTrace, step: Range): Statement<KafkaFact>[] {
     const overlapping = leaderships.slice(0, at).filter(({ ended }) => !ended || ended.index > began.index);
     return overlapping.flatMap((older) => {
       const stale = epochOf(newer) < epochOf(older) ? newer : older;
-      // Ignore two controllers that overlap for less than 1 ms.
+      // Skip the case if the outdated controller stopped in the same millisecond in which the other one took over.
       return stale.ended?.event.t === began.event.t ? [] : [staleFact(trace, stale, began, step)];
     });
   });

@@ -10,7 +10,7 @@ export interface PartitionLeaderChange {
   readonly was: number | null;
   /** Number of committed records that the new leader lacks. */
   readonly committedLost: number;
-  /** Number of uncommitted records that the Kafka partition's new leader has. */
+  /** Number of uncommitted Kafka records that survived the change of partition leader. */
   readonly kept: number;
   readonly lost: number;
   readonly line: number;
@@ -104,7 +104,10 @@ export interface WrittenRecords {
   readonly uncommitted: readonly IndexedEvent<"records">[];
 }
 
-/** Finds out which writes were committed, by matching `appended` events with `committed` events of the same broker. */
+/**
+ * Works out which Kafka writes were committed and which are still waiting. A write counts as committed once the broker
+ * that appended it reports a commit up to the write's last offset.
+ */
 export function findWrittenRecords(records: readonly IndexedEvent<"records">[]): WrittenRecords {
   const waiting = new Map<string, IndexedEvent<"records">[]>();
   const appended: IndexedEvent<"records">[] = [];
@@ -133,7 +136,10 @@ export function findWrittenRecords(records: readonly IndexedEvent<"records">[]):
   return { appended, committed, commitEvents, uncommitted: [...waiting.values()].flat() };
 }
 
-/** Returns the uncommitted Kafka writes in `waiting` that a later event in `after` commits. */
+/**
+ * Returns the Kafka writes that are uncommitted now but get committed later.
+ * `waiting` lists the uncommitted writes, and `after` lists the events that follow.
+ */
 export function findCommittedLater(
   waiting: readonly IndexedEvent<"records">[],
   after: readonly IndexedEvent<"records">[],

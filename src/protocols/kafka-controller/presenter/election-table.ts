@@ -29,7 +29,8 @@ export const renderKafkaElectionTable: NonNullable<Presenter<TracedEvent, KafkaF
   const own = messagesOf(language).short;
   const view = viewOf(trace);
   const before = trace.header.cluster.leader ?? null;
-  // Controller epochs show which of two controllers is outdated. Hide them if there are never two at once.
+  // The table shows controller epochs only if two brokers ever acted as controller at the same time. The epochs then
+  // reveal which broker is outdated.
   const withEpochs = view.overlaps.length > 0;
   return renderProtocolElectionTable(trace, options, {
     leaderTitle: messagesOf(language).office,
@@ -72,7 +73,10 @@ function epochAt(view: TraceView<AnyEvent>, index: number): number {
   return Math.max(initialEpoch, ...elected);
 }
 
-/** Returns one election table row per outdated controller, showing which brokers rejected its RPCs. */
+/**
+ * Builds the table rows that show Kafka brokers rejecting RPCs from an outdated controller. Each outdated controller
+ * gets one row.
+ */
 function fencedRows(view: TraceView<AnyEvent>, range: Range, words: ZnodeElectionTableMessages): ProtocolRow[] {
   return groupByKey(view.ofType("fenced", range), ({ event }) => event.from).flatMap((group) => {
     const [first] = group;

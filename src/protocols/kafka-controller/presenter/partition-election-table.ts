@@ -36,8 +36,8 @@ export function renderPartitionElectionTable(
   const sids = sidsOf(trace.header.cluster.servers);
   const cellsOf = (partitions: Partitions) =>
     names.length > maxPartitionColumns ? countCells(partitions, sids) : leaderCells(partitions, names, own);
-  // Check whether any Kafka broker has started. If not, the table omits its initial row, which would show leaders that
-  // are not running.
+  // The table's first row shows the initial leaders of the Kafka partitions. That row would be misleading before any
+  // broker has started, so it is left out in that case.
   const isUp = [...viewOf(trace).servers.at(first.from).values()].some(({ presence }) => presence !== "off");
   const rows: ElectionTableRow[] = isUp ? [{ label: words.first, cells: cellsOf(before) }] : [];
   for (const { step, to } of steps) {

@@ -12,7 +12,8 @@ export const shortExplanation: NonNullable<Presenter<TracedEvent, KafkaFact>["sh
   others(trace, language) {
     const { why } = messagesOf(language).short;
     const contenders = lastRace(trace);
-    // If there was no election, there is no need to explain why the other brokers lost.
+    // Explain why each of the other brokers is not the controller. This applies only if a controller election took
+    // place.
     return contenders ? explainNonLeaders(trace, (sid) => why(whyNot(trace, sid, contenders)), why) : [];
   },
 };

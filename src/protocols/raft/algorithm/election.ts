@@ -97,7 +97,8 @@ function emitBallot(collector: EffectCollector, candidate: number, request: Vote
 /** Handles a voter's answer. Answers from an earlier election are ignored. */
 export function onVoteResult(collector: EffectCollector, from: number, result: VoteResult): void {
   const pre = result.kind === "PreVoteResult";
-  // Ignore the term in a granted pre-vote, because adopting a higher term would make this candidate step down.
+  // A reply with a higher term normally makes a Raft candidate step down. A "yes" in a trial election (pre-vote) is the
+  // exception: its term is ignored.
   if (!(pre && result.voteGranted)) learnTerm(collector, from, result);
   const { server } = collector;
   const { role, currentTerm, config } = server;

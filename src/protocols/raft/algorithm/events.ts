@@ -23,7 +23,10 @@ export type RaftEvent =
       readonly sid: number;
       readonly from: ActorState;
       readonly to: ActorState;
-      /** The cause of the state change. `leader` means that a candidate gave up because another server won its term. */
+      /**
+       * Why the Raft server changed state. The value `leader` means that the server was a candidate and heard from the
+       * election's winner.
+       */
       readonly reason: "start" | "restart" | "timeout" | "elected" | "leader" | "higher-term";
       readonly term: number;
     }
@@ -54,7 +57,10 @@ export type RaftEvent =
       readonly lastLogIndex: number;
       readonly candidateLogTerm: number;
       readonly candidateLogIndex: number;
-      /** The candidate that the voter already voted for in this term. Present only for `already-voted`. */
+      /**
+       * The candidate that this voter chose earlier in the same Raft term. Set only if the voter now refuses because it
+       * has already voted.
+       */
       readonly votedFor?: number;
       /**
        * The Raft leader that the voter recently heard from. Present only if the vote was refused with the reason

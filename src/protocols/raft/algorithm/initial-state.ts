@@ -7,7 +7,8 @@ import { type Config, createDownServer, type Disk, type RaftOptions, type Server
 export function createInitialServers({ servers, options }: Ensemble<RaftOptions>): ReadonlyMap<number, Server> {
   const transactionsByEpoch = countTransactionsByEpoch(servers);
   const logs = new Map(servers.map((server) => [server.sid, logOf(server, transactionsByEpoch)]));
-  // Find the highest term in any log. That term already had a leader, so no server may start in a lower term.
+  // Every server starts in the newest term found in any Raft log, or in a later term. A log entry proves that its term
+  // already had a leader, and a term must never elect a second one.
   const newest = Math.max(...[...logs.values()].map((log) => endOf(log).term));
   const diskOf = ({ sid, epoch }: ConfiguredServer): Disk => ({
     term: Math.max(epoch, newest),
@@ -66,8 +67,8 @@ function zxidBeforeLog([first = 1n]: readonly bigint[]): bigint {
 }
 
 /**
- * Returns how many Raft log entries are committed when a scenario starts: those that no election could overwrite (Raft
- * paper §5.4.2).
+ * Returns how many Raft log entries count as committed at the start of a scenario. An entry counts if a majority has it
+ * and no future leader could overwrite it (Raft paper §5.4.2).
  */
 export function initialCommitIndex({ disks, voters, majority }: Config, leader: number): number {
   const logs = voters.map((sid) => disks.get(sid)?.log ?? emptyLog);
@@ -80,8 +81,11 @@ export function initialCommitIndex({ disks, voters, majority }: Config, leader: 
 }
 
 /**
- * Returns the Raft term of the scenario's initial leader: the highest term of the running servers, or the next term if
- * the leader lacks entries from it (Raft paper §5.2).
+ * Chooses the Raft term for a scenario that starts with a leader in place. Normally this is the highest term among the
+ * running servers.
+ *
+ * Another server may have entries from that term that the leader lacks. Then the term already had a different leader,
+ * so the next term is used (Raft paper §5.2).
  */
 export function initialTerm({ disks }: Config, leader: number, up: readonly number[]): number {
   const leaderLog = disks.get(leader)?.log ?? emptyLog;

@@ -4,8 +4,8 @@ interface Common {
   /** The sender's currentTerm. In a PreVote, it is the term that the sender would start. */
   readonly term: number;
   /**
-   * Set if the sender is a Raft candidate that keeps losing elections, so a scenario step need not wait for this
-   * message.
+   * Marks a message to or from a Raft candidate that is stuck in repeated elections. Such messages may never stop, so
+   * the simulation does not wait for them.
    */
   readonly vain?: true;
 }

@@ -24,9 +24,10 @@ export function becomeLeader(collector: EffectCollector): void {
 }
 
 /**
- * Makes the leader append `count` client entries to its log and replicate them.
+ * Simulates client writes: a Raft leader appends `count` entries to its log and sends them to its followers.
  *
- * @param reach if given, only these servers get the entries before the next scenario step
+ * @param reach simulates partial replication: only these servers receive the entries now. The others have to wait until
+ *   the next scenario step.
  */
 export function appendClientEntries(
   collector: EffectCollector,
@@ -42,8 +43,10 @@ export function appendClientEntries(
 }
 
 /**
- * Makes a Raft leader send the log entries that the previous `write` step withheld from some servers. The commit is
- * deferred, because the next step may pause the leader.
+ * Ends a simulated replication delay: the Raft leader sends its newest entries to the followers that were left out.
+ *
+ * The commit runs on a 0 ms timer, not here. The scenario may be about to pause the leader, and a paused leader must
+ * not commit.
  */
 export function releaseHeldEntries(collector: EffectCollector): void {
   if (collector.server.role !== "leader" || collector.server.heldEntries === null) return;
@@ -52,7 +55,10 @@ export function releaseHeldEntries(collector: EffectCollector): void {
   collector.setTimer("answers", 0);
 }
 
-/** Commits the log entries that `releaseHeldEntries` has just sent out, if a majority has them. */
+/**
+ * Lets a Raft leader commit entries after a simulated replication delay has ended. As usual, a majority must have the
+ * entries.
+ */
 export function commitReleasedEntries(collector: EffectCollector): void {
   if (collector.server.role === "leader") advanceCommit(collector);
 }
@@ -107,8 +113,10 @@ export function onAppendEntriesResult(collector: EffectCollector, from: number, 
   if (collector.server.role !== "leader" || result.term < collector.server.currentTerm) return;
   const { match, next, probing } = progressOf(collector, from);
   if (!result.success) {
-    // True if this rejection of AppendEntries is outdated. While probing, only the latest request counts, because a
-    // restarted follower may have lost entries.
+    // Detect a rejection that answers an old AppendEntries request. Normally, that is any rejection at or below
+    // `match`, the last index that the follower confirmed.
+    // But a restarted follower may have lost confirmed entries. So while the leader searches for the end of the
+    // follower's log (`probing`), it checks only that the rejection answers its latest request.
     const stale = probing ? result.index !== next - 1 : result.index <= match;
     if (stale || result.retry === undefined) return;
     const retry = Math.max(1, Math.min(result.retry, result.index));

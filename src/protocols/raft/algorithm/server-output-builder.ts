@@ -10,7 +10,8 @@ export class EffectCollector {
   server: Server;
   readonly effects: Effect<RaftMessage, RaftEvent>[] = [];
   /**
-   * True if the Raft server is only replying to a candidate that keeps losing, so a scenario step need not wait for it.
+   * True if this Raft server is handling a message caused by a candidate that is stuck in repeated elections. The
+   * simulation does not wait for the replies, because such traffic may never stop.
    */
   #redundant: boolean;
 

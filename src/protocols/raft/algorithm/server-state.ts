@@ -20,7 +20,10 @@ export interface Disk {
 export interface Config {
   readonly options: RaftOptions;
   readonly voters: readonly number[];
-  /** The scenario's observers. Like etcd's learners, they receive entries but never vote or lead. */
+  /**
+   * The ids of the non-voting servers, which receive log entries but never lead. etcd calls them learners, and a
+   * scenario calls them observers.
+   */
   readonly learners: readonly number[];
   /** Number of votes needed to win an election. */
   readonly majority: number;
@@ -35,9 +38,15 @@ export interface Progress {
   readonly probing: boolean;
 }
 
-/** Raft log entries that the leader sends only to the servers in `reach` until the next scenario step. */
+/**
+ * Describes a simulated replication delay in Raft. The leader sends its newest log entries to some followers only. The
+ * other followers get them in the next scenario step.
+ */
 export interface HeldEntries {
-  /** Index of the last Raft log entry that the leader may send to every server. Later ones go only to some. */
+  /**
+   * Index of the last Raft log entry before a simulated replication delay began. The leader withholds later entries
+   * from some followers.
+   */
   readonly index: number;
   readonly reach: readonly number[];
 }
@@ -74,7 +83,10 @@ export interface Server {
 
 /** A Raft server counts as stuck if it starts more elections than this in one scenario step. */
 const maxElectionsPerStep = 10;
-/** A Raft server counts as stuck if too few voters reply in more than this many elections in a row. */
+/**
+ * Limit on consecutive Raft elections in which a candidate hears from no majority. Above this limit, the candidate
+ * counts as stuck.
+ */
 const maxUnanswered = 2;
 
 /**

@@ -84,8 +84,8 @@ function answerOf({ header, events, result }: RaftTrace, run: RaftRun): RaftStat
 
 function leadsFact(candidacy: Candidacy, step: Step, run: RaftRun): RaftStatement {
   const { event, end, won, line, ballots } = candidacy;
-  // Find the candidacy that the Raft winner started when its election timer expired. With pre-vote, this is the
-  // pre-vote round.
+  // Find the moment when the winner's election timer expired and it first asked for votes. If Raft's pre-vote option is
+  // on, that request was the trial election before the real one.
   const timeoutCandidacy = step.candidacies.findLast(
     (one) => one.event.sid === event.sid && one.event.cause === "timeout" && one.line <= line,
   );

@@ -24,8 +24,9 @@ export interface Entries {
 }
 
 /**
- * A network that is too slow for elections. `roundTrip` is the longest time for a request and its reply. `timeout` is
- * the range of the election timeout. Both are in ms.
+ * The timings that show that a network is too slow for a Raft election, in ms.
+ * `roundTrip`: the longest time that a request and its reply can take.
+ * `timeout`: the shortest and the longest election timeout.
  */
 export interface Slow {
   readonly roundTrip: number;
@@ -100,7 +101,7 @@ export type RaftFact =
       readonly kind: "leader-gone";
       readonly leader: number;
       readonly term: number;
-      /** True if the lost leader was the last running voter. */
+      /** True if no voting server is running any more, now that the Raft leader is down. */
       readonly alone: boolean;
     }
   | {
@@ -166,7 +167,8 @@ export type RaftFact =
       readonly index: number;
       readonly commits: number | undefined;
       /**
-       * The number (from 1) of the scenario step that commits a new Raft leader's no-op entry, if that is a later step.
+       * The scenario step (counted from 1) in which a new Raft leader commits its first, empty log entry. Set only if
+       * the commit happens in a later step than the election.
        */
       readonly later?: number;
       readonly on: readonly number[];
@@ -182,7 +184,10 @@ export type RaftFact =
       readonly need: number;
       /** Whether the entries were written and committed in the same scenario step. */
       readonly committed: boolean;
-      /** If these Raft log entries are committed only in a later scenario step, that step's number (from 1). */
+      /**
+       * The scenario step (counted from 1) that commits these Raft log entries. Set only if the commit happens in a
+       * later step than the write.
+       */
       readonly later?: number;
     }
   /** Clients wrote while there was no leader to accept the write. */
@@ -215,7 +220,7 @@ export type RaftFact =
       readonly beside: readonly number[];
       readonly ms: number;
     }
-  /** A reason why a server is not the Raft leader: it is down. */
+  /** The server is not the Raft leader because it is down. */
   | { readonly kind: "down" }
   /**
    * A reason why a server is not the Raft leader: it was down when `leader` was elected, although it is running now.

@@ -30,7 +30,10 @@ export function findLateRequests(step: Step): Statement<LateFact>[] {
   });
 }
 
-/** Explains each election that a candidate wins in `step` with votes that it requested in an earlier step. */
+/**
+ * Explains the Raft elections that were won late. The candidate asked for votes in an earlier scenario step, but
+ * reached a majority only in `step`.
+ */
 export function buildLateWinFacts(step: Step, run: RaftRun): Statement<WonLateFact>[] {
   return findLateWins(step).map(({ event, line }): Statement<WonLateFact> => {
     const { sid, term, votes } = event;

@@ -84,7 +84,10 @@ function buildRun(trace: RaftTrace): RaftRun {
   return { voters, learners, majority, steps, overlaps: view.overlaps };
 }
 
-/** Builds the Raft cluster configuration from a trace header. The timeouts in the result are placeholders. */
+/**
+ * Rebuilds a Raft cluster's voters and initial logs from a trace header. Do not use the timeouts in the result: they
+ * are dummy values of 1 ms.
+ */
 export function configOf({ cluster }: RaftTrace["header"]): Config {
   const { servers, leader = null } = cluster;
   const options: RaftOptions = { electionTimeout: [1, 1], heartbeat: 1, preVote: false };
@@ -113,8 +116,10 @@ export function initialMembers({ header, events }: RaftTrace): Map<number, Membe
 }
 
 /**
- * Infers the initial Raft leader's term from the trace events, because zk-elect 0.1 may start in term 0. The result is
- * at most `term`.
+ * Returns the Raft term of the leader that is already in place when a trace begins.
+ *
+ * `term` is the term that the current simulator would choose. A trace written by zk-elect 0.1 may start lower, in term
+ * 0. So if the first events show a lower term, that term is returned.
  */
 export function firstTerm(events: readonly Event[], term: number, up: readonly number[]): number {
   const first = events.find((event) => {

@@ -68,7 +68,8 @@ export function writeOutcomeOf(trace: RaftTrace): Summary["write"] {
   }
   const { leader } = trace.result ?? {};
   const finalLeader = typeof leader === "number" ? members.get(leader) : undefined;
-  // Treat the final Raft leader's log as committed, because all servers would eventually copy it.
+  // If the run ends with a leader, count its whole log as committed. The other Raft servers would eventually copy that
+  // log.
   if (finalLeader) decided = finalLeader;
   classifyAllPending();
   if (kept && lost) return "split";
@@ -102,7 +103,8 @@ function isWipe(event: RaftTrace["events"][number]): boolean {
 }
 
 /**
- * Checks whether a later Raft leader kept or overwrote uncommitted log entries. Returns the undecided ones in `rest`.
+ * Checks whether some uncommitted Raft log entries were `kept` or `lost` under a later leader. The result's `rest`
+ * holds the entries that have been neither committed nor overwritten yet.
  */
 function classifyPending(
   { log, first, term }: UncommittedEntries,

@@ -5,7 +5,10 @@ import { analyzeRun, type TimedRaftEvent } from "../explain/reconstruct-run-from
 import { explainLosses } from "../explain/why-others-did-not-win.ts";
 import { messagesOf } from "./translations.ts";
 
-/** Raft's short explanation: which server first requested votes with an up-to-date log, and why the others lost. */
+/**
+ * Produces the Raft-specific text for the default (short) output of `explain`. This includes a reason for each server
+ * that did not become leader.
+ */
 export const shortExplanation: NonNullable<Presenter<TimedRaftEvent, RaftFact>["short"]> = {
   words: (language) => messagesOf(language).short,
   others(trace, language): ServerGroupFact[] {

@@ -65,7 +65,10 @@ function stepBlocks(context: Context): Block[] {
   ];
 }
 
-/** A piece of output, with the trace line of the event that it describes. The pieces are sorted by that line. */
+/**
+ * A table or paragraph to print, with the line number of the trace event that it describes. Sorting by `line` puts the
+ * output in chronological order.
+ */
 interface PositionedBlocks {
   readonly line: number;
   readonly blocks: readonly Block[];
@@ -148,7 +151,10 @@ function repeatedTermsBlock(
   return { kind: "line", text: texts.likewise(pre, first, last, candidates, unanswered, run.majority) };
 }
 
-/** Describes the vote requests that arrived late, from an earlier scenario step, and any election that they decided. */
+/**
+ * Describes Raft vote requests that were sent in an earlier scenario step but answered only in this one. Also reports
+ * any candidate that won with such late votes.
+ */
 function lateLines({ step, run, texts }: Context): PositionedBlocks[] {
   const sentences = [
     ...findLateRequests(step).map(({ fact, lines }) => ({ text: texts.late(fact), lines })),

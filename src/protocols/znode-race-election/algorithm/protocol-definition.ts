@@ -62,8 +62,8 @@ export const znodeRace: Protocol<RaceState, RaceMessage, RaceEvent, RaceOptions>
     return sessionTimeout + 2 * pingIntervalMs(sessionTimeout);
   },
   outcome,
-  // The simulation can stop early once no ZooKeeper session can begin or expire, because the replicas act only on
-  // ZooKeeper's messages.
+  // Tells the simulator whether it can stop early. The servers only react to messages from ZooKeeper. So nothing more
+  // will happen once no session is about to open or expire.
   atRest(view, _, latencyMs) {
     const { states } = view;
     const service = states.get("zookeeper");
@@ -85,8 +85,8 @@ function serviceStep(state: Service, input: Input<RaceMessage>): RaceStep {
 }
 
 /**
- * Sets up ZooKeeper for a scenario that starts with a leader. The leader owns every partition's znode, and all running
- * replicas watch those znodes.
+ * Fills the simulated ZooKeeper with znodes and watches, for a scenario that starts with a leader. There is one leader
+ * znode per data partition. The leader owns them all, and every running server watches them.
  */
 function withLeader(
   { store, timeoutMs }: Service,
@@ -103,8 +103,10 @@ function withLeader(
 }
 
 /**
- * Returns the election's result. The leader is the owner of partition 1's leader znode, if it is running and can reach
- * ZooKeeper.
+ * Returns the result of the election: the leader is the server that owns the leader znode. An owner that is down or cut
+ * off from ZooKeeper does not count.
+ *
+ * Each data partition has its own leader znode. The result describes partition 1 only.
  */
 function outcome({ states, running, reachable }: ClusterView<RaceState>): Outcome {
   const service = states.get("zookeeper");

@@ -1,6 +1,9 @@
 /**
- * A replica in the naive election. It watches one ephemeral znode per partition. When such a znode is deleted, all
- * replicas try to create it at once. ZooKeeper's documentation warns against this "herd effect".
+ * A server that tries to become leader by being the first to create an ephemeral znode in ZooKeeper. There is one such
+ * znode per data partition.
+ *
+ * All servers watch the znode. When it is deleted, they all try to create it at once. ZooKeeper's documentation warns
+ * against this "herd effect".
  */
 import type { Input } from "../../../simulation/protocol-runner/protocol-interface.ts";
 import type { Reply, Request } from "../../zookeeper-clients/algorithm/client-server-messages.ts";
@@ -23,7 +26,10 @@ interface ReplicaStep {
 
 type Role = RaceRoleEvent["to"];
 
-/** Returns the server's state in the trace, such as LEADING. It depends only on who leads partition 1. */
+/**
+ * Returns the state that the trace shows for a server, such as LEADING. A server has a role in each data partition, but
+ * the trace shows only one state. The role in partition 1 is used.
+ */
 export function roleOf({ up, sid, leaders }: Replica): Role | "DOWN" {
   if (!up) return "DOWN";
   const [first = null] = leaders;
@@ -80,8 +86,8 @@ function onReply(draft: Draft, reply: Reply): void {
       sendRequest(draft, readRequest(draft, partition));
       break;
     case "failed":
-      // If creating the leader znode failed, it already exists: read it to find the leader. If reading it failed, it
-      // was deleted: try to create it.
+      // A failed create means that the leader znode exists, so read the znode to learn who leads. A failed read means
+      // that the znode is gone, so try to create it.
       sendRequest(draft, reply.request === "create" ? readRequest(draft, partition) : createRequest(draft, partition));
       break;
     case "znode":

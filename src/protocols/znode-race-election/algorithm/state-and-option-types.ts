@@ -5,7 +5,10 @@ import type { ZnodeEvent } from "../../zookeeper-clients/algorithm/session-and-w
 import type { Store } from "../../zookeeper-clients/algorithm/znodes-and-sessions-state.ts";
 
 export interface RaceOptions {
-  /** Number of partitions. Each has its own leader and a replica on every server. */
+  /**
+   * Number of data partitions, as in a Kafka topic. Each partition elects its own leader and has a replica on every
+   * server.
+   */
   readonly partitions: number;
   readonly sessionTimeout: number;
 }

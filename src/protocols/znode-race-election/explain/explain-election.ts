@@ -21,7 +21,10 @@ import {
 
 type RaceStep = Step<RaceTrace["events"][number]>;
 
-/** Builds the explanation of a znode-race trace. The leader is the server that created the znode first. */
+/**
+ * Explains a simulated election in which servers race to create a znode in ZooKeeper. The first server to create the
+ * znode becomes the leader.
+ */
 export function explain(trace: RaceTrace): ProtocolExplanation<RaceFact> {
   const { steps } = viewOf(trace);
   const stepStatistics = steps.map(collectStepStatistics);
@@ -85,7 +88,10 @@ function raceFacts(statistics: StepStatistics): Statement<RaceFact>[] {
   });
 }
 
-/** Reports each server that considers itself the leader because it found its own znode from an earlier session. */
+/**
+ * Finds the servers that believe they lead because of a leftover znode. Such a server created the leader znode in an
+ * earlier ZooKeeper session, and now reads its own id there.
+ */
 function ownZnodeFacts({ events, lineOf }: RaceStep): Statement<RaceFact>[] {
   return (events as readonly TracedRaceEvent[]).flatMap((event, at): Statement<RaceFact>[] => {
     if (event.type !== "view" || event.partition !== 1) return [];
@@ -121,7 +127,10 @@ function loadFacts(trace: RaceTrace, { messages, after, tried }: StepStatistics)
   return [{ fact: { kind: "load", messages, held: after, replicas, partitions }, lines: [] }];
 }
 
-/** Summarizes a trace for `compare`, counting fired watches and attempts to create a znode. */
+/**
+ * Measures one simulated run for the `compare` command. Counts how many ZooKeeper watches fired and how often a server
+ * tried to create a znode.
+ */
 export function summarize(trace: RaceTrace): Summary {
   let watches = 0;
   let count = 0;

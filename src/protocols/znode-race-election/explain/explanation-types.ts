@@ -10,8 +10,9 @@ type Traced<T extends RaceEvent["type"]> = Extract<TracedRaceEvent, { readonly t
 export type RaceFact =
   | SessionFact
   /**
-   * Server `leader` leads partition 1 because it owns that partition's znode. `tried` counts the servers that tried to
-   * create the znode, and is 0 if the znode existed from the start.
+   * Server `leader` won because it owns the leader znode. If there are several data partitions, this describes the
+   * first one.
+   * `tried` is the number of servers that tried to create the znode. It is 0 if the znode existed from the start.
    */
   | {
       readonly kind: "leads";
@@ -30,13 +31,13 @@ export type RaceFact =
       readonly after: number;
     }
   /**
-   * The servers raced to create the znode whose owner leads partition 1. `order` is the order in which ZooKeeper
-   * received their requests.
+   * Servers competed to become leader by creating the znode /partition-1/leader. `order` lists the servers in the order
+   * in which their requests reached ZooKeeper.
    */
   | { readonly kind: "race"; readonly order: readonly number[]; readonly winner: number | null }
   /**
-   * Server `sid` considers itself the leader, because it found the znode that it created in an earlier ZooKeeper
-   * session.
+   * Server `sid` believes that it leads because of a leftover znode. It created the leader znode in an earlier
+   * ZooKeeper session, and that znode still exists.
    */
   | { readonly kind: "own-znode"; readonly sid: number }
   | {
@@ -63,7 +64,10 @@ export type RaceFact =
   | { readonly kind: "choice" }
   | { readonly kind: "kafka" };
 
-/** Statistics for one scenario step of the znode race: the watches, the attempts to create znodes, and the messages. */
+/**
+ * Counts of watches, create requests and messages during one scenario step. They show the load on ZooKeeper when
+ * servers compete to create a leader znode.
+ */
 export interface StepStatistics {
   /** Number of znode watches registered in ZooKeeper when the scenario step begins. */
   readonly before: number;
@@ -76,7 +80,10 @@ export interface StepStatistics {
   readonly refused: number;
   /** Maps each sid to the number of leader znodes that the server created in this scenario step. */
   readonly won: ReadonlyMap<number, number>;
-  /** The races to create the leader znode of partition 1. A new race starts whenever that znode is deleted. */
+  /**
+   * The competitions to create the znode /partition-1/leader. Each one lists the create requests in order of arrival. A
+   * new competition starts whenever the znode is deleted.
+   */
   readonly races: readonly Race[];
   readonly messages: number;
   /** The times at which the first and the last replica learned of a partition's new leader, by partition number. */
@@ -152,8 +159,8 @@ export function collectStepStatistics({ events, lineOf }: Section<TracedRaceEven
 }
 
 /**
- * Records in `views` when a replica learned who leads a partition. Only the first and the last replica to learn it are
- * kept.
+ * Handles a trace event in which a server learns who leads a data partition. Updates `views`, which keeps the first and
+ * the last server to learn of each partition's leader.
  */
 function recordView(
   views: Map<number, LeaderDiscovery>,

@@ -1,6 +1,6 @@
 /**
- * Renders the election table of the znode race. It shows who owns the leader znode, who is notified of its deletion,
- * and who creates it next.
+ * Renders the overview table for an election in which servers compete to create a znode in ZooKeeper. The table shows
+ * which server owns the znode, which servers learn of its deletion, and which server creates it next.
  */
 import { viewOf } from "../../../trace/query/trace-indexed-by-step-and-type.ts";
 import { defaultLeaderTitle, type Presenter } from "../../api/protocol-output-interface.ts";

@@ -21,7 +21,10 @@ interface Line {
   readonly row: Row;
 }
 
-/** Renders one scenario step as two tables: the events of the first partition, and the totals for all partitions. */
+/**
+ * Renders one scenario step in which servers compete to create leader znodes, one znode per data partition. The output
+ * is a timeline and a table of totals. The timeline shows only partition 1, as an example.
+ */
 export function renderSection(
   part: Section<TracedRaceEvent>,
   trace: RaceTrace,

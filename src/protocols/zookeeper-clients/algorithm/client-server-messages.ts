@@ -44,7 +44,10 @@ export type Request =
   | { readonly kind: "delete"; readonly session: number; readonly path: string }
   /** Reads a znode (getData). With `watch`, it sets a watch if the znode exists. */
   | { readonly kind: "get"; readonly session: number; readonly path: string; readonly watch: boolean }
-  /** Reads a znode if it exists (exists). With `watch`, it sets a watch even if the znode does not exist. */
+  /**
+   * ZooKeeper's `exists` request: checks whether a znode is there. With `watch`, it sets a watch even on a missing
+   * znode.
+   */
   | { readonly kind: "exists"; readonly session: number; readonly path: string; readonly watch: boolean }
   /** Removes this session's data watch from a znode. */
   | { readonly kind: "removeWatches"; readonly session: number; readonly path: string }

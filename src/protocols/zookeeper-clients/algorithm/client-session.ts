@@ -28,7 +28,10 @@ export interface ClientStep {
   readonly client: Client;
   readonly effects: readonly ClientEffect[];
   readonly sessionChange: SessionChange | null;
-  /** The replies from ZooKeeper that the protocol using this client, such as Curator, must now handle in order. */
+  /**
+   * The replies from ZooKeeper that are ready for the caller, such as Curator's election code. The caller must handle
+   * them in order.
+   */
   readonly replies: readonly Reply[];
 }
 

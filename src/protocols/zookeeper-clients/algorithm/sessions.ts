@@ -21,7 +21,8 @@ export function readTimeoutMs(timeoutMs: number): number {
 }
 
 /**
- * Returns how much time, in ms, can be left on a timer that every client ping restarts.
+ * Returns the least and the most time that can remain on an idle ZooKeeper session's timer, in ms. Each ping restarts
+ * the timer, and the last ping was less than one ping interval ago.
  *
  * @param durationMs the timer's full duration, which must be at least the ping interval
  */
@@ -29,7 +30,10 @@ export function remainingIntervalRange(durationMs: number, timeoutMs: number): r
   return [durationMs - pingIntervalMs(timeoutMs) + 1, durationMs];
 }
 
-/** Returns a key for the timers that a client's ping restarts, so that they all get the same random start time. */
+/**
+ * Returns a key that groups the timers of one ZooKeeper session. The simulator chooses the time of the client's last
+ * ping at random, and timers with the same key share that time.
+ */
 export function pingTimerKey(session: number): string {
   return `ping of session ${session}`;
 }

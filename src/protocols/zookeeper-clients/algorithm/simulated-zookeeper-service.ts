@@ -35,7 +35,10 @@ export function emptyStore(paths: readonly string[] = []): Store {
   return finishDraft(draft).state;
 }
 
-/** Returns the ZooKeeper session id of a server that is already connected when the scenario starts. */
+/**
+ * Returns the session id of a ZooKeeper client that is already connected when the scenario starts. The clients in `up`
+ * get the ids 1, 2, 3 and so on.
+ */
 export function initialSession(up: readonly number[], sid: number): number {
   return up.indexOf(sid) + 1;
 }
@@ -48,7 +51,10 @@ export interface InitialLeadership {
   readonly watches: readonly { readonly sid: number; readonly path: string; readonly on: "data" | "children" }[];
 }
 
-/** Adds sessions, znodes and watches to the simulated ZooKeeper service, for a scenario that starts with a leader. */
+/**
+ * Puts the simulated ZooKeeper service into the state after a finished election. Adds the given sessions, znodes and
+ * watches, so that a scenario can start with a leader in place.
+ */
 export function storeWithLeader(store: Store, leadership: InitialLeadership): StoreStep {
   const { up, timeoutMs } = leadership;
   const draft = draftOf(store);

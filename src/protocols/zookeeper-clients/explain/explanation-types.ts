@@ -11,8 +11,8 @@ export type Timed<E> = E & { readonly t: number };
 export type SessionFact =
   | { readonly kind: "step"; readonly number: number; readonly of: number; readonly action: StepAction }
   /**
-   * The session of server `sid` expired. `since` is the time in ms since the server crashed, or since the scenario step
-   * began if it did not crash.
+   * The ZooKeeper session of server `sid` expired. If the server had crashed, `since` is the time since the crash, in
+   * ms. Otherwise it is the time since the scenario step began.
    */
   | {
       readonly kind: "expired";
@@ -117,14 +117,18 @@ export function expiryNoticeFacts<E extends OwnEvent>(
 /** Sorts an explanation's sentences by time. Sentences that have no trace line, or report a split brain, come last. */
 export function sortFacts<F extends { readonly kind: string }>(statements: readonly Statement<F>[]): Statement<F>[] {
   const lineOf = ({ fact, lines }: Statement<F>) => {
-    // Sort a session expiry by its last trace line, because its first line may be the earlier crash.
+    // A sentence about an expired session cites up to two trace lines: the crash, then the expiry. Sort it by the
+    // expiry.
     const line = fact.kind === "expired" ? lines.at(-1) : lines[0];
     return fact.kind === "two" ? Number.POSITIVE_INFINITY : (line ?? Number.POSITIVE_INFINITY);
   };
   return [...statements].sort((a, b) => (lineOf(a) < lineOf(b) ? -1 : lineOf(a) > lineOf(b) ? 1 : 0));
 }
 
-/** Reports each time that a second server becomes leader in this scenario step while the first still leads. */
+/**
+ * Finds the split brains that begin in this scenario step. A split brain begins when a server becomes leader while
+ * another server still leads.
+ */
 export function leaderOverlapFacts<E extends OwnEvent>(
   trace: ProtocolTrace<E>,
   step: Step<ProtocolEvent<E>>,
@@ -147,7 +151,10 @@ export function leaderOverlapFacts<E extends OwnEvent>(
   });
 }
 
-/** Reports when two servers led at once in this scenario step, with a note on how to reject the old leader's writes. */
+/**
+ * Reports the split brains (two leaders at once) that begin in this scenario step. If there are any, adds advice on
+ * fencing, which blocks writes from the old leader.
+ */
 export function overlapAndFencingFacts<E extends OwnEvent>(
   trace: ProtocolTrace<E>,
   step: Step<ProtocolEvent<E>>,
@@ -169,8 +176,8 @@ function linesOf({ began, ended }: Leadership): number[] {
 }
 
 /**
- * Finds the periods without a leader that end in this scenario step. The time before the very first leader does not
- * count.
+ * Reports how long the cluster had no leader before a new leader took over in this scenario step. The wait for the very
+ * first leader is not reported.
  */
 export function leaderlessGapFacts<E extends OwnEvent>(
   trace: ProtocolTrace<E>,

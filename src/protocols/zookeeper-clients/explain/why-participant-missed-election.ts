@@ -1,4 +1,7 @@
-/** The reason why a server cannot take part in an election that uses the ZooKeeper service. */
+/**
+ * Finds out why an application server could not take part in a leader election. For example, it was down, paused or cut
+ * off from ZooKeeper.
+ */
 
 import type { AnyEvent } from "../../../trace/format/non-zookeeper-event-types.ts";
 import type { TraceView } from "../../../trace/query/trace-indexed-by-step-and-type.ts";
@@ -19,7 +22,10 @@ export function absenceOf<E extends AnyEvent>(view: TraceView<E>, sid: number, i
   return presence === "failed" ? "down" : presence;
 }
 
-/** Returns whether a server can reach ZooKeeper, which stays with the first largest group in a network partition. */
+/**
+ * Returns whether a client can reach the simulated ZooKeeper service. In a network partition, only the largest group of
+ * clients can. On a tie, the group that is listed first counts as the largest.
+ */
 function reachesZooKeeper<E extends AnyEvent>(view: TraceView<E>, sid: number, index: number): boolean {
   const change = view.steps.findLast(({ from, step: { action } }) => from < index && (action.partition || action.heal));
   const sides = change?.step.action.partition;

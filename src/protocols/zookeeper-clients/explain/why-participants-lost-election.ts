@@ -5,10 +5,11 @@ import type { ServerGroupFact } from "../../api/protocol-output-interface.ts";
 import { type Absence, absenceOf } from "./why-participant-missed-election.ts";
 
 /**
- * Explains why each losing server is not the leader at the end. Servers with the same reason are grouped.
+ * Explains why the other servers lost, in an application that elects its leader through ZooKeeper. Servers with the
+ * same reason are grouped.
  *
- * @param whyNot gives the reason for a server that is running and can reach ZooKeeper
- * @param whyAbsent gives the reason for a server that is not running or is cut off
+ * @param whyNot returns the reason for a server that was able to take part
+ * @param whyAbsent returns the reason for a server that is not running or cannot reach ZooKeeper
  */
 export function explainNonLeaders<E extends AnyEvent>(
   trace: WholeTrace<E>,

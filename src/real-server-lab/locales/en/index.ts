@@ -1,4 +1,4 @@
-/** English messages of `lab`. */
+/** The English messages of `zk-elect lab`, the command that runs a scenario on real ZooKeeper servers. */
 import { plural } from "../../../locales/en/grammar.ts";
 import type { LabProblem } from "../../error-types.ts";
 
@@ -56,9 +56,12 @@ const simulated = (leader: number | null) => (leader === null ? "no server does"
 
 export const texts = {
   problem: describeProblem,
-  /** The location of a problem in an error message, such as "step 2". */
+  /** Names a scenario step in an error message, such as "step 2". */
   step: (number: number) => `step ${number}`,
-  /** Tells the user that the lab had to change the scenario's zxids. `zxids` looks like `S1 1:8, S2 1:7`. */
+  /**
+   * Tells the user that the real servers start with different zxids than the scenario gives. `zxids` lists the real
+   * ones, such as `S1 1:8, S2 1:7`.
+   */
   changedZxids: (zxids: string) =>
     `note: the zxids differ from the scenario, because a real leader puts its own epoch into the zxid of each write. The real zxids are: ${zxids}`,
   prelude: (servers: number, leader: number) => `Starting ${plural(servers, "server")} with S${leader} as the leader`,

@@ -20,7 +20,8 @@ type Data = Record<string, unknown>;
  */
 export function canonicalize(original: Description): Description {
   if (!isMapping(original.data) || !hasTooManySteps(original.data)) return canonicalizeAll(original);
-  // Leave an overlong `steps` list unexpanded, but do not reject it yet, because command-line flags may replace it.
+  // The scenario has too many steps, so process only its other fields. Do not report an error yet: command-line flags
+  // may still replace the steps.
   const others = canonicalizeAll({ ...original, data: { ...original.data, steps: [] } });
   return { ...others, data: { ...(others.data as Data), steps: original.data["steps"] } };
 }

@@ -22,16 +22,18 @@ export function findTopLevelStep(data: Readonly<Record<string, unknown>>): StepF
 }
 
 /**
- * Returns the steps that set up the servers' initial states. They go before the user's own `steps`.
+ * Chooses which generated steps to run before the steps that the user wrote. Generated steps that conflict with the
+ * user's own `start` steps are trimmed or dropped.
  *
- * @param setupSteps `fail` and `start` steps for the servers that the input marks as down or LOOKING
+ * @param steps the steps that the user wrote
+ * @param setupSteps generated `fail` and `start` steps, for the servers that the input marks as down or LOOKING
  */
 export function buildSetupSteps(steps: unknown, setupSteps: readonly object[] = []): readonly object[] {
   if (!Array.isArray(steps)) return [];
   const started: readonly unknown[] = steps.flatMap((step) => (isMapping(step) ? [step["start"] ?? []].flat() : []));
   return setupSteps.flatMap((step) =>
     Object.entries(step).flatMap(([name, sids]) => {
-      // Leave the servers that the user's own `start` steps name out of the generated setup steps.
+      // If the user's own steps start a server, the generated steps must leave that server alone.
       const others = (sids as readonly unknown[]).filter((sid) => !started.includes(sid));
       return others.length === 0 || (name === "start" && started.length > 0) ? [] : [{ [name]: others }];
     }),
@@ -56,8 +58,11 @@ function canonicalizeArgument(name: string, value: unknown): unknown {
 }
 
 /**
- * Parses the argument of one step, such as `3,5` in `fail 3,5`. Returns undefined if it is malformed, or if it means
- * several steps, as in `start 1,2`.
+ * Parses the argument of one scenario step, such as `3,5` in `fail 3,5`. Returns undefined if the argument is
+ * malformed.
+ *
+ * Also returns undefined for `start 1,2`. After `start`, a comma means "one after the other", which would need two
+ * steps.
  */
 function parseArgument(name: string, text: string): unknown {
   const flag = stepFlags.find((one): one is StepFlag["flag"] => one === name);

@@ -114,10 +114,12 @@ function serverMapToList(entries: readonly [string, unknown][], listIndexes: rea
   );
   // Do not treat `servers: {5}` as one server with sid 5. It may be meant as the number of servers.
   const isCount = entries.length === 1 && entries[0]?.[1] === null;
-  // In `{zk1: 1, zk2: 2}` the values are probably ids, not zxids.
+  // True if every value just repeats the number in its key, as in `{zk1: 1, zk2: 2}`. Such values are probably server
+  // ids, not zxids.
   const isIds = entries.every(([key, server]) => sidOf(key) === server);
   if (entries.length === 0 || !isBySid || isCount || isIds) return undefined;
-  // True if the user gave zxids, as in `{1: 8, 2: null}`, and did not just list servers, as in `{1: null, 2: null}`.
+  // True if at least one server is mapped to a plain zxid, as in `{1: 8, 2: null}`. A null then stands in the place of
+  // a zxid too. In `{1: null, 2: null}`, the user only lists the servers.
   const haveZxids = entries.some(([, server]) => server !== null && !isMapping(server));
   const isBareZxid = (server: unknown) => !isMapping(server) && (server !== null || haveZxids);
   return {
@@ -174,8 +176,8 @@ function canonicalizeServer(server: Data, { leader }: Data) {
   const contradictsLeader = status.role === "leader" && leader !== undefined && sidOf(leader) !== plain["sid"];
   const name = recognized.find(({ column }) => column === "sid")?.value;
   if (!contradictsLeader) return { parsed: { server: { ...others, ...plain }, status: status }, names, unread, name };
-  // The input marks this server as leader, but the scenario's `leader` field names another server. Keep the fields that
-  // mark it unchanged, so that validation reports the conflict.
+  // The input contradicts itself: this server is marked as the leader, but the scenario's `leader` field names another
+  // one. Pass on the server's role and status fields as the user wrote them, so that validation reports an error.
   const statusFields = recognized.filter(({ column }) => column === "role" || isStatusColumn(column));
   const asWritten = Object.fromEntries(statusFields.map(({ name, value }) => [name, value]));
   const parsed = { server: { ...others, ...plain, ...asWritten }, status: {} };

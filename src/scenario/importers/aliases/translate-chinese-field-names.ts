@@ -69,7 +69,9 @@ export function translateChineseFields(description: Description): Description {
   };
 }
 
-/** Translates the leading word of a step that is written as a string, such as `宕机 3,5`. */
+/**
+ * Translates the Chinese verb of a scenario step that is given as a string. For example, `宕机 3,5` becomes `fail 3,5`.
+ */
 function translateStepString(step: unknown): unknown {
   return typeof step === "string" ? step.replace(/^\s*\p{Script=Han}+/u, (word) => translateName(word.trim())) : step;
 }
@@ -78,8 +80,8 @@ function translateKeys(object: Data): Record<string, unknown> {
   return Object.fromEntries(
     Object.entries(object).map(([name, value]) => {
       const other = translateName(name);
-      // If a scenario has a field under both its Chinese and its English name, do not translate it. Validation then
-      // reports the Chinese name as unknown.
+      // The user may have given the same field twice, in Chinese and in English. Translating would then silently
+      // overwrite one value. So keep the Chinese name, and let validation report it as unknown.
       return [other !== name && Object.hasOwn(object, other) ? name : other, value];
     }),
   );

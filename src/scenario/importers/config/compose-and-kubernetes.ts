@@ -116,8 +116,8 @@ function podsOf({ fields, lineOf }: KubernetesObject): Pods | undefined {
     const { start } = fieldsOf(spec["ordinals"]);
     return { ...own, replicas: spec["replicas"], ...(typeof start === "number" && { start }), ...(order && { order }) };
   }
-  // Kubernetes operators can also run ZooKeeper: Strimzi uses a `Kafka` object, and Pravega a `ZookeeperCluster`. With
-  // Pravega, the servers join the running ensemble one by one.
+  // Two Kubernetes operators run ZooKeeper from their own kind of object. Strimzi's is `Kafka`. Pravega's is
+  // `ZookeeperCluster`, which adds servers to a running ensemble one by one (the order "joining").
   if (kind === "Kafka" && "zookeeper" in spec) {
     const line = lineOf(["spec", "zookeeper"], "replicas");
     return { ...own, replicas: fieldsOf(spec["zookeeper"])["replicas"], line };

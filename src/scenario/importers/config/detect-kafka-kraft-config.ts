@@ -1,6 +1,6 @@
 /**
- * Detects configuration files of Kafka KRaft and ClickHouse Keeper. These systems use Raft instead of ZooKeeper's
- * election, so the resulting error suggests `--protocol raft`.
+ * Recognizes configuration files of Kafka KRaft and ClickHouse Keeper. Both systems elect their leader with Raft, so
+ * these files are not ZooKeeper scenarios. The user gets an error that suggests `--protocol raft`.
  */
 import type { ErrorCode } from "../../../errors/error-codes.ts";
 

@@ -115,7 +115,8 @@ function findUnlistedIds(members: readonly ConfiguredContainer[]): LocatedError[
   return members.flatMap((one): LocatedError[] => {
     const { name, myid, setup } = one;
     const sids = [...rolesIn(one).keys()];
-    // Report a container only if its server id is set and has no `server.N` line.
+    // Skip a container if its server id is unknown or was never set. Also skip it if its id appears in a `server.N`
+    // line, as it should.
     if (!myid || setup?.isIdSet === false || sids.includes(Number(myid.text))) return [];
     const id = /^\d+$/.test(myid.text) ? myid.text : quote(myid.text);
     return [{ line: myid.line, fault: ["idNotListed", name, id, sids] }];

@@ -75,12 +75,12 @@ export function isGeneralStatement(text: string, words: readonly Token[]): boole
     hasEvent = true;
     const before = clause.text.slice(0, first.at - clause.at).replace(sequencePhrase, "");
     const after = clause.text.slice(last.at + last.text.length - clause.at);
-    // The clause without its event phrases, so that the "can" in `can no longer reach` does not suggest a general
-    // statement.
+    // Remove the phrases that describe events, such as "can no longer reach". The rest is searched for words like
+    // "can", which mark a general rule. A "can" inside an event phrase must not count.
     const others = events.reduce((rest, { text: event }) => rest.replace(event, " "), clause.text);
     const isCondition = condition.test(before) || (chineseTimeClause.test(after) && /\p{Script=Han}/u.test(after));
-    // A number after a general statement is an example, not part of the scenario:
-    // `use an odd number of servers, for example 3`.
+    // In "you should use an odd number of servers, for example 3", the 3 only illustrates the advice. It is not the
+    // size of the user's ensemble.
     const isExample = followsRule && events.every(({ kind }) => kind === "number");
     const hasGeneralWording =
       isCondition ||
@@ -89,10 +89,11 @@ export function isGeneralStatement(text: string, words: readonly Token[]): boole
       relativeClause.test(before) ||
       prediction.test(clause.text) ||
       chineseAttributive.test(after);
-    // The clause states a general rule if any of these is true:
+    // Decide whether this part of the user's sentence describes elections in general, not an actual event. It does in
+    // any of these cases:
     // - It has words such as "if" or "usually".
     // - It follows an "if" clause.
-    // - The sentence explains a concept, and this clause mentions no crash.
+    // - The sentence explains a concept, and this part mentions no crash.
     const isRule =
       hasGeneralWording || isHypothetical || (isExplained && !clause.words.some(({ kind }) => kind === "down"));
     isHypothetical ||= isCondition && events.some(({ kind }) => kind !== "start");

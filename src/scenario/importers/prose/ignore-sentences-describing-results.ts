@@ -27,8 +27,11 @@ function startOf({ parsed }: WithParseResult): Fact | undefined {
 }
 
 /**
- * Removes results such as "S2 becomes the leader" from a text that describes an election step by step. This applies
- * only if the text has at least two sentences like "Server 1 starts".
+ * Drops claims such as "S2 becomes the leader" from a textbook-style walkthrough of an election. The simulation works
+ * out such results itself.
+ *
+ * A text counts as a walkthrough if it has at least two sentences like "Server 1 starts". Other texts are returned
+ * unchanged.
  */
 export function dropOutcomes<Sentence extends WithParseResult>(sentences: readonly Sentence[]): readonly Sentence[] {
   const begin = sentences.findIndex(startOf);

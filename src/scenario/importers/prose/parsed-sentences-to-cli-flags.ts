@@ -7,7 +7,10 @@ import type { ServerReference } from "./sentence/parse-server-reference.ts";
 import type { Fact } from "./sentence/statement-types.ts";
 import type { Sentence } from "./split-sentences.ts";
 
-/** The servers that the user gave in a list or table, in an input that also describes the scenario in sentences. */
+/**
+ * What the user's server list or table says about the servers. It gives the context for sentences in the same input,
+ * such as "the leader crashes".
+ */
 export interface KnownServers {
   readonly sids: readonly number[];
   readonly leader?: number | undefined;
@@ -21,8 +24,8 @@ export interface KnownServers {
 export interface FlagConversion {
   readonly flags: ScenarioFlags;
   /**
-   * The statements in the user's sentences that could not be converted to scenario flags. Any such statement makes the
-   * input invalid.
+   * The parsed statements, such as "S9 crashes", that could not be turned into command-line flags such as `--fail`. If
+   * there are any, the user's input is rejected.
    */
   readonly unused: readonly Fact[];
 }
@@ -48,7 +51,10 @@ class FlagBuilder {
   /** The servers that are down from the beginning and never start. */
   private readonly absent = new Set<number>();
   private hasStarted = false;
-  /** True once a step may have caused a new election. From then on, it is unclear which server "the leader" means. */
+  /**
+   * True once the user's text has described an event that may cause a new election. In later sentences, "the leader"
+   * could mean the old leader or the new one.
+   */
   private mayHaveNewLeader = false;
 
   constructor(facts: readonly Fact[], known: KnownServers | undefined) {
@@ -67,7 +73,7 @@ class FlagBuilder {
     this.unused.push(fact);
   }
 
-  /** Infers the sids of the ensemble from the sentences. */
+  /** Works out which servers exist from the user's description. For example, "There are 3 servers" gives [1, 2, 3]. */
   private members(): readonly number[] {
     const [members] = this.all("members");
     if (members) return members.sids;
@@ -91,8 +97,8 @@ class FlagBuilder {
     const up = this.sids.filter((sid) => !this.down.has(sid));
     const others = (without: readonly number[]) => up.filter((sid) => !without.includes(sid));
     if (any !== undefined) {
-      // "Two servers crash" does not say which two. Pick any two, but only if all servers are alike: the text gives no
-      // leader, zxids or epochs.
+      // The user gave only a number, as in "two servers crash". We may pick the servers ourselves only if they are
+      // interchangeable. That is the case if the input gives no server list, leader, zxids or epochs.
       const areServersAlike =
         !this.known && leader === undefined && this.all("zxid").length + this.all("epoch").length === 0;
       return any === up.length ? up : areServersAlike && any < up.length ? up.slice(-any) : undefined;
@@ -157,7 +163,8 @@ class FlagBuilder {
    */
   private findLeader(hasStartOrder: boolean): void {
     if (hasStartOrder) {
-      // Reject a leader that the user's text names before any server has started.
+      // The user describes the order in which the servers start, so there cannot be a leader before that. If an earlier
+      // statement names a leader, reject it.
       const before = this.facts.slice(
         0,
         this.facts.findIndex(({ says }) => says === "start"),
@@ -168,13 +175,13 @@ class FlagBuilder {
     const firstEvent = this.facts.findIndex(({ says }) => says === "event");
     for (const [at, fact] of this.facts.entries()) {
       if (fact.says !== "leader" || fact.sid === this.leader) continue;
-      // Check whether the elected server crashes later, as in `S3 was elected. Now S3 crashes.` If so, it is the
-      // scenario's initial leader.
+      // "S3 was elected" normally states a result, which the simulation computes itself. But if the user goes on with
+      // "Now S3 crashes", the election is only background. S3 then becomes the scenario's initial leader.
       const fails = (other: Fact) =>
         other.says === "event" && other.event === "fail" && other.who.sids.includes(fact.sid);
       if (fact.isOutcome && !this.facts.slice(at).some(fails)) {
-        // Reject "S3 wins. Then S1 crashes." if there is no initial leader, because the simulation may elect another
-        // server.
+        // In "S3 wins. Then S1 crashes.", the user assumes that S3 leads at the time of the crash. Without an initial
+        // leader, the simulation may elect a different server. Reject such a text.
         if (this.leader === undefined && this.facts.slice(at).some(isStep)) this.markUnused(fact);
         continue;
       }
@@ -200,12 +207,12 @@ class FlagBuilder {
       } else if (!who?.every(isAbsent) || fact.who.roleOrPronoun === "all") this.markUnused(fact);
       else for (const sid of who) this.absent.add(sid);
     } else if (fact.says === "start") {
-      // Reject "S1 crashes, then S4 starts". The generated flags put all starts first, which would change the order.
+      // Reject a start that follows another event, as in "S1 crashes, then S4 starts". This importer puts all starts at
+      // the beginning of the scenario, so the events would run in the wrong order.
       const isAfterStep = this.steps.length > 0 || fact.who.sids.some((sid) => this.down.has(sid));
       if (isAfterStep || /^(?:leader|newLeader|followers|network)$/.test(fact.who.roleOrPronoun ?? ""))
         this.markUnused(fact);
-      // Reject "Then S3 starts" if it is the first start in the user's text, because it is unknown which servers
-      // started before S3.
+      // "Then S3 starts" implies that other servers started earlier. Reject it if the user has not said which ones.
       const isFirstMention = !this.hasStarted && this.leader === undefined && fact.when === undefined;
       if (fact.isFurther && isFirstMention && fact.who.sids.length > 0) this.markUnused(fact);
       this.hasStarted = true;
@@ -231,8 +238,8 @@ class FlagBuilder {
     this.last = who;
     if (event === "fail" || event === "pause") this.mayHaveNewLeader ||= who.includes(this.leader ?? -1);
     if (event === "fail") {
-      // Skip servers that are already down, because "after it crashes" in the user's text only repeats an earlier
-      // crash.
+      // A text may mention one crash twice: "S3 crashes. After it crashes, who leads?" So ignore the servers that are
+      // already down.
       const sids = who.filter((sid) => !isDown(sid));
       if (sids.length === 0) {
         if (fact.isFurther) this.markUnused(fact);
@@ -265,7 +272,10 @@ class FlagBuilder {
     this.steps.push({ flag: event, text: who.join(",") });
   }
 
-  /** Returns true if an event is out of order, such as the crash of S2 in "S1 crashes. S2 crashes first." */
+  /**
+   * Returns true if the user calls an event the "first" or "last", but the text lists it in another position. Example:
+   * "S1 crashes. S2 crashes first."
+   */
   private isMisplaced(fact: FactOfKind<"event">): boolean {
     const steps = this.facts.filter(isStep);
     return fact.when !== undefined && fact !== (fact.when === "first" ? steps[0] : steps.at(-1));
@@ -306,7 +316,10 @@ class FlagBuilder {
     if (!isSame || (!isAll && roleOrPronoun === undefined)) this.markUnused(fact);
   }
 
-  /** Returns true if the user's text has so far given only the servers' data, with no leader, start or event. */
+  /**
+   * Returns true if nothing has happened yet in the scenario that is being built from sentences. The input gives the
+   * servers' data, such as zxids, but so far there is no leader, start or other event.
+   */
   private isBeforeFirstElection(): boolean {
     const hasServerData = this.known !== undefined || this.all("zxid").length + this.all("epoch").length > 0;
     return this.leader === undefined && hasServerData && this.steps.length === 0 && !this.hasStarted;
@@ -376,7 +389,8 @@ class FlagBuilder {
       const isMisplaced =
         (fact.when === "first" && starts.slice(0, at).some(({ when }) => when !== "first")) ||
         (fact.when === "later" && starts.slice(at).some((other) => !isLate(other)));
-      // Reject "S1 starts first, then S2" if there is also an S3, because it is unclear whether S3 starts.
+      // Suppose that there are three servers and the user writes "S1 starts first, then S2". It is unclear whether S3
+      // ever starts, so such a text is rejected.
       const isRestUnclear =
         between.length > 0 && starts.length > 1 && (fact.when === undefined || fact.when === "later");
       if (isMisplaced || isRestUnclear) this.markUnused(fact);
@@ -384,7 +398,8 @@ class FlagBuilder {
     const groups = [...before, ...between, ...after].filter(
       (group, at, all) => group !== "" && all.indexOf(group) === at,
     );
-    // If the scenario begins with a leader, `--start` lists only the late servers, because the others already run.
+    // With an initial leader, the servers are running by default. Only those that the user says start "later" or "last"
+    // need a start step.
     return (this.leader === undefined ? groups : after).join(",") || undefined;
   }
 
@@ -413,7 +428,8 @@ class FlagBuilder {
       else for (const [at, sid] of of.entries()) values.set(sid, fact.values[isOne ? 0 : at] ?? 0);
     }
     if (this.known) {
-      // The zxids from the user's server list. The user's sentences may repeat them, but must not contradict them.
+      // The input has a list of servers with zxids, in addition to its sentences. A sentence may repeat a zxid from
+      // that list, but must not give a different one.
       const given = this.known.zxids;
       const isUnknown = (zxid: unknown) => zxid === undefined || zxid === unknownZxid;
       const contradictsList = this.sids.some(
@@ -464,9 +480,10 @@ export function collectFacts(sentences: readonly Sentence[], text: string, file:
 }
 
 /**
- * Converts the statements in the user's sentences to scenario flags.
+ * Converts statements parsed from the user's text, such as "S3 crashes", to command-line flags such as `--fail 3`.
  *
- * "If the leader fails, …" counts as a crash only if the text names a leader, asks a question and has no other event.
+ * A sentence with "if" is normally ignored as hypothetical. The exception is an exercise such as "S3 is the leader. If
+ * the leader fails, who takes over?" It has no other event, so the failure is simulated.
  */
 export function factsToFlags(
   sentences: readonly Sentence[],

@@ -46,9 +46,10 @@ function blankOut(text: string, parts: readonly TextFragment[]): string {
 type ReadList = (list: string) => Description | undefined;
 
 /**
- * Reads a list of servers and the sentences around it. Returns undefined if the text contains no list.
+ * Parses input that combines a list of servers with sentences such as "S2 crashes". Returns undefined if the text
+ * contains no list.
  *
- * @throws {InputError} if a sentence is not understood or cannot be applied to the list
+ * @throws {InputError} if a sentence is not understood or contradicts the list
  */
 export function readProseWithList(text: string, file: string, readList: ReadList): Description | undefined {
   const plain = text.normalize("NFKC");
@@ -72,13 +73,17 @@ export function readProseWithList(text: string, file: string, readList: ReadList
  * not such a list.
  */
 function readListWithout(sentences: readonly Sentence[], plain: string, readList: ReadList): Description | undefined {
-  // Keep a sentence such as `Votes are written (sid, zxid)` at first, because it explains the server list's numbers.
+  // A sentence such as `Votes are written (sid, zxid)` tells the list parser what the numbers mean. So first try to
+  // parse the list with such sentences left in. If that fails, remove them too.
   const others = sentences.filter(({ text: one }) => !parseTupleHeading(one));
   const headed = others.length < sentences.length ? tryReadList(blankOut(plain, others), readList) : undefined;
   return headed?.faults.length === 0 ? headed : tryReadList(blankOut(plain, sentences), readList);
 }
 
-/** Throws an InputError if a sentence that was not understood is all that stops the user's server list from parsing. */
+/**
+ * Gives a more helpful error when the user's server list could not be parsed. Tries again without the sentences that
+ * were not understood. If the list then parses, throws an InputError that quotes the first such sentence.
+ */
 function rejectUnclearSentence(
   text: string,
   file: string,
@@ -121,7 +126,10 @@ function tryReadList(text: string, readList: ReadList): Description | undefined 
   }
 }
 
-/** Applies what the sentences state, such as "S2 crashes", to the scenario that was read from the server list. */
+/**
+ * Combines the two parts of the user's input into one scenario. `list` was parsed from a list of servers, and
+ * `sentences` add events such as "S2 crashes".
+ */
 function applySentences(list: Description, sentences: readonly Sentence[], text: string, file: string): Description {
   const facts = collectFacts(sentences, text, file);
   const whole = addMentionedServers(list, facts);
@@ -178,8 +186,8 @@ function rejectUnknownServers(
 }
 
 /**
- * Returns what the server list says about sids, the leader and crashed servers. This is needed to understand a sentence
- * such as "the leader crashes".
+ * Extracts the sids, zxids, leader and crashed servers from a partly built scenario. They are needed to interpret the
+ * user's sentences, for example to know who is meant by "the leader crashes".
  */
 function findKnownServers({ data }: Description): KnownServers {
   const { servers, leader, steps } = isMapping(data) ? data : {};
@@ -216,8 +224,10 @@ function addMentionedServers(list: Description, facts: readonly Fact[]): Descrip
   const failing = facts.flatMap((fact) => (fact.says === "event" && fact.event === "fail" ? fact.who.sids : []));
   const leads = facts.flatMap((fact) => (fact.says === "leader" ? [fact.sid] : []));
   if (others.length === 0 || others.length > maxProseServers) return list;
-  // An unlisted server is down from the start, unless the text makes it the leader or has it crash under a known
-  // leader.
+  // The sentences may mention servers that the server list lacks. Assume that these are down from the start, with two
+  // exceptions:
+  // - The server is named as the leader.
+  // - The scenario has a leader, and a sentence says that the server crashes.
   const hasLeader = leader !== undefined || leads.length > 0;
   const off = others.filter((sid) => !leads.includes(sid) && !(hasLeader && failing.includes(sid)));
   const added = others.map((sid) => ({ sid, ...(!off.includes(sid) && { zxid: unknownZxid }) }));

@@ -17,9 +17,11 @@ function fragmentToQuote({ text, at }: TextFragment, offset: number): TextFragme
 }
 
 /**
- * Returns the first piece of the text that was not understood, or undefined if there is none.
+ * Finds the first part of the user's text that zk-elect cannot use, to quote it in an error. Returns undefined if the
+ * whole text is usable.
  *
- * @param unused statements that were parsed but could not be converted to flags
+ * @param unused statements that were parsed but do not fit the scenario, such as the crash of a server that does not
+ *   exist
  */
 export function findNotUnderstood(sentences: readonly Sentence[], unused: readonly Fact[]): TextFragment | undefined {
   const hasFailure = sentences.some(({ parsed }) =>
@@ -29,11 +31,11 @@ export function findNotUnderstood(sentences: readonly Sentence[], unused: readon
   const lastQuestion = sentences.findLastIndex(({ parsed }) => parsed.hasQuestion);
   for (const [index, sentence] of sentences.entries()) {
     const { facts, unparsedWords, isUnknownSentence } = sentence.parsed;
-    // Reject an unknown sentence only in the middle of the user's text. At either end, it is probably just a title or
-    // an instruction.
+    // A sentence in which nothing was understood may describe an important event. Report it if it comes between the
+    // first statement and the last question. Elsewhere it is probably just a title or an instruction.
     if (isUnknownSentence && firstFact !== -1 && index > firstFact && index < lastQuestion) return sentence;
-    // Find the first word that the parser did not understand. Skip "the crash" if the text also says that a server
-    // crashes.
+    // Find the first word that the parser did not understand. A noun such as "the crash" is harmless if the text
+    // describes a crash elsewhere, because the noun only refers to that event.
     const gap = unparsedWords.find(({ word }) => word.kind !== "failure" || !hasFailure);
     const offset = gap?.word.at ?? facts.find((fact) => unused.includes(fact))?.at;
     if (offset !== undefined) return fragmentToQuote(sentence, offset);

@@ -37,13 +37,13 @@ export function isProse(text: string): boolean {
 }
 
 /**
- * Returns true if a sentence in the user's input is a question, an event or unrelated prose, rather than part of the
- * list of servers.
+ * Tells ordinary sentences apart from server data, in input that mixes both. Returns true for "S2 crashes", "Who wins?"
+ * or unrelated prose. Returns false for data such as "S1 has zxid 8".
  */
 function isOutsideList({ text, parsed, generalRuleFacts }: Sentence, textHasVotes = false): boolean {
   const { facts, hasQuestion, hasUnreadEvent, hasUnknownNumbers, mentionsVoting, namedSids } = parsed;
-  // Whether the user's sentence has no effect on the scenario, because it only states a general rule or describes
-  // voting (`S1 votes for S2`).
+  // True if the sentence can safely be ignored. Examples are a general rule ("If the leader fails, the others vote")
+  // and a comment on the voting ("S1 votes for S2").
   const hasNoEffect =
     generalRuleFacts !== undefined ||
     (!hasUnknownNumbers && !hasUnreadEvent && (mentionsVoting || namedSids.length === 0));
@@ -97,8 +97,8 @@ function semicolonRowTest(text: string): (part: TextFragment) => boolean {
 }
 
 /**
- * Returns the sentences of a text, without its server list. If a sentence contains list data such as zxids, only its
- * other clauses are returned.
+ * Extracts the ordinary sentences, such as "S2 crashes", from input that also lists server data such as zxids. If one
+ * sentence contains both, only the parts without server data are returned.
  */
 export function splitProseFromList(text: string): readonly Sentence[] {
   const isInRow = semicolonRowTest(text);
@@ -117,7 +117,8 @@ export function splitProseFromList(text: string): readonly Sentence[] {
     });
     const from = clauses.lastIndexOf(undefined) + 1;
     const [first] = clauses.slice(from);
-    // Parse the clauses after the server list together, because "it" in one clause may refer to a server in another.
+    // The sentence may go on after the server data, as in "…, S2 is the leader, and it crashes". Parse that whole
+    // remainder at once, so that "it" can be linked to S2.
     const trailing = first
       ? [
           (whole?.parsed.namedSids.length ? readAsRealEvent : readSentence)({
@@ -131,7 +132,8 @@ export function splitProseFromList(text: string): readonly Sentence[] {
 }
 
 /**
- * Extracts an event that precedes a list of servers, such as "When it crashes," in "When it crashes, S1 has zxid 8".
+ * Extracts an event from the start of a sentence that goes on to give server data. For "When it crashes, S1 has zxid
+ * 8", it returns "When it crashes,".
  */
 function leadingEvent({ text, at }: TextFragment): readonly Sentence[] {
   const [title] = /^\D*[,:]/.exec(text) ?? [];

@@ -120,7 +120,10 @@ function inSyncText({ partitions: which, by, joined, fell, isr }: Extract<KafkaF
   return `${partitions(which)}: ${changes.join(" ")} The in-sync replicas are now ${serversInOrder(isr)}.`;
 }
 
-/** Returns sentences that report the committed and uncommitted records that the new leader `sid` does not have. */
+/**
+ * Describes how many records a Kafka partition lost when broker `sid` became its leader. The text starts like this: "S2
+ * lacks 3 committed records."
+ */
 export function describeDataLoss(sid: number, which: Alike, committed: number, uncommitted: number): string {
   const lacks = `S${sid} lacks ${plural(committed, "committed record")}${uncommitted > 0 ? ` and ${plural(uncommitted, "uncommitted record")}` : ""}${which.count > 1 ? " in each partition" : ""}.`;
   const isOne = committed === 1 && which.count === 1;
@@ -284,7 +287,7 @@ export const tableWords: KafkaTableMessages = {
   written: (appended, committed) => `Records: ${appended} appended, ${committed} committed.`,
 };
 
-/** The rule that decides which broker becomes the controller, as shown by `compare`. */
+/** A one-line summary of how Kafka chooses its leaders. The `compare` command prints it. */
 export const decides =
   "the first broker to create /controller; this broker picks the first live in-sync replica as each partition's leader (Kafka 0.8 to 3.9 with ZooKeeper)";
 export const office = "controller";

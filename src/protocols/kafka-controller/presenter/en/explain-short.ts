@@ -17,7 +17,7 @@ import { describeDataLoss, words } from "./explain-full.ts";
  */
 export type LossReason = Away | "late" | "taken" | "before" | "back";
 
-/** The messages of Kafka's short explanation and election table. Every language must provide them. */
+/** The translatable strings for Kafka's default output: a short explanation and a table of the election. */
 export interface KafkaShortMessages {
   readonly facts: ShortFactMessages<KafkaFact>;
   readonly why: (why: LossReason) => string;

@@ -23,9 +23,11 @@ export interface KafkaTableMessages {
   more(count: number): string;
   readonly counts: readonly [broker: string, before: string, now: string];
   /**
-   * Returns a message that counts the watches on Kafka's /controller znode: fired on deletion, fired on creation, and
-   * still set.
+   * Returns text that reports how many ZooKeeper watches the Kafka brokers use.
    *
+   * @param deleted number of watches that fired when the /controller znode was deleted
+   * @param created number of watches that fired when /controller was created
+   * @param held number of watches that are set now
    * @param ofController whether to mention the controller's own watch on /brokers/ids
    */
   watches(deleted: number, created: number, held: number, ofController: boolean): string;

@@ -45,7 +45,10 @@ function labelOf(rounds: readonly Round[], words: RaftElectionTableMessages): st
   return rounds.every(({ pre }) => pre) ? words.before(last) : words.terms(first, last);
 }
 
-/** Returns a key for merging table rows. Two voting rounds get the same key if their rows would look the same. */
+/**
+ * Summarizes the answers and the result of one Raft voting round as a string. Rounds with equal strings can share a row
+ * in the printed election table.
+ */
 function rowKeyOf(round: Round, { run, words }: Context): string {
   const { cells, most, wins } = answersOf([round], run, words);
   const sorted = [...cells].sort(([a], [b]) => a - b).map(([sid, { text }]) => `${sid} ${text}`);

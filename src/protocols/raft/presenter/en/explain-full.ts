@@ -17,7 +17,10 @@ function describeUncommitted(count: number, later: number | undefined): string {
   return later === undefined ? `${subject} not committed.` : `${subject} not committed until step ${later}.`;
 }
 
-/** Describes how a group of voters answered a candidate, such as "S2 has already voted for S3". */
+/**
+ * Describes one answer to a Raft vote request, naming all voters that gave it. Examples: "S1 agrees" and "S2 has
+ * already voted for S3".
+ */
 function refusal({ sids, why, end, term, votedFor, leader, candidate }: Answer): string {
   const isPlural = sids.length > 1;
   const [sid] = sids;
@@ -195,7 +198,7 @@ export const words: FactMessages<RaftFact> = {
     'Snapshots and membership changes are not simulated (§6 and §7 of the Raft paper). Two safeguards are also left out. The first is in the Raft paper (§6): a server ignores vote requests if it has heard from a leader within the minimum election timeout. The second is etcd\'s "check quorum": a leader steps down when it no longer hears from a majority.',
 };
 
-/** The English messages of Raft's tables. */
+/** The English text for the tables that show Raft's votes and log replication in each scenario step. */
 export const tables = {
   term: (term: number) => `Term ${term}`,
   before: (term: number) => `Pre-vote for term ${term}`,

@@ -11,7 +11,10 @@ function range({ first, last }: Entries): string {
   return first === last ? `条目 ${first}` : `条目 ${first} 到 ${last}`;
 }
 
-/** Returns "not committed", or "not committed until step N" if the `later` scenario step commits the log entries. */
+/**
+ * Returns the Chinese for "not committed until step N", where N is `later`. If `later` is undefined, returns the
+ * Chinese for "not committed".
+ */
 function describeUncommitted(later: number | undefined): string {
   return later === undefined ? "没有提交" : `到第 ${later} 步才提交`;
 }

@@ -3,15 +3,23 @@ import type { FactMessages } from "../../../api/protocol-output-interface.ts";
 import { en as sessions } from "../../../zookeeper-clients/presenter/en/explain-full.ts";
 import type { RaceFact } from "../../explain/explanation-types.ts";
 
-/** A row in the table of what happened to partition 1. Servers that do the same thing at the same time share a row. */
+/**
+ * One row in the timeline of servers competing to create a leader znode, such as "watch fires". Servers that do the
+ * same thing at the same time share a row.
+ */
 export type Row =
   | { readonly kind: "crash" | "connects" | "fires" | "first" | "leads" | "learns" | "watches" }
   | { readonly kind: "late" | "reads"; readonly leader: number | null }
   | { readonly kind: "breaks"; readonly of: number; readonly dropped: number }
-  /** The session of server `of` expired. `znodes` counts the znodes that were deleted with it. */
+  /**
+   * A server's ZooKeeper session expired. The field `of` is the server's id, and `znodes` is the number of znodes
+   * deleted with the session.
+   */
   | { readonly kind: "expires"; readonly of: number; readonly znodes: number };
 
-/** The messages that every language must provide for `explain --full` and the tables of the znode-race protocol. */
+/**
+ * The translatable strings for tables and `explain --full`, for the election in which servers race to create a znode.
+ */
 export interface RaceFullMessages {
   readonly facts: FactMessages<RaceFact>;
   readonly decides: string;

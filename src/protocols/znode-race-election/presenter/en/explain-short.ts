@@ -13,7 +13,7 @@ import type { RaceFact } from "../../explain/explanation-types.ts";
  */
 export type LossReason = Absence | "late" | "before" | "taken";
 
-/** The messages that every language must provide for the short explanation of the znode-race protocol. */
+/** The translatable strings that briefly explain an election in which servers race to create a znode. */
 export interface RaceShortMessages {
   readonly facts: ShortFactMessages<RaceFact>;
   readonly why: (why: LossReason) => string;

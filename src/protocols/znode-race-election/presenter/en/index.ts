@@ -1,4 +1,4 @@
-/** The znode-race messages in English. */
+/** All English text for the election in which servers race to create a znode in ZooKeeper. */
 
 import { en as words } from "./explain-full.ts";
 import { en as short } from "./explain-short.ts";

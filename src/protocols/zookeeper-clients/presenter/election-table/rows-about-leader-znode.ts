@@ -90,8 +90,8 @@ function findSimultaneousEvents<E extends AnyEvent>(
 }
 
 /**
- * Builds the election table's row that shows which server created the znode and which were too late. Returns no row if
- * only one server tried.
+ * Builds a table row for a race to create the leader znode. The row marks the winner and the servers that were too
+ * late. Returns no row if only one server tried.
  */
 function raceRow<E extends AnyEvent>(
   view: TraceView<E>,

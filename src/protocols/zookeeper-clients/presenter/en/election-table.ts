@@ -27,7 +27,10 @@ export const en = {
    */
   znodeOf: (sid: number | null, epoch?: number) =>
     sid === null ? "no znode" : epoch === undefined ? `S${sid}'s znode` : `S${sid}, epoch ${epoch}`,
-  /** Lists the servers in Curator's queue, showing at most `longest` of them. */
+  /**
+   * Formats the servers that are queuing for leadership in a Curator election, in order. The list is cut off with "…"
+   * after `longest` servers.
+   */
   line: (sids: readonly number[], longest: number) =>
     sids.length === 0 ? "no znode" : `${orderedLabel(sids.slice(0, longest))}${sids.length > longest ? " …" : ""}`,
 

@@ -3,7 +3,8 @@ import type { FactMessages } from "../../../api/protocol-output-interface.ts";
 import type { SessionFact } from "../../explain/explanation-types.ts";
 
 /**
- * English sentences about ZooKeeper sessions and split brain, used to explain the `curator` and `znode-race` protocols.
+ * The English sentences that `explain --full` prints about ZooKeeper sessions and split brain. They are shared by the
+ * elections that run on top of ZooKeeper, such as Curator's.
  */
 export const en: FactMessages<SessionFact> = {
   step: ({ number, of, action }) => tables.step(number, of, action),

@@ -21,7 +21,10 @@ export function describePartition({ partition }: StepAction, words: ElectionTabl
   return Array.isArray(partition) ? words.sides(partition.map(parseSidList)) : undefined;
 }
 
-/** English messages about sessions, for the short explanations of the protocols that use ZooKeeper. */
+/**
+ * The English sentences that `explain` prints by default about ZooKeeper sessions. They are shared by the elections
+ * that run on top of ZooKeeper, such as Curator's.
+ */
 export const en: SessionShortMessages = {
   step: (action, command) =>
     sentence(command ?? describePartition(action, electionTable) ?? electionTable.step(action, undefined)),

@@ -3,5 +3,8 @@ import { en as electionTable } from "./election-table.ts";
 
 export const texts = { electionTable };
 
-/** The messages shared by the protocols that use ZooKeeper. Every language must provide them. */
+/**
+ * The translatable strings about ZooKeeper sessions and znodes. They are shared by the elections that run on top of
+ * ZooKeeper, such as Curator's and Kafka's.
+ */
 export type ZnodeMessages = typeof texts;

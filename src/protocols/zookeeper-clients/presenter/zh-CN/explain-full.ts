@@ -2,7 +2,7 @@ import { zhCN as tables } from "../../../../locales/zh-CN/vote-tables.ts";
 import type { FactMessages } from "../../../api/protocol-output-interface.ts";
 import type { SessionFact } from "../../explain/explanation-types.ts";
 
-/** Simplified Chinese messages about sessions, for the full explanations of Curator and znode-race. */
+/** The Simplified Chinese sentences that `explain --full` prints about ZooKeeper sessions and split brain. */
 export const zhCN: FactMessages<SessionFact> = {
   step: ({ number, of, action }) => tables.step(number, of, action),
   expired({ sid, crashed, since, timeout, znodes }) {

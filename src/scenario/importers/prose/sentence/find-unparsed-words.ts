@@ -4,7 +4,10 @@
  */
 import type { Token, TokenKind } from "./tokenize.ts";
 
-/** Records which words of a sentence the parser used, and for what. All numbers are indexes into `words`. */
+/**
+ * Records which words of a sentence the parser has understood, so that skipped words can be detected. Each word is
+ * identified by its index in `words`.
+ */
 export interface WordUsage {
   readonly words: readonly Token[];
   /** The indexes of the words that the parser understood or skipped on purpose. */
@@ -15,7 +18,10 @@ export interface WordUsage {
   readonly claims: readonly number[];
 }
 
-/** A word that could change the election and that the sentence parser did not use. */
+/**
+ * An important word, such as "not" or "crash", that the sentence parser skipped. Ignoring it could simulate the wrong
+ * scenario.
+ */
 export interface UnparsedWord {
   readonly word: Token;
   /** True if the word is in a remark that does not change the scenario, such as "S1 has 2 votes". */
@@ -49,7 +55,10 @@ const neutralWords = new RegExp(
  */
 const reorderingWords = /^(?:until|till|earlier|previously|prior|beforehand|ago|unless|instead|twice|thrice)$/;
 
-/** Matches "or" and "one of". "S1 or S2 crashes" must be rejected, or the parser would crash both servers. */
+/**
+ * Matches "or" and "one of". A sentence such as "S1 or S2 crashes" must be rejected, because it would be misread as "S1
+ * and S2 crash".
+ */
 const alternativeWords = /^(?:or|one of)$/;
 
 const isClausePunctuation = ({ kind, text }: Token) => kind === "sign" && /[,:;()]/.test(text);
@@ -75,8 +84,8 @@ export function clauseAround(words: readonly Token[], index: number): readonly T
 }
 
 /**
- * Returns true if the word at `index` is in a question, or in a remark that does not change the scenario, such as "S1
- * votes for S2".
+ * Returns true if the word at `index` is in a phrase that gives no input to the simulation. Questions are such phrases.
+ * So are comments on the voting, such as "S1 votes for S2", because the simulation computes the votes itself.
  */
 export function isInRemark(words: readonly Token[], index: number): boolean {
   // The numbers in a sentence such as "they vote (1, 8) and (2, 9)" describe votes and do not change the scenario.
@@ -104,7 +113,8 @@ function contradictsTextOrder({ words, actions }: WordUsage, index: number): boo
   }
   if (!/^(?:after|once|when|because|since|if|while)$/.test(text)) return false;
   if (text === "while" && words[index - 1]?.text === "a") return false;
-  // A word such as "after" reverses the order of events only in mid-clause, as in "S1 crashes after S2 restarts".
+  // The position of a word such as "after" matters. "After S2 restarts, S1 crashes" lists the events in their real
+  // order. "S1 crashes after S2 restarts" lists them in reverse.
   const [start] = rangeAround(words, index, isBoundary);
   const previous = words[index - 1];
   const [, end] = rangeAround(words, index, isClausePunctuation);

@@ -22,7 +22,8 @@ export function readEvent(state: ParserState, event: ServerEventKind): void {
   }
   if (state.isNegated) {
     if (isNamed(subject)) state.refuse();
-    // Ignore a clause such as "The others do not fail", because it describes no event.
+    // The verb is negated, as in "The others do not fail". Nothing happens, so mark the words as understood without
+    // adding an event.
     else if (subject?.any === undefined && subject?.roleOrPronoun !== "it") state.consume();
     state.consumeNegation();
     return;
@@ -45,7 +46,8 @@ export function readEvent(state: ParserState, event: ServerEventKind): void {
     }
   }
   if ((!who && state.isInQuestion) || (who === subject && hasUnparsedSubject(state))) state.refuse();
-  // Record the crash, restart or pause, unless the sentence is a single status word such as "down".
+  // Record the crash, restart or pause. A lone word such as "down" is not a sentence and names no server, so it records
+  // nothing.
   else if (who || state.words.length > 1) {
     const inTurn = state.isNear("inTurn") ? (who?.sids ?? []) : [];
     const each: readonly ServerReference[] =
@@ -72,13 +74,17 @@ function orderOfEvent(
   };
 }
 
-/** Handles the word "loses". It means a crash only if servers follow it, as in `the cluster loses S3`. */
+/**
+ * Parses the verb "loses" in a sentence. Losing a server, as in `the cluster loses S3`, counts as a crash of that
+ * server.
+ */
 export function readLoss(state: ParserState): void {
   // Skip the pronoun in `The cluster loses its leader`.
   while (state.words[state.at]?.kind === "it") state.at++;
   const isLeader = state.words.slice(state.at, state.at + 3).some(({ kind }) => kind === "leader");
   if (!parseServerReference(state.words, state.at) && !isLeader) {
-    // Reject a sentence such as `S3 loses its rack`, because the effect on S3 is unknown.
+    // The thing that is lost is not a server. If the sentence reads "S3 loses" plus something else, the effect on S3 is
+    // unknown, so reject it.
     if (isNamed(state.subject)) state.refuse();
     return;
   }
@@ -86,7 +92,10 @@ export function readLoss(state: ParserState): void {
   readEvent(state, "fail");
 }
 
-/** Handles a word such as "alive" or "running". "S3 is not running" is read as a crash of S3. */
+/**
+ * Parses a word such as "alive" or "running" in a sentence. "S3 is running" records that S3 is up. "S3 is not running"
+ * records a crash of S3.
+ */
 export function readStillUp(state: ParserState): void {
   const { subject } = state;
   const following = subject ? undefined : parseServerReference(state.words, state.at);

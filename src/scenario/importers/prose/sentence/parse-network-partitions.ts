@@ -30,7 +30,8 @@ export function readPartition(state: ParserState): void {
     }
   }
   const [first, second, ...more] = groups;
-  // In "splits into 1, 2 and 3, 4, 5", the word "and" (at position `before`) separates the two sides of the partition.
+  // The user may write both sides of the partition as one list: "1, 2 and 3, 4". In that case, divide the list at the
+  // "and", into [1, 2] and [3, 4].
   const { sids = [], before } = first ?? {};
   const sides = second ? groups.map((group) => group.sids) : [sids.slice(0, before), sids.slice(before)];
   if (state.isNegated || !first || more.length > 8 || (!second && before === undefined)) state.refuse();

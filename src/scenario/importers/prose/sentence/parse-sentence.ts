@@ -15,7 +15,10 @@ export interface ParsedSentence {
    * True if the sentence has an important word such as "crash", but the parser found no statement or question in it.
    */
   readonly hasUnreadEvent: boolean;
-  /** The important words that the parser skipped, such as an unused "not". They could change the election. */
+  /**
+   * The important words of the sentence that the parser skipped, such as "not" or "crash". Ignoring them could simulate
+   * the wrong scenario.
+   */
   readonly unparsedWords: readonly UnparsedWord[];
   /** True if the parser understood nothing in the sentence, as in "The power goes out". */
   readonly isUnknownSentence: boolean;
@@ -25,7 +28,10 @@ export interface ParsedSentence {
   readonly mentionsVoting: boolean;
 }
 
-/** The token kinds that can change an election's outcome. */
+/**
+ * The kinds of word that a sentence parser must not overlook, such as words for a crash, a restart or a partition. They
+ * affect who wins the election.
+ */
 const significantKinds: ReadonlySet<TokenKind> = new Set<TokenKind>([
   ...(["down", "lose", "back", "pause", "wipe", "observer", "cut", "split", "network", "weight"] as const),
 ]);

@@ -6,13 +6,16 @@ export interface ServerReference {
   readonly sids: readonly number[];
   /** The role or pronoun in the phrase, such as "the leader" or "it". The phrase may name sids too. */
   readonly roleOrPronoun?: "leader" | "newLeader" | "followers" | "it" | "others" | "all" | "network";
-  /** The number of servers, if the phrase does not say which ones: `2 servers`. */
+  /** Set if the user gave a count instead of naming servers. For "two servers crash", the value is 2. */
   readonly any?: number;
-  /** True if the phrase counts only part of the ensemble (`2 followers`), so the number is not the ensemble's size. */
+  /**
+   * True if the user counted only some of the servers, as in "2 followers". Such a count must not be taken as the size
+   * of the ensemble.
+   */
   readonly isPartOfEnsemble?: boolean;
   /**
-   * The number of sids before the last "and" in a list: 2 in `1, 2 and 3, 4, 5`. Used to split the list into the two
-   * sides of a network partition.
+   * The position of the last "and" in a list of server ids. For "1, 2 and 3, 4, 5" it is 2, because two ids come first.
+   * If the list describes a network partition, this is where the second side begins.
    */
   readonly before?: number;
 }
@@ -92,7 +95,8 @@ export function parseServerReference(words: readonly Token[], from: number): Fou
     return { found: { sids: [], any: first.value, ...(isPartOfEnsemble && { isPartOfEnsemble }) }, next };
   }
   const { found: sids, next, before } = parseNumberList(words, from);
-  // Find the Chinese word for "server" after the sids, as in `SID为3的服务器` ("the server with sid 3"), to skip it.
+  // In Chinese, the noun "server" can come after the id: `SID为3的服务器` is literally "sid-is-3 server". Include that noun
+  // in the parsed phrase.
   const end = words.slice(next, next + 4).findIndex(({ kind }) => kind === "kind");
   const isAttached = end !== -1 && words.slice(next, next + end).every(({ text }) => /^(?:的|所在|id)$/.test(text));
   return { found: { sids, ...(before !== undefined && { before }) }, next: isAttached ? next + end + 1 : next };

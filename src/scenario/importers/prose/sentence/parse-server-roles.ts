@@ -70,9 +70,13 @@ export function readObserver(state: ParserState): void {
   else state.expectedList = "observers";
 }
 
-/** Handles the word "follower", as in `the followers crash`. A statement such as `S1 is a follower` is ignored. */
+/**
+ * Parses the word "follower" in a sentence. In `the followers crash`, it says which servers are affected. `S1 is a
+ * follower` adds nothing to the scenario, so it is accepted and ignored.
+ */
 export function readFollower(state: ParserState): void {
-  // True if the word "follower" introduces a second server, as in the sentence "S3 crashes, and a follower too".
+  // Detect a sentence such as "S3 crashes, and a follower too". There, "follower" means an additional server and does
+  // not describe S3.
   const isAnother =
     state.hasPredicate &&
     clauseAround(state.words, state.currentToken).every(({ kind }) => /^(?:follower|fill|also|sign)$/.test(kind)) &&

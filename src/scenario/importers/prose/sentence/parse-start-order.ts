@@ -10,7 +10,8 @@ import { finishSubject, hasUnparsedSubject, isSpecific } from "./track-sentence-
 export function readStart(state: ParserState): void {
   const { subject } = state;
   if (state.isInQuestion) {
-    // In "Who leads after startup?", the word "startup" is not an event, so skip it.
+    // The word "startup" in a question such as "Who leads after startup?" needs no scenario step. Just mark it as
+    // understood.
     if (!isSpecific(subject)) state.consume();
     return;
   }
@@ -22,8 +23,8 @@ export function readStart(state: ParserState): void {
     (subject?.roleOrPronoun === "it" && state.isNear("inTurn")) ||
     state.facts.some((fact) => fact.says === "start" && fact.inOrder && fact.who === subject)
   ) {
-    // Skip the word "start" in the user's sentence, because a phrase such as "in the order 1, 2, 3" already says which
-    // servers start.
+    // In a sentence such as "S1, S2 and S3 in turn start", the phrase "in turn" has already recorded the starts. Do not
+    // record them again for the verb.
     state.consume();
   } else {
     const isLate =
@@ -41,11 +42,13 @@ export function readStart(state: ParserState): void {
           ? "first"
           : undefined;
     const following = subject && subject.any === undefined ? undefined : parseServerReference(state.words, state.at);
-    // In a sentence such as `3 servers: start 1, then 2`, the servers after "start" replace "3 servers" as the subject.
+    // The servers may be named after the verb, as in `3 servers: start 1, then 2`. In that case, first finish with the
+    // earlier phrase ("3 servers").
     if (following) finishSubject(state);
     const who = following?.found ?? subject;
     state.at = following?.next ?? state.at;
-    // Ignore a phrase such as "at startup" that names no server, because all servers start by default.
+    // The user's sentence may mention a start without any server, as in "at startup". All servers start by default, so
+    // just mark the word as understood.
     if (
       !who &&
       !clauseAround(state.words, state.currentToken).some(
@@ -53,7 +56,8 @@ export function readStart(state: ParserState): void {
       )
     )
       state.consume();
-    // True if a number follows the verb, as in the unsupported sentence "5 servers start with S3".
+    // True if a number or a server name comes after the word "start". This detects "5 servers start with S3", which the
+    // parser does not support.
     const hasNumbersAfterVerb =
       who === subject &&
       clauseAround(state.words, state.currentToken).some(
@@ -86,7 +90,8 @@ export function readStartOrder(state: ParserState): void {
     state.refuse();
     return;
   }
-  // In "S5 and S4 crash in turn", "in turn" is not a start order, so do not handle it here.
+  // Words such as "in turn" can also describe other events, as in "S5 and S4 crash in turn". `readEvent` handles those,
+  // so record no start order here.
   if (subject && (state.isNear("down") || state.isNear("back") || state.isNear("pause"))) {
     if (subject.sids.length > 1) state.consume();
     return;
@@ -113,7 +118,10 @@ export function readStartOrder(state: ParserState): void {
   state.hasPredicate = true;
 }
 
-/** Handles "first", "later" or "last" after a start, as in `S3 starts last`. */
+/**
+ * Parses "first", "later" or "last" in a sentence such as `S3 starts last`. Adds that timing to the start that was just
+ * recorded.
+ */
 export function markLastStart(state: ParserState, when: "first" | "later" | "last"): void {
   const last = state.facts.at(-1);
   const isAfterComma = state.words[state.at - 2]?.text === ",";

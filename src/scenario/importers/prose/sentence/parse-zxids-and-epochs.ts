@@ -26,7 +26,8 @@ export function readFieldValue(state: ParserState, says: "zxid" | "epoch" | "sid
     skip();
   }
   if (state.words[state.at]?.kind !== "number") {
-    // True if the user's sentence compares servers instead of giving a number, as in "S1 has the highest zxid".
+    // No number comes after the word "zxid" or "epoch". Check whether the sentence makes a comparison instead, such as
+    // "S1 has the highest zxid".
     const isCompared = clauseAround(state.words, state.currentToken).some(({ kind }) => kind === "talk");
     if (says !== "sid" && isCompared && !state.isInQuestion && isSpecific(state.subject)) state.add({ says: "data" });
     return;
@@ -43,7 +44,8 @@ export function readFieldValue(state: ParserState, says: "zxid" | "epoch" | "sid
     }
     of = [lastNamedSid];
   }
-  // True if the clause names one server but also says "all", so its value applies to every server.
+  // Detect a sentence such as "S3 is the leader and all zxids are 8". Its subject is still S3, but "all" shows that the
+  // value applies to every server.
   const isShared =
     state.subject?.sids.length === 1 &&
     clauseAround(state.words, state.currentToken).some(({ kind }) => kind === "all");
@@ -59,7 +61,8 @@ export function readBareNumber(state: ParserState, { value = 0 }: Token): void {
   // In `Server 1 has a zxid of 100, server 2 has 90`, the 90 is a zxid too.
   if (sid !== undefined && more.length === 0 && state.lastField !== undefined && before?.value === sid)
     state.addPredicate({ says: state.lastField, of: [sid], values: [value] });
-  // Flag the number as not understood, unless it is next to a word like "votes", as in `3 votes` or `votes for 3`.
+  // A number next to a word about voting is harmless, as in `3 votes` or `votes for 3`. Any other unexplained number
+  // might matter, so record that it was not understood.
   else if (state.words[state.at]?.kind !== "talk" && before?.kind !== "talk") state.hasUnknownNumbers = true;
   else if (!/^(?:zxid|epoch)$/.test(state.words[state.at]?.kind ?? "")) state.consume();
 }

@@ -78,7 +78,8 @@ export const tokenHandlers: { readonly [kind in TokenKind]?: (state: ParserState
   sid: (state) => readFieldValue(state, "sid"),
   ask: (state) => {
     const before = state.words.slice(0, state.at - 1).findLast(({ kind }) => kind !== "fill");
-    // Do not treat the word "who" as a question if it follows a verb, as in the sentence "It learns who leads".
+    // A word such as "who" usually means that the user asks a question. That is not so after a verb, as in "It learns
+    // who leads".
     if (!state.hasQuestionMark && before?.kind === "word" && /[a-z]s$/.test(before.text)) return;
     finishSubject(state);
     state.markQuestion();
@@ -89,7 +90,8 @@ export const tokenHandlers: { readonly [kind in TokenKind]?: (state: ParserState
   not: readNegation,
   joint: readConjunction,
   talk: (state) => {
-    // Accept a remark such as "S3 votes", unless it has an unknown verb, as in "S3 explodes during the election".
+    // A sentence about the voting, such as "S3 votes", adds nothing to the scenario and is accepted. But "election"
+    // must not make "S3 explodes during the election" acceptable, so check for unknown words first.
     if (!hasUnknownPredicate(state)) state.hasHarmlessVerb = true;
   },
   up: readStillUp,
@@ -119,7 +121,8 @@ export const tokenHandlers: { readonly [kind in TokenKind]?: (state: ParserState
 function readNegation(state: ParserState): void {
   state.isNegated = true;
   state.negationIndex = state.currentToken;
-  // Check whether "not" can be ignored in this clause, as in "S1 does not have a majority".
+  // An unhandled "not" normally makes the parser reject the sentence. But some negations say nothing about the
+  // scenario's setup, such as "S1 does not have a majority". Detect those and accept them.
   const clause = clauseAround(state.words, state.currentToken);
   const isAboutQuorum = clause.some(({ text }) => /majority|quorum|过半|半数|多数/.test(text));
   const isAboutData =

@@ -15,7 +15,8 @@ export class ParserState {
   hasUnknownNumbers = false;
   subject: ServerReference | undefined;
   /**
-   * True once the subject has its verb, such as "crashes" after "S3". The next server name then starts a new subject.
+   * True once the sentence parser has read the verb that belongs to the current subject, such as "crashes" in "S3
+   * crashes". The next server name then starts a new subject.
    */
   hasPredicate = false;
   /** True if the parser has read a word such as "not" and has not yet applied it to a verb. */
@@ -28,7 +29,10 @@ export class ParserState {
   hasHarmlessVerb = false;
   /** True if the user's sentence has the word "then", and the parser has not yet read the event that follows it. */
   isAfterThen = false;
-  /** True if "too" or "also" follows the subject. In "S5 crashes, and S3 too", this means that S3 crashes. */
+  /**
+   * True if the sentence parser has just read a phrase such as "S3 too". The previous event is then repeated for that
+   * server: "S5 crashes, and S3 too" crashes both.
+   */
   isAfterAlso = false;
   /**
    * The scenario field that the user's sentence mentioned last. A later number without a label is a value for this
@@ -38,11 +42,14 @@ export class ParserState {
   /** The character offset in the user's sentence at which the current grammatical subject, such as "S3", begins. */
   subjectOffset = 0;
   /**
-   * The offset in the user's sentence of the first word near its subject that the parser does not know. Undefined if
-   * there is none.
+   * The character offset of an unknown word in the sentence, such as "explodes" in "S3 explodes". Only the first such
+   * word is remembered, until the sentence moves on to another subject. Undefined if there is none.
    */
   unknownWordOffset: number | undefined;
-  /** The index of the token that the sentence parser is handling, or of the first token if it is handling a phrase. */
+  /**
+   * The index of the token at which the sentence parser's current word or phrase begins. For "S1 and S2", it points to
+   * "S1".
+   */
   currentToken = 0;
   /** The token index of the most recent negation, such as "not", in the sentence being parsed. */
   negationIndex = 0;
@@ -112,8 +119,8 @@ export class ParserState {
   }
 
   /**
-   * Records what the sentence says about its subject, such as "crash" in "five servers crash". A subject such as "five
-   * servers" also sets the number of servers.
+   * Records a statement that the parser found in a sentence, such as the zxid in "5 servers have zxid 8". If the
+   * sentence begins with a count like this one, also records that the ensemble has 5 servers.
    */
   addPredicate(content: Content): void {
     if (this.subject?.any !== undefined && !this.subject.isPartOfEnsemble && !this.hasPredicate)

@@ -21,7 +21,10 @@ export type Fact = FactPosition &
     | { readonly says: "members"; readonly sids: readonly number[] }
     | { readonly says: "zxid"; readonly of: readonly number[]; readonly values: readonly number[] }
     | { readonly says: "epoch"; readonly of: readonly number[]; readonly values: readonly number[] }
-    /** States that server `sid` is the leader. `isOutcome` is set if the server wins an election ("S3 wins"). */
+    /**
+     * The user wrote that server `sid` is the leader. `isOutcome` is set if this was worded as an election result, such
+     * as "S3 wins".
+     */
     | { readonly says: "leader"; readonly sid: number; readonly isOutcome?: true }
     | { readonly says: "observers"; readonly sids: readonly number[] }
     | {
@@ -33,7 +36,10 @@ export type Fact = FactPosition &
          * True if a word such as "then", "too" or "again" shows that the event is new, and not one mentioned earlier.
          */
         readonly isFurther?: boolean;
-        /** True in a clause such as "after it crashes", which might just repeat an earlier event. */
+        /**
+         * True if the user mentions the event in a clause such as "after it crashes". Such a clause may refer back to a
+         * crash that was already described, instead of adding a new one.
+         */
         readonly isBackReference?: boolean;
         /** Set if the sentence says that the event happens first or last: "S3 crashes first". */
         readonly when?: "first" | "last";
@@ -53,7 +59,9 @@ export type Fact = FactPosition &
     | { readonly says: "absent"; readonly who: ServerReference }
     /** States which servers are still running, as in "S1 and S2 are left". */
     | { readonly says: "up"; readonly who: ServerReference }
-    /** A statement in the user's text that compares the servers' data without numbers, such as "S2 has newer data". */
+    /**
+     * The user wrote something like "S2 has newer data", without giving zxids. `isEqual` is true for "the same data".
+     */
     | { readonly says: "data"; readonly isEqual?: boolean }
     /**
      * States that the network is split into `sides`. If only one side is given, the other servers form the second.
@@ -68,8 +76,8 @@ export type Fact = FactPosition &
       }
     | { readonly says: "heal" }
     /**
-     * A statement in the user's text that cannot be simulated. `isRecognized` is false if the parser does not know its
-     * words.
+     * The user wrote something that cannot be simulated. `isRecognized` is true for a known but unsupported event, such
+     * as "S3 loses its data". It is false for unknown words, such as "S3 explodes".
      */
     | { readonly says: "unsupported"; readonly isRecognized: boolean }
   );

@@ -22,8 +22,8 @@ const serversInChinese = "(?:服务器|伺服器|节点|机器|主机|服务(?= 
  */
 const lexicon = {
   /**
-   * Words for durations and version numbers. The parser ignores durations, because each step runs until the cluster
-   * settles.
+   * Phrases such as "5 seconds" and "version 3.4", which the parser ignores. Matching them keeps their numbers from
+   * being read as server ids. Durations are not needed, because each step runs until the cluster is stable.
    */
   time: [
     String.raw`(?:zookeeper|version|release|v) ?\d+\.\d+(?:\.\d+)*|(?:after |in )?\d+(?:\.\d+)? ?(?:ms|s|secs?|seconds?|mins?|minutes?|hours?)(?: later)?`,
@@ -82,7 +82,10 @@ const lexicon = {
     "观察者|不(?:能|可以|会)?(?:参与|参加)?(?:投票|选举)|[没无]有?(?:投票|选举)权",
   ],
   follower: ["followers?|following|follows?", "跟随者|追随者|从节点|小弟|从服务器"],
-  /** Nouns such as "failure" and "failover" in the user's text. They may be just a title rather than a crash. */
+  /**
+   * Nouns such as "failure" and "failover". They do not always mean that a server crashes: "Crash recovery" may be just
+   * the title of the user's text.
+   */
   failure: [
     "(?:the|a|every|each) (?:crash|failure|outage)|failures?|failover|crash recovery|outages?|crashing|recovery",
     "崩溃恢复|故障(?:恢复|转移)",
@@ -219,7 +222,8 @@ export function tokenize(text: string): readonly Token[] {
     const [kind] = tokenPatterns[match.indexOf(found, 1) - 1] ?? ["word"];
     const word = { kind, text: found, at: index };
     if (kind === "letter") {
-      // A letter names a server only if it is a capital. The article in `A leader is needed` does not.
+      // A single capital letter is a server name, as in `B crashes`. The exception is the English article at the start
+      // of a sentence, as in `A leader is needed`.
       const isName = text[index] !== found && !(found === "a" && article.test(text.slice(index, index + 30)));
       return isName ? { ...word, value: found.charCodeAt(0) - 96 } : { ...word, kind: "fill" };
     }

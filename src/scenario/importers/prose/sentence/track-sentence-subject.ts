@@ -5,7 +5,10 @@ import { parseServerReference, type ServerReference } from "./parse-server-refer
 import { actionFacts, type ParserState } from "./parser-state.ts";
 import type { TokenKind } from "./tokenize.ts";
 
-/** Kinds of word that do not start a new subject, such as "and" and "also" in "S3 crashes and also restarts". */
+/**
+ * The kinds of word that can come between two verbs that refer to the same server. Examples are "and" and "also" in "S3
+ * crashes and also restarts".
+ */
 const connectingKinds: ReadonlySet<TokenKind> = new Set<TokenKind>([
   ...(["fill", "is", "sign", "and", "joint", "also", "all", "time", "together", "inTurn", "first", "last"] as const),
   ...(["it", "whether", "not", "word", "label"] as const),
@@ -67,8 +70,8 @@ export function readServerReference(state: ParserState, who: ServerReference, ne
   const before = state.words[state.at - 1];
   const isJoined = before?.kind === "and" || (before?.kind === "sign" && before.text === ",");
   state.at = next;
-  // In a phrase like `the rack of server 3`, do not make server 3 the subject, because the rack may hold other servers
-  // too.
+  // "The rack of server 3 fails" must not be read as "server 3 fails", because the rack may hold other servers too. So
+  // skip the server's name.
   if (state.subject?.roleOrPronoun === "network" && !state.hasPredicate && before?.text === "of") return;
   if (
     state.subject?.roleOrPronoun === "newLeader" &&
@@ -112,8 +115,8 @@ export function readServerReference(state: ParserState, who: ServerReference, ne
     state.subject = { ...state.subject, sids: [...new Set([...state.subject.sids, ...who.sids])] };
     return;
   } else if (state.subject && !state.hasPredicate && !isOrderAt(state, next)) {
-    // If a count matches the length of a list, as in `3 servers: 1, 2 and 4`, the list names all members of the
-    // ensemble.
+    // In `3 servers: 1, 2 and 4`, the user announces three servers and then lists three ids. Take those ids as the
+    // whole ensemble.
     const { subject } = state;
     if (subject.any !== undefined && subject.any === new Set(who.sids).size) {
       state.addPredicate({ says: "members", sids: who.sids });
@@ -134,7 +137,12 @@ function isOrderAt(state: ParserState, next: number): boolean {
   return state.words.slice(next, next + 2).some(({ kind }) => kind === "inTurn");
 }
 
-/** Records any statement that the sentence's current subject implies, and then clears the subject. */
+/**
+ * Called when a sentence ends or moves on to other servers. If the servers named last had no verb, works out what was
+ * meant, then forgets them.
+ *
+ * For example, a bare "3 servers" gives the size of the ensemble. In "S5 crashes, then S3", the bare "S3" crashes too.
+ */
 export function finishSubject(state: ParserState): void {
   const { subject } = state;
   if (subject?.any !== undefined && !subject.isPartOfEnsemble && !state.hasPredicate)
@@ -158,7 +166,8 @@ export function finishSubject(state: ParserState): void {
     state.addAboutSubject({ says: "start", who: subject });
   else if (lacksVerb && (state.unknownWordOffset !== undefined || state.isAfterAlso || last?.says === "event"))
     state.addAboutSubject({ says: "unsupported", isRecognized: false });
-  // Detect a group of servers without a verb, as in the unsupported sentence "S1 crashes, then the rest".
+  // Detect a phrase such as "the rest" or "the followers" that has no verb of its own. The parser does not support
+  // this, so "S1 crashes, then the rest" is rejected.
   const isGroup =
     /^(?:followers|others|all|newLeader)$/.test(subject?.roleOrPronoun ?? "") &&
     !state.hasPredicate &&
@@ -176,7 +185,8 @@ export function finishSubject(state: ParserState): void {
     !state.facts.some((fact) => fact.end > state.subjectOffset)
   )
     state.addAboutSubject({ says: "up", who: subject });
-  // Keep unknown words that precede the first subject, so that a sentence like `a fire destroys S3` is rejected.
+  // Forget the unknown word only if it belonged to a subject that has just been handled. In `a fire destroys S3`, the
+  // unknown words come before any server name. They must be remembered so that the sentence is rejected.
   if (subject !== undefined) state.unknownWordOffset = undefined;
   state.subject = undefined;
   state.subjectWords = [];
@@ -200,7 +210,8 @@ export function hasUnparsedSubject(state: ParserState): boolean {
   if (subject?.any !== undefined) return false;
   const before = clauseAround(words, currentToken).filter((word) => words.indexOf(word) < currentToken);
   const has = (...kinds: readonly TokenKind[]) => before.some(({ kind }) => kinds.includes(kind));
-  // Phrases such as "a follower" or "half of the followers" name only some followers, which the parser cannot express.
+  // The parser reads the word "follower" as all followers. That would be wrong for "a follower" or "half of the
+  // followers", so detect those phrases.
   if (subject?.roleOrPronoun === "followers")
     return (
       has("unit", "talk") ||
