@@ -9,9 +9,15 @@ import type { Facts } from "./build-facts-about-ensemble.ts";
 const slackMs = 1000;
 
 export interface ServerAbsence {
-  /** The log line from which the server counts as down, or undefined if the server may never have started. */
+  /**
+   * The log line that marks the start of the server's outage: a peer's failed or broken connection to it. Undefined if
+   * nothing shows that the server ever ran.
+   */
   readonly since: Evidence | undefined;
-  /** The last log line that shows the server as down. Set only if the server may have restarted since. */
+  /**
+   * The last log line in which a peer fails to reach the server. Set only if the failures stop before the logs end,
+   * which suggests that the server is running again.
+   */
   readonly until: Evidence | undefined;
   readonly seen: readonly Occurrence[];
 }
@@ -19,7 +25,10 @@ export interface ServerAbsence {
 /** A server that keeps logging for this many ms while it is unreachable is not down. The network is at fault. */
 const minRunningUnreachableMs = 10_000;
 
-/** Returns whether a server stayed LOOKING, and so was running, long after its peers first failed to reach it. */
+/**
+ * Returns whether a server kept running while a peer could not connect to it. The proof is the server's own log: it
+ * ends in the LOOKING state, well after the peer's first failed connection.
+ */
 export function wasLookingWhileUnreachable({ looking, exit, until }: ServerLog, { first }: Occurrence): boolean {
   return looking !== undefined && !exit && until - (first.ms ?? until) >= minRunningUnreachableMs;
 }
@@ -43,8 +52,9 @@ export function findServerAbsence(
     .sort((a, b) => a.last - b.last)
     .at(-1);
   const refused = others.flatMap(({ unreachable }) => unreachable.get(sid)?.seen ?? []);
-  // A broken connection suggests a crash only if the server logs at level INFO, because at WARN a running server may
-  // log nothing for hours.
+  // A crash shows as two things together: peers lose their connections to the server, and the server's own log stops.
+  // At level WARN, even a running server may log nothing for hours. So use broken connections only if the server logs
+  // at level INFO.
   const broken = last?.hasInfoLines ? others.flatMap(({ broken: lost }) => lost.get(sid) ?? []) : [];
   // The last time at which the server is known to have been running, in ms.
   const upMs = Math.max(last?.leaderFoundMs ?? lastMs, lastMs - slackMs);
@@ -59,18 +69,19 @@ export function findServerAbsence(
   if (last && refused.some((one) => wasLookingWhileUnreachable(last, one))) return undefined;
   const sinceMs = Math.max(lastMs, heard?.last ?? lastMs);
   const fromMs = Number.isFinite(sinceMs) ? sinceMs : (seen[0]?.first.ms ?? endMs);
-  // Do not report the server as down if it disappeared just before the logs end, or if it voted after the connection
-  // errors.
+  // The server does not count as down in two cases:
+  // - All logs end right after its last activity, so the whole ensemble may have been shut down.
+  // - A peer received a message from it after the last failed connection.
   if (endMs - fromMs < minSurvivalMs || seen.every((one) => (one.last.ms ?? 0) < (heard?.last ?? 0))) return undefined;
   const inOrder = seen.sort((a, b) => (a.first.ms ?? 0) - (b.first.ms ?? 0));
   const lastFailureLine = latestOf(inOrder);
-  // At log level WARN, a server's return is not logged. If the connection errors stop well before the logs end, the
-  // server may be running again.
+  // Peers that log at level WARN write nothing when a stopped server comes back. They only stop logging connection
+  // errors. So if those errors stop well before the logs end, the server may be running again.
   const mayBeBack =
     !others.some(({ hasInfoLines }) => hasInfoLines) && endMs - (lastFailureLine?.ms ?? 0) >= minSurvivalMs;
   const [first] = inOrder;
-  // The outage starts at a peer's first failed connection, or at its last one if the server was still logging after the
-  // first.
+  // Pick the log line that marks the start of the outage. Normally this is a peer's first failed connection. If the
+  // server's own log goes on after that line, the server was not down yet, so use the peer's last failure.
   const outageStart = first && (first.first.ms ?? 0) < lastMs ? first.last : first?.first;
   const since = last || heard || mayBeBack ? outageStart : undefined;
   return { since, until: mayBeBack ? lastFailureLine : undefined, seen: inOrder };

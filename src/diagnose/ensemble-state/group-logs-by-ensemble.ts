@@ -11,9 +11,10 @@ import { rolledLogStem } from "./join-rotated-logs.ts";
 type GroupKey = (file: string) => string;
 
 /**
- * Returns the log files of each ensemble, or undefined if there is only one ensemble. Signs of several ensembles:
- * - At least two server ids are used twice at the same time. (A single duplicate id is treated as a wrong myid.)
- * - The same ids have different addresses.
+ * Splits log files by ensemble, in case the user passed the logs of several ensembles. Returns undefined if there is
+ * only one. These are signs of several ensembles:
+ * - Two servers with id 1 run at the same time, and so do two with id 2. (One duplicate id may just be a wrong myid.)
+ * - The logs disagree about the addresses of the servers.
  * - Two groups of servers never mention each other.
  */
 export function groupLogsByEnsemble(logs: readonly ServerLog[]): string[][] | undefined {
@@ -21,8 +22,8 @@ export function groupLogsByEnsemble(logs: readonly ServerLog[]): string[][] | un
   const pairs = findDuplicateServerLogs(logs);
   const splits = candidateGroupKeys(logs.map(({ first }) => first.file)).flatMap((groupKey) => {
     const nameOf = ({ first }: ServerLog) => groupKey(first.file);
-    // Two groups of files are different ensembles if they use several of the same server ids at once. One shared id may
-    // just be a wrong myid.
+    // Look for two groups of log files that each have a server 1 and a server 2, for example, running at the same time.
+    // Such groups are different ensembles. A single duplicate id is not enough, because it may be a wrong myid.
     const clashes = groupBy(pairs, (pair) => JSON.stringify(pair.map(nameOf).sort())).filter(
       (group) => new Set(group.map(([{ sid }]) => sid)).size > 1,
     );
@@ -30,14 +31,16 @@ export function groupLogsByEnsemble(logs: readonly ServerLog[]): string[][] | un
     const sets = groupBy(logs, nameOf);
     return clashes.length > 0 || includesDifferentEnsembles(sets) ? [sets] : [];
   });
-  // If the files can be grouped in several ways, choose the one with the fewest ensembles.
+  // There may be several ways to split the log files into ensembles. Choose the split with the fewest ensembles.
   const [fewest] = splits.sort((a, b) => a.length - b.length);
   return fewest?.map((set) => [...new Set(set.map(({ first }) => first.file))]);
 }
 
 /**
- * Splits logs into groups of servers that never mention each other. Returns undefined if a group has no leader, because
- * the groups may then be two sides of a network partition.
+ * Splits log files into ensembles whose servers never mention each other. Returns undefined if there is no such split.
+ *
+ * The two sides of a network partition can look like this too, but at most one side has a leader. So every ensemble
+ * must have a leader.
  */
 function findUnconnectedGroups(logs: readonly ServerLog[]): string[][] | undefined {
   if (!logs.every(({ hasElectionStart }) => hasElectionStart)) return undefined;
@@ -83,8 +86,8 @@ export function ensembleKeyOf(file: string): string {
 }
 
 /**
- * Returns possible ways to group log files into ensembles by their names. Each function groups by one part of the path,
- * or by the name without its numbers.
+ * Lists the ways to guess a log file's ensemble from its path. Each way is a function that returns a grouping key. For
+ * `prod/zk1.log`, the keys are "prod", "zk1", and the path without digits, "prod/zk.log".
  */
 function candidateGroupKeys(files: readonly string[]): GroupKey[] {
   const maxParts = Math.max(...files.map((file) => splitFileName(file).length));
@@ -109,7 +112,7 @@ interface Summary {
 
 function summarize(logs: readonly ServerLog[]): Summary {
   const sids = sortUnique([...new Set(logs.map(({ sid }) => sid))]);
-  // The full member list is known only if a log shows the start of an election, when a server contacts every member.
+  // A server contacts every member when it starts an election. A log that includes this moment names all members.
   const isKnown = sids.length > 1 && logs.some(({ hasElectionStart }) => hasElectionStart);
   return {
     sids,
@@ -120,10 +123,14 @@ function summarize(logs: readonly ServerLog[]): Summary {
   };
 }
 
-/** Returns whether any two groups of logs have a server id in common, but different members or addresses. */
+/**
+ * Returns whether at least two of these groups of logs come from different ensembles. Example: both groups have a
+ * server 1, but they disagree about the addresses of the servers.
+ */
 function includesDifferentEnsembles(sets: readonly (readonly ServerLog[])[]): boolean {
   if (sets.length < 2) return false;
-  // Combine groups of logs that have the same servers, so that fewer pairs must be compared.
+  // Every group of logs is compared with every other group below. To save time, first merge the groups that have the
+  // same servers and addresses.
   const alike = groupBy(sets.map(summarize), ({ sids, hosts, members }) => JSON.stringify([sids, [...hosts], members]));
   const kinds = alike.map((group) => ({
     ...group[0],
@@ -141,8 +148,8 @@ function areDifferentEnsembles(one: Summary, other: Summary): boolean {
 }
 
 /**
- * Two groups of logs count as separate in time if they are more than this many ms apart. A running server may log
- * nothing for several minutes.
+ * Minimum gap, in ms, between two sets of logs that count as coming from different periods. The value is large because
+ * even a running server may log nothing for several minutes.
  */
 const quietMs = 600_000;
 

@@ -29,7 +29,12 @@ export function continuesLog({ sid, first, last, until, exit }: ServerLog, recor
   return isLater && file !== last.file && rolledLogStem(file) === rolledLogStem(last.file);
 }
 
-/** Returns whether a state inferred at the start of a rotated log file only repeats the previous file's last state. */
+/**
+ * Returns whether a log record only repeats the state that the server is already known to be in.
+ *
+ * After a log rotation, the new file does not say which state the server is in. The parser guesses the state and adds a
+ * record for it. That record must not count as a state change.
+ */
 export function repeatsPreviousFile({ entry, file }: LogRecord, { state, first }: ServerLog): boolean {
   if (entry.kind === "state") return entry.isInferred === true && entry.state === state;
   return entry.kind === "look" && entry.isInferred === true && state === "LOOKING" && first.file !== file;

@@ -22,7 +22,10 @@ export function serversOnHost(host: string, facts: Facts): number[] {
   return named !== undefined && (isLikely || members.has(named)) ? [named] : [];
 }
 
-/** Returns the servers on a host, from configurations or logs only. */
+/**
+ * Returns the ids of the servers that a configuration or a log places on `host`. Does not guess an id from a host name
+ * such as "zk3".
+ */
 export function serversListedOnHost(host: string, { configs, logs }: Facts): number[] {
   if (host === "") return [];
   const listed = configs.flatMap(({ servers }) => [...servers.values()].filter((one) => isAt(one, host)));
@@ -39,8 +42,10 @@ function isAt({ endpoints }: ConfigServer, host: string): boolean {
 }
 
 /**
- * Returns the non-default election ports that the logs' connection errors show for these servers (all, if `sids` is
- * empty).
+ * Finds custom election ports by looking at the addresses that servers failed to connect to. Returns an empty list if
+ * the default port, 3888, is among them.
+ *
+ * @param sids the servers whose ports are wanted, or an empty list for all servers
  */
 function portsFromFailedConnections(sids: readonly number[], { logs }: Facts): number[] {
   const called = logs.flatMap(({ unreachable }) =>

@@ -86,7 +86,9 @@ export function mergeHostAliases(
       const [answer] = server;
       const twin = [...unmatched].find((one) => {
         if (one.mode !== answer.mode || !isSameEpoch(one, answer)) return false;
-        // If the host names do not show whether two status responses come from one server, guess from their modes.
+        // The user may have queried each server twice, for example by name and by IP address. If no configuration or
+        // /etc/hosts entry links the two, guess. Two leaders are assumed to be one server. Other responses match only
+        // if both rounds of queries returned the same modes.
         return isSame(one, answer) ?? (hasSameModes || answer.mode === "leader");
       });
       if (!twin) continue;
@@ -131,8 +133,10 @@ function isSameEpoch({ zxid }: StatusResponse, other: StatusResponse): boolean {
 }
 
 /**
- * Relabels a "not serving" response as "leader" if all other voters are followers, which happens with
- * `leaderServes=no`.
+ * Finds a leader that hides behind a "not serving" status response, and changes the response to "leader".
+ *
+ * With `leaderServes=no`, a healthy leader answers "not serving". If all other voters answer "follower", that server
+ * must be the leader.
  */
 export function identifyNonServingLeader(
   answers: readonly StatusResponse[],

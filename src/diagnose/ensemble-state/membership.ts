@@ -70,7 +70,8 @@ export function determineMembers(
   { echoed, lists, logs, quiet, isWeighted }: LoggedMembership,
 ): Members {
   const { outsiders } = lists;
-  // Returns `members` without the servers that a leader's log shows as removed in a configuration newer than `version`.
+  // A member list can be outdated, because a later reconfiguration removed a server. This function drops such servers
+  // from `members`. `version` is the configuration version that the list comes from.
   const without = (members: readonly Member[], version: bigint) =>
     members.filter(({ sid }) => !outsiders.some((one) => one.sid === sid && (one.version ?? 0n) > version));
   if (list) return new Members(without(membersOf(list), versionOf(list)));
@@ -85,10 +86,11 @@ export function determineMembers(
     ...outsiders.map(({ sid }) => sid),
     ...logs.flatMap(({ uncontactedPeers }) => uncontactedPeers),
   ]);
-  // Leave out servers that seem to have been removed from the ensemble. Keep observers, because an election need not
-  // contact them.
+  // Leave out servers that seem to have been removed from the ensemble, for example because no election contacted them.
+  // Keep observers: an election may skip an observer that is still a member.
   const seen = [...named].filter((sid) => !removed.has(sid) || lists.roleOf(sid) === "observer");
-  // Assume that the logs name all members if they name at least three servers and show the start of an election.
+  // Guess whether the logs mention every member of the ensemble. A server contacts all members at the start of an
+  // election, so a log must include that moment. At least three servers must appear, too.
   const isComplete = named.size > 2 && logs.some(({ hasElectionStart }) => hasElectionStart);
   const inferred = isComplete || isWeighted ? unknownFields : ["role"];
   const observes = (sid: number) => logs.some((log) => log.sid === sid && log.observes);

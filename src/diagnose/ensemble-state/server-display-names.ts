@@ -36,8 +36,10 @@ export function collectServerNames(facts: Facts): ServerName[] {
 }
 
 /**
- * Returns a key that is equal for names that are numbered in the same way. Example: "zk-0" for server 1 and "zk-1" for
- * server 2 both give "zk-# 1", meaning "add 1 to get the id".
+ * Describes how the number in a server's name relates to the server's id. Names that follow the same scheme get the
+ * same result.
+ *
+ * Example: "zk-0" for server 1 gives "zk-# 1". Here "zk-#" is the name pattern, and 1 is the id minus the number.
  */
 function numberingOf(name: string, sid: number): string {
   const number = sidFromName(name, false);
@@ -51,7 +53,10 @@ function isListed(name: string, id: number, { configs }: Facts): boolean {
   );
 }
 
-/** Joins the names that were seen for one server id with "/". Drops a name that is part of a longer one. */
+/**
+ * Joins the different names of one server with "/". If one name contains another, as "prod-zk1" contains "zk1", keeps
+ * only the longer name.
+ */
 function joinNames(all: readonly ServerName[]): string {
   const names = [...new Set(all.map(({ name }) => name))];
   return names.filter((name) => !names.some((other) => other !== name && other.includes(name))).join("/");

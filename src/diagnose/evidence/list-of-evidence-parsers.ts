@@ -35,8 +35,8 @@ interface Reader<T = unknown> {
    */
   readonly read: (document: Document) => readonly T[];
   /**
-   * Whether the reader needs ZooKeeper's log lines. By default, those lines are replaced by empty lines before the
-   * reader runs.
+   * Set if the `read` function needs ZooKeeper's log lines. By default, it gets the pasted text with the log lines
+   * blanked out.
    */
   readonly seesLogLines?: true;
 }
@@ -59,7 +59,7 @@ const readers = {
   supervised: { read: readSupervisorLogs },
   /** Running servers in the output of `kubectl get pods`, `docker ps` and `systemctl status`. */
   processes: { read: readWorkloadStatus },
-  /** The program of each process id in the output of `ps` and `jps`. */
+  /** The processes that `ps` and `jps` list, each with its process id and program name. */
   programs: { read: readProcessList },
   /** Hosts whose own name resolves to a loopback address. */
   ownNames: { read: readLocalHostNames, seesLogLines: true },
@@ -76,7 +76,7 @@ const readers = {
   refusedCommands: { read: readRefusedCommands },
   myidTimes: { read: readMyidTimes },
   replicas: { read: readReplicaCounts },
-  /** Containers whose start script was written for another image. */
+  /** Containers in which Java cannot find ZooKeeper, because the start script expects a different Docker image. */
   unfitImages: { read: readImageMismatches },
   /** Failed attempts to run a script such as zkServer.sh. */
   failedStarts: { read: readFailedStartCommands },
@@ -107,7 +107,7 @@ const hostReaders = {
   units: { read: readServiceUnits },
   /** Full file systems in the output of `df`. */
   disks: { read: withHostFromFileName(readFullDisks) },
-  /** Long pauses in garbage collection logs. */
+  /** Long garbage collection pauses, as reported in the JVM's GC log. */
   collections: { read: withHostFromFileName(readGcPauses) },
   pings: { read: readPings },
 } satisfies Readers;
@@ -166,8 +166,8 @@ export function sourceFilesOf({ addresses, ...others }: HostObservations): Set<s
 }
 
 /**
- * Returns true if the user's input has no data about the hosts other than correctly written systemd or Supervisor unit
- * files.
+ * Returns true if the pasted data about the hosts is of no use for a diagnosis. That is the case if it is empty, or has
+ * only systemd or Supervisor unit files that start ZooKeeper correctly.
  */
 export function hasOnlyServiceUnits({ units, ...others }: HostObservations): boolean {
   return isEmpty(others) && units.every(({ exitsImmediately }) => !exitsImmediately);

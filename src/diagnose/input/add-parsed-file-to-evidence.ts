@@ -1,7 +1,7 @@
 import type { Collector } from "./evidence-collector.ts";
 import type { Input } from "./read-input.ts";
 
-/** Passes content found in `file`, such as a zoo.cfg or a myid, to the `collector` of an ensemble. */
+/** Stores one parsed input, such as a zoo.cfg or a myid file, in the `collector` for a later diagnosis. */
 export function addInput(collector: Collector, file: string, input: Input): void {
   const { given } = collector;
   switch (input.kind) {

@@ -14,7 +14,7 @@ import { findEmbeddedInputs, type Input, readInputs, type SiblingFileReader } fr
 interface ClassifiedFiles {
   /** The input files that may be logs, each with a buffer for its last lines. */
   readonly sources: { readonly source: LogSource; readonly tail: TailBuffer }[];
-  /** The content of each input file other than log lines, such as a configuration. */
+  /** The configurations, myid files and command output that were found in each file. Log lines are not included. */
   readonly inputFiles: { readonly file: string; readonly inputs: readonly Input[] }[];
   readonly pods: Set<string>;
   /** The log files that also contain other content, such as a configuration. */
@@ -24,8 +24,9 @@ interface ClassifiedFiles {
   /** Errors for snapshots and transaction logs, which users may mistake for server logs. */
   readonly dataFileErrors: LocatedError[];
   /**
-   * Errors for files that cannot be used: templates that still have placeholders, and renamed snapshots or transaction
-   * logs.
+   * Errors for two kinds of file that are recognized but cannot be used:
+   * - a configuration template whose placeholders are not filled in
+   * - a snapshot or transaction log whose file name no longer contains its zxid
    */
   readonly unusable: LocatedError[];
 }
@@ -111,14 +112,15 @@ function catchInputError(error: unknown): { readonly faults: readonly LocatedErr
 /**
  * Returns an error code that explains why a file cannot be used for a diagnosis.
  *
- * @param readScenario parses a scenario; its promise is rejected for any other text
+ * @param readScenario tries to parse the file as a simulation scenario, and rejects if the file is not one
  */
 export async function unrelatedFileErrorCode(
   file: string,
   { text, isWhole }: TailBuffer,
   readScenario: (text: string, file: string) => Promise<unknown>,
 ): Promise<ErrorCode> {
-  // Empty text proves an empty file only if the whole file was read, because a very long last line is not buffered.
+  // For a large file, `text` has only the last complete lines. It can be empty if the last line is very long. So report
+  // an empty file only if `text` covers the whole file.
   if (text === "" && isWhole) return ["emptyFile"];
   const dataDump = detectDataDump(text);
   if (dataDump) return ["isData", dataDump];

@@ -82,7 +82,7 @@ export class Collector {
     readonly tail: TailBuffer;
     readonly sid: number | undefined;
   }[] = [];
-  /** The buffered end of each log file that contains messages about leader election. */
+  /** The last lines of each log file. Logs without election messages are stored separately. */
   readonly #tails: { readonly file: string; readonly tail: TailBuffer; readonly sid: undefined }[] = [];
   /** The server ids found in `[myid:N]` line prefixes. */
   readonly #sidsInPrefixes = new Set<number>();
@@ -97,7 +97,8 @@ export class Collector {
   add(read: LogRecord, overlapsOtherLog = false): void {
     this.#byLastFile = undefined;
     const stream = this.#logIdByFileId.get(read.stream) ?? this.#assignLogId(read, overlapsOtherLog);
-    // A server start that was only inferred from votes has no log line, so use it only to track uptime.
+    // The parser can deduce a restart from a server's votes. There is no log line to quote for such a restart, so use
+    // it only to work out when the server was running.
     if (read.entry.kind === "start" && read.entry.isInferred) {
       this.#logs.get(stream)?.uptime.add(read);
       return;
@@ -208,11 +209,11 @@ export class Collector {
   }
 
   /**
-   * Runs the rules on everything that was added.
+   * Runs the diagnosis rules on all logs and other input collected so far.
    *
    * @param elections the elections in the logs, needed to report repeated elections
-   * @param isWanted a filter for findings. The symptoms of a rejected finding are omitted too. The filter can call
-   * `isOngoing` to check whether an affected server is still down when the logs end.
+   * @param isWanted decides whether to report a finding. Rejecting a finding does not bring its symptoms into the
+   *   report. The callback's `isOngoing` argument checks whether an affected server is still down when the logs end.
    */
   diagnose(
     elections: readonly ElectionSummary[],
@@ -287,8 +288,8 @@ export class Collector {
     const variables = envVariablesBySetting(facts);
     // The exceptions that servers threw at startup.
     const starts = observations.thrown.filter(({ from }) => from === "start");
-    // The input files that contain IP addresses or startup exceptions. The report counts them only if there is no other
-    // input.
+    // The report says how many files it examined. Files with IP addresses or startup exceptions are collected here.
+    // They are included in that number only if the user gave nothing more useful.
     const addressOnlyFiles = new Set([...observations.ownNames, ...facts.machines.addresses, ...starts].map(fileOf));
     return {
       verdict: ensembles
@@ -333,7 +334,10 @@ export class Collector {
     return [...new Set(all)].filter((sid) => !known.has(sid));
   }
 
-  /** Returns the server ids that were wrongly guessed from file names: those given to two logs that overlap in time. */
+  /**
+   * Returns the server ids that were guessed wrongly from file names. If two logs with the same guessed id cover the
+   * same time, they must be from different servers, so the guess is wrong.
+   */
   #findWronglyGuessedSids(logs: readonly ServerLog[]): Set<number> {
     const isAssumed = ({ first, sid }: ServerLog) =>
       this.#assumed.some((one) => one.file === first.file && one.sid === sid);

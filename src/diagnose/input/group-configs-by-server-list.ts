@@ -49,8 +49,9 @@ function mayBeSameHost(one: string, other: string): boolean {
 }
 
 /**
- * Gives different labels to Docker Compose services that never run together, so that a shared server id is not reported
- * as a conflict.
+ * Finds Docker Compose services that are alternatives to each other, such as services in different profiles. They never
+ * run together, so they may use the same server id. Returns a label for each configuration. Configurations with
+ * different labels are treated as separate ensembles.
  */
 function labelAlternativeServices(configs: readonly ConfigFile[], myids: readonly MyidFile[]): Map<ConfigFile, string> {
   const ids = new Map(myids.map(({ file, id }) => [file, id]));

@@ -12,8 +12,9 @@ export interface EnsembleRecords {
 }
 
 /**
- * Returns the configurations that may belong to the ensemble whose log records are in `own`. A configuration is dropped
- * if its server ids or addresses point to another ensemble.
+ * Selects the configurations that may belong to one ensemble, when the input covers several ensembles. Compares the
+ * server ids and addresses in each configuration with those in the logs. `own` has the ensemble's log records, and
+ * `others` has the rest.
  */
 export function selectEnsembleConfigs(configs: readonly ConfigFile[], { own, others }: EnsembleRecords): ConfigFile[] {
   const sids = new Set(own.map(({ sid }) => sid));

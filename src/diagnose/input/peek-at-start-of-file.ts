@@ -7,7 +7,7 @@ export interface FileHead {
   readonly head: string;
   /** All bytes of the file, including the beginning that `head` already contains. */
   readonly allBytes: AsyncIterable<Uint8Array>;
-  /** Closes the file if the caller does not read `allBytes` to its end. */
+  /** Closes the file. Call this if you do not read `allBytes` to its end. */
   readonly close: () => Promise<unknown>;
 }
 
@@ -22,7 +22,8 @@ export async function readFileHead(chunks: AsyncIterable<Uint8Array>): Promise<F
     const next = await iterator.next();
     if (next.done) break;
     bytes += next.value.length;
-    // Copy each chunk except the last, because the next read may overwrite its buffer.
+    // The next read may overwrite this chunk's buffer, so copy the chunk. The last chunk needs no copy, because this
+    // loop does not read again after it.
     first.push(bytes < headBytes ? new Uint8Array(next.value) : next.value);
   }
   const [begin] = first;
@@ -61,8 +62,8 @@ async function* concatChunks(
 export const maxConfigLength = 1 << 20;
 
 /**
- * Returns a decoder for a file's encoding. The decoder keeps a byte order mark, because ZooKeeper does not skip it
- * either.
+ * Returns a UTF-8 or UTF-16 decoder, depending on the first bytes of a file. A byte order mark stays in the decoded
+ * text, so that the diagnosis sees the file as ZooKeeper does.
  */
 function decoderOf(head: Uint8Array) {
   return new TextDecoder(detectUtf16(head) ?? "utf-8", { ignoreBOM: true });

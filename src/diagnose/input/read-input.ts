@@ -84,8 +84,8 @@ export async function readInputs(
   // Skip text that seems pasted together from several sources, because `findEmbeddedInputs` splits it up later.
   if (hasSurroundingText(head) || (!/\.(?:cfg|conf|properties)$/.test(file) && hasMultipleConfigs(head)))
     return undefined;
-  // A file with the output of a command such as `srvr` may be a copied terminal session. Extract every input from it,
-  // including configurations.
+  // A file with the output of a command such as `srvr` may be a whole terminal session. Search it for other content
+  // too, such as a printed zoo.cfg.
   if (looksLikeStatusOutput(head)) return findEmbeddedInputs(file, await decodeAllText(allBytes));
   const merged = await readComposeWithOverride(file, readSibling);
   if (merged) return [merged];

@@ -15,9 +15,10 @@ export interface ConfiguredEnsemble {
 }
 
 /**
- * Moves each ensemble's files from `all` to a new store. Does nothing if there is only one ensemble.
+ * Splits the files in `all` by ensemble, and moves each ensemble's files to a new store. If there is only one ensemble,
+ * changes nothing and returns an empty list.
  *
- * Of the files that fit no ensemble, only configurations stay in `all`.
+ * A configuration that fits no ensemble stays in `all`. A data file that fits no ensemble is dropped.
  */
 export function separateEnsembles(all: ConfigStore): ConfiguredEnsemble[] {
   const groups = groupConfigsByEnsemble(all.configs, all.myids);
@@ -68,7 +69,8 @@ export function findEnsembleOfLogs(
   logs: readonly { readonly file: string; readonly tail: TailBuffer }[],
 ): ConfiguredEnsemble | undefined {
   if (ensembles.length === 0) return undefined;
-  // Search only log lines for host names, because pasted zoo.cfg lines name hosts too.
+  // Find the hosts that the logs mention, to see which ensemble the logs are from. Use only real log lines. The same
+  // file may also contain a pasted zoo.cfg, whose hosts could be from another ensemble.
   const lines = logs.flatMap(({ tail }) =>
     tail.text.split("\n").filter((line) => /\b(?:INFO|WARN|ERROR)\b/.test(line)),
   );

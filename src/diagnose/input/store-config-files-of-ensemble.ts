@@ -54,7 +54,8 @@ export class ConfigStore {
   }
 
   /**
-   * Adds a myid file that was printed in a terminal. It is named `FILE (HOST)`, or `FILE:LINE` if the host is unknown.
+   * Stores a myid file that was found in a pasted terminal session. The report calls it `FILE (HOST)`, or `FILE:LINE`
+   * if the host is unknown.
    */
   addEmbeddedMyid(file: string, { text, line, host = "" }: EmbeddedFile): void {
     const label = host === "" ? `${file}:${line}` : `${file} (${host})`;
@@ -79,12 +80,16 @@ export class ConfigStore {
       if (!myid || hasUnusedId(server, servers)) continue;
       const own = { ...readMyidFile(config.file, myid.text), evidence: source.quote(myid.line), setup, scaled };
       this.myids.push(own);
-      // Replicas of a Compose service share one myid, so add it again to make `diagnose` report a duplicate id.
+      // All replicas of a Docker Compose service get the same server id. Store a second myid file to stand for the
+      // other replicas, so that the duplicate id is detected.
       if (copies > 1 && countServerLines(server) > 1) this.myids.push({ ...own, file: `${origin} (${name}.2)` });
     }
   }
 
-  /** Adds Kubernetes objects. The settings of a StatefulSet count as a configuration. */
+  /**
+   * Stores the StatefulSets and Services of a Kubernetes manifest. The ZooKeeper settings of each StatefulSet are also
+   * stored as if they were a zoo.cfg.
+   */
   addKubernetesWorkloads(file: string, text: string, objects: KubernetesWorkloads): void {
     this.objects.push({ ...objects, file, lines: splitLines(text) });
     if (this.configs.some(({ origin, file: other }) => (origin ?? other) === file)) return;

@@ -32,7 +32,10 @@ export interface Diagnosis {
   readonly unchecked?: readonly Unevaluated[];
   /** The leader and its followers at the end of the logs. */
   readonly service: Leadership;
-  /** The problems and notes to report: causes first, then by severity, then by time. */
+  /**
+   * The problems and notes to report, with the most important first. Among equally serious findings, causes come before
+   * symptoms, and earlier findings before later ones.
+   */
   readonly findings: readonly Finding[];
   /**
    * Findings that are only symptoms of those in `findings`. The text report omits them, because they need no separate
@@ -59,15 +62,18 @@ export type Verdict = { readonly kind: "healthy" | "problems" } | { readonly kin
 /** The reason why a diagnosis is inconclusive. */
 export type Doubt =
   /**
-   * The input has only a few lines of each log. `lines` is the number of lines per log, or null if the logs differ in
-   * length.
+   * The diagnosis is inconclusive because each log has only a few lines. `lines` is that number of lines, or null if it
+   * is not the same for all logs.
    */
   | { readonly why: "few-lines"; readonly lines: number | null }
   /** The logs are excerpts with omitted lines. */
   | { readonly why: "excerpt" }
-  /** The logs cover too few servers to show a quorum. `leader` is the leader according to those logs. */
+  /**
+   * The diagnosis is inconclusive because logs were given for too few servers. They do not prove that the leader has a
+   * quorum. `leader` is the leader that these logs name, or null.
+   */
   | { readonly why: "one-view"; readonly leader: number | null }
-  /** An election is in progress at the end of the logs. */
+  /** The diagnosis is inconclusive because the logs end in the middle of an election. */
   | { readonly why: "election" }
   /** The server has no logging configuration, and writes no log. */
   | { readonly why: "no-log" }
@@ -85,20 +91,26 @@ export type Doubt =
   | { readonly why: "joining"; readonly sids: readonly number[] }
   /** The logs end soon after startup. The servers in `sids` were unreachable, but may simply not have started yet. */
   | { readonly why: "awaited"; readonly sids: readonly number[] }
-  /** A client established a session, but there is no output from the server itself. */
+  /**
+   * The diagnosis is inconclusive because the input shows only that a client connected successfully. The server's own
+   * log is missing.
+   */
   | { readonly why: "served" }
   /**
-   * The diagnosis is inconclusive because the input shows only ports, processes or firewalls. `leader` is the only host
-   * that listens on the quorum port.
+   * The diagnosis is inconclusive because the input shows only ports, processes or firewalls. Only a leader listens on
+   * the quorum port. If exactly one host does so, `leader` is that host. Otherwise it is null.
    */
   | { readonly why: "machines"; readonly leader: string | null }
-  /** The input is the log of a supervisor program, not of the server. */
+  /**
+   * The diagnosis is inconclusive because the input has no ZooKeeper log. It has only the log of a program that starts
+   * and monitors ZooKeeper, such as Exhibitor or Monit.
+   */
   | { readonly why: "supervisor"; readonly by: Supervisor; readonly serves: boolean }
   /** The input has only files from a data directory. */
   | { readonly why: "data" }
   /**
-   * The diagnosis is inconclusive because the configurations show no problem, but some input `files` were not
-   * recognized.
+   * The diagnosis is inconclusive because the input files in `files` were not recognized. The configurations that could
+   * be read show no problem.
    */
   | { readonly why: "unread"; readonly files: readonly string[] }
   /** The logs are from several ensembles. `groups` lists the files of each. */
@@ -109,11 +121,11 @@ export interface Leadership {
   /** The id of the leader, or null if the input shows no leader with a quorum. */
   readonly leader: number | null;
   /**
-   * The id of a server that won an election, but is not shown to have a quorum of followers. Null if `leader` is set or
-   * a server is still LOOKING.
+   * The id of the election's winner, for cases in which the logs do not show whether enough followers joined it. Null
+   * in all other cases, including an election that is still running.
    */
   readonly elected: number | null;
-  /** True if the logs show a leader that still has a quorum at their end. */
+  /** True if the ensemble is seen to work when the logs end: there is a leader, and it has a quorum. */
   readonly isSeen: boolean;
   readonly following: readonly number[];
   /** The servers in `following` that are observers. Present only if there are any. */
@@ -121,7 +133,8 @@ export interface Leadership {
   /** Members that neither lead nor follow, according to their own logs or those of other servers. */
   readonly missing: readonly number[];
   /**
-   * The time at which the first of the members in `missing` disappeared. Null if that time is unknown for any of them.
+   * The time since which the ensemble has been running without some of its members. If several are missing, this is the
+   * earliest time. Null unless the time is known for each of them.
    */
   readonly missingSince: string | null;
   /** Members for which no log was given. */
@@ -150,7 +163,10 @@ export interface ServerName {
   readonly name: string;
 }
 
-/** A file whose server id was guessed from a name, such as `zk2`. `name` is "" if the name is just a number. */
+/**
+ * Records that a log file's server id was only guessed from a name, such as `zk2`. `name` is "" if the id came from a
+ * heading such as "Server 2" in a pasted text.
+ */
 export interface Assumed extends ServerName {
   readonly file: string;
 }

@@ -52,7 +52,10 @@ export interface Common {
   readonly severity: Severity;
   /** Whether the finding is observed or inferred. Absent only in JSON output from earlier zk-elect releases. */
   readonly basis?: Basis;
-  /** The servers on which the finding was seen, earliest first. Empty if the input does not identify the server. */
+  /**
+   * The ids of the servers that show the problem, in the order in which they first showed it. Empty if the input does
+   * not identify them.
+   */
   readonly sids: readonly number[];
   /** The input lines that the report quotes for this finding. */
   readonly evidence: readonly Evidence[];
@@ -62,7 +65,7 @@ export interface Common {
   readonly last: Evidence | null;
   /** The number of log lines that show the problem. */
   readonly count: number;
-  /** Present if the fault is over, and the servers work again at the end of the input. Such a finding is a note. */
+  /** Present if the problem is over: the servers work again at the end of the input. The severity is then "note". */
   readonly past?: true;
 }
 

@@ -2,8 +2,8 @@
 export const unknownSid = -1;
 
 /**
- * Returns a negative id for a log whose server is unknown. Each log gets a different id, so that two logs are not
- * treated as one server. The id is never printed.
+ * Returns a stand-in server id for a log that does not show which server wrote it. The id is negative and is never
+ * printed. Each log gets its own id, so that different servers are not mixed up.
  */
 export function placeholderSid(stream: number): number {
   return unknownSid - stream;

@@ -1,4 +1,4 @@
-/** Assigns files to ensembles by their names, and describes each group of files. */
+/** This file has helpers that use file names to tell the files of several ensembles apart. */
 
 /** Splits a path into its folders and the words of its name. Drops the suffixes of rotated and compressed logs. */
 export function splitFileName(file: string): string[] {
@@ -9,7 +9,10 @@ export function splitFileName(file: string): string[] {
 
 /** Matches a date with an optional time, as in the name of a rotated log. */
 const date = /\d{4}[-_.]?\d\d[-_.]?\d\d(?:[-_.T]?\d\d){0,3}/g;
-/** Matches words that number the files of a single log, such as "part" in "part2". */
+/**
+ * Matches words such as "part" and "day" in a log file's name. A number after such a word, as in "part2", counts the
+ * files of one log. It does not identify an ensemble.
+ */
 const rotationWord = /^(?:log|out|part|old|bak|copy|day|run|restart)?$/i;
 
 /**

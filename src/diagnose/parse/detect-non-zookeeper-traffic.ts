@@ -1,4 +1,7 @@
-/** Detects traffic such as HTTP on a ZooKeeper port, from the first bytes that the server logs as a number. */
+/**
+ * Detects programs that send another protocol, such as HTTP, to a ZooKeeper port. The server reads the first bytes of
+ * such a request as a number, and logs that number in its error.
+ */
 import type { ForeignProtocol } from "../model/finding-types/connection-problems.ts";
 
 const methods = /^(?:GET |POST|HEAD|PUT |OPTI|CONN|DELE|PATC|TRAC|PRI |HTTP)/;

@@ -57,7 +57,8 @@ export function classifyDatabaseError(reason: string): DatabaseProblem {
   // Test for "accepted epoch" first, because that error message also contains "current epoch".
   if (/accepted epoch/.test(reason)) return "accepted-epoch";
   if (/current epoch/.test(reason)) return "current-epoch";
-  // Thrown by FileTxnSnapLog.checkSnapDir and checkLogDir.
+  // ZooKeeper throws this error if it finds transaction logs in the snapshot folder, or the reverse
+  // (FileTxnSnapLog.checkSnapDir and checkLogDir).
   if (/(?:Snapshot|Log) directory has (?:log|snapshot) files/.test(reason)) return "mixed-up";
   if (/No snapshot found/.test(reason)) return "no-snapshot";
   // Thrown by Learner.syncWithLeader and FileTxnLog.truncate.
@@ -97,8 +98,8 @@ export function isDataError(reason: string): boolean {
 }
 
 /**
- * Matches an error message about a path, such as /conf or /etc, that is normally part of a Docker image or a Kubernetes
- * ConfigMap.
+ * Matches an error message that names a folder such as /conf or /etc. In a container, these folders normally come from
+ * the Docker image or from a Kubernetes ConfigMap.
  */
 const imageFolder = /^(?!.*(?:version-2|\/data\b)).*[\s'"‘(]\/(?:conf|config|etc|opt|usr|docker-entrypoint[\w.]*)\//;
 

@@ -58,7 +58,7 @@ export const clientErrorPatterns: readonly (readonly [ClientTrouble, RegExp])[] 
     /^\[zk: \S+\(CONNECTING\) \d+\]|have not heard from server|Timed out waiting (?:for connection|to connect)|exceeded timeout by|ookeeper not connected|Unable to connect to zookeeper server|Connection was not ready in|Could not connect to ZooKeeper|\bzk: could not connect to a server|KazooTimeoutError|\bzk-ready \S.*FAILED/,
   ],
   ["closed", /Session 0x0 for .*closing socket/i],
-  // Curator logs SUSPENDED or LOST only after it was connected, so these states mean that the connection was closed.
+  // The client library Curator logs SUSPENDED or LOST when an established connection ends.
   ["closed", connectionSuspendedPattern],
   [
     "silent",

@@ -55,8 +55,8 @@ const established =
   /session establishment complete on server|State change: (?:RE)?CONNECTED|Zookeeper connection established|\bAuthenticated: id=\d/i;
 
 /**
- * Matches text that only servers and their start scripts log, such as `[myid:1]`. Clients since 3.5 log `myid` too, but
- * with an address instead of a number.
+ * Matches text that identifies a ZooKeeper server's log, such as `[myid:1]`. Since 3.5, clients log `[myid:` too, but
+ * followed by an address instead of a number.
  */
 const serverMarker =
   /\[myid[:=]\d+\]|Welcome to the Bitnami zookeeper container|\*\* Starting ZooKeeper(?: setup)? \*\*|zookeeper\.server\b|\b(?:QuorumPeer|NIOServerCnxn|ZooKeeperServer|SessionTrackerImpl)\b/;
@@ -87,7 +87,8 @@ export function keepClientLines(text: string): string {
   let isInClientMessage = false;
   let isInServerMessage = false;
   const lines = splitLines(text).map((line) => {
-    // Each new log message decides whether the lines below it, such as a stack trace, come from a server.
+    // A log message can span several lines, as with a stack trace. Its first line shows whether a server wrote it.
+    // Remember that for the remaining lines.
     if (messageStart.test(line)) isInServerMessage = serverMarker.test(line);
     if (isInServerMessage) isInClientMessage = false;
     else if (messageStart.test(line) || isClientLine(line))

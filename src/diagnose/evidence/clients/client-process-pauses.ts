@@ -6,8 +6,10 @@ export interface ClientPause {
 }
 
 /**
- * Captures how long the Java client heard nothing from its server, in ms (ClientCnxn.SendThread.run). Far more than two
- * thirds of the session timeout means that the client was frozen.
+ * Matches the Java client's timeout message, and captures the length of the silence in ms (ClientCnxn.SendThread.run).
+ *
+ * A running client logs this message after two thirds of its session timeout. A much longer silence means that the
+ * client process was frozen.
  */
 const silenceMessage = /have not heard from server in (\d{1,12}) ?ms/;
 /** Matches the pause warnings of HBase's Sleeper, Hadoop's JvmPauseMonitor and the C client (zookeeper_interest). */
@@ -19,7 +21,8 @@ const sessionLost =
   /have not heard from server|[Ss]ession ?[Ee]xpired|session has (?:been )?expired|State change: LOST/;
 
 /**
- * The longest session timeout to expect, in ms. Servers allow 20 ticks (40 to 60 s), and HBase asks for 90 to 180 s.
+ * The longest session timeout that a client is expected to have, in ms. By default, servers limit it to 20 ticks (40 to
+ * 60 s). HBase setups use more: 90 to 180 s.
  */
 const maxSessionMs = 180_000;
 /** The session timeout to assume if the log does not show it, in ms. Most clients use this or less. */

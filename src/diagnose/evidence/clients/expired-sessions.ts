@@ -1,4 +1,7 @@
-/** Reads expired sessions from a short server log, and matches them with the sessions in client logs. */
+/**
+ * Finds expired sessions in server logs, and matches them with the sessions that clients lost. Only the end of a long
+ * log is kept in memory, so long logs are not searched.
+ */
 import type { Evidence } from "../../model/finding.ts";
 import { evidenceAt } from "../../model/repeated-log-message.ts";
 import type { TailBuffer } from "../server-log/summarize-end-of-log.ts";
@@ -38,8 +41,8 @@ export function readExpiredSessions(file: string, { text, isWhole }: TailBuffer)
 }
 
 /**
- * Finds a session of this client that a server has expired. If there are several, prefers the one named in the client's
- * error line.
+ * Checks whether a session that a client lost is also reported as expired in a server's log. Returns that session. If
+ * there are several, prefers the session that the client's error message names.
  */
 export function matchExpiredSession(
   { sessions, evidence }: DisconnectedClient,

@@ -9,13 +9,15 @@ export interface NamedText {
 }
 
 /**
- * The text of a configuration file followed by an optional Docker Compose override file, with continuous line numbers.
+ * Maps the line numbers of a parsed configuration back to its source files, so that a report can quote them.
+ *
+ * A Docker Compose file may have an override file. Its lines are numbered as if it were appended to the main file.
  */
 export class SourceText {
   readonly #parts: readonly { readonly file: string; readonly lines: readonly string[] }[];
 
   constructor(main: NamedText, override?: NamedText) {
-    // Mask secrets in whole files, because a secret's key and value can be on different lines.
+    // Hide passwords before the text is split into lines, because a key and its secret value can be on different lines.
     const texts = override ? [main, override] : [main];
     this.#parts = texts.map(({ file, text }) => ({ file, lines: splitLines(maskSecrets(text)) }));
   }

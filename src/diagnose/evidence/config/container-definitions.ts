@@ -12,10 +12,10 @@ export interface Container {
   /** The file, or the part of a pasted text, that defines the container. */
   readonly origin: string;
   /**
-   * The container's type of network:
-   * - "named": it can reach other containers by name.
-   * - "own": it has its own network, but it is unknown which containers it can reach.
-   * - undefined: it may use the host network.
+   * How the container is connected to other containers:
+   * - "named": the container can reach other containers by their names.
+   * - "own": the container does not use the host network, but no reachable containers are known.
+   * - undefined: the container may use the host network.
    */
   readonly network: "own" | "named" | undefined;
   /**
@@ -27,8 +27,8 @@ export interface Container {
   readonly missingServerList: Evidence | undefined;
   readonly scaled: Scaled | undefined;
   /**
-   * Addresses at which other containers wrongly use this container's port on the Docker host, instead of its internal
-   * port.
+   * The addresses with a wrong port that other containers use to reach this container. Example: this container
+   * publishes `2182:2181`, and a client uses `zoo2:2182` instead of `zoo2:2181`.
    */
   readonly wrongPortAddresses: readonly {
     readonly address: string;
@@ -36,8 +36,8 @@ export interface Container {
     readonly evidence: Evidence;
   }[];
   /**
-   * The container's missing or invalid environment variables. Each entry has the server addresses that the user
-   * probably intended, if they can be determined.
+   * The environment variables of the container that are missing or invalid. `addresses` holds the container's server
+   * list as `host:port:port` values, so that the report can suggest a correction. It is empty if unknown.
    */
   readonly badVariables: readonly (Omit<BadVariable, "line"> & {
     readonly addresses: readonly string[];

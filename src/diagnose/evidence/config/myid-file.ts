@@ -9,7 +9,10 @@ export interface MyidFile {
   readonly id: number | undefined;
   readonly text: string;
   readonly evidence: Evidence;
-  /** The environment variables of the Docker image that generates this myid file, if there is one. */
+  /**
+   * Set if a Docker image generates this myid file. Names the environment variables that the image reads, such as
+   * ZOO_MY_ID.
+   */
   readonly setup?: Setup | undefined;
   /** Set if the myid file belongs to a container that is scaled to several replicas. */
   readonly scaled?: Scaled | undefined;

@@ -1,4 +1,4 @@
-/** Parses a zoo.cfg or a dynamic configuration file. Invalid lines are kept, so that the diagnosis can report them. */
+/** This file parses zoo.cfg and dynamic configuration files. Invalid lines are kept, so that they can be reported. */
 
 import type { IgnoredVariable } from "../../../container-configs/docker-entrypoint-config.ts";
 import { parseServerAddress, type ServerAddress } from "../../../container-configs/parse-zoo-cfg-server-line.ts";
@@ -67,7 +67,10 @@ export interface ConfigFile {
   readonly shown?: LineContext | undefined;
   /** For a container, the Compose file or the commands that define it. */
   readonly origin?: string;
-  /** For a container, the names by which it can reach other containers. Undefined if it may use the host network. */
+  /**
+   * The host names that this server's container can resolve. Undefined if the server is not in a container, or if the
+   * container may use the host network.
+   */
   readonly neighbours?: Neighbours | undefined;
   /** For a container, the ports that other hosts can reach. Undefined if they are not known. */
   readonly published?: readonly number[] | undefined;
@@ -86,7 +89,10 @@ export interface ConfigFile {
     /** The names of containers in the same file that share no network with this one. */
     readonly onOtherNetworks: readonly string[];
   };
-  /** The environment variables that the container sets but its image ignores, each with the correct variable name. */
+  /**
+   * Environment variables that have no effect, because the container's Docker image expects other names. Each entry
+   * also gives the expected name.
+   */
   readonly ignored?: readonly (Omit<IgnoredVariable, "line"> & { readonly evidence: Evidence })[];
   /** For a container, the ZooKeeper version of its image. */
   readonly image?: { readonly version: string; readonly evidence: Evidence } | undefined;
@@ -128,7 +134,8 @@ export function readConfigFile(file: string, original: string): ConfigFile {
   const text = restoreLineEndings(original);
   const config = parseConfig(file, new SourceText({ file, text }), readProperties(text, "java"));
   const isOnWindows = /^[A-Za-z]:|\\/.test(config.settings.get("dataDir")?.value ?? "");
-  // Windows line ends are harmless on Windows, and in Kafka's `.properties` files, which no shell script parses.
+  // Windows line endings are a problem only when a Unix shell script, zkServer.sh, reads the file. That does not happen
+  // on Windows, or with Kafka's `.properties` files.
   return isOnWindows || file.endsWith(".properties") ? config : { ...config, crlfLine: findCrlfLine(file, text) };
 }
 
@@ -151,8 +158,8 @@ export function parseConfig(name: string, source: SourceText, properties: readon
     // If a key is repeated, ZooKeeper uses only the last line. Keep repeated `server.N` lines anyway, to report them.
     if (lastByKey.get(key) !== property && !key.startsWith("server.")) continue;
     const raw = source.locate(property.line).text;
-    // True if the setting probably comes from an environment variable: its line has an underscore but not the zoo.cfg
-    // key.
+    // Guess whether this setting comes from a container's environment variable. In that case, the source line has a
+    // name such as ZOO_TICK_TIME instead of the zoo.cfg key `tickTime`.
     const isVariable = !/^(?:server|group|weight)\./.test(key) && raw.includes(`_`) && !raw.includes(key);
     const named = evidenceOf(source, property);
     const evidence = isVariable && raw.includes(property.value) ? { ...named, text: raw.trim() } : named;
@@ -266,8 +273,8 @@ function nameOf({ file, shown }: ConfigFile): string {
 }
 
 /**
- * Returns the myid file that a terminal session shows on the same host as this configuration. Returns undefined unless
- * there is exactly one.
+ * Finds the myid file that belongs to a zoo.cfg in a pasted terminal session. The user must have printed both files on
+ * the same host. Returns undefined unless exactly one myid file fits.
  */
 function myidShownOnSameHost({ shown, firstSetting }: ConfigFile, myids: readonly MyidFile[]): MyidFile | undefined {
   const near = myids.filter(

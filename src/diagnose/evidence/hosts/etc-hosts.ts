@@ -45,7 +45,7 @@ export function readHostEntries(document: Document): HostEntry[] {
 export interface LocalHostName {
   readonly name: string;
   readonly address: string;
-  /** Whether the input also names a host that differs only in its number, such as zk2 for zk1. */
+  /** Whether the input mentions other hosts that are named like this one, such as zk2 if this host is zk1. */
   readonly hasSimilarHosts: boolean;
   readonly evidence: Evidence;
 }
@@ -62,7 +62,8 @@ export function readLocalHostNames(whole: Document): LocalHostName[] {
     if (!entry) continue;
     const name = document.hostAt(index);
     if (found.has(name) || !entry.names.includes(name)) continue;
-    // Look for similar host names (zk2, if this is zk1) in the whole input, because they may appear only in log lines.
+    // Check whether the input mentions similar hosts, such as zk2 if this host is zk1. Include the log lines in the
+    // search, because often only a log names the other hosts.
     const hasSimilarHosts = namesSimilarHost(whole.text, name);
     found.set(name, { name, address: entry.address, hasSimilarHosts, evidence: document.evidenceAt(index) });
   }

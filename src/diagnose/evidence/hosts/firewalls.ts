@@ -12,7 +12,10 @@ export interface Firewall {
   readonly isOn: boolean;
   /** Whether the firewall was switched off at some point. It may have blocked connections until then. */
   readonly wasStopped: boolean;
-  /** Set if the only sign that the firewall was on is a command that stops it, such as `systemctl stop firewalld`. */
+  /**
+   * Set if the input does not show the firewall's status. The user ran a command such as `systemctl stop firewalld`, so
+   * the firewall is assumed to have been on before.
+   */
   readonly isGuessed?: true;
   /**
    * Returns true if the firewall lets other hosts connect to the port, and false if it blocks them. Returns undefined
@@ -57,11 +60,15 @@ export function readFirewalls(document: Document): Firewall[] {
   return keepLatest(found);
 }
 
-/** Keeps only the latest informative status of each firewall on each host. */
+/**
+ * Removes outdated firewall states, in case the user checked the same firewall several times. A state that includes the
+ * firewall's rules is not replaced by a later state that only says "running".
+ */
 function keepLatest(found: readonly Firewall[]): Firewall[] {
   return found.filter((one, at) => {
     const later = found.slice(at + 1).filter(({ host, by }) => host === one.host && by === one.by);
-    // Drop a firewall's "stopped" status if the input also shows it running, because it may have caused the fault.
+    // The user may have stopped the firewall only after it had blocked connections. So if the input also shows a
+    // running firewall on this host, drop the "stopped" state.
     if (!one.isOn && one.wasStopped && found.some(({ host, isOn }) => host === one.host && isOn)) return false;
     return !later.some(({ isOn, wasStopped, isPortOpen: laterIsPortOpen }) =>
       isOn ? laterIsPortOpen !== unknown || one.isPortOpen === unknown : !wasStopped,
@@ -210,7 +217,8 @@ function parseIptablesChains(
   const acceptsEverything = [...chains.values()].every(
     ({ rules, policy }) => rules.length === 0 && (policy ?? "ACCEPT") === "ACCEPT",
   );
-  // Chains that firewalld manages must be changed with firewall-cmd.
+  // An iptables chain named INPUT_ZONES shows that firewalld generates the rules. The user must then change the rules
+  // with `firewall-cmd`, not with `iptables`.
   const by = chains.has("INPUT_ZONES") ? "firewalld" : "iptables";
   return acceptsEverything ? off("iptables") : on(by, (port) => allowsPort(port, chains));
 }

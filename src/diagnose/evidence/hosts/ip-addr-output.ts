@@ -9,8 +9,8 @@ export interface HostAddress {
   readonly host: string;
   readonly address: string;
   /**
-   * The name of the host that has this IP address: the name in /etc/hosts, or else the host on which `ip addr` or
-   * `ifconfig` ran.
+   * The host name that belongs to this IP address. For a line of /etc/hosts, it is the name in that line. For `ip addr`
+   * or `ifconfig` output, it is the host that ran the command.
    */
   readonly name: string;
   /** Whether the address is on the loopback interface, where other hosts cannot reach it. */

@@ -3,7 +3,7 @@ import { parsePort } from "../../parse/socket-address.ts";
 
 interface Rule {
   readonly target: string;
-  /** The destination port ranges of the rule, or undefined if it applies to all ports. */
+  /** The destination ports that this iptables rule applies to, as ranges. Undefined if it applies to all ports. */
   readonly ports: readonly (readonly [from: number, to: number])[] | undefined;
   /** Whether this iptables rule applies only to some hosts or network interfaces. */
   readonly isPartial: boolean;
@@ -32,15 +32,15 @@ const verboseRow =
 const anywhere = /^(?:0\.0\.0\.0\/0|anywhere|::\/0)$/;
 
 /**
- * Matches the iptables options that this parser understands. A rule with any other option is assumed to apply only to
- * some connections.
+ * Matches the iptables options that this parser understands, such as `--dport`. An unknown option may be an extra
+ * condition, so a rule with such an option is not assumed to match every connection.
  */
 const commonOptions =
   /\/\*.*?\*\/|\b(?:tcp )?dpts?:\S+|\bmultiport dports \S+|\b(?:ct)?state \S*NEW\S*|\breject-with \S+|\[goto\]|(?:^| )(?:-p|-m|-j|-g|--dports?|--(?:ct)?state|--reject-with|--comment) (?:"[^"]*"|\S+)/g;
 
 /**
- * Parses a rule from `iptables -L` or `iptables -S`, or returns undefined for any other line. `rule` is null if it
- * cannot affect incoming TCP connections.
+ * Parses one firewall rule in the output of `iptables -L` or `iptables -S`. Returns undefined if the line is not a
+ * rule. The result has `rule: null` if the rule is irrelevant to new TCP connections, as a UDP rule is.
  */
 export function parseIptablesRule(
   line: string,
@@ -96,8 +96,8 @@ function evaluateChain(port: number, chains: ReadonlyMap<string, Chain>, name: s
   if (!chain || depth > maxChainDepth) return /^(?:f2b|fail2ban)/i.test(name) ? undefined : "unsure";
   for (const [at, { target, ports, isPartial }] of chain.rules.entries()) {
     if (ports && !ports.some(([from, to]) => from <= port && port <= to)) continue;
-    // Skip an early "accept everything" rule: it is usually for the loopback interface, which iptables shows only with
-    // `-v`.
+    // Without `-v`, iptables does not show which interface a rule is for. A rule for the loopback interface then seems
+    // to accept everything. So skip such a rule, unless it is the last one in its chain.
     if (target === "ACCEPT" && !ports && at + 1 < chain.rules.length && !isPartial) continue;
     if (target === "ACCEPT") return isPartial ? "unsure" : "open";
     if (target === "DROP" || target === "REJECT") {
@@ -105,7 +105,8 @@ function evaluateChain(port: number, chains: ReadonlyMap<string, Chain>, name: s
       return "shut";
     }
     if (target === "RETURN") {
-      // A RETURN rule for only some hosts may or may not cover the other ZooKeeper servers, so the result is unknown.
+      // This iptables rule may end the chain for some hosts only. The other ZooKeeper servers may or may not be among
+      // those hosts, so it is unknown whether they can connect.
       if (isPartial) return "unsure";
       break;
     }

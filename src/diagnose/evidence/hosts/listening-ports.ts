@@ -34,7 +34,7 @@ export interface PortListing {
  * `Listener`.
  */
 const rows: readonly RegExp[] = [
-  // In order: netstat on Linux and macOS, netstat on Windows, ss, and lsof.
+  // The four patterns below are for netstat on Linux and macOS, netstat on Windows, ss, and lsof.
   /^\s*tcp\w*\s+\d+\s+\d+\s+(?<address>\S+)[:.](?<port>[\w-]+)\s+\S+\s+LISTEN\b\s*(?:(?<pid>\d+)\/(?<program>[\w.-]+))?/,
   /^\s*TCP\s+(?<address>\S+):(?<port>\d+)\s+\S+\s+LISTENING\s+(?<pid>\d+)/,
   /^\s*(?:tcp\s+)?LISTEN\s+\d+\s+\d+\s+(?<address>\S+):(?<port>[\w-]+)\s+\S+(?:\s+users:\(\("(?<program>[^"]+)",(?:pid=)?(?<pid>\d+))?/,
@@ -57,7 +57,8 @@ export function readPortListings(document: Document): PortListing[] {
   let listeners: Listener[] | undefined;
   let firstLine: Evidence | undefined;
   const endListing = (isWhole: boolean) => {
-    // Accept an empty port listing only if a shell prompt follows it, because the user may not have copied the output.
+    // A command such as `netstat` with no output can mean that nothing listens, or that the user did not paste the
+    // output. Trust the empty output only if the next shell prompt follows it.
     if (firstLine && listeners && (isWhole || listeners.length > 0))
       found.push({ host, listeners, coversPort: coveredPorts(commandLine, listeners), evidence: firstLine });
     [commandLine, listeners, firstLine] = [undefined, undefined, undefined];

@@ -9,7 +9,7 @@ export interface PodRow {
   readonly namespace: string | undefined;
   readonly name: string;
   readonly sid: number | undefined;
-  /** Whether the pod is a ZooKeeper server, even if its name has no id. */
+  /** Whether the pod runs a ZooKeeper server, judging by its name. This can be true even if `sid` is unknown. */
   readonly isServer: boolean;
   /** Whether the pod is running and all of its containers are ready. */
   readonly isReady: boolean;
@@ -25,7 +25,7 @@ const row =
 /**
  * Parses a row of `kubectl get pods`, or returns undefined for any other line.
  *
- * @param isFromZero whether Deployment names count from 0, so that zk-0 is server 1
+ * @param isFromZero true if the Kubernetes Deployments are named zk-0, zk-1 and so on. zk-0 is then server 1.
  */
 export function parsePodRow(line: string, isFromZero = false): PodRow | undefined {
   const [, namespace, name, ready, all, state = "", restarts, age = ""] = row.exec(line) ?? [];

@@ -59,9 +59,9 @@ export function areDeploymentsZeroBased(text: string): boolean {
 const helperProgram = /operator|exporter|client|navigator|metrics|\bui\b|\bweb\b|init/i;
 
 /**
- * Returns the pod or container that a line names.
+ * Returns the pod or container that a line of `kubectl` or `docker` output is about.
  *
- * @param isFromZero whether Deployment names count from 0, so that zk-0 is server 1
+ * @param isFromZero true if the Kubernetes Deployments are named zk-0, zk-1 and so on. zk-0 is then server 1.
  */
 export function workloadNamedInLine(line: string, isFromZero: boolean): WorkloadName | undefined {
   const [, listed, count, event] = podReference.exec(line) ?? [];
@@ -75,7 +75,8 @@ export function workloadNamedInLine(line: string, isFromZero: boolean): Workload
   if (oldComposeName !== undefined) return containerOf(oldComposeName);
   if (first === undefined || last === undefined) return undefined;
   const named = [last, first].map(containerOf).find(({ sid }) => sid !== undefined);
-  // Prefer a container name that has a server id. Otherwise, a mention of "zookeeper" means an unidentified server.
+  // Prefer a container name that contains a server id, such as "zoo1". Without one, the row may still contain the word
+  // "zookeeper", for example as the image. The container then counts as a server whose id is unknown.
   return named ?? (/\bzookeeper\b/.test(line) ? noWorkload : containerOf(last));
 }
 
@@ -86,7 +87,8 @@ export function workloadNamedInLine(line: string, isFromZero: boolean): Workload
 export function parseWorkloadHeading(line: string, isFromZero: boolean): WorkloadName | undefined {
   const [, indent, described] = /^(\s*)Name: +(\S+)/.exec(line) ?? [];
   const pod = described === undefined ? undefined : podOf(described, isFromZero);
-  // `kubectl describe pod` also prints indented "Name:" lines for volumes, so those need a server id to count as a pod.
+  // In the output of `kubectl describe pod`, an indented "Name:" line may name a volume instead of a pod. Accept an
+  // indented name only if it contains a server id, as "zk-1" does.
   if (pod && (indent === "" || pod.sid !== undefined)) return pod;
   const inspected = inspectCommand.exec(line)?.[1];
   if (inspected !== undefined) return containerOf(inspected);
@@ -100,7 +102,10 @@ export function parseDockerInspectName(line: string): WorkloadName | undefined {
   return name === undefined ? undefined : containerOf(name);
 }
 
-/** Returns whether a pod is named like a ZooKeeper server but has no server id, as in "zookeeper-5d9c7b6f4d-x2k8p". */
+/**
+ * Returns whether a pod belongs to a Kubernetes Deployment whose name ends in "zookeeper", "zoo" or "zk". Example:
+ * "zookeeper-5d9c7b6f4d-x2k8p". Such a pod is a server, although its name contains no server id.
+ */
 export function isZooKeeperWorkload(name: string): boolean {
   return deploymentSuffix.test(name) && /(?:^|[-_.])(?:zookeeper|zoo|zk)$/.test(stripDeploymentSuffix(name));
 }

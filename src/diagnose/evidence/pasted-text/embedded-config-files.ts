@@ -14,7 +14,7 @@ export interface EmbeddedFile {
    * pasted text.
    */
   readonly text: string;
-  /** The file path and host that the pasted text gives for this embedded configuration. */
+  /** Where a pasted zoo.cfg comes from: its host and path, taken from a line above it such as `ssh zk1 cat zoo.cfg`. */
   readonly shown?: LineContext;
   /** The host that a pasted myid file comes from, or "" if the text names no host. Set only for myid files. */
   readonly host?: string;
@@ -89,7 +89,8 @@ function findConfigs(lines: readonly string[]): EmbeddedFile[] {
   let from = 0;
   const end = (to: number) => {
     const context = contexts[from];
-    // True if the zoo.cfg settings fill a whole code block below a host name.
+    // True if the pasted zoo.cfg settings are the only content of a code block, and the text above names their host.
+    // Fewer settings are then enough to recognize a zoo.cfg.
     const fillsCodeBlock =
       context !== undefined &&
       context.host !== "" &&
@@ -120,9 +121,11 @@ function findConfigs(lines: readonly string[]): EmbeddedFile[] {
 
 /** Returns whether the `server.N` lines between `from` and `to` belong to a log message rather than a zoo.cfg. */
 function belongsToMemberList(lines: readonly string[], from: number, to: number): boolean {
-  // Collect the non-empty lines above the `server.N` block, where its log message may begin.
+  // A server can log its member list as one message with several `server.N` lines. Collect the non-empty lines above
+  // the `server.N` lines, to look for the start of such a message.
   const above = lines.slice(0, from).filter((line) => /\S/.test(line));
-  // `server.N` lines at the very top, just above a log line, are the end of a log message that was cut off.
+  // A pasted log can start in the middle of a message that lists the members. The text then begins with `server.N`
+  // lines, directly followed by the next log line.
   if (
     above.length === 0 &&
     logLine.test(lines[to] ?? "") &&

@@ -10,7 +10,7 @@ export interface PrintedMyid {
   readonly line: number;
   /** The content of the myid file, or the "No such file" error that was printed instead. */
   readonly text: string;
-  /** The host on which the file was printed, or "" if the host is not named. */
+  /** The host that this myid file is on, or "" if the terminal session does not name the host. */
   readonly host: string;
 }
 
@@ -22,8 +22,8 @@ const idWithHost = /^([\w.@/-]+?)(?:\/myid)?: ?(\d{1,15})$/;
 const toolNotice = /^(?:Defaulted container|Defaulting container|Unable to use a TTY|Warning: |Use 'kubectl)/i;
 
 /**
- * Returns the myid files that a terminal session prints. Ignores a "No such file" error if the same host prints the
- * file later.
+ * Finds the output of commands such as `cat myid` in a pasted terminal session. A "No such file" error is returned too,
+ * unless a later command on the same host shows the file.
  */
 export function readPrintedMyids(document: Document): PrintedMyid[] {
   const { lines } = document;
@@ -85,7 +85,10 @@ const printsSingleMyid = /^(?:sudo )?(?:cat|more|head) (?:-\S+ )*\S*myid$/;
 /** Matches messages of the shell or a tool, such as `cat: …`, `-bash: …`, `Error from server …` and `Password:`. */
 const shellMessage = /^[\w./-]+: |^(?:error|cannot|sudo|permission|password)\b/i;
 
-/** Reads one server id per iteration from the output of a shell loop that prints myid files. */
+/**
+ * Reads the server ids that a shell loop printed, one per host. Example of such a loop: `for h in zk1 zk2; do ssh $h
+ * cat myid; done`.
+ */
 function readLoopOutput(
   lines: readonly string[],
   { iterations, outputByIteration, outputLines }: ShellLoop,

@@ -13,8 +13,8 @@ export interface ShellLoop {
    */
   readonly iterations: readonly { readonly item: string; readonly commands: string }[];
   /**
-   * The line indexes of each loop iteration's output, split at the headings that `echo` prints. Undefined without such
-   * headings.
+   * The output of a shell loop, split by iteration. This works only if each iteration starts by printing a heading, as
+   * with `echo $h`. Otherwise it is undefined. `heading` and `below` are line indexes.
    */
   readonly outputByIteration: readonly { readonly heading: number; readonly below: readonly number[] }[] | undefined;
   /** The indexes of all lines that the shell loop printed. */
@@ -32,7 +32,7 @@ export function parseShellLoop(lines: readonly string[], at: number): ShellLoop 
   if (items.length === 0) return undefined;
   const variable = new RegExp(`\\$(?:\\{${name}\\}|${name}\\b)`, "g");
   const iterations = items.map((item) => ({ item, commands: body.replace(variable, () => item) }));
-  // The shell loop's output ends at the next shell prompt.
+  // Everything between the `for` command and the next shell prompt is the command's output.
   const end = lines.findIndex((one, next) => next > at && parsePromptCommand(one) !== undefined);
   const outputLines = [...lines.keys()].slice(at + 1, end < 0 ? undefined : end);
   return { iterations, outputByIteration: splitOutput(lines, outputLines, iterations), outputLines };
@@ -50,8 +50,8 @@ function splitOutput(
   for (const { commands } of turns) {
     const [, ...texts] = echo.exec(commands) ?? [];
     const heading = texts.find((text) => text !== undefined)?.trim();
-    // Numeric headings in a shell loop's output must be 2 lines apart, or the response "2" could be mistaken for the
-    // next heading.
+    // A shell loop may print the headings "1", "2" and "3", each followed by a result that is also a number. So do not
+    // take the line directly below a numeric heading as the next heading.
     const minDistance = /^\d+$/.test(heading ?? "") ? 2 : 1;
     const from = starts.length === 0 ? 0 : (starts.at(-1) as number) + minDistance;
     const start = heading ? all.findIndex((at, place) => place >= from && lines[at]?.trim() === heading) : -1;
@@ -89,7 +89,10 @@ export function assignLoopHosts(
   return hosts;
 }
 
-/** Returns the host that one loop iteration contacts. Example: "zk2" for the item "2" and the command `ssh zk2 …`. */
+/**
+ * Returns the host that one iteration of a pasted shell `for` loop connects to. Example: in `for i in 1 2; do ssh zk$i
+ * …`, the second iteration gives "zk2".
+ */
 function hostOfIteration({ item, commands }: ShellLoop["iterations"][number]): string | undefined {
   const withoutEchoes = commands.replace(/\b(?:echo|printf) (?:"[^"]*"|'[^']*'|[^;|&]*)(?! *\|)/g, "");
   return withoutEchoes.split(/[^\w.-]+/).find((word) => word.includes(item));

@@ -33,7 +33,8 @@ export class Document {
   get withoutLogLines(): Document {
     if (!this.#withoutLogLines) {
       const blanked = blankOutLogLines(this.text);
-      // If the text had only log lines, drop the remaining empty lines, so that the parsers do not scan them.
+      // If blanking out the log lines left only whitespace, use an empty string. The parsers then have no lines to
+      // scan.
       const text = /\S/.test(blanked) ? blanked : "";
       this.#withoutLogLines = text === this.text ? this : new Document(this.file, text);
     }
@@ -48,7 +49,7 @@ export class Document {
     return evidenceAt(this.file, index, quoted);
   }
 
-  /** Returns the host that one pasted line names, in a shell prompt, a heading or a command such as `ssh`. */
+  /** Returns the host name in the line at `index`, if any. Example: "zk1" in a shell prompt, a heading or `ssh zk1`. */
   targetAt(index: number): CommandTarget | undefined {
     this.#targets ??= this.lines.map(commandTarget);
     return this.#targets[index];

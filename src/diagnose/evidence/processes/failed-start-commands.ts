@@ -44,7 +44,8 @@ export function readFailedStartCommands(document: Document): FailedStartCommand[
   return lines.flatMap((line, at): FailedStartCommand[] => {
     const why = at < last ? undefined : parseFailure(line);
     if (!why) return [];
-    // Search the preceding lines for the failed script's name, because Windows' "path not found" error omits it.
+    // Find out which script, such as zkServer.cmd, the user tried to run. Windows' "path not found" error does not name
+    // the script, so for that error search the lines above.
     const above =
       why === "path"
         ? lines

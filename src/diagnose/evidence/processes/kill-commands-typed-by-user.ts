@@ -28,15 +28,13 @@ const noResponse = /Error contacting service|ConnectionLoss|Connection refused|\
 /** Matches a running server, or a command that starts one: by script, as a service or as a container. */
 const serverStarted =
   /\.\.\. ?STARTED\s*$|^\s*\d+ QuorumPeerMain|^Mode: |\bstart-foreground\b|\b(?:re)?start \S*(?:zoo|zk)|(?:zoo|zk)\S* (?:re)?start\b/;
-/**
- * Maximum number of kill commands that are examined, counted from the end. This limits the work on a very long text.
- */
+/** Maximum number of `kill` commands to examine in a terminal session. Older ones are skipped to save time. */
 const maxKills = 20;
 const maxCommandLength = 400;
 
 /**
- * Finds commands such as `kill` in a pasted terminal session, after which a server stopped responding and was not
- * restarted.
+ * Finds servers that the user killed in a pasted terminal session, for example with `kill`. A kill counts only if later
+ * lines show that the server stopped responding and was not restarted.
  */
 export function readManualKills(document: Document): ManualKill[] {
   if (!/kill|fuser/i.test(document.text)) return [];
@@ -47,7 +45,8 @@ export function readManualKills(document: Document): ManualKill[] {
   );
   return commands.slice(-maxKills).flatMap(({ line, at }): ManualKill[] => {
     const host = document.hostAt(at);
-    // The terminal lines that follow the kill command on the same host. Servers on other hosts may still be running.
+    // Take the terminal lines after the kill command, to see what happened to the server. Skip the lines from other
+    // hosts, because they are about other servers.
     const below = lines.filter((_, other) => other > at && document.hostAt(other) === host);
     if (below.some((one) => serverStarted.test(one)) || !below.some((one) => noResponse.test(one))) return [];
     const above = lines.slice(0, at);
@@ -75,8 +74,8 @@ function numbersIn(line: string): readonly string[] {
 }
 
 /**
- * Finds the command, such as `lsof -i:2181`, with which a user looked up a process to kill. Returns the port and the
- * possible process ids.
+ * Works out which port a user wanted to free with a `kill` command. Users often run a command such as `lsof -i:2181`
+ * first. Returns the port, and the numbers printed after that command, which may be process ids.
  */
 function findPortLookup(line: string, above: readonly string[]): { port: number | null; holders: readonly string[] } {
   const portInCommand = portLookup.exec(line)?.[1];

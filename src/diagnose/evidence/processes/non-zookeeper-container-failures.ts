@@ -18,7 +18,7 @@ export interface NeighbourFailure {
 /** The line prefixes of Docker Compose and `kubectl logs --prefix`. */
 const prefix = /^(?:([\w.@-]+) +\| ?|\[pod\/([\w.-]+)\/[\w.-]+\] ?)(?=\S)/;
 const zooKeeperName = /zoo|zk/i;
-/** Failures that are a container's own problem, such as Kafka running out of memory. ZooKeeper cannot cause them. */
+/** The kinds of failure that ZooKeeper cannot cause in another container, such as Kafka running out of memory. */
 const localFailures: ReadonlySet<string> = new Set([
   ...["no-jvm", "jvm-crashed", "script-failed", "out-of-memory", "disk-error", "thread-died"],
 ]);
@@ -45,8 +45,8 @@ export function readNeighbourFailures(document: Document): NeighbourFailure[] {
       if (entry?.kind !== "failure" || !localFailures.has(entry.signature)) return [];
       const isFatal = entry.signature === "no-jvm" || entry.signature === "jvm-crashed";
       const evidence = document.evidenceAt(at, message);
-      // An error that mentions ZooKeeper may be just a readiness check (`cub zk-ready`), so it does not explain the
-      // exit.
+      // Do not blame the container's exit on an error that mentions ZooKeeper. Such an error may come from a command
+      // that only waits for ZooKeeper, such as Confluent's `cub zk-ready`.
       return [{ name, endedContainer: (ended || isFatal) && !zooKeeperName.test(message), evidence }];
     });
   });

@@ -10,15 +10,21 @@ type Event = "stops" | "serves" | "down" | "list" | "other";
 export interface SupervisorReport {
   readonly by: Supervisor;
   readonly event: Event;
-  /** The file and host that a supervisor's log line comes from. One input may contain the logs of several hosts. */
+  /** The file and host that this log line comes from. One pasted text may contain the logs of several hosts. */
   readonly log: LineContext;
-  /** The new server list if Exhibitor announces a change, and otherwise "". */
+  /**
+   * The new server list, if the log line announces one. Otherwise "". Only Exhibitor, a program that manages ZooKeeper
+   * servers, logs such lines.
+   */
   readonly list: string;
   readonly evidence: Evidence;
 }
 
 const name = "'?[\\w.-]*(?:zoo|zk)[\\w.-]*'?";
-/** The log messages of each supervisor program, with the event that they report. The first matching pattern applies. */
+/**
+ * Log patterns of the programs that start and stop ZooKeeper servers, such as Exhibitor and Monit. Each row has the
+ * program, the event and the pattern. The first row that matches is used.
+ */
 const events: readonly (readonly [Supervisor, Event, RegExp])[] = [
   ["Exhibitor", "stops", /\bAttempting to stop instance\b/],
   ["Exhibitor", "serves", /\bState: serving\b/],

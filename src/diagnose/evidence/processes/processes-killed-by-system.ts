@@ -1,6 +1,6 @@
 /**
- * Reads why a process ended or did not start, as Kubernetes, Docker, systemd or the kernel report it. The server cannot
- * log this itself.
+ * Finds out why a server was killed or never started. The server cannot log this itself, so the reason comes from the
+ * output of Kubernetes, Docker, systemd or the kernel.
  */
 
 import { groupBy } from "../../../trace/query/group-array-by-key.ts";
@@ -72,9 +72,11 @@ const exitReasonPatterns: readonly (readonly [Killer, RegExp])[] = [
     "signal",
     /code=killed, status=9\b|exited with code 137\b|Exited \(137\)(?! \d+ (?:week|month|year)s? ago)|^\s*Exit Code: +137\b|"ExitCode": ?137\b|^(?=.* Exit 137\s*$)\S*(?:zoo|zk)/,
   ],
-  // Exit code 143 means SIGTERM. Kubernetes sends it to a container of a running pod only if a health probe fails.
+  // Exit code 143 means that the container received SIGTERM. The pod still exists, so Kubernetes stopped only the
+  // container. Kubernetes does that when a health probe fails.
   ["probe", /^\s*Exit Code: +143\b/],
-  // Matches the detailed error of a failed Docker image pull. It is listed early because the first match wins.
+  // Matches the detailed error for a Docker image that cannot be pulled. This pattern comes before the one for
+  // "ImagePullBackOff", so that the report quotes the more helpful line.
   [
     "image",
     /Failed to pull image|trying and failing to pull image|manifest (?:for \S+ not found|unknown)|pull access denied/,
@@ -86,7 +88,7 @@ const exitReasonPatterns: readonly (readonly [Killer, RegExp])[] = [
   ["setup", /^(?:pod\/)?\S+ +0\/\d+ +(?:ContainerCreating|PodInitializing|Init:\d+\/\d+) +0 +(?:\d\d+m|\d+[hd])/],
   ["forbidden", /\bFailedCreate\b.*\bpods? .*/i],
   ["pending", /\bFailedScheduling\b|nodes are available: /],
-  // Matches a volume claim without a volume, such as "data-zk-1  Pending".
+  // Matches a row of `kubectl get pvc` for a pod that has no storage, such as "data-zk-1 Pending".
   [
     "pending",
     /^(?:persistentvolumeclaim\/)?(?=\S{0,100}(?:zoo|zk))[a-z\d][a-z\d.-]{0,200}-\d{1,4} +(?:Pending|Lost)\b(?!.* \d{1,2}s\b)/,
@@ -102,11 +104,13 @@ const exitReasonPatterns: readonly (readonly [Killer, RegExp])[] = [
   ["stopped", /exited with code (?:130|143)\b/],
   // Matches a pod that keeps crashing, in the output of `kubectl get pods`.
   ["itself", /^(?:pod\/)?\S+ +(\d+)\/(?!\1 )\d+ +(?:(?:Init:)?(?:CrashLoopBackOff|Error)|Running +(?:[5-9]|\d{2,}))\b/],
-  // The exit codes 0, 130 and 143 do not count, because they mean that a user stopped the container.
+  // Matches a failed container in `docker ps -a`. Exit codes 0, 130 and 143 mean that a user stopped the container, so
+  // they are not failures.
   ["itself", /\bExited \((?!0\)|130\)|143\))\d+\) .*(?:second|minute|hour)s? ago/],
   ["itself", /^(?=.* Exit (?!0|130|143)\d+\s*$)\S*(?:zoo|zk)/],
   ["itself", /\bRestarting \([1-9]\d*\) |exited with code [1-9]|exited: \S*(?:zookeeper|zk)\S* \(exit status [1-9]/],
-  // The exit codes 130 and 143 do not count, because they mean that systemd or a user stopped the server.
+  // Matches systemd's report of a failed server. Exit codes 130 and 143 mean that the server was stopped on purpose, so
+  // they are not failures.
   ["itself", /(?:zoo|zk)\S*\.service: Main process exited, code=exited, status=(?!143|130)[1-9]/],
   ["itself", /gave up: \S*(?:zoo|zk)\S* entered FATAL state|^\S*(?:zoo|zk)\S* +(?:FATAL|BACKOFF) +Exited too quickly/],
   ["itself", /^\s*Active: failed \(Result: exit-code\)/],
@@ -125,7 +129,10 @@ const serverLogLine = / - (?:INFO|WARN|DEBUG|TRACE) +\[/;
 /** Maximum length of a line that is checked. System messages are shorter, and the patterns are slow on long lines. */
 const maxLineLength = 4000;
 
-/** Report a container's last exit code only after this many restarts. With fewer, the exit may be months old. */
+/**
+ * Minimum number of restarts at which a container's last exit code is reported. If a container rarely restarts, its
+ * last exit may be months old and unrelated to the current problem.
+ */
 const minRestartsToReport = 5;
 
 interface Line {
@@ -135,7 +142,10 @@ interface Line {
 }
 
 /**
- * Yields a text's lines, but drops the "Exit Code" line of `kubectl describe` if the container has rarely restarted.
+ * Yields the lines of a pasted text, without outdated "Exit Code" lines of `kubectl describe`.
+ *
+ * kubectl shows a container's last exit even if it was months ago. So the line is dropped if the "Restart Count" below
+ * it is low.
  */
 function* linesWithRestartCounts(document: Document): Generator<Line> {
   let exit: Line | undefined;
@@ -149,7 +159,8 @@ function* linesWithRestartCounts(document: Document): Generator<Line> {
         : { at, line, restartCountText };
     if (restartCountText) exit = undefined;
   }
-  // Yield a pending "Exit Code" line even if the `kubectl describe` output was cut off before its "Restart Count" line.
+  // The last "Exit Code" line was held back to wait for the container's "Restart Count" line. If the pasted text ends
+  // before that line, yield the exit code anyway.
   if (exit) yield exit;
 }
 
@@ -195,7 +206,8 @@ export function readSystemKills(document: Document): SystemKill[] {
     const inspected = parseDockerInspectName(line);
     const before = inspected && kills.get("");
     if (before) {
-      // `docker inspect` prints the exit status before the container's name, so attach the name to that exit now.
+      // `docker inspect` prints a container's exit code before its name, so the exit was stored without a name. Now
+      // that the name is known, store the exit under it.
       kills.delete("");
       if (inspected.sid !== undefined) kills.set(inspected.name, { ...before, ...inspected });
     }
@@ -208,7 +220,8 @@ export function readSystemKills(document: Document): SystemKill[] {
     if (code !== undefined) codes.set(place, code);
     const rank = exitReasonPatterns.findIndex(([, pattern]) => pattern.test(line));
     const by = exitReasonPatterns[rank]?.[0];
-    // Store a container's CPU emulation warning under its own key, so that it does not replace the exit reason.
+    // Only one result is kept per key. A container can have both an exit reason and a warning that its image is for
+    // another CPU. Give the warning a separate key, so that both are kept.
     const key = by === "emulated" ? `${place} ${by}` : place;
     if (!by || rank >= (kills.get(key)?.rank ?? exitReasonPatterns.length)) continue;
     // Skip pods and containers that are not ZooKeeper servers.

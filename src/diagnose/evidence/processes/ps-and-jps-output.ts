@@ -44,8 +44,10 @@ function readRunningContainers(document: Document): HostProcesses[] {
 }
 
 /**
- * Converts a line of `ps | grep zookeeper` to a `jps` program name: "QuorumPeerMain" for a ZooKeeper server, or "Jps"
- * for the `grep` command itself.
+ * Translates a line of `ps | grep zookeeper` to the name that `jps` would print, such as "QuorumPeerMain".
+ *
+ * The line of `grep` itself becomes "Jps". Both tools list their own process, so that line is taken as a sign that the
+ * listing is complete.
  */
 function parsePsProgram(line: string): string | undefined {
   const running = /^\s*\S+\s+\d+\s.*?\s[\d-]{0,4}\d{1,4}:\d\d(?::\d\d)?\s+(?!\?|pts|tty)(\S.*)$/.exec(line)?.[1];

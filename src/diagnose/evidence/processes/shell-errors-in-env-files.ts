@@ -16,8 +16,8 @@ export interface EnvScriptError {
 const shellError =
   /(?:^|[\s|])((?:\/|\.\.?\/)?[^\s:|]*(?:\.env|env\.sh|\/etc\/(?:default|sysconfig)\/[^\s:]+|profile|\.bashrc)): line \d+: (\S.*)$/;
 /**
- * Matches a startup message of zkServer.sh or the server. Such a message shows that an earlier shell error did not stop
- * the script.
+ * Matches the messages that zkServer.sh or the server prints while starting. If a shell error appears above such a
+ * message, the start continued despite the error.
  */
 const startContinues =
   /JMX enabled by default|^.{0,80}Using config: |Starting zookeeper \.\.\.(?!.*FAILED)|Reading configuration from: /;

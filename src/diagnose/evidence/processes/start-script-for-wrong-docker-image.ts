@@ -5,7 +5,7 @@ export interface ImageMismatch {
   readonly file: string;
   /** The container image, such as "zookeeper:3.4.13", or "" if the text does not show it. */
   readonly image: string;
-  /** The ZooKeeper path in the Java classpath of the container's start script, or "" if the input does not show it. */
+  /** The ZooKeeper path that the start script passes to Java with `-cp`, or "" if the input does not show it. */
   readonly path: string;
 }
 
@@ -14,8 +14,8 @@ const mainClassMissing =
 const mentionsContainer =
   /\b(?:kubectl|oc|docker|podman|nerdctl|crictl) (?:\S+ )*(?:logs|run|compose|get|describe|exec|start)\b|\bdocker-compose\b|^[\w.-]+ +\| |CrashLoopBackOff|\bkind: (?:StatefulSet|Deployment|Pod)\b|docker-entrypoint/m;
 /**
- * Matches the name of ZooKeeper's source package, which lacks the "-bin" suffix. Running that package also causes a
- * "main class not found" error.
+ * Matches the name of ZooKeeper's source package, which lacks the "-bin" suffix. That package cannot be run, and fails
+ * with the same "main class not found" error as a wrong Docker image.
  */
 const sourceRelease = /apache-zookeeper-\d+(?:\.\d+)+(?:-\w+)?(?<!-bin)(?:\.tar\.gz|\/)/;
 

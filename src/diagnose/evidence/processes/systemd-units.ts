@@ -7,7 +7,7 @@ export interface ServiceUnit {
   readonly by: "systemd" | "supervisor";
   /** Whether the start command exits immediately, which makes the service manager treat the server as stopped. */
   readonly exitsImmediately: boolean;
-  /** The line that limits the number of open files, if there is one. */
+  /** The `LimitNOFILE=` line of the systemd unit file, if there is one. It limits the number of open files. */
   readonly openFilesLimit: Evidence | undefined;
   readonly evidence: Evidence;
 }
@@ -16,8 +16,8 @@ const startCommand =
   /^\s*(?:ExecStart|command)\s*=.*\b(?:zkServer\.sh|zookeeper-server-start(?:\.sh)?|QuorumPeerMain)\b/;
 const startsInBackground = /\bzkServer\.sh['"]?(?: +--config +\S+)? +(?:start|restart)\b(?!-)/;
 /**
- * Matches systemd settings, such as `Type=forking`, that allow the start command to exit while the server keeps
- * running.
+ * Matches `Type=forking` or `RemainAfterExit=yes` in a systemd unit file. With either setting, systemd does not treat
+ * the server as stopped when the start command exits.
  */
 const allowsForking = /^[^\S\n]*Type\s*=\s*forking\b|^[^\S\n]*RemainAfterExit\s*=\s*(?:yes|true|1|on)\b/im;
 

@@ -33,7 +33,7 @@ export class FailureCounts {
     }
   }
 
-  /** Returns a copy without the counts from certain logs. `streams` holds the ids of the logs to leave out. */
+  /** Returns a copy of these error counts that leaves out some logs. `streams` has the ids of those logs. */
   without(streams: ReadonlySet<number>): FailureCounts {
     const rest = new FailureCounts();
     for (const [key, tally] of this.#all) if (!streams.has(tally.stream)) rest.#all.set(key, tally);
@@ -41,8 +41,8 @@ export class FailureCounts {
   }
 
   /**
-   * Returns the counts of the named messages, in order of first occurrence. `src/logs/patterns` defines the names, such
-   * as "slow-fsync".
+   * Returns how often certain errors were logged, in order of first occurrence. Each signature is the name of an error
+   * pattern in `src/logs/patterns`, such as "slow-fsync".
    */
   of(...signatures: string[]): FailureCount[] {
     return [...this.#all.values()].filter(({ signature }) => signatures.includes(signature));

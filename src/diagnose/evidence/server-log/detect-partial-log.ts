@@ -5,8 +5,8 @@ import type { ServerLog } from "./server-log-summary.ts";
 export const maxFragmentLines = 60;
 
 /**
- * Returns whether a log is a short excerpt without the start of an election. Even one error in such a log is worth
- * reporting.
+ * Returns whether a log is only a short excerpt that does not include the start of an election. The user probably chose
+ * these lines to show the problem, so even a single error in them is worth reporting.
  */
 export function isFragment({ hasElectionStart, length }: ServerLog): boolean {
   return !hasElectionStart && length !== undefined && length <= maxFragmentLines;

@@ -13,14 +13,15 @@ const togetherMs = 5000;
 interface DroppedFollower extends Occurrence {
   /** True if the connection timed out, false if the other side closed it. */
   readonly hasTimedOut: boolean;
-  /** The follower's address and port in its last lost connection. */
+  /** The follower's IP address and port, as the leader logged them when it last lost this follower. */
   readonly address: string;
 }
 
 export class DroppedFollowers {
   readonly #hosts = new Map<string, DroppedFollower>();
   /**
-   * The leader's latest logged error about a lost follower, kept until a later log line gives the follower's address.
+   * The leader's last error about a broken connection to a follower. The error may not say which follower, so it is
+   * kept here until the leader's "GOODBYE" line gives the address.
    */
   #pendingError: { readonly record: LogRecord; readonly isSilent: boolean } | undefined;
 
@@ -46,7 +47,10 @@ export class DroppedFollowers {
     this.#hosts.set(host, { ...seen, hasTimedOut: pendingError.isSilent || before?.hasTimedOut === true, address });
   }
 
-  /** Returns the address and port of the last follower connection from `host` that the leader lost. */
+  /**
+   * Given the IP address of a follower that the leader lost, returns the full address with the port. If the follower
+   * was lost several times, uses the last connection.
+   */
   addressOf(host: string): string {
     return this.#hosts.get(host)?.address ?? host;
   }
@@ -56,8 +60,10 @@ export class DroppedFollowers {
   }
 
   /**
-   * The followers that the leader lost at about the same time, by host. Empty if a host keeps disconnecting, as a
-   * health check does.
+   * The followers that the leader lost at about the same time, keyed by IP address.
+   *
+   * A host that keeps disconnecting may be a health check rather than a follower. If there is such a host, the result
+   * is empty.
    */
   get lostTogether(): ReadonlyMap<string, Occurrence> {
     const all = [...this.#hosts];

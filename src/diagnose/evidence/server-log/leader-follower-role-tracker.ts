@@ -21,7 +21,10 @@ interface RolePeriod {
    * lack "Peer state changed" lines.
    */
   isLoadingSnapshot: boolean;
-  /** True once the failure that ended the server's role is recorded, so that a second log line does not count again. */
+  /**
+   * True if the error that ended this period of leading or following was already counted. A server can log the same
+   * error in several lines.
+   */
   isFailureRecorded: boolean;
 }
 
@@ -31,7 +34,10 @@ function newRolePeriod(state: PeerState | undefined, fromMs: number): RolePeriod
     : { fromMs, isSynchronised: false, isLoadingSnapshot: false, isFailureRecorded: false };
 }
 
-/** Short attempts to follow a leader are reported together if they are less than this many ms apart. */
+/**
+ * A follower may join its leader and drop out again within seconds, over and over. Two such attempts belong to the same
+ * series if they are less than this many ms apart.
+ */
 const maxBriefFollowGapMs = 600_000;
 
 /** An attempt to follow a leader counts as brief if it lasts less than this many ms. */
@@ -53,11 +59,14 @@ export interface BriefFollows {
   readonly reason: string;
 }
 
-/** A peer whose election connection broke within this many ms of the leader's loss is assumed to be that leader. */
+/**
+ * A follower's log may not say which server was its leader. If a connection to a peer broke when the leader was lost,
+ * that peer is assumed to be the leader. This is the maximum time between the two events, in ms.
+ */
 const brokenConnectionWindowMs = 2000;
 /**
- * If a leader drops a slow follower and loses its quorum within this many ms, the slow follower is reported as the
- * cause.
+ * A leader may drop a slow follower, and then lose its quorum. The slow follower is reported as the cause if the two
+ * events are less than this many ms apart.
  */
 const slowFollowerWindowMs = 30_000;
 
@@ -91,8 +100,8 @@ const minReconnects = 5;
 const connectWindowMs = 3_600_000;
 const sameEventMs = 1000;
 /**
- * Roughly initLimit, in ms. If a follower times out this soon after connecting, it was probably still copying the
- * leader's data.
+ * How long a follower is assumed to need for copying the leader's data, in ms. This is a rough stand-in for initLimit.
+ * A timeout within this time after connecting is blamed on the copying.
  */
 const maxSyncMs = 60_000;
 
@@ -115,18 +124,21 @@ export class RoleTracker {
   /** Whether votes from the leader arrived while connections to its quorum port were failing. */
   #hasVotesFromLeader = false;
   /**
-   * Counts how often this server won an election but got too few followers. `came` lists those that connected last
-   * time.
+   * The elections that this server won without then getting a quorum of followers. `came` has the ids of the followers
+   * that did connect in the last attempt.
    */
   neverSynchronised:
     | (Occurrence & { reason: string; came: readonly number[]; deserters: ReadonlyMap<number, number> })
     | undefined;
-  /** Counts how often this leader lost its quorum. `late` is true if it had just dropped slow followers. */
+  /**
+   * The times that this server lost its quorum while it was the leader. `late` is true if one of the losses came right
+   * after the leader dropped a follower for being too slow.
+   */
   quorumLost: (Occurrence & { reason: string; late: boolean }) | undefined;
   leaderTimeouts: (Occurrence & { leader: number | null }) | undefined;
   /**
-   * Counts how often the leader closed its connection to this follower. Used only for logs without state lines such as
-   * "FOLLOWING".
+   * The times that this follower lost the connection to its leader. Counted only if the log has no state lines such as
+   * "FOLLOWING". With state lines, the losses are classified in more detail instead.
    */
   leaderLost: (Occurrence & { leader: number | null }) | undefined;
   briefFollows: BriefFollows | undefined;
@@ -150,7 +162,7 @@ export class RoleTracker {
   #reportedLeader: number | null = null;
   /** The id of the peer whose vote said that it is LEADING, received while this server was LOOKING. */
   #selfDeclaredLeader: number | null = null;
-  /** The election round (electionEpoch) in the vote of the peer that said that it is LEADING. */
+  /** The election round (electionEpoch) of the current leader, taken from the leader's own LEADING notification. */
   #selfDeclaredLeaderRound = 0;
   #hasPhases = false;
   /** Whether the log has state lines such as "FOLLOWING". A log at level WARN has none. */
@@ -168,7 +180,7 @@ export class RoleTracker {
   #broken: { readonly to: number; readonly ms: number } | undefined;
   /** When this leader last dropped a follower for acknowledging a write too slowly, in ms since 1970. */
   #slowFollowerDroppedMs = Number.NEGATIVE_INFINITY;
-  /** Whether a follower has timed out, and the log has not yet shown which follower. */
+  /** True between the leader's "timed out" error and the later log line that says which follower timed out. */
   #hasUnassignedTimeout = false;
   readonly droppedFollowers = new DroppedFollowers();
   readonly #learners = new LearnerAddresses();
@@ -186,7 +198,12 @@ export class RoleTracker {
   #deserters = new Map<number, number>();
   readonly #sid: number;
 
-  /** @param before the tracker to continue from, if the same process also wrote an earlier log file */
+  /**
+   * Starts tracking when server `sid` leads or follows.
+   *
+   * @param before the tracker of the server's previous log file. Pass it if the server did not restart between the
+   *   files.
+   */
   constructor(sid: number, before?: RoleTracker) {
     this.#sid = sid;
     if (!before) return;
@@ -200,7 +217,7 @@ export class RoleTracker {
     if (term && term.to === undefined) this.terms.push(...before.terms.splice(-1));
   }
 
-  /** Returns the server id of a lost follower, given its host. Returns undefined if the log does not show the id. */
+  /** Returns the id of the follower at `host` that this leader lost, or undefined if the log does not show the id. */
   learnerAt(host: string): number | undefined {
     return this.#learners.sidAt(this.droppedFollowers.addressOf(host));
   }
@@ -256,10 +273,11 @@ export class RoleTracker {
         if (entry.state === "LEADING") {
           this.#connectedSinceElection.clear();
           this.#deserters = new Map();
-          // The server is now the leader itself, so forget its short attempts to follow another leader.
+          // This server has become the leader, so its earlier trouble with staying connected as a follower is over.
           this.briefFollows = undefined;
         }
-        // Clear the data about followers. Empty collections are skipped, because `clear()` is slow even for them.
+        // The server's state has changed, so forget the followers that it had. The size check saves time: clearing an
+        // empty Set or Map costs as much as creating a new one.
         for (const all of [this.#recentConnections, this.connectedFollowers, this.departed, this.synchronised])
           if (all.size > 0) all.clear();
         break;
@@ -322,7 +340,8 @@ export class RoleTracker {
   #recordLostConnection(handler: string | undefined, isUnnamed: boolean, cause: string, evidence: Evidence): void {
     this.#identifyDropped(this.#learners.sidAt(handler ?? ""));
     if (!/EOFException|Connection reset/.test(cause)) return;
-    // Skip a follower that had sent its server id. Prefer the address to the stack trace, which misleads up to
+    // Count only connections that ended before the other side sent its server id. If the address of the connection is
+    // known, look up whether an id came from it. Otherwise rely on the stack trace, which can be wrong about this up to
     // ZooKeeper 3.4.3.
     if (handler === undefined ? !isUnnamed : this.#learners.hasSentId(handler)) return;
     const areSure = isUnnamed && (this.unidentifiedConnections?.areSure ?? true);
@@ -360,7 +379,8 @@ export class RoleTracker {
     this.failedLeaderConnections = undefined;
     this.failures = 0;
     if (this.diskErrors.size > 0) this.diskErrors.clear();
-    // Forget a single failure to get a quorum, because that is normal when servers start one by one.
+    // When servers start one by one, it is normal for a new leader to get too few followers once. The server now works,
+    // so forget that failure unless it happened repeatedly.
     if (this.neverSynchronised?.count === 1) this.neverSynchronised = undefined;
     // The server is now in sync, so forget one-off failures to follow a leader. Keep the repeated ones.
     for (const [cause, { seen }] of this.failedFollows) if (seen.count < 2) this.failedFollows.delete(cause);
@@ -427,8 +447,8 @@ export class RoleTracker {
       const before = this.failedFollows.get(cause);
       const shown = gap ?? evidence;
       const seen = countOccurrence(before?.seen, shown);
-      // Check whether the server now fails to follow a different leader, so that the report quotes a line about that
-      // one.
+      // The server may have failed to follow several leaders in turn. If the leader has changed, the report should
+      // quote an error about the latest leader.
       const hasLeaderChanged = before !== undefined && leaderHostOf(before.reason) !== leaderHostOf(reason);
       const leaders = new Set([...(before?.leaders ?? []), ...(leader === null ? [] : [leader])]);
       this.failedFollows.set(cause, {
@@ -467,8 +487,8 @@ export class RoleTracker {
     }
     // If the log lacks lines such as "FOLLOWING", use "LEADER ELECTION TOOK" as the start of leading or following.
     if (signature === "in-office" && !this.#hasStates) this.#period = newRolePeriod(undefined, evidence.ms ?? 0);
-    // Suppress the failure report, because a leader that hands over in a reconfiguration is expected to lose its
-    // followers.
+    // A reconfiguration has made another server the leader, so this leader will lose its followers. That is expected.
+    // Mark the failure as already recorded, so that it is not reported.
     if (signature === "handed-over" && this.#period) this.#period.isFailureRecorded = true;
     if (signature === "suggested-leader") this.#selfDeclaredLeader = Number(args["leader"]);
     if (signature === "synchronised" && this.synchronised.size < maxFollowers)
@@ -514,7 +534,10 @@ export class RoleTracker {
     if (this.connectedFollowers.delete(follower)) this.departed.set(follower, countOccurrence(undefined, evidence));
   }
 
-  /** Records which follower timed out, once a log line names it. Does nothing if `follower` is undefined. */
+  /**
+   * Adds the follower's id to the last timeout that this leader logged. The timeout message does not name the follower,
+   * so the id comes from another log line. Does nothing if `follower` is undefined.
+   */
   #identifyDropped(follower: number | undefined): void {
     const silent = this.followerTimeouts;
     if (!this.#hasUnassignedTimeout || !silent || follower === undefined) return;

@@ -59,14 +59,17 @@ const runningServerMessages: ReadonlySet<string> = new Set([
 /** Maximum number of exits and restarts that are tracked, which limits the memory used for a damaged log. */
 const maxEntries = 100;
 
-/** A fatal error that a server has logged, while no exit has followed yet. */
+/** A fatal error in a server's log. It is kept until the log shows whether the process exited. */
 interface PendingError {
   readonly signature: string;
   readonly errorLine: Evidence;
   reason: string | null;
-  /** The later log lines in which the server repeats the same fatal error, which shows that it was still running. */
+  /** Later log lines with the same error. They show that the process did not exit after the first one. */
   repeats?: Occurrence;
-  /** Whether the server has become a leader or follower since the error, which replaces any dead request thread. */
+  /**
+   * Whether the server became a leader or follower after the error. In a new role, the server starts new request
+   * threads, so it recovers from a thread that died.
+   */
   hasNewRole?: boolean;
 }
 
@@ -80,7 +83,10 @@ export class ProcessTracker {
   hasExited = false;
   /** The startup log lines of server processes that wrote to this log at the same time. */
   overlappingStarts: readonly Evidence[] = [];
-  /** The shortest overlap, in ms, between two server processes that wrote to this log at the same time. */
+  /**
+   * Two server processes may have written to this log at the same time. This is how long they ran side by side, in ms.
+   * If that happened several times, it is the shortest such period.
+   */
   shortestOverlapMs = 0;
   #start: Evidence | undefined;
   #latestMs = Number.NEGATIVE_INFINITY;
@@ -222,14 +228,14 @@ export class ProcessTracker {
       !this.hasExited &&
       /ConfigException: /.test(args["cause"] ?? "")
     ) {
-      // Treat a ConfigException as an "Invalid config" error. A server embedded in another application logs only the
-      // exception.
+      // A server that is embedded in another application does not log "Invalid config". It logs only the
+      // ConfigException, so treat that exception as the same error.
       this.#pending = { signature: "invalid-config", errorLine: evidenceOf(record), reason: args["cause"] ?? null };
     } else if (signature === "caused-by" && this.#configWarning && informativeReason(args["cause"] ?? null) === null) {
       // This "Caused by" line is uninformative, so keep the earlier configuration warning as the error's reason.
     } else if (signature === "caused-by") {
-      // Use the "Caused by" line as the error's reason, unless it is just the ClassNotFoundException of a failed JVM
-      // start.
+      // A "Caused by" line is usually the best reason for an error. But if Java cannot find the main class, keep the
+      // first message, because the ClassNotFoundException adds nothing to it.
       if (this.#pending?.reason && !(this.#pending.signature === "no-jvm" && /ClassNotFound/.test(args["cause"] ?? "")))
         this.#pending.reason = args["cause"] ?? this.#pending.reason;
     } else if (
@@ -246,7 +252,8 @@ export class ProcessTracker {
       const before = reason === null ? this.#pending : undefined;
       const hasEarlierSpecificReason =
         signature === "invalid-config" && before?.reason && !genericError.test(before.reason);
-      // Choose the log line to quote in the report: this one, or an earlier one that better explains "Invalid config".
+      // Choose the log line that the report quotes. Normally it is the current line. But "Invalid config" may give no
+      // reason, and an earlier line that gives the reason is then quoted instead.
       const quotedLine = (hint ?? (hasEarlierSpecificReason ? before : undefined))?.errorLine ?? evidenceOf(record);
       // If an OutOfMemoryError follows another fatal error, treat it as the reason for that error.
       if (signature === "out-of-memory" && this.#pending) this.#pending.reason = reason;
@@ -299,8 +306,8 @@ export class ProcessTracker {
 }
 
 /**
- * Returns whether a log message says that an exception ended the QuorumPeer thread. This message comes after the exit
- * line, "main thread exited".
+ * Returns whether a log message reports the exception that ended the QuorumPeer thread. ZooKeeper logs this exception
+ * only after "main thread exited", so it explains an exit that was already recorded.
  */
 function isMainThreadError(text = ""): boolean {
   return text.startsWith("Exception occurred from thread QuorumPeer");

@@ -41,10 +41,16 @@ interface PeerContact {
 /** The longest normal delay, in ms, between a server's state change and its log line, such as "FOLLOWING". */
 const stateLineDelayMs = 1000;
 
-/** Log lines are assumed missing if a LOOKING server logs nothing for this many ms beyond its notification timeout. */
+/**
+ * A LOOKING server logs a line whenever its wait for votes times out. If that line is overdue by more than this many
+ * ms, lines are assumed to be missing from the log.
+ */
 const maxExtraSilenceMs = 20_000;
 
-/** An election counts as long once the notification timeout, which keeps doubling, reaches this many ms. */
+/**
+ * A LOOKING server doubles its wait for votes after each timeout. If the wait reaches this many ms, the election is
+ * considered stuck.
+ */
 const longWaitMs = 5000;
 
 /** Maximum number of peers that are tracked, which limits the memory used for a damaged log. */
@@ -68,7 +74,10 @@ export class ServerLog {
   /** Whether the log includes the start of an election, when a server tries to connect to every peer. */
   hasElectionStart = false;
   exit: Evidence | undefined;
-  /** A log line whose thread name shows that the server has no open client port. */
+  /**
+   * A log line that shows that the server has no client port. The thread name in such a line contains
+   * "(plain=disabled)(secure=disabled)".
+   */
   noClientPortLine: Evidence | undefined;
   /** Whether the log includes INFO or DEBUG lines. Without them, an event may have happened without being logged. */
   hasInfoLines = true;
@@ -102,7 +111,7 @@ export class ServerLog {
   observes = false;
   /** The current LOOKING period, or undefined if the server is not LOOKING. */
   looking: LookingPeriod | undefined;
-  /** The election round of the server's own last vote. Rounds begin at 1 again after a restart. */
+  /** The election round (electionEpoch) in which this server last voted. A restart resets the round to 1. */
   round: number | undefined;
   /** The peerEpoch in the server's own last vote, or undefined if the log has no such vote. */
   votedEpoch: number | undefined;
@@ -110,7 +119,10 @@ export class ServerLog {
   longestLooking: LookingPeriod | undefined;
   /** The existing leader that a peer reported to this server while this server was LOOKING. */
   reportedLeader: number | undefined;
-  /** The leader and round of each peer that already had a leader during this server's last election, by peer id. */
+  /**
+   * The peers that already had a leader during this server's last election. Maps each peer's id to the leader and the
+   * election round that the peer reported.
+   */
   peersWithLeader: LookingPeriod["peersWithLeader"] = new Map();
   /** When the server last established a client session, in ms since 1970. */
   lastSessionMs = Number.NEGATIVE_INFINITY;
@@ -118,7 +130,10 @@ export class ServerLog {
   /** Maps each server id, including this server's own, to its election address (`host:port`). */
   readonly hosts = new Map<number, string>();
   readonly unreachable = new Map<number, FailedConnections>();
-  /** The time of the last received vote whose log line is too truncated to show the sender, in ms since 1970. */
+  /**
+   * When the server last received a vote from an unknown sender, in ms since 1970. The sender is unknown if the log
+   * line is cut off.
+   */
   lastUnknownSenderMs = Number.NEGATIVE_INFINITY;
   /** The address of the last failed connection attempt to each peer. */
   readonly lastFailedAddresses = new Map<number, { readonly address: string; readonly evidence: Evidence }>();
@@ -133,9 +148,15 @@ export class ServerLog {
   readonly lines = new Set<string>();
   readonly #peers = new Set<number>();
   readonly #contactedPeers = new ContactedPeerTracker();
-  /** The election connections that this server closed on purpose before it logged its first state, by peer. */
+  /**
+   * How often this server logged "Have smaller server identifier, so dropping the connection" for each peer. Counts
+   * only the lines at the start of the log, where the server's state is still unknown.
+   */
   readonly #dropped = new Map<number, Occurrence>();
-  /** The server's new state as inferred from "Notification" log lines, and when it first appeared. */
+  /**
+   * A state change that so far appears only in "Notification" lines, without a line such as "FOLLOWING". `ms` is the
+   * time of the first notification with the new state.
+   */
   #inferredState: { readonly state: PeerState; readonly ms: number } | undefined;
   /** Whether the log has lines that contain only a state, such as "LOOKING". */
   #hasStateLines = false;
@@ -172,14 +193,16 @@ export class ServerLog {
     this.lastSessionMs = tailSummary.lastSessionMs;
     this.hasElectionStart ||= tailSummary.hasStartBanner;
     this.name = tailSummary.name;
-    // True if the server's log was rotated into several files. Its total number of lines is then unknown.
+    // True if the server's log was rotated into several files. Only the lines of the last file were counted, so the
+    // length of the whole log is unknown.
     const isRotated = this.first.file !== this.last.file;
     this.length = isRotated ? undefined : tailSummary.length;
     this.until = Math.max(this.until, ms);
     this.hasInfoLines = tailSummary.hasInfoLines || this.logsState;
     this.lastErrors = tailSummary.lastErrors;
     this.errors = tailSummary.errors;
-    // The log ends before a line such as "FOLLOWING", so use the state inferred from its "Notification" lines.
+    // The last "Notification" lines may show that the server found a leader, although the log ends without a
+    // "FOLLOWING" or "LEADING" line. In that case, take the state from the notifications.
     if (this.#inferredState && this.#inferredState.state !== "LOOKING") this.#stopLooking(this.#inferredState.state);
     const said = [this.start?.ms, this.looking?.since.ms, this.leaderFoundMs];
     if (this.state && said.every((at) => lastStartMs > (at ?? Number.NEGATIVE_INFINITY)))
@@ -187,13 +210,20 @@ export class ServerLog {
     this.isGrepOutput = isGrepOutput && !isRotated;
   }
 
-  /** Assumes that a log filtered with grep has gaps, unless it shows that the server really is stuck in an election. */
+  /**
+   * Call this if the log looks like grep output. Such a log can seem to end in an election only because grep removed
+   * the result. It is then marked as incomplete. A long wait for votes or a failed connection shows that the election
+   * really is stuck, and prevents the mark.
+   */
   markAsFiltered(): void {
     const { longestWaitMs = longWaitMs } = this.looking ?? {};
     this.hasGaps ||= longestWaitMs < longWaitMs && this.unreachable.size === 0;
   }
 
-  /** Records that the server restarted at the very end of its log, before the new process logged any state. */
+  /**
+   * Records a restart in the last lines of the log. The new process has not logged a state yet, so the server's state
+   * becomes unknown.
+   */
   #recordRestart(ms: number): void {
     this.isStarting = true;
     this.roles.endTerm(ms);
@@ -235,7 +265,10 @@ export class ServerLog {
     return this.looking ? this.#contactedPeers.findUncontacted(this.#peers, lookingDurationMs(this.looking)) : [];
   }
 
-  /** Returns whether this server has an election connection to peer `sid`, and so would log that peer's exit. */
+  /**
+   * Returns whether this server would log an error if the peer `sid` stopped. That requires an open election connection
+   * between the two.
+   */
   wouldNoticeExit(sid: number): boolean {
     return this.#contactedPeers.isConnectedTo(sid);
   }
@@ -298,9 +331,11 @@ export class ServerLog {
         this.#startLooking(evidence);
         break;
       case "timeout":
-        // The log includes the start of the election if the notification timeout has not doubled yet.
+        // The wait for votes starts short and doubles after each timeout. If this wait was still the shortest one, the
+        // election has only just started.
         this.hasElectionStart ||= expiredTimeoutMs(entry.next) <= defaultTiming.minNotificationInterval;
-        // Only a LOOKING server logs a notification timeout, so the server has been LOOKING since that timeout began.
+        // Only a LOOKING server logs that its wait for votes timed out. So the server was already LOOKING when the wait
+        // began.
         if (!this.looking) this.#startLooking({ ...evidence, ms: (evidence.ms ?? 0) - expiredTimeoutMs(entry.next) });
         break;
       case "phase":
@@ -315,7 +350,8 @@ export class ServerLog {
       case "left":
         this.state = undefined;
         this.observes = entry.role === "OBSERVING";
-        // Assume that failed connections have recovered, because a log at level WARN never shows that.
+        // A log at level WARN does not show when a peer becomes reachable again. So assume that the earlier connection
+        // failures are over.
         if (!this.logsState) this.unreachable.clear();
         break;
       case "exit":
@@ -368,7 +404,8 @@ export class ServerLog {
     switch (entry.kind) {
       case "notification":
         this.isAtLeast36 ||= entry.release === "3.6.0";
-        // If the log has not shown a state yet, take it from the notification.
+        // A "Notification" line also shows the state of the server that logs it. Use that if the state is still
+        // unknown.
         if (this.state === undefined && entry.myState === "LOOKING") this.#startLooking(evidence);
         if (entry.from === this.sid) {
           this.round = entry.vote.electionEpoch;
@@ -392,7 +429,8 @@ export class ServerLog {
         break;
       case "broken":
         if (entry.to === this.sid || (this.broken.size >= maxPeers && !this.broken.has(entry.to))) break;
-        // Trust only a lower peer id, because any program can connect and claim a higher one
+        // A broken connection proves that the peer is a member only if the peer's id is lower than this server's id.
+        // This server opens such connections itself. Any program can connect from outside and claim a higher id
         // (QuorumCnxManager.handleConnection).
         if (entry.to >= 0 && entry.to < this.sid) this.#registerPeer(entry.to);
         // "Socket closed" is not a failure. The server closed the connection itself, to reconnect or to reconfigure.
@@ -412,8 +450,8 @@ export class ServerLog {
           this.broken.clear();
         }
         if (entry.signature === "in-office" && entry.args["state"] !== this.state) {
-          // Lines are missing from the log, because it shows an election ending ("LEADER ELECTION TOOK") but no state
-          // change.
+          // "LEADER ELECTION TOOK" should follow a line such as "FOLLOWING". That line did not appear, so the log is
+          // incomplete.
           this.hasGaps = true;
           this.#stopLooking(entry.args["state"] as PeerState);
         }
@@ -495,7 +533,8 @@ export class ServerLog {
 }
 
 /**
- * Converts the next notification timeout, which ZooKeeper logs already doubled, to the one that just expired, in ms.
+ * Returns how long a LOOKING server has just waited for votes, in ms. ZooKeeper doubles the timeout before logging it,
+ * so "Notification time out: 400" means a wait of 200 ms.
  */
 function expiredTimeoutMs(nextMs: number): number {
   return nextMs === defaultTiming.maxNotificationInterval ? nextMs : nextMs / 2;

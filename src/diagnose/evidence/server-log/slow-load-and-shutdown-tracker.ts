@@ -24,12 +24,14 @@ interface Stall {
 }
 
 /**
- * Reads one server's log, and finds its slowest load or save of data and its slowest shutdown as a leader or follower.
+ * Finds the longest delays in one server's log. Two things are measured:
+ * - how long the server took to load or save its data
+ * - how long it took to start an election after it stopped leading or following
  */
 export class StallTracker {
   /** The server's slowest load or save of its data. */
   slowestDataAccess: Stall | undefined;
-  /** The server's slowest shutdown of its leader or follower role, measured until the next election starts. */
+  /** The longest time that the server took to start an election after it stopped leading or following. */
   slowestShutdown: Stall | undefined;
   #roleEndLine: Evidence | undefined;
 
@@ -41,7 +43,8 @@ export class StallTracker {
       const to = evidenceOf(record);
       this.slowestDataAccess = longer(this.slowestDataAccess, { from: to, to, ms: tookMs });
     }
-    // A server logs two lines when it stops leading or following. Measure from the first line.
+    // A server logs two lines when it stops leading or following. The shutdown begins at the first line, so ignore the
+    // second.
     if (entry.kind === "left" && !(ms - (this.#roleEndLine?.ms ?? 0) < duplicateLineWindowMs))
       this.#roleEndLine = evidenceOf(record);
     const endsShutdown = entry.kind === "look" || (entry.kind === "state" && entry.state === "LOOKING") || isSlow;

@@ -157,7 +157,10 @@ interface TailLine {
   readonly sid: number;
   readonly ms: number;
   readonly at: string;
-  /** The line number within the buffered end of the log, starting at 1. */
+  /**
+   * The line number, starting at 1. It counts from the start of the log's last part, which is kept in memory, not from
+   * the start of the file.
+   */
   readonly line: number;
   readonly text: string;
 }
@@ -188,7 +191,9 @@ export async function summarizeTail<K extends KnownLog>(
     if (serverLines.length === 0)
       return isWhole && logs.length === 1 ? [{ log, signs: summarizeBareMessages(log.last, lines) }] : [];
     const offset = isWhole ? 0 : findLineOffset(log.last, lines);
-    // Find the last parsed log record among the raw lines, to work out how much its time was corrected for clock skew.
+    // The times of the log's parsed records may have been corrected for clock skew, but the lines that were just read
+    // have their original times. Find one line that exists in both forms. The difference between its two times is the
+    // correction.
     const known = serverLines.findLast(({ line, at }) => at === log.last.at && line + (offset ?? 0) === log.last.line);
     const clockSkewMs = known ? known.ms - (log.last.ms ?? known.ms) : 0;
     const ms = serverLines.reduce((latest, one) => Math.max(latest, one.ms), Number.NEGATIVE_INFINITY) - clockSkewMs;
@@ -243,7 +248,10 @@ function summarizeBareMessages({ ms }: Evidence, lines: readonly string[]): Tail
   };
 }
 
-/** Returns whether all messages share a word. Case and spaces are ignored, so "time out" matches "timeoutMs". */
+/**
+ * Returns whether one word occurs in all of these log messages, as it does in grep output. Case and spaces are ignored
+ * in the comparison.
+ */
 function haveCommonWord([first = "", ...others]: readonly string[]): boolean {
   const rest = others.map((text) => text.replace(/ /g, "").toLowerCase());
   const words = first.match(/[A-Z]?[a-z]{3,}|[A-Z]{4,}/g) ?? [];
@@ -257,7 +265,10 @@ function containerNameOf({ line }: Evidence, offset: number | undefined, lines: 
   return pod ?? container;
 }
 
-/** Counts one server's log lines. In a file that several servers share, lines without a log level are left out. */
+/**
+ * Counts the lines that one server wrote to a log file. If several servers share the file, only lines with a log level
+ * are counted. Other lines, such as stack traces, are not assigned to a server.
+ */
 function countLogLines(servers: number, lines: readonly string[], own: readonly TailLine[]): number {
   return servers === 1 ? lines.filter((line) => line !== "").length : own.length;
 }

@@ -14,8 +14,8 @@ export interface LookingPeriod {
   /** For each peer, the longest time that this server waited before a vote from the peer arrived. */
   readonly longestSilences: Map<number, TimeSpan>;
   /**
-   * The connections that this server closed on purpose, by peer. ZooKeeper does that so that the peer with the higher
-   * id connects back.
+   * How often this server closed its own connection to each peer. This is normal: a server drops a connection to a peer
+   * with a higher id, and waits for that peer to connect back.
    */
   readonly droppedConnections: Map<number, Occurrence>;
   /** Peers whose connection broke. */
@@ -24,7 +24,10 @@ export interface LookingPeriod {
   timeouts: Occurrence | undefined;
   /** Whether the log line of a received vote is cut off, so that the sender is unknown. */
   hasUnknownSender: boolean;
-  /** The leader and round of each peer whose last vote says that it already has a leader, by peer id. */
+  /**
+   * The peers that already have a leader, according to their last vote. Maps each peer's id to the leader and the
+   * election round in that vote.
+   */
   readonly peersWithLeader: Map<number, { readonly leader: number | null; readonly round: number }>;
   /** The peers that said that they already have a leader, at any time while this server was LOOKING. */
   readonly peersThatHadLeader: Set<number>;

@@ -12,7 +12,10 @@ export interface FailedHandshake {
   readonly seen: Occurrence;
   /** The text of the exception and of its causes. */
   exceptionText: string;
-  /** True if this TLS handshake has just failed again, and its "Caused by" log line has not been read yet. */
+  /**
+   * True if the same handshake has failed again, and `exceptionText` still describes the previous failure. The next
+   * "Caused by" line then replaces the text.
+   */
   awaitsNewCause: boolean;
   /** The last "Caused by" line of the stack trace, if there is one. */
   reason: Evidence | undefined;
@@ -28,7 +31,10 @@ const mentionsTls = memoize((text) => /SSL|[Cc]ertificate|PKIX/.test(text));
 
 export class TlsTracker {
   readonly #peerFailures = new Map<string, FailedHandshake>();
-  /** Failures with clients, keyed by the text of the exception, because the log does not identify the client. */
+  /**
+   * The failed TLS handshakes with clients. The log does not say which client failed, so the key is the text of the
+   * exception.
+   */
   readonly #clientFailures = new Map<string, FailedHandshake>();
   /** The most recent failed handshake. Any "Caused by" lines that follow in the log are added to it. */
   #last: FailedHandshake | undefined;

@@ -16,14 +16,14 @@ const maxDowntimes = 1000;
 export class UptimeTracker {
   readonly #downtimes: TimeSpan[] = [];
   #lastMs = Number.POSITIVE_INFINITY;
-  /** The pause in the log just before the last "LOOKING" line. */
+  /** The time span between the server's last "LOOKING" line and the log line before it. */
   #pauseBeforeLooking: TimeSpan | undefined;
 
   add({ entry, ms }: LogRecord): void {
     const pause = { from: this.#lastMs, to: ms };
     if (entry.kind === "start") {
-      // If the restart itself was not logged, assume that the server was down in the gap before its last "LOOKING"
-      // line.
+      // A restart may be known only from the server's votes, without a startup line. A restarted server begins by
+      // logging "LOOKING", so assume that it was down just before that line.
       const downtime = entry.isInferred ? (this.#pauseBeforeLooking ?? pause) : pause;
       if (downtime.to > downtime.from && this.#downtimes.length < maxDowntimes) this.#downtimes.push(downtime);
     }

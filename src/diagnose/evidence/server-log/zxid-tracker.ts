@@ -13,8 +13,8 @@ export interface DataLoss {
   readonly beforeRestart: LoggedZxid;
   readonly afterRestart: LoggedZxid;
   /**
-   * Whether the data is lost for good: the server then became the leader, or followed a leader that also lacks the
-   * data.
+   * Whether the lost transactions are gone for good. That is the case if the restarted server became the leader, or
+   * synchronized with a leader that also lacks them.
    */
   isPermanent: boolean;
 }
@@ -32,7 +32,10 @@ export interface TruncationRemnant {
 export interface OverwrittenData {
   readonly lostZxid: LoggedZxid;
   readonly leader: number;
-  /** The zxid of the leader that overwrote the server's data, with the log line of that synchronization. */
+  /**
+   * The zxid that the leader had when it was elected. `evidence` is the log line in which this server took over the
+   * leader's data.
+   */
   readonly leaderZxid: LoggedZxid;
   /** Whether the server truncated its transaction log. */
   readonly wasTruncated: boolean;
@@ -74,8 +77,8 @@ export class ZxidTracker {
         this.#isRestarted = true;
         break;
       case "loaded":
-        // If the zxid is still above the point where the log was truncated, a snapshot has kept the deleted
-        // transactions.
+        // The server has reloaded its data after it truncated its transaction log. If the loaded zxid is beyond the
+        // truncation point, the deleted transactions came back from a snapshot.
         if (this.#truncatedTo && entry.zxid > this.#truncatedTo.zxid)
           this.#recordRemnant({ zxid: entry.zxid, evidence });
         this.#truncatedTo = undefined;
@@ -115,7 +118,8 @@ export class ZxidTracker {
       leaderZxid: { zxid: leaderVote.zxid, evidence },
       wasTruncated: mode === "TRUNC",
     };
-    // True if the server's data is from before this leader's epoch. Only such data can be lost.
+    // True if the server's data is older than the current leader's epoch. Data from the current epoch came from this
+    // leader, so synchronizing with the leader cannot lose it.
     const isOlder =
       epochOf(ownZxid.zxid) <= leaderVote.peerEpoch || (zxid !== null && epochOf(ownZxid.zxid) < epochOf(zxid));
     if (leaderVote.zxid === 0n && isOlder) this.lostToEmptyLeader ??= overwritten;
@@ -137,12 +141,15 @@ export class ZxidTracker {
       this.loss ??= { beforeRestart, afterRestart, isPermanent: false };
     this.lastZxid = afterRestart;
     this.#isRestarted = false;
-    // Remember the zxid to detect data loss at the next restart, unless it only marks a new epoch
-    // (Leader.startZkServer).
+    // Remember this zxid, to check after the next restart whether the server lost data. Skip a zxid whose counter is 0:
+    // it marks the start of an epoch, not a transaction (Leader.startZkServer).
     if (!this.loss && counterOf(afterRestart.zxid) !== 0) this.#zxidBeforeRestart = afterRestart;
   }
 
-  /** Updates this server's data loss when it synchronizes: cleared if the leader has the data, otherwise permanent. */
+  /**
+   * Checks whether a server gets back the data that it lost at a restart, when it synchronizes with a leader. If the
+   * leader has the data, the loss is forgotten. Otherwise the loss is marked as permanent.
+   */
   #recordSync({ mode, zxid }: Extract<Entry, { kind: "sync" }>): void {
     const { loss } = this;
     if (!loss) {

@@ -10,8 +10,8 @@ import type { StatusMode, StatusResponse } from "./status-response-type.ts";
 const modesWithoutRole: ReadonlySet<StatusMode> = new Set(["alive", "refused"]);
 
 /**
- * Removes status responses that a later response contradicts. If several servers share a host, also works out which
- * server sent each response.
+ * Removes outdated responses to status commands such as `srvr`. A response is outdated if a later one contradicts it.
+ * Servers that share a host are told apart by their port or the path of their zoo.cfg.
  */
 export function selectLatestResponses(answers: readonly StatusResponse[]): StatusResponse[] {
   const received = answers.filter(({ mode }) => mode !== "unreachable");
@@ -42,12 +42,15 @@ function isSameServer(one: StatusResponse, other: StatusResponse): boolean {
   return one.host === other.host && one.config === other.config;
 }
 
-/** Returns whether a response shows which server sent it, by a host name or by a path such as zk2/zoo.cfg. */
+/**
+ * Returns whether the sender of a status response is known. A host name identifies the sender, and so does a
+ * configuration path such as zk2/zoo.cfg.
+ */
 function isIdentified({ host, config }: StatusResponse): boolean {
   return host !== "" || sidFromName(config, false) !== undefined;
 }
 
-/** Returns whether the status response `later` shows that the same host and port became reachable. */
+/** Returns whether a server that was unreachable answered a later status command on the same host and port. */
 function respondsLater({ host, port }: StatusResponse, later: StatusResponse): boolean {
   return host !== "" && later.host === host && later.port === port && later.mode !== "unreachable";
 }
@@ -67,8 +70,8 @@ function latestPerServer(answers: readonly StatusResponse[]): StatusResponse[] {
 }
 
 /**
- * Drops a server's status responses that show an outdated mode, such as "follower" before a later "leader". Drops
- * nothing if any response has an unknown sender.
+ * Keeps only the status responses that agree with a server's latest mode. Example: "follower" is dropped if "leader"
+ * comes later. Responses with an unknown sender may come from different servers, so in that case all are kept.
  */
 function dropOutdated(answers: readonly StatusResponse[]): StatusResponse[] {
   if (!answers.every(isIdentified)) return [...answers];

@@ -129,8 +129,8 @@ function toUnreachableResponse(document: Document, { host, isPod, port, line }: 
 }
 
 /**
- * Returns true if a status check of localhost failed, but a later line shows a client connecting to localhost. The
- * failed check is then outdated.
+ * Returns whether a failed status check of localhost is outdated. It is outdated if a later line of the terminal
+ * session shows a client connecting to localhost successfully.
  */
 function isServedAfter({ mode, host, evidence }: StatusResponse, lines: readonly string[]): boolean {
   if ((mode !== "not-serving" && mode !== "unreachable") || host !== "") return false;
@@ -233,7 +233,8 @@ export function assignResponsesToServers(
     logs.some(({ sid, first, logsState }) => logsState && sid > 0 && sidFromName(first.file, false) === sid - 1);
   return answers.map((answer) => {
     const { host, evidence, sid } = answer;
-    // True if the sid is just the number in the host name, such as 0 in zk-0, and so may be 1 too low.
+    // True if the server id was simply copied from the host name, such as 0 from "zk-0". If the hosts are numbered from
+    // 0, the real id is one higher.
     const isSidFromHostName = sid !== undefined && sid === sidFromName(host, false);
     const queriedHost = host === "" ? hostInName(evidence.file, new Set(knownHosts.map((one) => one.host))) : host;
     const guessedSid = sid === undefined ? undefined : sid + (areHostsZeroBased && isSidFromHostName ? 1 : 0);

@@ -2,7 +2,12 @@
 import type { ServerMode } from "../../../parsers/server-status-response.ts";
 import type { Evidence } from "../../model/finding.ts";
 
-/** A server's status: its own answer, "unreachable", or "running" or "unready" from a tool such as `kubectl`. */
+/**
+ * The result of checking a server's status:
+ * - a mode that the server reported itself, such as "leader"
+ * - "unreachable": the server did not answer
+ * - "running" or "unready": the state that a tool such as `kubectl` shows
+ */
 export type StatusMode = ServerMode | "unreachable" | "running" | "unready";
 
 /** One server's response to a status command, such as `srvr` or `mntr`. */

@@ -6,7 +6,10 @@ export interface ClientFinding {
   readonly kind: "client-log";
   readonly trouble: ClientTrouble;
   readonly servers: readonly string[];
-  /** The other protocol that answered the client, if it did not reach a ZooKeeper port. Otherwise null. */
+  /**
+   * The protocol of the reply, such as "http", if the client connected to something other than ZooKeeper. Otherwise
+   * null.
+   */
   readonly speaks: ForeignProtocol | null;
   /** Whether the client had a session. A session survives if the client reconnects in time. */
   readonly hadSession: boolean;
@@ -67,23 +70,27 @@ export interface AheadFinding {
   readonly seen: string;
   readonly own: string;
   /**
-   * Present if the rejected client's zxid marks the start of a new leader's epoch, which this server has not reached.
+   * Present if the rejected client has seen the first zxid of a newer epoch, such as 0x500000000. A new leader has
+   * started that epoch, but this server has no data from it yet.
    */
   readonly begun?: true;
-  /** Present if the server that rejects the clients is standalone, so it cannot get their newer data from a leader. */
+  /**
+   * Present if the server runs standalone. It has no leader to synchronize with, so it will not receive the data that
+   * the rejected clients saw on another server.
+   */
   readonly alone?: true;
   /** Present if the server started with empty data. */
   readonly fresh?: true;
 }
 
 /**
- * Log messages that look like errors, but are harmless:
+ * The kinds of log message that look like errors, but need no action:
  * - `hang-up`: a client disconnected
  * - `refusal`: a client's request was denied
  * - `expiry`: the session of a disconnected client expired
- * - `command`: a command arrived without a session
- * - `early`: a peer had not started yet
- * - `admin`: the AdminServer of an ensemble member did not start
+ * - `command`: a connection closed without a session, which is normal after a command such as `ruok`
+ * - `early`: a server could not connect to a peer that had not started yet
+ * - `admin`: the AdminServer (HTTP commands) did not start, which affects neither elections nor clients
  */
 export type Harmless = "hang-up" | "refusal" | "expiry" | "command" | "early" | "admin";
 

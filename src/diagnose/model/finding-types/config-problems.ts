@@ -5,8 +5,9 @@ import type { QuorumState } from "./quorum-state.ts";
 /** Findings about zoo.cfg and container configurations. */
 export type ConfigFinding =
   /**
-   * One or more `server.N` lines in zoo.cfg are invalid. `keys` has the keys of all of them; `key` and `value` quote
-   * the first.
+   * One or more `server.N` lines in zoo.cfg are invalid.
+   * - `key`, `value`: the first invalid line
+   * - `keys`: the keys of all invalid lines, such as `server.1`
    */
   | {
       readonly kind: "bad-server-line";
@@ -22,8 +23,10 @@ export type ConfigFinding =
    */
   | { readonly kind: "misread-key"; readonly key: string; readonly keys: readonly string[]; readonly read: string }
   /**
-   * The zoo.cfg settings in `keys` have invalid values, such as a number followed by a comment. `read` is the value
-   * that ZooKeeper reads for the first of them.
+   * Settings in zoo.cfg have invalid values, such as a number followed by a comment.
+   * - `keys`: the names of all these settings
+   * - `key`: the name of the first one
+   * - `read`: the value of `key`, as ZooKeeper reads it
    */
   | {
       readonly kind: "misread-value";
@@ -39,8 +42,8 @@ export type ConfigFinding =
       readonly readAsFalse?: true;
     }
   /**
-   * ZooKeeper rejects a zoo.cfg value, or a combination of settings. `value` and `other` are "" if they do not apply to
-   * the `problem`.
+   * ZooKeeper rejects the zoo.cfg setting `key`, either alone or in combination with another setting. `problem` says
+   * why. A field that is not needed to describe the problem is "".
    */
   | {
       readonly kind: "refused-setting";
@@ -48,8 +51,8 @@ export type ConfigFinding =
       readonly key: string;
       readonly value: string;
       /**
-       * The other half of a rejected combination: a zoo.cfg setting that `key` requires, or a value that conflicts with
-       * `value`.
+       * The setting or value that the rejected zoo.cfg setting depends on, or "" if there is none. Examples are the
+       * name of a required setting, or a maximum that is below the configured minimum.
        */
       readonly other: string;
     }
@@ -77,8 +80,8 @@ export type ConfigFinding =
   /** zoo.cfg has both server lines and dynamicConfigFile, which is not allowed. */
   | { readonly kind: "misplaced-line"; readonly key: string; readonly keys: readonly string[] }
   /**
-   * Several server lines have the same id. `alone` is true if all lines have that id, so each server believes that it
-   * has no peers.
+   * Several `server.N` lines have the same id, and ZooKeeper uses only the last of them. `alone` is true if that leaves
+   * just one server in the list.
    */
   | {
       readonly kind: "id-twice";
@@ -101,16 +104,16 @@ export type ConfigFinding =
       readonly contained: boolean;
       readonly known: readonly string[];
       /**
-       * The containers that cannot reach `hosts`, because they share no Docker network with them. If this is present,
-       * `ids` has the server ids of these containers.
+       * The names of containers that are on a different Docker network than the hosts in the server list. If this field
+       * is present, `ids` has the server ids of these containers.
        */
       readonly isolated?: readonly string[];
     }
   /**
-   * The pods of a StatefulSet do not get the DNS names in `hosts`. `why` gives the reason:
-   * - `selector`: the Service selects other pods
+   * The `server.N` lines use DNS names (`hosts`) that Kubernetes does not create for the pods. `why` gives the reason:
+   * - `selector`: the Service's selector does not match the pods' labels
    * - `address`: the Service is not headless
-   * - `service`: the server lines and the StatefulSet name different Services
+   * - `service`: the DNS names contain a different Service name than the StatefulSet specifies
    */
   | {
       readonly kind: "pods-unnamed";
@@ -118,7 +121,8 @@ export type ConfigFinding =
       readonly set: string;
       readonly service: string;
       /**
-       * The labels or Service name that the Kubernetes pods need to get their DNS names. `has` holds the actual value.
+       * What the StatefulSet would need for its pods to get DNS names: a label such as `app: zk`, or a Service name. It
+       * is "" if the problem is that the Service is not headless.
        */
       readonly wanted: string;
       readonly has: string;
@@ -126,11 +130,10 @@ export type ConfigFinding =
       readonly hosts: readonly string[];
     }
   /**
-   * ZooKeeper containers that should form an ensemble have no server list.
-   * - `id`: the environment variable that sets the server id
-   * - `list`: the environment variable that sets the server list
-   *
-   * A name is "" if the Docker image has no such variable.
+   * Several ZooKeeper containers are meant to form an ensemble, but they have no server list. Two fields name the
+   * environment variables to set:
+   * - `id`: the variable for the server id, or "" if the Docker image has none
+   * - `list`: the variable for the server list, or "" if the Docker image has none
    */
   | {
       readonly kind: "no-server-list";
@@ -153,7 +156,7 @@ export type ConfigFinding =
       readonly kind: "ignored-variable";
       readonly name: string;
       readonly wanted: string;
-      /** Present if the Docker image requires the environment variable `wanted`, so the container exits without it. */
+      /** Present if the container exits at startup, because its Docker image requires the correctly named variable. */
       readonly isRequired?: true;
       /**
        * Present if the user set one variable per server, but the image expects all servers in one variable.
@@ -166,25 +169,23 @@ export type ConfigFinding =
   | {
       readonly kind: "members-differ";
       readonly id: number;
-      /**
-       * The ids of all servers whose `server.N` lines differ between the configuration files. The first equals `id`.
-       */
+      /** The ids of all servers whose `server.N` lines differ between the configuration files. */
       readonly ids: readonly number[];
       /** How the server lists differ. The value "id" means that the files give the same server different ids. */
       readonly how: "missing" | "role" | "address" | "id";
       readonly files: readonly string[];
-      /** Present if the configuration files give a server addresses that differ only in their ports. */
+      /** Present if the `server.N` lines in the different files agree on the hosts, and differ only in the ports. */
       readonly ports?: true;
       /**
-       * The hosts that have different server ids in different files. `id` is the host's id in `files`, and `other` is
-       * its id in the remaining files.
+       * The hosts whose server id differs between the configuration files. `id` is the host's id in the files that the
+       * finding reports. `other` is its id in the remaining files.
        */
       readonly renamed?: readonly { readonly host: string; readonly id: number; readonly other: number }[];
       /** The correct server line, as the other configuration files have it. Present only if it can be determined. */
       readonly right?: string;
       /**
-       * Whether the ensemble still has a quorum. Present only if some servers cannot take part because the
-       * configuration files list different servers.
+       * Whether the ensemble still has a quorum. Present only if the differences between the server lists keep some
+       * servers out of the ensemble.
        */
       readonly standing?: QuorumState;
     }
@@ -205,8 +206,8 @@ export type ConfigFinding =
       readonly isLed: boolean;
     }
   /**
-   * The configuration uses one port twice on one host. `lines` has the ids of the `server.N` lines whose quorum port
-   * equals their election port.
+   * The configuration uses the same port twice on one host. If the mistake is within a line, as in
+   * `server.1=zk1:2888:2888`, the field `lines` has the server ids of all such lines.
    */
   | {
       readonly kind: "port-collision";
@@ -217,9 +218,9 @@ export type ConfigFinding =
     }
   | { readonly kind: "tiny-ensemble" | "even-ensemble"; readonly participants: number }
   /**
-   * A server's `peerType` setting disagrees with its server line.
-   * - `observer-votes`: only `peerType` says observer, so the server still votes
-   * - `observer-untold`: only the server line says observer, which is harmless
+   * A server is configured as an observer in only one of the two places in zoo.cfg.
+   * - `observer-votes`: `peerType=observer` is set, but the `server.N` line lacks `:observer`. The server still votes.
+   * - `observer-untold`: the `server.N` line has `:observer`, but `peerType=observer` is not set. This is harmless.
    */
   | { readonly kind: "observer-votes" | "observer-untold" }
   /**
@@ -254,14 +255,19 @@ export interface PortUse {
 }
 
 /**
- * Why ZooKeeper rejects a setting:
- * - `zero`, `port-range`, `peer-type`, `election-algorithm`: the value is not allowed
- * - `needs`: the setting requires another one
- * - `session-timeouts`: the minimum is above the maximum
- * - `client-address`: the setting conflicts with the server's own line
- * - `no-voter`, `one-voter`: there are too few voting servers
- * - `several-addresses`: a server line has several addresses
- * - `group-twice`, `group-member`: a server is in two groups, or a group has an id that is not a voting server
+ * Why ZooKeeper rejects a setting in zoo.cfg:
+ * - `zero`: the value must not be 0
+ * - `port-range`: the port number is out of range
+ * - `peer-type`: the value of peerType is invalid
+ * - `election-algorithm`: the value of electionAlg is not supported
+ * - `needs`: the setting requires another setting
+ * - `session-timeouts`: minSessionTimeout is greater than maxSessionTimeout
+ * - `client-address`: the client address differs from the one in the server's `server.N` line
+ * - `no-voter`: there is no voting server
+ * - `one-voter`: there is only one voting server
+ * - `several-addresses`: a `server.N` line has several addresses
+ * - `group-twice`: a server is in two groups
+ * - `group-member`: a group contains an id that is not a voting server
  * - `no-data-dir`: dataDir is missing
  */
 export type RefusedProblem =

@@ -11,7 +11,10 @@ export type ConnectionFinding =
       readonly cause: ConnectCause;
       /** Whether the unreachable server was running the whole time, according to its own log. */
       readonly peerRuns: boolean;
-      /** The real IP address of `peer`, if the other servers connect to a wrong one. Otherwise null. */
+      /**
+       * The current IP address of the unreachable server, if the other servers still use an old address. Otherwise
+       * null.
+       */
       readonly movedTo: string | null;
       /**
        * The port on which the unreachable server really listens. Present only if other servers connect to a different
@@ -24,13 +27,18 @@ export type ConnectionFinding =
        */
       readonly fronted?: true;
       /**
-       * Present if servers (`by`) never connect back to their peers (`sids`), probably because they use old IP
-       * addresses.
+       * Present if some servers wait for a peer to connect back, but the peer never does. The peer probably still uses
+       * an old IP address.
+       * - `sids`: the servers that wait
+       * - `by`: the peers that do not connect back
        */
       readonly uncalled?: { readonly sids: readonly number[]; readonly by: readonly number[] };
       /** Present if the input shows that the firewalls of the peers are off. */
       readonly unwalled?: true;
-      /** The quorum and election ports of the unreachable servers, if the input shows them. */
+      /**
+       * The ports that the user should open in the firewall: the quorum and election ports of the unreachable servers.
+       * Present only if the input shows them.
+       */
       readonly open?: readonly number[];
       readonly pinged?: "all" | "none";
       readonly standing: QuorumState;
@@ -81,8 +89,8 @@ export type ConnectionFinding =
       readonly kind: "server-down";
       readonly since: string | null;
       /**
-       * The time of the last failed connection to the missing server, which may have returned since. Null if
-       * connections still fail when the logs end.
+       * The time at which a peer last failed to connect to the stopped server. It is set if the failures stop before
+       * the logs end, so the server may be running again. Otherwise null.
        */
       readonly until: string | null;
       readonly standing: QuorumState;
@@ -99,12 +107,12 @@ export type ConnectionFinding =
       readonly proven: boolean;
     }
   /**
-   * A connection to the election port starts with bytes that the server does not understand. `speaks` is the likely
-   * sender, or null if unknown:
-   * - a protocol name: a program that uses another protocol
-   * - `newer`: a server of version 3.6 or later with multiAddress.enabled
-   * - `much-newer`: a server of version 3.4.6 or later that connects to an older server
-   * - `ipv6`: a server with an IPv6 address
+   * A server cannot parse the first bytes of a connection to its election port. `speaks` is the likely reason, or null
+   * if unknown:
+   * - a protocol name, such as `http`: the sender is not a ZooKeeper server
+   * - `newer`: the sender runs version 3.6 or later with multiAddress.enabled
+   * - `much-newer`: the receiver is older than 3.4.6, and the sender uses the newer connection format
+   * - `ipv6`: the sender has an IPv6 address
    */
   | {
       readonly kind: "bad-greeting";
@@ -120,10 +128,7 @@ export interface Certificate {
    */
   readonly of: readonly number[];
   readonly by: readonly number[];
-  /**
-   * The expiry date of a TLS certificate that was rejected as expired, such as "2026-12-19".
-   * For a certificate that is not yet valid, `begins` has the start date instead.
-   */
+  /** The date on which the TLS certificate expired, such as "2026-12-19". Null unless it was rejected as expired. */
   readonly ends: string | null;
   readonly begins: string | null;
 }

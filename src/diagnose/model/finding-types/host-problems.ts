@@ -5,7 +5,11 @@ import type { QuorumState } from "./quorum-state.ts";
  * machines whose server id is unknown.
  */
 export type MachineFinding =
-  /** A host's firewall blocks the servers in `callers`. `ports` is empty if the blocked ports are unknown. */
+  /**
+   * A host's firewall seems to block connections between ZooKeeper servers.
+   * - `callers`: the servers that fail to connect to the host
+   * - `ports`: the blocked ports, or an empty list if they are unknown
+   */
   | {
       readonly kind: "firewalled";
       readonly by: FirewallTool;
@@ -20,7 +24,10 @@ export type MachineFinding =
       readonly peers: readonly number[];
       readonly standing: QuorumState;
     }
-  /** Nothing listens on these ZooKeeper ports of a host. `isUp` is true if only the election port is closed. */
+  /**
+   * Nothing listens on a ZooKeeper port of a host. If `isUp` is true, the server is running and has opened its client
+   * port, but not its election port. Otherwise the client port is closed.
+   */
   | {
       readonly kind: "not-listening";
       readonly hosts: readonly string[];
@@ -35,8 +42,11 @@ export type MachineFinding =
       readonly peers: readonly number[];
     }
   /**
-   * The servers in `peers` run on host `name`, but are contacted at the wrong IP address (`called`) instead of the
-   * host's real ones (`own`).
+   * Servers connect to a host at an IP address that the host does not have.
+   * - `name`: the name of the host
+   * - `called`: the wrong address
+   * - `own`: the host's real addresses
+   * - `peers`: the ids of the servers on the host
    */
   | {
       readonly kind: "other-address";
@@ -48,7 +58,8 @@ export type MachineFinding =
   /** These file systems are full. */
   | { readonly kind: "disk-full"; readonly hosts: readonly string[]; readonly mounts: readonly string[] }
   /**
-   * systemd or Supervisor runs `zkServer.sh start`. That command returns at once, so the server seems to have exited.
+   * systemd or Supervisor wrongly treats the server as stopped. It runs `zkServer.sh start`, which puts the server in
+   * the background and then exits.
    */
   | { readonly kind: "unit-returns"; readonly by: "systemd" | "supervisor" }
   /** The host's process list has no ZooKeeper server. */

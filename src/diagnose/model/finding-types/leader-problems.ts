@@ -9,10 +9,10 @@ export type LeaderFinding =
       readonly hosts: readonly string[];
       readonly both: readonly number[];
       /**
-       * Present if the ensemble split in two because its server lists differ.
-       * - `files`: the configurations that differ from the rest
-       * - `sids`: the leaders that use those configurations
-       * - `ports`: whether only the ports differ
+       * Present if there are two leaders because the servers have different server lists in their configurations.
+       * - `files`: the configuration files whose list differs from that in the other files
+       * - `sids`: the leaders that use these files
+       * - `ports`: true if the lists have the same hosts, but different ports
        */
       readonly lists?: {
         readonly files: readonly string[];
@@ -29,12 +29,13 @@ export type LeaderFinding =
       readonly kind: "reconfig-refused";
       readonly why: (typeof reconfigRefusals)[number] | "quorum";
       /**
-       * Present if servers try to join the ensemble with a reconfiguration at startup, and exit because it is refused.
+       * Present if the refused `reconfig` request came from a starting server that tried to add itself to the ensemble.
+       * That server then exits.
        */
       readonly joins?: true;
       /**
-       * The servers that are stuck in LOOKING, because their quorum needs the new servers that the refused
-       * reconfiguration would have added.
+       * The servers that are stuck in LOOKING because the `reconfig` request was refused. They cannot reach a quorum
+       * without the new members.
        */
       readonly waiting?: readonly number[];
     }
@@ -44,8 +45,7 @@ export type LeaderFinding =
       readonly leader: number | null;
       readonly times: number;
       /**
-       * Present if the followers lost the leader at the same moments. This rules out a network problem at a single
-       * follower.
+       * Present if several followers lost the leader simultaneously. The cause is then not the network of one follower.
        */
       readonly together?: true;
     }
@@ -58,18 +58,20 @@ export type LeaderFinding =
   /** A server's data digest differs from the leader's after the same transactions. */
   | { readonly kind: "digest" }
   /**
-   * A server was stuck for `ms` milliseconds, including `dataMs` of reading or writing data. `left` is true if this
-   * delayed its vote after it stopped leading or following.
+   * A server was busy for a long time, and could not take part in the ensemble.
+   * - `ms`: how long the server was busy
+   * - `dataMs`: its longest load or save of data, in ms, or null if none was logged
+   * - `left`: true if the delay came between the end of its leader or follower role and the next election
    */
   | { readonly kind: "standstill"; readonly ms: number; readonly dataMs: number | null; readonly left: boolean }
   /** The JVM or its host paused. */
   | { readonly kind: "paused"; readonly longestMs: number };
 
 /**
- * Reasons for refusing a reconfiguration, other than a missing quorum:
+ * The reasons why ZooKeeper refuses a `reconfig` request, apart from a missing quorum:
  * - `off`: reconfiguration is disabled
  * - `auth`: the client is not authorized
  * - `few`: too few voters would remain
- * - `groups`: the change is incremental, but the ensemble uses groups
+ * - `groups`: the request adds or removes single servers, but an ensemble with `group.N` lines needs a full new list
  */
 export const reconfigRefusals = ["off", "auth", "few", "groups"] as const;

@@ -4,8 +4,9 @@ import type { ForeignProtocol } from "./connection-problems.ts";
 export type ListenerOrAuthFinding =
   /**
    * A server listens for elections on an address that other hosts cannot reach, usually a loopback address.
-   * - `reached`: the addresses that the peers connect to instead; absent for a loopback address
-   * - `unlisted`: a host resolves its own name to loopback, but that name is in no server line of the input
+   * - `reached`: the addresses at which the peers try to reach the server. Absent if it listens on a loopback address.
+   * - `unlisted`: present if the problem is only suspected. A host's name resolves to a loopback address, but the input
+   *   has no `server.N` line with that name.
    */
   | {
       readonly kind: "loopback";
@@ -18,7 +19,10 @@ export type ListenerOrAuthFinding =
       readonly kind: "sasl-refused";
       readonly peer: number | null;
       readonly addresses: readonly string[];
-      /** Whether the rejected server is an observer. Before ZooKeeper 3.9.4, an observer with a low id skipped SASL. */
+      /**
+       * Whether the server that failed to authenticate is an observer. Before ZooKeeper 3.8.5 and 3.9.4, an observer
+       * does not authenticate if its id is lower than those of the other servers.
+       */
       readonly observes: boolean;
       /**
        * Set if the server was rejected because its Kerberos principal names a host that is in no `server.N` line. The
@@ -43,7 +47,10 @@ export type ListenerOrAuthFinding =
   | { readonly kind: "ends-at-once"; readonly peers: readonly number[] }
   /** A packet is longer than jute.maxbuffer allows. `length` is in bytes. */
   | { readonly kind: "too-long"; readonly length: number }
-  /** A program sends another protocol to a ZooKeeper port. `clients` has its addresses, if logged. */
+  /**
+   * A program connects to a ZooKeeper port, but uses a different protocol, such as HTTP. `clients` lists the addresses
+   * that the connections come from, if the log shows them.
+   */
   | {
       readonly kind: "other-protocol";
       readonly speaks: ForeignProtocol;

@@ -44,7 +44,10 @@ export type ProcessFinding =
       readonly withinMs: number;
       /** Whether the repeatedly restarted server was the leader just before most of its restarts. */
       readonly led: boolean;
-      /** Whether leaderServes=no is set, which makes a leader look unhealthy to health checks. */
+      /**
+       * Whether leaderServes=no is set. The leader then answers `srvr` with "not serving", so a health check may
+       * restart it.
+       */
       readonly mute: boolean;
     }
   /**
@@ -61,8 +64,8 @@ export type ProcessFinding =
       /** The first affected Kubernetes pod in a list of pods, written as arguments for kubectl: `zk-1 -n kafka`. */
       readonly pod: string | null;
       /**
-       * How many of the ensemble's pods are ready. Null if the input lists only one pod, or if the logs show a leader
-       * with a quorum.
+       * How many of the ensemble's pods are ready. Null if the input lists only one pod. Also null if the logs show a
+       * working leader, because the pod list may then be from a different time.
        */
       readonly ensemble: PodEnsemble | null;
     }
@@ -89,10 +92,11 @@ export type ProcessFinding =
       readonly meant: boolean;
       readonly hosts: readonly string[];
       /**
-       * Present if a standalone server did not read the `server.N` lines that are in the input. `why` gives the reason:
-       * - `elsewhere`: the lines are in `file`, but the server loaded the file `read`
-       * - `later`: the lines were added after startup
-       * - `kept`: the lines are set for a container whose Docker image kept an existing configuration file
+       * Present if the input has `server.N` lines, but the server did not read them and so runs standalone. `why` gives
+       * the reason:
+       * - `elsewhere`: the lines are in one file (`file`), but the server loaded another (`read`)
+       * - `later`: the lines were added after the server started
+       * - `kept`: the Docker image found an existing configuration file, and so ignored the container's server list
        */
       readonly unread?: {
         readonly read: string;
@@ -100,8 +104,8 @@ export type ProcessFinding =
         readonly why: "elsewhere" | "later" | "kept";
       };
       /**
-       * The servers in a client's connect string. Present if only this string suggests that the standalone server
-       * should be in an ensemble.
+       * The servers that a client's connect string lists. They suggest that the standalone server was meant to be part
+       * of an ensemble. Present only if there is no other sign of that.
        */
       readonly listed?: readonly string[];
       /**
@@ -157,25 +161,33 @@ export type ExitCode = (typeof exitCodes)[number];
 export type ExitCause = "jars" | "old-java" | "out-of-step" | "bug";
 
 /**
- * Errors after which a server keeps running:
+ * The errors that a server survives:
  *
- * - `members-unwritten`: it cannot write its member list; `members-stale`: other servers have an older list
- * - `epoch-unwritten`: it cannot write its epoch
- * - `log-damaged`, `snapshot-damaged`: a data file ends too early
- * - `init-short`: followers did not synchronize in time; `syncs-limited`: too many synchronize at once
- * - `unpurged`: old files are not purged; `user-unknown`: a client authenticates as an unknown user
+ * - `members-unwritten`: the server cannot write its member list
+ * - `members-stale`: other servers have an older member list
+ * - `epoch-unwritten`: the server cannot write its epoch
+ * - `log-damaged`: a transaction log ends too early
+ * - `snapshot-damaged`: a snapshot ends too early
+ * - `init-short`: followers did not synchronize in time
+ * - `syncs-limited`: too many followers synchronize at once
+ * - `unpurged`: old files are not purged
+ * - `user-unknown`: a client authenticates as an unknown user
  * - `settings-lost`: a shell could not read a settings file, so the server runs without those settings
  * - `no-login`: clients try SASL, but the server has no SASL login
- * - `keys-unread`: it cannot reload its TLS keys; `keys-unwatched`: it cannot watch them for changes
- * - `login-ended`: it no longer renews its Kerberos ticket
- * - `learner-strange`: a connection to its quorum port is not from a compatible follower
- * - `auth-unloaded`: an authentication provider class is missing; `auth-refused`: clients fail to authenticate
+ * - `keys-unread`: the server cannot reload its TLS keys
+ * - `keys-unwatched`: the server cannot watch its TLS keys for changes
+ * - `login-ended`: the server no longer renews its Kerberos ticket
+ * - `learner-strange`: a connection to the quorum port is not from a compatible follower
+ * - `auth-unloaded`: an authentication provider class is missing
+ * - `auth-refused`: clients fail to authenticate
  * - `ensemble-strange`: clients ask for another ensemble
- * - `log-uncut`: it cannot truncate its transaction log; `log-short`: its logs end before its snapshot
- * - `proposal-missed`: it missed a transaction that the leader commits
- * - `snapshots-skipped`: its disk is too slow for snapshots; `quota-exceeded`: clients exceed a quota
+ * - `log-uncut`: the server cannot truncate its transaction log
+ * - `log-short`: the transaction logs end before the snapshot
+ * - `proposal-missed`: the server missed a transaction that the leader commits
+ * - `snapshots-skipped`: the disk is too slow for snapshots
+ * - `quota-exceeded`: clients exceed a quota
  * - `answer-misread`: old clients misread the responses of this release
- * - `vote-unread`: it cannot parse another server's election messages
+ * - `vote-unread`: the server cannot parse another server's election messages
  */
 export const recoverableErrorNames = [
   ...(["members-unwritten", "members-stale", "epoch-unwritten", "log-damaged", "snapshot-damaged"] as const),
@@ -215,10 +227,10 @@ export type FailedStartCause = "usage" | "path" | "unknown";
 export type Supervisor = "Exhibitor" | "Supervisor" | "Monit";
 
 /**
- * A problem in the log of Exhibitor, Supervisor or Monit. `servers` is the number of affected servers. `problem` is one
- * of:
- * - `nameless`: the server `list` has an entry without a host name
- * - `together`: too many servers were stopped at once, which caused an outage between `from` and `to`
+ * A problem in the log of a program that starts and monitors ZooKeeper: Exhibitor, Supervisor or Monit. `servers` is
+ * the number of affected servers. `problem` is one of:
+ * - `nameless`: a host name is missing in the server list, which `list` quotes
+ * - `together`: too many servers were stopped at once. The outage lasted from `from` to `to`.
  * - `down`: the servers are not serving when the log ends
  */
 export interface SupervisedFinding {

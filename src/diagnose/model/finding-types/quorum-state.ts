@@ -3,14 +3,17 @@ import type { Support } from "../../../trace/cluster/count-votes-toward-quorum.t
 /** Shows whether the ensemble still has a quorum when the servers in `without` are missing. */
 export interface QuorumState {
   readonly without: readonly number[];
-  /** The voting servers that are not missing, and so can still count towards a quorum. */
+  /** The ids of the voting servers that can still count towards a quorum despite the problem. */
   readonly left: readonly number[];
   readonly support: Support;
   /**
-   * The missing servers that may be running separately, with their own quorum and leader. Empty if there is no sign of
-   * that.
+   * The servers that are cut off from this quorum, but may be running with a leader of their own. Empty if nothing
+   * suggests that.
    */
   readonly elsewhere: readonly number[];
-  /** The leader of a second quorum that the missing servers may have formed among themselves. Null if unknown. */
+  /**
+   * Servers that are cut off from this quorum may have elected their own leader. This is its id, or null if none is
+   * known.
+   */
   readonly leader: number | null;
 }

@@ -11,8 +11,8 @@ export type ReplicationFinding =
       readonly support: Support;
       readonly ms: number;
       /**
-       * The servers missing from this election, if they are enough for a quorum and so may have elected their own
-       * leader. Otherwise empty.
+       * The servers that may have elected a leader among themselves. They take no part in this election, but they are
+       * enough for a quorum. Empty if the absent servers are too few.
        */
       readonly perhaps: readonly number[];
       /**
@@ -20,11 +20,11 @@ export type ReplicationFinding =
        * member list comes only from zoo.cfg.
        */
       readonly voteless?: { readonly sids: readonly number[]; readonly isStatic: boolean };
-      /** Present if the input shows that the firewalls of the missing servers are off. */
+      /** Present if the servers that take no part in the election have their firewalls off, according to the input. */
       readonly unwalled?: true;
       /**
-       * The quorum and election ports of the servers that are missing from the election, as far as the input shows
-       * them.
+       * The ports that the user should open in the firewall. These are the quorum and election ports of the servers
+       * that take no part in the election, if the input shows them.
        */
       readonly open?: readonly number[];
       readonly pinged?: "all" | "none";
@@ -83,8 +83,8 @@ export type ReplicationFinding =
       readonly observes: boolean;
       readonly reason: string;
       /**
-       * The leaders that were elected one after another, none of which the followers could reach. Present only if there
-       * were several.
+       * Present if several servers won an election in turn, and the followers could not connect to any of them. Lists
+       * the ids of these winners.
        */
       readonly elected?: readonly number[];
       readonly ports?: readonly number[];
@@ -102,10 +102,7 @@ export type ReplicationFinding =
   | {
       readonly kind: "leader-silent";
       readonly leader: number | null;
-      /**
-       * Present if the only servers that stopped hearing from the leader are observers. No election follows in that
-       * case.
-       */
+      /** Present if only observers lost contact with the leader. Observers do not vote, so no election follows. */
       readonly observed?: true;
       /** Present if the leader's own log shows that it was left alone: all its followers disconnected at once. */
       readonly alone?: true;
@@ -125,11 +122,11 @@ export type ReplicationFinding =
       /** Whether the leader dropped the followers because they were too late in acknowledging writes. */
       readonly late: boolean;
       /**
-       * Present if the followers timed out while still synchronizing with the leader, so initLimit applied instead of
-       * syncLimit.
+       * Present if the followers timed out while they were still copying the leader's data. The timeout for that phase
+       * is initLimit, not syncLimit.
        */
       readonly loading?: true;
-      /** Whether the followers also received nothing from the leader. That suggests a network problem. */
+      /** Whether the leader and the followers each stopped hearing from the other. That suggests a network problem. */
       readonly mutual: boolean;
     }
   /** A follower reconnects to the same leader repeatedly. */
@@ -164,8 +161,8 @@ export type ReplicationFinding =
       readonly how: "sender" | "vote" | "target" | "leader";
     }
   /**
-   * A server follows a leader but has no vote, because the leader's member list does not include it. `isStatic` is true
-   * if the member lists come only from zoo.cfg files.
+   * A server follows the leader, but does not count towards a quorum, because it is not in the leader's member list.
+   * `isStatic` is true if the members are set in zoo.cfg rather than by dynamic reconfiguration.
    */
   | {
       readonly kind: "no-vote";
@@ -217,14 +214,18 @@ export type LeftOutCause =
   | { readonly is: "leads" }
   /** The servers that support the leader report different election rounds (n.round in the logs). */
   | { readonly is: "rounds"; readonly rounds: readonly { readonly sid: number; readonly round: number }[] }
-  /** The server hears from too few of the leader's supporters, so it cannot confirm that the leader has a quorum. */
+  /**
+   * The server cannot join the leader, because it receives votes from too few of the leader's followers. A server joins
+   * only after a quorum has confirmed the leader.
+   */
   | { readonly is: "few"; readonly followers: readonly number[]; readonly unheard: readonly number[] };
 
 /**
- * Why a server takes no part in an election.
- * - `local`: its address is a loopback address, so its peers connect to their own host and are refused
- * - `mute`: it accepts a connection from a server with a lower id, but does not connect back
- * - `unheard`: it is running and receives votes, but its own votes do not arrive
+ * Why a server takes no part in an election. Most values name a connection error. These need explanation:
+ * - `local`: the server's address is a loopback address. Each peer therefore connects to its own machine, and is
+ *   refused.
+ * - `mute`: the server accepts a connection from a peer with a lower id, but does not connect back as it should
+ * - `unheard`: the server is running and receives votes, but its peers receive no votes from it
  */
 export type MissingCause = ConnectCause | "unresolved" | "tls" | "exited" | "silent" | "local" | "mute" | "unheard";
 

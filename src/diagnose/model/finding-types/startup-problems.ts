@@ -17,10 +17,7 @@ export type StartupFinding =
       readonly listed: readonly number[];
       readonly setup?: Setup;
       readonly dynamic?: true;
-      /**
-       * Present if ZooKeeper refused a `reconfig` request, which may be why these server ids were never added to the
-       * server list.
-       */
+      /** Present if ZooKeeper refused a `reconfig` request. That may be why the server list lacks some servers. */
       readonly refused?: true;
       /**
        * Present if a start script gives wrong server ids to the pods of a Kubernetes StatefulSet.
@@ -52,7 +49,10 @@ export type StartupFinding =
       /** The unused server ids: they are in the server list, but in no myid file. */
       readonly free: readonly number[];
       readonly setup?: Setup;
-      /** Present if the servers get the same id because they are replicas of one container service. */
+      /**
+       * The Compose service, Deployment or StatefulSet that causes a duplicate server id by giving all its replicas the
+       * same id. Absent if the duplicate has another cause.
+       */
       readonly scaled?: Scaled;
     }
   /** A Kubernetes StatefulSet has too few pods (`count`) for ZooKeeper's server list, which needs `wanted` pods. */
@@ -66,7 +66,8 @@ export type StartupFinding =
       readonly standing: QuorumState;
     }
   /**
-   * Some hosts have another host's id in their myid file. `wanted` is the id that the host's `server.N` line gives it.
+   * The myid files of some hosts do not match the server list. Example: zoo.cfg has `server.2=zk2:…`, but the myid file
+   * on zk2 contains 3. Then `id` is 3 and `wanted` is 2.
    */
   | {
       readonly kind: "ids-moved";
@@ -75,10 +76,10 @@ export type StartupFinding =
   /** A server's configuration has the addresses of the servers in `peers` swapped. */
   | { readonly kind: "addresses-exchanged"; readonly peers: readonly number[] }
   /**
-   * A server runs with a different id than its myid file contains. The field `file` holds the id from that file. `host`
-   * is "" if unknown. `how` gives the reason:
-   * - `changed`: the file was changed after startup
-   * - `elsewhere`: the server read a different file
+   * A server runs with a different id than its myid file contains.
+   * - `file`: the id in the myid file
+   * - `host`: the server's host, or "" if unknown
+   * - `how`: `changed` if the file was edited after startup, or `elsewhere` if the server read a different myid file
    */
   | {
       readonly kind: "id-not-read";
@@ -87,22 +88,26 @@ export type StartupFinding =
       readonly how: "changed" | "elsewhere" | "unknown";
     }
   /**
-   * The myid file is missing. The other fields give possible reasons:
-   * - `cut`: Java dropped the backslashes in dataDir
+   * A server cannot find its myid file. The other fields give possible reasons:
+   * - `cut`: dataDir is a Windows path, and Java removed its backslashes when it read zoo.cfg
    * - `swept`: dataDir is in a temporary folder that the system cleans up
-   * - `variable`: the Docker image takes the id from this variable, but writes myid to a different folder
+   * - `variable`: the Docker image writes myid to a folder other than dataDir. The value names the environment variable
+   *   that sets the id.
    */
   | { readonly kind: "myid-missing"; readonly cut: boolean; readonly swept?: true; readonly variable?: string }
   /**
-   * The myid file contains the text `found` instead of a number. In Kubernetes, the text may come from the pod field
-   * `field`, through the environment variable `variable`.
+   * The myid file does not contain a number.
+   * - `found`: the text in the file
+   * - `variable`: the environment variable that the text comes from, if known
+   * - `field`: the field of the Kubernetes pod that sets this variable, if known
    */
   | { readonly kind: "myid-not-number"; readonly found: string; readonly variable?: string; readonly field?: string }
   | { readonly kind: "invalid-config"; readonly reason: string; readonly problem: SettingProblem }
   /**
    * A server failed to start. Two optional fields give details:
-   * - `program`: ZooKeeper's pid file holds the process id of this unrelated program
-   * - `unfit`: the Docker image `image` has no ZooKeeper in the folder `path` (each is "" if unknown)
+   * - `program`: the name of an unrelated program that now has the process id in ZooKeeper's pid file
+   * - `unfit`: present if the start script looks for ZooKeeper in a folder (`path`) where the Docker image (`image`)
+   *   does not have it. An unknown path or image is "".
    */
   | {
       readonly kind: "aborted";
@@ -126,11 +131,11 @@ export type StartupFinding =
       readonly why: "in-use" | "foreign" | "unresolved" | "denied" | "family" | "other";
       /** Present if the myid files seem to be swapped. For example, `zk1.log` was written by server 2. */
       readonly swapped?: true;
-      /** Present if the port is in use because the same server is already running, and was started a second time. */
+      /** Present if the server was started twice. The first process is still running and holds the port. */
       readonly serves?: true;
       /**
-       * The name of the environment variable that should give a container its server id. Present only if that variable
-       * is not set, so the container may be using another server's id.
+       * The environment variable that the user forgot to set to the container's server id. Without it, the container
+       * uses the default id, and tries to listen on the address of the server with that id.
        */
       readonly unset?: string;
       /**
@@ -147,14 +152,17 @@ export type StartupFinding =
       readonly apart?: { readonly list: string };
       /** The name and id of the process that holds the port, if a list of listening ports shows it. */
       readonly holder?: string;
-      /** The log file of the standalone ZooKeeper server that occupies the port on which this server cannot listen. */
+      /** Present if a standalone ZooKeeper server already uses the port. The value is the name of its log file. */
       readonly loner?: string;
     }
   | {
       readonly kind: "database";
       readonly problem: DatabaseProblem;
       readonly reason: string;
-      /** The leader at the end of the logs. The user can restore the damaged data from this server. */
+      /**
+       * The id of the leader at the end of the logs. A server with damaged data files can get its data back from this
+       * leader.
+       */
       readonly leader?: number;
       /** Present if the server is standalone, so that no other server has its data. */
       readonly alone?: true;
@@ -165,21 +173,34 @@ export type StartupFinding =
 /**
  * Why a server failed to start:
  *
- * - `sources`: the source package was installed; `old-java`, `no-java`: Java is too old or missing
- * - `jars`: jars are missing or from another version; `option`: the JVM rejects an option
- * - `jaas`: the JAAS login failed; `kdc`: the Kerberos server does not respond
- * - `cgroups`: Java does not support the host's cgroups; `cpu`: the image is for another CPU
- * - `agent`: a Java agent cannot be loaded; `agent-port`: the port of JMX or an agent is in use
- * - `shell`: the shell is not bash; `script`: the script is missing or has Windows line endings
- * - `ordinal`: the pod name has no number; `own-name`: the host's own name does not resolve
- * - `variable`: a required container variable is not set; `program`: a program that the script calls is missing
- * - `netty`: TLS for clients needs Netty; `missing`: a folder is missing
+ * - `sources`: the source package was installed instead of the binary package
+ * - `old-java`: Java is too old
+ * - `no-java`: Java is missing
+ * - `jars`: jars are missing or from another version
+ * - `option`: the JVM rejects an option
+ * - `jaas`: the JAAS login failed
+ * - `kdc`: the Kerberos server does not respond
+ * - `cgroups`: Java does not support the host's cgroups
+ * - `cpu`: the image is for another CPU
+ * - `agent`: a Java agent cannot be loaded
+ * - `agent-port`: the port of JMX or an agent is in use
+ * - `shell`: the shell is not bash
+ * - `script`: the start script is missing or has Windows line endings
+ * - `ordinal`: the pod name has no number
+ * - `own-name`: the host's own name does not resolve
+ * - `variable`: a required environment variable of the container is not set
+ * - `program`: the start script calls a program that is missing
+ * - `netty`: TLS for clients needs Netty
+ * - `missing`: a folder is missing
  * - `quotes`: a Windows script cannot handle a path with parentheses
- * - `running`: the server seems to be running already; `output`: the reason is in the console output
- * - `supervisor`: systemd gave up; `name-taken`: the container name is in use; `daemon`: Docker reports the reason
- * - `arguments`: there are several arguments, so the first is read as a port
- * - `large-id`: the id is too large for extended node types
- * - `authority`: no CA certificate from the operator signed the server's certificate
+ * - `running`: the server seems to be running already
+ * - `output`: the reason is in the console output
+ * - `supervisor`: systemd gave up
+ * - `name-taken`: the container name is in use
+ * - `daemon`: Docker reports the reason
+ * - `arguments`: the server got several arguments, so it reads the first one as a port
+ * - `large-id`: the server id is too large for use with extendedTypesEnabled (TTL nodes)
+ * - `authority`: the server's certificate is not signed by any of the operator's CA certificates
  */
 export type AbortProblem =
   | (
@@ -219,14 +240,18 @@ export type AbortProblem =
 /**
  * Why a server rejects its configuration:
  *
- * - `client-port`: a server line ends with a client port, before 3.5
+ * - `client-port`: a `server.N` line ends with a client port, which versions before 3.5 do not support
  * - `addresses`: a server has several addresses, but multiAddress is off
- * - `port`: a port is not a number, although the exception reports an unresolved address (QuorumPeer.QuorumServer)
- * - `number`: another value is not a number; the exception has the value, but not its key
- * - `no-file`: zoo.cfg is missing; `folder`: zoo.cfg is a folder; `unreadable`: the user may not read zoo.cfg
- * - `template`: a template variable was not substituted; `service-link`: a Kubernetes Service variable replaced a port
- * - `line`: a server line is invalid; `class`: a configured class is missing
- * - `dynamic`: there are both server lines and dynamicConfigFile
+ * - `port`: a port is not a number. ZooKeeper misreports this as an unresolved address (QuorumPeer.QuorumServer).
+ * - `number`: some other value is not a number. The exception shows the value, but not the setting.
+ * - `no-file`: zoo.cfg is missing
+ * - `folder`: zoo.cfg is a folder
+ * - `unreadable`: the user may not read zoo.cfg
+ * - `template`: a template variable was not substituted
+ * - `service-link`: a Kubernetes Service variable replaced a port
+ * - `line`: a `server.N` line is invalid
+ * - `class`: a configured class is missing
+ * - `dynamic`: there are both `server.N` lines and dynamicConfigFile
  * - `voters`: all servers, or all but one, are observers
  * - `nobody`: there is no voting server, and standalone mode is disabled
  */

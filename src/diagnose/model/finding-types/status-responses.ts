@@ -1,8 +1,9 @@
 /** Findings from responses to four-letter words and from the AdminServer. */
 export type StatusFinding =
   /**
-   * A server answers a status command with "not serving", usually because it has no leader.
-   * - `isUp`: false if the server may not be running at all
+   * A server does not serve clients, usually because it has no leader.
+   * - `isUp`: whether the server is known to be running. `zkServer.sh status` prints the same error for a stopped
+   *   server, so that error alone does not prove it.
    * - `hosts`: the host names of servers whose id is unknown
    */
   | {
@@ -10,8 +11,8 @@ export type StatusFinding =
       readonly isUp: boolean;
       readonly hosts: readonly string[];
       /**
-       * The time of the server's restart. Present only if the server served clients until that restart and logged no
-       * error.
+       * Present if the server stopped serving clients after a restart, without logging an error. The value is the time
+       * of the restart.
        */
       readonly restartedAt?: string;
     }
@@ -40,7 +41,10 @@ export type StatusFinding =
       readonly usual: number;
       readonly zxid: string;
     }
-  /** A server does not answer a status command on the given `ports`. An empty list means the client port. */
+  /**
+   * A server does not answer a status command such as `srvr`. `ports` lists the ports that were tried. If `ports` is
+   * empty, the client port is meant.
+   */
   | {
       readonly kind: "no-answer";
       readonly hosts: readonly string[];
