@@ -27,7 +27,7 @@ type Untyped<T> = Omit<T, "type" | "version">;
 type ExplanationOf<F extends Fact> = ProtocolExplanationDocument<F> | ProtocolExplanationJson<F>;
 
 export interface Documents {
-  /** The output of explain: why an election ended as it did */
+  /** The output of `zk-elect explain`. It explains the result of an election. */
   readonly explanation:
     | ExplanationDocument
     | ExplanationOf<RaftFact>
@@ -37,13 +37,22 @@ export interface Documents {
     | ExplanationOf<KafkaFact>;
   /** The output of diagnose: the problems found in an ensemble */
   readonly diagnosis: DiagnosisDocument;
-  /** The output of status: the state of running servers. With --watch, each line is one document */
+  /**
+   * The output of `zk-elect status`. It shows the state of running servers. With `--watch`, the command prints one JSON
+   * document per line.
+   */
   readonly status: StatusDocument;
   /** The output of compare: the same failure under several protocols */
   readonly comparison: ComparisonDocument;
-  /** The output of check: what can happen in every order of messages */
+  /**
+   * The output of `zk-elect check`. That command tries every order in which messages can arrive, and reports how the
+   * election can end.
+   */
   readonly check: CheckDocument;
-  /** The output of trace --list: the elections in the logs. With --json, only the array is printed */
+  /**
+   * The output of `zk-elect trace --list`. It lists the elections found in server logs. `--format document` prints the
+   * whole object, and `--json` prints only its `elections` array.
+   */
   readonly elections: ElectionsDocument | ElectionsDocument["elections"];
   /** The output of trace --replay: whether the logged votes match the election algorithm */
   readonly replay: ReplayDocument | Untyped<ReplayDocument>;
@@ -51,10 +60,16 @@ export interface Documents {
   readonly quiz: QuizDocument;
   /** The output of learn: the list of lessons */
   readonly lessons: LessonsDocument;
-  /** The output of learn N: one lesson */
+  /** One lesson, as printed by a command such as `zk-elect learn 1`. */
   readonly lesson: LessonDocument;
-  /** The output of rules: the election rules, a term, or common misunderstandings */
+  /**
+   * The output of `zk-elect rules`. That command explains the election rules, a term such as "quorum", or common
+   * misunderstandings.
+   */
   readonly rules: RulesDocument | Untyped<RulesDocument>;
-  /** The output of scenarios: the built-in scenarios. With --json, only the array is printed */
+  /**
+   * The output of `zk-elect scenarios`. It lists the built-in scenarios. `--format document` prints the whole object,
+   * and `--json` prints only its `scenarios` array.
+   */
   readonly scenarios: ScenariosDocument | ScenariosDocument["scenarios"];
 }

@@ -58,7 +58,8 @@ export class Archive {
   /**
    * @param stored the entries in archive order; if two have the same name, the later one wins
    * @param command the shell command that unpacks the archive
-   * @param isBroken true if the user is warned that the archive is damaged, so its files need no separate warning
+   * @param isBroken true if the archive is damaged. The user then gets one warning for the whole archive, not one per
+   *   file.
    */
   constructor(stored: readonly ArchiveEntry[], command: string, isBroken: boolean) {
     this.command = command;

@@ -4,8 +4,8 @@ import { shellQuote } from "../text/shell-quote.ts";
 /** Matches the names of the archives that zk-elect can read directly: tar, tar.gz and zip. */
 const supportedArchive = /\.(?:tar(?:\.gz)?|t[ag]z|zip)(?:\.(?:\d+|a[a-z]))?$/i;
 /**
- * For each archive format that zk-elect cannot open: its file extension, and the command that unpacks it. The extension
- * is needed because .xz and .tar.xz files start with the same bytes.
+ * The shell commands to suggest for archives that zk-elect cannot open itself, by file extension. The first bytes of a
+ * file are not enough to choose the command: .xz and .tar.xz files start the same way.
  */
 const unpackCommands: readonly (readonly [ending: RegExp, command: string])[] = [
   [/\.(?:tar\.xz|txz)$/i, "tar xJf"],

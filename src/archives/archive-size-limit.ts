@@ -1,7 +1,8 @@
 /**
- * Protects against decompression bombs by limiting the unpacked size.
+ * Protects against decompression bombs: small files that unpack to a huge size.
  *
- * While a file's compression ratio is suspiciously high, its data is held back, so that no time is wasted parsing it.
+ * Parsing a bomb's data would waste time. So if a file expands suspiciously fast, the caller gets its data only after
+ * the file has turned out to be within the size limit.
  */
 import type { ErrorCode } from "../errors/error-codes.ts";
 import { InputError } from "../errors/input-error.ts";
@@ -11,16 +12,20 @@ import { alwaysAllowedBytes, exceedsSizeLimit, maxRatio } from "./decompressed-s
 import { formatUnpackCommand, looksLikeGzip } from "./detect-binary-format.ts";
 
 /**
- * This many unpacked bytes are never held back as a suspected decompression bomb, because callers often need only
- * these.
+ * The first 256 KB of unpacked data always go straight to the caller, even if the file looks like a decompression bomb.
+ * Callers often need only the start of a file.
  */
 const unbufferedBytes = 256 << 10;
 const inputBlockBytes = 16 << 10;
 /**
- * How many unpacked bytes of a suspected decompression bomb may wait in memory. If there are more, they are discarded.
+ * While a file is suspected to be a decompression bomb, its unpacked data is buffered, up to this many bytes. Beyond
+ * that, the data is discarded, and unpacked again if the file turns out to be harmless.
  */
 const maxHeldBytes = 16 << 20;
-/** The decompression bomb check holds back unpacked data only until this many compressed bytes have been read. */
+/**
+ * A file that is still within the size limit after this many compressed bytes is no longer suspected to be a
+ * decompression bomb. From then on, its unpacked data goes straight to the caller.
+ */
 const bombDetectionBytes = alwaysAllowedBytes / maxRatio;
 
 /**
@@ -41,7 +46,8 @@ export async function* decompressWithLimit(
     unpackedBytes += chunk.length;
     if (exceedsSizeLimit(unpackedBytes, input.bytesFed)) throw new InputError([{ file, fault }]);
   };
-  // Unpacked data that the caller has not received yet, because the file may be a decompression bomb.
+  // Buffers the unpacked data while the file looks like a decompression bomb. The caller gets the data once the file
+  // looks harmless.
   const held: Uint8Array[] = [];
   let delivered = 0;
   let isDiscarding = false;
@@ -72,7 +78,8 @@ export async function* decompressWithLimit(
     } catch (error) {
       if (!(error instanceof BrokenArchiveError)) throw error;
       yield* held;
-      // If the decompression bomb check discarded data, throw later, after that data has been unpacked again.
+      // The file is damaged, but the caller should get its intact part before the error. If some of that part was
+      // discarded, do not throw yet: the second pass below unpacks it again and hits the same error.
       if (!isDiscarding) throw error;
     }
     yield* held;
@@ -90,7 +97,12 @@ export async function* decompressWithLimit(
   }
 }
 
-/** Feeds compressed bytes to a decompressor in small blocks, and keeps the first blocks so that it can start again. */
+/**
+ * Feeds compressed bytes to a decompressor in small blocks, and can replay them from the start.
+ *
+ * The output of a suspected decompression bomb may be discarded. If the file turns out to be harmless, the replay
+ * recovers that output.
+ */
 class RestartableInput {
   /** The number of compressed bytes fed to the decompressor since decompression last started. */
   bytesFed = 0;
@@ -108,7 +120,10 @@ class RestartableInput {
     this.isPacked = isKnownPacked || undefined;
   }
 
-  /** Yields the input in small blocks. Each call starts again at the first byte, until `disableRestart` is called. */
+  /**
+   * Yields the compressed input in small blocks, from its first byte. It can be called again to replay the input, but
+   * not after `disableRestart`.
+   */
   async *blocks(): AsyncGenerator<Uint8Array> {
     this.bytesFed = 0;
     for (const block of [...this.#kept]) {
@@ -126,7 +141,7 @@ class RestartableInput {
     }
   }
 
-  /** Discards the input blocks kept for restarting decompression, and stops keeping new ones. */
+  /** Frees the saved copy of the compressed input and stops saving more. The input can then no longer be replayed. */
   disableRestart(): void {
     this.#isKeeping = false;
     this.#kept.length = 0;

@@ -8,7 +8,10 @@ export async function readByteRange(raw: ByteSource, from: number, to: number): 
   return Buffer.concat(parts);
 }
 
-/** The size of one read, in bytes. To skip more bytes than this, reopening the file is faster than reading them. */
+/**
+ * How many bytes are read from a file at a time. A skip that is longer than this reopens the file at the new offset,
+ * which is faster than reading through the gap.
+ */
 const blockBytes = 1 << 18;
 
 /** Buffers a byte source, so that many small reads at nearby offsets need only one real read. */
@@ -107,7 +110,8 @@ async function* readInBlocks(raw: ByteSource): AsyncGenerator<Uint8Array> {
 }
 
 /**
- * The maximum number of paused decompressors. Keeping one lets a later read continue where it stopped, but uses memory.
+ * After one file is read from a .tar.gz, the decompressor stays open, so that a later read can continue from there.
+ * Each open decompressor uses memory, so at most this many are kept.
  */
 const maxSuspendedReaders = 8;
 
@@ -117,7 +121,10 @@ const maxSuspendedReaders = 8;
  */
 export class RestartableReader {
   readonly #startDecompressing: () => AsyncIterable<Uint8Array>;
-  /** The paused decompressors that later reads can reuse, sorted by the offset at which they stopped. */
+  /**
+   * Decompressors left open by earlier reads, sorted by their current offset. A new read can continue with one of them
+   * instead of starting at the first byte.
+   */
   #suspended: SequentialReader[] = [];
 
   constructor(raw: ByteSource, unpack: (packed: AsyncIterable<Uint8Array>) => AsyncIterable<Uint8Array>) {
@@ -131,7 +138,8 @@ export class RestartableReader {
     await bytes.skip(from - bytes.at);
     yield* bytes.next(to - bytes.at);
     const stopped = [...this.#suspended, bytes].sort((a, b) => a.at - b.at);
-    // Keep the paused decompressors that are nearest to the start of the file, because they can only move forwards.
+    // A decompressor can only move forwards, so one at a low offset can serve more future reads. If too many are open,
+    // close those with the highest offsets.
     this.#suspended = stopped.slice(0, maxSuspendedReaders);
     for (const one of stopped.slice(maxSuspendedReaders)) await one.close();
   }

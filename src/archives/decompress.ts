@@ -44,8 +44,8 @@ interface Gunzip {
  */
 const inputChunkBytes = 16 << 10;
 /**
- * The size of zlib's output chunks, in bytes. Large chunks are faster, because each one has as much overhead as
- * decompressing 10,000 bytes.
+ * The size of zlib's output chunks, in bytes. It is large because every chunk has a fixed cost, about the time needed
+ * to decompress 10,000 bytes.
  */
 const chunkSize = 128 << 10;
 

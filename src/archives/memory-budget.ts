@@ -2,13 +2,16 @@
 import { InputError } from "../errors/input-error.ts";
 import type { ByteSource } from "./byte-stream-interface.ts";
 
-/** The maximum amount of compressed archive data kept in memory, in MB. For logs, this is several GB uncompressed. */
+/**
+ * How many MB of compressed archive data may be kept in memory. Logs compress well, so 256 MB can hold several GB of
+ * log text.
+ */
 export const maxMegabytes = 256;
 const maxBytes = maxMegabytes * 1e6;
 
 /**
- * Limits the memory used for buffering archived files. The first bytes of every file are buffered, and whole files are
- * buffered while there is room.
+ * Limits how much memory is used to cache the files inside an archive. Whole files are cached at first. When memory
+ * runs low, only the start of each further file is cached.
  */
 export class MemoryBudget {
   readonly #limit: number;

@@ -8,7 +8,8 @@ import { looksLikeTar } from "./tar-headers.ts";
 const [lineFeed, carriageReturn] = [10, 13];
 const messages = /^(?:tar: [^\n]{1,300}\n)+/;
 /**
- * The minimum number of CR LF pairs for an archive to count as damaged by a terminal, which changes each LF to CR LF.
+ * Copying an archive through a terminal (`kubectl exec -it`) turns every LF byte into CR LF. At least this many CR LF
+ * pairs must be seen before that damage is assumed.
  */
 const minDamagedLines = 4;
 /** The length of a tar archive is always a multiple of this. */
@@ -21,10 +22,12 @@ interface Changes {
 }
 
 /**
- * Detects the damage that a terminal did to an archive. Returns undefined if the file is undamaged or not an archive.
+ * Detects whether an archive was damaged by copying it through a terminal, as with `kubectl exec -it`. A terminal turns
+ * every LF byte into CR LF, and puts tar's warnings before the data.
  *
  * @param head the first bytes of the file
  * @param length the size of the whole file
+ * @returns the damage found, or undefined if the file is undamaged or not an archive
  */
 export function detectTtyChanges(head: Uint8Array, length: number): Changes | undefined {
   const text = Buffer.from(head).toString("latin1");
@@ -33,14 +36,18 @@ export function detectTtyChanges(head: Uint8Array, length: number): Changes | un
   const isTar = looksLikeTar(bytes);
   if (!isTar && !isCompressed(bytes)) return undefined;
   const lines = text.slice(messageBytes).split("\n");
-  // A tar with CR LF may just contain Windows text files, so also check that its length is not a multiple of 512 bytes.
+  // A terminal damages an archive by turning LF into CR LF, but an intact tar of Windows text files also has CR LF. The
+  // length tells them apart: an intact tar is a multiple of 512 bytes long.
   const mayBeDamaged = !isTar || (length - messageBytes) % blockBytes !== 0;
   const hasCarriageReturns =
     mayBeDamaged && lines.length > minDamagedLines && lines.slice(0, -1).every((line) => line.endsWith("\r"));
   return messageBytes > 0 || hasCarriageReturns ? { messageBytes, hasCarriageReturns } : undefined;
 }
 
-/** Restores the original bytes of an archive that a terminal has changed. */
+/**
+ * Repairs an archive that was copied through a terminal, as with `kubectl exec -it`. It removes tar's warnings from the
+ * start, and turns each CR LF back into LF.
+ */
 export async function* undoTtyChanges(
   chunks: AsyncIterable<Uint8Array>,
   { messageBytes, hasCarriageReturns }: Changes,

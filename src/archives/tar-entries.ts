@@ -13,8 +13,10 @@ import { readTarMembers } from "./tar-headers.ts";
 /**
  * Lists the files of a tar archive, with functions that read each file's contents.
  *
- * @param budget limits how much is cached in memory. The cache lets callers read several logs at once, although a
- * .tar.gz or a pipe can only be read from start to end.
+ * A .tar.gz or a pipe can only be read from start to end, but callers need to read several logs side by side. So file
+ * contents are cached in memory.
+ *
+ * @param budget limits the size of that cache
  */
 export async function readTarEntries(
   file: string,

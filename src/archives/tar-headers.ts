@@ -8,9 +8,7 @@ export interface TarMember<Taken> {
   /** The offset of the file's data in the uncompressed archive. */
   readonly from: number;
   readonly length: number;
-  /**
-   * The caller's data for this archived file: the result of the `take` callback that was passed to `readTarMembers`.
-   */
+  /** The value that the `take` callback of `readTarMembers` returned for this file, such as its cached contents. */
   readonly taken: Taken;
   /** True if the archive is truncated in the middle of this file. */
   readonly isTruncated: boolean;
@@ -43,7 +41,10 @@ export async function* readTarMembers<Taken>(
 ): AsyncGenerator<TarMember<Taken> | TarLink, boolean> {
   try {
     let extended: ExtendedHeader = {};
-    /** Some tar programs write data after a link or directory header. This is how many such bytes may come next. */
+    /**
+     * The size given in the previous tar header, if that header was for a link or a directory; otherwise 0. Depending
+     * on the tar program, the header is followed by that many bytes of data or by none.
+     */
     let optionalDataBytes = 0;
     for (;;) {
       const header = await bytes.take(blockBytes);
@@ -78,8 +79,8 @@ export async function* readTarMembers<Taken>(
       const { hasSparseMap } = extended;
       if (type === "1") yield { name, target: extended.target ?? untilZero(header.subarray(157, 257)) };
       extended = {};
-      // Tar entries of types 1 to 6 (links, devices, directories, FIFOs) may declare a size. Only some tar programs
-      // then write that much data.
+      // Tar entries of types 1 to 6 (links, devices, directories, FIFOs) have no contents, but their header may still
+      // give a size. Some tar programs write that many bytes after the header, and others write none.
       optionalDataBytes = /[1-6]/.test(type) ? length : 0;
       if (optionalDataBytes > 0) continue;
       const end = bytes.at + length;
@@ -134,8 +135,8 @@ function parsePaxRecords(text: Uint8Array): ExtendedHeader {
 }
 
 /**
- * Skips the list at the start of a sparse file that says where its non-empty regions are. The list has one number per
- * line: the count, then each region's offset and length.
+ * Skips the sparse map that tar stores before the data of a sparse file. The map lists the file's non-empty regions. It
+ * has one number per line: the count of regions, then each region's offset and length.
  */
 async function skipSparseMap(bytes: SequentialReader): Promise<void> {
   let text = "";

@@ -55,8 +55,8 @@ async function readCentralDirectory(raw: ByteSource, tail: Buffer, from: number,
   let [size, start, end] = [tail.readUInt32LE(at + 12), tail.readUInt32LE(at + 16), from + at];
   const locator = at - locatorBytes;
   if (locator >= 0 && tail.readUInt32LE(locator) === signature.locator) {
-    // Find the Zip64 end record. Its stored offset is wrong if unrelated bytes precede the archive. So also try its
-    // usual place, just before the locator.
+    // A Zip64 archive ends with a Zip64 end record, then a "locator" that holds that record's offset. The offset is
+    // wrong if other data was put before the archive. So also look for the record directly before the locator.
     for (const place of [readUint64(tail, locator + 8), from + locator - end64Bytes]) {
       const zip64Record = await readByteRange(raw, place, place + end64Bytes);
       if (zip64Record.length < end64Bytes || zip64Record.readUInt32LE(0) !== signature.end64) continue;
@@ -141,8 +141,10 @@ async function scanLocalHeaders(reader: BufferedReader, end: number): Promise<Zi
 const descriptorLengths = [16, 24, 12, 20];
 
 /**
- * Returns the offset of the next zip header after the file data that ends at `end`. A record with the file's sizes may
- * lie between them.
+ * Returns the offset of the next header in a zip archive. A file's data may be followed by a small record with its
+ * sizes (a data descriptor), which is skipped.
+ *
+ * @param end the offset at which the previous file's data ends
  */
 async function nextHeaderOffset(reader: BufferedReader, end: number): Promise<number> {
   for (const gap of descriptorLengths) if (isHeader(await signatureAt(reader, end + gap))) return end + gap;
@@ -150,8 +152,8 @@ async function nextHeaderOffset(reader: BufferedReader, end: number): Promise<nu
 }
 
 /**
- * Finds a zipped file's sizes if its header lacks them. They are then stored after its data, just before the next
- * header.
+ * Finds the compressed and uncompressed size of a file in a zip archive that was written to a pipe. Such an archive
+ * stores the sizes after the file's data, just before the next header.
  */
 async function findDataDescriptor(
   reader: BufferedReader,

@@ -61,8 +61,10 @@ writeFileSync("dist/.contents.json", JSON.stringify(program.contents));
 const texts = licences([program, library].flatMap(({ metafile }) => bundledPackageFolders(metafile)));
 writeFileSync("dist/THIRD_PARTY_LICENSES.txt", texts.join(`\n${"-".repeat(80)}\n\n`));
 
-// Run common commands once, so that V8 caches their compiled code and they start faster later. The simplest commands
-// get their own process, which keeps the cache of the main bundle (quick.cjs) small.
+// Run common commands once, so that V8 caches their compiled code and they start faster later.
+//
+// A bundle's cache is written by the first process that loads the bundle. The simplest commands run first, in their own
+// process, so that the cache of the main bundle (quick.cjs) holds only their code and stays small.
 const sampleLogFolder = "fixtures/logs/leader-crash";
 for (const commands of [
   ["en", "zh"].flatMap((lang) => ["simulate", "explain"].map((name) => `${name} five-server-restart --lang ${lang}`)),

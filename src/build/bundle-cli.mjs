@@ -14,8 +14,8 @@ import { lazyMessagesPlugin, otherLanguages } from "./lazy-load-translations.mjs
 const entryPoint = "src/cli/executable-entry-point.ts";
 
 /**
- * The source files of the "quick" bundle, which is always loaded first. It covers `simulate`, `explain`, `table` and
- * `scenarios`, as long as they read no scenario file or log.
+ * The source files of the "quick" bundle, which is always loaded first. This bundle is enough to run `simulate`,
+ * `explain`, `table` and `scenarios`. Reading a scenario file or a log needs other bundles.
  */
 const quick = [
   /^src\/cli\/(executable-entry-point|commands\/(simulate|explain|print-trace-as-table|scenarios))\.ts$/,
@@ -35,8 +35,8 @@ function bundleOf(file) {
 }
 
 /**
- * The names of the program's bundles (the files in dist/cli). Code that several bundles need is stored once, in the
- * bundle that is listed first.
+ * The names of the JavaScript bundles in dist/cli. The order matters: if several bundles need the same module, it goes
+ * only into the earliest of them.
  */
 const bundles = ["quick", "importers", "protocols", "status", "commands", "page-files", ...otherLanguages, "zh-TW"];
 
@@ -55,8 +55,8 @@ const noChildProcess = {
 };
 
 /**
- * Decides which bundle each of esbuild's output files (chunks) goes into. The first bundle starts with the program's
- * entry point.
+ * Groups esbuild's many small output files (chunks) into a few bundles. Returns a map from each bundle's name to its
+ * chunks. The program's entry point is the first chunk of the first bundle.
  */
 function assignChunks(outputs) {
   const assigned = new Set();
@@ -73,8 +73,10 @@ function assignChunks(outputs) {
 }
 
 /**
- * Rewrites a minified ES module as a function that returns its exports. The exports are copied once, so `export let`
- * would not work. test/build/bundles.test.ts forbids it.
+ * Rewrites a minified ES module as a function that returns its exports.
+ *
+ * Importers get a copy of each exported value, so they would not see later changes to an `export let` variable. For
+ * that reason, test/build/bundles.test.ts forbids `export let`.
  *
  * @param loaders maps each imported path to the code that loads it
  */
@@ -104,8 +106,8 @@ function toFunction(code, loaders) {
 }
 
 /**
- * Throws if a CommonJS file imports one of this project's TypeScript files. esbuild runs such an imported file too
- * late, so its exports would be undefined in the bundle.
+ * Fails the build if a CommonJS file imports one of this project's TypeScript files. In the bundle, the TypeScript
+ * module would not be initialized in time, and its exports would be undefined.
  */
 function rejectCommonJsImporters(inputs) {
   for (const [file, { format, imports }] of Object.entries(inputs)) {

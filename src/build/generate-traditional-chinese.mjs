@@ -9,8 +9,10 @@ const { ConverterFactory, Locale } = OpenCC;
 const terms = Object.entries(parse(readFileSync(new URL("../locales/zh-TW.yaml", import.meta.url), "utf8")));
 
 /**
- * Returns a placeholder character for a term in zh-TW.yaml. The placeholder stops the OpenCC converter from translating
- * that term.
+ * Returns a private-use character that temporarily replaces a Chinese term.
+ *
+ * The OpenCC library converts simplified Chinese to traditional. For some terms, zh-TW.yaml has our own translation,
+ * and the placeholder hides such a term from OpenCC.
  */
 const placeholderFor = (at) => String.fromCharCode(0xe000 + at);
 const convert = ConverterFactory(
@@ -21,7 +23,8 @@ const convert = ConverterFactory(
 );
 
 /**
- * The English words used in traditional Chinese text, such as "session". They need a space next to a Chinese character.
+ * Some terms are written in English in the traditional Chinese messages, such as "session". This pattern matches them,
+ * so that a space can be put between them and Chinese characters.
  */
 const englishTerms = terms.flatMap(([, traditional]) => /^[a-z]+/i.exec(traditional) ?? []).join("|");
 const unspaced = new RegExp(
@@ -52,8 +55,10 @@ export function traditionalModule(source, path) {
 }
 
 /**
- * An import path with this suffix loads the module in traditional Chinese. It is for Vitest and for esbuild's entry
- * points, which do not support import attributes (`with`).
+ * Add this suffix to an import path to get the module converted to traditional Chinese.
+ *
+ * Source files write `with { script: "traditional" }` instead. Vitest and esbuild's entry points do not support that
+ * syntax, so they need the suffix.
  */
 const suffix = "?traditional";
 

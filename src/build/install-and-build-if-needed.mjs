@@ -83,7 +83,8 @@ function runNpm(root, args) {
 export function setUp(root, npm = runNpm) {
   if (!isInstalled(root)) npm(root, ["ci", "--ignore-scripts", "--include=dev", "--global=false"]);
   if (isBuilt(root)) return;
-  // Hash the source files before building, so that an edit during the build causes another build.
+  // Take the hash of the source files before the build starts. If a file is edited during the build, the saved hash
+  // will not match, and the next run builds again.
   const inputs = fingerprint(root);
   npm(root, ["run", "--silent", "build"]);
   writeFileSync(join(root, stampFile), inputs);

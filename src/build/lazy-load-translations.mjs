@@ -69,8 +69,8 @@ export const lazyMessagesPlugin = {
     onLoad({ filter: /[\\/]index\.ts$/ }, ({ path, suffix }) => {
       const file = fromRoot(path);
       if (!topicLists.includes(file) && !translations.includes(file)) return undefined;
-      // Remove the `traditional` export, which would load the traditional Chinese messages at once.
-      // `withLazyTranslations` loads them on first use instead.
+      // The simplified Chinese index.ts also re-exports the traditional Chinese messages, so importing it would load
+      // both. Remove that export. `withLazyTranslations` loads the traditional messages on first use.
       const source = readFileSync(path, "utf8").replace(/^export \{ texts as traditional \}.*$/m, "");
       const contents = topicLists.includes(file) ? withLazyTopics(source, suffix) : source;
       return { contents: suffix ? traditionalModule(contents, path) : contents, loader: "ts" };

@@ -8,7 +8,10 @@ export interface Comparison {
   readonly header: Header;
   readonly rows: readonly Row[];
   readonly differences: readonly Difference[];
-  /** The number of runs per protocol. If no randomness is involved, a protocol runs only once. */
+  /**
+   * The number of runs that the user requested for each protocol. A protocol that uses no randomness is simulated only
+   * once, because all its runs would be the same.
+   */
   readonly count: number;
   /** The seeds of the first and last run. They are equal if there is only one run. */
   readonly seeds: readonly [number, number];

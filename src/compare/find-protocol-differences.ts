@@ -71,14 +71,17 @@ function stepsOf({ steps }: TraceCluster): StepAction[] {
 }
 
 /**
- * Returns true if a new cluster's servers start in several scenario steps, so the election time includes waiting for
- * them.
+ * Returns true if the scenario begins without a leader and starts its servers in more than one step. The time until a
+ * leader is elected then includes waiting for servers to start.
  */
 function startsInSeveralSteps(cluster: TraceCluster): boolean {
   return (cluster.leader ?? null) === null && stepsOf(cluster).filter(({ start }) => start !== undefined).length > 1;
 }
 
-/** Returns true if only a later scenario step, such as a restart, ended a protocol's time without a leader. */
+/**
+ * Returns true if a cluster lost its leader and could not recover by itself. It recovered only after a later step of
+ * the scenario, such as a restart.
+ */
 function isEndedByLaterStep({ withoutServiceUntil, withoutLeaderMs }: Row): boolean {
   return withoutServiceUntil !== null && withoutLeaderMs !== 0;
 }
@@ -184,8 +187,8 @@ function compareEligible(rows: readonly Row[]): Difference[] {
 }
 
 /**
- * Returns whether a protocol's list of electable servers (`eligible`) includes every server that won one of its
- * simulation runs.
+ * Checks a protocol's list of possible winners (`eligible`) against its simulation runs. Returns true if the winner of
+ * every run is in the list.
  */
 function isEligibleListComplete({ leader, eligible, runs }: Row): boolean {
   if (leader === null) return false;

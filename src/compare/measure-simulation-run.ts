@@ -13,7 +13,10 @@ export interface RunResult {
   readonly servers: readonly { readonly sid: number; readonly state: ServerState }[];
 }
 
-/** The results that each protocol must count itself, such as its election attempts. `RunMeter` measures the rest. */
+/**
+ * Measurements of a simulation run that need knowledge of the protocol, such as the number of election attempts.
+ * `RunMeter` takes the measurements that work the same for all protocols.
+ */
 export type ProtocolMeasurements = Summary & {
   /** The servers that could be elected at the end of the run. */
   readonly eligible: readonly number[];
@@ -38,7 +41,10 @@ export class RunMeter {
   #eligible: readonly number[] | undefined;
   /** Whether there is currently no leader. */
   #isLeaderless: boolean;
-  /** The most recent leader, even if it has crashed or is paused. Null once it has stepped down. */
+  /**
+   * The server that was elected most recently. A crash or a pause does not clear this field. It becomes null when that
+   * server gives up leadership while still running.
+   */
   #lastLeader: number | null;
 
   /** @param leader the initial leader, or null if there is none */
@@ -53,12 +59,14 @@ export class RunMeter {
   /** Records the possible winners of the next election. Called when a scenario step starts without a leader. */
   vacant(eligible: readonly number[]): void {
     this.#eligibleAtStepStart = eligible;
-    // Record the possible winners only after the old leader has crashed or stepped down.
+    // `eligible` lists the servers that could win the next election. That election starts only when the old leader has
+    // crashed or stepped down, so do not use the list before then.
     if (this.#isLeaderless) this.#eligible = eligible;
   }
 
   add(event: AnyEvent): void {
-    // Do not let `message` events affect the measured times. With `--runs`, only the first run has these events.
+    // With `--runs`, only the first run emits `message` events. Leave them out of the time measurement, so that all
+    // runs are measured in the same way.
     if (event.type !== "message") this.#times.add(event);
     if (event.type === "send") this.#messages++;
     else if (event.type === "message") {
@@ -140,8 +148,10 @@ export class RunMeter {
   }
 
   /**
-   * Returns the servers that could have won the last election. Falls back to `atEnd`, the servers that could win at the
-   * end of the run, if none were recorded or `leader` is not among them.
+   * Returns the servers that could have won the last election, as recorded during the run.
+   *
+   * @param atEnd the servers that could win at the end of the run. It is returned instead if the recorded list is
+   *   missing or lacks the actual winner, `leader`.
    */
   #eligibleOf(leader: number | null, atEnd: readonly number[]): readonly number[] {
     const known = this.#eligible;

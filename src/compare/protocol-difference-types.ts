@@ -4,7 +4,10 @@ import type { TwoLeadersUntil } from "./time-with-and-without-leader.ts";
 
 export type Span = readonly [least: number, most: number];
 
-/** Protocols that gave the same result in `compare`, such as the same leader. The field `is` holds that result. */
+/**
+ * A group of election protocols that gave the same result in `zk-elect compare`. Example: `{ protocols: ["zookeeper",
+ * "raft"], is: 3 }` if both elected server 3.
+ */
 export interface Group<T> {
   readonly protocols: readonly string[];
   readonly is: T;
@@ -14,33 +17,44 @@ export interface Group<T> {
 export type Difference =
   /** All protocols end with the same leader, or all end without one. */
   | { readonly kind: "same"; readonly leader: number | null }
-  /** The protocols end with different leaders. They are grouped by leader. */
+  /**
+   * The compared protocols did not all elect the same server. Each group has one leader's sid and the protocols that
+   * elected it.
+   */
   | { readonly kind: "leaders"; readonly groups: readonly Group<number>[] }
   /**
-   * A `compare` result: the protocols listed in `without` end with no leader. `short` has the vote counts if too few
-   * servers are up for a quorum.
+   * At least one of the compared protocols ended the run without a leader.
+   *
+   * - `without`: the names of those protocols.
+   * - `short`: the available and required votes, if too few servers are up for a quorum. Otherwise null.
    */
   | {
       readonly kind: "nobody";
       readonly without: readonly string[];
       readonly short: Support | null;
-      /** True if enough servers are up, but the network ends partitioned and no side has a majority. */
+      /**
+       * True if a network partition prevents an election: enough servers are running, but no side of the partition has
+       * a quorum.
+       */
       readonly split: boolean;
       /**
-       * The protocols that end with no working leader, grouped by the servers that still consider themselves leader.
+       * A run can end with no working leader, while some server still believes that it leads. Each group has the sids
+       * of such servers, and the protocols in which this happened.
        */
       readonly believing: readonly Group<readonly number[]>[];
       /**
-       * The protocols that still have a leader because their election runs elsewhere, in an external ZooKeeper service.
+       * The protocols that ended with a leader while others did not. They can do so because an external ZooKeeper
+       * service holds their election.
        */
       readonly elsewhere: readonly string[];
     }
   /**
-   * Some protocols had to wait for a session to expire before they could elect a leader.
+   * Some of the compared protocols could elect a leader only after a ZooKeeper session expired. Each field has protocol
+   * names and their range of times without a leader, in ms.
    *
-   * - `waiting`: the protocols that waited.
-   * - `shorter`: the protocols that did not wait, and had a leader sooner than all waiting ones.
-   * - `longer`: the protocols that did not wait, but were no faster.
+   * - `waiting`: the protocols that waited for a session to expire.
+   * - `shorter`: other protocols that were faster than every protocol in `waiting`.
+   * - `longer`: all remaining protocols that ended with a leader.
    */
   | {
       readonly kind: "sessions";
@@ -48,13 +62,16 @@ export type Difference =
       readonly shorter: Group<Span> | null;
       readonly longer: Group<Span> | null;
       /**
-       * The protocols that use an external ZooKeeper service but never lost their leader, so no session had to expire.
+       * The protocols that hold their election in an external ZooKeeper service, and kept their leader for the whole
+       * run. They did not have to wait for a session to expire.
        */
       readonly spared: readonly string[];
     }
   /**
-   * A `compare` result: the protocols with the shortest and the longest time without a leader. `all` is true if every
-   * protocol ends with a leader.
+   * The compared protocols were without a leader for different lengths of time.
+   *
+   * - `shortest`, `longest`: the fastest and the slowest protocols, with their time in ms.
+   * - `all`: false if some protocols were left out because they ended without a leader.
    */
   | {
       readonly kind: "times";
@@ -62,18 +79,24 @@ export type Difference =
       readonly longest: Group<number>;
       readonly all: boolean;
     }
-  /** In some protocols, two servers consider themselves leader at the same time. */
+  /**
+   * In this scenario, at least one of the compared protocols had two servers that believed they were leader at the same
+   * time.
+   */
   | {
       readonly kind: "two";
       readonly groups: readonly Group<Two>[];
       readonly never: readonly string[];
       /** The protocols in which nothing stops the old leader from writing to other systems, such as a database. */
       readonly unguarded: readonly string[];
-      /** The protocols in which the other servers reject a replaced leader, so only the new leader can act. */
+      /**
+       * The protocols in which having two leaders is harmless, because the other servers reject the old leader's
+       * messages.
+       */
       readonly refused: readonly string[];
       /**
-       * The protocols in which both the old and the new leader keep working (split brain). This lasts until a later
-       * scenario step or the end of the run.
+       * The protocols that had a real split brain: two leaders both served requests. They did so until a later step of
+       * the scenario, or until the run ended.
        */
       readonly both: readonly string[];
     }
@@ -86,19 +109,28 @@ export type Difference =
       readonly fates: readonly Group<"kept" | "lost" | "split" | "committed-lost" | "open">[];
       readonly outside: readonly string[];
     }
-  /** A `compare` result: in these protocols, the elected leader depends on the random seed. */
+  /**
+   * At least one of the compared protocols elected different leaders with different random seeds. `protocols` lists
+   * each such protocol and how often each server won, out of `count` runs.
+   */
   | {
       readonly kind: "chance";
       readonly count: number;
       readonly protocols: readonly { readonly protocol: string; readonly leaders: Runs["leaders"] }[];
     }
-  /** A `compare` result: in some protocols only `one` server could win the election, and in others `several` could. */
+  /**
+   * The compared protocols differ in how many servers could have won the election. `one` lists the protocols with a
+   * single possible winner, and `several` lists those with more.
+   */
   | {
       readonly kind: "choice";
       readonly one: readonly Group<number>[];
       readonly several: readonly Group<readonly number[]>[];
     }
-  /** A `compare` result: the protocols, grouped by how many ZooKeeper watches fired, highest first. */
+  /**
+   * The compared protocols triggered different numbers of ZooKeeper watches. Each group has a number of watches and the
+   * protocols with that number. The highest number comes first.
+   */
   | { readonly kind: "watches"; readonly groups: readonly Group<number>[] };
 
 /**

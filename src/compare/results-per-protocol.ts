@@ -10,28 +10,31 @@ export interface Run extends Summary {
   /** The servers that consider themselves leader at the end, in sid order. */
   readonly leading: readonly number[];
   /**
-   * The servers that could have won the most recent election. Null if the cluster always had a leader. A paused or
-   * unreachable leader counts as leader until it steps down or is replaced.
+   * The servers that could have won the most recent election. Null if the run had no election, because the initial
+   * leader never crashed, stepped down or was replaced.
    */
   readonly eligible: readonly number[] | null;
   readonly messages: number;
   /** Virtual time without a leader, in ms. Null if the run ends without one. */
   readonly withoutLeaderMs: number | null;
   /**
-   * How long the cluster could not serve requests after a failure, in virtual ms. To serve, a leader must reach a
-   * majority or its ZooKeeper service. Null if the cluster had not recovered by the end of the run.
+   * How long the cluster could not serve requests after a failure, in virtual ms. Null if it had not recovered by the
+   * end of the run.
+   *
+   * A leader serves requests only while it can reach a majority of the servers. For protocols that use an external
+   * ZooKeeper service, it must reach that service instead.
    */
   readonly withoutServiceMs: number | null;
   /**
-   * The number of the scenario step (from 1) that let the cluster serve requests again, such as a restart. Null if the
-   * cluster did not need such a step, or never recovered.
+   * A cluster may recover from an outage only after a later step of the scenario, such as a restart. This is the number
+   * of that step, counted from 1. Null if the cluster recovered by itself, or never recovered.
    */
   readonly withoutServiceUntil: number | null;
   /** How long there were two or more leaders at once, in virtual ms. Null if `twoLeadersUntil` is set. */
   readonly twoLeadersMs: number | null;
   /**
-   * When a period with two leaders ended: the number of a scenario step, or `end` for the end of the run. Null if
-   * `twoLeadersMs` is set.
+   * How long two leaders existed at once, if that outlasted a step of the scenario. The value is the number of the step
+   * that ended it, or `end` if it lasted to the end of the run. Otherwise null, and `twoLeadersMs` has the duration.
    */
   readonly twoLeadersUntil: TwoLeadersUntil;
   /** Whether the protocol uses an external ZooKeeper service. */
@@ -44,22 +47,28 @@ export interface Run extends Summary {
   readonly up: readonly number[];
 }
 
-/** A protocol's measurements, summarized over many simulation runs: either all medians or all worst values. */
+/**
+ * Summarizes many simulation runs of one protocol, with one value for each measurement. The same shape is used for the
+ * medians and for the worst values.
+ */
 export interface Numbers {
   /** Time without a leader, in ms. Null means that the run ended without a leader, which ranks as the longest time. */
   readonly withoutLeaderMs: number | null;
   readonly withoutServiceMs: number | null;
   /**
-   * The number of the scenario step, such as a restart, that ended the outage, or null. Such a run ranks as slower than
-   * any that recovered by itself.
+   * The number of the scenario step that ended an outage, for example by restarting a server. Null if no step was
+   * needed or the outage never ended.
+   *
+   * For the median and the worst value, an outage that needed a step counts as longer than any outage that ended by
+   * itself.
    */
   readonly withoutServiceUntil: number | null;
   readonly messages: number;
   /** Number of election attempts, or null if the protocol has no such concept. */
   readonly attempts: number | null;
   /**
-   * Time with two or more leaders, in ms. Null if this lasted until a later scenario step or the end of the run. Null
-   * ranks as the longest time.
+   * How long there were two or more leaders at once, in ms. Null if they lasted until a later scenario step or the end
+   * of the run. For the median and the worst value, null counts as longer than any number.
    */
   readonly twoLeadersMs: number | null;
   readonly twoLeadersUntil: TwoLeadersUntil;
@@ -86,7 +95,10 @@ export interface Runs {
     /** Number of runs that ended without a leader. */
     readonly none: number;
   };
-  /** How many runs kept the uncommitted writes, how many lost them, and so on. The most frequent outcome is first. */
+  /**
+   * Counts the simulation runs by what happened to uncommitted writes, such as `kept` or `lost`. The most frequent
+   * outcome is first.
+   */
   readonly writes: readonly { readonly write: Run["write"]; readonly runs: number }[];
 }
 

@@ -1,10 +1,12 @@
-/** The results of a run that each protocol counts in its own way, such as election attempts and lost writes. */
+/**
+ * Measurements of one simulation run, such as election attempts and lost writes. Each protocol computes them itself.
+ */
 export interface Summary {
   /** Number of watches that fired, or null if the protocol has no watches. */
   readonly watches: number | null;
   /**
-   * The number of election attempts. `unit` is the protocol's word for one, such as "term". Null if the protocol has no
-   * such concept.
+   * How many attempts it took to elect a leader. `unit` says what the protocol calls an attempt: Raft, for example,
+   * counts terms. Null if the protocol does not count attempts.
    */
   readonly attempts: { readonly count: number; readonly unit: "round" | "term" | "attempt" | "turn" } | null;
   /**
@@ -20,12 +22,15 @@ export interface Summary {
   readonly write: "kept" | "lost" | "split" | "committed-lost" | "open" | "none" | "outside";
   /**
    * How long the cluster could not serve requests after a failure, in simulated ms. Null if it never recovered.
-   * Defaults to the time without a leader.
+   *
+   * A protocol may omit this field. The time from losing a leader to having a new one is then used.
    */
   readonly withoutServiceMs?: number | null;
   /**
-   * The number (from 1) of the scenario step that ended the outage, such as a restart. Null if no step ended it. The
-   * idle wait for that step does not count as outage time.
+   * A cluster may recover from an outage only after a later step of the scenario, such as a restart. This is the number
+   * of that step, counted from 1, or null if there was none.
+   *
+   * The simulation idles between steps. That idle time is not included in `withoutServiceMs`.
    */
   readonly withoutServiceUntil?: number | null;
 }

@@ -91,7 +91,8 @@ export class RunStatistics {
 }
 
 /**
- * How long something lasted, such as an outage: a time (`ms`), or `until` a later scenario step or the end of the run.
+ * The length of a period in a simulation, such as an outage. A period that ended by itself is measured in `ms`.
+ * Otherwise `until` says what ended it: the number of a scenario step, or "end" for the end of the run.
  */
 interface Span {
   readonly ms: number | null;
@@ -99,8 +100,8 @@ interface Span {
 }
 
 /**
- * Returns the median of the durations. If one of the two middle durations is not a time in ms, returns the longer one
- * instead of their mean.
+ * Returns the median of the durations. With an even count, this is normally the mean of the middle two. A duration such
+ * as "until step 3" cannot be averaged, so the longer of the two is then returned.
  */
 function medianSpan(all: readonly Span[]): Span {
   const sorted = [...all].sort(shorterFirst);

@@ -10,22 +10,25 @@ import { LeadershipTracker } from "../trace/trackers/leadership-tracker.ts";
 export interface MeasuredTimes {
   /** Time without a leader. */
   readonly withoutLeaderMs: number;
-  /** Time without a leader after one was lost. The wait for the very first leader does not count. */
+  /** The time without a leader, counted only after the cluster has had its first leader. */
   readonly afterLeaderLossMs: number;
   /** Time with two or more leaders. */
   readonly twoLeadersMs: number;
-  /** When the period with two leaders ended: a scenario step's number, or "end" for the end of the run. */
+  /**
+   * How long two leaders existed at once: until the scenario step with this number, or until the "end" of the run. Null
+   * if two leaders never outlasted a step.
+   */
   readonly twoLeadersUntil: TwoLeadersUntil;
 }
 
 /**
- * When a period with two leaders ended.
+ * Says how long a simulated cluster kept two leaders at once.
  *
- * - `end`: at the end of the run.
- * - A number: in this scenario step (from 1), after it began in an earlier step.
- * - Null: there was no such period, or it began and ended within one step.
+ * - `end`: until the run ended.
+ * - A number: until the scenario step with that number, counted from 1.
+ * - Null: the cluster never had two leaders, or had them only within a single step.
  *
- * If there were several periods, the last value other than null is used.
+ * If two leaders outlasted a step more than once, this describes the last time.
  */
 export type TwoLeadersUntil = "end" | number | null;
 
@@ -38,7 +41,7 @@ export class LeadershipTimes {
   #hasHadLeader: boolean;
   #twoMs = 0;
   #twoUntil: TwoLeadersUntil = null;
-  /** True if the current scenario step began with several leaders, and there still are several. */
+  /** True if the cluster has had two or more leaders for the whole of the current scenario step so far. */
   #hasTwoSinceStepStart = false;
   /** Number of the current scenario step, starting at 1. */
   #step = 0;
@@ -92,7 +95,10 @@ export class LeadershipTimes {
     this.#hasTwoSinceStepStart = this.#tracker.count > 1;
   }
 
-  /** Adds `ms` to the time without a leader or to the time with several leaders, if either applies now. */
+  /**
+   * Records that `ms` milliseconds have passed in the cluster's current state. Time with exactly one leader is not
+   * counted.
+   */
   #addElapsed(ms: number): void {
     if (ms === 0) return;
     if (this.#tracker.isVacant) {

@@ -9,7 +9,7 @@ import type { Variable } from "./env-variables.ts";
  * container's own port.
  */
 export interface HostPortConnection {
-  /** The address that the client setting uses, for example "zoo2:2182". */
+  /** The wrong address, as written in the client container's environment variable. Example: "zoo2:2182". */
   readonly address: string;
   /** The port on which the container listens. */
   readonly port: number;
@@ -108,7 +108,7 @@ function networksOf({ fields }: ComposeService, project: ComposeProject): string
     const { name, external } = fieldsOf(project.networks[key]);
     return String(name ?? fieldsOf(external)["name"] ?? key);
   });
-  // Treat the Compose networks as unknown if one has a name such as `${NET}` or `app_default`. That may be the default
-  // network under another name.
+  // One Compose network can have two names. `app_default` is the full name of a project's `default` network, and
+  // `${NET}` could be any network. Such names cannot be compared, so treat the networks as unknown.
   return names.some((name) => name.includes("$") || name.endsWith("_default")) ? undefined : names;
 }

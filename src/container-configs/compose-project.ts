@@ -40,8 +40,8 @@ interface Definition {
   readonly line: number;
   readonly imageLine: number | undefined;
   /**
-   * Returns "reset" or "override" if the field at `path` has that YAML tag. Such a field is not merged with the base
-   * file.
+   * Returns the YAML tag of a Compose field, without the "!": "reset", "override" or undefined. An override file uses
+   * `!reset` to delete a field of the main Compose file, and `!override` to replace it.
    */
   readonly tagOf: (...path: readonly string[]) => string | undefined;
 }

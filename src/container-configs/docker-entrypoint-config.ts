@@ -14,10 +14,7 @@ export const serverListVariables: readonly string[] = [
   ...new Set(configurableImages.map(({ variables }) => variables.list)),
 ];
 
-/**
- * Something that zk-elect cannot look into, but that may change a container's ZooKeeper settings, such as a mounted
- * file.
- */
+/** A possible source of a container's ZooKeeper settings that zk-elect cannot read, such as a mounted zoo.cfg. */
 export interface Unevaluated {
   /**
    * The kind of thing that may change a container's ZooKeeper settings:
@@ -29,7 +26,10 @@ export interface Unevaluated {
    * - "script": the container's start command.
    */
   readonly kind: "variable" | "file" | "config" | "image" | "script";
-  /** The name of the variable, file, Docker image or container that may change the ZooKeeper settings. */
+  /**
+   * Identifies the source of settings that zk-elect cannot read: the name of a variable, a file or a Docker image. For
+   * a start command, it is the container's name.
+   */
   readonly name: string;
 }
 
@@ -39,8 +39,10 @@ export interface IgnoredVariable {
   readonly wanted: string;
   readonly line: number;
   /**
-   * Set if this environment variable defines a single server, as in `ZOOKEEPER_SERVER_1=zk1:2888:3888`. Holds its
-   * address (`place`) and the name of the image's id variable.
+   * Set if the variable tries to define a single server, as in `ZOOKEEPER_SERVER_1=zk1:2888:3888`.
+   *
+   * - `place`: the address, here `zk1:2888:3888`.
+   * - `id`: the variable from which the Docker image reads a server's id, such as `ZOO_MY_ID`.
    */
   readonly server?: { readonly place: string; readonly id: string };
 }
@@ -63,7 +65,10 @@ interface ContainerSetting extends Property {
 export interface ContainerServer {
   /** The name of the service, container or Kubernetes object. */
   readonly name: string;
-  /** The zoo.cfg settings that the image writes. Each has the line number of the variable that sets it. */
+  /**
+   * The settings in the zoo.cfg that the container generates from its environment variables at startup. A setting's
+   * `line` points to its environment variable in the user's file.
+   */
   readonly settings: readonly ContainerSetting[];
   /** The content of the server's myid file. Undefined if it is not known, or if a standalone server has no id. */
   readonly myid: { readonly text: string; readonly line: number } | undefined;
@@ -155,8 +160,8 @@ function namesReadBy({ variables, settings, extraLines, numberedSettings = {} }:
 }
 
 /**
- * Sets a placeholder for each environment variable whose value is in a file that zk-elect cannot see, as with
- * `ZOO_SERVERS_FILE`.
+ * Handles variables such as `ZOO_SERVERS_FILE`, which tell a Docker image to read `ZOO_SERVERS` from a file. zk-elect
+ * cannot see that file, so it sets `ZOO_SERVERS` to a placeholder that stands for an unknown value.
  */
 function resolveValueFiles(variables: Variables, profile: ImageProfile) {
   const all = new Map<string, Variable>(variables.all.map((one) => [one.name, one]));
@@ -245,7 +250,10 @@ function findMissingVariables(
   return missing;
 }
 
-/** Returns a container's zoo.cfg settings, without those that are only assumed. */
+/**
+ * Returns the zoo.cfg settings that a container is certain to use. It leaves out values that zk-elect has only guessed,
+ * such as a default that a start script could override.
+ */
 export function selectCertainSettings({ settings, unevaluated }: ContainerServer): Property[] {
   const isMounted = unevaluated.some(({ kind }) => kind === "config");
   return settings.filter(({ key, isAssumed }) => (isMounted ? key === "dataDir" : !isAssumed));

@@ -1,8 +1,8 @@
 /** How each known container image turns environment variables into zoo.cfg and myid. */
 
 /**
- * The names of the main environment variables of a ZooKeeper image. They are "" if the image can only run a standalone
- * server.
+ * The names of the main environment variables that configure a ZooKeeper Docker image. Some images have no such
+ * variables and can only run a standalone server. For those, every field is an empty string.
  */
 export interface ImageVariables {
   /** The name of the image's variable for the server id, such as ZOO_MY_ID. */
@@ -10,14 +10,17 @@ export interface ImageVariables {
   /** The name of the image's variable for the server list, such as ZOO_SERVERS. */
   readonly list: string;
   /**
-   * The Docker image's environment variable that enables four-letter commands such as `mntr`. For Confluent's image, it
-   * is the variable for JVM options.
+   * The environment variable with which the user enables four-letter commands such as `mntr`. Confluent's Docker image
+   * has no dedicated variable, so there it is `KAFKA_OPTS`, which passes options to the JVM.
    */
   readonly commands: string;
 }
 
 export interface ImageProfile {
-  /** Matches the Docker image's official names only, because a copy under another name may behave differently. */
+  /**
+   * Matches the name under which the Docker image is published, such as `zookeeper:3.9`. A renamed copy deliberately
+   * does not match, because it may have been modified.
+   */
   readonly image: RegExp;
   readonly variables: ImageVariables;
   /** The format in which the image expects its server list variable. See `parse-server-list-env-variable.ts`. */
@@ -46,7 +49,10 @@ export interface ImageProfile {
   readonly numberedSettings?: Readonly<Record<string, string>>;
   /** Whether the image reads the value of a variable `NAME` from the file that `NAME_FILE` points to. */
   readonly readsValuesFromFiles?: true;
-  /** True if the Docker image needs a client port to start, and also a server id if a server list is given. */
+  /**
+   * True if the Docker image refuses to start without a variable for the client port. In an ensemble, such an image
+   * also requires the variable for the server id.
+   */
   readonly requiresIdAndPort?: true;
   /**
    * The name of the image's own variable for the JVM heap size. Undefined if the image uses the usual variables of

@@ -106,7 +106,8 @@ function parseCommand(
     if (option === "-p" || option === "--publish") ports.push(value);
     areAllPortsOpen ||= /^(?:-[dhitP]*P[dhitP]*|--publish-all|--ip)$/.test(option);
     const [, key, content] = /^(\w+)(?:=(.*))?$/s.exec(value) ?? [];
-    // With `-e NAME` and no value, the value comes from the shell, so store a placeholder.
+    // `docker run -e NAME` without `=value` takes the value from the user's shell. That value is unknown here, so store
+    // a placeholder.
     if ((option === "-e" || option === "--env") && key !== undefined)
       variables.set(key, { value: content ?? `\${${key}}`, line });
   }

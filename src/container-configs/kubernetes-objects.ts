@@ -60,10 +60,10 @@ export interface Container {
 }
 
 /**
- * Returns the containers of a Kubernetes object with their variables. A ConfigMap counts as one container with an
- * unknown image.
+ * Returns the containers of a Kubernetes object, with their environment variables. A ConfigMap can hold such variables
+ * too, so it is returned as one container with an unknown image.
  *
- * @param part whether to record the line of each variable's `name` or of its `value`
+ * @param part a variable in a manifest has a `name:` line and a `value:` line; this selects which line number to record
  */
 export function extractContainers(
   { fields: { kind, data, spec }, lineOf }: KubernetesObject,
@@ -83,7 +83,8 @@ export function extractContainers(
     const own = [...path, "containers", index];
     const list = (Array.isArray(env) ? env : []).map(fieldsOf);
     const all = list.map(
-      // Kubernetes fills in an environment variable with `valueFrom` only at run time, so use `$(NAME)` as its value.
+      // A variable with `valueFrom` has no value in the manifest, because Kubernetes looks it up when the pod starts.
+      // Use the placeholder `$(NAME)`.
       ({ name, valueFrom, value = valueFrom === undefined ? "" : `$(${name})` }, at) =>
         [String(name), { value: String(value), line: lineOf([...own, "env", at], part) }] as const,
     );
@@ -97,7 +98,10 @@ export function extractContainers(
   });
 }
 
-/** Marks a Kubernetes container as "not checked" if it may get settings from outside its manifest, such as a script. */
+/**
+ * Checks whether a Kubernetes container may get settings that its manifest does not show, for example from a start
+ * script. If so, returns one entry for the report's list of things that were not checked.
+ */
 export function findOutsideSources(name: string, { isScripted, mayHaveMoreSettings }: Container): Unevaluated[] {
   return isScripted || mayHaveMoreSettings ? [{ kind: "script", name }] : [];
 }

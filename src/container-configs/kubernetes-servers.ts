@@ -12,7 +12,10 @@ import {
 import { parseImageVersion, variablesOfImage } from "./look-up-docker-image.ts";
 import type { ComposeServer } from "./servers-from-compose-file.ts";
 
-/** Returns the ZooKeeper servers in Kubernetes manifests that have a known id or certainly lack a server list. */
+/**
+ * Returns the ZooKeeper servers defined in Kubernetes manifests. It includes only two kinds: servers whose id is known,
+ * and servers that definitely have no server list.
+ */
 export async function readManifest(text: string): Promise<ComposeServer[]> {
   const objects = await parseKubernetesObjects(text);
   return objects.flatMap((object) => serversOf(object, (one) => hasKnownId(one) || cannotGetServerList(one)));
@@ -43,7 +46,10 @@ function serversOf(object: KubernetesObject, isWanted: (one: Container) => boole
     });
 }
 
-/** Returns whether a container certainly has no server list: its image is known, and nothing could supply a list. */
+/**
+ * Returns true if a Kubernetes container will definitely start without a list of ZooKeeper servers. It uses a known
+ * image, sets no variable such as `ZOO_SERVERS`, and has no script or other source of settings.
+ */
 function cannotGetServerList({ image, variables, isScripted, mayHaveMoreSettings }: Container): boolean {
   return (
     !isScripted &&

@@ -32,12 +32,18 @@ export interface StatefulSet {
   readonly unevaluated: readonly Unevaluated[];
   /** The name of the environment variable with the server id, if the StatefulSet sets one. */
   readonly idVariable: string | undefined;
-  /** Set if the server id variable takes its value from a pod field that is not a number, such as the pod name. */
+  /**
+   * Set if the manifest fills the server id variable with something that is not a number. Example: `metadata.name`
+   * gives the pod name `zk-0`.
+   */
   readonly wrongId: { readonly field: string; readonly text: string; readonly line: number } | undefined;
   readonly line: number;
   /**
-   * `count` is the number of pods, `start` is the first pod's number (0 in `zk-0`), and `line` is the line of
-   * `replicas`.
+   * The pods that the StatefulSet creates.
+   *
+   * - `count`: how many there are.
+   * - `start`: the number in the first pod's name, such as 0 for `zk-0`.
+   * - `line`: the line number of the `replicas:` field in the manifest.
    */
   readonly pods: { readonly count: number; readonly start: number; readonly line: number };
   /**
@@ -72,7 +78,8 @@ export async function readWorkloads(text: string): Promise<KubernetesWorkloads> 
   if (!kinds.test(text)) return { sets: [], services: [] };
   const found = (await parseKubernetesObjects(text.replace(commandLine, ""))).map(readWorkload);
   const sets = found.flatMap((one) => one.sets);
-  // Look for a script that sets the server id, unless several StatefulSets make it unclear which one runs it.
+  // Look for a script that computes the server id from the pod's name. The search covers the whole text, so it is done
+  // only if there is a single StatefulSet to which the script can belong.
   const numbered = sets.length === 1 ? findIdOffset(text) : undefined;
   return { sets: sets.map((set) => ({ ...set, numbered })), services: found.flatMap(({ services }) => services) };
 }

@@ -33,7 +33,10 @@ export function imageSettingsFor(id: string): Readonly<Record<string, string>> |
   );
 }
 
-/** The names of an image's variables for the server id and server list, and whether a container sets them. */
+/**
+ * Describes how a container gets its server id and server list. It has the variable names that the Docker image
+ * expects, such as `ZOO_MY_ID`, and whether the user has set each one.
+ */
 export interface Setup extends ImageVariables {
   readonly isIdSet: boolean;
   readonly isListSet: boolean;

@@ -6,8 +6,8 @@ import { parseServerAddress } from "./parse-zoo-cfg-server-line.ts";
 
 interface ListEntry {
   /**
-   * The key of the zoo.cfg line that the image writes for this entry of ZOO_SERVERS or a similar variable. Normally
-   * "server.N".
+   * A Docker image turns each entry of a variable such as ZOO_SERVERS into a line of zoo.cfg. This is the part before
+   * the "=", such as "server.1".
    */
   readonly key: string;
   readonly value: string;
@@ -61,8 +61,8 @@ function splitList(list: string, format: ImageProfile["listFormat"]): ListEntry[
   const namedSeparator = format?.startsWith("lines") ? /\s+/ : /[\s,]+/;
   const parts = list.split(namedEntry.test(list) ? namedSeparator : /[\s,;]+/).filter(Boolean);
   return parts.map((part, index) => {
-    // Accept any `key=value` entry, such as `tickTime=2000`, because the official Docker image copies it to zoo.cfg
-    // too.
+    // The official Docker image copies every word of ZOO_SERVERS into zoo.cfg. So the list may also contain other
+    // settings, such as `tickTime=2000`.
     const [, key, value = ""] = /^([\w.]+|server\.[^=]+)=(.*)$/.exec(part) ?? [];
     if (key !== undefined) return { key, value };
     const [, address = part, id = index + 1] = /^(.*?)(?:::(\d+))?$/.exec(part) ?? [];

@@ -47,19 +47,22 @@ export interface ComposeServer extends ContainerServer {
    * command.
    */
   readonly isOpen?: true;
-  /** The number of replicas of this container. A Docker Swarm global service is assumed to have 2. */
+  /**
+   * The number of replicas of this container. A global service in Docker Swarm runs once per node, and the number of
+   * nodes is unknown. The value 2 then stands for "more than one".
+   */
   readonly copies: number;
   readonly version: ImageVersion | undefined;
   /**
-   * Set if the container seems to belong to an ensemble but has no server list. The value is the number of the line
-   * that defines the container.
+   * Set if the container seems to belong to an ensemble but has no server list. The value is the line in the Compose
+   * file where the container is defined.
    */
   readonly unlisted?: number;
   /** Set if the container has several replicas. All of them then get the same server id. */
   readonly scaled?: Scaled;
   /**
-   * Client connections to this container that use the wrong port: the Docker host's port instead of the container's
-   * own.
+   * The client settings that use the wrong port for this container. Example: the container publishes `2182:2181`, and
+   * another container connects to port 2182 instead of 2181.
    */
   readonly miscalled?: readonly HostPortConnection[];
   /** The Compose profiles that start the container. A container without profiles always starts. */
@@ -175,7 +178,10 @@ function hasOutsideConfig(service: ComposeService): boolean {
   return findOutsideSources(service).length > 0 || "configs" in fields || mayHoldConfig(fields["volumes"]);
 }
 
-/** Returns whether a service certainly has no server list: its image is known, and nothing could supply a list. */
+/**
+ * Returns true if a Docker Compose service will definitely start without a list of ZooKeeper servers. It uses a known
+ * image, and gets no list from a variable such as `ZOO_SERVERS`, a mounted file or a script.
+ */
 function cannotGetServerList(service: ComposeService): boolean {
   const { list } = variablesOfImage(imageOf(service)) ?? {};
   if (list === undefined || hasOutsideConfig(service)) return false;

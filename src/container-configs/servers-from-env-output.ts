@@ -30,7 +30,8 @@ export function parseEnvDumps(text: string): ComposeServer[] {
     const [, name, rest = ""] = variable.exec(line) ?? [];
     // Skip lines without a ZooKeeper variable, and values such as `$(hostname)`, whose output is not known.
     if (name === undefined || /^["']?(?:\$\(|`)/.test(rest)) continue;
-    // A variable that appears a second time belongs to the next server.
+    // The text may hold the environment variables of several servers, one after another. A repeated name, such as a
+    // second `ZOO_MY_ID`, marks the start of the next server.
     if (currentVariables.has(name)) finishServer();
     currentVariables.set(name, { value: rest.replace(/^["']|["'],?\s*$|,\s*$|(?<!\s)\s+$/g, ""), line: at + 1 });
   }

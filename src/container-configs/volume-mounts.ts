@@ -3,8 +3,8 @@
 import { fieldsOf } from "../parsers/object-type-guards.ts";
 
 /**
- * Returns whether any volume may contain ZooKeeper's configuration. This includes a zoo.cfg left over from an earlier
- * start.
+ * Returns true if one of a container's volumes may contain ZooKeeper's configuration. Any volume mounted at `/conf`
+ * counts, because it may still hold the zoo.cfg from an earlier start.
  */
 export function mayHoldConfig(volumes: unknown): boolean {
   return /zoo\.cfg|\/conf\b|\.properties/.test(JSON.stringify(volumes ?? ""));

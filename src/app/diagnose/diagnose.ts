@@ -54,7 +54,7 @@ export interface DiagnosisFilter {
   readonly possiblyUnrelatedFiles?: ReadonlySet<string> | undefined;
   /** Whether input files may be missing, for example because an archive was truncated. */
   readonly mayLackFiles?: boolean | undefined;
-  /** Errors for the arguments in which no file was found, such as a folder without logs. */
+  /** One error for each path that the user gave but that led to no input file, such as a folder without logs. */
   readonly emptyArgumentErrors?: readonly LocatedError[] | undefined;
   /** Whether any input file is a stream that can be read only once, like standard input. */
   readonly hasStream?: boolean | undefined;
@@ -217,7 +217,8 @@ async function diagnoseFiles(
       unusableFileErrors: [...unusableFileErrors, ...dataFileErrors],
       faults,
     };
-  // If there was nothing to diagnose and no file has an error yet, report every input file as unusable.
+  // If there was nothing to diagnose, the user must be told why. Unless an error already explains it, report each input
+  // file as unusable.
   const filesThatNeedLogs =
     unusableFileErrors.length === 0 && hasNoDiagnosableInput(diagnosis)
       ? new Set(inputFiles.map(({ file }) => file))
@@ -237,7 +238,11 @@ async function diagnoseFiles(
   };
 }
 
-/** Extends the diagnosis `rest` with one diagnosis for each ensemble that has configuration files but no logs. */
+/**
+ * Diagnoses each ensemble for which the user gave configuration files but no logs, and returns one combined diagnosis.
+ *
+ * @param rest the diagnosis of all other input, which is included in the result
+ */
 function addConfiguredEnsembles(
   rest: Diagnosis,
   restFiles: readonly string[],
@@ -290,8 +295,10 @@ function hasOnlyDataFiles({ looked }: Diagnosis, count: number): boolean {
 }
 
 /**
- * Groups the input files by ensemble if they come from several. Standard input prevents this, as it cannot be read
- * twice.
+ * Checks whether the user mixed files from different ensembles, and if so returns one list of files per ensemble.
+ *
+ * The caller then reads the files again, one ensemble at a time. Standard input (`-`) cannot be read twice, so the
+ * result is undefined if `files` includes `-`.
  */
 function findMixedEnsembles([first, ...more]: readonly Diagnosis[], files: readonly string[]): string[][] | undefined {
   if (!first || more.length > 0 || files.includes("-")) return undefined;
@@ -322,7 +329,10 @@ class PeriodCheck {
     if (record.ms >= (this.#last?.ms ?? Number.NEGATIVE_INFINITY)) this.#last = record;
   }
 
-  /** Counts the logs as covering the `--since`/`--until` period if their end time, `ms`, is inside it. */
+  /**
+   * Takes the time of the very last log line, which `add` may not have seen. That line also counts when checking that
+   * the logs have a line between `--since` and `--until`.
+   */
   end(ms: number): void {
     this.#hasLineInPeriod ||= Number.isFinite(ms) && this.#isInPeriod(ms);
   }

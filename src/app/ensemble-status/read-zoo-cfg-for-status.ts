@@ -24,7 +24,8 @@ export async function readStatusConfig(
     membership: {
       members: servers,
       votersOnly: false,
-      // Use the timing settings only if the zoo.cfg sets syncLimit, because they may otherwise be just defaults.
+      // Some files, such as zoo.cfg.dynamic, have no timing settings. The parser then fills in defaults, which may not
+      // be what the servers use, so leave them out.
       ...(hasTiming(text) && { timing: { tickTime, initLimit, syncLimit } }),
     },
   };

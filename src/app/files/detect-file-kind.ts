@@ -1,4 +1,7 @@
-/** Detects from a file's content whether it is a log or other useful input. This is needed for names such as `zk-0`. */
+/**
+ * Looks at a file's content to decide whether it is a log or other useful input. The file name is not always enough: a
+ * log may be saved as just `zk-0`.
+ */
 
 import { isServerLog } from "../../diagnose/evidence/clients/client-log.ts";
 import { looksLikeStatusOutput } from "../../diagnose/evidence/status/parse-srvr-stat-mntr-output.ts";

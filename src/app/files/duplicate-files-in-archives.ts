@@ -24,14 +24,15 @@ export class ArchiveDuplicateFinder {
   readonly #logs: Log[] = [];
   readonly #servers = new Set<string | undefined>();
   /**
-   * The text of each configuration file that the user passed unpacked (not in an archive), by the server id in its
-   * path.
+   * The text of the configuration files that are outside any archive. The key is the server id guessed from the file's
+   * path, or undefined if the path shows no id.
    */
   readonly #configs = new Map<number | undefined, string[]>();
 
   /**
-   * Reads the start of each file in `names`, to compare it with archived files later. Directories are searched, but
-   * glob patterns are not expanded.
+   * Reads the start of each log and configuration file on disk, so that copies of them can be recognized in archives.
+   *
+   * @param names files and directories; glob patterns are not expanded
    */
   constructor(names: readonly string[], io: Io) {
     this.#io = io;
@@ -49,9 +50,10 @@ export class ArchiveDuplicateFinder {
   }
 
   /**
-   * Finds the logs and configurations in an archive that the user also passed unpacked, so that they can be skipped.
+   * Lists the files in an archive that should be skipped, because they also exist outside the archive.
    *
-   * @returns `older`: configurations whose unpacked version differs; `copies`: all other duplicates
+   * @returns `copies`: duplicate logs and identical configuration files; `older`: configuration files that differ from
+   *   the version outside
    */
   findDuplicates(file: string, contents: Archive): { readonly copies: string[]; readonly older: string[] } {
     const copies: string[] = [];

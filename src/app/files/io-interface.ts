@@ -53,7 +53,7 @@ export interface Platform {
    * - "end": the input ended without data.
    * - "silent": nothing happened within `ms`, as when a parent process leaves an unused pipe open.
    *
-   * There is no timeout if another process is known to write to the pipe.
+   * In a shell pipeline such as `slow-command | zk-elect`, the wait has no time limit. Only Linux can detect this case.
    */
   waitForStdin(ms: number): Promise<"text" | "end" | "silent">;
   /** Returns the time since the program started, in ms. */
@@ -69,7 +69,9 @@ export interface Platform {
   readonly env: Readonly<Record<string, string | undefined>>;
   /** Yields the text of standard input in chunks, as it arrives. */
   stdin(): AsyncIterable<string>;
-  /** Yields the text of a file in chunks. Throws node:fs errors. */
+  /**
+   * Yields the text of a file in chunks. If the file cannot be read, throws the error from `node:fs`, such as ENOENT.
+   */
   read(file: string): AsyncIterable<string>;
   /** Yields the bytes of standard input, and decompresses gzip. An empty chunk means that the input has paused. */
   stdinBytes(): AsyncIterable<Uint8Array>;

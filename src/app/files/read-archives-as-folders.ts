@@ -23,15 +23,15 @@ import type { Io } from "./io-interface.ts";
 type Warn = (warning: LogWarning) => void;
 
 /**
- * For each archive's path: its contents, or the error from opening it. The value "file" means that the file has a name
- * such as logs.zip but is not an archive.
+ * Maps the path of an archive to the result of opening it: the contents, or an error. A file can be named logs.zip
+ * without being an archive. Its value is then "file".
  */
 type Archives = Map<string, Archive | InputError | "file">;
 
 /**
- * Returns an `Io` that shows archives as directories. It covers the archives in `names` and in the directories that
- * `names` lists.
+ * Returns an `Io` in which archives, such as logs.zip, can be read like directories.
  *
+ * @param names the paths that the user gave: archives, or directories to search for archives
  * @param warn called for a damaged archive, whose intact part can still be read
  */
 export async function mountArchives(names: readonly string[], baseIo: Io, warn: Warn): Promise<Io> {

@@ -19,9 +19,7 @@ export type Notice =
   | { readonly kind: "silent-pipe"; readonly seconds: number }
   /** Lines are missing from the middle of a trace. */
   | { readonly kind: "trace-gap"; readonly gap: Gap }
-  /**
-   * A trace file ends too early, at `line`. The program simulates the trace's scenario again to get the whole election.
-   */
+  /** The trace of a simulation is cut off at `line`. The simulation is run again to get the whole election. */
   | { readonly kind: "truncated-trace-rerun"; readonly line: number }
   /** The user passed `--server` without a scenario, and may have meant `--servers`. */
   | { readonly kind: "server-of-example"; readonly sids: readonly number[] };

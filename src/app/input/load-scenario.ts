@@ -47,7 +47,10 @@ export function describesCluster({ seed, latency, loss, ...others }: ScenarioFla
   return Object.values(others).some((value) => value !== undefined);
 }
 
-/** How long to wait for data on standard input if the user did not pass `-`, in ms. */
+/**
+ * How long to wait for piped input when the user gave no scenario argument, in ms. The wait is limited because a parent
+ * process can leave a pipe open without ever writing to it.
+ */
 const pipeTimeoutMs = 2000;
 
 /**
@@ -59,7 +62,8 @@ const pipeTimeoutMs = 2000;
  * 4. Other flags define the cluster: returns undefined.
  * 5. Otherwise, returns the default example.
  *
- * @param needsPipe use even an empty pipe, so that `failing-command | zk-elect explain` reports an error
+ * @param needsPipe if true, case 3 also applies to an empty pipe. `failing-command | zk-elect explain` then reports
+ *   that the input is empty, instead of showing the default example.
  */
 export async function resolveInputName(
   scenario: string | undefined,
@@ -104,8 +108,8 @@ export async function loadDescription(name: string, io: Io): Promise<Description
 const scenarioExtensions: readonly string[] = [".yaml", ".yml", ".json", ".cfg", ".csv", ".md"];
 
 /**
- * The parse errors that suggest a mistake in a scenario typed as a command-line argument. They are shown instead of
- * "unknown scenario".
+ * A command-line argument can be a scenario's name, or a whole scenario such as `servers: 3`. These parse errors
+ * suggest that the user meant a whole scenario, so they are shown instead of "unknown scenario".
  */
 const scenarioErrors: readonly ErrorCode[0][] = [
   "expected",

@@ -43,7 +43,8 @@ export async function readElections(
     for (const timed of records) onRecord(timed);
     // Skip the records from unidentified servers (negative sid), because they cannot be assigned to an election.
     const identifiedRecords = records.filter(({ record }) => record.sid >= 0);
-    // Record which servers have a log, because live input (`tail -f`) can add a server at any time.
+    // Keep the set of servers that have a log up to date. With live input (`tail -f`), a server's first line can arrive
+    // at any time.
     for (const { record } of identifiedRecords) loggedSids.add(record.sid);
     elections.add(identifiedRecords);
   };
@@ -66,13 +67,14 @@ export interface TracedElections {
 }
 
 /**
- * Converts elections from the logs to a single trace.
+ * Converts the elections in server logs to a single trace.
  *
- * @param wanted a filter, `all`, or null for the last successful election and any later ones
+ * @param wanted which elections to convert: `all`, or those that an `ElectionFilter` accepts. The filter can be null,
+ *   which selects the last successful election and any later ones.
  * @param line called with each line of the trace
- * @param check called with the election counts before any output; may throw
- * @param onIdle called when piped input pauses, as with `tail -f`. If `wanted` is null, output starts at the first
- * pause.
+ * @param check called before any output, with the number of selected elections and the total; may throw
+ * @param onIdle called whenever piped input pauses, as with `tail -f`. With a null filter, output then starts without
+ *   waiting for the input to end.
  */
 export async function traceElections(
   logs: OpenLogs,

@@ -22,8 +22,10 @@ interface Ensemble extends KnownEnsemble {
 }
 
 /**
- * Finds the ensemble's configuration. Without `--config`, it looks for files such as zoo.cfg among the arguments and in
- * the log folders. These files must all list the same members.
+ * Finds and reads the ensemble's configuration for a set of logs.
+ *
+ * `--config` takes precedence. Otherwise, it uses files such as zoo.cfg that the user passed with the logs or that are
+ * in a log folder. These files must all list the same members.
  *
  * @param args the log arguments as the user typed them
  */

@@ -35,7 +35,9 @@ export interface KnownEnsemble {
   readonly zone: Zone;
 }
 
-/** The open logs of one ensemble. Their first records have been read to identify the servers. */
+/**
+ * The log files of one ensemble, ready to be read. Their first lines have already shown which server wrote each log.
+ */
 export interface OpenLogs {
   readonly timeline: Timeline;
   readonly known: EnsembleInfo;
@@ -118,7 +120,8 @@ export async function openEnsembles(
   });
   const timeline = new Timeline(logs, reading.warn);
   const records = await timeline.open();
-  // Log files are split into ensembles only if there are several files.
+  // The files may come from different ensembles, so group them by ensemble. A single file always counts as one
+  // ensemble.
   const groups = files.length > 1 ? groupRecordsByEnsemble(records) : undefined;
   if (!groups) return [buildOpenLogs(timeline, records, files, configurationOf(0, [files], undefined))];
   const groupIndexOf = (file: string) => {

@@ -64,7 +64,8 @@ export async function openLogFiles(
     unreadableFiles.add(error.file);
     listener.reportError(error);
   };
-  // Hold back warnings about the log files, because they are not shown if the logs are from standalone servers.
+  // Collect warnings instead of printing them at once. If the servers turn out to run standalone, the warnings are
+  // dropped.
   let pendingWarnings: LogWarning[] | undefined = [];
   const warn = (warning: LogWarning) => {
     if (unreadableFiles.has(warning.file)) return;

@@ -14,13 +14,15 @@ import { openLogs } from "./open-and-identify-logs.ts";
 
 interface LabLogs {
   /**
-   * The trace built from the real servers' logs. It omits the election that set up the initial leader if others
-   * followed.
+   * The trace built from the logs of the real servers that `zk-elect lab` started. A first election may have been
+   * needed just to set up the scenario's initial leader. That election is left out, unless it is the only one.
    */
   readonly lines: readonly TraceLine[];
-  /** True if the logs have only the setup election, which `lab` runs to create the scenario's initial leader. */
+  /** True if the real servers elected the scenario's initial leader during setup, and held no election after that. */
   readonly hasOnlySetupElection: boolean;
-  /** The counters from checking each logged election against the election algorithm. */
+  /**
+   * The result of checking the logs against the election algorithm: how many votes were checked, and which ones differ.
+   */
   readonly tally: ReplayCounters;
 }
 

@@ -9,8 +9,8 @@ export type LogNotice =
   /** The ensemble's members were read from the configuration `file`. */
   | { readonly kind: "config-used"; readonly file: string }
   /**
-   * The configuration files in `folder` list different members, so none is used. `folder` is undefined for files that
-   * were passed as arguments.
+   * Several configuration files list different members, so none of them is used. `folder` is the folder in which they
+   * were found. It is undefined if the user named the files on the command line.
    */
   | { readonly kind: "configs-differ"; readonly folder: string | undefined }
   /** Two servers' clocks differ: server `sid` is `ms` milliseconds ahead of server `reference`. */

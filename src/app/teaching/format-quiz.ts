@@ -25,10 +25,7 @@ export interface QuestionDocument extends Omit<QuizQuestion, "electionTable" | "
   readonly events: readonly number[];
   /** The command line that simulates the election that this quiz question is about. */
   readonly command?: string;
-  /**
-   * The letter of the user's answer from `--answers`, or null if the question was skipped. `right` says whether the
-   * answer is correct.
-   */
+  /** The letter that the user chose for this quiz question with `--answers`. Null if the user skipped the question. */
   readonly given?: string | null;
   readonly right?: boolean;
 }
@@ -39,8 +36,8 @@ export interface QuizDocument {
   readonly language: Language;
   readonly questions: readonly QuestionDocument[];
   /**
-   * A free-text question that asks how to change the scenario so that `server` wins. `example` is the smallest such
-   * change.
+   * An extra quiz question without choices: "Which change to the scenario would make this server the leader?" `server`
+   * is that server's id, and `example` is the smallest change that works.
    */
   readonly open?: { readonly question: string; readonly server: number; readonly example: string };
 }

@@ -19,7 +19,9 @@ import { generateRandomElection } from "./random-quiz-scenario.ts";
 
 export type { RenderedQuestion };
 
-/** A quiz question. To see its election, the user can run `simulate` with the arguments in `election`. */
+/**
+ * A quiz question about an election. `election` holds the `zk-elect simulate` arguments that reproduce that election.
+ */
 export interface QuizQuestion extends RenderedQuestion {
   readonly election: readonly string[] | undefined;
 }
@@ -72,7 +74,10 @@ export async function createQuiz(
   };
 }
 
-/** Maximum number of questions per random election. More would be repetitive. */
+/**
+ * A random quiz asks at most this many questions about one election, then generates a new election. More would be
+ * repetitive.
+ */
 const maxPerElection = 2;
 
 /** Yields an endless series of questions about random elections. The same seed gives the same series. */

@@ -20,7 +20,8 @@ export function generateRandomElection(seed: number): ScenarioFlags {
       .sort((a, b) => a.at - b.at)
       .map(({ sid }) => sid);
   const hasEpochs = next() < 0.2;
-  // Choose the number of servers in the quiz. With epochs, use at most four, so that all votes fit on one line.
+  // A vote takes more room on screen if the servers have different epochs. In that case, use at most four servers, so
+  // that all votes fit on one line.
   const count = hasEpochs ? pickOne([3, 4]) : pickOne([3, 4, 5, 5, 5]);
   const sids = Array.from({ length: count }, (_, at) => at + 1);
   const lowest = 5 + randomBelow(90);
@@ -28,7 +29,8 @@ export function generateRandomElection(seed: number): ScenarioFlags {
   const servers = String(count);
   if (!hasEpochs && next() < 0.6) {
     const leader = pickOne(sids);
-    // Give the initial leader the newest zxid, as in a real ensemble.
+    // This quiz scenario starts with a leader that then crashes. A real leader has the newest data, so give this one
+    // the highest zxid.
     zxids[leader - 1] = lowest + distinctZxids - 1;
     const others = shuffled(sids.filter((sid) => sid !== leader));
     const failed = [leader, ...others.slice(0, randomBelow(count > 3 ? 2 : 1))].sort((a, b) => a - b);

@@ -94,7 +94,10 @@ function buildRulesOutput(subject: RulesSubject, language: Language): RulesOutpu
   return subject === "myths" ? allMyths(language) : lookUpPage(subject.term, language);
 }
 
-/** Builds the output of `rules --myths`: all common misunderstandings, starting with those on the overview page. */
+/**
+ * Builds the output of `zk-elect rules --myths`, a list of common misunderstandings. The few that plain `zk-elect
+ * rules` also prints come first.
+ */
 function allMyths(language: Language): RulesOutput {
   const [rules, texts] = [rulesMessagesOf(language), mythMessagesOf(language)];
   const common = buildRulesData(rules).misunderstandings;

@@ -18,15 +18,18 @@ export interface WhatIfQuestion {
 export interface WhatIfAttempt {
   readonly isRight: boolean;
   readonly leader: number | null;
-  /** The number of scenario changes in the user's answer. A correct answer has exactly one. */
+  /**
+   * The quiz asks the user for one change to the scenario that makes a given server win. This is the number of changes
+   * that the user typed.
+   */
   readonly changes: number;
 }
 
 type Tools = Pick<ExplainTools, "style">;
 
 /**
- * How many losing servers are tried for the question "which change makes this server win?". Each try needs about ten
- * simulations.
+ * The quiz looks for a server that lost the election but would win after one change to the scenario. It tries at most
+ * this many servers, because each try needs about ten simulations.
  */
 const maxRivals = 3;
 const maxServers = 50;
@@ -56,7 +59,8 @@ export async function createWhatIfQuestion(
 }
 
 /**
- * Simulates the user's answer and checks it.
+ * Checks the user's answer to the quiz question "which change makes this server win?". It simulates the cluster with
+ * that change.
  *
  * @throws InputError if the answer is not a valid change for this cluster
  */

@@ -74,8 +74,8 @@ async function run(
   if (counterexample && options.property) {
     throw new InputError([{ path: "--property", fault: ["goesNotWith", "--counterexample"] }]);
   }
-  // With `--walks`, `--seed` chooses the random message orders. Do not pass it to the scenario too, or each seed would
-  // start from a different state.
+  // With `--walks`, `--seed` is only for choosing random message orders. Remove it from the scenario's flags, so that
+  // every seed explores the same starting state.
   const { seed, ...unseeded } = toScenarioFlags(options);
   const flags = walks === undefined ? toScenarioFlags(options) : unseeded;
   const settings = parseSettings(options, walks === undefined ? undefined : seed);

@@ -33,7 +33,8 @@ export async function renderExplanationPage(
   const why: Record<string, string> = {};
   let met = true;
   for (const language of languages) {
-    // A trace stream can be read only once, so create a new stream from the saved lines for each language.
+    // The HTML page contains the explanation in every language, so the trace is read once per language. A stream cannot
+    // be read twice, so make a new one from the saved lines.
     const from: Source = source.kind === "cluster" ? source : { ...source, lines: once(numberedLines) };
     const own = await explain(
       from,

@@ -57,7 +57,8 @@ function folderOption(name: string): Option {
 }
 
 async function run(scenario: string | undefined, options: LabOptions, context: CommandContext): Promise<number> {
-  // Reject `--step`, because the trace is built from server logs, which do not record scenario steps.
+  // `--step` shows only one step of the scenario, which `lab` cannot do. Its output comes from the logs of real
+  // servers, and those logs do not show where a step starts.
   if (options.step !== undefined) throw new InputError([{ path: "--step", fault: ["goesNotWith", "lab"] }]);
   const flags = toScenarioFlags(options);
   const cluster = await loadCluster(await resolveInputName(scenario, flags, context), flags, context, options);
@@ -125,21 +126,23 @@ async function printRun(plan: Plan, labRun: LabRun, options: LabOptions, context
   const intro = hasOnlySetupElection && verdict.kind === "agreement" ? `${messages.onlyPrelude}\n` : "";
   const report = intro + formatVerdict(verdict, formatDivergences(tally, language, undefined), messages);
   const isTable = options.format === "table";
-  // Print the report on standard error, so that standard output has only the trace. `--quiet` hides the report only if
-  // the real servers matched the simulation.
+  // `report` says whether the real servers matched the simulation. It goes to standard error, so that standard output
+  // has only the trace. `--quiet` can hide it only if they matched.
   if (!isTable) (verdict.kind === "agreement" ? io.notes : io.stderr).write(report);
-  // Warn about a mismatch on standard error too, because with `| head` or `--output` the user may miss the report.
+  // The real servers behaved differently from the simulation. The table's last lines say so, but the user may miss them
+  // with `| head` or `--output`. So warn on standard error too.
   else if (verdict.kind === "contradiction" && !(io.stdout.isTTY && isStdout(options.output))) {
     notices.printError(messages.contradiction);
   }
   await writeOutput(io, options.output, async (output) => {
     const printer = await createTracePrinter(await loadProtocol(), options, output, context);
-    // Omit the election table if the only election just set up the initial leader, because it did not use the
-    // scenario's zxids.
+    // The scenario's steps may cause no election. The logs then show only the election that set up the initial leader.
+    // Do not print its table, because that election did not use the scenario's zxids.
     const isOmitted = isTable && intro !== "";
     if (!isOmitted) for (const line of lines) printer.line(line);
     if (isTable) output.write(isOmitted ? report : `\n${report}`);
-    // With `--stay`, avoid the pager, because it would stop this process from forwarding the servers' traffic.
+    // With `--stay`, the servers keep running, and their network traffic passes through this process. A pager would
+    // block this process and so cut the servers off. Flushing now prevents the pager from opening.
     if (options.stay) output.flush();
   });
   return { agreement: exitCode.done, contradiction: exitCode.negative, unfinished: exitCode.undecided }[verdict.kind];

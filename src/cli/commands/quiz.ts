@@ -104,7 +104,8 @@ async function quizOnOneElection(
   if ("standalone" in resolved) return resolved;
   const { source, arguments: words } = resolved;
   const cluster = source.kind === "cluster" ? source.cluster : undefined;
-  // Build the command-line arguments that simulate the quiz's scenario again. A trace cannot be rerun, so it has none.
+  // The command-line arguments with which the user can simulate this election again. Undefined if the quiz is about a
+  // trace, which cannot be simulated again.
   const rerunArguments = cluster && (words ?? clusterToArguments(cluster));
   const style = resolveStyle(options, context);
   const display = { language: style.messages.language, ascii: style.ascii };

@@ -64,7 +64,8 @@ async function run(scenario: string | undefined, options: SimulateOptions, conte
   });
   const hasNoScenarioArguments = scenario === undefined && flagsToArgv(flags, options).length === 0;
   const { messages, rounds, server, phases, lang, output } = options;
-  // Without a scenario, `--server` is probably a typo for `--servers`, so print a note.
+  // A user who types only `simulate --server 3` probably wants three servers (`--servers 3`). The command shows server
+  // 3 of the default example instead, so print a note.
   if (hasNoScenarioArguments && name === defaultScenario && server && !messages && !rounds && !phases) {
     notify({ kind: "server-of-example", sids: server });
   }

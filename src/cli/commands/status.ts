@@ -99,8 +99,8 @@ async function printScenario(
     io.stderr.write(`zk-elect: ${statusMessagesOf(language).yaml.impossible}\n`);
     return verdict === "problems" ? exitCode.negative : exitCode.undecided;
   }
-  // The YAML has these warnings as comments. Print them on standard error too, in case the YAML is piped to another
-  // command.
+  // The generated scenario file includes these warnings as YAML comments. The user will not see those if the output is
+  // piped to another command, so print the warnings on standard error too.
   for (const caveat of scenario.caveats) io.notes.write(`zk-elect: ${caveat}\n`);
   await writeOutput(io, options.output, (output) => output.write(scenario.yaml));
   return verdictCode[verdict];

@@ -70,7 +70,8 @@ async function run(
   const { io } = context;
   if (args.length === 0 && !io.stdinIsPiped) throw new InputError([{ fault: ["noLogs"] }]);
   const isFormatExplicit = command.getOptionValueSource("format") !== "default";
-  // Default to the election table on a terminal, except for piped logs, which may never end.
+  // On a terminal, the default output is a table of the election. Logs on standard input keep the line-by-line format,
+  // because the input may never end, as with `tail -f`.
   const showsTable =
     !isFormatExplicit && io.stdout.isTTY && isStdout(options.output) && args.length > 0 && !args.includes("-");
   const format = showsTable ? "table" : options.format;
@@ -193,8 +194,8 @@ async function printElectionList(job: PrintJob, { io, language }: CommandContext
     output.flush();
   });
   const isNone = tally.elections.length === 0;
-  // Print the election list unless it was already streamed. Print nothing for an empty text list, because scripts may
-  // count lines.
+  // With live logs, the callback above has already printed each election. Otherwise, print the whole list now. An empty
+  // plain-text list gets no heading, because a script may count the lines.
   if (printed === 0 && (format || !isNone)) output.write(formatElections(tally, language, format, width));
   notices.end();
   if (isNone) notices.note(notices.messages.noElection);

@@ -144,8 +144,8 @@ function isRegular(file: string): boolean {
 const maxNameBytes = 255;
 
 function find(file: string): "file" | "directory" | undefined {
-  // The user can type a whole scenario in place of a file name. If it is too long to be a file name, `stat` would
-  // throw.
+  // `file` may really be a whole scenario that the user typed as an argument. Such text can exceed the length limit for
+  // file names, which would make `statSync` throw.
   if (/\s/.test(file) && file.split(/[\\/]/).some((name) => Buffer.byteLength(name) > maxNameBytes)) return undefined;
   const found = fs.statSync(file, { throwIfNoEntry: false });
   if (!found) return undefined;
@@ -156,7 +156,8 @@ function find(file: string): "file" | "directory" | undefined {
  * Creates a writer for standard output or standard error. A terminal width of 0, as in some containers, counts as
  * unknown.
  *
- * @param stream called only for a terminal, because merely accessing `process.stdout` makes a pipe non-blocking
+ * @param stream returns `process.stdout` or `process.stderr`, which is needed only for a terminal's width. It is a
+ *   function because just reading those properties switches a pipe to non-blocking mode.
  */
 function createSink(fd: 1 | 2, stream: () => NodeJS.WriteStream): Sink {
   const isTTY = isTerminal(fd);

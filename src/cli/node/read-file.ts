@@ -8,7 +8,8 @@ const chunkBytes = 1 << 18;
 /** After this many chunks, reading pauses briefly so that Node can handle signals such as Ctrl-C. */
 const chunksPerTick = 32;
 /**
- * The number of chunks read so far. It counts across files, so that Ctrl-C also works while many short files are read.
+ * The number of chunks read so far, from all files together. Reading pauses every few chunks so that Node can handle
+ * Ctrl-C. With a count per file, a long series of short files would never pause.
  */
 let chunksRead = 0;
 

@@ -108,8 +108,8 @@ class Exchange {
 }
 
 /**
- * Returns an error's code, such as ECONNREFUSED. The message is not used, because it can contain text from the server's
- * certificate.
+ * Returns an error's code, such as ECONNREFUSED. The error's message is not safe to print: it can quote the TLS
+ * certificate, whose text the remote server controls.
  */
 function errorCodeOf(error: unknown): string {
   return String((error as NodeJS.ErrnoException).code ?? "ERROR");

@@ -41,8 +41,10 @@ function createDirect(file: string): OutputFile {
 }
 
 /**
- * Creates an output file that replaces `target` atomically on `commit`. Until then, the data is in a deleted but still
- * open file, so a killed process leaves nothing behind.
+ * Creates an output file that replaces `target` atomically on `commit`.
+ *
+ * Writes go to a temporary file that is deleted at once but kept open, so a killed process leaves nothing behind.
+ * `commit` copies that data to a new file, and renames the new file to `target`.
  *
  * @param mode the permissions of the existing file, if there is one
  */

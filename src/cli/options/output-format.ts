@@ -23,7 +23,8 @@ const formatsByExtension: Readonly<Record<string, readonly string[]>> = {
 export function resolveFormatName<T extends string>(typed: string, known: readonly T[]): T | undefined {
   const name = typed.toLowerCase();
   const others = Object.hasOwn(formatsByExtension, name) ? (formatsByExtension[name] ?? []) : [];
-  // The format names "text" and "txt" select the "text" format, or "table" if the command has no "text" format.
+  // Some commands call their human-readable format "text", and others call it "table". Accept `text` or `txt` for
+  // either.
   const candidates = [name, ...others, ...(/^te?xt$/.test(name) ? ["text", "table"] : [])];
   return candidates.flatMap((one) => known.find((each) => each === one) ?? [])[0];
 }

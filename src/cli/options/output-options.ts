@@ -74,8 +74,9 @@ export interface TextOptions<Format extends string> {
  * Adds options such as `--format` and `--output` to a command that prints a report. If both `--json` and `--format` are
  * given, the last one wins.
  *
- * @param formats the supported formats, default first. `document` is always accepted, as an alias for `json` if it is
- * not in this list.
+ * Every such command accepts `--format document`. A command without that format prints `json` instead.
+ *
+ * @param formats the supported formats, default first
  */
 export function addTextOptions(command: Command, formats: readonly [string, ...string[]]): Command {
   const all = [...new Set([...formats, "document"])];

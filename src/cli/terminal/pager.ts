@@ -64,7 +64,9 @@ export class Screen {
     this.#linesSinceInput += height;
   }
 
-  /** Prints text paragraph by paragraph, so that a new screen can start between any two paragraphs. */
+  /**
+   * Prints long text one paragraph at a time. When the screen is full, it waits for Enter before the next paragraph.
+   */
   async printParagraphs(text: string): Promise<void> {
     for (const paragraph of splitIntoParagraphs(text)) await this.print(paragraph);
   }
@@ -81,7 +83,10 @@ export class Screen {
     return this.#hasQuit ? undefined : line;
   }
 
-  /** Erases the text and the prompt that the user has just replied to, so that new output replaces them. */
+  /**
+   * Removes the last question from the terminal after the user has answered it. This clears the prompt, and everything
+   * printed since the user's previous answer.
+   */
   erase(): void {
     // Move the cursor up, and erase everything below it.
     this.#io.stdout.write(`\u001b[${this.#erasableLines}A\u001b[J`);

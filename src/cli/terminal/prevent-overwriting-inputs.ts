@@ -32,8 +32,8 @@ export function protectInputs(io: Io): Io {
       const outputFile = io.create(file);
       const commit = () => {
         try {
-          // Before saving, check again that the output file would not overwrite an input. More files may have been read
-          // since it was opened.
+          // The program may have read more input files since it created this output file. Check again that saving will
+          // not overwrite one of them.
           check(file);
         } catch (error) {
           outputFile.discard();

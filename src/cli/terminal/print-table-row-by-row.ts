@@ -63,7 +63,8 @@ function splitTable(text: string): TableParts | undefined {
   const end = blank < 0 ? lines.length : blank;
   const rows: string[] = [];
   for (let at = head + 1; at < end; at++) {
-    // A long row label wraps onto extra lines, which have no cells. Join such a line to the row above.
+    // A table row takes several lines if its label is long. The extra lines hold only the rest of the label, so a line
+    // that short belongs to the row above.
     const isContinuation = rows.length > 0 && (plain[at]?.length ?? 0) <= labelWidth;
     rows.push(`${isContinuation ? rows.pop() : ""}${lines[at]}`);
   }

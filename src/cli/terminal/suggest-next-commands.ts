@@ -45,7 +45,10 @@ export function summarizeEnding(
   return { leader, highestLoser, highestDownVoter: largest(true) };
 }
 
-/** The arguments that the suggested commands copy from the current command. */
+/**
+ * After a command has run, zk-elect suggests what to try next. These are the user's arguments that it needs for those
+ * suggestions.
+ */
 interface CopiedArguments {
   /** The command-line arguments that name the scenario. Undefined if it came through a pipe. */
   readonly scenarioArguments: readonly string[] | undefined;
@@ -55,7 +58,10 @@ interface CopiedArguments {
 
 interface SimulateOutputInfo {
   readonly isZooKeeper: boolean;
-  /** Whether the output of `simulate` already lists every message between the servers, as with `--messages`. */
+  /**
+   * True if the user passed `--messages` or a similar option to `simulate`. There is then no need to suggest
+   * `--messages`.
+   */
   readonly messages: boolean;
   /** The example cluster that `simulate` used because it was given no arguments. */
   readonly fromFlags: Cluster | undefined;
@@ -81,7 +87,8 @@ export function printSimulateHints(
  * Suggests commands to try next, such as `explain --why-not 4`, below the output of `explain`.
  *
  * @param ending the election's result, or undefined if the input cannot be simulated again
- * @param shown `picture` is the command that prints the election table, and `full` is the `--full` option
+ * @param shown.picture the command to suggest for viewing the election as a table
+ * @param shown.full true if the user passed `--full`
  */
 export function printExplainHints(
   typed: CopiedArguments,

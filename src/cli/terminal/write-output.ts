@@ -49,7 +49,7 @@ export class Output {
     if (text !== "") this.#guard(() => this.#write(text));
   }
 
-  /** Writes the remaining text, through the pager if it has more lines than the terminal. */
+  /** Writes the text that is still buffered. Text that does not fit in the terminal window is shown in a pager. */
   async finish(): Promise<void> {
     const { rows = Number.POSITIVE_INFINITY, page } = this.#terminal ?? {};
     if (this.#buffer.split("\n").length > rows && (await page?.(this.#buffer))) this.#buffer = "";

@@ -5,7 +5,7 @@ import type { ErrorCode } from "../../errors/error-codes.ts";
 const suggestion = String.raw`(?:\n\(Did you mean (?:one of )?(?<near>.*)\?\))?`;
 
 interface MessageParts {
-  /** The option, command or argument that an error message of the Commander library names. */
+  /** The name quoted in an error message from the Commander library, such as `--foo` in "unknown option '--foo'". */
   name?: string;
   near?: string;
   expected?: string;

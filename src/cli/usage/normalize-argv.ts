@@ -37,7 +37,8 @@ function globalOptionLength(word: string): number {
  * Moves the command before the global options: `--lang en simulate` becomes `simulate --lang en`. If there are only
  * global options, the command is `help`.
  *
- * @returns the new arguments, whether `--quiet` was given, and environment variables for options such as `--no-pager`
+ * @returns `argv`: the new arguments. `isQuiet`: whether `--quiet` was given. `env`: environment variables to override,
+ *   which is how options such as `--no-pager` take effect.
  */
 export function moveCommandFirst(typed: readonly string[]): {
   readonly argv: readonly string[];
@@ -69,7 +70,7 @@ const synonyms: readonly (readonly string[])[] = [
   ["--protocol", "--protocols"],
 ];
 
-/** Command-line options that every command accepts. A command that does not define them ignores them. */
+/** Options that are never reported as unknown. They are silently dropped for a command that does not support them. */
 const ignorableOptions: readonly string[] = ["--ascii", "--no-color"];
 
 /** Other common ways to ask for the version. */

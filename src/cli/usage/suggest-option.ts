@@ -13,8 +13,10 @@ const scenarioOptions = `servers zxid epoch observers leader down start fail res
 const outputOptions = "format json output lang ascii no-color";
 
 /**
- * The options that commands accept, without `--help`. This list is a copy, so that suggestions need not load every
- * command. A test checks it against the commands.
+ * The option names of each command, except `--help`, for suggesting a correction to a mistyped option.
+ *
+ * They are repeated here so that making a suggestion does not have to load every command's module. A test checks that
+ * this list matches the commands.
  */
 export const optionNamesByCommand: Readonly<Record<string, readonly string[]>> = Object.fromEntries(
   Object.entries({
@@ -125,7 +127,8 @@ function suggestForUsageError(error: CommanderError, argv: readonly string[], io
   const field = Object.hasOwn(scenarioOnlyFields, long) ? scenarioOnlyFields[long] : undefined;
   if (field && optionNamesByCommand[name]?.includes("servers")) return ["fieldAsOption", quote(`--${long}`), ...field];
   if (owners.length > 0) return ["optionOf", quote(option), owners];
-  // Do not use Commander's "did you mean". It counts the leading `--`, which makes unrelated options look similar.
+  // Find similar option names here instead of using Commander's "did you mean". Commander compares names together with
+  // their leading `--`, so even unrelated options have two characters in common.
   const fault = unknownNameErrorCode("option", long, optionNamesByCommand[name] ?? []);
   const near = fault[0] === "unknownNear" && option.startsWith("--") ? fault[3] : [];
   return near.length > 0
@@ -134,8 +137,8 @@ function suggestForUsageError(error: CommanderError, argv: readonly string[], io
 }
 
 /**
- * Scenario file fields that users try as options, such as `--weight`. Each comes with a built-in scenario that shows
- * how to use it.
+ * Users may type an option such as `--weight`, although `weight` can only be set in a scenario file. This maps each
+ * such option to the field's name, and to a built-in scenario that uses the field.
  */
 const scenarioOnlyFields: Readonly<Record<string, readonly [field: string, example: string]>> = {
   title: ["title", "late-joiner"],

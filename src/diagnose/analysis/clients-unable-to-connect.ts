@@ -13,7 +13,8 @@ export function isCutOffFromHealthyServers(
   facts: Facts,
   reported: readonly Finding[],
 ): boolean {
-  // A wrong port or a connect timeout is a fault even during an election, because servers still accept TCP connections.
+  // Decide whether the client's failure needs an explanation. During an election, ZooKeeper serves no clients, but
+  // still accepts TCP connections. So an election never explains a wrong port or a connect timeout.
   const shouldConnect =
     findCorrectClientPorts(client, loggedClientPorts(facts)).length > 0 ||
     client.trouble === "unreached" ||
@@ -33,7 +34,8 @@ function neverConnected({ trouble, hadSession, evidence }: ClientLogFinding, { t
   const [line] = evidence;
   if (hadSession || !line || !/^(?:refused|unreached|silent)$/.test(trouble)) return false;
   const listenLines = tallies.of("client-port").map(({ last }) => last);
-  // A client's failed connection counts only if it came after every server had opened its client port.
+  // A connection naturally fails while a server is still starting. So return true only if the client failed after every
+  // server had opened its client port.
   return listenLines.length > 0 && listenLines.every((one) => isAfter(line, one));
 }
 
@@ -64,5 +66,8 @@ function isAfter(line: Evidence, bound: Evidence): boolean {
   return !one || !other || one.yearless !== other.yearless || one.local >= other.local;
 }
 
-/** A server rejects a client that has seen newer data. This is normal for up to this many ms, while it catches up. */
+/**
+ * A server rejects a client that has seen newer data than the server has. That is normal while the server is catching
+ * up, for at most this many ms.
+ */
 export const maxLagMs = 60_000;

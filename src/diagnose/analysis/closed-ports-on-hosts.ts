@@ -23,7 +23,8 @@ export function checkListeningPorts(facts: Facts): Finding[] {
     const { host, listeners, coversPort, evidence } = listing;
     const sids = serversOnHost(host, facts);
     const hosts = unidentifiedHosts([{ host, sids }]);
-    // Skip a host that has a working server, or that no `server.N` line names.
+    // There is nothing to check if ZooKeeper works on this host. Also skip a host that zoo.cfg does not list as a
+    // member of the ensemble.
     if (
       isHostServing(host, sids, facts) ||
       (sids.length === 0 && facts.configs.some(({ servers }) => servers.size > 0))
@@ -69,7 +70,10 @@ export function checkListeningPorts(facts: Facts): Finding[] {
 
 const anyAddress = /^(?:0\.0\.0\.0|\*|\[?::\]?)$/;
 
-/** Returns the IP addresses on which a server should listen, if it listens on a wrong one. Otherwise returns []. */
+/**
+ * Detects a server whose election port is bound to an IP address that its peers cannot reach or do not use. Returns the
+ * addresses that it should listen on instead, or [] if there is no such problem.
+ */
 function findExternalAddresses(
   { host }: PortListing,
   electionListeners: PortListing["listeners"],
@@ -90,7 +94,8 @@ function findExternalAddresses(
       mayBeRefused(cause) && sids.includes(sid) ? (ipv4Of(address) ?? []) : [],
     ),
   );
-  // True if this host owns every IP address at which the other servers tried to reach it.
+  // The other servers failed to connect to `triedAddresses`. Check that these addresses really belong to this host,
+  // because only then could the server listen on them.
   const hostHasAddresses = triedAddresses.every((address) => nonLoopbackAddresses.includes(address));
   return hostHasAddresses && !triedAddresses.some((address) => listenAddresses.includes(address))
     ? [...new Set(triedAddresses)]

@@ -21,7 +21,8 @@ export function checkEachConfig<F>(
 export function findPeerTypeMismatches(facts: Facts): Finding[] {
   const logged = facts.tallies.of("peer-type").flatMap((tally): Finding[] => {
     const votes = tally.args["listed"] === "PARTICIPANT";
-    // Skip an outdated `peerType` warning: it calls the server an observer, but the server is now a voting member.
+    // When the server logged this `peerType` warning, its `server.N` line made it an observer. If it has since become a
+    // voting member, the warning no longer applies.
     if (!votes && facts.lists.roleOf(tally.sid) === "participant") return [];
     return [
       findingFromLogs(votes ? "error" : "note", [tally.sid], [tally], {
@@ -88,8 +89,8 @@ export function settingsByHost(key: string, { configs, myids }: Facts) {
     const owner = findConfigOwner(config, myids, configs);
     const host = owner === undefined ? onlyHost(config) : config.servers.get(owner)?.endpoints[0]?.host;
     const setting = config.settings.get(key);
-    // If zoo.cfg lists other servers by real host names, `localhost` could be any machine, so the server's host is
-    // unknown.
+    // A server may list itself as `localhost` in zoo.cfg, and its peers by their real host names. `localhost` then does
+    // not tell us which machine the server runs on.
     const isAmbiguousLoopback = host !== undefined && isLoopbackHost(host) && onlyHost(config) === undefined;
     if (host === undefined || isWildcard(host) || isAmbiguousLoopback || !setting) return [];
     return [{ owner, host, value: setting.value, evidence: setting.evidence, config }];

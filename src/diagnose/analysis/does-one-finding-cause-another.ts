@@ -10,7 +10,10 @@ export const leaderLossErrors: ReadonlySet<FollowCause> = new Set<FollowCause>([
 
 type WildcardFinding = FindingOf<"wildcard-address">;
 
-/** Returns whether a finding suspects that a server uses 0.0.0.0 as its address, without a zoo.cfg to confirm it. */
+/**
+ * Returns true for an unconfirmed finding that a server gives its peers 0.0.0.0 as its address. The logs suggest this,
+ * but no zoo.cfg proves it.
+ */
 export function isSuspectedWildcard(one: Finding): one is WildcardFinding {
   return one.kind === "wildcard-address" && one.peer !== null && !one.proven;
 }
@@ -35,8 +38,10 @@ export function hasWrongAddressFor(sids: readonly number[], peers: readonly numb
 }
 
 /**
- * Returns whether the finding `other` says that each server in `sids` lists itself at a different address than its
- * peers use.
+ * Returns true if the configuration files disagree about the address of every server in `sids`. Example: S1's own
+ * zoo.cfg has one address for S1, and its peers' files have another.
+ *
+ * @param other the finding to check
  */
 export function disagreeOnOwnAddress(sids: readonly number[], other: Finding): boolean {
   if (other.kind !== "members-differ" || other.how !== "address") return false;
@@ -56,12 +61,20 @@ export function occurredOnce({ count }: Finding): boolean {
   return count === 1;
 }
 
-/** Returns whether the second finding begins within `graceMs` of the end of the first finding. */
+/**
+ * Returns true if the second problem started at about the time when the first one ended. It compares the first
+ * problem's last log line with the second problem's first, and allows a gap of `graceMs`.
+ */
 export function isSoonAfter({ last }: Finding, { first }: Finding): boolean {
   return Math.abs((first?.ms ?? 0) - (last?.ms ?? 0)) < graceMs;
 }
 
-/** Returns whether a server cannot join the ensemble (`other`) because it gets no votes from the leader (`silence`). */
+/**
+ * Returns true if a server cannot join the ensemble because it receives no votes from the leader.
+ *
+ * @param silence a finding that the server receives no votes from certain peers
+ * @param other a finding that the same server has not joined the ensemble
+ */
 export function isLeftOut(silence: Finding, other: Finding): boolean {
   return (
     silence.kind === "one-way" &&
@@ -74,7 +87,10 @@ export function isLeftOut(silence: Finding, other: Finding): boolean {
 }
 
 /**
- * Returns whether a finding about missing votes (`silence`) only repeats a finding about an election without a quorum.
+ * Returns true if the finding `silence` adds nothing to the finding `election`.
+ *
+ * `silence` says that a server receives no votes from certain peers. `election` says that an election has no quorum,
+ * and may already name those peers as the reason.
  */
 export function isReportedWithElection(silence: Finding, election: Finding): boolean {
   if (silence.kind !== "one-way" || silence.mutual || election.kind !== "no-quorum") return false;

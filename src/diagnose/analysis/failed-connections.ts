@@ -34,7 +34,8 @@ export function findLastingFailures(facts: Facts): FailedConnection[] {
     [...log.unreachable].map(([peer, unreachable]): FailedConnection => ({ log, peer, ...unreachable })),
   );
   const lasting = failed.filter((one) => !isCertificateRefusal(one) && isWorthReporting(one, facts, missing));
-  // Report even a brief DNS failure if the same host name is already reported as unresolved.
+  // A brief DNS failure is normally ignored. But if another server's failure to resolve the same name is reported,
+  // include the brief one too.
   const hasSameBadName = (one: FailedConnection) =>
     one.cause === "unresolved" &&
     lasting.some(({ cause, peer, address }) => cause === "unresolved" && peer === one.peer && address === one.address);
@@ -74,8 +75,8 @@ function findMismatchedPort(
   const seen = lastListenLine(peer, facts);
   const [, name, address, port] = resolvedAddress.exec(seen?.args["address"] ?? "") ?? [];
   const [, calledName, calledAddress, calledPort] = resolvedAddress.exec(triedAddress) ?? [];
-  // Compare the ports only if the host name and IP address match. Otherwise a proxy or NAT may be mapping one port to
-  // the other.
+  // Check that the peer listens on the same host name and IP address that the other server connected to. If not, a
+  // proxy or NAT may be in between, and different ports prove nothing.
   const isSameHost = name !== undefined && name === calledName && address === calledAddress;
   return seen && isSameHost && port !== calledPort ? { port: Number(port), seen } : undefined;
 }
@@ -148,11 +149,12 @@ function isWorthReporting(
   const absenceMs = mayBeBack ? 0 : (log.last.ms ?? 0) - (seen.first.ms ?? 0);
   if (cause === "tls") return true;
   const isBlocked = (one: ServerLog) => isFragment(one) && networkCauses.has(one.unreachable.get(log.sid)?.cause ?? "");
-  // True if the user pasted only a few log lines, probably chosen to show this connection error.
+  // True if the input is a short excerpt of a log. The user probably picked those lines because they show the problem.
   const isChosenExcerpt = mayBeRefused(cause)
     ? facts.logs.every((one) => isFragment(one) && !Number.isFinite(one.leaderFoundMs))
     : isFragment(log);
-  // True if a few pasted log lines are enough evidence to report the failed connection.
+  // In a short excerpt, even a single failed connection is reported. If the peer's own log is in the input too, that
+  // log must also be an excerpt that shows a network error.
   const trustsExcerpt =
     isChosenExcerpt && !facts.logs.some((one) => one.sid === peer && !(networkCauses.has(cause) && isBlocked(one)));
   // Report an unresolved host name if one of these is true:
@@ -164,7 +166,7 @@ function isWorthReporting(
   // Do not report failed connections to a stopped peer if the `no-quorum` finding already lists that peer as missing.
   if (missing.has(peer) && !peerIsRunning) return false;
   if (peerIsRunning && lasted < graceMs) return false;
-  // Do not report failed connections to a stopped peer if any log shows that the peer came back later.
+  // The peer was down when the connections failed. If it started again later, the problem is over, so do not report it.
   if (!peerIsRunning && !trustsExcerpt && isBack(peer, seen.last.ms ?? 0, facts)) return false;
   if (!log.hasInfoLines && log.until - (seen.last.ms ?? 0) > maxRetryMs) return false;
   // True if a short log ends with "no route to host". The user probably cut the log there to show that error.
@@ -208,7 +210,8 @@ function toConnectionFinding(group: readonly [FailedConnection, ...FailedConnect
   const standing = facts.members.standing(peers);
   if (cause === "unresolved") {
     const hosts = [...new Set(group.map((one) => hostNameOf(one.address)))];
-    // True if the DNS server did not answer. Skips container names, because a stopped container causes the same error.
+    // True if the lookups failed because the DNS server did not answer. Docker and Kubernetes give the same error for a
+    // stopped container, so this is never concluded for names such as `zk1` or `*.svc`.
     const unanswered =
       hosts.every((host) => /\./.test(host) && !/\.svc\b/.test(host)) &&
       seen.every(({ last }) => dnsTimeout.test(last.text));
@@ -234,8 +237,9 @@ function toConnectionFinding(group: readonly [FailedConnection, ...FailedConnect
   const { have, need, guessed } = standing.support;
   const isShortRefusal = ({ log, seen }: FailedConnection) =>
     mayBeRefused(cause) && !log.roles.quorumLost && log.until - (seen.first.ms ?? 0) < graceMs;
-  // An unreachable peer is an error if it is running or is needed for a quorum. A brief refusal at startup is a
-  // warning.
+  // Report an error if the peer is running and still cannot be reached, or if there is no quorum without it. Otherwise
+  // report a warning. A peer that refused connections for only a few seconds may still be starting, so it is not
+  // counted as a lost quorum.
   const severity = (have < need && !guessed && !group.every(isShortRefusal)) || runs ? "error" : "warning";
   const moved = findChangedAddress(peer, address, facts);
   const detail = {
@@ -261,10 +265,12 @@ function toConnectionFinding(group: readonly [FailedConnection, ...FailedConnect
 }
 
 /**
- * Reports the warnings about unresolved host names that ZooKeeper 3.4 to 3.6 logs. One of these must be true:
+ * Reports host names that a server could not resolve, using the warning that ZooKeeper 3.4 to 3.6 logs for this.
+ *
+ * An occasional warning is ignored. A name is reported in any of these cases:
  * - The warning occurs at least three times.
  * - The log is a short excerpt.
- * - The log ends in LOOKING soon after the warning.
+ * - The log ends soon after the warning, and the server is still LOOKING.
  */
 export function findUnresolvedHosts(facts: Facts, reported: readonly FailedConnection[]): FindingOf<"unresolved">[] {
   const { tallies, members, logs } = facts;

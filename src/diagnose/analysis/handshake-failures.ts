@@ -17,8 +17,8 @@ export function kerberosReason(cause: string): string | null {
 }
 
 /**
- * Classifies each packet length error in the logs as an oversized packet or another protocol, such as HTTP. ZooKeeper
- * misreads the first four bytes of such traffic as a length.
+ * Explains log errors about a packet that is too long. Either the packet really is too large, or the sender speaks
+ * another protocol, such as HTTP. In the second case, ZooKeeper has misread the first four bytes ("GET ") as a length.
  */
 export function classifyPacketLengths({ tallies }: Facts): Finding[] {
   const all = tallies.of("too-long", "len-error").map((tally) => {
@@ -34,7 +34,8 @@ export function classifyPacketLengths({ tallies }: Facts): Finding[] {
     ...groupBy(foreign, ({ speaks, tally }) => `${speaks} ${tally.signature}`).map((group) => {
       const tallies = group.map(({ tally }) => tally);
       const clients = [...new Set(tallies.flatMap(({ args }) => args["client"] ?? []))];
-      // A single malformed packet gets only a note, because it may be the rest of an interrupted client request.
+      // If this error occurred only once, report a note instead of a warning. A client's request may have been
+      // interrupted, so that the server read leftover text as the start of a packet.
       const isStray = group[0].speaks === "text" && tallies.every(({ count }) => count === 1) && tallies.length === 1;
       return findingFromLogs(isStray ? "note" : "warning", sidsOf(tallies), tallies, {
         kind: "other-protocol",

@@ -17,7 +17,10 @@ export interface HostAddressBinding {
   readonly evidence: Evidence;
 }
 
-/** Finds containers that try to listen on the Docker host's address because it is in their own `server.N` line. */
+/**
+ * Finds containers whose own `server.N` line has the Docker host's address. ZooKeeper tries to listen on that address,
+ * which does not exist inside the container.
+ */
 export function findHostAddressBindings({ configs, myids }: Pick<Facts, "configs" | "myids">): HostAddressBinding[] {
   return configs.flatMap((config) => {
     const sid = findConfigOwner(config, myids, configs);

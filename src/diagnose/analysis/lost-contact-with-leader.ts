@@ -34,8 +34,8 @@ export function findLeaderLosses(facts: Facts): Finding[] {
     const isNear = lostFollowers.every(
       ({ first }) => Math.abs((first.ms ?? 0) - (one.first.ms ?? 0)) < partitionWindowMs,
     );
-    // Report a partition only if the leader kept at least one follower. A leader that loses all followers may just have
-    // been paused.
+    // If the leader lost all its followers, the cause may be a pause of the leader's process, not the network. So
+    // report a partition only if the leader kept at least one follower.
     const isPartition =
       isKnownSid(one.sid) && syncedSids.some((sid) => sid !== one.sid) && lostFollowers.length > 0 && isNear;
     return isPartition && lostFollowers.every(({ sid }) => !syncedSids.includes(sid))
@@ -90,8 +90,8 @@ function isNear({ last }: Occurrence, other: Occurrence): boolean {
 }
 
 /**
- * Guesses which leader a follower lost, if its log does not say. If exactly one server lost its quorum at that time,
- * that server was the leader.
+ * A follower can log that its leader timed out, without naming the leader. This fills in the leader's id if exactly one
+ * other server logged the loss of its quorum at about the same time.
  */
 function inferLeader(one: SilentLeader, lost: readonly LostQuorum[]): SilentLeader {
   const [only, ...others] = lost.filter(
@@ -122,7 +122,8 @@ function toLeaderSilentFinding(
     ...(lostAllFollowers && { alone: true as const }),
     ...(ticks !== undefined && ticks > 0 && ticks <= shortSyncLimit && { ticks }),
   });
-  // If all followers lost the leader, they logged the same outages, so use the highest count instead of the sum.
+  // `count` is how often the problem occurred. When a leader loses all followers, each of them logs the same outage.
+  // Adding up their counts would count that outage several times, so take the highest.
   return [lostAllFollowers ? { ...finding, count: Math.max(...silent.map(({ count }) => count)) } : finding];
 }
 

@@ -75,7 +75,8 @@ interface Mistake {
 /** Returns one finding per type of mistake, because the same mistake often occurs on several lines. */
 function groupMistakes(mistakes: readonly Mistake[]): Finding[] {
   return groupBy(mistakes, ({ what }) => `${what.kind} ${mistakeType(what)}`).map((group) => {
-    // Choose one zoo.cfg mistake to describe. Avoid a wrong path, because that does not stop the server.
+    // The finding describes only one of the group's zoo.cfg lines in detail. Prefer a line that stops the server from
+    // starting. A misread path does not.
     const { key, what } = group.find((one) => !("want" in one.what && one.what.want === "path")) ?? group[0];
     const keys = [...new Set(group.map((one) => one.key))];
     const evidence = group.map((one) => one.evidence);
@@ -86,7 +87,9 @@ function groupMistakes(mistakes: readonly Mistake[]): Finding[] {
 /** Classifies a zoo.cfg mistake, for example as "comment" or "quotes". Lines with the same type share one finding. */
 function mistakeType(what: Mistake["what"]): string {
   if (what.kind === "misread-value") return what.comment ? "comment" : /^["'“]/.test(what.read) ? "quotes" : what.want;
-  // A misread zoo.cfg key is either visibly wrong, like `datadir` ("case"), or has invisible characters ("unseen").
+  // There are two types of misread key in zoo.cfg:
+  // - "case": wrong letter case or a typo, such as `datadir`.
+  // - "unseen": the key contains invisible or other non-ASCII characters.
   return what.kind === "misread-key" ? (/^[\x21-\x7e]+$/.test(what.read) ? "case" : "unseen") : "";
 }
 
@@ -95,7 +98,8 @@ function findMistake(line: ConfigLine, { settings }: ConfigFile): Mistake | unde
   const evidence = { ...line.evidence, text: raw };
   const meant = findIntendedKey(key) ?? misspeltServer(key, value);
   if (meant !== undefined) return { key: meant, evidence, what: { kind: "misread-key", read: decodeAsLatin1(key) } };
-  // ZooKeeper reads zoo.cfg as Latin-1, so show a value that has invisible characters as ZooKeeper sees it.
+  // Make invisible characters in the value visible. ZooKeeper reads zoo.cfg as Latin-1, so decoding the value that way
+  // shows the garbled text that ZooKeeper really gets.
   const read = invisibleCharacters.test(value) ? decodeAsLatin1(value) : value;
   const comment = hasTrailingComment(value);
   const misread = (want: ExpectedValue): Mistake => ({
@@ -138,7 +142,8 @@ function findSpaceNextToPort(
 }
 
 /**
- * Returns whether a space next to a port in this zoo.cfg is probably harmless, for example because the version is 3.4.
+ * Returns true if a stray space in a `server.N` line, as in `zk1:2888:3888 ;2181`, should not be reported. ZooKeeper
+ * 3.4 accepts such a space. It is also assumed to be harmless if the servers ran without logging an error about it.
  */
 function toleratesWhitespace({ file, settings, shown }: ConfigFile, { tallies, logs }: Facts): boolean {
   if (tallies.of("invalid-config").some(({ first, cause }) => /Address unresolved: /.test(`${first.text} ${cause}`)))

@@ -25,12 +25,15 @@ import type { FindingOf } from "../model/read-finding-fields.ts";
 import type { Occurrence } from "../model/repeated-log-message.ts";
 
 /**
- * The number of closed election connections that indicates a fault. One is normal, because a server always closes its
- * connection to a peer with a higher id.
+ * A server that closes its election connection to a peer this many times has a problem. Closing it once is normal: a
+ * server drops any connection that it opened to a higher id, and waits for that peer to connect back.
  */
 export const minDropped = 3;
 
-/** Returns whether a server keeps closing its connection to a peer: three times, or twice at least `graceMs` apart. */
+/**
+ * Returns true if a server closed its election connection to a peer abnormally often. Three times is always abnormal.
+ * Twice is abnormal if the two were at least `graceMs` apart.
+ */
 function isDroppedRepeatedly(dropped: Occurrence | undefined): dropped is Occurrence {
   if (!dropped) return false;
   const apartMs = (dropped.last.ms ?? 0) - (dropped.first.ms ?? 0);
@@ -128,9 +131,11 @@ function findSilence(peer: number, log: ServerLog, looking: LookingPeriod, facts
   const isDropped = isDroppedRepeatedly(looking.droppedConnections.get(peer)) && !log.unreachable.has(peer);
   if (peer === log.sid || to - from < graceMs) return undefined;
   if (!isDropped && !wasRunningDuring(silence, peer, log, facts)) return undefined;
-  // True if the silence came before the peer's first vote. Only a gap between two votes can be normal.
+  // True if no vote at all had arrived from the peer before this period without votes. That is always reported, whereas
+  // a pause between two votes may just be the peer's normal wait before resending.
   const isBeforeFirstVote = (looking.firstVoteMs.get(peer) ?? to) >= to;
-  // The longest normal gap between two votes from the peer. A peer that has a leader sends votes only as replies.
+  // How long the peer may normally go without sending a vote. A LOOKING peer resends on its own timeout. A peer that
+  // has a leader only answers our votes, so our own timeout matters too.
   const waitMs = Math.max(
     longestRetryMs(peer, facts),
     looking.peersThatHadLeader.has(peer) ? looking.longestWaitMs : 0,
@@ -139,8 +144,8 @@ function findSilence(peer: number, log: ServerLog, looking: LookingPeriod, facts
 }
 
 /**
- * Returns the longest time in ms that a server may wait before it resends its vote, or ZooKeeper's maximum if it has no
- * log.
+ * Estimates the longest time that server `sid` waits before resending its vote, in ms. Without a log from that server,
+ * returns ZooKeeper's upper limit (`maxNotificationInterval`).
  */
 function longestRetryMs(sid: number, { logs }: Facts): number {
   const own = logs.filter((log) => log.sid === sid);

@@ -87,7 +87,10 @@ function findUnlistedPodIds(
   return [findingFromFiles("error", ids, lines, detail)];
 }
 
-/** Builds the `diagnose` finding which reports that Kubernetes gives no DNS name to the pods of `servers`. */
+/**
+ * Builds a finding that says: the host names in these `server.N` lines will not resolve, because Kubernetes does not
+ * give the pods those DNS names.
+ */
 function toUnnamedFinding(
   { name, service }: StatefulSet,
   servers: readonly ConfigServer[],
@@ -111,8 +114,9 @@ function findLabelLine(manifest: ManifestFile, key: string, from: number): Evide
 }
 
 /**
- * Returns the Kubernetes manifest files whose pod DNS names can be checked, because the input has both the StatefulSet
- * and its Service. Skips files already read as configurations.
+ * Returns the names of the Kubernetes manifest files for which the pods' DNS names can be checked. The check needs a
+ * StatefulSet in the file, and its Service anywhere in the input. Files that were already read as ZooKeeper
+ * configuration are left out.
  */
 export function findCheckableManifests(objects: readonly ManifestFile[], configs: readonly ConfigFile[]): Set<string> {
   const services = objects.flatMap((one) => one.services);

@@ -39,14 +39,20 @@ export function classifyStackTraces(facts: Facts): Finding[] {
     .map(({ evidence }) => exitFindingFromException(evidence, evidence.text, facts));
 }
 
-/** Returns the ids (`stream`) of the logs that show a known startup failure, such as a missing myid file. */
+/**
+ * Finds the logs that show a known startup failure, such as a missing myid file. Returns each log's `stream`, the
+ * number that identifies it.
+ */
 function streamsWithStartupFinding({ tallies }: Facts): Set<number> {
   const byMain = tallies.of("aborted").filter((tally) => notInPeerList.test(fullTextOf(tally)));
   const known = tallies.of("myid-missing", "myid-not-number", "database", "not-in-list", "cannot-listen");
   return new Set([...byMain, ...known].map(({ stream }) => stream));
 }
 
-/** Restarts at least this many ms apart suggest a liveness probe or watchdog. A crashing server restarts faster. */
+/**
+ * A server that crashes on startup is restarted within seconds. If its starts are at least this many ms apart, a
+ * liveness probe or a watchdog is probably killing it.
+ */
 const minProbeIntervalMs = 20_000;
 
 export const minExits = 3;
@@ -57,7 +63,7 @@ const installationProblems = ["jars", "old-java"] as const;
 const bugExceptions =
   /\b(?:NullPointer|BufferUnderflow|BufferOverflow|(?:Array|String)?IndexOutOfBounds|ClassCast|ConcurrentModification|NegativeArraySize)Exception\b|\bAssertionError\b/;
 
-/** A script's error for a configuration file that it cannot find. */
+/** Matches a shell error such as `grep: conf/zoo.cfg: No such file or directory`, and captures the path. */
 const missingConfig = /(?<![^\s'"‘])([^\s'"‘]+\.(?:cfg|properties))['"’]?: No such file or directory$/;
 
 /** The kinds of exit that a missing zoo.cfg can cause. */
@@ -91,7 +97,10 @@ function toExitFinding(lives: ProcessTracker, end: ProcessEnd, facts: Facts): Fi
   return end.isResolved && end.seen.count < minExits ? { ...finding, severity: "warning" } : finding;
 }
 
-/** Builds the finding for an exception that was pasted without its log, treating it as a failed start. */
+/**
+ * The user may paste only a Java stack trace, without the log around it. This diagnoses the exception as the reason why
+ * a server failed to start.
+ */
 function exitFindingFromException(said: Evidence, reason: string, facts: Facts): Finding {
   const end = {
     seen: singleOccurrence(said),
@@ -162,8 +171,9 @@ function classifyExitCause(lives: Pick<ProcessTracker, "sid" | "stream">, end: P
       problem: classifySettingError(text),
     });
   }
-  // A standalone server that cannot load its data logs only an exception (ZooKeeperServer.loadData), which is parsed as
-  // "packet-error".
+  // Two kinds of exit can hide a problem with the data files:
+  // - "aborted": a standalone server that cannot load its data logs only the exception (ZooKeeperServer.loadData).
+  // - "packet-error": this includes a follower's "Not able to truncate the log".
   const isStartupError = end.signature === "aborted" || end.signature === "packet-error";
   if (isStartupError && isDataError(`${said} ${reason}`))
     return toDatabaseFinding(lives, seen, { said: `${said} ${reason}`, reason }, facts);
@@ -227,7 +237,7 @@ function survivesThread({ stream }: Pick<ProcessTracker, "stream">, { seen }: Pr
   );
 }
 
-/** Returns the address on which a server was about to listen for clients. */
+/** Returns the client address from the server's last "binding to port" log line, or "" if there is none. */
 function clientAddressOf({ stream }: Pick<ProcessTracker, "stream">, { tallies }: Facts): string {
   const last = tallies.of("client-port").findLast((one) => one.stream === stream)?.last.text ?? "";
   return /binding to port (\S+)/.exec(last)?.[1] ?? "";
@@ -238,7 +248,8 @@ function bindDetail(port: "admin" | "metrics" | "client", reason: string) {
   const address =
     adminPort ?? /(?:Failed to bind to|address|Bind for|listen tcp) (\/?[\w.:[\]-]*:\d+)/.exec(reason)?.[1] ?? "";
   const why = classifyBindError(reason);
-  // "listen tcp" is Docker's own error, so do not blame an address in ZooKeeper's settings.
+  // An error with "listen tcp" comes from Docker, which could not publish the port on the host. Its address is not from
+  // ZooKeeper's configuration, so leave the address out.
   if (why === "denied" && /listen tcp/.test(reason))
     return { kind: "cannot-bind", port, address: "", inUse: false, why } as const;
   return { kind: "cannot-bind", port, address, inUse: why === "in-use", why } as const;
@@ -248,7 +259,10 @@ function isOutOfMemory(reason: string): boolean {
   return /OutOfMemoryError|insufficient memory|Could not reserve enough space|pthread_create failed/.test(reason);
 }
 
-/** Guesses why a server exited without giving a reason. If its log ends with several errors, returns the first one. */
+/**
+ * Guesses the cause of a server's exit from the errors at the end of its log. Use it when the exit message itself names
+ * no cause. If several errors were logged together, returns the first.
+ */
 function lastErrorOf(
   { stream }: Pick<ProcessTracker, "stream">,
   { logs }: Facts,

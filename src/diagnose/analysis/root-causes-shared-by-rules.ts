@@ -10,7 +10,10 @@ export function sharesServer(effect: Finding, cause: Finding, { involves }: Caus
   return involves(cause, effect.sids);
 }
 
-/** Returns whether a finding occurred during repeated elections that have no other known cause. */
+/**
+ * Returns true if the problem `effect` is just part of a series of repeated elections. It must have happened during
+ * that series. Returns false if some other finding already explains the elections.
+ */
 export function isPartOfRepeatedElections(effect: Finding, elections: Finding, { isExplained }: CauseContext): boolean {
   const isWithin =
     (effect.first?.ms ?? 0) >= (elections.first?.ms ?? 0) - graceMs &&

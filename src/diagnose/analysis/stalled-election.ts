@@ -43,7 +43,10 @@ const electionMs = 1000;
 /** Servers that start together find each other and agree within this time, in ms. */
 const startupElectionMs = 5000;
 
-/** Extra time to wait for a LOOKING server's next log line before treating its log as ended, in ms. */
+/**
+ * A LOOKING server logs nothing until its next timeout. If its log stays silent for this many ms beyond that timeout,
+ * the log is assumed to be cut off, or the server dead.
+ */
 const quietMs = 2000;
 
 /** Reports servers that are still LOOKING when the logs end, whether or not the ensemble has a leader. */
@@ -83,7 +86,8 @@ export function findStalledElections(facts: Facts): Finding[] {
   const nonMembers = looking.filter(({ sid }) => isVoteless(sid, facts));
   const [first, ...rest] = [voters, observers, nonMembers].find(({ length }) => length > 0) ?? [];
   const found = first && toNoQuorumFinding([first, ...rest], current, facts);
-  // Do not report the election as stuck if a quorum of servers has only just joined it.
+  // An election is not stuck if enough servers for a quorum arrived only in the last few seconds. They still need time
+  // to agree.
   const isNew = found && hasQuorum(found) && quorumPresentMs(lookingAtEnd, found.looking, facts) < startupElectionMs;
   return found && !isNew && !isCompletedByNewcomers(found, current, facts) ? [found] : [];
 }
@@ -101,7 +105,10 @@ function isNewlyStarted({ start, until, round, heard, length = Number.POSITIVE_I
   return until - (start.ms ?? Number.NEGATIVE_INFINITY) < graceMs && length > maxFragmentLines;
 }
 
-/** Returns whether the LOOKING servers will have a quorum once the servers that have just started join the election. */
+/**
+ * Returns true if an election that lacks a quorum is about to get one. That is the case if enough other servers have
+ * just started, and have not joined the election yet.
+ */
 function isCompletedByNewcomers(
   { looking }: NoQuorum,
   current: readonly ServerLog[],
@@ -113,7 +120,7 @@ function isCompletedByNewcomers(
   return have >= need && current.some((log) => isNew(log) && !looking.includes(log.sid));
 }
 
-/** Returns how long ago, in ms, the election first had enough servers for a quorum. */
+/** Returns for how long an election has had enough servers for a quorum, in ms, measured at the end of the logs. */
 function quorumPresentMs(searching: readonly ServerLog[], sids: readonly number[], { members }: Facts): number {
   const joinedAtMs = (sid: number) =>
     searching.find((log) => log.sid === sid)?.looking?.since.ms ??
@@ -127,7 +134,10 @@ function quorumPresentMs(searching: readonly ServerLog[], sids: readonly number[
   return until - (quorumReachedMs ?? until);
 }
 
-/** Returns whether a server has an unreachable peer, and its status response says "not serving" or "not ready". */
+/**
+ * Returns true if a server cannot reach one of its peers, and also reports itself as "not serving" or "not ready" in
+ * the output of a status command.
+ */
 function reportsNotServing({ sid, unreachable }: ServerLog, { answers, logs }: Facts): boolean {
   const isOwn = (asked: number | undefined) => asked === sid || (asked === undefined && logs.length === 1);
   const isIdle = ({ mode }: StatusResponse) => mode === "not-serving" || mode === "unready";
@@ -144,7 +154,8 @@ function toNoQuorumFinding(
   const looking = sids.length === 0 ? sortUnique(sidsOf(voters)) : sids;
   const missing = members.participants
     .filter((sid) => !sids.includes(sid))
-    // Blame a `localhost` address only if no servers exchange votes, because otherwise they may really share a host.
+    // A server that calls its peer at `localhost` probably has a wrong address. But if some servers do exchange votes,
+    // the ensemble may really run on one host. So blame `localhost` only if a server is all alone.
     .map((sid) => ({
       sid,
       why: sids.length === 1 && isRefusedAtLoopback(sid, voters) ? "local" : whyMissing(sid, voters, current),
@@ -193,7 +204,12 @@ function reachesEnd({ until, looking }: ServerLog, endMs: number): boolean {
   return endMs - until <= 2 * (looking?.longestWaitMs ?? 0) + quietMs;
 }
 
-/** Returns the log lines about failed or closed connections to the missing servers, starting with one line per log. */
+/**
+ * Returns the log lines about failed or closed connections to the servers that are missing from an election.
+ *
+ * The report quotes only the first few lines. So the result begins with one line from each log, and the other lines
+ * follow.
+ */
 function failedConnectionsTo(voters: readonly ServerLog[], missing: NoQuorum["missing"]): Occurrence[] {
   const all = voters.map(({ unreachable, looking }) =>
     missing.flatMap(
@@ -204,7 +220,10 @@ function failedConnectionsTo(voters: readonly ServerLog[], missing: NoQuorum["mi
   return [...all.flatMap((seen) => seen.slice(0, 1)), ...all.flatMap((seen) => seen.slice(1))];
 }
 
-/** Returns the voters that take part in the election: the LOOKING servers, and the peers whose votes they receive. */
+/**
+ * Returns the ids of the voting servers that take part in an election. A server counts if its own log is in `looking`,
+ * or if one of those logs shows a vote from it.
+ */
 function findPresentVoters(looking: readonly ServerLog[], { members }: Facts): number[] {
   const heard = looking.flatMap((log) =>
     [...(log.looking?.firstVoteMs ?? log.heard).keys()].filter((peer) => !log.unreachable.has(peer)),
@@ -214,8 +233,8 @@ function findPresentVoters(looking: readonly ServerLog[], { members }: Facts): n
 }
 
 /**
- * Returns the leader that other servers name in their replies to the LOOKING servers. Ignores a leader that is down or
- * LOOKING.
+ * Finds the current leader from the logs of LOOKING servers. A peer that already has a leader names that leader when it
+ * answers a vote. A named leader is ignored if it is down or LOOKING itself.
  */
 function findAnnouncedLeader(looking: readonly ServerLog[], facts: Facts): number | undefined {
   const leads = (sid: number) => !isServerGone(sid, facts) && !looking.some((log) => log.sid === sid);
@@ -242,7 +261,10 @@ function whyMissing(sid: number, looking: readonly ServerLog[], logs: readonly S
   );
 }
 
-/** Returns whether server `sid` receives votes from a LOOKING server that apparently gets no reply. */
+/**
+ * Returns true if votes seem to travel in only one direction. Server `sid` has been receiving votes from one of the
+ * `looking` servers, yet that server has stayed LOOKING for at least `graceMs`.
+ */
 function hearsLookingServers(sid: number, looking: readonly ServerLog[], logs: readonly ServerLog[]): boolean {
   const own = logs.find((log) => log.sid === sid);
   return looking.some((log) => {
@@ -306,7 +328,12 @@ function explainByVotes(
   return { is: "few", followers: sids.filter((sid) => sid !== leader), unheard };
 }
 
-/** Detects a server that is still LOOKING only because it has not resent its vote since the leader was elected. */
+/**
+ * Detects a LOOKING server that simply has not heard of the new leader yet.
+ *
+ * Peers name the leader only in reply to a vote. This server last sent its vote before the leader was elected, and is
+ * still waiting to send it again.
+ */
 function explainByWait(
   { looking }: ServerLog,
   leader: number | null,
@@ -327,8 +354,8 @@ function explainByWait(
 const minTimeouts = 2;
 
 /**
- * Returns the logs of running servers that are enough for a quorum but cannot elect a leader, because one peer is
- * unreachable.
+ * Detects an election that is blocked by a peer that does not answer, although the other servers could form a quorum.
+ * Returns the logs of the running servers, or [] if this is not the case.
  *
  * Up to 3.5.7 and in 3.6.0, a server sends no votes while it waits for a connection to open (ZOOKEEPER-2164).
  */

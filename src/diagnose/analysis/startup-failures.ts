@@ -19,8 +19,10 @@ import { decodeAsLatin1 } from "../parse/java-properties-quirks.ts";
 import { findDetachedDiskError, toDatabaseFinding, toDiskFinding } from "./storage-failures.ts";
 
 /**
- * Finds logs that two processes with the same server id wrote at once. Overlapping timestamps may be just a clock
- * change, so a port conflict or a long lack of votes is required too.
+ * Finds logs which show that the same server was running twice at the same time.
+ *
+ * The first sign is that the timestamps of two processes overlap. A clock change can cause that too, so a second sign
+ * is required: a port is already in use, or the server receives no votes.
  */
 export function findLogsWithTwoProcesses({ lives, tallies, logs }: Facts): ProcessTracker[] {
   const portInUseErrors = tallies.of("cannot-listen").filter(({ cause }) => classifyBindError(cause) === "in-use");
@@ -46,7 +48,10 @@ export function fullTextOf({ first, cause }: FailureCount): string {
   return `${first.text} ${cause}`;
 }
 
-/** Matches a Windows path whose backslashes Java has removed, such as "C: oolszk-data\myid" for C:\tools\zk-data. */
+/**
+ * Matches the "myid file is missing" error for a Windows dataDir that has lost its backslashes. Java treats a backslash
+ * in zoo.cfg as an escape character, so `C:\data\zk` becomes `C:datazk`.
+ */
 const pathWithoutBackslashes = /(?:^|[\s"])[A-Z]:(?![\\/]).*myid file is missing/i;
 
 /** Reports myid files that are missing or do not contain a number, from logs, files and manifests. */
@@ -73,7 +78,8 @@ export function checkMyids(facts: Facts): Finding[] {
 }
 
 /**
- * Checks whether a "No such file" error for myid names a configured `dataDir`. Assumes so if either folder is unknown.
+ * Checks that a shell error such as `cat: /data/myid: No such file` is about the right folder: the `dataDir` in
+ * zoo.cfg. Also returns true if the error shows no folder or no `dataDir` is known.
  */
 function isOfDataDir(text: string, configs: Facts["configs"]): boolean {
   const folder = /(\/[^\s'"‘“]*)\/myid/.exec(text)?.[1];
@@ -81,7 +87,7 @@ function isOfDataDir(text: string, configs: Facts["configs"]): boolean {
   return folder === undefined || folders.length === 0 || folders.includes(folder);
 }
 
-/** The folders in which the common images write the myid file. */
+/** Matches the folders in which the official, Bitnami and Confluent Docker images of ZooKeeper write the myid file. */
 const imageDataDirs = /^(?:\/data|\/bitnami\/zookeeper\/data|\/var\/lib\/zookeeper\/data)\/$/;
 
 /**
@@ -100,11 +106,11 @@ function toMyidFinding(tally: FailureCount, facts: Facts): Finding {
     return findingFromLogs("error", [sid], [tally], {
       ...{ kind: "myid-missing", cut: pathWithoutBackslashes.test(fullTextOf(tally)) },
       ...(/^(?:\/var)?\/tmp\//.test(args["path"] ?? "") && { swept: true }),
-      // If the myid path is unusual for a Docker image, mention the environment variable that sets the id, such as
-      // ZOO_MY_ID.
+      // A Docker image writes myid to its standard folder, from a variable such as ZOO_MY_ID. If ZooKeeper looked in
+      // another folder, record the variable, so that the report can explain why setting it did not help.
       ...(args["path"] && !imageDataDirs.test(args["path"]) && idVariableOf(sid, facts)),
     });
-  // For an empty myid file, the logged id is the string "null".
+  // If the myid file is empty, ZooKeeper logs "serverid null is not a number".
   const loggedId = String(args["id"]);
   // If ZooKeeper rejected a myid that looks like a valid number, the file must start with an invisible byte order mark.
   // Make that mark visible.
@@ -121,7 +127,8 @@ export function findLoadFailures(facts: Facts): Finding[] {
   const gaps = tallies.of("log-gap").filter(({ stream }) => !reported.has(stream));
   return [...tallies.of("database"), ...gaps].map((tally) => {
     const { sid } = tally;
-    // ZooKeeper 3.4 and older name a damaged snapshot or transaction log in an earlier log line. Find those lines.
+    // Up to ZooKeeper 3.4, the "Unable to load database" error does not name the damaged file. A separate log line
+    // before that error does, so collect such lines.
     const damaged = facts.tallies.of("log-damaged", "snapshot-damaged").filter(({ stream }) => stream === tally.stream);
     // If a user retyped the log by hand, the exception may be on the same line as the message.
     const inlineException = /(?:[a-z]\w*\.)+[A-Z]\w*Exception: .*/.exec(tally.first.text)?.[0];

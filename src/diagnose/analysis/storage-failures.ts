@@ -44,8 +44,10 @@ export function toDiskFinding(
 }
 
 /**
- * Returns the first disk error anywhere in a log file, or null. The whole file is searched because sorting a log
- * separates exceptions from their messages.
+ * Returns the first disk error anywhere in a log file, or null.
+ *
+ * An exception normally appears right below its log message. If the user has sorted the file's lines, it can be
+ * anywhere, so the whole file is searched.
  */
 export function findDetachedDiskError({ first: { file } }: Occurrence, { tallies }: Facts): string | null {
   return tallies.of("disk-error").find(({ first }) => first.file === file)?.first.text ?? null;

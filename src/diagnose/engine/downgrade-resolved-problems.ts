@@ -22,7 +22,8 @@ export function markRestarted(findings: readonly Finding[], facts: Facts, rules:
 const servingMode = /^(?:leader|follower|observer|standalone)$/;
 
 export function markByLaterStatus(findings: readonly Finding[], { answers }: Facts, rules: RuleSet): Finding[] {
-  // Collect the responses to status commands such as `srvr` that show a server serving clients.
+  // Keep the status responses (from `srvr`, for example) in which the server works: its mode is leader, follower,
+  // observer or standalone.
   const serving = answers.filter(({ mode, host }) => servingMode.test(mode) && (host !== "" || mode === "standalone"));
   return findings.map((finding) => {
     if (finding.severity === "note" || !rules.recoversBy(finding, "later-status")) return finding;
@@ -47,7 +48,10 @@ export function markServingAtEnd(findings: readonly Finding[], facts: Facts, rul
   });
 }
 
-/** The number of healthy status responses needed to treat a fault as resolved, if the fault names no servers. */
+/**
+ * Some findings do not say which servers are affected. Such a problem counts as resolved once this many status
+ * responses are healthy, one for each server of the smallest usual ensemble.
+ */
 const smallestEnsemble = 3;
 
 export function markByClosingStatus(findings: readonly Finding[], facts: Facts, rules: RuleSet): Finding[] {

@@ -6,8 +6,8 @@ import type { Finding } from "../model/finding.ts";
 import type { RuleSet } from "./look-up-rules.ts";
 
 /**
- * Records in the `diagnose` findings whether the ensemble still has a quorum without all the servers reported as
- * missing.
+ * Adds to the findings whether the ensemble still has a quorum. Different findings may report different servers as
+ * down, so all those servers are subtracted together.
  */
 export function addQuorumImpact(findings: readonly Finding[], facts: Facts, rules: RuleSet): Finding[] {
   const { leader, isSeen, following } = determineLeadership(facts);
@@ -21,13 +21,13 @@ export function addQuorumImpact(findings: readonly Finding[], facts: Facts, rule
   const reported = new Set(findings.flatMap(rules.absent));
   const absent = participants.filter((sid) => reported.has(sid));
   const withoutAbsent = stateWithout(absent);
-  // The quorum state without the servers that are really gone. A server that leads or follows is running, even if it
-  // was reported as missing.
+  // A finding may report a server as missing although it leads or follows, and so is running. Count the quorum again,
+  // subtracting only the other missing servers.
   const withoutGone = stateWithout(absent.filter((sid) => !serves(sid)));
   const onlyServing = stateWithout(participants.filter((sid) => !serves(sid)));
   const reachesNoQuorum = withoutAbsent.elsewhere.length > 0 && withoutAbsent.support.have < withoutAbsent.support.need;
-  // Checks whether an "unreachable" finding comes from a server that is itself cut off. Example: S1 cannot reach S2 and
-  // S3, but both of those are serving.
+  // If S1 cannot reach S2 and S3, but both are serving clients, then S1 is the one that is cut off. This returns true
+  // for such an "unreachable" finding.
   const isIsolated = (finding: Finding) =>
     !reachesNoQuorum && finding.kind === "unreachable" && finding.peers.every(serves) && !finding.sids.some(serves);
   return findings.map((finding) => {
@@ -35,7 +35,8 @@ export function addQuorumImpact(findings: readonly Finding[], facts: Facts, rule
       return { ...finding, severity: "warning", serves: true };
     if (finding.kind === "database" && isSeen && leader !== null && !finding.sids.some(serves))
       return { ...finding, leader };
-    // The servers removed from a scaled-down Kubernetes StatefulSet have no pods, so they cannot be serving elsewhere.
+    // Missing servers might be running with a quorum of their own, which `elsewhere` lists. That is impossible after a
+    // Kubernetes StatefulSet was scaled down, because their pods no longer exist.
     if (finding.kind === "scaled-down") return { ...finding, standing: { ...withoutAbsent, elsewhere: [] } };
     if (!("standing" in finding) || finding.standing.without.length === 0) return finding;
     return {

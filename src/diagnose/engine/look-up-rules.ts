@@ -50,9 +50,10 @@ export class RuleSet {
 
   /** Returns the servers that a finding says are gone or unreachable. */
   readonly absent = (finding: Finding): readonly number[] => {
-    // Findings of the lowest severity ("note") never mean that a server is gone, except for `server-down`.
+    // The only note that reports a server as gone is `server-down`. Ignore all other notes.
     if (finding.severity === "note" && finding.kind !== "server-down") return [];
-    // A finding tagged "process-down" is an error while its servers are down, and a warning once they run again.
+    // A finding about a stopped process is downgraded from error to warning when the server runs again. So only an
+    // error means that the server is still down.
     if (this.hasTag(finding, "process-down")) return finding.severity === "error" ? finding.sids : [];
     return this.of(finding).servers?.absent?.(finding) ?? [];
   };

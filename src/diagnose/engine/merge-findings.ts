@@ -8,8 +8,9 @@ import { ofKind } from "../model/read-finding-fields.ts";
 import type { RuleSet } from "./look-up-rules.ts";
 
 /**
- * Merges `diagnose` findings if a log and a file such as zoo.cfg show the same fault. Past faults stay separate,
- * because the file may have changed since.
+ * Merges two findings into one if they report the same problem, one from a log and one from a file such as zoo.cfg.
+ *
+ * A problem that the log shows to be over is not merged, because the file may have changed since then.
  */
 export function mergeLogsWithFiles(findings: readonly Finding[], rules: RuleSet): Finding[] {
   const inFiles = findings.filter(({ first, severity }) => first === null && severity === "error");
@@ -24,8 +25,8 @@ export function mergeLogsWithFiles(findings: readonly Finding[], rules: RuleSet)
     for (const one of same) absorbed.add(one);
     const sids = sortUnique(new Set([logged, ...same].flatMap((one) => one.sids)));
     const evidence = [...same.flatMap((one) => one.evidence).slice(0, 3), ...logged.evidence].slice(0, 4);
-    // Start from the findings in files, because they have details that the log lacks, such as the names of empty
-    // transaction logs.
+    // Keep the fields that only the findings from files have, such as the names of empty transaction logs. If the
+    // finding from the log has the same field, its value wins.
     const parts: readonly object[] = [...same, logged, { sids, evidence }];
     return Object.assign({}, ...parts) as Finding;
   });
@@ -33,7 +34,8 @@ export function mergeLogsWithFiles(findings: readonly Finding[], rules: RuleSet)
 }
 
 /**
- * Merges `diagnose` findings that report the same fault on the same servers, if their rule has the tag "server-trait".
+ * Merges findings that report the same fact about a server from different inputs. Example: both its log and its status
+ * output show that it runs standalone. Only rules with the tag "server-trait" are merged this way.
  */
 export function mergeServerTraits(findings: readonly Finding[], rules: RuleSet): Finding[] {
   const keyed = findings.map((finding, index) => {
@@ -51,7 +53,10 @@ export function mergeServerTraits(findings: readonly Finding[], rules: RuleSet):
   });
 }
 
-/** Lets each rule combine its own findings, by calling its `merge` function if it has one. */
+/**
+ * Merges findings of the same kind. Each diagnosis rule can supply a `merge` function for this. Findings of other rules
+ * are returned unchanged.
+ */
 export function mergeByRule(findings: readonly Finding[], facts: Facts, rules: RuleSet): Finding[] {
   return findings.flatMap((finding) => {
     const { merge } = rules.of(finding);
@@ -85,8 +90,8 @@ function repeatKey(finding: Finding, rules: RuleSet): string {
 }
 
 /**
- * Adds the server's startup error as evidence to the finding about a wrong zoo.cfg line. Does nothing unless there is
- * exactly one such finding.
+ * A wrong line in zoo.cfg can make a server log an error at startup. This quotes that error in the finding about the
+ * wrong line. It does nothing if there are several such findings, because the error could belong to any of them.
  */
 export function quoteStartupComplaint(
   findings: readonly Finding[],

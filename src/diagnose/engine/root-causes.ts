@@ -35,7 +35,8 @@ export function findRootCauses<T>(
     roots.add(one);
     covered = withConsequences([...covered, one]);
   }
-  // Remove each root cause that turns out to be a symptom of another root cause.
+  // To break cycles, the loop above picked some findings as root causes. A later pick may explain an earlier one, so
+  // drop each pick that is no longer needed.
   for (const one of added.slice(0, -1)) {
     roots.delete(one);
     if (withConsequences(roots).size < covered.size) roots.add(one);

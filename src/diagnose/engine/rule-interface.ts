@@ -15,54 +15,69 @@ export type Source =
   | "host output"
   | "containers";
 
-/** A label for a group of rules, so that other rules and the engine can refer to the whole group. */
+/**
+ * A category of `diagnose` findings, such as all those about an error in zoo.cfg. Code can check for the tag instead of
+ * listing every kind of finding in the category.
+ */
 export type Tag =
-  /** Tags a finding which shows that a server is not running, or runs with an id that its peers do not know. */
+  /** The finding says that a server is not running, or runs with an id that its peers do not know. */
   | "process-down"
-  /** Tags a finding which shows that peers cannot connect to a server, or do not receive its votes. */
+  /** The finding says that a server's peers cannot connect to it, or do not receive its votes. */
   | "link-broken"
   /** Tags a finding about a fault that prevents a leader and its followers from staying connected. */
   | "blocks-leading"
   /** Tags a finding that reports missing servers or a missing leader, without giving the cause. */
   | "symptom-only"
   /**
-   * Tags a finding that comes from a client's log or a shell command, and so shows a server's state but not its cause.
+   * The finding is based on a client's log or on the output of a shell command. Such input can show that a server is
+   * failing, but not why.
    */
   | "seen-from-outside"
   /** Tags a finding about a zoo.cfg error that prevents the server from starting. */
   | "config-error"
   /** Tags a `diagnose` finding about one wrong line in zoo.cfg. */
   | "config-line"
-  /** Tags a finding about the error that a server logs when it rejects its configuration at startup. */
+  /**
+   * The finding says that a server rejected its configuration at startup, and is based on the error in that server's
+   * log.
+   */
   | "startup-complaint"
   /**
-   * Tags a finding that logs, files and command output can each produce. Such findings are merged into one per server.
+   * The same fact about a server can be detected in several inputs, such as its log and its zoo.cfg. The duplicate
+   * findings are merged into one.
    */
   | "server-trait"
   /**
-   * Tags a finding that is reported once for all servers. Such a fault often comes from a shared Docker image or Helm
-   * chart.
+   * If several servers have this same problem, the report shows one finding for all of them. They often share the
+   * cause, such as a Docker image or a Helm chart.
    */
   | "ensemble-wide"
-  /** Tags a finding whose heading names only the first affected server. The others are listed below it. */
+  /**
+   * The finding's heading in the report names only one server. Any other affected servers are listed under the heading.
+   */
   | "names-first-server";
 
 /** The kinds of evidence that show `diagnose` that a fault has been resolved. */
 export type Recovery =
-  /** The fault counts as resolved if the affected servers were restarted afterwards, and now lead or follow. */
+  /** A problem is over if the affected servers were restarted after it, and are now leader or follower. */
   | "restarted"
   /**
    * The fault counts as resolved if a later status command in the same terminal session shows that the server works.
    */
   | "later-status"
-  /** The fault counts as resolved if the input ends with status output that shows healthy servers. */
+  /**
+   * A problem in the logs is over if the user pasted status output below the logs, and that output shows healthy
+   * servers.
+   */
   | "closing-status"
   /** The fault counts as resolved if the affected servers lead or follow at the end of the logs. */
   | "serving-at-end";
 
 /**
- * A finding's position in the `diagnose` report. "first" and "urgent" errors come first, because fixing others before
- * them could lose data.
+ * Decides where a finding appears in the `diagnose` report.
+ *
+ * "first" and "urgent" put an error at the top. They are for problems such as two leaders or lost data, where working
+ * on something else first could destroy more data.
  */
 export type Rank = "first" | "urgent" | "host" | "server" | "link" | "symptom";
 
@@ -78,21 +93,24 @@ export interface EarlierFindings {
   readonly absent: (finding: Finding) => readonly number[];
 }
 
-/** Extra information for the callbacks that decide whether one finding explains another. */
+/**
+ * One problem can be a mere symptom of another, and is then left out of the `diagnose` report. The functions that
+ * decide this (`when` and `covers` in a rule) receive this context.
+ */
 export interface CauseContext {
   /** The findings that may have caused the one being checked: all other errors and warnings, but no notes. */
   readonly others: readonly Finding[];
   /** The leader at the end of the logs. */
   readonly leader: number | null;
   /**
-   * The servers that other error findings report as down, unreachable or sending no votes. `no-quorum` findings do not
-   * count.
+   * The servers that are known to be down, to be unreachable, or to send no votes. They are collected from the possible
+   * causes that have the severity "error", except `no-quorum` findings.
    */
   readonly cutOff: ReadonlySet<number>;
   readonly hasTag: (finding: Finding, tag: Tag) => boolean;
   readonly involves: (finding: Finding, sids: readonly number[]) => boolean;
   readonly absent: (finding: Finding) => readonly number[];
-  /** Returns whether the finding `other` is itself a symptom of some other finding. */
+  /** Returns true if the given finding is not a root cause, because another finding explains it. */
   readonly isExplained: (other: Finding) => boolean;
 }
 
@@ -102,14 +120,19 @@ export interface CauseCondition<Effect, By> {
   /** If set, a finding counts as the cause of another only if its severity is "error". */
   readonly errorsOnly?: true;
   /**
-   * Returns whether the finding `effect` is a symptom of the finding `cause`. If omitted, no extra condition applies.
+   * Decides whether `cause` really explains `effect`, for example by checking that both are about the same server. If
+   * omitted, every finding of the declared kind counts as a cause.
    */
   readonly when?: (effect: Effect, cause: By, context: CauseContext) => boolean;
   /**
-   * Returns the servers whose problems must all have a known cause before the finding `effect` is hidden as a symptom.
+   * Use this if the finding `effect` is about several servers, such as two unreachable peers. It returns those servers.
+   * `effect` is hidden from the report only if a cause is found for each of them.
    */
   readonly forAll?: (effect: Effect) => readonly number[];
-  /** Returns the servers whose problem is explained by the finding `cause`. Default: `cause.sids`. */
+  /**
+   * Used with `forAll`, which requires a cause for each of several servers. Returns the servers that this one `cause`
+   * accounts for. Default: `cause.sids`.
+   */
   readonly covers?: (effect: Effect, cause: By, context: CauseContext) => readonly number[];
 }
 
@@ -118,7 +141,10 @@ export type Cause<Effect> =
   | { [K in Kind]: { readonly kind: K } & CauseCondition<Effect, FindingOf<K>> }[Kind]
   | ({ readonly kind?: undefined; readonly anyOf: readonly (Kind | Tag)[] | "all" } & CauseCondition<Effect, Finding>);
 
-/** Declares which kinds of `diagnose` finding are symptoms of a rule's finding. */
+/**
+ * Lets a `diagnose` rule declare the symptoms that its problem causes. Findings of these `kinds` are then left out of
+ * the report.
+ */
 export interface Consequence<By> {
   readonly kinds: readonly Kind[];
   readonly because: string;
@@ -142,10 +168,11 @@ export interface Rule<K extends Kind = Kind, F = FindingOf<K>> {
   /** Whether the rule draws conclusions from missing log lines. Its findings are dropped if a log has gaps. */
   readonly needsWholeLog?: PerFinding<F, boolean>;
   /**
-   * Delays a rule that needs the findings of other rules.
+   * Makes this rule run later, because it needs the findings of other rules.
    *
-   * - "dependent": runs after the ordinary rules.
-   * - "late": runs after symptoms have been removed from the report, so its findings cannot hide other findings.
+   * - "dependent": runs right after the ordinary rules.
+   * - "late": runs after the engine has chosen which findings to report as root causes. The rule's findings do not
+   *   affect that choice.
    */
   readonly stage?: "dependent" | "late";
   readonly check: (facts: Facts, earlier: EarlierFindings) => readonly F[];
@@ -155,7 +182,10 @@ export interface Rule<K extends Kind = Kind, F = FindingOf<K>> {
    * "server".
    */
   readonly rank?: PerFinding<F, Rank>;
-  /** A sort group in the `diagnose` report, within which findings are ordered by configuration file. */
+  /**
+   * Keeps findings about the same configuration file together in the report. Findings are normally ordered by rule.
+   * Among rules with the same `fileGroup`, they are ordered by file first.
+   */
   readonly fileGroup?: "values" | "ensemble";
   readonly tags?: readonly Tag[];
   readonly recovery?: readonly Recovery[];
@@ -165,13 +195,13 @@ export interface Rule<K extends Kind = Kind, F = FindingOf<K>> {
     /** Returns the servers that a `diagnose` finding reports as down or unreachable. */
     readonly absent?: (finding: F) => readonly number[];
     /**
-     * Returns the servers that the finding reports as cut off: down, unreachable, or with votes that do not arrive.
-     * Defaults to the `absent` servers.
+     * Returns the servers that, according to this finding, are down or unreachable, or whose votes do not arrive. If
+     * omitted, only those that are down or unreachable count.
      */
     readonly cutOff?: (finding: F) => readonly number[];
     /**
-     * Returns the servers that must all lead or follow at the end of the logs for the fault to count as resolved.
-     * Defaults to the finding's `sids`.
+     * Returns the servers to check when deciding whether the problem is over. It is over if each of them is leader or
+     * follower at the end of the logs. Default: the finding's `sids`.
      */
     readonly recovered?: (finding: F, facts: Facts) => readonly number[];
   };
@@ -193,14 +223,21 @@ export interface Rule<K extends Kind = Kind, F = FindingOf<K>> {
    */
   readonly perFileFields?: readonly string[];
   /**
-   * Adds details to a finding, from the input or from other findings. Runs before symptoms are removed from the report.
+   * Adds details to a finding, from the input or from other findings. `all` still includes the findings that will later
+   * be hidden because another finding explains them.
    */
   readonly enrich?: (finding: F, facts: Facts, all: readonly Finding[]) => F;
   /** Returns true if `finding` must never be treated as a symptom of the finding `other`. */
   readonly ignoresAsCause?: (finding: F, other: Finding) => boolean;
-  /** Adds details to a finding, using the symptoms that the report omits (`explained`). */
+  /**
+   * Copies useful details into a reported finding from the hidden ones. `explained` holds the findings that are left
+   * out of the report because another finding explains them.
+   */
   readonly absorb?: (finding: F, explained: readonly Finding[], facts: Facts) => F;
-  /** Returns true to drop the finding once its fault is over. By default, the finding stays in the report as a note. */
+  /**
+   * A problem that is over normally stays in the report as a note. Return true from this function to remove it from the
+   * report entirely.
+   */
   readonly isNormalOnceOver?: (finding: F, facts: Facts) => boolean;
   /**
    * Returns true if other findings already say the same, so this finding is dropped. Called after all rules have run.

@@ -60,9 +60,13 @@ function hasCause(effect: Finding, candidates: readonly Finding[], leader: numbe
   return others.some(explainsEffect) || causedBy.some((cause) => causeApplies(cause, effect, context, rules));
 }
 
-/** Returns whether the diagnosis has a finding that matches `cause` and so explains the finding `effect`. */
+/**
+ * Checks one entry of a rule's `causedBy` list. Returns true if the diagnosis contains such a cause for the finding
+ * `effect`.
+ */
 function causeApplies(cause: Cause<Finding>, effect: Finding, context: CauseContext, rules: RuleSet): boolean {
-  // The cast is safe: these callbacks get only findings of the kind that `cause` names (see `isCandidateFor`).
+  // Each callback expects one particular kind of finding, and this cast hides that. It is safe because `isCandidateFor`
+  // below filters out all other kinds first.
   const { errorsOnly, when, forAll, covers } = cause as CauseCondition<Finding, Finding>;
   const matches = context.others.filter(
     (other) =>

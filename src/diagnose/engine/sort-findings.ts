@@ -9,8 +9,8 @@ import type { Rank } from "./rule-interface.ts";
 const severityOrder: readonly Severity[] = ["error", "warning", "note"];
 
 /**
- * The sort position of each rank. Root causes have lower numbers than symptoms. Host problems, such as a full disk,
- * come first.
+ * Orders findings of the same severity in the report, lowest number first. Causes come before their symptoms: a full
+ * disk ("host") is listed before a failed connection ("link").
  */
 const depths: Readonly<Record<Rank, number>> = { host: 0, first: 1, urgent: 1, server: 1, link: 2, symptom: 3 };
 
@@ -23,8 +23,8 @@ export function reportOrder(findings: readonly Finding[], rules: RuleSet): (a: F
     const rank = finding.severity === "error" ? rules.rank(finding) : undefined;
     return rank === "first" ? 0 : rank === "urgent" ? 1 : 2;
   };
-  // True if a server is missing from the member list. A refused `reconfig` may be the cause, so it then sorts as an
-  // error.
+  // True if a server is missing from the member list. A refused `reconfig` command may be the reason. The finding about
+  // that command is then sorted among the errors, whatever its own severity.
   const hasOutsider = findings.some(({ kind }) => kind === "not-in-list" || kind === "members-disagree");
   const weight = ({ kind, severity }: Finding) =>
     severityOrder.indexOf(hasOutsider && kind === "reconfig-refused" ? "error" : severity);
@@ -36,7 +36,8 @@ export function reportOrder(findings: readonly Finding[], rules: RuleSet): (a: F
 /** Reorders the findings so that, for each server, proven causes come before findings that are only inferred. */
 export function putObservedCausesFirst(sorted: readonly Finding[], rules: RuleSet): Finding[] {
   const isObservedCause = (finding: Finding) =>
-    // A warning is a cause only if it comes from a log, because a warning about a configuration file is just a risk.
+    // Errors can cause other problems, and so can warnings from a log. A warning about a configuration file describes
+    // only a risk, not something that happened.
     (finding.severity === "error" || (finding.severity === "warning" && finding.first !== null)) &&
     rules.basis(finding) === "observed" &&
     rules.rank(finding) !== "symptom" &&

@@ -35,7 +35,7 @@ export interface Facts extends Observations {
   /** The starts and exits of the server processes in each log, including logs whose server id is unknown. */
   readonly lives: readonly ProcessTracker[];
   readonly tallies: FailureCounts;
-  /** The zxids that each server logged, by sid. */
+  /** The zxids that appear in each server's text log, by server id. */
   readonly data: ReadonlyMap<number, ZxidTracker>;
   /** Logs that are copies of another log, each with its original. The copies are not in `logs`. */
   readonly copies: readonly { readonly copy: ServerLog; readonly of: ServerLog }[];
@@ -96,8 +96,8 @@ export function hasNoServerEvidence({
 }
 
 /**
- * The longest delay, in ms, between one side noticing a network partition and the other. A high estimate of
- * `syncLimit`.
+ * The two sides of a network partition are assumed to notice it within this many ms of each other. Each side waits for
+ * the `syncLimit` timeout, and this value is a generous estimate of that timeout.
  */
 export const partitionWindowMs = 60_000;
 /**
@@ -133,7 +133,7 @@ function distinct(lines: readonly Evidence[]): Evidence[] {
   return [...new Map(lines.map((line) => [`${line.file}:${line.line}`, line])).values()];
 }
 
-/** Builds a finding from lines without timestamps, such as those of a configuration. */
+/** Builds a finding whose evidence comes from a file such as zoo.cfg, not from a log. The finding has no timestamps. */
 export function findingFromFiles<D extends Detail>(
   severity: Severity,
   sids: readonly number[],

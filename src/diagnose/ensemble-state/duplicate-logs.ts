@@ -28,7 +28,10 @@ export function findDuplicateServerLogs(logs: readonly ServerLog[]): [ServerLog,
 /** A log counts as a copy of another if they share this many identical lines, including the timestamps. */
 const minSharedLines = 5;
 
-/** Finds logs that repeat another log of the same server. The shorter one counts as the copy. */
+/**
+ * Detects logs that the user passed twice, in whole or in part. Returns each shorter log (`copy`) with the longer log
+ * that it duplicates (`of`).
+ */
 export function findDuplicateLogs(logs: readonly ServerLog[]): { copy: ServerLog; of: ServerLog }[] {
   const kept: ServerLog[] = [];
   /** An index for finding duplicate logs quickly: maps the text of a log line to the logs in `kept` that contain it. */
@@ -54,7 +57,8 @@ export function findDuplicateLogs(logs: readonly ServerLog[]): { copy: ServerLog
 function isCopy(one: ServerLog, other: ServerLog): boolean {
   if (one.sid !== other.sid) return false;
   if (areInterleaved(one, other)) return false;
-  // With whole-second timestamps, different logs can share lines by chance, so a copy must match in every line.
+  // If timestamps have only whole seconds, two different logs can have some identical lines by chance. Treat `one` as a
+  // copy only if all its lines are also in `other`.
   if (!hasSubsecondPrecision(one.first.at ?? "")) return [...one.lines].every((line) => other.lines.has(line));
   if (one.first.at === other.first.at && one.first.text === other.first.text) return true;
   let common = 0;

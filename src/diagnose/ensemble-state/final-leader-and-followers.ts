@@ -16,7 +16,10 @@ import { findServerAbsence, wasLookingWhileUnreachable } from "./find-down-serve
 /** How far the clocks of servers may differ, in ms. */
 const maxClockSkewMs = 60_000;
 
-/** After this many failed attempts to join a leader, logging FOLLOWING no longer proves that a server has joined. */
+/**
+ * A server logs FOLLOWING before it has connected to its leader, and the connection usually succeeds. After this many
+ * failed attempts, success is no longer assumed.
+ */
 const minRepeatedFailures = 2;
 
 /**
@@ -51,16 +54,18 @@ export function isServerGone(sid: number, facts: Facts): boolean {
   return logs.some((log) => {
     if (log.sid === sid) return log.exit !== undefined && !isSecondProcess(log);
     const failedConnection = log.unreachable.get(sid);
-    // Server `sid` is not down if the leader was still connected to it after a peer last failed to reach it.
+    // One peer may have failed to reach server `sid`. But if the leader was still connected to `sid` after that, then
+    // `sid` is running.
     if (connectedLeaders.some(({ until }) => until >= (failedConnection?.seen.last.ms ?? 0))) return false;
-    // A failed connection does not prove that the server is down if the network is partitioned or the address has
-    // changed.
+    // The connection may have failed because of a network partition, or because the server's address has changed. In
+    // both cases, the server may still be running.
     if (
       failedConnection &&
       (isCutOff(log, sid, logs) || findChangedAddress(sid, failedConnection.address, facts) !== null)
     )
       return false;
-    // Server `sid` is down if a peer failed to connect to it, unless its own log shows that it was still running.
+    // A failed connection to server `sid` suggests that it is down. The exception is if the log of `sid` itself shows
+    // it running at that time or later.
     return (
       failedConnection !== undefined &&
       !logs.some(
@@ -78,16 +83,18 @@ function continuesAfter({ until, last }: ServerLog, { ms, file, line }: Evidence
 }
 
 /**
- * Returns whether all other servers lost their connection to the server `sid`. Ignores servers whose logs end by
- * `sinceMs`.
+ * Returns true if every other server logged a broken connection to server `sid`.
+ *
+ * @param sinceMs the time at which `sid` disappeared. Logs that end before then could not have noticed, so they are
+ *   ignored.
  */
 function isLostByAll(sid: number, sinceMs: number, { logs }: Facts): boolean {
   return logs.every((log) => log.sid === sid || log.until <= sinceMs || log.broken.has(sid));
 }
 
 /**
- * Returns whether the server `sid` disconnected from a leader that is still leading. Returns false if the input has no
- * log of that server.
+ * Returns true if the current leader's log shows that its follower `sid` has disconnected. Always returns false if the
+ * input has no log from that follower.
  */
 function hasLeft(sid: number, { logs }: Facts): boolean {
   const isLogged = logs.some((log) => log.sid === sid);
@@ -102,7 +109,10 @@ function isCutOff(log: ServerLog, peer: number, logs: readonly ServerLog[]): boo
   return logs.some((own) => own.sid === peer && (isMutual(log, own) || wasPartitionedFrom(log, own, logs)));
 }
 
-/** Returns whether a peer's connections to server `sid` timed out too. `peerLog` is the peer's log. */
+/**
+ * Call this for a server whose connections to a peer timed out. Returns true if connections in the opposite direction
+ * also timed out, according to `peerLog`.
+ */
 function isMutual({ sid, first, until }: ServerLog, peerLog: ServerLog): boolean {
   const reverseFailure = peerLog.unreachable.get(sid);
   const ms = reverseFailure?.seen.last.ms ?? 0;
@@ -110,8 +120,8 @@ function isMutual({ sid, first, until }: ServerLog, peerLog: ServerLog): boolean
 }
 
 /**
- * Returns whether two servers were on opposite sides of a partition: the first stayed with the leader, and the second
- * lost the leader.
+ * Returns true if a network partition separated two servers. The sign is that the second server timed out waiting for
+ * the leader, while the first was still in contact with that leader.
  */
 function wasPartitionedFrom({ sid, looking }: ServerLog, { roles }: ServerLog, logs: readonly ServerLog[]): boolean {
   const { leaderTimeouts: silent } = roles;
@@ -122,8 +132,8 @@ function wasPartitionedFrom({ sid, looking }: ServerLog, { roles }: ServerLog, l
 }
 
 /**
- * Returns the status responses that the user pasted below the logs, in the same file. The list is empty unless they
- * show a healthy ensemble.
+ * Finds status output that the user pasted at the end of a log file, and that shows a healthy ensemble. Returns those
+ * responses, or [] if there are none.
  */
 export function closingResponses({ logs, answers }: Pick<Facts, "logs" | "answers">): readonly StatusResponse[] {
   const [first] = logs;
@@ -144,8 +154,8 @@ function showOneLeader(answers: readonly StatusResponse[]): boolean {
 }
 
 /**
- * Returns the status responses that are still up to date. A response may be outdated if a log shows a server down or
- * stuck in an election.
+ * Returns the status responses (from `srvr`, for example) that can still be trusted. The user may have collected them
+ * before a failure. So they are doubted if any log shows an exit, a lost peer or a stuck election.
  */
 export function currentResponses(facts: Pick<Facts, "logs" | "answers" | "members">): readonly StatusResponse[] {
   const { logs, answers } = facts;
@@ -159,7 +169,8 @@ export function currentResponses(facts: Pick<Facts, "logs" | "answers" | "member
 }
 
 /**
- * Returns the `srvr` responses of servers that still work, when all the given logs are from servers stuck in LOOKING.
+ * Handles the case where the user gave only the logs of servers stuck in LOOKING, and the rest of the ensemble works.
+ * Returns the status responses of the working servers, or [] in any other case.
  */
 export function responsesOfServingPeers(facts: Pick<Facts, "logs" | "answers" | "members">): readonly StatusResponse[] {
   const { logs, answers, members } = facts;
@@ -182,8 +193,8 @@ export function responsesOfServingPeers(facts: Pick<Facts, "logs" | "answers" | 
 }
 
 /**
- * Returns whether a server is stuck in an election when its log ends. It is not stuck if the election has only just
- * begun and the server answers a status command.
+ * Returns true if a server is stuck in an election at the end of its log. A LOOKING server counts as stuck after
+ * `graceMs`. It counts as stuck at once if the input has no status response from it.
  */
 function isStuckLooking({ sid, looking }: ServerLog, answers: readonly StatusResponse[]): boolean {
   return looking !== undefined && (lookingDurationMs(looking) >= graceMs || !areAnswering([sid], answers));
@@ -206,8 +217,10 @@ function hasFollowers({ sid, roles }: ServerLog, facts: Facts): boolean {
 }
 
 /**
- * Returns the other followers that one follower's log names. The log counts only after a client was served, which
- * proves a quorum.
+ * Uses one follower's log to find the other followers of the same leader.
+ *
+ * Returns [] unless this follower has served a client since the election. Serving a client proves that the leader
+ * really got a quorum.
  */
 function findFellowFollowers({ sid, roles, peersWithLeader, leaderFoundMs, lastSessionMs }: ServerLog): number[] {
   if (lastSessionMs <= leaderFoundMs || !roles.isSynchronised) return [];
@@ -244,8 +257,8 @@ function findLeaderAndFollowers(facts: Facts): Leadership {
     .sort((a, b) => b.until - a.until)[0];
   // The time at which the current leader took over, minus a margin for clock differences.
   const sinceMs = (leading?.roles.terms.at(-1)?.from.ms ?? Number.NEGATIVE_INFINITY) - maxClockSkewMs;
-  // Find the servers that have really joined a leader. FOLLOWING does not prove that, because a server logs it before
-  // joining.
+  // Find the servers that have really joined a leader. A server enters the FOLLOWING state before it connects to the
+  // leader, so the state alone is not enough.
   const followers = current.filter(
     ({ sid, state, roles, until }) =>
       (state === "FOLLOWING" || state === "OBSERVING") &&
@@ -293,7 +306,8 @@ function findLeaderAndFollowers(facts: Facts): Leadership {
   const responses = current.length === 0 ? answers : currentResponses(facts);
   const reportedLeader =
     responses.find(({ mode }) => mode === "leader")?.sid ?? responses.find((one) => one.leader)?.leader ?? null;
-  // Whether no follower's log confirms the leader, so that the `srvr` responses are the better evidence.
+  // True if the logs show a leader, but nothing from the followers' side confirms it. The `srvr` responses are then the
+  // better evidence.
   const isUnconfirmed = isShown && shown.length === 0 && responses.length > 0 && !isLosingQuorum(leading, facts);
   // If the logs do not confirm a leader, take the leader and followers from status responses (`srvr`) instead.
   if ((!isShown || isUnconfirmed) && (reportedLeader !== null || (current.length > 0 && responses.length > 0))) {
@@ -318,7 +332,8 @@ function findLeaderAndFollowers(facts: Facts): Leadership {
   return {
     leader: isShown ? leaderSid : null,
     elected: isShown ? null : findElectedServer(current, facts),
-    // The leader counts as working if a follower is known, or if its log does not name followers at all.
+    // The leader counts as working if at least one follower is known. Some leaders' logs never name their followers,
+    // and such a leader is assumed to be working.
     isSeen: isShown && (following.length > 0 || namedByLeader.length === 0) && !isLosingQuorum(leading, facts),
     following,
     missing: isShown ? missing : [],
@@ -352,8 +367,8 @@ function connectedFollowersOf({ sid, roles }: ServerLog): number[] {
 }
 
 /**
- * Returns whether the leader's log ends with too few connected followers for a quorum, so the leader is about to step
- * down.
+ * Returns true if the leader is about to step down at the end of its log. Followers have disconnected, and too few
+ * remain for a quorum.
  */
 function isLosingQuorum(leading: ServerLog | undefined, facts: Facts): boolean {
   const { connectedFollowers, departed } = leading?.roles ?? {};
@@ -362,8 +377,10 @@ function isLosingQuorum(leading: ServerLog | undefined, facts: Facts): boolean {
 }
 
 /**
- * Returns whether the logs would reveal that server `sid` has stopped. This is true if a peer is connected to the
- * server, or if the server's log ends last.
+ * Returns true if we can trust that server `sid` kept running after its last log line.
+ *
+ * This holds if a connected peer would have logged the loss of `sid`. It also holds if no other log continues past that
+ * line, because the diagnosis ends there.
  */
 function wouldExitBeNoticed(sid: number, current: readonly ServerLog[]): boolean {
   const others = current.filter((log) => log.sid !== sid);
@@ -376,8 +393,8 @@ function wouldExitBeNoticed(sid: number, current: readonly ServerLog[]): boolean
 }
 
 /**
- * Returns whether a follower's log is outdated, because the leader that it names has since restarted or become a
- * follower.
+ * Returns true if a follower's supposed leader is no longer leading. The first argument is that leader's log. It may
+ * show that the server is now a follower, or that it restarted after the follower's log ended.
  */
 function contradictsFollower({ sid, state, start, isStarting, until }: ServerLog, follower: ServerLog): boolean {
   const startedMs = (isStarting ? until : start?.ms) ?? Number.NEGATIVE_INFINITY;
@@ -386,16 +403,18 @@ function contradictsFollower({ sid, state, start, isStarting, until }: ServerLog
 }
 
 /**
- * Returns whether a leader has been replaced: a follower stopped hearing from it, and then became leader itself. After
- * a pause or a partition, the old leader's log may still end in LEADING.
+ * Returns true if another server has taken over from this leader. The sign is that a follower timed out waiting for
+ * this leader, and later became leader.
+ *
+ * The old leader's own log may not show this: after a pause or a partition, it can still end in LEADING.
  */
 export function isReplacedAsLeader({ sid, leaderFoundMs }: ServerLog, logs: readonly ServerLog[]): boolean {
   return logs.some(({ roles: { leaderTimeouts, terms }, start }) => {
     // The time at which this follower last timed out waiting for the leader.
     const leftMs =
       (leaderTimeouts && (leaderTimeouts.leader ?? sid) === sid && leaderTimeouts.last.ms) || Number.NEGATIVE_INFINITY;
-    // Check that the follower became leader after it timed out. If it restarted since, it may lead a different
-    // ensemble.
+    // The follower must have become leader after that timeout, without restarting in between. A restart can load a new
+    // configuration, so a restarted server may be leading a different ensemble.
     return leftMs > Math.max(leaderFoundMs, start?.ms ?? leaderFoundMs) && (terms.at(-1)?.from.ms ?? leftMs) > leftMs;
   });
 }
@@ -422,8 +441,9 @@ function isJoining({ sid, state, roles, leaderFoundMs }: ServerLog, facts: Facts
 }
 
 /**
- * Returns whether a follower's log ends too early to show its current state. Either it ends under a previous leader, or
- * the current leader lost this follower afterwards.
+ * Returns true if a follower's log is too old to prove that it follows the current leader. There are two cases:
+ * - The current leader logged this follower's disconnection after the follower's log ended.
+ * - The follower's log names another leader, and ends before the current leader took over.
  */
 function endsUnderEarlierLeader({ sid, roles, until }: ServerLog, leading: ServerLog): boolean {
   const { connectedFollowers, terms, departed } = leading.roles;
@@ -442,7 +462,7 @@ function findMissingSince(missing: readonly number[], facts: Facts): string | nu
 function findElectedServer(current: readonly ServerLog[], facts: Facts): number | null {
   const up = current.filter(({ sid }) => !isServerGone(sid, facts));
   const leaders = up.filter(({ state }) => state === "LEADING").sort((a, b) => b.leaderFoundMs - a.leaderFoundMs);
-  // Keep only the LEADING servers whose logs continue until the newest leader was elected.
+  // A log that ends before the latest election can still say LEADING, although that is out of date. Ignore such logs.
   const [leading, ...others] = leaders.filter(({ until }) => until >= (leaders[0]?.leaderFoundMs ?? 0));
   return leading && others.length === 0 && !up.some(({ looking }) => looking) ? leading.sid : null;
 }
@@ -453,7 +473,8 @@ function hasQuorum({ members }: Facts, sids: readonly number[]): boolean {
 }
 
 /**
- * Returns those of the given servers that may have formed a quorum of their own. The list is empty if they are too few.
+ * Servers that seem to be missing may in fact be running, and have a leader among themselves. Returns the servers in
+ * `sids` for which this is possible, or [] if there are not enough for a quorum.
  */
 export function serversPossiblyServingElsewhere(sids: readonly number[], facts: Facts): number[] {
   const silent = sids.filter((sid) => !facts.logs.some((log) => log.sid === sid && (log.looking || log.exit)));
