@@ -10,3 +10,13 @@ export interface TimedRecord {
   /** The sids of the servers that this log record shows to be dead, for example by a refused connection. */
   readonly died?: readonly number[];
 }
+
+/**
+ * Returns the least time that can have passed between two log records of one server, in ms.
+ *
+ * A busy server writes some lines out of timestamp order. The merged timeline moves such lines forward, which can make
+ * a gap look longer than it was. So the timestamps in the lines are compared too.
+ */
+export function minElapsedMs(earlier: TimedRecord, later: TimedRecord): number {
+  return Math.min(later.ms - earlier.ms, later.record.ms - earlier.record.ms);
+}

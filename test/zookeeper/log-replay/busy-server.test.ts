@@ -73,3 +73,11 @@ test.each([
   const { divergences } = await replay([...votes, 250, "Notification time out: 400 ms", ownVoteFor(3), 200]);
   expect(divergences).toMatchObject(expected);
 });
+
+// A real 3.8.0 server logged this order: the thread that timed out waited 180 ms for its turn to write to the log.
+test("a timeout is judged by its own timestamp, even if it is written after a later line", async () => {
+  const quorum: Line[] = [[3, "LOOKING", 3, 2], ownVoteFor(3), [1, "LOOKING", 3, 2]];
+  const laterLine: Line[] = [230, "Connection broken for id 4, my id = 5", -180];
+  const { divergences } = await replay([...quorum, ...laterLine, "Notification time out: 400 ms", 180, ownVoteFor(3)]);
+  expect(divergences).toEqual([]);
+});

@@ -1,5 +1,5 @@
 import type { Entry, LogRecord } from "../../../logs/model/log-record-types.ts";
-import type { TimedRecord } from "../../../logs/timeline/timestamped-log-record.ts";
+import { minElapsedMs, type TimedRecord } from "../../../logs/timeline/timestamped-log-record.ts";
 import { maskSecrets } from "../../../text/mask-secrets.ts";
 import type { PeerState, PhaseEvent, StateReason } from "../../../trace/format/events.ts";
 import { epochOf } from "../../../zxid.ts";
@@ -61,8 +61,8 @@ export class Replica {
    */
   #requeued: { readonly record: LogRecord; notificationsAhead: number } | null = null;
   readonly #votesBeforeElection = new VotesBeforeElection();
-  /** When the server last handled a notification, in ms since 1970. */
-  #lastNotificationMs = Number.NEGATIVE_INFINITY;
+  /** The last notification that the server handled. */
+  #lastNotification: TimedRecord | null = null;
   /** When the server last began to wait for a notification, in ms since 1970. */
   #waitingSinceMs = 0;
   /**
@@ -117,7 +117,7 @@ export class Replica {
         this.#handleNotification(timed, entry, ahead);
         break;
       case "timeout":
-        this.#timeOut(entry.next, ms);
+        this.#timeOut(entry.next, timed);
         break;
       case "reconfigured":
         this.#reconfigured = true;
@@ -311,10 +311,11 @@ export class Replica {
     if (this.fle) this.fle = { ...this.fle, self: this.self };
   }
 
-  #feed({ ms }: TimedRecord, entry: LoggedNotification): void {
+  #feed(timed: TimedRecord, entry: LoggedNotification): void {
+    const { ms } = timed;
     const notification = this.#notificationOf(entry);
     const before = this.fle;
-    this.#lastNotificationMs = ms;
+    this.#lastNotification = timed;
     if (before && !before.finalizing && ms - this.#waitingSinceMs >= before.notTimeout) this.#isTimeoutOverdue = true;
     this.#waitingSinceMs = ms;
     if (entry.state === "LEADING" || entry.state === "FOLLOWING") this.#reportedLeader = notification;
@@ -416,12 +417,13 @@ export class Replica {
     this.#reporter.event({ type: "vote", t, sid: this.sid, electionEpoch, round, vote, was: before.proposal, by });
   }
 
-  #timeOut(next: number, ms: number): void {
+  #timeOut(next: number, timed: TimedRecord): void {
     if (!this.fle || !this.#looking || this.#pendingJoin) return;
+    const { ms } = timed;
+    const quietMs = this.#lastNotification ? minElapsedMs(this.#lastNotification, timed) : Number.POSITIVE_INFINITY;
     // A server that has a quorum should choose its leader instead of logging a timeout. But the timeout may be from
     // before the quorum, and just logged late. `isLate` is true if the timestamps suggest this.
-    const isLate =
-      this.fle.finalizing && (this.#isTimeoutOverdue || ms - this.#lastNotificationMs < this.self.finalizeWait);
+    const isLate = this.fle.finalizing && (this.#isTimeoutOverdue || quietMs < this.self.finalizeWait);
     this.#waitingSinceMs = ms;
     this.#isTimeoutOverdue = false;
     if (this.fle.finalizing && !isLate) {
