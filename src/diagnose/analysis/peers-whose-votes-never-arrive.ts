@@ -9,7 +9,9 @@ import {
   graceMs,
   singleOccurrence,
 } from "../ensemble-state/build-facts-about-ensemble.ts";
-import { determineLeadership, isServerGone, lastLogs } from "../ensemble-state/final-leader-and-followers.ts";
+import { determineLeadership } from "../ensemble-state/final-leader-and-followers.ts";
+import { lastLogs } from "../ensemble-state/last-log-of-each-server.ts";
+import { isServerGone } from "../ensemble-state/servers-down-when-logs-end.ts";
 import { findConfigOwner, isWildcard } from "../evidence/config/zoo-cfg.ts";
 import type { ServerLog } from "../evidence/server-log/server-log-summary.ts";
 import {

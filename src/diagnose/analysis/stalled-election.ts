@@ -8,13 +8,10 @@ import {
   graceMs,
   singleOccurrence,
 } from "../ensemble-state/build-facts-about-ensemble.ts";
-import {
-  determineLeadership,
-  isServerGone,
-  lastLogs,
-  responsesOfServingPeers,
-  serversPossiblyServingElsewhere,
-} from "../ensemble-state/final-leader-and-followers.ts";
+import { determineLeadership, serversPossiblyServingElsewhere } from "../ensemble-state/final-leader-and-followers.ts";
+import { lastLogs } from "../ensemble-state/last-log-of-each-server.ts";
+import { isServerGone } from "../ensemble-state/servers-down-when-logs-end.ts";
+import { responsesOfServingPeers } from "../ensemble-state/up-to-date-status-responses.ts";
 import { versionOf } from "../evidence/config/zoo-cfg.ts";
 import { maxFragmentLines } from "../evidence/server-log/detect-partial-log.ts";
 import type { ServerLog } from "../evidence/server-log/server-log-summary.ts";

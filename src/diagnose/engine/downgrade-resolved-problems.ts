@@ -2,7 +2,9 @@
 
 import { sidsOf } from "../../trace/cluster/sort-server-ids.ts";
 import type { Facts } from "../ensemble-state/build-facts-about-ensemble.ts";
-import { closingResponses, determineLeadership, lastLogs } from "../ensemble-state/final-leader-and-followers.ts";
+import { determineLeadership } from "../ensemble-state/final-leader-and-followers.ts";
+import { lastLogs } from "../ensemble-state/last-log-of-each-server.ts";
+import { closingResponses } from "../ensemble-state/up-to-date-status-responses.ts";
 import type { Finding } from "../model/finding.ts";
 import type { RuleSet } from "./look-up-rules.ts";
 

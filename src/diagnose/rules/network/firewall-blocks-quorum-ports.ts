@@ -2,7 +2,6 @@ import { sortUnique } from "../../../trace/cluster/sort-server-ids.ts";
 import { groupBy } from "../../../trace/query/group-array-by-key.ts";
 import type { Rule } from "../../engine/rule-interface.ts";
 import { type Facts, findingFromFiles } from "../../ensemble-state/build-facts-about-ensemble.ts";
-import { closingResponses } from "../../ensemble-state/final-leader-and-followers.ts";
 import {
   isHostServing,
   isOneHost,
@@ -10,6 +9,7 @@ import {
   serversOnHost,
   unidentifiedHosts,
 } from "../../ensemble-state/map-hosts-to-servers.ts";
+import { closingResponses } from "../../ensemble-state/up-to-date-status-responses.ts";
 import type { Firewall } from "../../evidence/hosts/firewalls.ts";
 import type { FailedConnections } from "../../evidence/server-log/server-log-summary.ts";
 import type { Evidence } from "../../model/finding.ts";

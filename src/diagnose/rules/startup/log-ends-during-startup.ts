@@ -6,7 +6,7 @@ import {
   graceMs,
   singleOccurrence,
 } from "../../ensemble-state/build-facts-about-ensemble.ts";
-import { lastLogs } from "../../ensemble-state/final-leader-and-followers.ts";
+import { lastLogs } from "../../ensemble-state/last-log-of-each-server.ts";
 import type { FindingOf } from "../../model/read-finding-fields.ts";
 
 export const startUnfinishedRule: Rule<"start-unfinished"> = {
