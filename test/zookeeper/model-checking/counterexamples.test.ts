@@ -13,8 +13,8 @@ import type { Counterexample } from "../../../src/zookeeper/model-checking/count
 import { property, runs } from "../../property-runs.ts";
 import { zookeeperScenarios } from "../../scenario/zookeeper-scenarios.ts";
 import { explain, findFalseClaims } from "../explain/checker/check-explanation.ts";
-import { findElectionTableFaults } from "../referee/board.ts";
 import { checkCaptions } from "../referee/check-captions.ts";
+import { findElectionTableFaults } from "../referee/election-table.ts";
 import { captionsOf, explainLines, findExplanationFaults } from "../referee/explanation.ts";
 import { runOf } from "../simulation/arbitrary.ts";
 import { findViolatedProperties } from "./violations.ts";

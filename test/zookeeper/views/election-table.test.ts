@@ -1,5 +1,5 @@
 /**
- * Tests the layout and the sentences of the election table. `referee/board.test.ts` checks its cells and counts against
+ * Tests the layout and the sentences of the election table. `referee/election-table.test.ts` checks its cells and counts against
  * the trace.
  */
 import fc from "fast-check";

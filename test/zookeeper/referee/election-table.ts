@@ -11,7 +11,7 @@ import {
 } from "../../../src/zookeeper/views/election-table/header-and-footer-data.ts";
 import { renderElectionTable } from "../../../src/zookeeper/views/election-table/index.ts";
 import { findVoteChangeReasons } from "../../../src/zookeeper/views/election-table/vote-change-reasons.ts";
-import { type ElectionTableClaims, findFalseElectionTableClaims, type RawTrace } from "./check-board.ts";
+import { type ElectionTableClaims, findFalseElectionTableClaims, type RawTrace } from "./check-election-table.ts";
 
 /**
  * Converts trace lines to the checker's input. It omits notifications, which the election table does not use, so that

@@ -8,8 +8,8 @@ import { property, runs } from "../../property-runs.ts";
 import { linesOf } from "../explain/build-trace.ts";
 import { recorded, traceLogs } from "../log-replay/support/trace-logs.ts";
 import { runOf } from "../simulation/arbitrary.ts";
-import { claimsOf, findElectionTableFaults, toTrace } from "./board.ts";
-import { type ElectionTableClaims, findFalseElectionTableClaims, type RawTrace } from "./check-board.ts";
+import { type ElectionTableClaims, findFalseElectionTableClaims, type RawTrace } from "./check-election-table.ts";
+import { claimsOf, findElectionTableFaults, toTrace } from "./election-table.ts";
 import { listShortenedVersions, randomScenario, seeds, simulateScenario } from "./runs.ts";
 
 test("the election table of a random run matches its trace", async () => {
