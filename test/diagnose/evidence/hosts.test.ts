@@ -103,6 +103,14 @@ describe("firewalls", () => {
     expect(await summariseFindings(text)).toEqual(["exit 4"]);
   });
 
+  test.each([
+    ["every interface opens the ports", "", ["exit 4"]],
+    ["the loopback interface does not open the ports", " -i lo", ["warning firewalled [2]  2888,3888 :2", "exit 1"]],
+  ])("in iptables -S, an ACCEPT rule for %s", async (_, condition, expected) => {
+    const rules = `-P INPUT ACCEPT\n-A INPUT${condition} -j ACCEPT\n-A INPUT -j REJECT\n`;
+    expect(await summariseFindings(promptLine("zk2", "iptables -S") + rules)).toEqual(expected);
+  });
+
   describe("an iptables RETURN rule", () => {
     const rules = (policy: string, condition: string) =>
       `${promptLine("zk2", "iptables -S")}-P INPUT ${policy}\n-N ZK\n-A INPUT -j ZK\n-A ZK ${condition} -j RETURN\n-A ZK -j DROP\n`;

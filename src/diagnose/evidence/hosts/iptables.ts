@@ -7,6 +7,8 @@ interface Rule {
   readonly ports: readonly (readonly [from: number, to: number])[] | undefined;
   /** Whether this iptables rule applies only to some hosts or network interfaces. */
   readonly isPartial: boolean;
+  /** True if the rule comes from `iptables -L` without `-v`, which does not print a rule's network interface. */
+  readonly isInterfaceHidden?: true;
 }
 
 export interface Chain {
@@ -58,7 +60,8 @@ export function parseIptablesRule(
   }
   const [, target, protocol = "", source = "", to = "", rest = ""] = row.exec(line) ?? [];
   if (target === undefined) return undefined;
-  return { chain: undefined, rule: ruleOf(target, protocol, rest, !anywhere.test(source) || !anywhere.test(to)) };
+  const rule = ruleOf(target, protocol, rest, !anywhere.test(source) || !anywhere.test(to));
+  return { chain: undefined, rule: rule && { ...rule, isInterfaceHidden: true } };
 }
 
 function ruleOf(target: string, protocol: string, options: string, isPartial: boolean): Rule | null {
@@ -94,19 +97,20 @@ type Verdict = "open" | "shut" | "unsure" | undefined;
 function evaluateChain(port: number, chains: ReadonlyMap<string, Chain>, name: string, depth: number): Verdict {
   const chain = chains.get(name);
   if (!chain || depth > maxChainDepth) return /^(?:f2b|fail2ban)/i.test(name) ? undefined : "unsure";
-  for (const [at, { target, ports, isPartial }] of chain.rules.entries()) {
+  for (const [at, { target, ports, isPartial, isInterfaceHidden }] of chain.rules.entries()) {
     if (ports && !ports.some(([from, to]) => from <= port && port <= to)) continue;
-    // Without `-v`, iptables does not show which interface a rule is for. A rule for the loopback interface then seems
-    // to accept everything. So skip such a rule, unless it is the last one in its chain.
-    if (target === "ACCEPT" && !ports && at + 1 < chain.rules.length && !isPartial) continue;
+    // Without `-v`, `iptables -L` prints a rule for the loopback interface as if it accepted everything. Assume that this
+    // is such a rule if more rules follow it.
+    const seemsLoopback = isInterfaceHidden && !ports && !isPartial && at + 1 < chain.rules.length;
+    if (target === "ACCEPT" && seemsLoopback) continue;
     if (target === "ACCEPT") return isPartial ? "unsure" : "open";
     if (target === "DROP" || target === "REJECT") {
       if (isPartial) continue;
       return "shut";
     }
     if (target === "RETURN") {
-      // This iptables rule may end the chain for some hosts only. The other ZooKeeper servers may or may not be among
-      // those hosts, so it is unknown whether they can connect.
+      // This RETURN rule applies only to some connections, such as those from certain hosts. It is unknown whether that
+      // includes connections from the other ZooKeeper servers.
       if (isPartial) return "unsure";
       break;
     }
