@@ -1,8 +1,8 @@
 /**
  * Protects against decompression bombs: small files that unpack to a huge size.
  *
- * Parsing a bomb's data would waste time. So if a file expands suspiciously fast, the caller gets its data only after
- * the file has turned out to be within the size limit.
+ * Parsing a bomb's data would waste time. So if a file expands suspiciously fast, its data is held back until the file
+ * looks harmless.
  */
 import type { ErrorCode } from "../errors/error-codes.ts";
 import { InputError } from "../errors/input-error.ts";
@@ -23,8 +23,8 @@ const inputBlockBytes = 16 << 10;
  */
 const maxHeldBytes = 16 << 20;
 /**
- * A file that is still within the size limit after this many compressed bytes is no longer suspected to be a
- * decompression bomb. From then on, its unpacked data goes straight to the caller.
+ * The check for decompression bombs delays unpacked data only during this many compressed bytes (about 1 MB). After
+ * that, data goes straight to the caller. The size limit still applies.
  */
 const bombDetectionBytes = alwaysAllowedBytes / maxRatio;
 
@@ -78,8 +78,9 @@ export async function* decompressWithLimit(
     } catch (error) {
       if (!(error instanceof BrokenArchiveError)) throw error;
       yield* held;
-      // The file is damaged, but the caller should get its intact part before the error. If some of that part was
-      // discarded, do not throw yet: the second pass below unpacks it again and hits the same error.
+      // The file is damaged, but the caller should get the intact data before the error. The loop above may have
+      // discarded some of that data to save memory. In that case, the second pass below recovers the data and then
+      // throws.
       if (!isDiscarding) throw error;
     }
     yield* held;

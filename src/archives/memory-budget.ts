@@ -10,8 +10,8 @@ export const maxMegabytes = 256;
 const maxBytes = maxMegabytes * 1e6;
 
 /**
- * Limits how much memory is used to cache the files inside an archive. Whole files are cached at first. When memory
- * runs low, only the start of each further file is cached.
+ * Limits how much memory is used to cache the files inside an archive. Whole files may be cached at first. Near the
+ * limit, only the start of each further file is cached.
  */
 export class MemoryBudget {
   readonly #limit: number;

@@ -42,8 +42,8 @@ export async function* readTarMembers<Taken>(
   try {
     let extended: ExtendedHeader = {};
     /**
-     * The size given in the previous tar header, if that header was for a link or a directory; otherwise 0. Depending
-     * on the tar program, the header is followed by that many bytes of data or by none.
+     * The size given in the previous tar header, if that entry has no contents, such as a link or a directory.
+     * Otherwise 0. Depending on the tar program, such a header is followed by that many bytes or by none.
      */
     let optionalDataBytes = 0;
     for (;;) {

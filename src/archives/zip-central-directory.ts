@@ -55,7 +55,7 @@ async function readCentralDirectory(raw: ByteSource, tail: Buffer, from: number,
   let [size, start, end] = [tail.readUInt32LE(at + 12), tail.readUInt32LE(at + 16), from + at];
   const locator = at - locatorBytes;
   if (locator >= 0 && tail.readUInt32LE(locator) === signature.locator) {
-    // A Zip64 archive ends with a Zip64 end record, then a "locator" that holds that record's offset. The offset is
+    // A Zip64 archive has a Zip64 end record, followed by a "locator" that holds that record's offset. The offset is
     // wrong if other data was put before the archive. So also look for the record directly before the locator.
     for (const place of [readUint64(tail, locator + 8), from + locator - end64Bytes]) {
       const zip64Record = await readByteRange(raw, place, place + end64Bytes);

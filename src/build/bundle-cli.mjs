@@ -14,8 +14,8 @@ import { lazyMessagesPlugin, otherLanguages } from "./lazy-load-translations.mjs
 const entryPoint = "src/cli/executable-entry-point.ts";
 
 /**
- * The source files of the "quick" bundle, which is always loaded first. This bundle is enough to run `simulate`,
- * `explain`, `table` and `scenarios`. Reading a scenario file or a log needs other bundles.
+ * The source files of the "quick" bundle, which is always loaded first. It covers basic use of `simulate`, `explain`,
+ * `table` and `scenarios`. Scenario files, logs, other protocols and other languages need more bundles.
  */
 const quick = [
   /^src\/cli\/(executable-entry-point|commands\/(simulate|explain|print-trace-as-table|scenarios))\.ts$/,

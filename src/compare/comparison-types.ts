@@ -9,8 +9,8 @@ export interface Comparison {
   readonly rows: readonly Row[];
   readonly differences: readonly Difference[];
   /**
-   * The number of runs that the user requested for each protocol. A protocol that uses no randomness is simulated only
-   * once, because all its runs would be the same.
+   * The number of runs that the user requested for each protocol. If a protocol's first run uses no random numbers, it
+   * is not repeated, because all its runs would be the same.
    */
   readonly count: number;
   /** The seeds of the first and last run. They are equal if there is only one run. */

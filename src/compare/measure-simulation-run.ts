@@ -59,8 +59,9 @@ export class RunMeter {
   /** Records the possible winners of the next election. Called when a scenario step starts without a leader. */
   vacant(eligible: readonly number[]): void {
     this.#eligibleAtStepStart = eligible;
-    // `eligible` lists the servers that could win the next election. That election starts only when the old leader has
-    // crashed or stepped down, so do not use the list before then.
+    // `eligible` lists the servers that could win the next election. A leader that is only paused or unreachable may
+    // come back without an election. So use the list only once the old leader has crashed, stepped down or been
+    // replaced.
     if (this.#isLeaderless) this.#eligible = eligible;
   }
 

@@ -43,14 +43,14 @@ export type Difference =
        */
       readonly believing: readonly Group<readonly number[]>[];
       /**
-       * The protocols that ended with a leader while others did not. They can do so because an external ZooKeeper
-       * service holds their election.
+       * The protocols that still ended with a leader, and that hold their election in an external ZooKeeper service.
+       * Such a protocol needs no quorum of its own servers.
        */
       readonly elsewhere: readonly string[];
     }
   /**
-   * Some of the compared protocols could elect a leader only after a ZooKeeper session expired. Each field has protocol
-   * names and their range of times without a leader, in ms.
+   * Some of the compared protocols could elect a leader only after the ZooKeeper session of a crashed or paused server
+   * expired. These three fields each have protocol names and their range of times without a leader, in ms:
    *
    * - `waiting`: the protocols that waited for a session to expire.
    * - `shorter`: other protocols that were faster than every protocol in `waiting`.
@@ -62,8 +62,8 @@ export type Difference =
       readonly shorter: Group<Span> | null;
       readonly longer: Group<Span> | null;
       /**
-       * The protocols that hold their election in an external ZooKeeper service, and kept their leader for the whole
-       * run. They did not have to wait for a session to expire.
+       * The protocols that elect through an external ZooKeeper service, but whose leader was never lost or replaced in
+       * this run.
        */
       readonly spared: readonly string[];
     }
@@ -90,13 +90,12 @@ export type Difference =
       /** The protocols in which nothing stops the old leader from writing to other systems, such as a database. */
       readonly unguarded: readonly string[];
       /**
-       * The protocols in which having two leaders is harmless, because the other servers reject the old leader's
-       * messages.
+       * The protocols that had two leaders at once, but in which the other servers reject the old leader's messages.
        */
       readonly refused: readonly string[];
       /**
-       * The protocols that had a real split brain: two leaders both served requests. They did so until a later step of
-       * the scenario, or until the run ended.
+       * The protocols that had two leaders until a later scenario step or the end of the run, and whose quorum size is
+       * a setting. If that setting is less than a majority, both leaders can keep working (split brain).
        */
       readonly both: readonly string[];
     }
@@ -110,8 +109,8 @@ export type Difference =
       readonly outside: readonly string[];
     }
   /**
-   * At least one of the compared protocols elected different leaders with different random seeds. `protocols` lists
-   * each such protocol and how often each server won, out of `count` runs.
+   * In at least one of the compared protocols, the final leader depends on the random seed. `protocols` lists each such
+   * protocol, and how many of the `count` runs ended with each leader or with none.
    */
   | {
       readonly kind: "chance";

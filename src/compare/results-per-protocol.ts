@@ -21,7 +21,7 @@ export interface Run extends Summary {
    * How long the cluster could not serve requests after a failure, in virtual ms. Null if it had not recovered by the
    * end of the run.
    *
-   * A leader serves requests only while it can reach a majority of the servers. For protocols that use an external
+   * A leader serves requests only while it can reach a quorum of the servers. For protocols that use an external
    * ZooKeeper service, it must reach that service instead.
    */
   readonly withoutServiceMs: number | null;
@@ -33,8 +33,8 @@ export interface Run extends Summary {
   /** How long there were two or more leaders at once, in virtual ms. Null if `twoLeadersUntil` is set. */
   readonly twoLeadersMs: number | null;
   /**
-   * How long two leaders existed at once, if that outlasted a step of the scenario. The value is the number of the step
-   * that ended it, or `end` if it lasted to the end of the run. Otherwise null, and `twoLeadersMs` has the duration.
+   * When a period with two leaders ended: the number of a scenario step, or `end` for the end of the run. Null if there
+   * were never two leaders, or only within a single step. `twoLeadersMs` then has the duration.
    */
   readonly twoLeadersUntil: TwoLeadersUntil;
   /** Whether the protocol uses an external ZooKeeper service. */
@@ -59,8 +59,8 @@ export interface Numbers {
    * The number of the scenario step that ended an outage, for example by restarting a server. Null if no step was
    * needed or the outage never ended.
    *
-   * For the median and the worst value, an outage that needed a step counts as longer than any outage that ended by
-   * itself.
+   * The value comes from the run with the median outage, or with the longest one. An outage that needed a step ranks as
+   * longer than any outage that ended by itself.
    */
   readonly withoutServiceUntil: number | null;
   readonly messages: number;

@@ -15,8 +15,8 @@ export interface MeasuredTimes {
   /** Time with two or more leaders. */
   readonly twoLeadersMs: number;
   /**
-   * How long two leaders existed at once: until the scenario step with this number, or until the "end" of the run. Null
-   * if two leaders never outlasted a step.
+   * When the cluster stopped having two leaders: the number of a scenario step, or "end" if it still had two when the
+   * run ended. Null if it never had two leaders, or had them only within one step.
    */
   readonly twoLeadersUntil: TwoLeadersUntil;
 }

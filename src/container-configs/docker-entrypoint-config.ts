@@ -27,8 +27,8 @@ export interface Unevaluated {
    */
   readonly kind: "variable" | "file" | "config" | "image" | "script";
   /**
-   * Identifies the source of settings that zk-elect cannot read: the name of a variable, a file or a Docker image. For
-   * a start command, it is the container's name.
+   * The name of the variable, file or Docker image that may change the ZooKeeper settings. For a start command or a
+   * mounted zoo.cfg, it is the container's name.
    */
   readonly name: string;
 }
@@ -39,10 +39,11 @@ export interface IgnoredVariable {
   readonly wanted: string;
   readonly line: number;
   /**
-   * Set if the variable tries to define a single server, as in `ZOOKEEPER_SERVER_1=zk1:2888:3888`.
+   * Set if the user wrote one variable per server, as in `ZOOKEEPER_SERVER_1=zk1:2888:3888`, instead of one server
+   * list.
    *
-   * - `place`: the address, here `zk1:2888:3888`.
-   * - `id`: the variable from which the Docker image reads a server's id, such as `ZOO_MY_ID`.
+   * - `place`: the server's address, here `zk1:2888:3888`.
+   * - `id`: the name of the Docker image's variable for the server id, such as "ZOO_MY_ID".
    */
   readonly server?: { readonly place: string; readonly id: string };
 }
@@ -66,8 +67,8 @@ export interface ContainerServer {
   /** The name of the service, container or Kubernetes object. */
   readonly name: string;
   /**
-   * The settings in the zoo.cfg that the container generates from its environment variables at startup. A setting's
-   * `line` points to its environment variable in the user's file.
+   * The settings in the zoo.cfg that the container generates at startup. A setting's `line` points to its environment
+   * variable in the user's file. For a default value, it points to the container's definition.
    */
   readonly settings: readonly ContainerSetting[];
   /** The content of the server's myid file. Undefined if it is not known, or if a standalone server has no id. */
@@ -251,8 +252,8 @@ function findMissingVariables(
 }
 
 /**
- * Returns the zoo.cfg settings that a container is certain to use. It leaves out values that zk-elect has only guessed,
- * such as a default that a start script could override.
+ * Returns a container's zoo.cfg settings, without guessed values such as a default that a start script could override.
+ * If the container mounts its own zoo.cfg, only `dataDir` is returned.
  */
 export function selectCertainSettings({ settings, unevaluated }: ContainerServer): Property[] {
   const isMounted = unevaluated.some(({ kind }) => kind === "config");

@@ -10,16 +10,16 @@ export interface ImageVariables {
   /** The name of the image's variable for the server list, such as ZOO_SERVERS. */
   readonly list: string;
   /**
-   * The environment variable with which the user enables four-letter commands such as `mntr`. Confluent's Docker image
-   * has no dedicated variable, so there it is `KAFKA_OPTS`, which passes options to the JVM.
+   * The environment variable with which the user enables four-letter commands such as `mntr`. For Confluent's Docker
+   * image, zk-elect suggests `KAFKA_OPTS`, which passes the setting as a JVM option.
    */
   readonly commands: string;
 }
 
 export interface ImageProfile {
   /**
-   * Matches the name under which the Docker image is published, such as `zookeeper:3.9`. A renamed copy deliberately
-   * does not match, because it may have been modified.
+   * Matches the Docker image's published name, such as `zookeeper:3.9`. The pattern is deliberately narrow, because an
+   * image with a similar name, such as `acme/zookeeper`, may behave differently.
    */
   readonly image: RegExp;
   readonly variables: ImageVariables;

@@ -33,7 +33,7 @@ export interface StatefulSet {
   /** The name of the environment variable with the server id, if the StatefulSet sets one. */
   readonly idVariable: string | undefined;
   /**
-   * Set if the manifest fills the server id variable with something that is not a number. Example: `metadata.name`
+   * Set if the server id variable takes its value from a pod field that is never a number. Example: `metadata.name`
    * gives the pod name `zk-0`.
    */
   readonly wrongId: { readonly field: string; readonly text: string; readonly line: number } | undefined;

@@ -54,11 +54,11 @@ export interface ComposeServer extends ContainerServer {
   readonly copies: number;
   readonly version: ImageVersion | undefined;
   /**
-   * Set if the container seems to belong to an ensemble but has no server list. The value is the line in the Compose
-   * file where the container is defined.
+   * Set if the container seems to belong to an ensemble but has no server list. The value is the line number to quote:
+   * the container's definition, or the `replicas:` line of a Kubernetes manifest.
    */
   readonly unlisted?: number;
-  /** Set if the container has several replicas. All of them then get the same server id. */
+  /** Set if the container has several replicas. They may then all get the same server id. */
   readonly scaled?: Scaled;
   /**
    * The client settings that use the wrong port for this container. Example: the container publishes `2182:2181`, and

@@ -51,8 +51,8 @@ function matchMembers({
   notAsked,
   unmatched = [],
 }: EnsembleView): ServerWithoutZxid[] | undefined {
-  // `unmatched` holds the members that we have no answer from. If it mixes servers that are down with servers that were
-  // never queried, we cannot tell which is which.
+  // `unmatched` holds the members whose sid is in no report. If some of them were queried and others were not, we
+  // cannot tell which ones are down.
   if (notAsked > 0 && notAsked < unmatched.length) return undefined;
   const members = membership?.members ?? [];
   const unlistedObservers = reports.flatMap(({ sid, state }): Member[] =>

@@ -16,8 +16,8 @@ export interface EnsembleView {
    */
   readonly membership: Membership | undefined;
   /**
-   * The members that did not answer, because they are down or were not queried. Undefined if the member list or a
-   * serving server's id is unknown.
+   * The members whose sid is in no report. They were not queried, or are not serving and so did not reveal their sid.
+   * Undefined if the member list or a serving server's sid is unknown.
    */
   readonly unmatched: readonly Member[] | undefined;
   /**

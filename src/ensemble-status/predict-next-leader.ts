@@ -61,7 +61,8 @@ function simulateCrash(snapshot: Snapshot): number | null | undefined {
 function findDoubts(view: EnsembleView): Doubt[] {
   const { reports, leader, followers, voters, votersNotAsked } = view;
   const notServing = voters - 1 - followers.length - votersNotAsked;
-  // A voter that does not serve clients may still be running, and could then vote. True if the responses rule that out.
+  // True if the voters that serve no clients can be assumed to be down, and so cannot vote. No queried server may be
+  // running without serving, and the leader must count no followers besides those that answered.
   const areConfirmedDown =
     leader?.synced === followers.length &&
     !reports.some(({ state }) => state === "NOT_SERVING" || state === "READ_ONLY");

@@ -163,13 +163,10 @@ export interface StatusDocument {
   readonly servers: readonly ServerStatus[];
   /**
    * How many voters are serving and how many may fail. Null if there is no leader, if the responses conflict, or if
-   * only one server is known.
+   * only one voter was queried and the ensemble's size is unknown.
    */
   readonly quorum: QuorumStatus | null;
-  /**
-   * Predicts which server would be elected if the leader crashed now. Null if there is no leader, if the responses
-   * conflict, or if only one server is known.
-   */
+  /** Predicts which server would be elected if the leader crashed now. Null whenever `quorum` is null. */
   readonly next: Prediction | null;
   readonly notes: readonly StatusNote[];
   /** With --watch: the local time of this update, such as 2026-11-22T09:54:13+08:00. */

@@ -1,6 +1,6 @@
 /**
- * Sizes the model checker's hash table of visited states. The table grows to at most this many slots times the maximum
- * number of states.
+ * The model checker keeps its visited states in a hash table. At full capacity, that table has this many slots for each
+ * state.
  */
 export const slotsPerState = 1.4;
 

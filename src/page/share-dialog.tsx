@@ -9,8 +9,8 @@ interface Props {
   readonly messages: PageMessages;
   readonly link: string;
   /**
-   * The simulation whose scenario file and trace the Share dialog offers. Undefined if the scenario cannot be simulated
-   * in the browser.
+   * The current simulation. The Share dialog lets the user save it as a scenario file or as a trace. Undefined if the
+   * scenario cannot be simulated in the browser.
    */
   readonly run: Run | undefined;
   /** The name of the built-in scenario, if it is shown without changes. */

@@ -14,7 +14,7 @@ export interface Address {
   readonly part?: string | undefined;
   /**
    * The server that the user has selected, such as "3" for S3. In some protocols, the user can also select the
-   * ZooKeeper service. The value is then "ZooKeeper".
+   * ZooKeeper service. The value is then the name that the page shows for it, such as "ZooKeeper".
    */
   readonly server?: string | undefined;
   readonly lang?: string | undefined;

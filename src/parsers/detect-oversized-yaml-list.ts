@@ -3,7 +3,8 @@
 interface LongList {
   readonly count: number;
   /**
-   * A copy of the YAML text in which the oversized list is overwritten with spaces. Everything else keeps its offset.
+   * A copy of the YAML text in which the oversized list is replaced by a short placeholder. The placeholder is padded
+   * with spaces, so that everything else keeps its offset.
    */
   readonly text: string;
 }

@@ -18,7 +18,10 @@ class ValueOffsets {
   readonly #names: (string | number)[] = [];
   readonly #offsets: number[] = [];
   readonly #keyOffsets: (number | undefined)[] = [];
-  /** For each JSON value, the index just after its last nested value. */
+  /**
+   * Each JSON value has an index in these arrays, and the values nested in it follow directly. This array holds, for
+   * each value, the first index that is no longer nested in it.
+   */
   readonly #ends: number[] = [];
 
   /** Records where a JSON value starts. Returns an index to pass to `close` when the value ends. */

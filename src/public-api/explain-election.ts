@@ -11,8 +11,8 @@ const tableFormats = ["text", "markdown", "csv", "svg", "mermaid"] as const;
 const explainFormats = ["text", "markdown", "json", "document"] as const;
 
 /**
- * Options for rendering an election as tables from code. Each field is named after a command-line option of `zk-elect
- * table`.
+ * Options for rendering an election as tables from code. The fields declared here are named after the command-line
+ * options of `zk-elect table`.
  */
 export interface TableOptions extends TextOptions, ScenarioOptions {
   readonly format?: (typeof tableFormats)[number];
@@ -24,7 +24,7 @@ export interface TableOptions extends TextOptions, ScenarioOptions {
   readonly phases?: boolean;
 }
 
-/** The options of `zk-elect explain`, under the same names. */
+/** Options for explaining an election. The fields declared here are named after the options of `zk-elect explain`. */
 export interface ExplainOptions extends TextOptions, ScenarioOptions {
   readonly format?: (typeof explainFormats)[number];
   readonly whyNot?: number;

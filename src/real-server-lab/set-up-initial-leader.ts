@@ -65,8 +65,8 @@ export function planPrelude(cluster: Cluster, leader: Server): { prelude: Prelud
   const running = findRunningServers(cluster);
   // An elected leader's epoch is at least 1.
   const epoch = Math.max(leader.epoch, 1);
-  // Until a real server receives its first write, its zxid depends on timing. So if any server would get no write at
-  // all (zxid counter 0), send one extra write to every server.
+  // A zxid with counter 0 cannot be set up reliably. Without any write, a real follower's zxid depends on when it
+  // synchronized with the leader. So if a server needs counter 0, send one extra write to all servers.
   const extraWrites = running.some(({ zxid }) => counterOf(zxid) === 0) ? 1 : 0;
   const counterFor = (server: Server) => {
     const catchesUp = running.includes(server) && !isCutOffByFirstStep(cluster, server.sid, leader.sid);

@@ -2,8 +2,8 @@ import type { HeaderJoiner } from "./election-table/merge-equal-columns.ts";
 import type { ElectionTable } from "./election-table/table-types.ts";
 
 /**
- * How a received vote compares with the receiver's own vote: better (`won`), worse (`lost`) or the same (`agreed`). An
- * ignored vote counts as `lost`. The value selects the colour in which the vote is printed.
+ * Selects the colour of a text in a table cell. `won` marks a success, such as a vote that the receiver adopts. `lost`
+ * marks a failure, such as a rejected vote or a lost write. `agreed` marks a vote that matches the receiver's own.
  */
 export type Tone = "won" | "lost" | "agreed";
 

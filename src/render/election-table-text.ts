@@ -106,8 +106,8 @@ function withGapVariants(electionTable: ElectionTable, legend?: string): TableLa
   const widths = columnWidths({ electionTable, gap: margin });
   const hasRoom = electionTable.rows.every(({ cells }) =>
     cells.every(({ text, tight, changed }, at) => {
-      // A changed vote is printed with a `*` in front, which fills a one-space gap completely. So the cell on its left
-      // must end in padding.
+      // A changed vote has a `*` in front. If columns are only one space apart, the `*` replaces that space. It would
+      // then touch the text on its left, unless that text is narrower than its column.
       const isApart = at === 0 || !changed || widthOf(cells[at - 1]?.text ?? "") < (widths[at - 1] ?? 0);
       return isApart && (tight !== undefined || !text.includes(" "));
     }),
@@ -175,8 +175,8 @@ function drawLayout(candidate: TableLayout, { chalk, width }: TextStyle): string
   const body = electionTable.rows.flatMap((row) => {
     const indent = indentOf(row);
     if (row.cells.length === 0) return wrap(row.label, width - indent.length).map((line) => indent + line);
-    // With a one-space gap, the `*` in front of a changed vote would touch the row label. So wrap the label one
-    // character earlier in that case.
+    // If columns are only one space apart, reserve one more character after the row label. Otherwise the label could
+    // touch the `*` that marks a changed vote.
     const wrapped = wrapLabel(row.label, labels - indent.length - (margin - gap));
     // If the row label would wrap onto more than two lines, print it above the cells at full width instead.
     const above = wrapped.length > 2 ? wrap(row.label, width - indent.length) : [];

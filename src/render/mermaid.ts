@@ -100,8 +100,7 @@ function messagesOfRow(
   const { line = 0, cells } = row;
   const sameLine = rows.filter((other) => other.line === line);
   const owner = sameLine.find(({ count }) => count !== undefined) ?? sameLine[0];
-  // A table row without cells may be a placeholder for omitted scenario steps. Their messages must not be drawn, so
-  // such a row gets none.
+  // Draw no messages for a table row without cells. Such a row may stand for scenario steps that were left out.
   if (row !== owner || cells.length === 0) return [];
   const after = rows.findLast((other) => other.line !== undefined && other.line < line)?.line ?? 0;
   return messages.filter((message) => message.line > after && message.line <= line);
@@ -162,7 +161,7 @@ function renderRow(
   const width = noteWidth(electionTable);
   return [
     // In a sequence diagram, an arrow means a network message. Counting votes sends none, so show the count as a note
-    // above the leader's lifeline.
+    // on the leader's lifeline.
     ...(elected ? [note(`s${elected.leader}`, [elected.count, ...elected.wait])] : []),
     ...noteOverAll([labelWithCount(row), ...packItems(describe(false), width)], electionTable),
     ...arrows.map(renderArrow),

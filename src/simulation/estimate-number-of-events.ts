@@ -33,7 +33,8 @@ export class WaitForecast {
    */
   #sinceLastChange: Sample | undefined;
   /**
-   * The starting point for measuring events per ms in a cluster that keeps changing. It is set once, at `#warmUpEndMs`.
+   * The time and the event count when the simulation reached `#warmUpEndMs`. If the cluster never becomes stable, its
+   * event rate is measured from here.
    */
   #sinceWarmUp: Sample | undefined;
 
@@ -46,8 +47,8 @@ export class WaitForecast {
   }
 
   /**
-   * Predicts the total number of events at the end of a `wait` step. Returns true if that total exceeds the `limit`
-   * given to the constructor.
+   * Predicts the total number of events at the end of a `wait` step. Returns true if that total clearly exceeds the
+   * `limit` given to the constructor. Returns false while there are too few events for a prediction.
    *
    * @param count the number of events up to virtual time `nowMs`
    * @param lastChangeMs the time of the cluster's last state change; heartbeats do not count

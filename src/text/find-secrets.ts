@@ -94,8 +94,8 @@ function secretAfter(text: string, word: string, start: number): Span | undefine
   const [from, to] = found?.indices?.[1] ?? [];
   if (from === undefined || to === undefined) return undefined;
   if (word !== "value") return { from, to };
-  // In a Kubernetes `env` list, the `name:` after this `value:` could belong to the next variable. The two belong
-  // together only if `value:` is the first key of its item, after `- ` or `{`.
+  // Accept `value: x, name: DB_PASSWORD` only if `- ` or `{` comes right before `value`. Otherwise the name may belong
+  // to the next variable in the Kubernetes `env` list.
   return /(?:- |\{\s*)["']?$/.test(textBefore(text, start)) && isSecretKey(found?.[2] ?? "") ? { from, to } : undefined;
 }
 

@@ -330,8 +330,9 @@ class PeriodCheck {
   }
 
   /**
-   * Takes the time of the very last log line, which `add` may not have seen. That line also counts when checking that
-   * the logs have a line between `--since` and `--until`.
+   * Checks the last line of the logs against `--since` and `--until`, because `add` may not have received that line.
+   *
+   * @param ms the line's timestamp, in ms since 1970
    */
   end(ms: number): void {
     this.#hasLineInPeriod ||= Number.isFinite(ms) && this.#isInPeriod(ms);

@@ -25,7 +25,10 @@ export interface OutputFile {
   discard(): void;
 }
 
-/** The I/O that commands use: the basic `Platform`, plus archives and a stream for notes. */
+/**
+ * The I/O that commands use. It extends `Platform` with archive support, and with a stream for messages that `--quiet`
+ * hides.
+ */
 export interface Io extends Platform {
   /** The stream for notes and progress: standard error. With `--quiet`, it discards everything. */
   readonly notes: Sink;

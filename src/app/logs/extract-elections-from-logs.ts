@@ -43,8 +43,7 @@ export async function readElections(
     for (const timed of records) onRecord(timed);
     // Skip the records from unidentified servers (negative sid), because they cannot be assigned to an election.
     const identifiedRecords = records.filter(({ record }) => record.sid >= 0);
-    // Keep the set of servers that have a log up to date. With live input (`tail -f`), a server's first line can arrive
-    // at any time.
+    // Record which servers have written log lines. With live input (`tail -f`), a new server can appear at any time.
     for (const { record } of identifiedRecords) loggedSids.add(record.sid);
     elections.add(identifiedRecords);
   };
@@ -69,12 +68,11 @@ export interface TracedElections {
 /**
  * Converts the elections in server logs to a single trace.
  *
- * @param wanted which elections to convert: `all`, or those that an `ElectionFilter` accepts. The filter can be null,
- *   which selects the last successful election and any later ones.
- * @param line called with each line of the trace
- * @param check called before any output, with the number of selected elections and the total; may throw
- * @param onIdle called whenever piped input pauses, as with `tail -f`. With a null filter, output then starts without
- *   waiting for the input to end.
+ * @param wanted `all`, a function that selects elections, or null for the last successful election and any later ones
+ * @param line receives each line of the trace
+ * @param check can reject the selection by throwing, before any output. Not called if the trace is streamed.
+ * @param onIdle called when a streamed trace waits for more input, as with `tail -f`. A trace is streamed if `wanted`
+ *   is `all`, or if `wanted` is null and this callback is given.
  */
 export async function traceElections(
   logs: OpenLogs,
@@ -110,7 +108,7 @@ export async function traceElections(
 /**
  * Summarizes the selected elections and checks them against the election algorithm.
  *
- * @param onElection called as soon as each election ends, so that it can be printed at once
+ * @param onElection called only for live logs (`tail -f`), with each selected election, so that it can be printed early
  */
 export async function tallyElections(
   logs: OpenLogs,

@@ -22,10 +22,13 @@ interface Ensemble extends KnownEnsemble {
 }
 
 /**
- * Finds and reads the ensemble's configuration for a set of logs.
+ * Finds and reads the ensemble's configuration for a set of logs. It uses the first source that exists:
  *
- * `--config` takes precedence. Otherwise, it uses files such as zoo.cfg that the user passed with the logs or that are
- * in a log folder. These files must all list the same members.
+ * 1. `--config`.
+ * 2. Files such as zoo.cfg that the user passed with the logs.
+ * 3. Such files in a log folder.
+ *
+ * If the files of one source list different members, they are not used. Outdated dynamic configurations do not count.
  *
  * @param args the log arguments as the user typed them
  */

@@ -35,9 +35,7 @@ export interface KnownEnsemble {
   readonly zone: Zone;
 }
 
-/**
- * The log files of one ensemble, ready to be read. Their first lines have already shown which server wrote each log.
- */
+/** The open log files of one ensemble. Their first lines have already been read, to identify the servers. */
 export interface OpenLogs {
   readonly timeline: Timeline;
   readonly known: EnsembleInfo;

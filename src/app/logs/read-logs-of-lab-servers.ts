@@ -14,8 +14,10 @@ import { openLogs } from "./open-and-identify-logs.ts";
 
 interface LabLogs {
   /**
-   * The trace built from the logs of the real servers that `zk-elect lab` started. A first election may have been
-   * needed just to set up the scenario's initial leader. That election is left out, unless it is the only one.
+   * The trace built from the logs of the real servers that `zk-elect lab` started.
+   *
+   * If the scenario starts with a leader, the servers must first elect that leader. The trace omits this setup
+   * election, unless no other election follows.
    */
   readonly lines: readonly TraceLine[];
   /** True if the real servers elected the scenario's initial leader during setup, and held no election after that. */

@@ -14,8 +14,8 @@ import type { LogContext } from "../logs/warnings-about-log-files.ts";
 import type { Source } from "./explain-trace.ts";
 
 /**
- * Returns true if a command-line argument names a directory, an archive or a glob pattern. The caller then reads the
- * argument as server logs, not as a scenario or a trace.
+ * Returns true if a command-line argument names a directory, a readable archive or a glob pattern. The caller then
+ * reads the argument as server logs, not as a scenario or a trace.
  */
 export function isDirectoryOrPattern(name: string, io: Io): boolean {
   if (name === "-") return io.archive?.(name) === "open";

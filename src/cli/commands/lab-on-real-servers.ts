@@ -126,8 +126,8 @@ async function printRun(plan: Plan, labRun: LabRun, options: LabOptions, context
   const intro = hasOnlySetupElection && verdict.kind === "agreement" ? `${messages.onlyPrelude}\n` : "";
   const report = intro + formatVerdict(verdict, formatDivergences(tally, language, undefined), messages);
   const isTable = options.format === "table";
-  // `report` says whether the real servers matched the simulation. It goes to standard error, so that standard output
-  // has only the trace. `--quiet` can hide it only if they matched.
+  // `report` says whether the real servers matched the simulation. Unless the output is a table, it goes to standard
+  // error, so that standard output has only the trace. `--quiet` can hide it only if they matched.
   if (!isTable) (verdict.kind === "agreement" ? io.notes : io.stderr).write(report);
   // The real servers behaved differently from the simulation. The table's last lines say so, but the user may miss them
   // with `| head` or `--output`. So warn on standard error too.
@@ -136,8 +136,8 @@ async function printRun(plan: Plan, labRun: LabRun, options: LabOptions, context
   }
   await writeOutput(io, options.output, async (output) => {
     const printer = await createTracePrinter(await loadProtocol(), options, output, context);
-    // The scenario's steps may cause no election. The logs then show only the election that set up the initial leader.
-    // Do not print its table, because that election did not use the scenario's zxids.
+    // Omit the table if the only election was the one that set up the initial leader. That election did not use the
+    // scenario's zxids, so its table would confuse the user.
     const isOmitted = isTable && intro !== "";
     if (!isOmitted) for (const line of lines) printer.line(line);
     if (isTable) output.write(isOmitted ? report : `\n${report}`);

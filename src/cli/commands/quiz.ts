@@ -105,7 +105,7 @@ async function quizOnOneElection(
   const { source, arguments: words } = resolved;
   const cluster = source.kind === "cluster" ? source.cluster : undefined;
   // The command-line arguments with which the user can simulate this election again. Undefined if the quiz is about a
-  // trace, which cannot be simulated again.
+  // trace or about logs.
   const rerunArguments = cluster && (words ?? clusterToArguments(cluster));
   const style = resolveStyle(options, context);
   const display = { language: style.messages.language, ascii: style.ascii };

@@ -194,7 +194,7 @@ async function printElectionList(job: PrintJob, { io, language }: CommandContext
     output.flush();
   });
   const isNone = tally.elections.length === 0;
-  // With live logs, the callback above has already printed each election. Otherwise, print the whole list now. An empty
+  // Print the whole list now, unless the callback above has already printed it row by row from live logs. An empty
   // plain-text list gets no heading, because a script may count the lines.
   if (printed === 0 && (format || !isNone)) output.write(formatElections(tally, language, format, width));
   notices.end();

@@ -74,9 +74,8 @@ export interface TextOptions<Format extends string> {
  * Adds options such as `--format` and `--output` to a command that prints a report. If both `--json` and `--format` are
  * given, the last one wins.
  *
- * Every such command accepts `--format document`. A command without that format prints `json` instead.
- *
- * @param formats the supported formats, default first
+ * @param formats the supported formats, default first. If `document` is not among them, `--format document` is accepted
+ *   as an alias for `--format json`.
  */
 export function addTextOptions(command: Command, formats: readonly [string, ...string[]]): Command {
   const all = [...new Set([...formats, "document"])];

@@ -83,10 +83,7 @@ export class Screen {
     return this.#hasQuit ? undefined : line;
   }
 
-  /**
-   * Removes the last question from the terminal after the user has answered it. This clears the prompt, and everything
-   * printed since the user's previous answer.
-   */
+  /** Erases the prompt that the user has just answered, and the text printed since the user's previous answer. */
   erase(): void {
     // Move the cursor up, and erase everything below it.
     this.#io.stdout.write(`\u001b[${this.#erasableLines}A\u001b[J`);

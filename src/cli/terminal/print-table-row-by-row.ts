@@ -63,8 +63,8 @@ function splitTable(text: string): TableParts | undefined {
   const end = blank < 0 ? lines.length : blank;
   const rows: string[] = [];
   for (let at = head + 1; at < end; at++) {
-    // A table row takes several lines if its label is long. The extra lines hold only the rest of the label, so a line
-    // that short belongs to the row above.
+    // A long row label wraps onto extra lines, which have no cells. So a line that ends within the label column belongs
+    // to the row above.
     const isContinuation = rows.length > 0 && (plain[at]?.length ?? 0) <= labelWidth;
     rows.push(`${isContinuation ? rows.pop() : ""}${lines[at]}`);
   }

@@ -127,8 +127,8 @@ function suggestForUsageError(error: CommanderError, argv: readonly string[], io
   const field = Object.hasOwn(scenarioOnlyFields, long) ? scenarioOnlyFields[long] : undefined;
   if (field && optionNamesByCommand[name]?.includes("servers")) return ["fieldAsOption", quote(`--${long}`), ...field];
   if (owners.length > 0) return ["optionOf", quote(option), owners];
-  // Find similar option names here instead of using Commander's "did you mean". Commander compares names together with
-  // their leading `--`, so even unrelated options have two characters in common.
+  // Find similar option names here instead of using Commander's "did you mean". This search also knows synonyms, such
+  // as `--crash` for `--fail`.
   const fault = unknownNameErrorCode("option", long, optionNamesByCommand[name] ?? []);
   const near = fault[0] === "unknownNear" && option.startsWith("--") ? fault[3] : [];
   return near.length > 0

@@ -13,8 +13,9 @@ export function isCutOffFromHealthyServers(
   facts: Facts,
   reported: readonly Finding[],
 ): boolean {
-  // Decide whether the client's failure needs an explanation. During an election, ZooKeeper serves no clients, but
-  // still accepts TCP connections. So an election never explains a wrong port or a connect timeout.
+  // True if an ongoing election cannot be the reason why the client failed. Servers still accept TCP connections during
+  // an election, so a wrong port or a connect timeout has another cause. So does any failure while the servers are
+  // working.
   const shouldConnect =
     findCorrectClientPorts(client, loggedClientPorts(facts)).length > 0 ||
     client.trouble === "unreached" ||

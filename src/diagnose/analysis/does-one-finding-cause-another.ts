@@ -38,7 +38,7 @@ export function hasWrongAddressFor(sids: readonly number[], peers: readonly numb
 }
 
 /**
- * Returns true if the configuration files disagree about the address of every server in `sids`. Example: S1's own
+ * Returns true if each server in `sids` lists itself at a different address than its peers use. Example: S1's own
  * zoo.cfg has one address for S1, and its peers' files have another.
  *
  * @param other the finding to check

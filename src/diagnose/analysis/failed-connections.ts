@@ -155,8 +155,8 @@ function isWorthReporting(
   const isChosenExcerpt = mayBeRefused(cause)
     ? facts.logs.every((one) => isFragment(one) && !Number.isFinite(one.leaderFoundMs))
     : isFragment(log);
-  // In a short excerpt, even a single failed connection is reported. If the peer's own log is in the input too, that
-  // log must also be an excerpt that shows a network error.
+  // True if the log is a short excerpt in which one failed connection is enough to report. This is false if the input
+  // also has the peer's log, unless both logs are excerpts that show a network error.
   const trustsExcerpt =
     isChosenExcerpt && !facts.logs.some((one) => one.sid === peer && !(networkCauses.has(cause) && isBlocked(one)));
   // Report an unresolved host name if one of these is true:
@@ -212,8 +212,8 @@ function toConnectionFinding(group: readonly [FailedConnection, ...FailedConnect
   const standing = facts.members.standing(peers);
   if (cause === "unresolved") {
     const hosts = [...new Set(group.map((one) => hostNameOf(one.address)))];
-    // True if the lookups failed because the DNS server did not answer. Docker and Kubernetes give the same error for a
-    // stopped container, so this is never concluded for names such as `zk1` or `*.svc`.
+    // True if the DNS server did not answer the lookups. Always false for container names such as `zk1` or `*.svc`,
+    // because Docker and Kubernetes give the same error for a stopped container.
     const unanswered =
       hosts.every((host) => /\./.test(host) && !/\.svc\b/.test(host)) &&
       seen.every(({ last }) => dnsTimeout.test(last.text));

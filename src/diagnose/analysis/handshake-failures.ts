@@ -34,8 +34,8 @@ export function classifyPacketLengths({ tallies }: Facts): Finding[] {
     ...groupBy(foreign, ({ speaks, tally }) => `${speaks} ${tally.signature}`).map((group) => {
       const tallies = group.map(({ tally }) => tally);
       const clients = [...new Set(tallies.flatMap(({ args }) => args["client"] ?? []))];
-      // If this error occurred only once, report a note instead of a warning. A client's request may have been
-      // interrupted, so that the server read leftover text as the start of a packet.
+      // If the server received plain text only once, report a note instead of a warning. A client's request may have
+      // been interrupted, so that the server read leftover text as the start of a packet.
       const isStray = group[0].speaks === "text" && tallies.every(({ count }) => count === 1) && tallies.length === 1;
       return findingFromLogs(isStray ? "note" : "warning", sidsOf(tallies), tallies, {
         kind: "other-protocol",

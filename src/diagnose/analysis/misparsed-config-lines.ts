@@ -75,8 +75,8 @@ interface Mistake {
 /** Returns one finding per type of mistake, because the same mistake often occurs on several lines. */
 function groupMistakes(mistakes: readonly Mistake[]): Finding[] {
   return groupBy(mistakes, ({ what }) => `${what.kind} ${mistakeType(what)}`).map((group) => {
-    // The finding describes only one of the group's zoo.cfg lines in detail. Prefer a line that stops the server from
-    // starting. A misread path does not.
+    // Several zoo.cfg lines can have the same mistake, but the finding describes only one in detail. Prefer a line that
+    // ZooKeeper rejects. A misread path is a poor example, because ZooKeeper parses it without an error.
     const { key, what } = group.find((one) => !("want" in one.what && one.what.want === "path")) ?? group[0];
     const keys = [...new Set(group.map((one) => one.key))];
     const evidence = group.map((one) => one.evidence);

@@ -133,8 +133,8 @@ function findSilence(peer: number, log: ServerLog, looking: LookingPeriod, facts
   const isDropped = isDroppedRepeatedly(looking.droppedConnections.get(peer)) && !log.unreachable.has(peer);
   if (peer === log.sid || to - from < graceMs) return undefined;
   if (!isDropped && !wasRunningDuring(silence, peer, log, facts)) return undefined;
-  // True if no vote at all had arrived from the peer before this period without votes. That is always reported, whereas
-  // a pause between two votes may just be the peer's normal wait before resending.
+  // True if the server was still waiting for the peer's first vote. Such a wait is always reported. A gap after the
+  // first vote may be normal, because the peer waits before it resends.
   const isBeforeFirstVote = (looking.firstVoteMs.get(peer) ?? to) >= to;
   // How long the peer may normally go without sending a vote. A LOOKING peer resends on its own timeout. A peer that
   // has a leader only answers our votes, so our own timeout matters too.

@@ -171,9 +171,9 @@ function classifyExitCause(lives: Pick<ProcessTracker, "sid" | "stream">, end: P
       problem: classifySettingError(text),
     });
   }
-  // Two kinds of exit can hide a problem with the data files:
+  // Two kinds of exit may really be caused by the server's data files, so check their error text:
   // - "aborted": a standalone server that cannot load its data logs only the exception (ZooKeeperServer.loadData).
-  // - "packet-error": this includes a follower's "Not able to truncate the log".
+  // - "packet-error": a follower exits with "Not able to truncate the log" if it cannot shorten its transaction log.
   const isStartupError = end.signature === "aborted" || end.signature === "packet-error";
   if (isStartupError && isDataError(`${said} ${reason}`))
     return toDatabaseFinding(lives, seen, { said: `${said} ${reason}`, reason }, facts);

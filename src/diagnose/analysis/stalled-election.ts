@@ -218,8 +218,8 @@ function failedConnectionsTo(voters: readonly ServerLog[], missing: NoQuorum["mi
 }
 
 /**
- * Returns the ids of the voting servers that take part in an election. A server counts if its own log is in `looking`,
- * or if one of those logs shows a vote from it.
+ * Returns the ids of the voting servers that take part in an election. These are the servers in `looking`, and the
+ * peers whose votes they received. A vote is ignored if its receiver cannot connect to the sender.
  */
 function findPresentVoters(looking: readonly ServerLog[], { members }: Facts): number[] {
   const heard = looking.flatMap((log) =>
@@ -259,8 +259,8 @@ function whyMissing(sid: number, looking: readonly ServerLog[], logs: readonly S
 }
 
 /**
- * Returns true if votes seem to travel in only one direction. Server `sid` has been receiving votes from one of the
- * `looking` servers, yet that server has stayed LOOKING for at least `graceMs`.
+ * Returns true if server `sid` receives votes from one of the `looking` servers, but its replies seem to get lost. The
+ * sign is that the sender stayed LOOKING for at least `graceMs` after its vote arrived.
  */
 function hearsLookingServers(sid: number, looking: readonly ServerLog[], logs: readonly ServerLog[]): boolean {
   const own = logs.find((log) => log.sid === sid);

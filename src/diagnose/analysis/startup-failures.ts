@@ -127,8 +127,8 @@ export function findLoadFailures(facts: Facts): Finding[] {
   const gaps = tallies.of("log-gap").filter(({ stream }) => !reported.has(stream));
   return [...tallies.of("database"), ...gaps].map((tally) => {
     const { sid } = tally;
-    // Up to ZooKeeper 3.4, the "Unable to load database" error does not name the damaged file. A separate log line
-    // before that error does, so collect such lines.
+    // The "Unable to load database" error may not say what is damaged. So collect the messages about a damaged snapshot
+    // or transaction log from the same server log.
     const damaged = facts.tallies.of("log-damaged", "snapshot-damaged").filter(({ stream }) => stream === tally.stream);
     // If a user retyped the log by hand, the exception may be on the same line as the message.
     const inlineException = /(?:[a-z]\w*\.)+[A-Z]\w*Exception: .*/.exec(tally.first.text)?.[0];

@@ -6,8 +6,8 @@ import type { Finding } from "../model/finding.ts";
 import type { RuleSet } from "./look-up-rules.ts";
 
 /**
- * Adds to the findings whether the ensemble still has a quorum. Different findings may report different servers as
- * down, so all those servers are subtracted together.
+ * Works out whether enough servers remain for a quorum, and records the result in the findings. All findings are
+ * considered together: if one reports S1 as down and another reports S2, both servers count as missing.
  */
 export function addQuorumImpact(findings: readonly Finding[], facts: Facts, rules: RuleSet): Finding[] {
   const { leader, isSeen, following } = determineLeadership(facts);
@@ -21,13 +21,13 @@ export function addQuorumImpact(findings: readonly Finding[], facts: Facts, rule
   const reported = new Set(findings.flatMap(rules.absent));
   const absent = participants.filter((sid) => reported.has(sid));
   const withoutAbsent = stateWithout(absent);
-  // A finding may report a server as missing although it leads or follows, and so is running. Count the quorum again,
-  // subtracting only the other missing servers.
+  // A server can be reported as unreachable and still be working as leader or follower. Calculate the quorum a second
+  // time, counting such servers as present.
   const withoutGone = stateWithout(absent.filter((sid) => !serves(sid)));
   const onlyServing = stateWithout(participants.filter((sid) => !serves(sid)));
   const reachesNoQuorum = withoutAbsent.elsewhere.length > 0 && withoutAbsent.support.have < withoutAbsent.support.need;
-  // If S1 cannot reach S2 and S3, but both are serving clients, then S1 is the one that is cut off. This returns true
-  // for such an "unreachable" finding.
+  // Returns true if the server that logged the failed connections is itself the one that is cut off. Example: S1 of
+  // five servers cannot reach S2 and S3, but both are serving clients and S1 is not.
   const isIsolated = (finding: Finding) =>
     !reachesNoQuorum && finding.kind === "unreachable" && finding.peers.every(serves) && !finding.sids.some(serves);
   return findings.map((finding) => {

@@ -52,8 +52,8 @@ export class RuleSet {
   readonly absent = (finding: Finding): readonly number[] => {
     // The only note that reports a server as gone is `server-down`. Ignore all other notes.
     if (finding.severity === "note" && finding.kind !== "server-down") return [];
-    // A finding about a stopped process is downgraded from error to warning when the server runs again. So only an
-    // error means that the server is still down.
+    // A finding about a stopped process can be downgraded to a warning, for example when the server runs again. So
+    // treat the server as down only if the finding is an error.
     if (this.hasTag(finding, "process-down")) return finding.severity === "error" ? finding.sids : [];
     return this.of(finding).servers?.absent?.(finding) ?? [];
   };

@@ -25,8 +25,8 @@ export function mergeLogsWithFiles(findings: readonly Finding[], rules: RuleSet)
     for (const one of same) absorbed.add(one);
     const sids = sortUnique(new Set([logged, ...same].flatMap((one) => one.sids)));
     const evidence = [...same.flatMap((one) => one.evidence).slice(0, 3), ...logged.evidence].slice(0, 4);
-    // Keep the fields that only the findings from files have, such as the names of empty transaction logs. If the
-    // finding from the log has the same field, its value wins.
+    // Combine the fields of all these findings, because a file can show details that the log lacks, such as the names
+    // of empty transaction logs. If a field occurs twice, the value from the log wins.
     const parts: readonly object[] = [...same, logged, { sids, evidence }];
     return Object.assign({}, ...parts) as Finding;
   });
@@ -54,8 +54,8 @@ export function mergeServerTraits(findings: readonly Finding[], rules: RuleSet):
 }
 
 /**
- * Merges findings of the same kind. Each diagnosis rule can supply a `merge` function for this. Findings of other rules
- * are returned unchanged.
+ * Lets each diagnosis rule combine its own findings, by calling the rule's `merge` function. If a rule has no such
+ * function, its findings are returned unchanged.
  */
 export function mergeByRule(findings: readonly Finding[], facts: Facts, rules: RuleSet): Finding[] {
   return findings.flatMap((finding) => {

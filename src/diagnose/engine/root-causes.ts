@@ -35,8 +35,8 @@ export function findRootCauses<T>(
     roots.add(one);
     covered = withConsequences([...covered, one]);
   }
-  // To break cycles, the loop above picked some findings as root causes. A later pick may explain an earlier one, so
-  // drop each pick that is no longer needed.
+  // If findings cause each other (A causes B, and B causes A), none of them is a natural root cause. `added` holds the
+  // findings that were chosen as root causes anyway. Remove each one that the remaining root causes explain.
   for (const one of added.slice(0, -1)) {
     roots.delete(one);
     if (withConsequences(roots).size < covered.size) roots.add(one);

@@ -20,7 +20,7 @@ export type Source =
  * listing every kind of finding in the category.
  */
 export type Tag =
-  /** The finding says that a server is not running, or runs with an id that its peers do not know. */
+  /** The finding says that a server is not running, or runs outside its ensemble: standalone or with a wrong id. */
   | "process-down"
   /** The finding says that a server's peers cannot connect to it, or do not receive its votes. */
   | "link-broken"
@@ -29,8 +29,8 @@ export type Tag =
   /** Tags a finding that reports missing servers or a missing leader, without giving the cause. */
   | "symptom-only"
   /**
-   * The finding is based on a client's log or on the output of a shell command. Such input can show that a server is
-   * failing, but not why.
+   * The finding describes how a server looks from outside, such as a missing process, a closed port or a rejected
+   * client.
    */
   | "seen-from-outside"
   /** Tags a finding about a zoo.cfg error that prevents the server from starting. */
@@ -38,8 +38,7 @@ export type Tag =
   /** Tags a `diagnose` finding about one wrong line in zoo.cfg. */
   | "config-line"
   /**
-   * The finding says that a server rejected its configuration at startup, and is based on the error in that server's
-   * log.
+   * The finding can quote an error that a server logs at startup, such as an invalid zoo.cfg or a missing myid file.
    */
   | "startup-complaint"
   /**
@@ -103,8 +102,8 @@ export interface CauseContext {
   /** The leader at the end of the logs. */
   readonly leader: number | null;
   /**
-   * The servers that are known to be down, to be unreachable, or to send no votes. They are collected from the possible
-   * causes that have the severity "error", except `no-quorum` findings.
+   * The servers that other findings report as down, unreachable or sending no votes. Only findings with the severity
+   * "error" count, and `no-quorum` findings are ignored.
    */
   readonly cutOff: ReadonlySet<number>;
   readonly hasTag: (finding: Finding, tag: Tag) => boolean;
@@ -125,13 +124,13 @@ export interface CauseCondition<Effect, By> {
    */
   readonly when?: (effect: Effect, cause: By, context: CauseContext) => boolean;
   /**
-   * Use this if the finding `effect` is about several servers, such as two unreachable peers. It returns those servers.
-   * `effect` is hidden from the report only if a cause is found for each of them.
+   * Returns the servers that the finding `effect` is about, such as two unreachable peers. The report hides `effect` as
+   * a symptom only if other findings explain the problem of every one of these servers.
    */
   readonly forAll?: (effect: Effect) => readonly number[];
   /**
-   * Used with `forAll`, which requires a cause for each of several servers. Returns the servers that this one `cause`
-   * accounts for. Default: `cause.sids`.
+   * Returns the servers whose problem the finding `cause` explains. Default: `cause.sids`. Used only if `forAll` is
+   * set.
    */
   readonly covers?: (effect: Effect, cause: By, context: CauseContext) => readonly number[];
 }
@@ -178,13 +177,13 @@ export interface Rule<K extends Kind = Kind, F = FindingOf<K>> {
   readonly check: (facts: Facts, earlier: EarlierFindings) => readonly F[];
 
   /**
-   * The position of the finding in the report, which lists underlying problems before their symptoms. Default:
-   * "server".
+   * The category that decides where the finding appears in the report, such as "host", "server" or "symptom".
+   * Underlying problems are listed before their symptoms. Default: "server".
    */
   readonly rank?: PerFinding<F, Rank>;
   /**
-   * Keeps findings about the same configuration file together in the report. Findings are normally ordered by rule.
-   * Among rules with the same `fileGroup`, they are ordered by file first.
+   * Breaks ties in the order of the report. Tied findings are normally ordered by rule. If their rules have the same
+   * `fileGroup`, they are ordered by configuration file first.
    */
   readonly fileGroup?: "values" | "ensemble";
   readonly tags?: readonly Tag[];
@@ -195,13 +194,13 @@ export interface Rule<K extends Kind = Kind, F = FindingOf<K>> {
     /** Returns the servers that a `diagnose` finding reports as down or unreachable. */
     readonly absent?: (finding: F) => readonly number[];
     /**
-     * Returns the servers that, according to this finding, are down or unreachable, or whose votes do not arrive. If
-     * omitted, only those that are down or unreachable count.
+     * Returns the servers that a finding reports as unable to take part in an election. Define this function if the
+     * rule detects running servers whose votes do not arrive. By default, only down or unreachable servers count.
      */
     readonly cutOff?: (finding: F) => readonly number[];
     /**
-     * Returns the servers to check when deciding whether the problem is over. It is over if each of them is leader or
-     * follower at the end of the logs. Default: the finding's `sids`.
+     * Returns the servers that must be leader or follower at the end of the logs for the problem to count as over. Used
+     * only if the rule's `recovery` list has "serving-at-end". Default: the finding's `sids`.
      */
     readonly recovered?: (finding: F, facts: Facts) => readonly number[];
   };
@@ -230,13 +229,13 @@ export interface Rule<K extends Kind = Kind, F = FindingOf<K>> {
   /** Returns true if `finding` must never be treated as a symptom of the finding `other`. */
   readonly ignoresAsCause?: (finding: F, other: Finding) => boolean;
   /**
-   * Copies useful details into a reported finding from the hidden ones. `explained` holds the findings that are left
-   * out of the report because another finding explains them.
+   * Adds details to a finding from its symptoms. The report leaves out every finding that is only a symptom of another,
+   * and `explained` holds all of those.
    */
   readonly absorb?: (finding: F, explained: readonly Finding[], facts: Facts) => F;
   /**
-   * A problem that is over normally stays in the report as a note. Return true from this function to remove it from the
-   * report entirely.
+   * Returns true to remove a resolved problem from the report, instead of keeping it as a note. Used only if the rule's
+   * `recovery` list has "serving-at-end".
    */
   readonly isNormalOnceOver?: (finding: F, facts: Facts) => boolean;
   /**

@@ -133,7 +133,10 @@ function distinct(lines: readonly Evidence[]): Evidence[] {
   return [...new Map(lines.map((line) => [`${line.file}:${line.line}`, line])).values()];
 }
 
-/** Builds a finding whose evidence comes from a file such as zoo.cfg, not from a log. The finding has no timestamps. */
+/**
+ * Builds a finding that has no timestamps. Its evidence typically comes from a file such as zoo.cfg, or from the output
+ * of a command.
+ */
 export function findingFromFiles<D extends Detail>(
   severity: Severity,
   sids: readonly number[],

@@ -219,8 +219,8 @@ export function isReplacedAsLeader({ sid, leaderFoundMs }: ServerLog, logs: read
     // The time at which this follower last timed out waiting for the leader.
     const leftMs =
       (leaderTimeouts && (leaderTimeouts.leader ?? sid) === sid && leaderTimeouts.last.ms) || Number.NEGATIVE_INFINITY;
-    // The follower must have become leader after that timeout, without restarting in between. A restart can load a new
-    // configuration, so a restarted server may be leading a different ensemble.
+    // Return true if the follower timed out on the old leader (at `leftMs`), and later became leader itself. Ignore a
+    // follower that restarted in between, because a new configuration may have put it in a different ensemble.
     return leftMs > Math.max(leaderFoundMs, start?.ms ?? leaderFoundMs) && (terms.at(-1)?.from.ms ?? leftMs) > leftMs;
   });
 }
@@ -249,7 +249,8 @@ function isJoining({ sid, state, roles, leaderFoundMs }: ServerLog, facts: Facts
 /**
  * Returns true if a follower's log is too old to prove that it follows the current leader. There are two cases:
  * - The current leader logged this follower's disconnection after the follower's log ended.
- * - The follower's log names another leader, and ends before the current leader took over.
+ * - The follower's log names another leader, and ends before the current leader took over. The current leader's log
+ *   also lists its followers, and this server is not among them.
  */
 function endsUnderEarlierLeader({ sid, roles, until }: ServerLog, leading: ServerLog): boolean {
   const { connectedFollowers, terms, departed } = leading.roles;

@@ -69,7 +69,7 @@ export function findServerAbsence(
   if (last && refused.some((one) => wasLookingWhileUnreachable(last, one))) return undefined;
   const sinceMs = Math.max(lastMs, heard?.last ?? lastMs);
   const fromMs = Number.isFinite(sinceMs) ? sinceMs : (seen[0]?.first.ms ?? endMs);
-  // The server does not count as down in two cases:
+  // In these two cases, the server does not count as down either:
   // - All logs end right after its last activity, so the whole ensemble may have been shut down.
   // - A peer received a message from it after the last failed connection.
   if (endMs - fromMs < minSurvivalMs || seen.every((one) => (one.last.ms ?? 0) < (heard?.last ?? 0))) return undefined;

@@ -22,8 +22,8 @@ export function groupLogsByEnsemble(logs: readonly ServerLog[]): string[][] | un
   const pairs = findDuplicateServerLogs(logs);
   const splits = candidateGroupKeys(logs.map(({ first }) => first.file)).flatMap((groupKey) => {
     const nameOf = ({ first }: ServerLog) => groupKey(first.file);
-    // Look for two groups of log files that each have a server 1 and a server 2, for example, running at the same time.
-    // Such groups are different ensembles. A single duplicate id is not enough, because it may be a wrong myid.
+    // Two groups of log files are different ensembles if they use several of the same server ids at the same time. A
+    // single duplicate id is not enough, because it may be a wrong myid.
     const clashes = groupBy(pairs, (pair) => JSON.stringify(pair.map(nameOf).sort())).filter(
       (group) => new Set(group.map(([{ sid }]) => sid)).size > 1,
     );
@@ -37,10 +37,11 @@ export function groupLogsByEnsemble(logs: readonly ServerLog[]): string[][] | un
 }
 
 /**
- * Splits log files into ensembles whose servers never mention each other. Returns undefined if there is no such split.
+ * Splits log files into groups, so that no group mentions a server of another group. Each group is then an ensemble.
+ * Returns undefined if there is no such split.
  *
- * The two sides of a network partition can look like this too, but at most one side has a leader. So every ensemble
- * must have a leader.
+ * The two sides of a network partition can look like this too, but at most one side has a leader. So every group must
+ * have a leader.
  */
 function findUnconnectedGroups(logs: readonly ServerLog[]): string[][] | undefined {
   if (!logs.every(({ hasElectionStart }) => hasElectionStart)) return undefined;
@@ -112,7 +113,8 @@ interface Summary {
 
 function summarize(logs: readonly ServerLog[]): Summary {
   const sids = sortUnique([...new Set(logs.map(({ sid }) => sid))]);
-  // A server contacts every member when it starts an election. A log that includes this moment names all members.
+  // A server contacts every voting member when it starts an election. So assume that a log with this moment names all
+  // members.
   const isKnown = sids.length > 1 && logs.some(({ hasElectionStart }) => hasElectionStart);
   return {
     sids,

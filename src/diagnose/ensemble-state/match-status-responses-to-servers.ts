@@ -86,9 +86,9 @@ export function mergeHostAliases(
       const [answer] = server;
       const twin = [...unmatched].find((one) => {
         if (one.mode !== answer.mode || !isSameEpoch(one, answer)) return false;
-        // The user may have queried each server twice, for example by name and by IP address. If no configuration or
-        // /etc/hosts entry links the two, guess. Two leaders are assumed to be one server. Other responses match only
-        // if both rounds of queries returned the same modes.
+        // The user may have queried each server twice: once by name, and once by IP address. If it is unknown whether
+        // two responses come from the same host, guess. Assume that they do if both say "leader". Also assume it if the
+        // queries by name and the queries by address returned the same list of modes.
         return isSame(one, answer) ?? (hasSameModes || answer.mode === "leader");
       });
       if (!twin) continue;

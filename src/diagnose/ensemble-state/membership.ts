@@ -89,8 +89,8 @@ export function determineMembers(
   // Leave out servers that seem to have been removed from the ensemble, for example because no election contacted them.
   // Keep observers: an election may skip an observer that is still a member.
   const seen = [...named].filter((sid) => !removed.has(sid) || lists.roleOf(sid) === "observer");
-  // Guess whether the logs mention every member of the ensemble. A server contacts all members at the start of an
-  // election, so a log must include that moment. At least three servers must appear, too.
+  // Guess whether the logs mention every member of the ensemble. A server contacts all voting members at the start of
+  // an election, so a log must include that moment. At least three servers must appear, too.
   const isComplete = named.size > 2 && logs.some(({ hasElectionStart }) => hasElectionStart);
   const inferred = isComplete || isWeighted ? unknownFields : ["role"];
   const observes = (sid: number) => logs.some((log) => log.sid === sid && log.observes);

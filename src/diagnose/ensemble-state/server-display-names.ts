@@ -36,10 +36,10 @@ export function collectServerNames(facts: Facts): ServerName[] {
 }
 
 /**
- * Describes how the number in a server's name relates to the server's id. Names that follow the same scheme get the
- * same result.
+ * Returns a key for the numbering scheme of a server's name. The key is the name with "#" for its number, followed by
+ * the difference between the server id and that number.
  *
- * Example: "zk-0" for server 1 gives "zk-# 1". Here "zk-#" is the name pattern, and 1 is the id minus the number.
+ * Example: server 5 is named "zk-4". The difference is 1, so the key is "zk-# 1".
  */
 function numberingOf(name: string, sid: number): string {
   const number = sidFromName(name, false);

@@ -166,8 +166,8 @@ export function sourceFilesOf({ addresses, ...others }: HostObservations): Set<s
 }
 
 /**
- * Returns true if the pasted data about the hosts is of no use for a diagnosis. That is the case if it is empty, or has
- * only systemd or Supervisor unit files that start ZooKeeper correctly.
+ * Returns true if the pasted data about the hosts is empty, or has only systemd or Supervisor unit files that start
+ * ZooKeeper correctly.
  */
 export function hasOnlyServiceUnits({ units, ...others }: HostObservations): boolean {
   return isEmpty(others) && units.every(({ exitsImmediately }) => !exitsImmediately);

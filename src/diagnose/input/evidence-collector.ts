@@ -83,7 +83,7 @@ export class Collector {
     readonly tail: TailBuffer;
     readonly sid: number | undefined;
   }[] = [];
-  /** The last lines of each log file. Logs without election messages are stored separately. */
+  /** The last lines of each log file that contains messages about leader election. */
   readonly #tails: { readonly file: string; readonly tail: TailBuffer; readonly sid: undefined }[] = [];
   /** The server ids found in `[myid:N]` line prefixes. */
   readonly #sidsInPrefixes = new Set<number>();
@@ -213,8 +213,8 @@ export class Collector {
    * Runs the diagnosis rules on all logs and other input collected so far.
    *
    * @param elections the elections in the logs, needed to report repeated elections
-   * @param isWanted decides whether to report a finding. Rejecting a finding does not bring its symptoms into the
-   *   report. The callback's `isOngoing` argument checks whether an affected server is still down when the logs end.
+   * @param isWanted returns false to leave a finding out of the report. The symptoms of that finding stay hidden. The
+   *   callback's `isOngoing` argument checks whether an affected server is still down when the logs end.
    */
   diagnose(
     elections: readonly ElectionSummary[],
@@ -289,8 +289,8 @@ export class Collector {
     const variables = envVariablesBySetting(facts);
     // The exceptions that servers threw at startup.
     const starts = observations.thrown.filter(({ from }) => from === "start");
-    // The report says how many files it examined. Files with IP addresses or startup exceptions are collected here.
-    // They are included in that number only if the user gave nothing more useful.
+    // The input files that show IP addresses or startup exceptions. The report counts these files as examined only if
+    // the input has nothing else about the servers.
     const addressOnlyFiles = new Set([...observations.ownNames, ...facts.machines.addresses, ...starts].map(fileOf));
     return {
       verdict: ensembles

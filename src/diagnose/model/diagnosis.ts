@@ -97,8 +97,9 @@ export type Doubt =
    */
   | { readonly why: "served" }
   /**
-   * The diagnosis is inconclusive because the input shows only ports, processes or firewalls. Only a leader listens on
-   * the quorum port. If exactly one host does so, `leader` is that host. Otherwise it is null.
+   * The diagnosis is inconclusive because the input shows only the state of hosts, such as ports, processes or
+   * firewalls. Only a leader listens on the quorum port, so `leader` is the host that does. It is null if the input
+   * does not show one such host clearly.
    */
   | { readonly why: "machines"; readonly leader: string | null }
   /**
@@ -121,8 +122,8 @@ export interface Leadership {
   /** The id of the leader, or null if the input shows no leader with a quorum. */
   readonly leader: number | null;
   /**
-   * The id of the election's winner, for cases in which the logs do not show whether enough followers joined it. Null
-   * in all other cases, including an election that is still running.
+   * The id of a server that won an election, but is not known to have a quorum of followers. Null if the logs show a
+   * leader with a quorum, or if the election is still running.
    */
   readonly elected: number | null;
   /** True if the ensemble is seen to work when the logs end: there is a leader, and it has a quorum. */

@@ -52,10 +52,7 @@ export interface Common {
   readonly severity: Severity;
   /** Whether the finding is observed or inferred. Absent only in JSON output from earlier zk-elect releases. */
   readonly basis?: Basis;
-  /**
-   * The ids of the servers that show the problem, in the order in which they first showed it. Empty if the input does
-   * not identify them.
-   */
+  /** The ids of the servers that show the problem. Empty if the input does not identify them. */
   readonly sids: readonly number[];
   /** The input lines that the report quotes for this finding. */
   readonly evidence: readonly Evidence[];

@@ -10,8 +10,8 @@ export function splitFileName(file: string): string[] {
 /** Matches a date with an optional time, as in the name of a rotated log. */
 const date = /\d{4}[-_.]?\d\d[-_.]?\d\d(?:[-_.T]?\d\d){0,3}/g;
 /**
- * Matches words such as "part" and "day" in a log file's name. A number after such a word, as in "part2", counts the
- * files of one log. It does not identify an ensemble.
+ * Matches words such as "part" and "day" in a log file's name. A number after such a word, as in "part2", usually
+ * counts the files of one log.
  */
 const rotationWord = /^(?:log|out|part|old|bak|copy|day|run|restart)?$/i;
 

@@ -74,8 +74,8 @@ export function decideVerdict(
 }
 
 /**
- * Returns the unreachable servers that may simply not have started yet. This excuse applies only when every log is cut
- * off a few lines after its server's startup.
+ * Returns the unreachable servers that may simply not have started yet. Applies only if all logs are equally short
+ * and show a server's startup, as after `head`. Such logs end too early to show a peer that starts later.
  */
 function findServersNotYetStarted(current: readonly ServerLog[], { unlogged }: Leadership): readonly number[] {
   const [length, ...lengths] = new Set(current.map((log) => log.length));

@@ -3,8 +3,10 @@ import type { Difference, Group } from "../../compare/protocol-difference-types.
 type Fate = Extract<Difference, { kind: "writes" }>["fates"][number]["is"];
 
 /**
- * Splits protocols by what happened to their writes. `committed` names the protocols that lost a committed write.
- * `uncommitted` keeps the remaining groups, whose outcomes concern only uncommitted writes.
+ * Splits protocols by what happened to their writes.
+ *
+ * @param groups the protocols, grouped by the outcome of their writes
+ * @returns `committed`: the names of the protocols that lost a committed write; `uncommitted`: all other groups
  */
 export function splitWriteOutcomes(groups: readonly Group<Fate>[]) {
   const uncommitted = groups.filter(

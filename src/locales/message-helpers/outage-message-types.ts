@@ -40,8 +40,8 @@ export interface RevivedOutages {
 }
 
 /**
- * Splits outages by how they ended. `timed` lists those from which the ensemble recovered unaided. `revived` summarizes
- * those that lasted until the scenario brought servers back or repaired the network.
+ * Splits outages into two parts. `revived` summarizes those that ended when the scenario brought servers back or
+ * repaired the network. `timed` lists all others, including any outage that contains a `wait` step.
  */
 export function splitOutages(outages: readonly Outage[]) {
   return { timed: outages.filter(({ revival }) => !revival), revived: summarizeRevivedOutages(outages) };

@@ -24,8 +24,8 @@ export interface LineTime {
  */
 export interface LoggingServer {
   /**
-   * A number that marks all log records of this server. Undefined while these lines could still turn out to belong to a
-   * server seen earlier in the file.
+   * A number that marks all log records of this server. Undefined while it is unclear whether this is a new server, or
+   * one that appeared earlier in the file.
    */
   stream: number | undefined;
   readonly clock: YearAndZoneResolver;
@@ -210,8 +210,8 @@ export class ServerAttribution {
   private mergeServers(group: PrefixGroup, server: LoggingServer, known: LoggingServer): void {
     server.duplicateOf = known;
     known.last = server.last;
-    // A server's clock can be set back in the middle of its log. So if the merged lines come directly after the lines
-    // of `known`, their time replaces the old one even if it is earlier.
+    // Normally keep the later of the two times. But if `server` directly continues the log of `known`, keep the time of
+    // `server`. It can be earlier if the clock was set back.
     known.latestMs = known === server.previousServer ? server.latestMs : Math.max(known.latestMs, server.latestMs);
     known.duplicateUntilMs = Math.max(known.duplicateUntilMs, server.duplicateUntilMs);
     if (group.current === server) group.current = known;

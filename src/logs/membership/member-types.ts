@@ -35,8 +35,8 @@ const stateRevealingKinds: ReadonlySet<LogRecord["entry"]["kind"]> = new Set([
 ] as const);
 
 /**
- * How long after a server's start we assume that it has tried to connect to its peers, in ms. This is ZooKeeper's 5 s
- * connection timeout plus a margin.
+ * The time that a starting server is given to try connecting to its peers, in ms. This is ZooKeeper's 5 s connection
+ * timeout plus a margin.
  */
 const connectMs = 6000;
 
@@ -57,8 +57,8 @@ export class Members {
   /** The time of each server's last start, in ms since 1970. */
   readonly #started = new Map<number, number>();
   /**
-   * A starting server tries to connect to every member, and logs the results. True once some log has continued long
-   * enough after a start that no member should be missing from it.
+   * True if the logs are assumed to mention every member of the ensemble. A starting server tries to connect to all
+   * members, so this is set once a log continues for `connectMs` after a start.
    */
   #mentionsAllMembers = false;
 

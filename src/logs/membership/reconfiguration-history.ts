@@ -92,8 +92,8 @@ class MembershipHistoryBuilder {
       contacts: new ContactedPeerTracker(),
     };
     this.#activities.set(sid, activity);
-    // The log message "Restarting Leader Election" marks a reconfiguration. But a server that is joining also logs it
-    // when it catches up on an old one. So count the message only from servers that have already joined.
+    // The log message "Restarting Leader Election" marks a reconfiguration. Count it only if the server has already
+    // joined the ensemble. A joining server also logs it for reconfigurations that happened earlier.
     const isServing = activity.state !== undefined && activity.state !== "LOOKING" && !activity.isJoining;
     if (entry.kind === "reconfigured" && isServing) {
       if (ms - this.#periodStart.ms > sameChangeMs) {

@@ -37,8 +37,8 @@ export function findDepartures(records: readonly OrderedRecord[]): Map<LogRecord
   const endMs = records.at(-1)?.ms ?? 0;
   const found = new Map<LogRecord, number>();
   /**
-   * The loop goes backwards in time. For each sid, this says whether the server shows any later activity without
-   * restarting first.
+   * For each sid, true if the server's process is still running after the current record. Activity that follows a
+   * restart does not count. The loop below goes backwards in time to fill this in.
    */
   const isActiveLater = new Map<number, boolean>();
   for (const { record, ms } of records.toReversed()) {

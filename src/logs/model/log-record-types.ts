@@ -164,8 +164,8 @@ export type Entry =
 /** Describes how to find one kind of message in a log and how to parse it. */
 export interface Pattern {
   /**
-   * Fixed strings for a fast first search of the log. A line is parsed only if it contains one of these strings. Each
-   * string must be at least 8 characters long.
+   * Fixed strings for a fast first search of the log. A line with this message must contain one of them, or it may be
+   * missed. Each string must be at least 8 characters long.
    */
   readonly words: readonly string[];
   /**

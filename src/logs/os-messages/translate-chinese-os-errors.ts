@@ -91,8 +91,8 @@ export function translateOsMessages(text: string): string {
   );
   const [, name = "", rest = ""] = /(java\.net\.\w+Exception): (.*)$/.exec(translated) ?? [];
   const defaultMessage = defaultMessageByException[name];
-  // An untranslated exception message is replaced by the usual English one, such as "Connection refused". Skip that if
-  // the message already contains a known English phrase, as some JDKs print both languages.
+  // The exception's message may be in a language that we cannot translate. Replace it with the usual English text, such
+  // as "Connection refused". Keep a message that already contains a known English phrase.
   if (
     defaultMessage === undefined ||
     /refused|timed out|route|in use|assign|reset|unreachable|denied|forbidden/i.test(rest)

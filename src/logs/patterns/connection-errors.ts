@@ -28,7 +28,7 @@ export const connectionErrorPatterns: readonly Pattern[] = [
   ),
   // A peer's host name could not be resolved (QuorumPeer.QuorumServer.recreateSocketAddresses, 3.4 and 3.5).
   defineFailure("unresolved", ["Failed to resolve address: "], /^Failed to resolve address: (?<host>[^\s"]+)/),
-  // Two servers use the same sid, and one of them tried to connect to the other. The receiver logs this message
+  // The server received a connection that claims its own sid, usually because two servers use the same sid
   // (QuorumCnxManager.handleConnection, since 3.5.8 and 3.6).
   defineFailure(
     "own-id",

@@ -48,7 +48,8 @@ const learnerHandlerThread = /^LearnerHandler-\/?(\S+:\d+)/;
  * has no client port.
  */
 export function withThreadDetails({ words, parse }: Pattern): Pattern {
-  // The log message "clientPort is not set" is not enough, because a `server.N` line can also set the client port.
+  // Checks whether the thread name shows that the server has no client port. The log message "clientPort is not set"
+  // does not prove that, because a `server.N` line can also set the port.
   const isClosed = (thread: string) => thread.includes("(plain=disabled)(secure=disabled)");
   return {
     words,

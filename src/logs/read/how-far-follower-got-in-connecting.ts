@@ -15,8 +15,8 @@ const frame = /^\W*(?:\S+ +\| +)?(?:at |\.\.\. )|Exception\b/;
 /**
  * Tells from a stack frame's line number whether the leader was still waiting for a follower's first packet.
  *
- * ZooKeeper reads that packet in LearnerHandler.java. In 3.5 and older, that code is above line 400. In newer releases,
- * it is at lines 466 to 474.
+ * ZooKeeper reads that packet in LearnerHandler.java. In 3.5 and older, the line number is less than 400. In newer
+ * releases, it is 466 to 474.
  */
 function isFirstRead(line: number): boolean {
   return line < 400 || (line >= 466 && line <= 474);

@@ -133,8 +133,8 @@ export class LineReader {
         ? findException(line.message)
         : undefined;
     const known = { line, entry, cause, isGuessed: false, below: undefined };
-    // A match is normally final. However, some error patterns can match in the middle of a line. If the line's format
-    // is unknown, the code below must still find where such an error message begins.
+    // If a pattern matched, the line is normally done. The exception is an error message in a line of unknown format.
+    // The code below then separates that message from the text around it, to find the time and server.
     if (entry && (line.certain || entry.kind !== "failure")) return known;
     if (line.certain) {
       const found = this.#messages.find(line.message, patterns, line.thread);

@@ -68,7 +68,7 @@ export class LineCache {
   }
 
   /**
-   * Checks that a log line has exactly one timestamp, which is required for caching it.
+   * Checks that the timestamp found in a log line is its only one. Lines with several timestamps are not cached.
    *
    * If a line has two timestamps, the parser may derive the time zone from their difference. A cached result could then
    * have the wrong time zone.

@@ -43,8 +43,8 @@ export interface ReadOptions {
   /** The sid to use for log records whose server cannot be identified. If omitted, such records are dropped. */
   readonly unnamed?: number;
   /**
-   * If true, a log that does not show its server's id is assigned to the sender of its first vote. This works because a
-   * server sends its vote to itself too, and that copy normally arrives first.
+   * If true, a log that does not show its server's id is identified by the first vote that the server received. A
+   * server also sends its vote to itself, and that copy normally arrives first.
    */
   readonly takesOwnVote?: boolean;
   /** True if the server numbers in file names start at 0, as in `zk-0.log`. By default, they start at 1. */
@@ -72,12 +72,14 @@ const maxPendingRecords = 20_000;
 const maxRememberedLines = 50;
 
 /**
- * Reads a log and yields its records in batches, in line order. Memory use does not grow with the log's size.
+ * Reads a log and yields its records in batches. A plain log is streamed, so its size does not matter. A log that is
+ * newest first, or exported as CSV, YAML or a JSON document, may be held in memory.
  *
  * A log that is still being written sends an empty chunk when it has no new data. This function then yields an empty
  * batch.
  *
- * @throws any error from reading the chunks, or RangeError for an unknown time zone
+ * @throws any error from reading the chunks, InputError if a newest-first log is too large, or RangeError for an
+ *   unknown time zone
  */
 export async function* readLog(source: LogSource, options: ReadOptions): AsyncGenerator<LogRecord[]> {
   const parser = lineParserFor(options.patterns);
@@ -122,8 +124,8 @@ const untimedSignatures: ReadonlySet<string> = new Set(["caused-by", "script-fai
 type RawLine = Pick<FoundLine, "text" | "ended" | "before" | "after" | "mayHaveException">;
 
 /**
- * Stubs that report no lines above or below a log message. They are used when one line holds several messages, because
- * a stack trace below that line belongs only to the last message.
+ * Makes a log message appear to have no lines above or below it. One line can hold several messages. All but the last
+ * get this object, so that only the last one gets the stack trace below the line.
  */
 const noNeighbouringLines = {
   ended: true,
@@ -410,8 +412,8 @@ function isInSortedExceptions(text: string, next: string | undefined): boolean {
 }
 
 /**
- * Checks whether a log record is a "Caused by" line that does not prove that a ZooKeeper server wrote the log. Clients
- * log such lines too. Only a ConfigException is specific to servers.
+ * Checks whether a log record is a "Caused by" line that a client could also have logged. That is any such line without
+ * a ConfigException.
  */
 function isGenericCausedBy({ entry }: PendingRecord): boolean {
   if (entry.kind !== "failure" || entry.signature !== "caused-by") return false;

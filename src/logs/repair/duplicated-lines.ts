@@ -20,16 +20,16 @@ export function detectDuplication(lines: readonly string[], startsEntry: StartsE
     if (startsEntry(line) || entries.length === 0) entries.push(line);
     else entries.push(`${entries.pop()}\n${line}`);
   }
-  // Ignore the last log message. These lines may end in the middle of its stack trace, so it would differ from its
-  // copy.
+  // Check whether each message appears twice in a row. Leave out the last message, because `lines` may end in the
+  // middle of its stack trace.
   return arePairs(entries.slice(0, -1)) ? "entries" : undefined;
 }
 
 function arePairs(texts: readonly string[]): boolean {
   let [pairs, others] = [0, 0];
   for (let at = 0; at < texts.length; at++) {
-    // A pair is the same text exactly twice in a row. Three or more copies suggest that the server really repeated
-    // itself.
+    // Count a text that appears exactly twice in a row. Three or more copies probably come from the server itself, not
+    // from a duplicated log.
     if (texts[at] === texts[at + 1] && texts[at] !== texts[at + 2]) {
       pairs++;
       at++;

@@ -224,8 +224,8 @@ const minBackwardSteps = 4;
 function isNewestFirst(lines: readonly string[]): boolean {
   let [backwardSteps, forwardSteps, last] = [0, 0, Number.NaN];
   for (const [at, line] of lines.entries()) {
-    // Stop early if too many timestamps have increased. The final check would then fail even if all remaining
-    // timestamps decreased.
+    // A newest-first log needs at least ten backward steps in time for each forward step. Stop early if too few lines
+    // are left to reach that ratio.
     if (forwardSteps * 10 > backwardSteps + lines.length - at) return false;
     const stamp = findTimestamps(line.slice(0, timestampSearchLength))[0]?.stamp;
     if (!stamp) continue;

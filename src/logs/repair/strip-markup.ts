@@ -44,8 +44,8 @@ const markupKinds: readonly (readonly [sign: RegExp, marks: string])[] = [
   [/^(?:> ?)+(?=[^>]).*\d:\d\d:\d\d/m, "^(?:> ?)+"],
   [/<br ?\/?>\r?$|<\/(?:p|div|span|li|td)>\r?$/m, tag],
   [new RegExp(replaceableCharacters), replaceableCharacters],
-  // A text editor can leave double spaces where it joined lines. Reduce them to one space. Two spaces before "id" or
-  // "for" are no sign of such editing, because ZooKeeper itself writes them.
+  // A text editor can leave double spaces where it joined lines. Reduce them to one space.
+  // The detection skips double spaces before "id" and "for", because ZooKeeper itself writes those.
   [/[a-z,] {2}(?!id\b|for\b)[a-z(]|\] - {2}[A-Z]/, "(?<=\\S) +(?= \\S)"],
 ];
 

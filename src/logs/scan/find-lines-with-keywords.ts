@@ -23,8 +23,8 @@ export const maxLookaheadLines = 16;
 const newline = 10;
 const carriageReturn = 13;
 /**
- * A stack trace ends at the next line that begins like the log line above it. "Begins like" means the same container
- * name, followed by this many equal bytes (normally the date).
+ * How many bytes of two log lines are compared, after any container name. These bytes normally hold the date. If they
+ * are equal, the later line is a new log message and not part of a stack trace.
  */
 const sharedPrefixBytes = 12;
 

@@ -13,8 +13,8 @@ interface KeywordFragment {
   readonly four: number;
   readonly offset: number;
   /**
-   * The last four bytes of `word`, or its first four if `four` already holds the last. The search compares these bytes
-   * before the whole word, to reject most false matches quickly.
+   * Four more bytes of the keyword, normally its last four. The search compares them before the whole keyword, to
+   * reject most false matches quickly.
    */
   readonly checkBytes: number;
   readonly checkOffset: number;
@@ -39,8 +39,7 @@ const hashTableSize = 0x10000;
  * keyword pieces. Only after a hit does it compare a whole keyword. A fixed step lets the CPU run several lookups in
  * parallel.
  *
- * The step is small enough that no keyword is jumped over. For example, if the shortest keyword has 8 bytes, the step
- * is 5. Every keyword then contains all four bytes of at least one lookup.
+ * The step is at most the shortest keyword's length minus 3. So the search cannot jump over a keyword.
  *
  * @param words the keywords as Latin-1 strings of at least 4 bytes
  * @param sample typical input, up to 64 KiB; the table prefers pieces that are rare in this sample
@@ -88,8 +87,8 @@ function hashAt(bytes: DataView, at: number): number {
 }
 
 /**
- * Finds the next offset at which any of the searched words may occur. It checks four bytes against the hash table
- * `places`, then jumps `stepBytes` ahead. Returns `end` if nothing is found.
+ * Returns the offset of the next four bytes that may be part of a keyword, or `end` if there are none. It looks up four
+ * bytes in the hash table `places`, jumps `stepBytes` ahead, and repeats.
  */
 function nextFragmentOffset(
   bytes: DataView,

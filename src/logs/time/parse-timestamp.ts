@@ -73,7 +73,7 @@ export function findTimestamps(text: string): LocatedTimestamp[] {
     const [from, to] = [match.index, match.index + match[0].length];
     if (stamp && !found.some((other) => from < other.to && other.from < to)) found.push({ from, to, stamp });
   };
-  // Count the times (h:mm:ss), so that the loop below can stop once it has parsed them all.
+  // Count how many clock times, such as 9:54:13, the text contains. The loop below stops once it has parsed that many.
   const timeCount = text.match(/\d:\d\d:\d\d/g)?.length ?? 0;
   for (const form of timeCount > 0 || /\d{8}/.test(text) ? timestampFormats : []) {
     // Use `exec` for speed. `matchAll` would copy the regular expression for every line, which takes longer than the
@@ -171,14 +171,14 @@ export function completeTimestamp(own: Timestamp, outer: Timestamp | undefined):
 
 /**
  * Adds a date to a timestamp (`own`) that has only a time of day. The date comes from a second timestamp (`outer`),
- * which a tool such as Docker or syslog added to the line. The two timestamps must be less than 12 hours apart.
+ * which a tool such as Docker or syslog added to the line. The result is in the time zone of `outer`.
  */
 function addForwarderDate(own: Timestamp, outer: Timestamp): Timestamp {
   const ofDay = ((outer.local % dayMs) + dayMs) % dayMs;
   const apart = own.local - ofDay;
   const nearest = apart - Math.round(apart / dayMs) * dayMs;
-  // ZooKeeper and the tool that added `outer`, such as Docker, may use different time zones. Estimate the difference,
-  // rounded to a quarter hour.
+  // The two timestamps may be in different time zones. Estimate the difference between the zones, rounded to a quarter
+  // hour.
   const zones = Math.round(nearest / quarterMs) * quarterMs;
   return { ...own, local: outer.local + nearest - zones, offset: outer.offset, yearless: outer.yearless };
 }

@@ -33,8 +33,8 @@ export class CausalOrder {
   readonly #cast = new Map<number, Set<string>>();
   readonly #progress = new Map<number, Progress>();
   /**
-   * For each server (by sid) that is about to start an election: how many earlier elections must come first in the
-   * timeline. Only elections with the same coarse timestamp are counted.
+   * Helps to order several elections that share one timestamp. The key is the sid of a server that is about to become
+   * LOOKING. The value is how many of those elections end before that happens.
    */
   readonly #electionsBeforeLooking = new Map<number, number>();
 

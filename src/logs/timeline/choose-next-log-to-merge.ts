@@ -13,7 +13,7 @@ export class StreamQueue<T extends { readonly index: number }> {
   #isSorted = true;
 
   /**
-   * Creates a queue that activates logs in the order of their start times.
+   * Creates an empty queue of logs.
    *
    * @param startMsOf returns the time of a log's first record, in ms. It is not called when a log is added, but later,
    *   in `activateNext`.
@@ -34,8 +34,8 @@ export class StreamQueue<T extends { readonly index: number }> {
   }
 
   /**
-   * Activates the waiting log that starts first, if it starts at or before the time `ms`. Returns true if a log was
-   * activated.
+   * Takes the earliest log that is not being read yet, and adds it to the `active` list. Does nothing if that log
+   * starts after the time `ms`. Returns true if a log was added.
    */
   activateNext(ms: number): boolean {
     if (!this.#isSorted) this.#pending.sort((a, b) => this.#startMsOf(b) - this.#startMsOf(a));

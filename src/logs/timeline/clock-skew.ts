@@ -138,12 +138,12 @@ function largestCluster(numbers: readonly number[]): readonly number[] {
 }
 
 /**
- * Measures how long votes took from one server to another, according to the two servers' logs.
+ * Measures how long votes took from one server to another. Only votes that appear in both servers' logs are counted.
  *
  * @param heard when the receiver logged each vote
  * @param castTimes when the sender logged each vote
  * @returns an object with these fields:
- * - `all`: every delay, in ms
+ * - `all`: the delays, in ms
  * - `cast`: how many votes the sender logged
  * - `answered`: how many of the sender's votes arrived promptly
  * - `heard`: how many votes the receiver logged

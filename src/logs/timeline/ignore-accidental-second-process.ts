@@ -12,7 +12,7 @@ export async function* dropDuplicateStarts(batches: AsyncGenerator<LogRecord[]>)
   const starting = new Map<number, LogRecord[]>();
   /**
    * The logs in which a second ZooKeeper process has just failed with "Address already in use". That process logs its
-   * exit next. The exit must be dropped too, or the running server would appear to have stopped.
+   * exit next. The exit record is dropped, because it would make the running server appear to have stopped.
    */
   const failedStreams = new Set<number>();
   for await (const records of batches) {

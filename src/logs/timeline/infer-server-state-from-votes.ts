@@ -104,8 +104,8 @@ export class StateInference {
     }
     const inferred = this.#inferBefore(record);
     if (inferred.length > 0 || this.#held.length > 0) {
-      // The previous election may have ended without a log line. In that case, the delayed votes in `#held` belong to
-      // the next election. So put the server's new state, such as FOLLOWING, before those votes.
+      // Keep the records in time order. If an election ended without a log line, `inferred` starts with its result,
+      // such as FOLLOWING. The votes that were put aside in `#held` arrived after that result, so they follow it.
       const decided = inferred.splice(0, inferred[0]?.entry.kind === "state" ? 1 : 0);
       all.push(...decided, ...this.#held.splice(0), ...inferred);
     }
@@ -171,7 +171,7 @@ export class StateInference {
 
   /**
    * Returns the last records to add when a server's log has ended. These are the server's final state, if it must be
-   * guessed from the votes, and any votes that `take` has delayed.
+   * guessed from the votes, and any received votes that have not been output yet.
    */
   finish(): LogRecord[] {
     // The log may end in the middle of an election. Assume that the election finished only if this server's last vote
@@ -214,8 +214,8 @@ export class StateInference {
       this.#vote = vote;
       this.#round = electionEpoch;
     }
-    // The received votes are needed only to guess what the log leaves out. Do not store them if the log has both state
-    // lines, such as "FOLLOWING", and "New election" lines.
+    // The received votes are used only to guess missing log lines. So store them only if the log lacks "New election"
+    // lines or lacks state lines such as "FOLLOWING".
     if (!this.#logsState || !this.#logsNewElection) this.#lastVoteBySender.set(heard.from, heard);
     this.#last = record;
     return inferred;
@@ -279,8 +279,8 @@ export class StateInference {
   }
 
   /**
-   * Call this when the log shows that the server is still waiting for votes. Even the best candidate then has no
-   * quorum, so its vote count is remembered as too low.
+   * Remembers that the best candidate's current number of votes is not enough for a quorum. Call it when the log shows
+   * that the server is still waiting for votes.
    */
   #noteStillWaiting(): void {
     this.#maxMinorityCount = Math.max(this.#maxMinorityCount, this.#topCandidate()[1]);

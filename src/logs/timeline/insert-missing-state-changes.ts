@@ -2,10 +2,7 @@
 import type { LogRecord } from "../model/log-record-types.ts";
 import { StateInference } from "./infer-server-state-from-votes.ts";
 
-/**
- * How many log records are previewed before a record is processed. For example, only the vote after a "New election"
- * line may show that the server has restarted.
- */
+/** How many log records are read in advance. A log line can often be interpreted only with the help of later lines. */
 const lookaheadRecords = 100;
 
 /** Infers the process starts, elections and state changes that are missing from a log, and adds records for them. */

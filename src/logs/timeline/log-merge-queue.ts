@@ -194,8 +194,8 @@ export class MergeQueue {
     }
     const [first, shownMs] = this.#order.first(candidates) ?? [undefined, 0];
     if (!first) return undefined;
-    // The timestamp may show only whole seconds, so choose a time in ms for this record. Stay within the logged second,
-    // and as far as possible not before the previous record.
+    // The timestamp may show only whole seconds, so choose a time in ms within that second. Keep it as close as
+    // possible to the time of the previous record.
     const timed = candidates.filter(([stream]) => isTimed(stream)).map(([, ms]) => ms);
     const earliestMs = isTimed(first) || timed.length === 0 ? this.#now : Math.max(this.#now, Math.min(...timed));
     this.#now = Math.max(shownMs, Math.min(earliestMs, shownMs + tickOf(first) - 1));
@@ -238,10 +238,8 @@ export class MergeQueue {
   }
 
   /**
-   * Checks whether a server's log file ends before the time `ms`, at which another of its files begins.
-   *
-   * Threads can log slightly out of order, so the files may overlap by `outOfOrderMs`. No overlap is allowed if the
-   * other file begins with a server start and has coarse timestamps.
+   * Checks whether a server's log file ends before the time `ms`, at which another of its files begins. An overlap of
+   * up to `outOfOrderMs` is usually tolerated, because threads can log slightly out of order.
    */
   #endsBy(stream: Stream, ms: number, first: LogRecord | undefined): boolean {
     const last = lastOf(stream);
@@ -280,8 +278,8 @@ export class MergeQueue {
   /**
    * Returns the sids of the servers that are newly found to be dead at this log record.
    *
-   * A server counts as dead if two things are true: it refuses connections, and its own log has no further lines before
-   * a restart.
+   * The main sign is that a server refuses connections and its process logs nothing more. If the leader is dead, other
+   * servers that log nothing more can count as dead too.
    */
   #deathsSeenBy(record: LogRecord, ms: number, stream: Stream): readonly number[] {
     const { entry } = record;
@@ -301,10 +299,10 @@ export class MergeQueue {
   }
 
   /**
-   * Decides whether a failed connection from server `by` to server `sid` means that `sid` is down.
+   * Decides whether a server (`sid`) is down, after a peer (`by`) has failed to connect to it.
    *
-   * If `by` has never reached `sid`, it may simply have the wrong address. In that case, `sid` counts as up while any
-   * other server is connected to it.
+   * A peer that has never reached the server may simply have the wrong address. In that case, the server counts as up
+   * while any other peer is connected to it.
    */
   #isReallyDown(sid: number, by: number): boolean {
     if (this.#links.get(by)?.has(sid) !== false) return true;

@@ -18,8 +18,8 @@ interface Props {
   readonly animation: Animation;
   readonly scene: Scene;
   /**
-   * The animation frame that supplies the servers' states and votes. It is normally the same as `scene`. It stays one
-   * frame behind until the animated messages reach their receivers.
+   * The scene from which the servers' states and votes are drawn. While votes are moving across the screen, this can be
+   * the previous scene. At all other times, it equals `scene`.
    */
   readonly shown: Scene;
   readonly messages: PageMessages;

@@ -71,8 +71,8 @@ function hasRoom(points: readonly Point[], minDistance: number): boolean {
 }
 
 function placeServers(count: number, area: Box, radius: number, isGrid: boolean): Point[] {
-  // If the drawing area is taller than it is wide, three servers form a triangle that points sideways. It points left
-  // in the leftmost area, and right in any other.
+  // A network partition divides the drawing into several areas. In a tall area, three servers form a triangle that
+  // points sideways. It points left in the leftmost area, and right in the others.
   const isLeftmost = area.x <= area.width / 2;
   const turn = count === 3 && area.height > area.width ? (isLeftmost ? -Math.PI / 2 : -Math.PI / 6) : 0;
   const width = Math.max(0, area.width - 2 * (radius + padding));
@@ -84,8 +84,8 @@ function placeServers(count: number, area: Box, radius: number, isGrid: boolean)
     const angle = (2 * Math.PI * at) / count + turn;
     return { x: Math.sin(angle), y: -Math.cos(angle) };
   });
-  // Scale the server positions to fill `area`. A circle of servers may become an oval, but only slightly wider than
-  // tall.
+  // Scale the server positions to fill `area`. A circle of servers may become an oval, but at most 1.45 times as wide
+  // as the available height.
   const xs = spread(
     shape.map(({ x }) => x),
     area.x,

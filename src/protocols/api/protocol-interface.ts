@@ -84,8 +84,8 @@ export interface ExplainResult {
   /** False if the scenario has an expectation that was not met. */
   readonly met: boolean;
   /**
-   * The leader and the server states at the end of the run. It is set only when `explain` simulated a scenario and
-   * printed its short format.
+   * The leader and the server states at the end of the run. It is set only when `explain` simulated a ZooKeeper
+   * scenario and printed its short format.
    */
   readonly outcome?: Pick<AnyResult, "leader" | "servers">;
 }

@@ -39,8 +39,8 @@ export function buildStepRows<E extends OwnEvent>(
   const drafts: PlannedRow[] = [
     ...protocolRows,
     ...changes.map(({ index: began, electedAt, elected, formerLeaders }) => {
-      // The protocol may add its own rows, such as a round of votes, between the old leader's exit and the new leader's
-      // election. In that case, the row that announces the new leader must come after them.
+      // A table row, such as a round of Raft votes, may describe the time after the old leader stopped and before the
+      // new one won. The row that announces the new leader must then come after that row.
       const isBetween = protocolRows.some((row) => row.index >= began && row.index < electedAt);
       const index = isBetween ? electedAt : began;
       return {

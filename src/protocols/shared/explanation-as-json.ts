@@ -17,7 +17,7 @@ interface PartDocument<F extends Fact> {
   readonly number: number;
   /** The scenario step that this section describes, or null if it is not about a single step. `index` starts at 0. */
   readonly step: { readonly index: number; readonly action: StepAction } | null;
-  /** Time at which the section's scenario step starts, in ms since the first event of the trace. */
+  /** When the scenario step in `step` starts, in ms since the start of the simulation. Absent if `step` is null. */
   readonly start?: number;
   /**
    * The heading of this section of the explanation, as data instead of text. Its `kind` says which heading it is, and

@@ -67,7 +67,7 @@ export async function runPlan(ensemble: Ensemble, plan: Plan, onStep: (index: nu
  * Brings real ZooKeeper servers into a scenario's initial state. First gets `leader` elected, then sends writes until
  * each server has the wanted zxid.
  *
- * Some followers must lag behind, so the last writes to them are held back.
+ * If a follower must lag behind, the last writes to it are held back.
  *
  * @returns a function that delivers those writes
  */

@@ -59,8 +59,8 @@ function describeChanges(
 }
 
 /**
- * Chooses the messages that fly between servers when the animation reveals a table row. These are the row's first
- * request and all requests with the same text, such as "RequestVote(term 2)" to each voter.
+ * Chooses the network messages to animate for one row of the election table. Takes the first request sent since the
+ * previous row, plus all requests with the same text. An example is "RequestVote(term 2)" to each voter.
  */
 function findFirstRequests(
   row: ElectionTableRow,

@@ -18,8 +18,8 @@ export interface RowCollapser<C> {
 }
 
 /**
- * Shortens an election table that has more than `maxRows` rows. Each scenario step normally takes several rows, and can
- * be reduced to one. The step with the last election keeps all its rows.
+ * Shortens an election table that has more than `maxRows` rows. Reduces scenario steps to one row each, except for the
+ * step with the last election. If the table is still too long, leaves out whole steps.
  */
 export function collapseSteps<C>(chapters: readonly C[], maxRows: number, folding: RowCollapser<C>): readonly C[] {
   const { countRows, electsLeader, toOneRow, omitSteps } = folding;

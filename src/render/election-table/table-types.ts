@@ -33,8 +33,8 @@ export interface ElectionTableRow {
   /** A shorter text for the row's vote count, used if the table's cells are abbreviated. */
   readonly shortCount?: string;
   /**
-   * True for a helper row, such as a row of zxids. It is shown only when votes like `(1, 8)` are shortened to `S1`,
-   * which hides the zxid.
+   * True for an extra row that is meant for narrow terminals. There, a vote `(1, 8)` may be shortened to `S1`. An extra
+   * row then shows the zxid 8.
    */
   readonly onlyShort?: boolean;
   /** Whether the row's vote count is enough to decide the election. */
@@ -52,8 +52,8 @@ export interface ElectionTableRow {
   /** The number of the last trace line that this row shows. The trace's header is line 1. */
   readonly line?: number;
   /**
-   * The network partitions and cut links at the moment that this table row shows. It is filled in only when the table
-   * is drawn as SVG.
+   * The network partitions and cut links at the moment that this table row shows. It is filled in only for pictures,
+   * such as SVG output.
    */
   readonly network?: NetworkState;
 }
@@ -85,8 +85,8 @@ export interface AdoptedVote {
   /** The comparison that decided between the two votes, such as `zxid 8 > 7`. */
   readonly why: string;
   /**
-   * True if the adopted vote won most narrowly here. If one vote beats others with `zxid 8 > 7` and `zxid 8 > 5`, only
-   * the first is the closest. SVG output highlights that comparison.
+   * True if this comparison has the smallest margin. For example, one vote beats two others with `zxid 8 > 7` and `zxid
+   * 8 > 5`. Only `zxid 8 > 7` gets `closest`, and SVG output highlights it.
    */
   readonly closest: boolean;
 }

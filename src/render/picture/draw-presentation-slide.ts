@@ -99,8 +99,10 @@ function findLastingCuts({ rows }: ElectionTable): readonly CutLink[] {
 }
 
 /**
- * Builds the slide's legend for its solid shapes, such as "Solid blue: the leader at the end." A colour is explained
- * only if the slide also has outlined shapes of that colour. The result may be "".
+ * Builds the legend of an SVG picture, such as "Solid blue: the leader at the end."
+ *
+ * Shapes are either solid or outlined. The legend explains the difference if one colour appears in both styles.
+ * Otherwise it is "".
  */
 function describeFills({ rows }: ElectionTable, language: Language): string {
   const { filled, sentences } = electionTableMessagesOf(language);

@@ -208,7 +208,7 @@ function dropStaleAcceptedEpoch(server: Data, defaultEpoch: unknown): Data {
  * the user wrote in the file.
  *
  * @param setupSteps generated steps that create the initial state, such as a `fail` step for a server marked as down.
- *   They are put before the steps from flags.
+ *   They normally run before the steps from flags. `--start` replaces them.
  * @returns the flag behind each resulting step, or undefined for a generated step
  */
 function setLeaderAndSteps(
@@ -249,8 +249,8 @@ function adaptSetupSteps({ leader, servers }: Data, setupSteps: unknown, hadLead
   const steps = Array.isArray(setupSteps) ? setupSteps.filter(isMapping) : [];
   const start = steps.find((step) => Array.isArray(step.start))?.start;
   if (typeof leader !== "number" || !Array.isArray(start)) return steps;
-  // If the input already had a leader before the flags were applied, keep its generated steps. Just do not start the
-  // leader, which runs from the beginning.
+  // The input file already had a leader, so the setup steps need only one change. Remove `leader` from the `start`
+  // step, because an initial leader is already running.
   if (hadLeader) {
     const others = start.filter((sid) => sid !== leader);
     return steps.flatMap((step) => (step.start !== start ? [step] : others.length > 0 ? [{ start: others }] : []));

@@ -17,8 +17,8 @@ export interface Server {
   /** The highest epoch that the server has accepted from a leader. Never lower than `epoch`. */
   acceptedEpoch: number;
   /**
-   * The zxids that the server has logged since its last snapshot, in ascending order. The last one equals `zxid`. By
-   * default, the server shares its history with the other servers, and that history ends at its own `zxid`.
+   * The zxids that the server has logged since its last snapshot, in ascending order. The last one equals `zxid`. If
+   * absent, the server has the same transactions as the other servers, but only up to `zxid`.
    */
   log?: bigint[];
   /** The last zxid included in the server's latest snapshot. If absent, all of its data is in the log. */
@@ -59,8 +59,8 @@ export type CrashPoint = (typeof crashPoints)[number];
 export type Action =
   | { kind: "start" | "restart" | "wipe" | "pause" | "resume"; sids: number[] }
   /**
-   * Crashes the servers in `sids`. Set `at` to crash a server while it is syncing with the leader. The previous step
-   * then runs only until the server reaches that point.
+   * Crashes the servers in `sids`. Set `at` to crash a server while the leader and its followers are syncing. The
+   * previous step then runs only until the server reaches that point.
    */
   | { kind: "fail"; sids: number[]; at?: CrashPoint }
   | { kind: "partition"; groups: number[][] }

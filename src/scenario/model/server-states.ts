@@ -51,8 +51,8 @@ const filler = /^(?:is|are|the|and|but|now|has|have|goes|went|是|为|為|已|�
 const wasLeader = /\bwas\s+(?:the\s+)?lead|(?:原来|原本|之前|此前|曾经?)是?\s*(?:leader|领导|領導|主)/;
 
 /**
- * Matches the word "former" or "old" in a server status such as "former leader, down". The status parser rejects a
- * former leader that is not also marked as down.
+ * Matches a word such as "former", "old" or "was" before "leader", as in the server status "former leader, down".
+ * `parseStatusWords` rejects a former leader that is not also marked as down.
  */
 const formerPrefix = /(?:\b(?:was|old|former|previous)\s+(?:the\s+)?|\bex-|原|旧|舊|前)(?=lead|领导|領導|主)/;
 

@@ -41,8 +41,8 @@ export function formatChanges(changes: readonly Change[]): string {
 }
 
 /**
- * Returns the left-hand side of a `--what-if` change: "4.zxid" for `4.zxid=9`. Two changes with the same result
- * conflict, which is why `4.up` and `4.down` both give "4.up".
+ * Returns the name of the setting that a `--what-if` change modifies: "4.zxid" for `4.zxid=9`. `4.up` and `4.down`
+ * modify the same setting, so both give "4.up".
  */
 export function targetOf(change: Change): string {
   if (change.field === "start") return "start";

@@ -1,10 +1,10 @@
 import type { Release } from "./cluster.ts";
 
 /**
- * Says which simulated release stands in for each ZooKeeper 3.8.x and 3.9.x version. The first matching row applies.
+ * Maps ZooKeeper 3.8.x and 3.9.x versions to the release that zk-elect simulates for them. The first matching row
+ * applies.
  *
- * The two numbers in a row are the highest x for 3.8.x and for 3.9.x. So `[4, 1]` covers the versions up to 3.8.4, and
- * those up to 3.9.1.
+ * For example, `[[4, 1], "3.8.0"]` means that 3.8.0 to 3.8.4 and 3.9.0 to 3.9.1 are simulated as 3.8.0.
  */
 const releaseRanges: readonly (readonly [upTo: readonly [eight: number, nine: number], first: Release])[] = [
   [[4, 1], "3.8.0"],
@@ -13,8 +13,10 @@ const releaseRanges: readonly (readonly [upTo: readonly [eight: number, nine: nu
 ];
 
 /**
- * Maps a ZooKeeper version to the simulated version that behaves the same. For example, "3.8.4" behaves like "3.8.0".
- * An unknown or incomplete version, such as "3.9", is returned unchanged.
+ * Returns the release that zk-elect simulates for a ZooKeeper version. For example, "3.8.4" gives "3.8.0". Versions 3.0
+ * to 3.7 also give "3.8.0", and 3.10 or later gives "3.9.3".
+ *
+ * A version without a match, such as "3.8.7" or the incomplete "3.9", is returned unchanged.
  */
 export function findEquivalentRelease(version: unknown): unknown {
   const numbers = typeof version === "string" ? /^3\.(\d+)\.(\d+)$/.exec(version.trim()) : null;

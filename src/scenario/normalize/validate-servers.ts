@@ -20,7 +20,7 @@ function listServers(servers: ClusterData["servers"]): ServerData[] {
  * - `electionEpoch`: 0 (FastLeaderElection.logicalclock)
  *
  * If the scenario begins with a leader, the running servers have already been through one election. Their
- * `electionEpoch` then defaults to 1, and their `epoch` defaults to at least the leader's.
+ * `electionEpoch` then defaults to 1. An epoch taken from the zxid is raised to at least the leader's epoch.
  *
  * @param describePath describes a path in the scenario, for use in an error message
  */

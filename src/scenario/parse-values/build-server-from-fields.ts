@@ -19,7 +19,10 @@ export interface ServerField {
   readonly value: unknown;
 }
 
-/** A server's scenario fields, and its reported status (role, down, LOOKING). */
+/**
+ * One server from the user's table or list. `server` has values such as its sid and zxid. `status` has its role, and
+ * whether it is down or LOOKING.
+ */
 export interface ParsedServer {
   readonly server: Readonly<Record<string, unknown>>;
   readonly status: ReportedStatus;
@@ -51,8 +54,9 @@ export function buildServerFromFields(fields: readonly ServerField[]): ParsedSer
 /**
  * Converts the servers of a table or list to a scenario's `servers`, `leader` and `steps`.
  *
- * If there is a leader, steps are added to crash the "down" servers and then to start the "LOOKING" servers. If there
- * is no leader, the "down" servers are never started.
+ * The steps reproduce the states in the table. For a server marked "down":
+ * - If the scenario has a leader, all servers begin running, so a step crashes this server.
+ * - If the scenario has no leader, a step starts only the other servers.
  *
  * @param hasLeaderElsewhere true if another part of the scenario names the leader
  */
@@ -78,8 +82,8 @@ export function serversToDescription(
   const [down, up] = [sids(true), sids(false)];
   const voters = parsed.filter(({ status }) => status.role !== "observer");
   const looking = voters.filter(({ status }) => status.isLooking && !status.isDown);
-  // A LOOKING server is simulated by starting it late, so that it joins the existing leader. This requires that the
-  // leader has a majority without the LOOKING servers.
+  // A LOOKING server is simulated by starting it late, so that it joins the existing leader. Do this only if fewer than
+  // half of the voters are LOOKING.
   const hasLeader = hasLeaderElsewhere || leader !== undefined;
   const canJoinLater = hasLeader && (voters.length - looking.length) * 2 > voters.length;
   const steps = [

@@ -50,7 +50,7 @@ const commonOrders: readonly (readonly Column[])[] = [
  * Works out which number is the sid, the zxid or the epoch in votes such as `(1, 8)`. Returns undefined if that is
  * unclear.
  *
- * @param sids the sid of each vote, if known. Without them, the only clue is that no two votes have the same sid.
+ * @param sids the sid of each vote, if known. Otherwise the sid must be a number that differs in every vote.
  * @param heading the order that the input states, such as `(sid, zxid)`. By default, the common orders are tried.
  */
 export function detectTupleOrder(
@@ -65,8 +65,8 @@ export function detectTupleOrder(
     return at !== -1 && new Set(votes.map((vote) => vote[at])).size === votes.length;
   });
   const [first, second] = fitting;
-  // `fitting` holds the possible readings of the votes, such as (sid, zxid). Use the first if it is the only one, or if
-  // the caller's sids have confirmed it.
+  // Use the first order that fits, such as (sid, zxid), if no other order fits. Also use it if `sids` is given, because
+  // the filter above has then checked the order against those sids.
   if (sids || !second) return first;
   if (first?.length !== 2 || first[0] !== "sid") return undefined;
   // The votes could be (sid, zxid) or (zxid, sid). Prefer the order that gives the sids 1, 2, 3 and so on.

@@ -82,7 +82,7 @@ const unknown = /^(?:|[-–—?？/]|n\/?a|null|none|unknown|未知|不详|不�
 
 /**
  * Parses one cell of a server table. It accepts numbers as spreadsheets format them, such as `4,294,967,304`. In the
- * sid column, a name such as `zk3` becomes 3. Any other text stays a string.
+ * sid column, a name such as `zk3` becomes 3. Text that is not recognized stays a string.
  *
  * @param name the column's heading; a heading such as "zxid (hex)" makes the numbers hexadecimal
  */

@@ -15,8 +15,7 @@ type Schema = v.GenericSchema;
  * @param choose picks the schema to validate an input against
  */
 export function dualSchema<Documented extends Schema>(documented: Documented, choose: (input: unknown) => Schema) {
-  // The JSON Schema generator calls this callback with undefined, so it gets `documented`. During validation, `input`
-  // is always defined.
+  // `input` is undefined when the JSON Schema is being generated. Return the `documented` schema in that case.
   return v.lazy<Documented>((input) => (input === undefined ? documented : (choose(input) as Documented)));
 }
 

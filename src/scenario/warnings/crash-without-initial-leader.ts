@@ -13,11 +13,10 @@ export function findFailWithoutLeader({ data, place }: Description, cluster: Clu
   const writtenStepCount = isMapping(data) && Array.isArray(data["steps"]) ? data["steps"].length : 0;
   const [start, fail] = cluster.steps.map(({ action }) => action);
   if (cluster.steps.length === writtenStepCount || start?.kind !== "start" || fail?.kind !== "fail") return undefined;
-  // The warning about a forgotten `--leader` is only for users of the `--fail` flag. It also does not apply with
-  // `until: elected`, because the servers then never copy the leader's data.
+  // Do not warn unless the crash comes from the `--fail` flag. Do not warn with `until: elected` either: the servers
+  // then keep the user's zxids, because the simulation skips synchronization.
   if (place(["steps", 0]).path !== "--fail" || cluster.until === "elected") return undefined;
-  // The user has marked some servers as `down` from the start. So they chose `--fail` on purpose, for a crash after the
-  // first election, and need no warning.
+  // Do not warn if some servers are down from the start. The user evidently knows that `--fail` means a later crash.
   if (start.sids.length < cluster.servers.length) return undefined;
   return new Set(cluster.servers.map(({ zxid }) => zxid)).size > 1 ? fail.sids : undefined;
 }

@@ -26,7 +26,7 @@ export function findMissingServers(
   if (!isTable || leader !== null || !startsAllServers || sids.length < 2) return undefined;
   const [lowestSid = 0, highestSid = 0] = [sids[0], sids.at(-1)];
   const of = highestSid % 2 === 0 ? highestSid + 1 : highestSid;
-  // `of` is a guess at the total number of servers. It assumes that sids count from 1, so a sid 0 rules it out. The
-  // table must also list more than half of that total.
+  // Report missing servers only if the guessed total (`of`) is plausible. The user must have listed more than half of
+  // that many servers, and the sids must not start at 0.
   return lowestSid > 0 && of > sids.length && sids.length * 2 > of ? { sids, of } : undefined;
 }

@@ -49,8 +49,8 @@ function reorder(steps: readonly Step[], order: readonly (readonly number[])[], 
 /**
  * Rewrites a scenario's steps so that server `sid` starts and never crashes, as for `--what-if 5.up`.
  *
- * In a scenario with an initial leader, a server without a `start` step runs from the beginning. So in that case the
- * server is removed from the `start` steps too.
+ * The server is removed from all `fail`, `restart` and `wipe` steps. If there is an initial leader, the server is also
+ * removed from the `start` steps, so that it runs from the beginning.
  */
 function keepServerUp(steps: readonly Step[], sid: number, leader: number | null): Step[] {
   if (leader !== null) return removeServerFromSteps(steps, sid, ["start", "fail", "restart", "wipe"]);

@@ -26,7 +26,7 @@ const example = "4.zxid=9";
 
 /**
  * Parses the value of `--what-if`. For example, `4.zxid=9 5.up` has two changes: set S4's zxid to 9, and keep S5
- * running. Only the syntax is checked; `applyChanges` validates the result.
+ * running. `applyChanges` later checks the changes against the scenario.
  *
  * @throws {InputError} listing every problem in the text
  */

@@ -5,8 +5,8 @@ import { Links } from "../network-links.ts";
  * Counts the servers that will vote in the election after a scenario's first step. The caller uses this to reject a
  * huge simulation before running it.
  *
- * Returns 0 if the step causes no election. Also returns 0 if the election might not finish, for example because of cut
- * links.
+ * Returns 0 unless the step starts a cluster that has no leader, or crashes the leader. Also returns 0 if the election
+ * might not finish, for example because of cut links.
  *
  * @param up the servers that are up before the first step
  */

@@ -44,8 +44,8 @@ export type Input<M> =
   /** A protocol-specific command from a scenario step. It is sent to every running process. */
   | { readonly kind: "command"; readonly name: string; readonly argument: unknown }
   /**
-   * Tells a leader to send its pending writes, because the next scenario step has begun. Writes are pending after a
-   * `write` step that was limited to some followers (`reach`).
+   * Tells every running process that a new scenario step has begun. A leader must then send its pending writes. Writes
+   * are pending after a `write` step that was limited to some followers (`reach`).
    */
   | { readonly kind: "release" };
 
@@ -143,7 +143,8 @@ export interface Outcome {
 export interface Protocol<S, M extends Message, E extends UntimedEvent, O> {
   readonly name: string;
   /**
-   * Returns the state of every process before it first starts. The simulated ZooKeeper service, if used, comes last.
+   * Returns the state of every server before it first starts. If the protocol relies on ZooKeeper, as Kafka does, the
+   * map's last entry is the state of that service, at the address "zookeeper".
    */
   begin(ensemble: Ensemble<O>): ReadonlyMap<Address, S>;
   step(state: S, input: Input<M>): Step<S, M, E>;

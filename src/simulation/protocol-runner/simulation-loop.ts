@@ -37,11 +37,10 @@ export const maxInputs = 5_000_000;
 export const maxKeptWaitLines = 500_000;
 
 /**
- * How long a paused server still acts on its old state after it resumes, in ms. Only then does it handle the messages
- * and timers that it missed.
+ * The delay in ms between resuming a paused server and giving it the messages and timers that it missed.
  *
- * This simulates a real hazard: a leader that was replaced during a pause can still answer clients (Curator's Tech Note
- * 10).
+ * During this delay, a leader that was replaced during its pause still answers clients. Real servers can do this too
+ * (Curator's Tech Note 10).
  */
 const catchUpMs = 1;
 
@@ -117,10 +116,11 @@ export class ActorSimulation<S, M extends Message, E extends UntimedEvent, O> {
   }
 
   /**
-   * Performs a scenario step's action, such as a crash, and lets leaders send their pending writes.
+   * Performs a scenario step's action, such as a crash. Also lets leaders send their pending writes: those that have
+   * reached only some followers so far.
    *
-   * Writes are pending if the previous step sent them to only some followers. A crash or partition is applied first, so
-   * the other followers may never get them.
+   * A crash or partition takes effect before the pending writes are sent. So the remaining followers may never get
+   * them.
    */
   #beginStep(action: Action): void {
     // A leader may have writes that it has sent to only some followers. Let it send them to the rest now, because it
@@ -356,8 +356,8 @@ export class ActorSimulation<S, M extends Message, E extends UntimedEvent, O> {
       const linesBefore = this.#report.lines;
       this.#now = next;
       this.#runDueEvents();
-      // Count the new trace lines toward `maxKeptWaitLines`, except during the first `quietMs` of the step. An election
-      // may run in that time, and in a large cluster it can produce millions of lines.
+      // Count the trace lines that this wait produces, so that their number can be limited. Skip the first `quietMs`:
+      // an election may still be running then, and a large cluster's election can produce millions of lines.
       if (next > begin + quietMs) this.#waitLines += this.#report.lines - linesBefore;
       if (inputs.exceedsLimit(next, this.#inputs, this.#lastChangeMs)) {
         throw new InputError([{ fault: ["waitTooLong", index + 1, ms, maxInputs] }]);

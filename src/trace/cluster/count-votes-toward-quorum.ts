@@ -18,14 +18,16 @@ export interface Support {
 }
 
 /**
- * In a hierarchical quorum, each group of servers needs its own majority by weight. This shows how close one group is
- * to that majority for a candidate.
+ * In a hierarchical quorum, a candidate needs more than half of the weight in more than half of the server groups. This
+ * is the candidate's vote count in one group.
  */
 export interface GroupSupport {
   readonly group: number;
   /** The total weight of the servers in this group that vote for the candidate. */
   readonly have: number;
-  /** The weight that a candidate needs to win this group: more than half of the group's total. */
+  /**
+   * The smallest vote weight that is a majority in this group of servers: more than half of the sum of their weights.
+   */
   readonly need: number;
   /** The total weight of all servers in the group. */
   readonly of: number;

@@ -20,12 +20,12 @@ export type Rule = "peerEpoch" | "zxid" | "sid" | "weight" | "equal";
  * Why a server adopted, ignored or answered an election notification. Usually it is the `Rule` that decided between two
  * votes. The other values are:
  *
- * - `electionEpoch`: the notification is from a different election. That election is older if the outcome is "replied",
- *   and otherwise newer.
+ * - `electionEpoch`: the notification is from another election. A server replies to one from an older election, and
+ *   joins a newer election.
  * - `observer`: the sender or the receiver cannot vote.
  * - `zxid-unknown`: the sender's or the receiver's zxid is -1.
- * - `member`: the sender or the proposed leader is not a voting member.
- * - `decided`: neither server is LOOKING.
+ * - `member`: the proposed leader is not a voting member.
+ * - `decided`: the receiver was not counting votes, usually because it had already chosen a leader.
  * - `looking`: only the sender is LOOKING.
  * - `quorum`: the sender reports an existing leader, but too few servers have confirmed it.
  * - `leader`: a quorum reports a leader, but that leader has not confirmed that it leads.
@@ -72,7 +72,10 @@ export type StateReason =
    */
   | "elected"
   | "joined"
-  /** The server stopped following or leading, and its log does not say why. Simulations never use this reason. */
+  /**
+   * The server stopped following or leading, and its log gives no cause that zk-elect recognizes. Simulations never use
+   * this reason.
+   */
   | "left"
   /**
    * A reconfiguration changed the leader without an election (QuorumPeer.updateServerState). This occurs only in traces
@@ -122,8 +125,8 @@ export interface TraceCluster {
   readonly title?: LocalizedText;
   readonly servers: readonly TraceServer[];
   /**
-   * The sid of the server that already leads when the trace begins. The other servers are then running too, unless they
-   * have their own `start` step in the scenario.
+   * The sid of the server that already leads when the trace begins. In a simulation, the other servers are then running
+   * too, unless they have their own `start` step in the scenario.
    */
   readonly leader?: number | null;
   /** The last committed zxid at the start of the trace, if the scenario gives it. */
@@ -151,7 +154,8 @@ export interface Header {
    * Set if the trace was made from real logs.
    *
    * - `files`: the log files that were read.
-   * - `skew`: for each sid, how many ms that server's clock was ahead of the first server's clock.
+   * - `skew`: by sid, how many ms a server's clock was ahead of the clock of the server with the lowest sid. Servers
+   *   whose clocks agree with that clock are left out.
    */
   readonly logs?: { readonly files: readonly string[]; readonly skew?: Readonly<Record<string, number>> };
 }
@@ -164,6 +168,7 @@ interface At {
   readonly t: number;
   /** The event's timestamp as it was written in the server's log. Absent in simulations. */
   readonly at?: string;
+  /** The log line that the event comes from, as `file:line`. Absent in simulations. */
   readonly log?: string;
   /** Set if the event was not logged, but inferred from other servers' logs. */
   readonly inferred?: true;

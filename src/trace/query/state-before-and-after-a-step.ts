@@ -3,7 +3,10 @@ import { sidsOf } from "../cluster/sort-server-ids.ts";
 import type { AnyEvent, AnyResult } from "../format/non-zookeeper-event-types.ts";
 import { TraceView } from "./trace-indexed-by-step-and-type.ts";
 
-/** Two views of a trace, ending just before and just after a scenario step, to show what the step caused. */
+/**
+ * The same trace, cut off at two points: just before a scenario step, and at the end of that step. Comparing the two
+ * shows what the step caused.
+ */
 export interface Excerpt<E extends AnyEvent = AnyEvent> {
   /** The trace up to the end of the scenario step. */
   readonly view: TraceView<E>;

@@ -10,8 +10,8 @@ interface ServerGap {
 }
 
 /**
- * Reports that `receive` events are missing from a trace file. The file contains `votes` of them, but its result line
- * says that there were `of`.
+ * Reports that a trace file has too few `receive` events. `votes` is the number found in the file. `of` is the number
+ * that the trace's result line states.
  */
 interface VoteGap {
   readonly votes: number;
@@ -50,8 +50,8 @@ export class GapFinder {
       this.#states = initialServerStates(line.cluster);
       this.#isSimulation = line.source === "simulation";
       this.#isZooKeeper = line.protocol === "zookeeper";
-      // Some other protocols run an observer as an ordinary server, so it may not begin as OBSERVING. Forget its
-      // assumed state, or its first state change would look inconsistent.
+      // An observer is assumed to begin as OBSERVING, but a protocol other than ZooKeeper may run it as an ordinary
+      // server. Treat its initial state as unknown, so that its first state change is not reported as a gap.
       for (const { sid, role } of line.cluster.servers)
         if (!this.#isZooKeeper && role === "observer") this.#states.delete(sid);
     } else if (isResult(line)) {

@@ -55,8 +55,8 @@ function buildValidator(schema: JsonSchema): FastValidator {
 }
 
 function anyOf(schemas: readonly JsonSchema[]): FastValidator {
-  // Object and array validators convert zxids in place, even if they then fail. The next alternative of the union would
-  // get a modified value. So leave unions with several such types to the valibot library.
+  // Leave a union of several object or array types to the valibot library. A fast validator for such a type can modify
+  // the value before rejecting it. The next type in the union would then be checked against the modified value.
   if (schemas.filter(({ type }) => type === "object" || type === "array").length > 1) return deferToValibot;
   const checks = schemas.map(buildValidator);
   return (value) => {

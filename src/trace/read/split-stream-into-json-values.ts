@@ -17,7 +17,7 @@ export interface JsonFragment {
  */
 export interface Splitter {
   take(chunk: string): Iterable<JsonFragment[]>;
-  /** Returns the remaining fragments at the end of the input. */
+  /** Call this at the end of the input. Returns the JSON values that `take` has not returned yet. */
   end(): Iterable<JsonFragment[]>;
 }
 

@@ -25,7 +25,7 @@ export class ActiveTimeClock {
   /**
    * Advances the clock to a trace event's timestamp. The clock never runs backwards.
    *
-   * @returns the ms since the previous event, excluding any time spent only on confirming that the cluster was stable
+   * @returns the ms since the previous event, without the simulation's idle time at the end of a scenario step
    */
   add(event: AnyEvent): number {
     const { t, type } = event;

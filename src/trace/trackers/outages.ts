@@ -150,8 +150,7 @@ export class OutageTracker {
   }
 
   add(event: TraceEvent): void {
-    // A trace can be written with or without these events. Ignore them, so that both kinds of trace give the same
-    // result.
+    // Ignore `send`, `receive` and `timeout` events. Some traces omit them, and must still give the same outages.
     const { type } = event;
     if (type === "send" || type === "receive" || type === "timeout") return;
     const { t } = event;
@@ -191,7 +190,10 @@ export class OutageTracker {
     this.#reachChanged = true;
   }
 
-  /** Processes the final events, which may still begin or end an outage. Call this once, at the end of the trace. */
+  /**
+   * Processes the latest events, which may still begin or end an outage. Call this before reading the outages, for
+   * example at the end of the trace.
+   */
   finish(): void {
     this.#updateOutage();
   }
@@ -221,8 +223,8 @@ export class OutageTracker {
   }
 
   #handleDecision({ sid, leader, via, t, electionEpoch }: DecideEvent): void {
-    // No leader is serving clients. This server's choice could complete a leader's quorum, so check again whether the
-    // outage is over.
+    // Server `sid` has just chosen a leader, which may give that leader a quorum. So if no leader is serving clients,
+    // check again whether the outage is over.
     if (this.#servingLeader === undefined) this.#changed = true;
     this.#following.set(sid, leader);
     if (via !== "quorum") return;

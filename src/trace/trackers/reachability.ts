@@ -50,7 +50,8 @@ export class Reachability {
 
   /**
    * The running servers, in groups that can reach each other. For example, a network partition gives `[[1, 2], [3]]`,
-   * and an intact network gives `[[1, 2, 3]]`.
+   * and an intact network gives `[[1, 2, 3]]`. If single links are cut, each server has its own group: the servers that
+   * it can reach.
    */
   get sides(): number[][] {
     const running = [...this.#up].filter((sid) => this.isRunning(sid));

@@ -57,7 +57,7 @@ export function trackServerStatuses(
   const now = new Map(
     [...states].map(([sid, state]): [number, ServerStatus] => {
       // Real logs can begin with two LEADING servers: the current leader, and an old one that has not noticed its
-      // replacement. The old one has evidently lost contact with the others, so it gets `isUnheard`.
+      // replacement. Treat the old leader as frozen or cut off from the other servers.
       const isReplacedLeader =
         header.source === "log" && state === "LEADING" && cluster.leader != null && sid !== cluster.leader;
       const presence = state === "DOWN" ? "off" : "up";
@@ -142,8 +142,8 @@ function createReachLookup(
   cluster: TraceCluster,
 ): (sid: number) => Pick<ServerStatus, "reaches" | "isCutOff"> {
   if (split.isWhole) return () => ({ isCutOff: false });
-  // Calculate `isCutOff` only once per side of the network partition. An array works as the key, because `reachedBy`
-  // returns the same array object for all servers on one side. (With cut links it does not, and nothing is reused.)
+  // Caches whether each side of a network partition is too small for a quorum. The key is the side's array of sids,
+  // which all servers on that side share unless links are cut.
   const isCutOffBySide = new Map<readonly number[], boolean>();
   return (sid) => {
     const [reaches, reached] = [split.sideOf(sid), split.reachedBy(sid)];

@@ -53,8 +53,8 @@ export async function buildConclusionWithView(
 }
 
 export function simulateAndExplain(cluster: Cluster): ExplainedRun {
-  // This explanation is used only to compare two simulations. That needs no individual notifications, so let the
-  // explainer omit them for a large ensemble.
+  // The callers (`--what-if` and `--why-not`) need no individual notifications. So let the explainer omit them for a
+  // large ensemble.
   const explainer = new Explainer(traceHeader(cluster), { condenses: true });
   const { result, line } = feedCluster(cluster, explainer);
   return { explanation: explainer.finish(result, line), result };

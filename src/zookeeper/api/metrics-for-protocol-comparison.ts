@@ -39,7 +39,7 @@ export class ZooKeeperSummary {
   finish({ leader }: ResultEvent): ProtocolMeasurements {
     return {
       // `eligible` lists the servers that could have been elected. In Raft there can be several, depending on timing.
-      // ZooKeeper always elects the same server as long as every vote arrives.
+      // ZooKeeper always elects the same server as long as every vote arrives in time.
       eligible: leader === null ? [] : [leader],
       watches: null,
       attempts: { count: this.#rounds.finish(), unit: "round" },

@@ -27,8 +27,8 @@ export type NotificationOutcome = "adopted" | "kept" | "ignored" | "replied" | "
  * Why a server adopted, ignored or answered an election notification. Usually it is the `Rule` that decided between two
  * votes. The other values are:
  *
- * - `electionEpoch`: the notification is from a different election. That election is older if the outcome is "replied",
- *   and otherwise newer.
+ * - `electionEpoch`: the notification is from another election. A server replies to one from an older election, and
+ *   joins a newer election.
  * - `observer`: the sender or the receiver cannot vote.
  * - `zxid-unknown`: the sender's or the receiver's zxid is -1.
  * - `decided`: neither server is LOOKING.

@@ -11,7 +11,7 @@ export interface ReportRules {
   readonly outofelection: VoteEquality;
   /**
    * Before a server joins an existing leader, it needs a LEADING notification from that leader (checkLeader). This
-   * field names the set of received votes that it searches for that notification.
+   * field names the set of received votes that it searches if the quorum comes from its current election.
    */
   readonly leaderIn: "recvset" | "outofelection";
 }
@@ -21,13 +21,13 @@ export type ReportRelease = "3.4.0" | "3.4.6" | "3.6.0";
 
 /**
  * The rules for joining an existing leader, by ZooKeeper release. A LOOKING server joins once a quorum has sent it
- * matching votes. The releases differ in what "matching" means:
+ * matching votes. It keeps two sets of votes: `recvset` for its current election, and `outofelection` for any election.
  *
- * - In 3.4.0, all fields of the votes must be equal.
- * - Since 3.4.6, the set `outofelection` compares only the leader and the peerEpoch. Followers of the same leader can
+ * - In 3.4.0, votes match only if all their fields are equal.
+ * - Since 3.4.6, votes in `outofelection` need only the same leader and peerEpoch. Followers of the same leader can
  *   differ in the other fields (ZOOKEEPER-1732, ZOOKEEPER-1805).
- * - Since 3.6, the set `recvset` compares only the leader. This is a side effect: ZooKeeper stores these votes without
- *   their message version. Vote.equals takes the differing versions for a rolling upgrade, and skips the other fields.
+ * - Since 3.6, votes in `recvset` need only the same leader. This is a side effect of storing them without a message
+ *   version. Vote.equals then assumes that a rolling upgrade is in progress, and skips the other fields.
  */
 export const reportRules: Readonly<Record<ReportRelease, ReportRules>> = {
   "3.4.0": { recvset: "all", outofelection: "all", leaderIn: "outofelection" },

@@ -3,10 +3,12 @@ import { sameVote, type Vote } from "./vote.ts";
 import type { Notification } from "./vote-notification.ts";
 
 /**
- * Which fields must match when the votes of FOLLOWING or LEADING servers are compared (Vote.equals):
- * - `all`: leader, zxid, peerEpoch and electionEpoch, as always for LOOKING servers
+ * Which fields must be equal for two votes to match (Vote.equals):
+ * - `all`: leader, zxid, peerEpoch and electionEpoch
  * - `peerEpoch`: leader and peerEpoch
  * - `leader`: only the leader
+ *
+ * The vote of a LOOKING server is always compared by `all`.
  */
 export type VoteEquality = "all" | "peerEpoch" | "leader";
 

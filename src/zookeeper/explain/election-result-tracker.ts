@@ -34,8 +34,8 @@ export class ConclusionTracker {
       // Real logs can show two processes running with the same sid. Ignore the notifications that the duplicate process
       // received.
       if (event.claimed) return;
-      // Remember that the trace shows received votes. If it shows no sent votes, `finish` tells the user that they are
-      // missing.
+      // Remember that the trace has a vote from one server to another. If the trace has no `send` events at all, the
+      // explanation warns that lost votes cannot be detected.
       if (event.from !== event.sid) this.#hasReceives = true;
       if (this.seen.size < this.#header.cluster.servers.length) this.#heardFrom.add(event.from);
     } else if (event.type === "send") {

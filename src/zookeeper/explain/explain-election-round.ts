@@ -78,7 +78,7 @@ function buildReceivedVoteFact(
     };
   }
   if (by === "equal") return { kind: "agreed", ...common, vote, events };
-  // At this point, `by` is always one of these four values. The check is there only for TypeScript.
+  // `comparisonOf` accepts only a rule for comparing votes. For any other value of `by`, it works out the rule itself.
   const rule = by === "peerEpoch" || by === "zxid" || by === "sid" || by === "weight" ? by : undefined;
   const comparison = comparisonOf(vote, against, rule);
   if (outcome === "adopted")

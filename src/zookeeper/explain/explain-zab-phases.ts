@@ -61,8 +61,8 @@ function buildSynchronizedFact(
   const epochWrite = epochs.find(
     (other) => isCurrentEpochOf(other, leader) && other.sid === sid && eventIndex.lineOf(other) > line,
   );
-  // After TRUNC, a learner's snapshot can bring dropped writes back into its data tree (`inTree`). Real logs reveal
-  // this only later, so look for it in the learner's `broadcast` event.
+  // TRUNC removes writes from a learner's log, but they stay in memory if its snapshot contains them. A trace from real
+  // logs lists such writes (`inTree`) in the learner's later `broadcast` event, so find that event.
   const broadcastEvent = phases.find(
     (other) =>
       other.sid === sid && other.phase === "broadcast" && eventIndex.lineOf(other) > line && other.detail.inTree,

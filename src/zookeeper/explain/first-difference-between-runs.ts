@@ -18,10 +18,7 @@ export type ServerAction =
   | { readonly kind: "voted"; readonly fact: CastFact }
   /** The server chose a leader. */
   | { readonly kind: "settled"; readonly fact: DecidedFact | JoinedFact }
-  /**
-   * The server did nothing in this simulation, while it voted or chose a leader in the other one being compared. `vote`
-   * is the sid that it last voted for, or null.
-   */
+  /** The server neither voted nor chose a leader at this point. `vote` is the sid that it last voted for, or null. */
   | { readonly kind: "nothing"; readonly vote: number | null; readonly down: boolean };
 
 /** The first point at which two runs differ. */
@@ -58,12 +55,12 @@ export function finalLeaderOf({ answer }: Explanation): number | null {
  *
  * It tries these kinds of difference in order:
  *
- * 1. A server votes for, or settles on, a different leader.
+ * 1. A server votes for, or settles on, a different leader. Within a scenario step, votes are checked first.
  * 2. The simulations end with different leaders.
  * 3. A server changes its vote because of a different rule.
  * 4. A vote has a different epoch or zxid.
  *
- * Within one kind, the earliest event wins. On a tie, the lowest sid wins.
+ * If several servers differ in the same way, the earliest event wins. On a tie, the lowest sid wins.
  */
 export function findFirstDivergence(one: Explanation, other: Explanation): FirstDivergence | null {
   const votes = [createVoteLister(observersOf(one)), createVoteLister(observersOf(other))] as const;
@@ -206,9 +203,9 @@ function decisionsOf({ facts }: Part): Acts {
 /**
  * Compares one scenario step in two simulations, and returns the earliest action in which a server differs.
  *
- * @param actsOf for each simulation, a function that lists the actions to compare: votes, or final choices of a leader
- * @param votes for each simulation, a function that lists the votes. If a server acted in only one simulation, the
- *   result shows its last vote in the other.
+ * @param actsOf one function per simulation that lists the actions to compare
+ * @param votes one function per simulation that lists the votes. It is used only to report the last vote of a server
+ *   that did not act.
  * @param aspect selects the property to compare, such as the chosen leader
  */
 function divergenceIn(
@@ -263,8 +260,9 @@ function earlier(one: Act | undefined, other: Act | undefined): Act | undefined 
 }
 
 /**
- * Handles a server that acted at time `t` in one simulation, but not in the simulation given by `side`. Returns its
- * status there: its last vote, and whether it was down.
+ * Describes a server that did nothing at time `t`: its last vote, and whether it was down.
+ *
+ * @param side 0 for the original simulation, or 1 for the changed one
  */
 function describeInaction(sid: number, t: number, { parts, down }: Pair, side: 0 | 1, votes: ActsOf): ServerAction {
   const part = parts[side];

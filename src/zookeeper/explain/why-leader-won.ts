@@ -52,8 +52,8 @@ export function buildAnswer(elections: ElectionTracker): Answer {
     vote: event.vote,
     supporters: event.supporters,
     support: supportOf(won.cluster, event.supporters),
-    // "only" means that the winner had no rival. That is false if another electable server voted for it, so report the
-    // reason as unknown (null).
+    // Every electable server first votes for itself. So if such a server later supported the winner, the winner was not
+    // the "only" candidate. Report the reason for the win as unknown (null) in that case.
     by: by === "only" && candidates.some((sid) => sid !== leader) ? null : by,
     field,
     inOffice: result?.event.leader === leader || isFollowedByQuorum(elections, leader),

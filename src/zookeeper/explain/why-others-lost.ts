@@ -84,8 +84,8 @@ function explainLossToLeader(
   const isCompared =
     !cut || supporters.includes(sid) || didVoteArrive(sid, cut, initial?.line ?? 0, { leader, standings, reach });
   if (own && !isBetterVote(own, winner) && isCompared) return { ...partialLoss, criterion: lostBy(own, winner) };
-  // The server supported the winner, but the trace does not show its initial vote. Without that vote, there is no way
-  // to say why it lost.
+  // This server supported the winner, but the trace does not show its initial vote for itself. So it is unknown why
+  // this server was not elected.
   if (!own && (supporters.includes(sid) || decision?.event.leader === leader))
     return { ...partialLoss, criterion: "unknown" };
   if (cut) return { ...partialLoss, criterion: "cut-off", how: cut.how, events: sortLines(...events, cut.line) };

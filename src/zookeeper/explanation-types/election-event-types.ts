@@ -122,7 +122,7 @@ export interface OlderElectionFact extends InRound {
 /**
  * A server received a notification, but did not count it as a vote. The `reason` is one of:
  * - `observer`: the sender or the receiver cannot vote.
- * - `member`: the sender or the proposed leader is not a voting member.
+ * - `member`: the proposed leader is not a voting member.
  * - `zxid-unknown`: the sender's or the receiver's zxid is -1.
  */
 export interface NotCountedFact extends InRound {

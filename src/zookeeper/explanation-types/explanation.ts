@@ -20,7 +20,8 @@ export interface Part {
   /** The position of this section in the explanation, starting at 1. */
   readonly number: number;
   /**
-   * The scenario step that caused this election, such as a crash. Null if no step caused it. Real logs have no steps.
+   * The scenario step that this section explains, such as a crash. Null if an election began without a step. Real logs
+   * have no steps.
    */
   readonly step: { readonly index: number; readonly action: StepAction; readonly events: readonly number[] } | null;
   /** The start time of this section of the explanation, in ms since the trace's first event. */
@@ -119,8 +120,8 @@ export type Answer =
     });
 
 /**
- * Why a server did not win the election. If several reasons apply, `member` has the highest priority, followed by the
- * others in the order below.
+ * Why a server did not win the election. If several reasons apply, `member`, `down`, `observer` and `weight` take
+ * precedence, in that order.
  */
 export type Criterion =
   | "down"
@@ -131,11 +132,14 @@ export type Criterion =
   | "peerEpoch"
   | "zxid"
   | "sid"
-  /** The server's vote was better, but came after the leader had decided. */
+  /** The server's vote came after the leader had decided, or before the leader was LOOKING (see `leaderBegan`). */
   | "late"
   /** The server's vote did not reach the other servers, because of a partition, a pause or lost messages. */
   | "cut-off"
-  /** No server won the election. As far as is known, no vote was better than this server's. */
+  /**
+   * No server won the election. As far as is known, this server's vote was not worse than the vote with the most
+   * supporters.
+   */
   | "short"
   /** There was no election in this trace. */
   | "no-election"

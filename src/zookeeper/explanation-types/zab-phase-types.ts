@@ -195,13 +195,13 @@ export type Fate = Readonly<{
    */
   kind: "survived" | "lost" | "undone" | "open" | "kept" | "committed-lost";
   /**
-   * The zxids of the first and the last transaction. An entry of kind "kept" covers everything committed before a
-   * leader change, so its range starts at zxid 0.
+   * The zxids of the first and the last transaction. If `kind` is "kept", the range covers all committed transactions
+   * and starts at zxid 0.
    */
   range: ZxidRange;
   /**
-   * The sid of the new leader whose election decided whether these writes survived. If `kind` is "open", this is
-   * instead the leader that proposed the writes.
+   * The sid of the new leader that kept or lost the transactions. If they are still uncommitted (`kind` is "open"),
+   * this is the leader that proposed them.
    */
   leader: number;
   /**
@@ -226,8 +226,7 @@ export type Fate = Readonly<{
    */
   mayBeConfirmed?: PossibleConfirmation;
   /**
-   * The servers that still have lost writes in memory, although they removed those writes from their transaction log.
-   * Absent if there are none.
+   * The servers that removed the transactions from their log, but still have them in memory. Absent if there are none.
    */
   inTree?: readonly number[];
   events: readonly number[];

@@ -66,7 +66,7 @@ export class InferredServers {
 
   /**
    * A LOOKING server stops resending its vote when it finds the leader. If a server's log is missing, that silence is
-   * the only evidence. This marks each such server as FOLLOWING if it has gone silent by `now`.
+   * the only evidence. This marks each such server as FOLLOWING if it seems to have gone silent by `now`.
    */
   emitCompletedJoins(now: number): void {
     this.#joins.emitCompletedJoins(now);

@@ -47,8 +47,8 @@ export class InferredJoins {
   }
 
   /**
-   * Emits a "joined the leader" event for each server that has stopped resending its vote by `now`. This is a guess for
-   * servers whose own logs are missing.
+   * Emits a "joined the leader" event for each server that seems to have stopped resending its vote by `now`. This is a
+   * guess for servers whose own logs are missing.
    */
   emitCompletedJoins(now: number): void {
     for (const [sid, look] of this.#attempts) {

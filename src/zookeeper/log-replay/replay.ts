@@ -16,8 +16,8 @@ import { CastVoteRegistry, type ElectionTimeouts, type ReplayContext } from "./s
 import type { Snapshot } from "./server-states-at-one-moment.ts";
 
 /**
- * The largest clock difference between servers that is corrected, in ms. Such a difference can make a vote seem to
- * arrive before it was sent.
+ * If server clocks differ, a vote can seem to arrive before it was sent. To correct this, log lines are reordered by at
+ * most this many ms.
  */
 const maxReorderMs = 1000;
 
@@ -264,8 +264,8 @@ export class Replay {
     const ballot = ballotOf(entry);
     const { casts, verifier } = this.#context;
     if (entry.state === "LOOKING") {
-      // A LOOKING server can answer an observer with an old vote that names its previous leader
-      // (FastLeaderElection.WorkerReceiver.run). For such a reply, do not wait for the sender to cast a new vote.
+      // Normally, the sender's own log must show this vote first. A reply to an observer is an exception: it can still
+      // name the sender's previous leader (FastLeaderElection.WorkerReceiver.run).
       const answer = verifier.indexOf(sid) === undefined && casts.hasDecidedOn(entry.from, ballot.vote.leader);
       return answer || casts.hasCast(entry.from, ballot);
     }

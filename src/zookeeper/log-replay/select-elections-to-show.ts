@@ -45,8 +45,8 @@ export class SelectedElections implements ElectionListener {
   readonly #onDivergence: (divergence: Divergence) => void;
   #kept: Segment[] = [];
   /**
-   * The most recent group of events from the logs, normally the last election. It is shown as a fallback if no election
-   * matches what the user asked for.
+   * The most recent group of events from the logs. It is used as a fallback if no election is selected, for example
+   * because the logs contain none.
    */
   #last: Segment | undefined;
   #before: Snapshot = emptySnapshot;

@@ -8,7 +8,7 @@ import { createLabeller } from "./safety-properties.ts";
 interface Queue {
   readonly messages: readonly number[];
   readonly rest: number;
-  /** A cache for appending a message to this queue: `afterAppend[messageId]` is the id of the longer queue. */
+  /** Each distinct queue has a numeric id. `afterAppend[messageId]` caches the id of this queue plus that message. */
   readonly afterAppend: number[];
 }
 
@@ -20,8 +20,8 @@ interface Budget {
   readonly faults: CheckBounds["faults"];
   readonly slow: readonly number[];
   /**
-   * A cache for updating the model checker's limits. The key is what happened: a kind of fault, or the index of a
-   * connection that delayed a message. The value is the id of the updated limits.
+   * Each distinct `Budget` has a numeric id. This caches the id of the `Budget` that is left after one more fault or
+   * delay. The key is the kind of fault, or the index of the delayed connection.
    */
   readonly next: Map<FaultKind | number, number>;
 }
@@ -149,11 +149,12 @@ export class ElectionModel implements Model {
   /**
    * Enforces `--slow`, the limit on how many connections may delay messages.
    *
-   * Without delays, the connection with the lowest index delivers first, and timers expire last. If an action skips a
-   * connection that has a message waiting, that connection counts as slow.
+   * Without delays, connections deliver in index order, and timers expire last. A connection becomes slow if its
+   * waiting message is overtaken by a timer, or by a connection that is not slow.
    *
+   * @param budget the id of the `Budget` object that lists the slow connections so far
    * @param connection the connection that delivers now, or -1 if a timer expires
-   * @returns the id of the updated limits, or `exceeded` if too many connections are slow
+   * @returns the id of the updated `Budget`, or `exceeded` if too many connections are slow
    */
   #markSkippedAsSlow(state: Uint16Array, budget: number, connection: number): number {
     if (this.#bounds.slow === undefined || budget === exceeded) return budget;
@@ -167,8 +168,10 @@ export class ElectionModel implements Model {
   }
 
   /**
-   * Counts one fault or one delayed connection against the model checker's limits. `budget` is the id of the current
-   * limits. Returns the id of the updated limits, or `exceeded`.
+   * Uses up one of the faults or delayed connections that the model checker allows.
+   *
+   * @param budget the id of the `Budget` object that says what is still allowed
+   * @returns the id of the `Budget` that is left, or `exceeded`
    */
   #spend(budget: number, on: FaultKind | number): number {
     const { faults, slow, next } = this.#budgets.get(budget);
@@ -212,9 +215,8 @@ export class ElectionModel implements Model {
   }
 
   /**
-   * The model keeps each connection's last message, to resend it if the receiver restarts. Once no more crashes are
-   * allowed, a running server cannot restart. This then clears the messages kept for it, so that there are fewer
-   * distinct states.
+   * Forgets the last message sent to each running server, once no more crashes are allowed. Those messages are needed
+   * only to resend them after a restart. Forgetting them reduces the number of distinct states.
    */
   #forgetLastSent(state: Uint16Array): void {
     if (this.#budgets.get(state[this.#budgetAt]).faults.crash > 0) return;

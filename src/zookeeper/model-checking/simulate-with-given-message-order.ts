@@ -47,8 +47,8 @@ export function runWithManualElection<Value>(
     values.push(schedule(election));
     election.deliverRemaining();
   };
-  // A server that has no `start` step runs from the beginning. So keep the `start` steps that come after this election,
-  // or those servers would take part in it.
+  // The scenario is cut off after this election, except for its `start` steps. If a scenario has an initial leader, a
+  // server without a `start` step would be running from the beginning.
   const lateStarts = cluster.steps
     .slice(position.step + 1)
     .flatMap(({ action }) => (action.kind === "start" && cluster.leader !== null ? [{ action }] : []));

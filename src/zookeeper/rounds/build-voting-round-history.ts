@@ -119,8 +119,8 @@ export class RoundLogBuilder {
         if (line.repeats !== undefined) this.#section.repeats = line.repeats;
         break;
     }
-    // This must come last. The code above may close the previous step or election and save the servers' zxids, and
-    // those saved values must not include this event.
+    // This must come last. If the event starts a new step or election, the code above saves the servers' zxids for the
+    // previous one. The saved zxids must not include this event.
     this.#history.add(line);
   }
 
@@ -159,8 +159,8 @@ export class RoundLogBuilder {
   }
 
   /**
-   * Decides under which election the output shows server `sid` synchronizing with `leader`. Normally, this is the
-   * election that `leader` won. If `leader` already serves clients, it is the current step or election.
+   * Chooses the output section that shows server `sid` synchronizing with `leader`. Normally, that is the section of
+   * the election that `leader` won. If `leader` already serves clients, the current section is used.
    */
   #begin(sid: number, leader: number): void {
     const leaderSection = sid === leader || this.#served.has(leader) ? undefined : this.#homes.get(leader);
@@ -168,8 +168,8 @@ export class RoundLogBuilder {
   }
 
   /**
-   * Makes the output show a follower's next events under the election that `leader` won. This is needed if the follower
-   * chose `leader` in an earlier scenario step or election.
+   * The output has one section per scenario step or election. If `leader` won in a later section than its follower
+   * `sid` decided, the follower's next events go into that later section.
    */
   #follow(sid: number, leader: number): void {
     const [own, leaderSection] = [this.#homes.get(sid), this.#homes.get(leader)];
@@ -284,8 +284,8 @@ export class RoundLogBuilder {
   }
 
   #addReceive(event: ReceiveEvent): void {
-    // Skip notifications that had no effect. Examples are a server's vote to itself, and a vote that arrives after the
-    // receiver has chosen its leader.
+    // Skip notifications that the vote tables do not show. Examples are a server's vote to itself, and a vote that
+    // arrives after the receiver has chosen its leader.
     if (event.from === event.sid || event.claimed || event.by === "decided") return;
     const server = this.#server(event.sid);
     if (server.state !== "LOOKING") return;

@@ -41,13 +41,13 @@ export interface Row {
   /** The last vote that the server cast in this round, if any. */
   cast: VoteEvent | undefined;
   /**
-   * A server can change its vote several times in one round. These are the votes before its final one. Always empty for
-   * a large ensemble.
+   * A server can change its vote several times in one round. These are the votes before its final one. They may be
+   * dropped to save memory in a large ensemble.
    */
   readonly castBefore: VoteEvent[];
   /**
-   * The notifications that the server handled in this round. For a large ensemble, at most one is stored: the last that
-   * made the server change its vote or join a leader.
+   * The notifications that the server handled in this round. To save memory, a large ensemble may keep only the last
+   * one that made the server change its vote or join a leader.
    */
   readonly heard: ReceivedVote[];
   /** The number of notifications from other servers that the server handled. */

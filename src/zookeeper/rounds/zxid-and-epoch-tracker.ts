@@ -175,8 +175,8 @@ export class HistoryTracker {
 
   #wroteEpoch({ sid, file, epoch }: EpochEvent): void {
     this.#note(sid, { [file]: epoch });
-    // A follower saves the leader's data before it writes currentEpoch (Learner.syncWithLeader, NEWLEADER). So this
-    // event proves that the data is on disk.
+    // A follower writes currentEpoch at the end of synchronization (Learner.syncWithLeader, NEWLEADER). So treat the
+    // leader's data as saved. If the follower crashes before saving all of it, `#cancelSync` removes the rest.
     if (file === "currentEpoch") this.#completeSync(sid);
   }
 
@@ -290,8 +290,8 @@ export class HistoryTracker {
     this.#disk(event.sid).add(range);
     this.#note(event.sid, { lastZxid: event.zxid });
     const epoch = epochOf(event.zxid);
-    // An old leader can still propose transactions after a newer leader has started serving. They can never be
-    // committed, so they are lost from the start. `lost` is then the event in which the newer leader started serving.
+    // An old leader can still propose transactions after a newer leader has started serving. Such transactions can
+    // never be committed. Record them as lost, with the newer leader's event as the cause.
     const lost = epoch < (this.#latest?.detail.epoch ?? 0) ? this.#latest : undefined;
     this.#batches.propose(range, event, lost);
   }

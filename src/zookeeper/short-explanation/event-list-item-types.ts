@@ -45,7 +45,8 @@ export type StepClaim =
       /** Why the new vote replaced the previous one. Undefined for a first or unchanged vote. */
       readonly rule: VoteRule | undefined;
       /**
-       * If the servers changed their vote on joining a newer election, this is its electionEpoch. Otherwise undefined.
+       * The electionEpoch of the newer election that these servers have just joined. Undefined if they stayed in the
+       * same election.
        */
       readonly newerElection: number | undefined;
     }

@@ -39,8 +39,7 @@ class StepNarrator {
   readonly #tallies = new Map<number, Occurrence<TallyEvent>>();
   readonly #quorums = new Map<number, Occurrence<TallyEvent>>();
   /**
-   * The explanation reports in one item that a server becomes LOOKING and votes for itself. This map holds each
-   * server's item until its first vote has been filled in.
+   * The "S1 is LOOKING" lines of the explanation, by sid. Each stays here until the server's first vote is added to it.
    */
   readonly #looking = new Map<number, DraftItem<"looking">>();
   /** The servers that change their state anywhere in the trace. */
@@ -244,8 +243,8 @@ class StepNarrator {
   }
 
   /**
-   * Tries to mention a new follower in the explanation's item about its leader's election. This works only if that item
-   * is the last one so far. Returns true on success.
+   * Adds a follower to the explanation's last line, if that line reports the election of the follower's leader. Returns
+   * true if the follower was added.
    */
   #addFollower({ event, line }: Occurrence<DecideEvent>): boolean {
     if (this.#isLarge) this.#changes.reset(event.sid);
@@ -270,8 +269,8 @@ class StepNarrator {
   }
 
   /**
-   * Adds an outage to the explanation once it is over. An outage is a period in which the ensemble serves no clients.
-   * `index` is the position of the next trace event.
+   * Adds an outage to the explanation once it is over. An outage is a period in which clients cannot write, although
+   * they could earlier. `index` is the position of the next trace event.
    */
   #endOutages(index: number, { step }: ZooKeeperSegment, hasEnded: (t: number) => boolean): void {
     const outage = this.#timeline.service.outages[this.#outagesListed];
@@ -286,8 +285,8 @@ class StepNarrator {
   #finish(segment: ZooKeeperSegment): void {
     const { to, end, settled, events } = segment;
     const isLast = to === this.#timeline.end;
-    // An outage can end at the very moment when the next scenario step begins. Report it under the current step if this
-    // step's last decision or phase change happened at that moment.
+    // An outage can end exactly on the boundary between two scenario steps. It belongs to the earlier step if that step
+    // has a `decide` or `phase` event on the boundary.
     const lastT = events.findLast(({ type }) => type === "phase" || type === "decide")?.t;
     this.#endOutages(to, segment, (ended) => isLast || ended < end || ended === lastT);
     this.#changes.flush(this.#list);

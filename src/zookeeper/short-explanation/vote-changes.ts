@@ -7,8 +7,8 @@ import type { VoteRule } from "./event-list-item-types.ts";
 import type { StatementList } from "./merge-similar-events.ts";
 
 /**
- * The explanation lists at most this many vote changes in a row. If there are more, all but the last are merged into
- * one item.
+ * The explanation lists at most this many vote changes in a row. Servers that make the same change count as one. If
+ * there are more changes, all but the last are merged into one item.
  */
 const maxGroups = 5;
 
@@ -35,10 +35,9 @@ export class VoteChanges {
   }
 
   /**
-   * Forgets any vote change of server `sid` that the explanation has not mentioned yet.
+   * Discards the buffered vote change of server `sid`, so that it is not printed.
    *
-   * @param vote the server's current vote, which the caller shows in the explanation. Omit it if the server has no
-   *   vote.
+   * @param vote the server's current vote, if that vote is already in the output. Omit it if the server has no vote.
    */
   reset(sid: number, vote?: Vote): void {
     this.#pending.delete(sid);

@@ -35,8 +35,8 @@ export interface RoleConnections {
   /** If this server is a leader, its end of the connection to each learner. */
   readonly learners: Map<Node, ConnectionSide>;
   /**
-   * True once this leader has gained a quorum of followers, even if it loses them later. If Zab's phases are simulated,
-   * it is set only for the initial leader, so read it through `isEstablished`.
+   * True for the initial leader. If Zab's phases are not simulated, also true for any leader that has had a quorum of
+   * followers. Use `isEstablished`, which covers all cases.
    */
   established: boolean;
   /**

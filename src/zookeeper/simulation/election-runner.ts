@@ -44,13 +44,13 @@ export class ElectionRunner {
   lastProgressMs = 0;
   #inputs = 0;
   /**
-   * Increases whenever any server's election state changes. If the servers resend their votes and this number stays the
-   * same, the election is stuck.
+   * Counts changes to any server's election state, except those made by a resend timeout. If the servers resend their
+   * votes and this number stays the same, the election is stuck.
    */
   #changes = 0;
   /**
-   * For each server, the value of `#changes` when its election timer last expired. If that value is still current,
-   * resending its vote had no effect.
+   * For each server, how many state changes the whole cluster had made when the server's timer last expired. If there
+   * have been none since, resending its vote had no effect.
    */
   readonly #changesAtLastTimeout: number[];
   /** The last notification that each server received from each sender. Recorded only on a lossy network. */
@@ -176,8 +176,8 @@ export class ElectionRunner {
   /**
    * Checks whether the interval at which a server resends its vote has grown to the maximum.
    *
-   * At that interval, the caller fires the timer before it delivers a message that arrives in the same ms. Otherwise,
-   * two servers could reset each other's timers forever.
+   * The timer must then fire before a message that arrives in the same ms. Every message restarts the timer, so a
+   * sender with the same interval could otherwise postpone it forever.
    */
   #hasMaxTimeout({ fle }: Node): boolean {
     return fle !== null && !fle.finalizing && fle.notTimeout === fle.self.maxNotificationInterval;

@@ -23,7 +23,7 @@ interface LastTally {
   readonly supporters: readonly number[];
 }
 
-/** Converts election effects and server state changes into trace events. */
+/** Writes the simulated servers' election activity to the trace, such as votes, timeouts and state changes. */
 export class TraceReporter {
   readonly #emit: (event: TraceEvent) => void;
   readonly #lastTallies = new Map<ReportedServer, LastTally>();

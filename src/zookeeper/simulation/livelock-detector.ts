@@ -21,8 +21,8 @@ interface ClusterSample {
 
 interface EpochCounter {
   /**
-   * Says which epoch values may be compared with each other, such as "election 0" for the electionEpochs in network
-   * partition 0. Values are compared only if this string is equal.
+   * Two epoch values are compared only if this string is equal. It names the kind of epoch and the side of the network
+   * partition, as in "election 0".
    */
   readonly group: string;
   readonly value: number;
@@ -113,8 +113,12 @@ export class LivelockDetector {
 }
 
 /**
- * Compares the servers' epochs at two moments, to see whether the same election may be repeating. Returns true if the
- * highest epochs rose by the same amount and the others stayed the same. Example: from [1, 3, 4] to [1, 5, 6].
+ * Compares the servers' epochs at two moments, to see whether the same election may be repeating. Returns true if both
+ * of these hold:
+ * - All epochs that changed rose by the same amount.
+ * - No unchanged epoch was higher than one that rose.
+ *
+ * Example: from [1, 3, 4] to [1, 5, 6].
  */
 function haveGrownEvenly(before: readonly EpochCounter[], after: readonly EpochCounter[]): boolean {
   const scales = new Map<string, { growth: number; lowestGrown: number; highestUnchanged: number }>();

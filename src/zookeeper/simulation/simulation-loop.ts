@@ -19,8 +19,8 @@ import { Network } from "./network-for-election-messages.ts";
 import { type Node, newNode, reportedVote, startProcess } from "./simulated-server.ts";
 
 /**
- * Delays the check for a livelock, in which servers keep choosing and leaving a leader. The check starts once servers
- * have left a leader more than this many times per server.
+ * In a livelock, servers keep choosing and leaving a leader. The simulation looks for one only after the average server
+ * has left its leader more than this many times in one scenario step.
  */
 const abandonedLeadersBeforeCheck = 1;
 
@@ -253,8 +253,8 @@ export class Simulation {
   }
 
   #start(node: Node, reason: "start" | "restart"): void {
-    // A scenario can stop a server with Kafka's `shut-down` command. The ZooKeeper simulation ignores that command, so
-    // the server may still be running here.
+    // The server may still be running. A scenario for Kafka can stop it with a `shut-down` step, but this file
+    // simulates ZooKeeper and ignores such steps.
     if (node.fle) this.#crash(node);
     const { zxid, currentEpoch } = node.history;
     if (this.#cluster.until === "established" && epochOf(zxid) > currentEpoch) {
@@ -275,8 +275,8 @@ export class Simulation {
   }
 
   #wipe(node: Node): void {
-    // A scenario can stop a server with Kafka's `shut-down` command. The ZooKeeper simulation ignores that command, so
-    // the server may still be running here.
+    // The server may still be running. A scenario for Kafka can stop it with a `shut-down` step, but this file
+    // simulates ZooKeeper and ignores such steps.
     if (node.fle) this.#crash(node);
     node.history = emptyHistory(this.#cluster.commitLogCount);
     node.decided = null;

@@ -11,9 +11,9 @@ export interface UnknownStretch {
    * - "gap": one of its state changes is missing.
    */
   readonly reason: "no-events" | "before-log" | "gap";
-  /** The index of the first trace event before which the logs do not show this server's state. */
+  /** The index of a trace event. The server's state is unknown from the moment just before that event. */
   readonly from: number;
-  /** The index of the trace event that ends the period. The server's state is unknown until just before that event. */
+  /** The index of the trace event that shows the server's state again, or the number of events if none does. */
   readonly to: number;
   /**
    * The trace line that next shows this server's state, as an array with one line number. The array is empty if no
@@ -38,9 +38,9 @@ export function findUnknownStretches(view: ZooKeeperView): UnknownStretch[] {
       if (before === undefined && wasAlreadyRunning(event)) {
         stretches.push({ ...end, reason: "before-log", from: 0 });
       } else if (before !== undefined && before !== event.from) {
-        // The log has skipped a state change, so the server's state is unknown for a while. Index n stands for the
-        // moment just before event n. At `lastSeen + 1`, right after the server's last event, the state is still known.
-        // The unknown period starts at `lastSeen + 2`.
+        // The log has skipped a state change, so the server's state is unknown for a while. `from` means "just before
+        // the event with this index". Adding 1 would mean right after the server's last event, when its state is still
+        // known. So add 2.
         const from = (lastSeen.get(sid) ?? 0) + 2;
         if (from <= index) stretches.push({ ...end, reason: "gap", from });
       }

@@ -112,9 +112,8 @@ function roleAfter(
     case "state":
       if (event.to === "LOOKING") return { leader: null, serves: false, lookingSince: index };
       if (event.reason !== "heard") return role;
-      // Here the logs show the server's state, but not how the server got into it. Assume that a LEADING server already
-      // serves clients. The leader stored in `role` is up to date only if the server has just finished LOOKING.
-      // Otherwise, clear it.
+      // The logs do not show how the server got into this state. Assume that a LEADING server already serves clients.
+      // Keep the stored leader only if the server has just left LOOKING, because an older one may be outdated.
       return { ...role, serves: event.to === "LEADING", leader: event.from === "LOOKING" ? role.leader : null };
     case "decide":
       return { ...role, leader: event.leader };

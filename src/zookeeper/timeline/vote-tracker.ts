@@ -29,10 +29,7 @@ export class VoteTracker {
   vote: EventAtLine<VoteEvent> | undefined;
   tally: EventAtLine<TallyEvent> | undefined;
   decision: EventAtLine<DecideEvent> | undefined;
-  /**
-   * True if the server has served clients since its last state change. Also true if the server was already in its
-   * current state when its log began.
-   */
+  /** True if the server has served clients since its last state change. Assumed true if that change was not logged. */
   hasServed = false;
   /** The first vote (`initial`) and the last vote (`vote`) that this server cast in its previous election. */
   before:

@@ -6,8 +6,9 @@ import type { Trials } from "./rerun-with-changes.ts";
 import type { ExplainedRun, StartOrder } from "./result-types.ts";
 
 /**
- * A smaller variant of a list of scenario changes, which `--why-not` tests. In `changes`, the entry `change` is
- * replaced by `instead`, such as zxid 9 in place of zxid 10. If `instead` is null, the entry is removed.
+ * A copy of a list of scenario changes, in which one entry is partly or fully undone. `changes` is the copy, and
+ * `change` is the original entry. `instead` replaces that entry, such as "zxid 9" for "zxid 10". It is null if the
+ * entry was removed.
  */
 interface ReducedChanges {
   readonly change: Change;
@@ -15,14 +16,17 @@ interface ReducedChanges {
   readonly changes: readonly Change[];
 }
 
-/** A run in which `--why-not` reduced one of its proposed changes, and the server no longer won the election. */
+/**
+ * A simulation in which a server no longer wins the election, because one change to the scenario was partly or fully
+ * undone. Example: the server wins with zxid 10, and this run gave it zxid 9.
+ */
 interface FailedReduction extends ReducedChanges {
   readonly run: ExplainedRun;
 }
 
 /**
- * The result of minimizing the scenario changes that make a server win the election. `changes` is the minimum.
- * `attempts` is the proof: runs in which the server lost with any less.
+ * The smallest scenario changes that make a server win the election. Each run in `attempts` partly or fully undoes one
+ * of these changes, and shows that the server then loses.
  */
 interface Minimal {
   readonly changes: readonly Change[];
@@ -112,10 +116,10 @@ function laterStart(order: StartOrder, originalOrder: StartOrder, sid: number): 
 
 /**
  * Finds the lowest zxid or epoch with which server `trials.sid` still wins the election, by binary search. Returns
- * `changes` with that value filled in.
+ * `changes` with that value filled in. For any other kind of change, returns `smaller.changes`.
  *
- * @param smaller identifies the change to lower, and gives the search its upper bound: a value with which the server
- *   wins
+ * @param smaller a variant of `changes` in which one value is already lower, and the server still wins. The search
+ *   continues downwards from that value.
  */
 function findLowestValue(trials: Trials, changes: readonly Change[], smaller: ReducedChanges): readonly Change[] {
   const { change } = smaller;

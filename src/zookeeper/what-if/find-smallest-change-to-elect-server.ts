@@ -8,8 +8,8 @@ import { type RerunnableScenario, Trials } from "./rerun-with-changes.ts";
 import type { NoChange, SmallestChange } from "./result-types.ts";
 
 /**
- * `--why-not` changes a scenario repeatedly until a given server wins the election. This is the maximum number of
- * attempts. A large ensemble can need many, because each attempt starts at most one missing server.
+ * `--why-not` adds one change after another to a scenario, until a given server wins the election. It gives up after
+ * this many. A large ensemble can need many, because each change starts at most one missing server.
  */
 const maxFixes = 30;
 
@@ -44,9 +44,11 @@ export function mergeChanges(changes: readonly Change[], others: readonly Change
 }
 
 /**
- * Creates a test for scenario changes that help a losing server, but are not yet enough for it to win. Changes pass if
- * the server now loses for another reason, or to another vote. If a quorum was missing, they pass by starting another
- * server.
+ * Creates a function that checks whether scenario changes bring a losing server closer to winning. Each of these counts
+ * as progress:
+ * - The server now loses for a different reason.
+ * - The server now loses to a different vote.
+ * - The server still lacks a quorum, but the changes start a server that was down.
  */
 function makesProgress(trials: Trials, before: Loss) {
   return (changes: readonly Change[]): boolean => {
@@ -95,7 +97,8 @@ function notFound(trials: Trials, changes: readonly Change[], reason: NoChange, 
 /**
  * Returns the reason why `--why-not` could not make a server win the election.
  *
- * @param tried true if there were ideas for removing the server's last obstacle, but none of them helped
+ * @param tried true if the search's last step tested at least one scenario change, such as a higher zxid, without
+ *   success
  */
 function reasonOf({ criterion, winner }: Loss, tried: boolean): NoChange {
   if (criterion === "cut-off" || criterion === "no-election") return criterion;

@@ -35,15 +35,15 @@ export type ChangeFact = {
 export type StartOrder = readonly (readonly number[])[];
 
 /**
- * A test run which shows that a change proposed by `--why-not` is needed in full. The run uses a smaller value for that
- * change, or leaves it out. The server named in `--why-not` then loses the election.
+ * One of the simulations with which `--why-not` checks its answer. `--why-not` proposes scenario changes that make a
+ * server win. This simulation partly or fully undoes one of them, and the server then loses.
  */
 export interface Attempt {
   /** The scenario change that this run tests, as `--why-not` proposes it. Example: set the zxid of S4 to 10. */
   readonly change: ChangeFact;
   /**
-   * The weaker change that this test run used in place of `change`, such as zxid 9 in place of zxid 10. Null if the run
-   * left `change` out completely.
+   * The change that this simulation used in place of `change`. Example: zxid 9, if `change` sets zxid 10. Null if the
+   * simulation left `change` out.
    */
   readonly instead: ChangeFact | null;
   /** All changes of this run, in `--what-if` syntax. Empty for the unchanged scenario. */
@@ -56,11 +56,14 @@ export interface Attempt {
 export type NoChange =
   /** The input is real server logs. `--why-not` cannot rerun those with changes, as it does with a scenario. */
   | "log"
-  /** The scenario contains no election that the server could win: its initial leader leads until the end. */
+  /** The scenario starts with a leader and never elects a new one, so there is no election to win. */
   | "no-election"
   /** The server was cut off from the other servers, so even a better vote would not make it win. */
   | "cut-off"
-  /** Too few servers are available to form a quorum, so the server cannot win even with the best vote. */
+  /**
+   * The server cannot gather a quorum, even with the best vote. For example, a partition separates it from too many
+   * voters.
+   */
   | "no-quorum"
   /** The winner already has the highest possible epoch and zxid, so no change to the scenario can beat its vote. */
   | "limit"
@@ -76,8 +79,8 @@ export type SmallestChange =
       /** The result of simulating the changed scenario, in which the server named in `--why-not` wins. */
       readonly after: ExplainedRun;
       /**
-       * Test runs which show that each entry of `changes` is needed. Each run weakens or omits one entry, and the
-       * server named in `--why-not` then loses.
+       * Simulations which show that the proposed scenario changes are necessary. Each one partly or fully undoes one
+       * change, for example by using zxid 9 in place of 10. The server then no longer wins the election.
        */
       readonly attempts: readonly Attempt[];
     }

@@ -27,9 +27,9 @@ export interface SyncPlan {
  * Chooses how a leader brings a learner up to date: DIFF, TRUNC or SNAP (LearnerHandler.syncFollower and
  * queueCommittedProposals).
  *
- * A real leader limits how much transaction log it reads from disk for this. The limit is a third of the snapshot size
- * (snapshotSizeFactor). A single 64 MiB log file is usually larger than that already. So the simulated leader reads
- * only its newest log file.
+ * The simulated leader reads only its newest log file from disk. If the learner needs older transactions, it gets a
+ * snapshot. A real leader usually does the same, because more log files would exceed its read limit. That limit is a
+ * third of the snapshot size (snapshotSizeFactor), and each log file takes 64 MiB.
  *
  * @param zxid the learner's last zxid
  * @param leader the leader's data; only applied transactions count

@@ -69,8 +69,8 @@ export type ZabEffect =
       readonly heard?: readonly { readonly sid: number; readonly epoch: number }[];
     }
   /**
-   * The server has completed one step of Zab synchronization, such as writing its new epoch. The simulator can crash
-   * the server here, if the scenario asks for that.
+   * The server has completed one step between the election and serving clients, such as writing its new epoch. The
+   * simulator can crash the server here, if the scenario asks for that.
    */
   | { readonly kind: "reached"; readonly moment: SyncMilestone; readonly history: History }
   /** A quorum has accepted the leader's epoch, so the leader starts synchronizing. */

@@ -35,7 +35,7 @@ export interface History {
    * The zxid that the server votes with. Normally this is the zxid of its last transaction.
    *
    * A new leader sets it to the start of its epoch, such as 2:0. A follower gets that value too if it loads the
-   * leader's snapshot.
+   * leader's snapshot before the epoch's first write.
    */
   readonly zxid: bigint;
   /** In memory: the last zxid applied to the data tree (DataTree.lastProcessedZxid). */

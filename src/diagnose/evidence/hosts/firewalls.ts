@@ -13,8 +13,8 @@ export interface Firewall {
   /** Whether the firewall was switched off at some point. It may have blocked connections until then. */
   readonly wasStopped: boolean;
   /**
-   * Set if the input does not show the firewall's status. The user ran a command such as `systemctl stop firewalld`, so
-   * the firewall is assumed to have been on before.
+   * Set if the firewall is only assumed to have been on, because the user ran a command such as `systemctl stop
+   * firewalld`.
    */
   readonly isGuessed?: true;
   /**
@@ -67,8 +67,8 @@ export function readFirewalls(document: Document): Firewall[] {
 function keepLatest(found: readonly Firewall[]): Firewall[] {
   return found.filter((one, at) => {
     const later = found.slice(at + 1).filter(({ host, by }) => host === one.host && by === one.by);
-    // The user may have stopped the firewall only after it had blocked connections. So if the input also shows a
-    // running firewall on this host, drop the "stopped" state.
+    // Drop a "stopped" state if the input also shows this host's firewall running. The firewall may have caused the
+    // problem before the user stopped it.
     if (!one.isOn && one.wasStopped && found.some(({ host, isOn }) => host === one.host && isOn)) return false;
     return !later.some(({ isOn, wasStopped, isPortOpen: laterIsPortOpen }) =>
       isOn ? laterIsPortOpen !== unknown || one.isPortOpen === unknown : !wasStopped,

@@ -23,7 +23,10 @@ const namespaceOption = /\b(?:kubectl|oc)\b.* (?:-n|--namespace)[ =]?([\w-]+)/;
 /** Matches a kubectl or oc command that is piped to grep or awk. Its output may lack some of the servers. */
 const filteredCommand = /\b(?:kubectl|oc)\b.*\| *(?:grep|awk)\b(?!.*(?:zoo|zk))/i;
 
-/** Maximum number of earlier rows of a pod that are compared with a new row. */
+/**
+ * `kubectl get pods -w` prints a new row whenever a pod changes. This is the maximum number of older rows that are kept
+ * for each pod.
+ */
 const maxRowsPerPod = 20;
 
 /**

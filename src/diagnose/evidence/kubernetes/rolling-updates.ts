@@ -9,7 +9,7 @@ import type { Document } from "../pasted-text/split-into-lines.ts";
 import { parsePodRow } from "./parse-kubectl-pod-row.ts";
 
 export interface UnsafeRollingUpdate {
-  /** The pod that the rolling update restarted first. Kubernetes stopped the next pod too soon after that. */
+  /** The pod that the rolling update had just restarted when Kubernetes stopped the next pod. */
   readonly started: { readonly name: string; readonly sid: number | undefined };
   readonly ended: { readonly name: string; readonly sid: number | undefined };
   /** The age of the restarted pod when Kubernetes reported it as ready, in seconds. */

@@ -17,7 +17,7 @@ export interface ShellLoop {
    * with `echo $h`. Otherwise it is undefined. `heading` and `below` are line indexes.
    */
   readonly outputByIteration: readonly { readonly heading: number; readonly below: readonly number[] }[] | undefined;
-  /** The indexes of all lines that the shell loop printed. */
+  /** The output of a pasted `for` command, as indexes of the lines below that command. */
   readonly outputLines: readonly number[];
 }
 

@@ -72,8 +72,8 @@ const exitReasonPatterns: readonly (readonly [Killer, RegExp])[] = [
     "signal",
     /code=killed, status=9\b|exited with code 137\b|Exited \(137\)(?! \d+ (?:week|month|year)s? ago)|^\s*Exit Code: +137\b|"ExitCode": ?137\b|^(?=.* Exit 137\s*$)\S*(?:zoo|zk)/,
   ],
-  // Exit code 143 means that the container received SIGTERM. The pod still exists, so Kubernetes stopped only the
-  // container. Kubernetes does that when a health probe fails.
+  // Exit code 143 means that the container received SIGTERM. If `kubectl describe` shows this code, the usual reason is
+  // a failed liveness probe.
   ["probe", /^\s*Exit Code: +143\b/],
   // Matches the detailed error for a Docker image that cannot be pulled. This pattern comes before the one for
   // "ImagePullBackOff", so that the report quotes the more helpful line.
@@ -104,8 +104,8 @@ const exitReasonPatterns: readonly (readonly [Killer, RegExp])[] = [
   ["stopped", /exited with code (?:130|143)\b/],
   // Matches a pod that keeps crashing, in the output of `kubectl get pods`.
   ["itself", /^(?:pod\/)?\S+ +(\d+)\/(?!\1 )\d+ +(?:(?:Init:)?(?:CrashLoopBackOff|Error)|Running +(?:[5-9]|\d{2,}))\b/],
-  // Matches a failed container in `docker ps -a`. Exit codes 0, 130 and 143 mean that a user stopped the container, so
-  // they are not failures.
+  // Matches a failed container in `docker ps -a`. Exit codes 0, 130 and 143 are treated as a normal stop, not as a
+  // failure.
   ["itself", /\bExited \((?!0\)|130\)|143\))\d+\) .*(?:second|minute|hour)s? ago/],
   ["itself", /^(?=.* Exit (?!0|130|143)\d+\s*$)\S*(?:zoo|zk)/],
   ["itself", /\bRestarting \([1-9]\d*\) |exited with code [1-9]|exited: \S*(?:zookeeper|zk)\S* \(exit status [1-9]/],
@@ -144,8 +144,8 @@ interface Line {
 /**
  * Yields the lines of a pasted text, without outdated "Exit Code" lines of `kubectl describe`.
  *
- * kubectl shows a container's last exit even if it was months ago. So the line is dropped if the "Restart Count" below
- * it is low.
+ * kubectl shows a container's last exit even if it was months ago. A container that is failing now restarts often. So
+ * an exit counts as outdated if the container's "Restart Count" is low.
  */
 function* linesWithRestartCounts(document: Document): Generator<Line> {
   let exit: Line | undefined;

@@ -46,8 +46,8 @@ function readRunningContainers(document: Document): HostProcesses[] {
 /**
  * Translates a line of `ps | grep zookeeper` to the name that `jps` would print, such as "QuorumPeerMain".
  *
- * The line of `grep` itself becomes "Jps". Both tools list their own process, so that line is taken as a sign that the
- * listing is complete.
+ * Returns "Jps" for the `grep` process. `jps` always lists itself, so the caller takes the name "Jps" as a sign that no
+ * lines were left out.
  */
 function parsePsProgram(line: string): string | undefined {
   const running = /^\s*\S+\s+\d+\s.*?\s[\d-]{0,4}\d{1,4}:\d\d(?::\d\d)?\s+(?!\?|pts|tty)(\S.*)$/.exec(line)?.[1];

@@ -211,9 +211,11 @@ export class ServerLog {
   }
 
   /**
-   * Call this if the log looks like grep output. Such a log can seem to end in an election only because grep removed
-   * the result. It is then marked as incomplete. A long wait for votes or a failed connection shows that the election
-   * really is stuck, and prevents the mark.
+   * Marks a log that looks like grep output as incomplete if it ends in an election. grep may have removed the result
+   * of that election.
+   *
+   * Does nothing if the election really seems stuck, because the log shows a long wait for votes or a failed
+   * connection.
    */
   markAsFiltered(): void {
     const { longestWaitMs = longWaitMs } = this.looking ?? {};
@@ -404,8 +406,8 @@ export class ServerLog {
     switch (entry.kind) {
       case "notification":
         this.isAtLeast36 ||= entry.release === "3.6.0";
-        // A "Notification" line also shows the state of the server that logs it. Use that if the state is still
-        // unknown.
+        // A "Notification" line also shows the state of the server that logs it. If no state is known yet and the line
+        // says LOOKING, use that state.
         if (this.state === undefined && entry.myState === "LOOKING") this.#startLooking(evidence);
         if (entry.from === this.sid) {
           this.round = entry.vote.electionEpoch;
@@ -429,9 +431,8 @@ export class ServerLog {
         break;
       case "broken":
         if (entry.to === this.sid || (this.broken.size >= maxPeers && !this.broken.has(entry.to))) break;
-        // A broken connection proves that the peer is a member only if the peer's id is lower than this server's id.
-        // This server opens such connections itself. Any program can connect from outside and claim a higher id
-        // (QuorumCnxManager.handleConnection).
+        // Count the peer as a member only if its id is lower than this server's id. A higher id proves nothing, because
+        // any program can connect and claim such an id (QuorumCnxManager.handleConnection).
         if (entry.to >= 0 && entry.to < this.sid) this.#registerPeer(entry.to);
         // "Socket closed" is not a failure. The server closed the connection itself, to reconnect or to reconfigure.
         if (/Socket (?:is )?closed/.test(cause)) break;

@@ -22,8 +22,8 @@ export class UptimeTracker {
   add({ entry, ms }: LogRecord): void {
     const pause = { from: this.#lastMs, to: ms };
     if (entry.kind === "start") {
-      // A restart may be known only from the server's votes, without a startup line. A restarted server begins by
-      // logging "LOOKING", so assume that it was down just before that line.
+      // The log may lack the startup line, so that the restart was only inferred. A server logs "LOOKING" soon after it
+      // starts. So assume that the server was down just before its last "LOOKING" line.
       const downtime = entry.isInferred ? (this.#pauseBeforeLooking ?? pause) : pause;
       if (downtime.to > downtime.from && this.#downtimes.length < maxDowntimes) this.#downtimes.push(downtime);
     }

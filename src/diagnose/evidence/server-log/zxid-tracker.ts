@@ -41,7 +41,7 @@ export interface OverwrittenData {
   readonly wasTruncated: boolean;
 }
 
-/** Maximum number of candidates that are tracked, which limits the memory used for a damaged log. */
+/** Maximum number of proposed leaders that are tracked, which limits the memory used for a damaged log. */
 const maxCandidates = 1000;
 
 /** Tracks which data one server holds, from the zxids in its log. */

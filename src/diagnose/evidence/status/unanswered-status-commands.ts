@@ -5,7 +5,7 @@ import { parseShellLoop } from "../pasted-text/parse-shell-for-loop-output.ts";
 
 export interface MissingResponse extends CommandTarget {
   readonly port: number | null;
-  /** The number of the terminal line with the status command that got no reply, starting at 1. */
+  /** The line number of the unanswered status command in the pasted text. The first line is 1. */
   readonly line: number;
 }
 

@@ -75,8 +75,8 @@ export interface AheadFinding {
    */
   readonly begun?: true;
   /**
-   * Present if the server runs standalone. It has no leader to synchronize with, so it will not receive the data that
-   * the rejected clients saw on another server.
+   * Present if the server that rejects the clients runs standalone. It has no leader, so it cannot get the newer data
+   * that those clients have seen.
    */
   readonly alone?: true;
   /** Present if the server started with empty data. */

@@ -25,7 +25,7 @@ export type ConfigFinding =
   /**
    * Settings in zoo.cfg have invalid values, such as a number followed by a comment.
    * - `keys`: the names of all these settings
-   * - `key`: the name of the first one
+   * - `key`: the name of one of them, as an example
    * - `read`: the value of `key`, as ZooKeeper reads it
    */
   | {
@@ -51,8 +51,11 @@ export type ConfigFinding =
       readonly key: string;
       readonly value: string;
       /**
-       * The setting or value that the rejected zoo.cfg setting depends on, or "" if there is none. Examples are the
-       * name of a required setting, or a maximum that is below the configured minimum.
+       * A detail that depends on `problem`:
+       * - `needs`: the name of the required setting
+       * - `session-timeouts`: the value of maxSessionTimeout
+       * - `client-address`: the client port or address in the `server.N` line
+       * - any other problem: ""
        */
       readonly other: string;
     }
@@ -156,7 +159,7 @@ export type ConfigFinding =
       readonly kind: "ignored-variable";
       readonly name: string;
       readonly wanted: string;
-      /** Present if the container exits at startup, because its Docker image requires the correctly named variable. */
+      /** Present if the Docker image cannot start without the environment variable that `wanted` names. */
       readonly isRequired?: true;
       /**
        * Present if the user set one variable per server, but the image expects all servers in one variable.
@@ -169,7 +172,7 @@ export type ConfigFinding =
   | {
       readonly kind: "members-differ";
       readonly id: number;
-      /** The ids of all servers whose `server.N` lines differ between the configuration files. */
+      /** The ids of the servers whose `server.N` lines differ in the way that this finding reports. */
       readonly ids: readonly number[];
       /** How the server lists differ. The value "id" means that the files give the same server different ids. */
       readonly how: "missing" | "role" | "address" | "id";
@@ -184,8 +187,8 @@ export type ConfigFinding =
       /** The correct server line, as the other configuration files have it. Present only if it can be determined. */
       readonly right?: string;
       /**
-       * Whether the ensemble still has a quorum. Present only if the differences between the server lists keep some
-       * servers out of the ensemble.
+       * Whether the ensemble still has a quorum. Present only if a server is cut off because the zoo.cfg files disagree
+       * about its address.
        */
       readonly standing?: QuorumState;
     }
@@ -264,7 +267,7 @@ export interface PortUse {
  * - `session-timeouts`: minSessionTimeout is greater than maxSessionTimeout
  * - `client-address`: the client address differs from the one in the server's `server.N` line
  * - `no-voter`: there is no voting server
- * - `one-voter`: there is only one voting server
+ * - `one-voter`: there are observers, but only one voting server
  * - `several-addresses`: a `server.N` line has several addresses
  * - `group-twice`: a server is in two groups
  * - `group-member`: a group contains an id that is not a voting server

@@ -12,8 +12,8 @@ export type ConnectionFinding =
       /** Whether the unreachable server was running the whole time, according to its own log. */
       readonly peerRuns: boolean;
       /**
-       * The current IP address of the unreachable server, if the other servers still use an old address. Otherwise
-       * null.
+       * The new address of the unreachable server, such as "zk2/10.0.0.7:3888". Null unless the other servers still use
+       * an old IP address for it.
        */
       readonly movedTo: string | null;
       /**
@@ -37,7 +37,7 @@ export type ConnectionFinding =
       readonly unwalled?: true;
       /**
        * The ports that the user should open in the firewall: the quorum and election ports of the unreachable servers.
-       * Present only if the input shows them.
+       * If the input does not show them, these are the defaults, 2888 and 3888.
        */
       readonly open?: readonly number[];
       readonly pinged?: "all" | "none";
@@ -89,8 +89,8 @@ export type ConnectionFinding =
       readonly kind: "server-down";
       readonly since: string | null;
       /**
-       * The time at which a peer last failed to connect to the stopped server. It is set if the failures stop before
-       * the logs end, so the server may be running again. Otherwise null.
+       * The time at which a peer last failed to connect to the stopped server. Null unless the server may be running
+       * again. That is the case if its peers log only warnings, and their failures stop before the logs end.
        */
       readonly until: string | null;
       readonly standing: QuorumState;

@@ -15,7 +15,7 @@ export type MachineFinding =
       readonly by: FirewallTool;
       readonly hosts: readonly string[];
       readonly ports: readonly number[];
-      /** The ports to open in the firewall: the quorum and election ports, as far as the input shows them. */
+      /** The ports to open in the firewall: the quorum and election ports, by default 2888 and 3888. */
       readonly open: readonly number[];
       readonly callers: readonly number[];
       /**

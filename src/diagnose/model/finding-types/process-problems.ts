@@ -79,13 +79,16 @@ export type ProcessFinding =
   /** A command that was meant to start a server failed. `call` is the correct way to call the script. */
   | { readonly kind: "not-started"; readonly why: FailedStartCause; readonly script: string; readonly call: string }
   /**
-   * A Kubernetes rolling update stopped the pod `ended` too early. The previously updated pod, `started`, had run for
-   * only `age` seconds.
+   * A Kubernetes rolling update stopped a pod too soon after it had restarted the previous pod.
+   * - `ended`: the name of the stopped pod
+   * - `started`: the name of the previous pod
+   * - `age`: the age of the previous pod when it became ready, in seconds
    */
   | { readonly kind: "hasty-update"; readonly started: string; readonly ended: string; readonly age: number }
   /**
-   * A server runs standalone. `meant` is true if the input shows that the server should be in an ensemble. `hosts`
-   * lists the servers whose id is unknown.
+   * One or more servers run standalone.
+   * - `meant`: true if the input suggests that they should be in an ensemble
+   * - `hosts`: the host names of the standalone servers whose id is unknown
    */
   | {
       readonly kind: "stand-alone";
@@ -104,8 +107,8 @@ export type ProcessFinding =
         readonly why: "elsewhere" | "later" | "kept";
       };
       /**
-       * The servers that a client's connect string lists. They suggest that the standalone server was meant to be part
-       * of an ensemble. Present only if there is no other sign of that.
+       * The servers in a client's connect string. Present if the string lists several servers, which suggests that the
+       * user wanted an ensemble. Absent if logs, myid files or a server list already show this intention.
        */
       readonly listed?: readonly string[];
       /**
@@ -229,7 +232,7 @@ export type Supervisor = "Exhibitor" | "Supervisor" | "Monit";
 /**
  * A problem in the log of a program that starts and monitors ZooKeeper: Exhibitor, Supervisor or Monit. `servers` is
  * the number of affected servers. `problem` is one of:
- * - `nameless`: a host name is missing in the server list, which `list` quotes
+ * - `nameless`: the server list (`list`) has only names that other hosts cannot use, such as "localhost"
  * - `together`: too many servers were stopped at once. The outage lasted from `from` to `to`.
  * - `down`: the servers are not serving when the log ends
  */

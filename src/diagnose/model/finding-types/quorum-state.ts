@@ -7,13 +7,9 @@ export interface QuorumState {
   readonly left: readonly number[];
   readonly support: Support;
   /**
-   * The servers that are cut off from this quorum, but may be running with a leader of their own. Empty if nothing
-   * suggests that.
+   * The missing servers that may still be running with a leader of their own. Empty if they are too few for a quorum.
    */
   readonly elsewhere: readonly number[];
-  /**
-   * Servers that are cut off from this quorum may have elected their own leader. This is its id, or null if none is
-   * known.
-   */
+  /** The id of the leader that the missing servers have among themselves. Null if the input shows no such leader. */
   readonly leader: number | null;
 }

@@ -11,8 +11,8 @@ export type ReplicationFinding =
       readonly support: Support;
       readonly ms: number;
       /**
-       * The servers that may have elected a leader among themselves. They take no part in this election, but they are
-       * enough for a quorum. Empty if the absent servers are too few.
+       * The servers that are missing from this election, but may have elected a leader among themselves. Empty if they
+       * are too few for a quorum.
        */
       readonly perhaps: readonly number[];
       /**
@@ -23,8 +23,8 @@ export type ReplicationFinding =
       /** Present if the servers that take no part in the election have their firewalls off, according to the input. */
       readonly unwalled?: true;
       /**
-       * The ports that the user should open in the firewall. These are the quorum and election ports of the servers
-       * that take no part in the election, if the input shows them.
+       * The ports that the user should open in the firewall: the quorum and election ports of the servers that are
+       * missing from the election. If the input does not show them, these are the defaults, 2888 and 3888.
        */
       readonly open?: readonly number[];
       readonly pinged?: "all" | "none";

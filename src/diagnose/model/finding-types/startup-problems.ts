@@ -79,7 +79,8 @@ export type StartupFinding =
    * A server runs with a different id than its myid file contains.
    * - `file`: the id in the myid file
    * - `host`: the server's host, or "" if unknown
-   * - `how`: `changed` if the file was edited after startup, or `elsewhere` if the server read a different myid file
+   * - `how`: `changed` if the file was edited after startup, `elsewhere` if the server read a different myid file, and
+   *   otherwise `unknown`
    */
   | {
       readonly kind: "id-not-read";

@@ -11,8 +11,8 @@ export type StatusFinding =
       readonly isUp: boolean;
       readonly hosts: readonly string[];
       /**
-       * Present if the server stopped serving clients after a restart, without logging an error. The value is the time
-       * of the restart.
+       * The time at which the server restarted. Present if the server served clients before that restart but not after
+       * it, and logged no fatal error.
        */
       readonly restartedAt?: string;
     }

@@ -39,8 +39,8 @@ function areBothInEpochZero(text: string): boolean {
 function findClientsAhead({ tallies, logs }: Facts): FindingOf<"client-ahead">[] {
   const all = tallies.of("client-ahead");
   const reported = all.filter(({ sid, first, last }) => {
-    // A client that is briefly ahead of a lagging server is normal, but a short log excerpt cannot show how long that
-    // lasted. So for an excerpt, it is enough that the two zxids are in different epochs.
+    // A client can briefly have a newer zxid than a lagging server, so this is normally reported only if it lasts. A
+    // short log excerpt cannot show how long it lasted. Report it there if the two zxids are in different epochs.
     const isEpochGapInExcerpt = logs.some((log) => log.sid === sid && isFragment(log)) && isOtherEpoch(first.text);
     return (
       isEpochGapInExcerpt ||

@@ -61,8 +61,8 @@ function findInDeploymentFiles({ configs, myids }: Facts): FindingOf<"unpublishe
       others.length > 0 && others.every(({ endpoints }) => endpoints.every(({ host }) => isRemoteHost(host)));
     if (!published || !own || !arePeersRemote) return [];
     const ports = own.endpoints.flatMap(({ quorumPort, electionPort }) => [quorumPort, electionPort]);
-    // Checks whether Docker publishes a port from the server's own `server.N` line. That line may wrongly name the
-    // Docker host's address and host-side ports. Another rule reports that mistake, so accept those ports here.
+    // Checks whether Docker publishes a port. With the mapping `22888:2888`, the `server.N` line may wrongly use the
+    // Docker host's address and port 22888. Count that port as published, because another rule reports the mistake.
     const isOpen = (port: number) =>
       published.includes(port) || (bindsHostAddress(own.id) && config.forwarded?.has(port));
     const missing = sortUnique(new Set(ports.filter((port) => !isOpen(port))));

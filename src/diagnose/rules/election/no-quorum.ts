@@ -26,8 +26,8 @@ export const noQuorumRule: Rule<"no-quorum"> = {
   check: (facts) => findingsOf("no-quorum", findStalledElections, facts),
   servers: { absent: missingSids },
   enrich: (finding, facts) => ({ ...finding, ...firewallHints(missingSids(finding), facts) }),
-  // A `one-way` finding may also report that a peer's votes do not arrive. Do not hide this "no quorum" finding behind
-  // it, because this finding already includes that fact.
+  // This rule already reports peers whose votes do not arrive. A `one-way` finding about the same peers adds nothing,
+  // so it does not count as the cause.
   ignoresAsCause: (finding, other) => isReportedWithElection(other, finding),
   causedBy: [
     {

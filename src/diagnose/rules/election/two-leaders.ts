@@ -55,7 +55,8 @@ function addSecondMemberList(
   const differences = ofKind("members-differ", explained).filter((one) => explainsTwoLeaders(one, finding));
   if (differences.length === 0) return finding;
   const files = [...new Set(differences.flatMap((one) => one.files))];
-  // Name one of the two leaders as misconfigured only if the differing files are a minority of all configuration files.
+  // `files` are the configuration files whose server list differs from the rest. Blame their servers only if these
+  // files are a minority. Otherwise it is unclear which list is wrong.
   const isMinority = files.length * 2 < configs.length;
   const sids = isMinority ? finding.leaders.filter((sid) => differences.some((one) => one.sids.includes(sid))) : [];
   const evidence = [...finding.evidence.slice(0, 2), ...differences.flatMap((one) => one.evidence)].slice(0, 4);

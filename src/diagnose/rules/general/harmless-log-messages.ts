@@ -74,8 +74,8 @@ function findHarmlessLines(
     const sids = [...new Set(group.flatMap(({ sid }) => sid ?? []))];
     const [{ what, evidence: first }] = group;
     const finding = findingFromFiles("note", sids, [first], { kind: "harmless", what });
-    // `early` stands for "Cannot open channel to N", which is harmless while a peer has not started yet. It gets a note
-    // only in a short log. In a longer log, the peer may really have stopped.
+    // `early` is the message "Cannot open channel to N". It is harmless during startup, but can also mean that a peer
+    // has stopped. So it is called harmless only in a short excerpt.
     const shouldReport = isShortExcerpt || what === "admin" || (what !== "early" && group.length >= minRepeats);
     const isShown = group.some(({ evidence: { file, line } }) => shown.has(`${file}:${line}`));
     return !shouldReport || isShown ? [] : [{ ...finding, count: group.length }];

@@ -30,8 +30,8 @@ function findSaslRefusals(facts: Facts): FindingOf<"sasl-refused">[] {
   const hosts = [...new Set(addresses.map(ipOf))];
   const refusing = sidsOf(refused);
   const misconfigured = findMisconfiguredServer(facts);
-  // One server with wrong SASL settings can both reject its peers and fail to log in to them. If no other server
-  // rejects a login, leave the report to the `sasl-failed` rule.
+  // If only the misconfigured server rejects logins, its peers are not at fault. Report nothing here if that server's
+  // own logins fail too, because the `sasl-failed` rule reports those.
   const failed = tallies.of("sasl-failed").filter((one) => isSaslError(one) && one.sid === misconfigured);
   if (failed.length > 1 && refusing.every((sid) => sid === misconfigured)) return [];
   // Guess which server's SASL login was rejected. A rejected server cannot join the ensemble, so look for one that is

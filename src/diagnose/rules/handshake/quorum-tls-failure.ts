@@ -69,8 +69,8 @@ function findRejectedCertificates(facts: Facts): FindingOf<"tls">[] {
   // Also report certificates that have the wrong host name. The log message gives the host, but no server id.
   const unverified = facts.tallies.of("host-unverified").flatMap((tally): Refusal[] => {
     if (wrongHostName.some(({ loggedBy }) => loggedBy === tally.sid)) return [];
-    // Since ZooKeeper 3.9.4, a wrong host name in a client's certificate is logged in the same way as one in a peer's.
-    // So ignore the message if this server rejected a client's certificate for that reason.
+    // Since ZooKeeper 3.9.4, "Failed to verify host" can be about a client's certificate as well as a peer's. Ignore
+    // that log message if a client's handshake with this server failed because of a wrong host name.
     const clients = facts.logs.flatMap(({ stream, tls }) => (stream === tally.stream ? tls.clients : []));
     if (clients.some(({ exceptionText }) => classifyTlsError(exceptionText) === "name")) return [];
     const { sid, args, cause } = tally;
@@ -160,8 +160,8 @@ function summarizeCertificate(group: readonly Refusal[]): Certificate {
 }
 
 function serversExcludedByCertificate({ of, by, ends }: Certificate): readonly number[] {
-  // Normally the servers with the rejected TLS certificates are the ones left out of the ensemble. But when a single
-  // server rejects several unexpired certificates, that server is the one left out.
+  // Normally, blame the owners of the rejected certificates (`of`).
+  // If one server rejects several certificates and no expiry is logged, blame the rejecting server (`by`) instead.
   return by.length === 1 && of.length > 1 && ends === null ? by : of;
 }
 
@@ -179,8 +179,8 @@ function isCausedByCertificate(one: Finding, other: FindingOf<"tls">): boolean {
   if (one.kind === "tls")
     return !one.certificate && one.problem === "other" && (areExcluded(one.sids) || areExcluded(one.peers));
   if (one.kind === "cannot-follow") return one.cause === "tls" || (one.cause === "closed" && areExcluded(one.sids));
-  // The logs may show which servers rejected a TLS certificate, but not whose it was. In that case, the rejection
-  // explains any finding that is only about those servers.
+  // `of` is empty if the logs do not show whose certificate was rejected. `by` lists the servers that rejected it.
+  // Assume that the TLS failure caused the other problems of those servers.
   const { of, by } = other.certificate;
   if (of.length === 0 && one.sids.length > 0 && one.sids.every((sid) => by.includes(sid))) return true;
   return areExcluded(one.sids) || ("peers" in one && areExcluded(one.peers));

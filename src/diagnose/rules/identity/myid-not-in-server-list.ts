@@ -56,8 +56,8 @@ function findUnlistedIds(facts: Facts): FindingOf<"not-in-list">[] {
     const detail = { ...kind, id, ids, listed, ...(wasMember(id) && { removed: true as const }) };
     return findingFromLogs("error", ids, group, { ...detail, ...containerSetup(facts, ids) });
   });
-  // The myid files are checked next, but a server's log is better evidence. Skip an id if a log already reports it as
-  // missing from the server list, or shows the server running.
+  // Checks whether the logs make it unnecessary to report a myid file with this id. That is so if a log already reports
+  // the id as unlisted, or shows a running server with this id.
   const isCoveredByLog = (id: number) =>
     inLogs.some((one) => one.ids.includes(id)) || logs.some(({ sid, state }) => sid === id && state);
   const unlistedMyids = configs.some(({ servers }) => servers.size > 0)

@@ -55,8 +55,8 @@ export const membersDifferRule: Rule<"members-differ"> = {
 };
 
 /**
- * A server is cut off when its peers' zoo.cfg files have a different address for it than its own file. For such
- * servers, adds to the finding whether the remaining servers still form a quorum.
+ * Adds to a "server lists differ" finding whether a quorum is still possible. A server can be cut off because it
+ * listens on one address while its peers connect to another. The quorum is counted without such servers.
  */
 function addQuorumState(
   finding: FindingOf<"members-differ">,

@@ -88,9 +88,9 @@ function isSlowFirstElection(finding: FindingOf<"one-way">, { logs }: Facts): bo
 }
 
 /**
- * Returns whether `peers` are silent because they wait for a failed leadership, and not because of a network fault.
- * Voters can switch to another candidate just as a server is elected. That server and its remaining followers consider
- * the election finished, so they stop voting.
+ * Returns whether `peers` stopped voting because they think that the election is over. This happens if a server is
+ * elected just as some of its voters switch to another candidate. That server and its remaining followers then wait for
+ * a quorum that never comes.
  */
 function belongToAbandonedLeader({ peers }: FindingOf<"one-way">, other: Finding): boolean {
   if (other.kind !== "never-synchronised" || !other.deserted) return false;

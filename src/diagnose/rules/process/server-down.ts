@@ -91,8 +91,8 @@ function reportGoneServers(
       const mayHaveLeader = leader !== null || !facts.logs.some(({ hasInfoLines }) => hasInfoLines);
       const isRecent =
         lastedMs < (mayHaveLeader || facts.logs.every((log) => !sids.includes(log.sid)) ? minDownMs : graceMs);
-      // A server that went down only moments ago is normally not reported. The exception is a server that was running
-      // earlier, when the ensemble is now left without a leader.
+      // Skip a server that has been down only briefly. But if the ensemble has no leader, even a recent stop is
+      // reported.
       if (isRecent && (mayHaveLeader || since === undefined)) return [];
       const severity = have === need && !isRecent ? "warning" : "note";
       return [

@@ -22,8 +22,8 @@ export const killedRule: Rule<"killed"> = {
   basis: "observed",
   tags: ["process-down"],
   check: findKills,
-  // A process that was not killed, but exited, did so in reaction to another fault. So the report sorts the exit among
-  // the symptoms.
+  // A process that exits by itself is reacting to some other fault. So the report lists the exit after the likely
+  // causes.
   rank: ({ by }) => (by === "itself" ? "symptom" : "server"),
   causedBy: [
     {

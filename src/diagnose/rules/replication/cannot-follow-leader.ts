@@ -290,9 +290,8 @@ function findOngoingAttempts(log: ServerLog, logs: readonly ServerLog[]) {
   const triedMs = (failedLeaderConnections.last.ms ?? 0) - (failedLeaderConnections.first.ms ?? 0);
   const isTrying =
     (log.state === "FOLLOWING" || log.state === "OBSERVING") && !isSynchronised && triedMs >= maxPortOpeningMs;
-  // A follower's connections normally fail for a moment, until the new leader opens its port. In a short log excerpt,
-  // report the failures if they last longer than that. Also report them if all logs are excerpts and none shows a
-  // leader.
+  // Connections can fail for up to `maxPortOpeningMs` while a new leader opens its port. In a short log excerpt, report
+  // failures that last at least that long. Report shorter ones too if all logs are excerpts and none ends in LEADING.
   const isReportedFromExcerpt =
     isFragment(log) && (triedMs >= maxPortOpeningMs || logs.every((one) => isFragment(one) && one.state !== "LEADING"));
   if (!isReportedFromExcerpt && !(isTrying && log.until - (failedLeaderConnections.last.ms ?? 0) < partitionWindowMs))

@@ -30,8 +30,8 @@ export const followerSilentRule: Rule<"follower-silent"> = {
 function findSilentFollowers(log: ServerLog, logs: readonly ServerLog[]): FindingOf<"follower-silent">[] {
   const { sid, roles } = log;
   const { followerTimeouts, quorumLost, neverSynchronised, droppedFollowers } = roles;
-  // When the only input is a short excerpt, it may show closed connections to followers without any timeout message.
-  // Report followers that the leader lost at about the same time as well.
+  // A short log excerpt may show that connections to followers closed, but not why. If it is the only log, assume that
+  // followers that disconnected at about the same time have timed out.
   const ended = isFragment(log) && logs.length === 1 ? droppedFollowers.lostTogether : new Map<string, Occurrence>();
   const [closed] = ended.values();
   const nobody = new Set<number>();

@@ -66,7 +66,8 @@ function checkLeader(
 /**
  * Returns the servers whose votes do not reach server `sid`, according to one finding about lost votes.
  *
- * @param sids the finding's servers: `[A]` if A gets no votes from `peer`, or `[A, peer]` if votes are lost both ways
+ * @param sids the finding's servers. The first gets no votes from `peer`. If votes are lost in both directions, the
+ *   list also contains `peer`.
  */
 function unheardPeers(sid: number, sids: readonly number[], peer: number): number[] {
   if (sids[0] === sid) return [peer];

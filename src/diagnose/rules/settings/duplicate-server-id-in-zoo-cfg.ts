@@ -25,7 +25,7 @@ function findRepeatedIds({ duplicateIds, servers }: ConfigFile, sids: readonly n
 
 /**
  * Returns the one id that completes a consecutive numbering: 2 for `[1, 3]`, or 3 for `[1, 2]`. Returns undefined if
- * there are several gaps, as in `[1, 5]`.
+ * several ids are missing, as in `[1, 5]`.
  */
 function findFreeId(ids: readonly number[]): number | undefined {
   const from = ids.includes(0) ? 0 : 1;

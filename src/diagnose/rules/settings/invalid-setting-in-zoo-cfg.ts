@@ -120,8 +120,8 @@ function checkValues(config: ConfigFile): Refusal[] {
 /** Finds settings that lack another setting they depend on, such as `clientPortAddress` without `clientPort`. */
 function checkPrerequisites(config: ConfigFile): Refusal[] {
   const { settings, isPartial, shown } = config;
-  // Returns whether a setting is certainly missing from zoo.cfg. A partial file proves nothing, so the result is then
-  // false. Returns undefined for a setting that is present, so that the caller checks its value.
+  // Returns undefined if zoo.cfg has the setting. Otherwise returns true for a complete file, and false for a file that
+  // may be only an excerpt.
   const lacks = (key: string) => (settings.has(key) ? undefined : !isPartial && !shown);
   const needs = (key: string, other: string): Refusal[] => [
     { problem: "needs", key, other, evidence: [settings.get(key)?.evidence, settings.get(other)?.evidence] },

@@ -18,8 +18,8 @@ function findWindowsLineEndings(facts: Facts): FindingOf<"line-ends">[] {
   const lines = isFromWindows ? [] : configs.flatMap(({ crlfLine }) => crlfLine ?? []);
   const evidence = [...strayFolders, ...lines];
   if (evidence.length === 0) return [];
-  // Windows line endings deserve only a note when they did no visible harm: the ensemble has a leader, and no folder
-  // was created with a carriage return in its name.
+  // Report a note instead of a warning if the line endings did no visible harm. That means that the ensemble has a
+  // leader, and no folder has a carriage return in its name.
   const severity = strayFolders.length === 0 && determineLeadership(facts).isSeen ? "note" : "warning";
   return [findingFromFiles(severity, [], evidence, { kind: "line-ends" })];
 }

@@ -120,8 +120,8 @@ function findNonServingByLogs(facts: Facts): FindingOf<"not-serving">[] {
   const { tallies, logs } = facts;
   const idle = tallies.of("not-running").filter(({ sid, first, last, count }) => {
     const log = logs.find((one) => one.sid === sid);
-    // A short log excerpt cannot show how long a server has been rejecting clients. If every entry in it is such a
-    // rejection, that is proof enough.
+    // Report a server as not serving if its log is a short excerpt with nothing but rejected client connections. An
+    // excerpt cannot show how long the problem lasted, so no minimum duration applies.
     if (log && isFragment(log) && log.recordCount === count) return true;
     const isServing = log?.roles.isSynchronised === true && (log.state === "LEADING" || log.state === "FOLLOWING");
     const isNow = (log?.until ?? 0) - (last.ms ?? 0) < maxLagMs;

@@ -49,8 +49,8 @@ function summarizeResponses(facts: Facts): FindingOf<"answer">[] {
 /** Returns whether responses to commands such as `srvr` add anything to what the logs show about the leader. */
 function addsToLogs(facts: Facts): boolean {
   if (facts.logs.length === 0) return true;
-  // When all logs are from servers stuck in LOOKING, another finding already quotes the `srvr` responses of the working
-  // servers. Those responses add nothing here.
+  // The user may have passed only the log of a stuck server, plus `srvr` responses from its working peers. The finding
+  // about the stuck election already quotes those responses, so do not count them.
   return (
     currentResponses(facts).length > responsesOfServingPeers(facts).length &&
     !determineLeadership({ ...facts, answers: [] }).isSeen

@@ -49,8 +49,8 @@ function mergeEmptyLogs(
 }
 
 /**
- * Several database errors of one server are normally merged into one finding. These errors are always reported
- * separately.
+ * A database error in a log and one found in the data files are normally merged into one finding. The errors in this
+ * set are merged only with an error of the same kind.
  */
 const unmergedProblems: ReadonlySet<DatabaseProblem> = new Set([
   "current-epoch",

@@ -95,8 +95,8 @@ function findRepeatedPorts(config: ConfigFile, owner: number | undefined): Findi
 }
 
 /**
- * Returns the list of uses that a port has if one server takes it for both quorum and election, as in `host:2888:2888`.
- * For server 1, that is "1 quorum,1 election".
+ * Returns a key such as "1 quorum,1 election". It identifies the mistake of one server using the same port for both
+ * purposes, as in `host:2888:2888`.
  */
 function peerPortsKey(use: AssignedPort | undefined): string {
   return `${use?.id} quorum,${use?.id} election`;

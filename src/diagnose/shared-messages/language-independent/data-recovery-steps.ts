@@ -19,8 +19,8 @@ export function numberSteps(steps: readonly string[]): string {
  * Returns a way to tell new data files from old ones, after a leader has overwritten a server's data. The user must
  * move the new files away to recover the old data.
  *
- * - `above`: new files have a higher zxid than this in their name. Used if the server ran standalone before. For a
- *   former ensemble member, old and new zxids can overlap.
+ * - `above`: new files have a higher zxid than this in their name. Used only if the server ran standalone before,
+ *   because only then are all old zxids certainly lower.
  * - `since`: new files were modified at or after this time. Null if the log has no timestamps.
  */
 export function findNewFiles({ had, last }: Overwritten): { above: string } | { since: string | null } {

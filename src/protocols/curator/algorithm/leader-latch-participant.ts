@@ -84,8 +84,8 @@ function withLeader(contender: Contender, leader: number, up: readonly number[])
 
 function onSessionChange(draft: Draft, change: SessionChange): void {
   if (draft.contender.role === "OBSERVING") {
-    // This server has left the election. If it was disconnected at the time, its znode still exists. Delete the znode
-    // once the connection is back, as Curator does (LockInternals.deleteOurPathQuietly).
+    // This server has left the election. If it was disconnected at the time, its znode may still exist. Delete the
+    // znode once the connection is back, as Curator does (LockInternals.deleteOurPathQuietly).
     if (change === "reconnected") deleteZnode(draft);
     else if (change === "expired") draft.contender = { ...draft.contender, znodePath: null };
     return;
@@ -196,8 +196,8 @@ function requeue(draft: Draft): void {
 }
 
 /**
- * Lets the servers take turns as leader again (Curator's LeaderSelector). The simulation pauses the turns after one
- * full round, so that a scenario step can end.
+ * Restarts the rotation of leaders (Curator's LeaderSelector) when a scenario step begins. The simulation stops the
+ * rotation when a server leads for the second time in one step. Otherwise the step would never end.
  */
 function onScenarioStepStart(draft: Draft): void {
   const { role, options, turns } = draft.contender;

@@ -106,8 +106,8 @@ function queueFacts({ events, lineOf }: CuratorStep): Statement<CuratorFact>[] {
 }
 
 /**
- * Lists the servers that stopped taking part in a Curator election during one scenario step. Either a leader lost its
- * ZooKeeper connection, or a server called `close()`.
+ * Lists two kinds of event in one step of a Curator scenario: a leader stepped down because it lost its ZooKeeper
+ * connection, or a server called `close()`.
  */
 function stopFacts({ events, lineOf, start, step }: CuratorStep, silence: number): Statement<CuratorFact>[] {
   const resumed = parseSidList(step.action["resume"]);
@@ -216,7 +216,7 @@ export function summarize(trace: CuratorTrace): Summary {
 /**
  * Recognizes a trace event that results from Curator's "am I the leader?" check.
  *
- * The check has no event of its own, but it always ends in one of three ways:
+ * The check has no event of its own, so one of these results stands for it:
  * - The server becomes leader.
  * - The server starts watching the znode before its own.
  * - The server fails to read the znode before its own, because that znode was just deleted.

@@ -18,7 +18,9 @@ export type CuratorFact =
    * queue.
    */
   | { readonly kind: "nobody"; readonly down: boolean; readonly empty: boolean }
-  /** The servers in a Curator election at the start of a scenario step, in the order in which they will lead. */
+  /**
+   * The servers in a Curator election at the start of a scenario step, sorted by the sequence numbers of their znodes.
+   */
   | { readonly kind: "line"; readonly sids: readonly number[] }
   /**
    * ZooKeeper deleted the znode of server `gone`, and notified the servers in `woken`, which were watching it. `asleep`

@@ -19,8 +19,8 @@ export function quietMs({ options }: Ensemble<ZenOptions>): number {
  * - `masters` lists all running masters.
  * - `leader` is the master that can reach the most followers. On a tie, the lowest id wins. A master counts only if it
  *   can reach a quorum (minimumMasterNodes, including itself).
- * - `eligible` lists the nodes that would be correct leaders. Each group of connected nodes with a quorum contributes
- *   one: its master if it has one, or else its best candidate.
+ * - `eligible` lists the nodes that would be correct leaders. These are all masters that can reach a quorum. If a group
+ *   of connected nodes has a quorum but no such master, its best candidate is listed.
  */
 export function outcome({ states, running, reachable }: ClusterView<Node>): Outcome {
   const up = [...states.values()].filter(({ sid }) => running(sid));

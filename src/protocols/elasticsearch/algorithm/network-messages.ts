@@ -5,8 +5,8 @@ interface Ping {
   readonly kind: "ping";
   readonly round: number;
   /**
-   * Set if the Elasticsearch node is stuck: it keeps searching for a master, always with the same result. The
-   * simulation ignores such pings and their replies when it decides whether the cluster has settled.
+   * Set if the sender of this ping is stuck: it keeps searching for a master, always with the same result. The
+   * simulation does not wait for this ping or its reply before it ends a scenario step.
    */
   readonly vain?: true;
 }

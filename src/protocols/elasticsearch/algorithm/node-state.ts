@@ -45,8 +45,8 @@ export interface Node {
   /** The nodes in the last applied cluster state. */
   readonly nodes: readonly number[];
   /**
-   * The nodes that have sent this Elasticsearch node a join request while it was still searching for a master. If it
-   * tries to become master, these requests count as votes (NodeJoinController.ElectionContext).
+   * The nodes that have sent this Elasticsearch node a join request while it had no master. If this node tries to
+   * become master, these requests count as votes (NodeJoinController.ElectionContext).
    */
   readonly joins: readonly number[];
   /** The new cluster state that this node has sent out but not yet committed, or null if there is none. */

@@ -23,8 +23,8 @@ export function countEligibleNodes({ header }: ZenTrace): number {
 }
 
 /**
- * Returns the quorum size (Elasticsearch's minimumMasterNodes setting) that was used in a trace. If no event records
- * it, the default is returned: a majority of the master-eligible nodes.
+ * Returns the quorum size (Elasticsearch's minimumMasterNodes setting) from the last `pinged` event of a trace. If
+ * there is no such event, it assumes a majority of the master-eligible nodes.
  */
 export function minimumMasterNodesOf(trace: ZenTrace): number {
   const { event } = listZenEvents(trace).findLast(({ event: { type } }) => type === "pinged") ?? {};

@@ -11,7 +11,9 @@ export interface Side {
 export interface RoundFact extends Pick<PingRoundEvent, "sees" | "versions" | "masters" | "need" | "chosen" | "why"> {
   readonly kind: "round";
   readonly sids: readonly number[];
-  /** How many times the Elasticsearch nodes searched for a master and got this result. */
+  /**
+   * How many times one of these nodes searched for a master and got this result. This is not a total over all nodes.
+   */
   readonly times: number;
 }
 

@@ -18,8 +18,8 @@ export function requestControlledShutdown(draft: Draft): void {
 }
 
 /**
- * Handles the Kafka controller's reply to a broker that wants to shut down. The broker stops if it no longer leads any
- * partition. Otherwise, the broker repeats its request later.
+ * Handles the Kafka controller's reply to a broker that wants to shut down. The broker stops if `remaining` is empty.
+ * Otherwise, the broker repeats its request later, a limited number of times.
  *
  * @param remaining the partitions that this broker still leads because no other replica is in sync
  */

@@ -35,8 +35,8 @@ function sessionEndFacts(view: KafkaView, step: Range, start: number): KafkaStat
     const gone = view
       .ofType("znode", step)
       .filter(({ event: znode }) => znode.change === "deleted" && znode.session === session);
-    // A registered Kafka broker always has an ephemeral znode. A session without one belonged to a broker that failed
-    // to start, which `failedStartFacts` reports.
+    // A registered Kafka broker always has an ephemeral znode. A session without one belonged to a broker that never
+    // registered, so skip it.
     if (gone.length === 0) return [];
     const controller = gone.some(({ event: znode }) => znode.path === controllerPath);
     const lines = [line, ...gone.map((znode) => znode.line)];

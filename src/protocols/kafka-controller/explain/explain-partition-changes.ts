@@ -26,8 +26,8 @@ export function leaderSelectionFacts(trace: KafkaTrace, from: number, to: number
 }
 
 /**
- * Finds the trace lines that replace a Kafka partition state left over from before the cluster started. Such a line is
- * the controller's first decision about that partition.
+ * Returns the trace line numbers at which Kafka's controller changes a partition for the first time after the cluster
+ * starts. Partitions that the controller first left unchanged are omitted.
  *
  * The result is empty if the scenario begins with a running controller.
  */

@@ -56,11 +56,11 @@ export type KafkaFact =
       readonly controller: boolean;
     }
   /**
-   * Counts the ZooKeeper watches that fired when Kafka's controller changed. `woken` watches fired when the znode
-   * /controller was deleted, and `again` watches fired when it was created again.
-   *
-   * `followers` is the number of follower replicas in all partitions. It is shown for comparison: a design without a
-   * controller would need one watch for each of them.
+   * Counts the ZooKeeper watches that fired when Kafka's controller changed.
+   * - `woken`: how many watches fired when the znode /controller was deleted.
+   * - `again`: how many watches fired when that znode was created again.
+   * - `followers`: the number of follower replicas in all partitions. It is shown for comparison: a design without a
+   *   controller would need one watch for each of them.
    */
   | {
       readonly kind: "woken";

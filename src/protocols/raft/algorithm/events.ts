@@ -24,8 +24,8 @@ export type RaftEvent =
       readonly from: ActorState;
       readonly to: ActorState;
       /**
-       * Why the Raft server changed state. The value `leader` means that the server was a candidate and heard from the
-       * election's winner.
+       * Why the Raft server changed state. The value `leader` means that the server was asking for votes, but gave up
+       * because it heard from a leader.
        */
       readonly reason: "start" | "restart" | "timeout" | "elected" | "leader" | "higher-term";
       readonly term: number;

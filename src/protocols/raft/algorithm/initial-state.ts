@@ -7,8 +7,8 @@ import { type Config, createDownServer, type Disk, type RaftOptions, type Server
 export function createInitialServers({ servers, options }: Ensemble<RaftOptions>): ReadonlyMap<number, Server> {
   const transactionsByEpoch = countTransactionsByEpoch(servers);
   const logs = new Map(servers.map((server) => [server.sid, logOf(server, transactionsByEpoch)]));
-  // Every server starts in the newest term found in any Raft log, or in a later term. A log entry proves that its term
-  // already had a leader, and a term must never elect a second one.
+  // Find the highest term in any server's log. No server may start in a lower term. Otherwise it could win a term that
+  // has already had a leader.
   const newest = Math.max(...[...logs.values()].map((log) => endOf(log).term));
   const diskOf = ({ sid, epoch }: ConfiguredServer): Disk => ({
     term: Math.max(epoch, newest),

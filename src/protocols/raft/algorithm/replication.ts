@@ -113,10 +113,10 @@ export function onAppendEntriesResult(collector: EffectCollector, from: number, 
   if (collector.server.role !== "leader" || result.term < collector.server.currentTerm) return;
   const { match, next, probing } = progressOf(collector, from);
   if (!result.success) {
-    // Detect a rejection that answers an old AppendEntries request. Normally, that is any rejection at or below
-    // `match`, the last index that the follower confirmed.
-    // But a restarted follower may have lost confirmed entries. So while the leader searches for the end of the
-    // follower's log (`probing`), it checks only that the rejection answers its latest request.
+    // Ignore an outdated rejection. Normally, a rejection is outdated if the follower has already confirmed that log
+    // index (`match`).
+    // A restarted follower may have lost confirmed entries, so `probing` uses another rule: only the reply to the
+    // latest request counts.
     const stale = probing ? result.index !== next - 1 : result.index <= match;
     if (stale || result.retry === undefined) return;
     const retry = Math.max(1, Math.min(result.retry, result.index));

@@ -24,7 +24,10 @@ export class EffectCollector {
     this.server = { ...this.server, ...change };
   }
 
-  /** Changes the server's role. Emits a `state` event if the trace shows the change, such as LOOKING to LEADING. */
+  /**
+   * Changes the server's role. Emits a `state` event unless both roles have the same name in the trace. For example, a
+   * pre-candidate and a candidate are both LOOKING.
+   */
   become(role: Role, reason: StateReason, change: Partial<Server> = {}): void {
     const from = stateOf(this.server);
     this.set({ ...change, role });

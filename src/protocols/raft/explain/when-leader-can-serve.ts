@@ -3,8 +3,8 @@ import { majorityOf } from "../../../trace/cluster/count-votes-toward-quorum.ts"
 import type { RaftTrace } from "./reconstruct-run-from-trace.ts";
 
 /**
- * Defines when a Raft leader counts as able to serve clients. It must have made its first commit as leader, and it must
- * be able to reach a majority of the voters.
+ * Defines when a Raft leader counts as able to serve clients. It must be able to reach a majority of the voters. A
+ * newly elected leader must also have made its first commit.
  */
 export function availabilityRequirementsOf({ header: { cluster } }: RaftTrace): ServiceRequirements {
   const voters = new Set(cluster.servers.flatMap(({ sid, role }) => (role === "participant" ? [sid] : [])));

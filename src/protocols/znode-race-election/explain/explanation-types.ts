@@ -10,9 +10,10 @@ type Traced<T extends RaceEvent["type"]> = Extract<TracedRaceEvent, { readonly t
 export type RaceFact =
   | SessionFact
   /**
-   * Server `leader` won because it owns the leader znode. If there are several data partitions, this describes the
-   * first one.
-   * `tried` is the number of servers that tried to create the znode. It is 0 if the znode existed from the start.
+   * Server `leader` won because it owns the leader znode.
+   * - `tried`: how many servers tried to create that znode, or 0 if it existed from the start
+   * - `partitions`: how many parts the data is split into. Each part has its own leader, and `leader` leads the first.
+   * - `led`: how many of those parts `leader` leads
    */
   | {
       readonly kind: "leads";

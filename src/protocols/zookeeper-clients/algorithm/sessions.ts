@@ -31,8 +31,8 @@ export function remainingIntervalRange(durationMs: number, timeoutMs: number): r
 }
 
 /**
- * Returns a key that groups the timers of one ZooKeeper session. The simulator chooses the time of the client's last
- * ping at random, and timers with the same key share that time.
+ * Returns a key that links the timers of one ZooKeeper session. Every ping restarts all of these timers. So when a
+ * scenario begins, the simulator must give them the same random start time.
  */
 export function pingTimerKey(session: number): string {
   return `ping of session ${session}`;

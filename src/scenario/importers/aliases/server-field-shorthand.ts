@@ -118,8 +118,8 @@ function serverMapToList(entries: readonly [string, unknown][], listIndexes: rea
   // ids, not zxids.
   const isIds = entries.every(([key, server]) => sidOf(key) === server);
   if (entries.length === 0 || !isBySid || isCount || isIds) return undefined;
-  // True if at least one server is mapped to a plain zxid, as in `{1: 8, 2: null}`. A null then stands in the place of
-  // a zxid too. In `{1: null, 2: null}`, the user only lists the servers.
+  // In `{1: 8, 2: null}`, the values are zxids, so null is an invalid zxid. In `{1: null, 2: null}`, the user only
+  // lists the servers.
   const haveZxids = entries.some(([, server]) => server !== null && !isMapping(server));
   const isBareZxid = (server: unknown) => !isMapping(server) && (server !== null || haveZxids);
   return {

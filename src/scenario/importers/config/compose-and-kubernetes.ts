@@ -116,8 +116,8 @@ function podsOf({ fields, lineOf }: KubernetesObject): Pods | undefined {
     const { start } = fieldsOf(spec["ordinals"]);
     return { ...own, replicas: spec["replicas"], ...(typeof start === "number" && { start }), ...(order && { order }) };
   }
-  // Two Kubernetes operators run ZooKeeper from their own kind of object. Strimzi's is `Kafka`. Pravega's is
-  // `ZookeeperCluster`, which adds servers to a running ensemble one by one (the order "joining").
+  // Kubernetes operators can also run ZooKeeper. The Strimzi operator uses a `Kafka` object. The Pravega operator uses
+  // a `ZookeeperCluster` object, and its servers join the running ensemble one by one.
   if (kind === "Kafka" && "zookeeper" in spec) {
     const line = lineOf(["spec", "zookeeper"], "replicas");
     return { ...own, replicas: fieldsOf(spec["zookeeper"])["replicas"], line };

@@ -5,7 +5,7 @@
 import { isServerNameToken } from "./sentence/parse-server-reference.ts";
 import type { Token, TokenKind } from "./sentence/tokenize.ts";
 
-/** The kinds of word that could change an election, such as words for a crash or a partition. */
+/** The kinds of word in a user's sentence that can affect the simulation. Examples are "crashes" and "splits". */
 const eventKinds: ReadonlySet<TokenKind> = new Set<TokenKind>([
   ...(["down", "lose", "failure", "back", "pause", "resume", "wipe", "observer", "cut", "split", "heal"] as const),
   ...(["network", "weight", "start", "inTurn", "last"] as const),
@@ -79,8 +79,8 @@ export function isGeneralStatement(text: string, words: readonly Token[]): boole
     // "can", which mark a general rule. A "can" inside an event phrase must not count.
     const others = events.reduce((rest, { text: event }) => rest.replace(event, " "), clause.text);
     const isCondition = condition.test(before) || (chineseTimeClause.test(after) && /\p{Script=Han}/u.test(after));
-    // In "you should use an odd number of servers, for example 3", the 3 only illustrates the advice. It is not the
-    // size of the user's ensemble.
+    // In "use an odd number, for example 3 servers", the 3 only illustrates the advice. It is not the size of the
+    // user's ensemble.
     const isExample = followsRule && events.every(({ kind }) => kind === "number");
     const hasGeneralWording =
       isCondition ||

@@ -180,8 +180,8 @@ class FlagBuilder {
       const fails = (other: Fact) =>
         other.says === "event" && other.event === "fail" && other.who.sids.includes(fact.sid);
       if (fact.isOutcome && !this.facts.slice(at).some(fails)) {
-        // In "S3 wins. Then S1 crashes.", the user assumes that S3 leads at the time of the crash. Without an initial
-        // leader, the simulation may elect a different server. Reject such a text.
+        // Reject a text that names a winner and then describes another event, such as "S3 wins. Then S1 crashes." The
+        // simulation may elect a different server. The text is accepted if the scenario has an initial leader.
         if (this.leader === undefined && this.facts.slice(at).some(isStep)) this.markUnused(fact);
         continue;
       }
@@ -398,8 +398,8 @@ class FlagBuilder {
     const groups = [...before, ...between, ...after].filter(
       (group, at, all) => group !== "" && all.indexOf(group) === at,
     );
-    // With an initial leader, the servers are running by default. Only those that the user says start "later" or "last"
-    // need a start step.
+    // If the scenario has an initial leader, the servers are already running. A start step is needed only for a late
+    // server, as in "S3 starts later".
     return (this.leader === undefined ? groups : after).join(",") || undefined;
   }
 
@@ -482,8 +482,8 @@ export function collectFacts(sentences: readonly Sentence[], text: string, file:
 /**
  * Converts statements parsed from the user's text, such as "S3 crashes", to command-line flags such as `--fail 3`.
  *
- * A sentence with "if" is normally ignored as hypothetical. The exception is an exercise such as "S3 is the leader. If
- * the leader fails, who takes over?" It has no other event, so the failure is simulated.
+ * A general rule such as "If the leader fails, a new one is elected" is normally ignored. But suppose that the input
+ * names a leader, asks a question and has no other event. Then the leader's crash is simulated.
  */
 export function factsToFlags(
   sentences: readonly Sentence[],

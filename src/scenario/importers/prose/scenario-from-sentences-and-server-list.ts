@@ -73,8 +73,8 @@ export function readProseWithList(text: string, file: string, readList: ReadList
  * not such a list.
  */
 function readListWithout(sentences: readonly Sentence[], plain: string, readList: ReadList): Description | undefined {
-  // A sentence such as `Votes are written (sid, zxid)` tells the list parser what the numbers mean. So first try to
-  // parse the list with such sentences left in. If that fails, remove them too.
+  // Some sentences explain the list's format, such as `Votes are written (sid, zxid)`. First try to parse the list with
+  // only those sentences left in. If that fails, try again with all sentences removed.
   const others = sentences.filter(({ text: one }) => !parseTupleHeading(one));
   const headed = others.length < sentences.length ? tryReadList(blankOut(plain, others), readList) : undefined;
   return headed?.faults.length === 0 ? headed : tryReadList(blankOut(plain, sentences), readList);
@@ -224,10 +224,9 @@ function addMentionedServers(list: Description, facts: readonly Fact[]): Descrip
   const failing = facts.flatMap((fact) => (fact.says === "event" && fact.event === "fail" ? fact.who.sids : []));
   const leads = facts.flatMap((fact) => (fact.says === "leader" ? [fact.sid] : []));
   if (others.length === 0 || others.length > maxProseServers) return list;
-  // The sentences may mention servers that the server list lacks. Assume that these are down from the start, with two
-  // exceptions:
-  // - The server is named as the leader.
-  // - The scenario has a leader, and a sentence says that the server crashes.
+  // The user may mention a server that is missing from the server list. Assume that such a server is down from the
+  // start, unless it is the leader.
+  // Also keep it running if the user says that it crashes. This applies only to a scenario that has a leader.
   const hasLeader = leader !== undefined || leads.length > 0;
   const off = others.filter((sid) => !leads.includes(sid) && !(hasLeader && failing.includes(sid)));
   const added = others.map((sid) => ({ sid, ...(!off.includes(sid) && { zxid: unknownZxid }) }));

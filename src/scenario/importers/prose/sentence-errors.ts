@@ -31,8 +31,9 @@ export function findNotUnderstood(sentences: readonly Sentence[], unused: readon
   const lastQuestion = sentences.findLastIndex(({ parsed }) => parsed.hasQuestion);
   for (const [index, sentence] of sentences.entries()) {
     const { facts, unparsedWords, isUnknownSentence } = sentence.parsed;
-    // A sentence in which nothing was understood may describe an important event. Report it if it comes between the
-    // first statement and the last question. Elsewhere it is probably just a title or an instruction.
+    // The parser understood nothing in this sentence, but it may describe an important event. Report it if it comes
+    // after a fact ("There are 3 servers") and before a question ("Who leads?"). Elsewhere it is probably just a title
+    // or an instruction.
     if (isUnknownSentence && firstFact !== -1 && index > firstFact && index < lastQuestion) return sentence;
     // Find the first word that the parser did not understand. A noun such as "the crash" is harmless if the text
     // describes a crash elsewhere, because the noun only refers to that event.

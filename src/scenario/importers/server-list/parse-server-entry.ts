@@ -99,8 +99,8 @@ export function parseServerEntry(text: string): ServerEntry | undefined {
   }
   const all = markFormerLeaderDown(states.filter((state) => state !== "").join(", "));
   if (all !== "") values.set("state", all);
-  // Some words can be parsed only together: "was leader" is rejected, but "was leader, crashed" is accepted. So report
-  // unknown words only if the combined text is rejected too.
+  // A part of a server's status may be valid only together with the rest. For example, "former leader" is invalid, but
+  // "former leader, down" is valid. So report an unknown part only if the whole status is invalid too.
   return { values, numbers, ...(unknown && !parseStatusWords(all) && { unknown }) };
 }
 

@@ -78,8 +78,8 @@ export function tableToDescription(written: Table, file: string): Description {
       columns.flatMap((column, at) => {
         const { text = "" } = cells[at] ?? {};
         if (!column || (text === "" && !isRequiredCell(column, isUsed[at]))) return [];
-        // Turn an empty epoch cell into null, which validation rejects. The cell may have been merged with its
-        // neighbour in a spreadsheet, so the default epoch could be wrong.
+        // Turn an empty epoch cell into null, which validation rejects. A default epoch could be wrong: if a
+        // spreadsheet merges the cells of several rows, only the first row keeps the value.
         return { column, name: header.cells[at]?.text ?? "", value: text === "" && column === "epoch" ? null : text };
       }),
     );
@@ -142,7 +142,8 @@ function expandSidRange(row: Row, at: number): readonly Row[] {
 }
 
 /**
- * Returns true if every row of a server table needs a value in this column.
+ * Returns true if an empty cell in this column of a server table has a meaning, and so must not be skipped. For
+ * example, an empty zxid means "unknown", and an empty "up" cell means no.
  *
  * @param isUsed true if at least one row has a value in the column
  */
@@ -179,7 +180,7 @@ function serverRows({ rows }: Table, columns: Columns, report: (cell: Cell, faul
   return rows.slice(0, second === -1 ? undefined : second).filter((row) => {
     if (row.cells.some(({ text }) => summaryRowLabel.test(text))) return false;
     if (row.isSeparated || typeof parseCellValue("sid", row.cells[sid]?.text ?? "") === "number") return true;
-    // This line is not a table row, so it is dropped. If it looks like a setting, such as `leader: 3`, report an error:
+    // This line is not a table row, so it is dropped. If it looks like a setting, such as `epoch: 3`, report an error:
     // the user expects it to have an effect.
     const [first] = row.cells;
     if (first && !cell && /^[\w-]+\s*[:=]/.test(first.text)) report(first, unexpectedCellError(first));

@@ -53,8 +53,8 @@ export class EventIndex {
   readonly #states: Map<number, ServerState>;
   readonly #leaderStates = new WeakMap<object, ServerState>();
   /**
-   * Maps each sid to that server's most recent vote that the explanation will not mention. `discard` may delete the
-   * data of such a vote.
+   * Maps each sid to a vote event whose trace line number is no longer needed, because the explanation omits the
+   * notification that caused the vote. Only the latest such vote of each server is stored.
    */
   readonly #uncited = new Map<number, VoteEvent>();
   readonly #condensed: boolean;

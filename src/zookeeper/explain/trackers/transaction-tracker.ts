@@ -45,8 +45,8 @@ interface Quorum {
  */
 export class TransactionTracker {
   /**
-   * The explanation's entries about transactions, such as their loss in an election, in trace order. Each has its trace
-   * line.
+   * Records of what happened to transactions, such as being lost in an election. They are in trace order, and `line` is
+   * the line number in the trace.
    */
   readonly facts: { readonly line: number; readonly fact: ZabFact }[] = [];
   readonly #history: HistoryTracker;

@@ -13,7 +13,7 @@ export type InferredLooking = "first" | "again";
 
 /**
  * Detects that a server has become LOOKING, if its own log is missing. The evidence is in another server's log: a vote
- * arrives long after the last election ended.
+ * arrives more than 1 s after the receiver chose its leader.
  */
 export class InferredLookingTracker {
   readonly #logged: ReadonlySet<number>;
@@ -28,8 +28,8 @@ export class InferredLookingTracker {
   }
 
   /**
-   * Checks whether a log line proves that another server is LOOKING, by showing a vote from it. Only senders whose own
-   * logs are missing are considered.
+   * Checks whether a log line shows a vote from a LOOKING server whose own log is missing. Ignores votes that arrive
+   * during the receiver's own election, or just after it.
    *
    * @returns "first" for the sender's first vote, "again" for a repetition, and undefined for any other line
    */

@@ -9,8 +9,8 @@ const maxElectionBatchSize = 50_000;
 const sameLeaderLossMs = 1000;
 
 /**
- * A log record with one extra field, `inferredLooking`. The field is set if the record reveals that another server,
- * whose log is missing, is LOOKING.
+ * A log record with one extra field, `inferredLooking`. The field is set if a server that already has a leader receives
+ * a vote from a LOOKING server whose log is missing.
  */
 export interface AnnotatedRecord extends TimedRecord {
   readonly inferredLooking?: InferredLooking;
@@ -50,8 +50,8 @@ export class Segmenter {
     const inferredLooking = this.#lookingTracker.classifyRecord(timed);
     const opens = this.#startsElection(timed);
     if (!this.#isElectionOpen && (opens || inferredLooking === "first")) {
-      // A server whose log is missing may have voted a moment ago. In that case it probably lost the same leader, so
-      // keep its vote and this record in one election.
+      // A server whose log is missing may have begun voting a moment ago. If so, the log line in `timed` probably
+      // belongs to the same election.
       const isSame = timed.ms - this.#inferredStartMs <= sameLeaderLossMs;
       if (!isSame) {
         this.#flush();
@@ -86,8 +86,8 @@ export class Segmenter {
     if (entry.kind === "look" || entry.kind === "left") return true;
     if (entry.kind === "exit" && sid === this.#leader) return true;
     if (entry.kind === "notification") return entry.myState === "LOOKING" && !this.#hasLoggedState.has(sid);
-    // A record that shows the leader to be dead also starts an election. The exception is a server's startup line: if
-    // the death is only noticed there, the whole ensemble was down.
+    // The leader's death also starts an election. Ignore a death that is first noticed when another server starts up,
+    // because then the whole ensemble was down.
     return entry.kind !== "start" && this.#leader !== undefined && died?.includes(this.#leader) === true;
   }
 

@@ -12,7 +12,7 @@ export type DecidedEffect = Extract<ElectionEffect, { kind: "decided" }>;
  * explain that.
  *
  * @param reportedLeader the last reply that told the server about an existing leader, or null if there was none
- * @param leading the sid of a server whose own log says that it leads, if any
+ * @param leading the sid of another server that seems to be the leader, if any
  * @param hasVotes false if the log has no votes for this election
  */
 export function inferLoggedDecision(

@@ -14,8 +14,8 @@ export class ServerReporter {
   /** The log record that is being replayed. Each emitted event refers to it. Null before the first record. */
   currentRecord: LogRecord | null = null;
   /**
-   * True if another process already uses this sid, which is a configuration mistake. A trace has only one state and one
-   * vote per sid, so it shows only the notifications that this process receives.
+   * True if another process already uses this sid by mistake. Only `receive` events are then emitted, because a trace
+   * can hold only one state and one vote per sid.
    */
   readonly isDuplicateSid: boolean;
   readonly #sid: number;

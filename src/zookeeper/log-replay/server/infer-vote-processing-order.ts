@@ -19,8 +19,9 @@ export function endsFinalizeWait({ finalizing, proposal, self }: ServerState, vo
 }
 
 /**
- * Works out how many notifications a server handled before it returned to a postponed vote (`requeued`). Tries 0, 1, 2
- * and so on, until the election algorithm casts the same votes as the log shows. Returns 0 if no number fits.
+ * ZooKeeper can move a received vote (`requeued`) to the back of its receive queue. This works out how many
+ * notifications were ahead of that vote. It tries 0, 1, 2 and so on, until the election algorithm casts the same votes
+ * as the log shows. Returns 0 if no number fits.
  *
  * @param later the notifications logged after `requeued` in the same election, including the server's own votes
  */

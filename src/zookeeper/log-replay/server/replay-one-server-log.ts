@@ -75,8 +75,8 @@ export class Replica {
   /** True if the log has only state changes, so the server's votes are unknown. */
   #hasOnlyStates = false;
   /**
-   * True once the server has logged a reconfiguration. The server may then use a different member list than the replay
-   * does, so a mismatch with the algorithm proves nothing.
+   * True once the server has logged a reconfiguration. Its member list is then uncertain, so an unexpected vote does
+   * not prove an error.
    */
   #reconfigured = false;
   /** The ZooKeeper release, detected from the format of the logged notifications. */
@@ -362,9 +362,10 @@ export class Replica {
   }
 
   /**
-   * Handles a vote that arrived just as the server began an election. The log says that the server was not LOOKING yet,
-   * because WorkerReceiver.run logs a vote before it checks the state. If the server's next vote (`own`) shows that it
-   * adopted the received vote anyway, the replay adopts it too.
+   * Counts a vote that arrived just as the server began an election, if the server adopted it. The log line of such a
+   * vote can still show the server's previous state, because WorkerReceiver.run logs first and checks the state later.
+   *
+   * @param own the vote that the server cast next, which shows whether it adopted the received vote
    */
   #countLateVote(own: Ballot, ms: number): void {
     const before = this.fle;
@@ -491,8 +492,8 @@ export class Replica {
   }
 
   /**
-   * Empties the queue of notifications that were kept for the server's next election, because that election did not
-   * start. Each appears in the trace as received and ignored.
+   * Emits an "ignored" event for each notification that was queued for the server's next election. Called if that
+   * election never starts.
    */
   #ignoreQueued(): void {
     const [now, early] = [this.#reporter.currentRecord, this.#queuedBeforeElection];

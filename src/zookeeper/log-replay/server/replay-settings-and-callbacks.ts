@@ -57,8 +57,8 @@ class Ballots {
   /** Each server's recent votes, oldest first, by sid. */
   readonly bySid = new Map<number, Cast[]>();
   /**
-   * If true, two votes of one election count as equal if they name the same leader. This is needed for final votes,
-   * because a server raises their peerEpoch after the election.
+   * If true, two votes of one election count as equal if they name the same leader. This helps to recognize a vote
+   * after the election, when its peerEpoch may have changed.
    */
   readonly #isByLeader: boolean;
 
@@ -72,8 +72,8 @@ class Ballots {
     if (casts.length >= maxKept) casts.splice(0, maxKept / 2);
     const at = this.#indexIn(casts, ballot);
     const known = at < 0 ? undefined : casts.splice(at, 1)[0];
-    // If the server sends the same vote again, keep the earlier time. The copy that another server received may be the
-    // first one.
+    // If the server resends a vote, keep the time of the first send. Other servers may have received the vote from then
+    // on.
     casts.push(known?.round === round ? known : { vote: ballot.vote, electionEpoch: ballot.electionEpoch, round, t });
   }
 

@@ -7,7 +7,7 @@ export class ExpectedVotes {
   #last: Ballot | undefined;
 
   /**
-   * Adds a vote that should appear later in the server's log, according to the election algorithm.
+   * Remembers that the election algorithm cast this vote, so the server's log should show it soon.
    *
    * @param optional true if the vote may be absent from the log. After a timeout, for example, a server may reconnect
    *   instead of resending its vote.
@@ -17,8 +17,8 @@ export class ExpectedVotes {
   }
 
   /**
-   * Stops requiring the votes that have not appeared in the server's log yet. Called when a new election begins,
-   * because the server may then never send them.
+   * Allows all votes predicted so far to be absent from the server's log. Called when a new election begins, because
+   * the server may then never send them.
    */
   makeAllOptional(): void {
     for (const each of this.#expected) each.optional = true;

@@ -101,9 +101,10 @@ function findPageForEntryId(id: string, language: Language): FaqPage | undefined
 }
 
 /**
- * Lists the words that a user can look up in the FAQ, as [word, entry id] pairs.
- * - `called` has the names of entries, such as "quorum" for the entry `majority`.
- * - `found` has related keywords, such as "snapshot" for the entry `SNAP`.
+ * Lists the words that a user can look up in the FAQ, each paired with the id of its entry. Returns an object with two
+ * lists:
+ * - `called`: synonyms, such as ["quorum", "majority"].
+ * - `found`: related keywords, such as ["snapshot", "SNAP"].
  */
 function listAllNames(language: Language) {
   const [rules, terms] = [listRuleNames(rulesMessagesOf(language)), listTermNames(languages.map(glossaryMessagesOf))];

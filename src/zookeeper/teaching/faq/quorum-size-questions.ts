@@ -29,10 +29,9 @@ const afterServerCount = new RegExp(
 );
 const outOf = String.raw`(?: (?:out )?of (?:the |my )?\d+)?`;
 /**
- * Matches a word for failure, such as "down" in "2 servers are down".
+ * Matches a word for failure that refers to the number before it, such as "down" in "2 servers are down".
  *
- * In Chinese, the number of failed servers can follow the word: 「3台挂了2台」 means "2 of 3 failed". So the word does not
- * match if a number comes next.
+ * It does not match if another number follows. In 「3台挂了2台」 ("2 of 3 failed"), the failed servers are the 2, not the 3.
  */
 const failure =
   `(?:fail|crash|die|dead|down|offline|lost|unavailable|unreachable|故障|宕|挂|掛|当机|當機|坏|壞|停|死|失联|失聯|下线|下線|不可用)` +

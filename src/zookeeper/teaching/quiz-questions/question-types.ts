@@ -75,8 +75,8 @@ export interface LeaderQuestion extends Asked<number | null> {
   /** The initial votes of the servers that are LOOKING in this quiz question. */
   readonly votes: readonly Vote[];
   /**
-   * The sids of servers that had a better vote than the new leader, but whose vote arrived too late. Undefined if none
-   * of the LOOKING servers became the leader.
+   * The sids of the LOOKING servers that had a better vote than the new leader, but lost anyway. For example, their
+   * vote arrived too late. Undefined if none of the LOOKING servers became the leader.
    */
   readonly unheard: readonly number[] | undefined;
 }

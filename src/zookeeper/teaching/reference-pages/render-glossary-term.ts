@@ -12,7 +12,7 @@ export interface Entry {
    * rule is itself used as the definition.
    */
   readonly rule?: { readonly term: string; readonly text: string };
-  /** A common misunderstanding of the term. It is printed after the label "is not". */
+  /** One or two full sentences that correct a misunderstanding of the term. Printed after the label "caution". */
   readonly not?: string;
   readonly names: readonly string[];
   readonly java: readonly string[];
@@ -76,7 +76,7 @@ function keywordsOf(id: TermId, languages: readonly GlossaryMessages[]): readonl
 }
 
 /**
- * Renders a glossary entry: its definition, a common misunderstanding, Java names, synonyms and an example command.
+ * Renders a glossary entry: its definition, a caution, Java names, synonyms and an example command.
  *
  * @param isOneOfSeveral whether the page shows several terms
  */

@@ -230,8 +230,8 @@ class FrameBuilder {
     const isAtOnce = next !== undefined && next.first.t - start <= maxReactionMs;
     if (stepCause && !(isAtOnce && (next.kind === "begin" || isJoin(next)))) {
       const frame = this.#snapshot(stepCause, next?.from ?? to);
-      // A scenario step can make LOOKING servers change their votes, for example by healing a partition. In that case,
-      // the table row for the step shows their old votes as round 1.
+      // A scenario step, such as healing a partition, can make LOOKING servers change their votes. The step's table row
+      // then shows the votes before the change as round 1, so that the reader can see what changed.
       frames.push(next?.kind === "change" ? this.#asFirstRound({ ...frame, ...electionOf(next) }) : frame);
       stepCause = undefined;
     }

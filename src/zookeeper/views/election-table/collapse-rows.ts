@@ -7,8 +7,8 @@ import { findElectedLeader } from "./find-elections.ts";
 export const maxScreenRows = 20;
 
 /**
- * Shortens the election table to at most `maxRows` rows. It first reduces scenario steps to one row each, and then
- * omits steps if necessary. The last election is always shown in full.
+ * Shortens an election table that has more than `maxRows` rows. It first reduces scenario steps to one row each, and
+ * then omits steps if necessary. The last step that elects a leader keeps all its rows, even if they exceed the limit.
  */
 export function collapseChapters(chapters: readonly Chapter[], maxRows: number): readonly Chapter[] {
   return collapseSteps(chapters, maxRows, {

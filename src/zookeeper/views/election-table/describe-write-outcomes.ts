@@ -68,8 +68,8 @@ function describeWriteOutcomes(view: ZooKeeperView, context: Context): string[] 
 }
 
 /**
- * A write that gets lost may have been confirmed to a client before the trace began. Returns the evidence for that,
- * such as a quorum having had the write. Returns undefined if there is no evidence.
+ * Checks whether a lost write may have been confirmed to a client before the trace began. Returns the evidence, for
+ * example that a quorum had the write. Returns undefined if there is no evidence.
  */
 function findWhyMaybeConfirmed({ mayBeConfirmed: why, had = [], sids }: Fate, { trace }: ZooKeeperView) {
   const empty = trace.header.cluster.servers.filter(({ role, zxid }) => role === "participant" && zxid === 0n);
@@ -112,7 +112,10 @@ function describeSnapshotZxids({ facts }: TransactionTracker, { words, notation 
   ];
 }
 
-/** Returns a hint such as "If a client had written anything in epoch 2, S5 would win", if it applies. */
+/**
+ * Returns a hint that says who would have won if all voters had received one more write. It applies only to a
+ * simulation in which the winning zxid marks the start of an epoch, such as 2:0.
+ */
 function describeWinnerAfterWrite(view: ZooKeeperView, { words }: Context): string[] {
   const won = findLastWonElection(timelineOf(view));
   const elected = won && { ...won.event, index: won.index };

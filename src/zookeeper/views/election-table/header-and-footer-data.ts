@@ -167,15 +167,15 @@ function findUnsuccessfulVotes(timeline: Timeline, chapters: readonly Chapter[])
   const passedOver: FooterStatement[] = found ? [{ kind: "passed-over", ...found }] : [];
   const late = findLateVotes(timeline, chapters);
   if (!late) return passedOver;
-  // Two notes apply: one about servers that voted late, and one about a surprising loser. Show both if they differ in
-  // the losing server or in the leader.
+  // The note about late votes and the "Why not S5?" note can both explain why the same server lost to the same leader.
+  // If they do not overlap like that, show both.
   if (!found || !late.sids.includes(found.sid) || found.leader !== late.leader) return [late, ...passedOver];
   return found.why.kind === "late" && found.by === "sid" && late.sids.length > 1 ? [late] : passedOver;
 }
 
 /**
  * Finds servers that started voting when a leader was already serving, and therefore joined that leader. If this
- * happened under several leaders, only the most recent case is returned.
+ * happened under several leaders, only the servers that joined the last of those leaders are returned.
  */
 function findLateVotes(
   timeline: Timeline,

@@ -113,8 +113,8 @@ function withoutWrites(chapters: readonly Chapter[]): Chapter[] {
  * zxids and no votes show them, as after a write.
  */
 function withLastWrites(chapters: readonly Chapter[], view: ZooKeeperView): Chapter[] {
-  // Real logs show a server's zxid only during elections. A row of last zxids could be outdated, so leave the table
-  // unchanged.
+  // Real logs do not record each write, so a server's last known zxid may be outdated. For logs, add no zxid rows to
+  // the election table.
   if (view.trace.header.source === "log") return [...chapters];
   const writes = trackLastWrites(view);
   const at = (index: number) =>

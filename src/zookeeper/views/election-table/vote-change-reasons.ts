@@ -23,8 +23,8 @@ export interface VoteChangeReason {
   readonly rule: "peerEpoch" | "zxid" | "sid" | "restart";
   readonly sids: readonly number[];
   /**
-   * The sid that these servers now vote for. Undefined if they changed to different candidates, or if this entry is
-   * only a summary.
+   * The sid that the servers in `sids` now vote for. Undefined if they chose different candidates. Also undefined if
+   * there were too many vote changes to list, so that this note summarizes them.
    */
   readonly to: number | undefined;
   /**
@@ -34,8 +34,8 @@ export interface VoteChangeReason {
   readonly votes: readonly [Vote, Vote] | undefined;
   readonly zxidKind: ZxidKind;
   /**
-   * True if there were several elections, and every vote change had the same reason. The output then says "Votes always
-   * changed to…".
+   * True if votes changed in several elections, and always for the same reason. The output then says, for example,
+   * "Votes always changed to a server with a higher zxid".
    */
   readonly always?: true;
   /** The trace line numbers of the events in which the servers changed their votes. */

@@ -19,8 +19,8 @@ export interface PassedOver {
   readonly by: BetterBy | undefined;
   readonly why: PassedOverReason;
   /**
-   * Two trace line numbers: where the losing server voted for itself, and where the winner decided to become the
-   * leader.
+   * The trace line numbers of two events, in ascending order. One event is the losing server's vote for itself. The
+   * other is the winner's decision to lead.
    */
   readonly events: readonly number[];
 }

@@ -157,8 +157,8 @@ function lookingText(
   // the start of the line.
   const epochLabel = (epoch: number) => (epochs.length > 1 ? [named(epoch)] : []);
   const parts = epochs.length > 1 ? [] : epochs.map(named);
-  // Servers that become LOOKING at the same time are listed together. Times in real logs never match exactly, so ignore
-  // the time for logs.
+  // Servers that become LOOKING at the same time are listed together. Times in real logs rarely match exactly, so
+  // ignore the time for logs.
   const time = (t: number) => (section.at === undefined ? t : "");
   const detailOf = ({ reason, detail = "" }: StateEvent) => (reason === "left" ? sanitize(detail) : "");
   const groups = groupBy(

@@ -45,8 +45,8 @@ export function describeReceivedVote(
 }
 
 /**
- * Checks whether a received vote came too late to be counted. The vote is the same as the receiver's own vote, but the
- * receiver already had a quorum.
+ * Returns true if a received vote agrees with the receiver's vote, but was not counted. A server stops counting votes
+ * once it has a quorum.
  */
 export function isUncounted({ by, from }: ReceiveEvent, tally: TallyEvent | undefined): boolean {
   return by === "equal" && tally?.quorum === true && !tally.supporters.includes(from);

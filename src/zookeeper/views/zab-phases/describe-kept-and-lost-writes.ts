@@ -41,16 +41,17 @@ export function describeSettledWrites({ batches, serving }: Section, context: Za
   ];
 
   /**
-   * Checks whether these writes were certainly uncommitted before the new leader took over. Real logs prove that only
-   * if they show the proposal. A write from before the logs begin may have been committed long ago.
+   * Checks whether these writes were certainly uncommitted before the new leader took over. In real logs, this is
+   * certain only for writes that were proposed after the logs began. An older write may have been committed long ago.
    */
   function wasUncommitted({ proposed }: Batch): boolean {
     return context.simulated || proposed !== undefined;
   }
 
   /**
-   * Checks whether the commit status of these writes is known. For writes older than the trace, it is known only if the
-   * trace's header names a leader or a last committed zxid.
+   * Checks whether it is known if these writes were committed. It is known if they were proposed during the trace. For
+   * earlier writes, the scenario must give the last committed zxid. An initial leader is also enough, because the
+   * writes that a quorum has then count as committed.
    */
   function isCommitStatusKnown({ proposed }: Batch): boolean {
     const { leader, committed } = context.cluster;

@@ -28,8 +28,8 @@ function captionOf({ leader, members }: LeaderAttempt, context: ZabContext): str
     return zab.newEpoch(
       epoch,
       heard.map(({ sid }) => sid),
-      // A scenario that starts with a leader but specifies no epoch gets epoch 0. Do not print this default as the
-      // previous epoch.
+      // If a scenario starts with a leader but specifies no epoch, not even in its zxids, the epoch is 0. Do not print
+      // this default as the previous epoch.
       highest === 0 && cluster.leader != null ? undefined : highest,
     );
   }
@@ -41,8 +41,8 @@ function captionOf({ leader, members }: LeaderAttempt, context: ZabContext): str
   if (!simulated) return zab.under(leader, knownEpochs[0]);
   if (own) return zab.noEpoch(leader);
   if (knownEpochs[0] === undefined && section.states.get(leader) !== "LEADING") return zab.notReached(leader);
-  // The leader was elected in an earlier scenario step. Check whether it had to wait until the current step to start
-  // serving clients.
+  // The leader was already LEADING before this scenario step. Check whether it starts serving clients only in this
+  // step.
   const startsServing = section.serving.some(({ sid }) => sid === leader);
   return startsServing ? zab.under(leader, knownEpochs[0]) : zab.inOffice(leader, knownEpochs[0]);
 }

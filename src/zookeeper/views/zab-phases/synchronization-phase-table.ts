@@ -11,8 +11,8 @@ import { buildMemberTable, type Column, textCell } from "./per-server-table.ts";
 import type { ZabContext } from "./rendering-options.ts";
 
 /**
- * Renders Zab's synchronization phase. A table shows how each follower catches up with the leader. A sentence below it
- * says which servers then serve clients.
+ * Renders Zab's synchronization phase. A table shows how each follower catches up with the leader. For a simulation, a
+ * sentence below the table says which servers then serve clients.
  */
 export function renderSynchronization(attempt: LeaderAttempt, context: ZabContext): Block[] {
   const { messages, zab, servers } = context;

@@ -35,7 +35,7 @@ export type PartitionKeptReason =
 export type KafkaEvent =
   | ZnodeEvent
   /**
-   * A trace event that lists the initial partitions and each broker's number of records. It is emitted once, before the
+   * A trace event that lists the initial partitions and each broker's number of records. It is emitted once, in the
    * first scenario step.
    */
   | {

@@ -22,8 +22,8 @@ export function readEvent(state: ParserState, event: ServerEventKind): void {
   }
   if (state.isNegated) {
     if (isNamed(subject)) state.refuse();
-    // The verb is negated, as in "The others do not fail". Nothing happens, so mark the words as understood without
-    // adding an event.
+    // Handle a negated clause, as in "S3 crashes and the others do not fail". Mark its words as understood, but add no
+    // event.
     else if (subject?.any === undefined && subject?.roleOrPronoun !== "it") state.consume();
     state.consumeNegation();
     return;
@@ -46,8 +46,7 @@ export function readEvent(state: ParserState, event: ServerEventKind): void {
     }
   }
   if ((!who && state.isInQuestion) || (who === subject && hasUnparsedSubject(state))) state.refuse();
-  // Record the crash, restart or pause. A lone word such as "down" is not a sentence and names no server, so it records
-  // nothing.
+  // Record the event. Skip a sentence that consists of a single word, such as "down".
   else if (who || state.words.length > 1) {
     const inTurn = state.isNear("inTurn") ? (who?.sids ?? []) : [];
     const each: readonly ServerReference[] =
@@ -83,8 +82,8 @@ export function readLoss(state: ParserState): void {
   while (state.words[state.at]?.kind === "it") state.at++;
   const isLeader = state.words.slice(state.at, state.at + 3).some(({ kind }) => kind === "leader");
   if (!parseServerReference(state.words, state.at) && !isLeader) {
-    // The thing that is lost is not a server. If the sentence reads "S3 loses" plus something else, the effect on S3 is
-    // unknown, so reject it.
+    // No server follows the word "loses". Reject a sentence such as "S3 loses its rack", because the effect on S3 is
+    // unknown.
     if (isNamed(state.subject)) state.refuse();
     return;
   }

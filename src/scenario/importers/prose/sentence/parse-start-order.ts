@@ -23,8 +23,8 @@ export function readStart(state: ParserState): void {
     (subject?.roleOrPronoun === "it" && state.isNear("inTurn")) ||
     state.facts.some((fact) => fact.says === "start" && fact.inOrder && fact.who === subject)
   ) {
-    // In a sentence such as "S1, S2 and S3 in turn start", the phrase "in turn" has already recorded the starts. Do not
-    // record them again for the verb.
+    // Do not record the same starts twice. In "S1, S2 and S3 in turn start", the parser already recorded them when it
+    // read "in turn".
     state.consume();
   } else {
     const isLate =
@@ -42,8 +42,8 @@ export function readStart(state: ParserState): void {
           ? "first"
           : undefined;
     const following = subject && subject.any === undefined ? undefined : parseServerReference(state.words, state.at);
-    // The servers may be named after the verb, as in `3 servers: start 1, then 2`. In that case, first finish with the
-    // earlier phrase ("3 servers").
+    // The servers may be named after the verb, as in `3 servers: start S1, then S2`. Record the count ("3 servers")
+    // first, because S1 now becomes the subject.
     if (following) finishSubject(state);
     const who = following?.found ?? subject;
     state.at = following?.next ?? state.at;
@@ -90,8 +90,7 @@ export function readStartOrder(state: ParserState): void {
     state.refuse();
     return;
   }
-  // Words such as "in turn" can also describe other events, as in "S5 and S4 crash in turn". `readEvent` handles those,
-  // so record no start order here.
+  // "S5 and S4 crash in turn" gives an order of crashes, not a start order. `readEvent` handles such a sentence.
   if (subject && (state.isNear("down") || state.isNear("back") || state.isNear("pause"))) {
     if (subject.sids.length > 1) state.consume();
     return;

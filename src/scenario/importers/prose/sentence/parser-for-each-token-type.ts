@@ -78,8 +78,8 @@ export const tokenHandlers: { readonly [kind in TokenKind]?: (state: ParserState
   sid: (state) => readFieldValue(state, "sid"),
   ask: (state) => {
     const before = state.words.slice(0, state.at - 1).findLast(({ kind }) => kind !== "fill");
-    // A word such as "who" usually means that the user asks a question. That is not so after a verb, as in "It learns
-    // who leads".
+    // A word such as "who" usually begins a question. It does not if it follows a verb and there is no question mark,
+    // as in "It learns who leads".
     if (!state.hasQuestionMark && before?.kind === "word" && /[a-z]s$/.test(before.text)) return;
     finishSubject(state);
     state.markQuestion();
@@ -90,8 +90,8 @@ export const tokenHandlers: { readonly [kind in TokenKind]?: (state: ParserState
   not: readNegation,
   joint: readConjunction,
   talk: (state) => {
-    // A sentence about the voting, such as "S3 votes", adds nothing to the scenario and is accepted. But "election"
-    // must not make "S3 explodes during the election" acceptable, so check for unknown words first.
+    // A sentence about voting, such as "S3 votes", is accepted and ignored. The exception is a sentence with an unknown
+    // verb, such as "S3 explodes during the election".
     if (!hasUnknownPredicate(state)) state.hasHarmlessVerb = true;
   },
   up: readStillUp,

@@ -222,8 +222,8 @@ export function tokenize(text: string): readonly Token[] {
     const [kind] = tokenPatterns[match.indexOf(found, 1) - 1] ?? ["word"];
     const word = { kind, text: found, at: index };
     if (kind === "letter") {
-      // A single capital letter is a server name, as in `B crashes`. The exception is the English article at the start
-      // of a sentence, as in `A leader is needed`.
+      // A capital letter from A to J is a server name, as in `B crashes`. The exception is the English article, as in
+      // `A leader is needed`.
       const isName = text[index] !== found && !(found === "a" && article.test(text.slice(index, index + 30)));
       return isName ? { ...word, value: found.charCodeAt(0) - 96 } : { ...word, kind: "fill" };
     }

@@ -185,8 +185,8 @@ export function finishSubject(state: ParserState): void {
     !state.facts.some((fact) => fact.end > state.subjectOffset)
   )
     state.addAboutSubject({ says: "up", who: subject });
-  // Forget the unknown word only if it belonged to a subject that has just been handled. In `a fire destroys S3`, the
-  // unknown words come before any server name. They must be remembered so that the sentence is rejected.
+  // Keep the position of an unknown word if no server has been named yet. In `a fire destroys S3`, the unknown words
+  // come before S3, and the sentence must still be rejected.
   if (subject !== undefined) state.unknownWordOffset = undefined;
   state.subject = undefined;
   state.subjectWords = [];
