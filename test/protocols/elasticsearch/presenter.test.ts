@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { eventSchemas } from "../../../src/app/protocols/load-trace-event-schemas.ts";
 import { languages } from "../../../src/locales/languages.ts";
-import { explain } from "../../../src/protocols/elasticsearch/explain/explain-election.ts";
+import { explain, minimumMasterNodesOf } from "../../../src/protocols/elasticsearch/explain/explain-election.ts";
 import type { ZenFact } from "../../../src/protocols/elasticsearch/explain/explanation-types.ts";
 import { summarize } from "../../../src/protocols/elasticsearch/explain/summary-for-comparison.ts";
 import { en as electionTable } from "../../../src/protocols/elasticsearch/presenter/en/election-table.ts";
@@ -183,4 +183,9 @@ test("the lowest id is not given as the only reason if the master also has a new
   const reason = (versions: number[]) => electionTable.reasons.round?.({ ...round, versions } as never, () => true);
   expect(reason([5, 4])).toContain("both the newest cluster state (version 5) and the lowest id");
   expect(reason([5, 5])).toContain("because it has the lowest id");
+});
+
+test("the configured minimumMasterNodes is used even if no node searches for a master", async () => {
+  const scenario = { servers: 3, leader: 1, elasticsearch: { minimumMasterNodes: 1 }, steps: [{ fail: [2, 3] }] };
+  expect(minimumMasterNodesOf(await simulateScenario(scenario))).toBe(1);
 });

@@ -23,12 +23,16 @@ export function countEligibleNodes({ header }: ZenTrace): number {
 }
 
 /**
- * Returns the quorum size (Elasticsearch's minimumMasterNodes setting) from the last `pinged` event of a trace. If
- * there is no such event, it assumes a majority of the master-eligible nodes.
+ * Returns the quorum size that a trace uses (Elasticsearch's minimumMasterNodes setting). The default is a majority of
+ * the master-eligible nodes.
  */
 export function minimumMasterNodesOf(trace: ZenTrace): number {
   const { event } = listZenEvents(trace).findLast(({ event: { type } }) => type === "pinged") ?? {};
-  return event?.type === "pinged" ? event.need : majority(countEligibleNodes(trace));
+  if (event?.type === "pinged") return event.need;
+  // No node searched for a master, so only the scenario in the trace's header can show the setting.
+  const options = trace.header.cluster["elasticsearch"];
+  const given = typeof options === "object" && options && "minimumMasterNodes" in options && options.minimumMasterNodes;
+  return typeof given === "number" ? given : majority(countEligibleNodes(trace));
 }
 
 /** Finds how `master` won its last election: which candidates it saw, and how many votes it got (`have`). */
