@@ -237,6 +237,8 @@ test.each([
   "Five servers, S3 leads. S3 crashes after 5 writes. Who leads?",
   "Five servers, S3 leads. S3 crashes. S4 has a higher epoch. Who leads?",
   "Three servers with zxid 5. S1 has the highest zxid. Who leads?",
+  "There are 3 servers. Their zxids are 0x100000000000002, 0x100000000000001 and 0x100000000000001. Who wins?",
+  "Server 1 starts. Server 2 starts, and there are 5 servers. Server 3 starts.",
   "S1 (1, 8), S2 (2, 9), S3 (3, 9). Who wins among S1 and S2?",
   "5台服务器，3号是leader，其中两台宕机，谁是leader？",
   "5台服务器，3号是leader，半数以上的服务器宕机，谁是leader？",
@@ -252,4 +254,19 @@ test.each([
   "5台服务器，3号是leader，3号宕机，4号的zxid比5号大，谁是leader？",
 ])("a text is rejected if an event, number, negation or order in it is not understood: %s", async (text) => {
   expect(await problemsOf(text, "f")).toEqual([expect.stringContaining("is not understood")]);
+});
+
+test("a zxid written as epoch:counter keeps its epoch", async () => {
+  const stdin = "There are 3 servers. Their zxids are 2:1, 1:9 and 1:8. Who wins?";
+  const { out } = await run(["simulate", "-", "--json"], { stdin });
+  const [header, ...lines] = out
+    .trim()
+    .split("\n")
+    .map((line) => JSON.parse(line));
+  expect(header.cluster.servers).toMatchObject([
+    { zxid: "0x200000001" },
+    { zxid: "0x100000009" },
+    { zxid: "0x100000008" },
+  ]);
+  expect(lines.at(-1)).toMatchObject({ type: "result", leader: 1 });
 });

@@ -10,7 +10,10 @@ interface WithParseResult {
   readonly parsed: ParsedSentence;
 }
 
-/** The kinds of statement in a user's text that set up the simulation, as opposed to results such as "S2 leads". */
+/**
+ * The kinds of statement that are kept when results such as "S2 leads" are dropped from a text. Statements that start a
+ * server are checked separately.
+ */
 const keptFactKinds: ReadonlySet<Fact["says"]> = new Set([
   "event",
   "split",
@@ -26,6 +29,10 @@ function startOf({ parsed }: WithParseResult): Fact | undefined {
   return first?.says === "start" && !first.inOrder && first.who.sids.length > 0 ? first : undefined;
 }
 
+function startedSids({ parsed }: WithParseResult): readonly number[] {
+  return parsed.facts.flatMap((fact) => (fact.says === "start" ? fact.who.sids : []));
+}
+
 /**
  * Drops claims such as "S2 becomes the leader" from a textbook-style walkthrough of an election. The simulation works
  * out such results itself.
@@ -36,10 +43,19 @@ function startOf({ parsed }: WithParseResult): Fact | undefined {
 export function dropOutcomes<Sentence extends WithParseResult>(sentences: readonly Sentence[]): readonly Sentence[] {
   const begin = sentences.findIndex(startOf);
   if (sentences.filter(startOf).length < 2) return sentences;
+  const isNarration = (sentence: Sentence, at: number) =>
+    at >= begin && (sentence.parsed.mentionsVoting || startOf(sentence) !== undefined);
+  const hasServerCount = sentences.some(
+    (sentence, at) => !isNarration(sentence, at) && sentence.parsed.facts.some(({ says }) => says === "count"),
+  );
+  const highestSid = Math.max(...sentences.flatMap(startedSids));
   return sentences.map((sentence, at) => {
     const { parsed } = sentence;
-    const start = startOf(sentence);
-    if (at < begin || (!parsed.mentionsVoting && !start)) return sentence;
+    if (!isNarration(sentence, at)) return sentence;
+    // A count such as "2 servers" usually says how many are up so far. A count above every sid may be the size of the
+    // ensemble instead, so it must not be dropped silently.
+    const hasUnknownNumbers =
+      !hasServerCount && parsed.facts.some((fact) => fact.says === "count" && fact.count > highestSid);
     const facts = parsed.facts.filter((fact) =>
       fact.says === "start"
         ? fact.who.sids.length > 0 || fact.who.roleOrPronoun === "others"
@@ -48,7 +64,7 @@ export function dropOutcomes<Sentence extends WithParseResult>(sentences: readon
     const unparsedWords = parsed.unparsedWords.filter(({ isRemark }) => !isRemark);
     return {
       ...sentence,
-      parsed: { ...parsed, facts, unparsedWords, hasUnreadEvent: false, hasUnknownNumbers: false },
+      parsed: { ...parsed, facts, unparsedWords, hasUnreadEvent: false, hasUnknownNumbers },
     };
   });
 }

@@ -424,7 +424,9 @@ class FlagBuilder {
             (other) => !other.of.some((sid) => of.includes(sid)) && (other.of.length > 0 || other.values.length === 1),
           );
       const isChanged = of.some((sid, at) => values.has(sid) && values.get(sid) !== fact.values[isOne ? 0 : at]);
-      if (!isKnown || (isChanged && !overridesSharedValue)) this.markUnused(fact);
+      // JavaScript rounds numbers above 2^53, which can make different zxids equal.
+      const isRounded = !fact.values.every(Number.isSafeInteger);
+      if (!isKnown || isRounded || (isChanged && !overridesSharedValue)) this.markUnused(fact);
       else for (const [at, sid] of of.entries()) values.set(sid, fact.values[isOne ? 0 : at] ?? 0);
     }
     if (this.known) {

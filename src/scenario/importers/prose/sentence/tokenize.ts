@@ -17,8 +17,8 @@ const servers = "(?:(?:zookeeper|zk) )?(?:server|node|machine|member|host|peer|i
 const serversInChinese = "(?:服务器|伺服器|节点|机器|主机|服务(?= ?\\d))";
 
 /**
- * An English and a Chinese pattern for each token kind. Earlier entries take precedence, so `cut off` is matched before
- * `off`. English patterns match whole words only.
+ * An English and a Chinese pattern for each token kind. If several entries match at the same position, the first one
+ * wins. For example, `starts an election` wins over `starts`. English patterns match whole words only.
  */
 const lexicon = {
   /**
@@ -233,6 +233,9 @@ export function tokenize(text: string): readonly Token[] {
 }
 
 function parseTokenNumber(text: string): number {
+  // A pair such as 2:1 is a zxid, written as epoch:counter. The epoch is the zxid's upper 32 bits.
+  const [, epoch, counter] = /^(\d+):(\d+)$/.exec(text) ?? [];
+  if (epoch !== undefined) return Number(epoch) * 2 ** 32 + Number(counter);
   const [last] = /(?:0x[\da-f]+|\d+)$/.exec(text.replace(/\D+$/, (end) => (/^0x/.test(text) ? end : ""))) ?? [];
   if (last !== undefined) return Number(last);
   const place = digits.en.indexOf(text as (typeof digits.en)[number]);
