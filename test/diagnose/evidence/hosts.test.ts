@@ -111,6 +111,16 @@ describe("firewalls", () => {
     expect(await summariseFindings(promptLine("zk2", "iptables -S") + rules)).toEqual(expected);
   });
 
+  test.each([
+    ["NEW,ESTABLISHED", ["exit 4"]],
+    ["NEW,RELATED,ESTABLISHED", ["exit 4"]],
+    ["ESTABLISHED,NEW", ["exit 4"]],
+    ["RELATED,ESTABLISHED", ["warning firewalled [2]  2888,3888 :2", "exit 1"]],
+  ])("an iptables ACCEPT rule opens a port only if its states include NEW: %s", async (states, expected) => {
+    const rule = `-A INPUT -p tcp -m multiport --dports 2888,3888 -m state --state ${states} -j ACCEPT`;
+    expect(await summariseFindings(`${promptLine("zk2", "iptables -S")}-P INPUT DROP\n${rule}\n`)).toEqual(expected);
+  });
+
   describe("an iptables RETURN rule", () => {
     const rules = (policy: string, condition: string) =>
       `${promptLine("zk2", "iptables -S")}-P INPUT ${policy}\n-N ZK\n-A INPUT -j ZK\n-A ZK ${condition} -j RETURN\n-A ZK -j DROP\n`;

@@ -5,7 +5,10 @@ interface Rule {
   readonly target: string;
   /** The destination ports that this iptables rule applies to, as ranges. Undefined if it applies to all ports. */
   readonly ports: readonly (readonly [from: number, to: number])[] | undefined;
-  /** Whether this iptables rule applies only to some hosts or network interfaces. */
+  /**
+   * Whether this iptables rule may apply only to some connections. It names certain hosts or network interfaces, or it
+   * has an option that this parser does not know.
+   */
   readonly isPartial: boolean;
   /** True if the rule comes from `iptables -L` without `-v`, which does not print a rule's network interface. */
   readonly isInterfaceHidden?: true;
@@ -25,7 +28,7 @@ export interface Chain {
  * packets, the loopback interface or source ports.
  */
 const irrelevantRule =
-  /ESTABLISHED(?!.*\bNEW\b)|ctstate INVALID|\bstate INVALID|(?:^| )-i lo(?: |$)|\bspts?:|--sports? /;
+  /(?<!\bNEW,[A-Z,]{0,40})ESTABLISHED(?!.*\bNEW\b)|ctstate INVALID|\bstate INVALID|(?:^| )-i lo(?: |$)|\bspts?:|--sports? /;
 
 const row = /^\s*(?:\d+\s+)?([\w-]+)\s+(\w+)\s+(?:--|-f|!f)\s+(\S+)\s+(\S+)\s*(.*)$/;
 /** Matches a rule in the output of `iptables -L -v`, which has extra columns for counters and interfaces. */
