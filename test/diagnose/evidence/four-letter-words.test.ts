@@ -268,7 +268,7 @@ describe("status lists of all servers", () => {
 
   test("are read from Exhibitor, after the curl command", () => {
     const one = (host: number, code: number, isLeader: boolean) => ({ code, hostname: `zk${host}`, isLeader });
-    const all = [one(1, 3, false), one(2, 3, true), one(3, 2, false), one(4, 4, false)];
+    const all = [one(1, 3, false), one(2, 3, true), one(3, 2, false), one(4, 1, false)];
     const text = `$ curl -s zk1:8181/exhibitor/v1/cluster/status\n${JSON.stringify(all)}\n$ \n`;
     expect(modes(text)).toEqual(["1 follower", "2 leader", "3 not-serving", "4 unreachable"]);
   });

@@ -36,8 +36,8 @@ function* statusesOf(value: unknown): Generator<Status> {
 const roles: readonly StatusMode[] = ["leader", "follower", "observer", "standalone", "read-only"];
 
 /**
- * Returns the mode of one server in a Solr or Exhibitor status list. Exhibitor's `code` is 3 for serving, 1 for
- * starting and 2 for not serving; any other code means no response.
+ * Returns the mode of one server in a Solr or Exhibitor status list. Exhibitor's `code` is 3 for a server that serves
+ * clients, 2 for one that does not, and 1 for one that is down (InstanceStateTypes).
  */
 function modeOf({
   zk_server_state: state,
@@ -48,6 +48,6 @@ function modeOf({
   const role = isLeader === true ? "leader" : roles.find((one) => one === state);
   if (role) return role;
   if (typeof isLeader === "boolean")
-    return code === 3 ? "follower" : code === 1 || code === 2 ? "not-serving" : "unreachable";
+    return code === 3 ? "follower" : code === 2 ? "not-serving" : "unreachable";
   return ok === false ? "unreachable" : undefined;
 }
