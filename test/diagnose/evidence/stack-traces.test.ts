@@ -65,3 +65,10 @@ test("messages without a timestamp or level are read after status output", async
   const answer = "Error contacting service. It is probably not running.\n\n";
   expect(await summariseFindings(answer + refused(2) + refused(3))).toEqual(["unreachable :3", "exit 1"]);
 });
+
+test("another program's ConfigException does not show that ZooKeeper failed to start", async () => {
+  const text = 'org.apache.kafka.common.config.ConfigException: Missing required configuration "foo"\n';
+  const { code, out } = await run(["diagnose", "post.txt"], { files: { "post.txt": text } });
+  expect(out).not.toContain("failed to start");
+  expect(code).not.toBe(1);
+});

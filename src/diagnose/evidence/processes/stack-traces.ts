@@ -14,9 +14,9 @@ export interface StackTrace {
 }
 
 const exceptionLine = /^\s*(?:Caused by: |Exception in thread "[^"]*" )?((?:[\w$]+\.)+[\w$]*(?:Exception|Error)\b.*)$/;
-/** Exceptions that only a starting server throws. */
+/** Matches exceptions that are assumed to come from a starting server, even without a stack trace. */
 const startupException =
-  /DatadirException|ConfigException|data directory|\bmyid file is missing|not in the peer list|No snapshot found|SSL isn't supported/;
+  /DatadirException|QuorumPeerConfig[$.]ConfigException|data directory|\bmyid file is missing|not in the peer list|No snapshot found|SSL isn't supported/;
 const frame = /^\s*at |^\s*\.\.\. \d+ more/;
 /** Matches a stack trace line from the server's startup code. An exception thrown elsewhere may not stop the server. */
 const startupFrame =
