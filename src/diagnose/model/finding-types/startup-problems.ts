@@ -20,11 +20,12 @@ export type StartupFinding =
       /** Present if ZooKeeper refused a `reconfig` request. That may be why the server list lacks some servers. */
       readonly refused?: true;
       /**
-       * Present if a start script gives wrong server ids to the pods of a Kubernetes StatefulSet.
+       * Present if pods of a Kubernetes StatefulSet get ids that are not in the server list. Either a start script
+       * numbers the pods wrongly, or there are too many pods.
        * - `set`: the StatefulSet's name
        * - `count`: its number of pods
-       * - `from`: the id that the first pod gets
-       * - `wanted`: the id that the server list expects for that pod
+       * - `from`: the id that the start script gives to pod 0
+       * - `wanted`: the id that the server list expects for pod 0
        */
       readonly pods?: {
         readonly set: string;
@@ -46,7 +47,10 @@ export type StartupFinding =
       readonly kind: "duplicate-sid";
       readonly how: "logs" | "files" | "connection";
       readonly files: readonly string[];
-      /** The unused server ids: they are in the server list, but in no myid file. */
+      /**
+       * The ids from 1 to N that are in none of the N myid files. Empty unless the input has three or more myid files,
+       * all with ids in that range. An id that a server list lacks is left out.
+       */
       readonly free: readonly number[];
       readonly setup?: Setup;
       /**
@@ -140,7 +144,8 @@ export type StartupFinding =
        */
       readonly unset?: string;
       /**
-       * Present if all servers are containers in one Compose file.
+       * Present if a server tries to listen on an address that it does not have, and all servers are containers in one
+       * Compose file.
        * - `names`: the containers
        * - `list`: the name of the environment variable for the server list
        * - `id`: the name of the environment variable for the server id

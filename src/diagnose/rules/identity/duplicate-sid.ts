@@ -110,8 +110,10 @@ function toDuplicateFilesFinding(twins: readonly MyidFile[], facts: Facts): Find
   const all = facts.myids.flatMap(({ id }) => id ?? []);
   const count = facts.myids.length;
   const expectedIds = Array.from({ length: count }, (_, at) => at + 1);
-  const free =
-    all.every((id) => id > 0 && id <= count) && count > 2 ? expectedIds.filter((id) => !all.includes(id)) : [];
+  const isInEveryServerList = (id: number) =>
+    facts.configs.every(({ servers }) => servers.size === 0 || servers.has(id));
+  const unused = expectedIds.filter((id) => !all.includes(id) && isInEveryServerList(id));
+  const free = all.every((id) => id > 0 && id <= count) && count > 2 ? unused : [];
   const files = twins.map(({ file }) => file);
   const lines = twins.map(({ evidence }) => evidence);
   const [scaled, ...others] = new Set(twins.map((one) => one.scaled));
