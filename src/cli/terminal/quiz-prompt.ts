@@ -15,7 +15,7 @@ export interface PromptSession {
 export interface Score {
   readonly right: number;
   readonly asked: number;
-  /** Whether the user quit before the last question. */
+  /** Whether the user quit instead of answering a question. */
   readonly stopped: boolean;
 }
 
@@ -44,6 +44,7 @@ export async function askQuestions(
     asked++;
     if (key === question.answer) right++;
     await printBlocks(session, texts.feedback(question, key === "" ? undefined : key, total === undefined));
+    if (asked === total) break;
   }
   return { right, asked, stopped: false };
 }

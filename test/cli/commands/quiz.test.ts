@@ -103,6 +103,11 @@ describe("random questions", () => {
     expect((await readWorksheet("--random")).questions).toHaveLength(10);
   });
 
+  test("stop after the number given with --questions", async () => {
+    const { out } = await runWithTypedInput(["--random", "--seed", "3", "--questions", "2"], ["a", "a", "a", "a"]);
+    expect(out.match(/Question \d+ of 2/g)).toEqual(["Question 1 of 2", "Question 2 of 2"]);
+  });
+
   test("cannot be combined with a scenario", async () => {
     expect(await runAndGetErrors(["quiz", "late-joiner", "--random"])).toEqual([
       "late-joiner: cannot be used with --random",
