@@ -45,25 +45,25 @@ const synonyms: Readonly<Record<string, string>> = {
 };
 
 /** Maps systems that are not simulated to the protocol they use for elections. */
-const protocolOfSystem: Readonly<Record<string, string>> = { kraft: "raft", etcd: "raft", consul: "raft" };
+const protocolOfSystem = new Map(Object.entries({ kraft: "raft", etcd: "raft", consul: "raft" }));
 
-const protocolAbbreviations: Readonly<Record<string, string>> = {
-  zk: "zookeeper",
-  zab: "zookeeper",
-  kafka: "kafka-controller",
-  es: "elasticsearch",
-  elastic: "elasticsearch",
-};
+const protocolAbbreviations = new Map([
+  ["zk", "zookeeper"],
+  ["zab", "zookeeper"],
+  ["kafka", "kafka-controller"],
+  ["es", "elasticsearch"],
+  ["elastic", "elasticsearch"],
+]);
 
 /** Resolves an abbreviation or a system's name to a protocol name. Other words are returned unchanged. */
 export function resolveProtocolAlias(word: string): string {
   const name = word.trim().toLowerCase();
-  return protocolOfSystem[name] ?? protocolAbbreviations[name] ?? word;
+  return protocolOfSystem.get(name) ?? protocolAbbreviations.get(name) ?? word;
 }
 
 /** Builds the error for an unknown name. It suggests similar names, or lists the known ones if none is similar. */
 export function unknownNameErrorCode(kind: UnknownNameKind, word: string, known: readonly string[]): ErrorCode {
-  const protocol = kind === "protocol" ? protocolOfSystem[word.toLowerCase()] : undefined;
+  const protocol = kind === "protocol" ? protocolOfSystem.get(word.toLowerCase()) : undefined;
   if (protocol !== undefined && known.includes(protocol)) return ["electsBy", quote(word), protocol];
   const near = known.find((name) => isSynonym(word, name)) ?? findClosestWord(word, known);
   const meant = near === undefined ? findPartialMatches(word, known) : [near];

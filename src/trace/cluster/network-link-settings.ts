@@ -15,10 +15,27 @@ export function parseLinks(value: unknown): Link[] {
   });
 }
 
-/** Returns the links that are broken for the whole run: those in `network.cut`, and those with 100% loss. */
+/** Returns the links that deliver nothing: those in `network.cut`, and those with 100% loss in `network.slow`. */
 export function initiallyCutLinks(cluster: TraceCluster): Link[] {
   const { cut, slow } = networkOf(cluster);
-  return [...parseLinks(cut), ...parseLinks(objectsIn(slow).filter(({ loss }) => loss === 1))];
+  const sids = cluster.servers.map(({ sid }) => sid);
+  // If several entries set the loss of one link, the last entry applies.
+  let lossy: Link[] = [];
+  for (const entry of objectsIn(slow)) {
+    const [link] = parseLinks([entry]);
+    if (!link || entry["loss"] === undefined) continue;
+    if (entry["loss"] === 1) lossy.push(link);
+    else lossy = lossy.flatMap((one) => subtractLink(one, link, sids));
+  }
+  return [...parseLinks(cut), ...lossy];
+}
+
+/** Lists the pairs of servers that `link` connects and `removed` does not. */
+function subtractLink(link: Link, removed: Link, sids: readonly number[]): Link[] {
+  const senders = link.from === undefined ? sids : [link.from];
+  const receivers = link.to === undefined ? sids : [link.to];
+  const pairs = senders.flatMap((from) => receivers.map((to) => ({ from, to })));
+  return pairs.filter(({ from, to }) => from !== to && !linkConnects(removed, from, to));
 }
 
 export function linkConnects(link: Link, from: number, to: number): boolean {

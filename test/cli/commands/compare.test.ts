@@ -319,3 +319,29 @@ test("a comparison with etcd says that it uses the paper's timeout, and names an
   expect(slower.out).not.toContain("paper");
   expect((await run([...argv.slice(0, -1), "zookeeper,curator"])).out).not.toContain("paper");
 });
+
+test("a protocol name that every JavaScript object has as a property is rejected as unknown", async () => {
+  const { code, err } = await run(["compare", "--servers", "3", "--protocols", "constructor"]);
+  expect(code).toBe(2);
+  expect(err).toContain(knownProtocols);
+});
+
+test("a later entry of network.slow restores a link that an earlier entry cuts", async () => {
+  const compare = (slow: readonly object[]) => {
+    const scenario = { servers: 3, leader: 3, network: { slow }, steps: [{ wait: 60_000 }, { fail: [1] }] };
+    return run(["compare", "-", "--protocols", "zookeeper,raft"], { stdin: JSON.stringify(scenario) });
+  };
+  const restored = await compare([
+    { from: 3, loss: 1 },
+    { from: 3, loss: 0 },
+  ]);
+  expect(restored).toMatchObject({ code: 0, out: expect.not.stringContaining("to the end │") });
+  expect(
+    (
+      await compare([
+        { from: 3, loss: 0 },
+        { from: 3, loss: 1 },
+      ])
+    ).out,
+  ).toContain("to the end │");
+});
