@@ -33,7 +33,7 @@ type Kind = "file" | "directory";
 
 /** The number of leading bytes used to detect a file's type. */
 export const headBytes = 1 << 16;
-/** Archived files that are nested in more directories than this are skipped. */
+/** An archived file is skipped if its path has more than this many parts, including the file name. */
 export const maxPathDepth = 64;
 
 /** Matches programs, web pages and images, whose contents are never needed. */
@@ -135,7 +135,8 @@ export class Archive {
     const bytes = decompressWithLimit(bytesOf(file), displayPath, ["unpacksToMore", this.command]);
     try {
       for await (const chunk of withMinFirstChunk(bytes, 512)) {
-        // Reject an archive inside an archive, and tell the user to unpack the outer one.
+        // This file is itself an archive, or has a compression other than gzip, so it cannot be read as text. Tell the
+        // user to unpack the archive that contains it.
         if (isFirst && detectCompression(chunk))
           throw new InputError([{ file: displayPath, fault: ["innerArchive", this.command] }]);
         isFirst = false;
@@ -155,10 +156,7 @@ async function* bytesOf(file: ArchiveEntry): AsyncGenerator<Uint8Array> {
   yield* file.rest(head.length);
 }
 
-/**
- * Splits a path at its slashes. Like tar and unzip, it drops ".." and leading slashes, so no path leads outside the
- * archive.
- */
+/** Splits a path at its slashes. It drops ".." and leading slashes, so no path leads outside the archive. */
 function splitPath(name: string): string[] {
   const parts = name.replaceAll("\\", "/").split("/");
   return parts.filter((part) => part !== "" && part !== "." && part !== "..").map(escapeControlCharacters);

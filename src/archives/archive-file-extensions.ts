@@ -17,8 +17,8 @@ const unpackCommands: readonly (readonly [ending: RegExp, command: string])[] = 
   [/\.rar$/i, "unrar x"],
 ];
 /**
- * Matches the names of software downloads, such as apache-zookeeper-3.9.3-bin.tar.gz. These archives are not opened,
- * because their sample configurations describe no real ensemble.
+ * Matches the names of software downloads, such as apache-zookeeper-3.9.3-bin.tar.gz. A directory search skips these
+ * archives, because their sample configurations describe no real ensemble.
  */
 const softwareRelease =
   /^(?:(?:apache-)?zookeeper-\d+\.\d+\.\d+|kafka_\d|(?:open)?jdk|jre|node-v\d|apache-\w+-\d)(?!.*(?:logs?|data|backup|conf)\b)/i;

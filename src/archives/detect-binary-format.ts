@@ -81,10 +81,11 @@ export function detectDocumentFormat(head: Uint8Array): string | undefined {
 }
 
 /**
- * Passes a byte stream through, unless its format cannot be read as text.
+ * Passes a byte stream through, unless its format cannot be read as text. The caller must decompress gzip first.
  *
  * @param file the file name for messages, `-` for standard input
- * @throws {InputError} before yielding anything, for compressed data, a document, an image or a ZooKeeper data file
+ * @throws {InputError} before yielding anything, for an archive, a compression other than gzip, a document, an image or
+ *   a ZooKeeper data file
  */
 export async function* rejectUnreadableFormats(
   file: string,

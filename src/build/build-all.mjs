@@ -41,8 +41,8 @@ for (const folder of ["dist/cli", "dist/lib"]) rmSync(folder, { recursive: true,
 
 const [program, library] = await Promise.all([
   buildProgram(common),
-  // The library uses nothing of Node.js, so it also runs in a browser. It is not minified, to keep stack traces
-  // readable.
+  // The library is meant to run in browsers too, so it must not import Node.js modules. It is not minified, to keep
+  // stack traces readable.
   build({
     ...common,
     platform: "browser",

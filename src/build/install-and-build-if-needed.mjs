@@ -9,7 +9,10 @@ import { join } from "node:path";
 /** The files and folders from which dist/ is made. */
 const buildInputs = ["src", "bin", "fixtures/scenarios", "package.json", "package-lock.json", "tsconfig.json"];
 
-/** The file that stores a hash of the source files after each build. If the hash changes, a rebuild is needed. */
+/**
+ * The file in which `setUp` stores a hash of the source files after it builds. If the hash changes, a rebuild is
+ * needed.
+ */
 const stampFile = "dist/.built-from";
 
 /**

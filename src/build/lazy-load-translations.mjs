@@ -15,7 +15,7 @@ export const otherLanguages = readdirSync("src/locales").filter(
  */
 const foldersLoadedPerFile = ["src/locales", "src/zookeeper/locales"];
 
-/** The folders that have a `<language>/index.ts` for each language. */
+/** The folders that may contain translations. Each translation has a `<language>/index.ts`. */
 const folders = [
   ...foldersLoadedPerFile,
   "src/diagnose/report",

@@ -35,8 +35,8 @@ const commands: Record<string, () => Promise<AnyCommand>> = {
 };
 
 /**
- * Returns the commands to load. If the first argument names a command, only that one is loaded. Otherwise all are, as
- * for `--help`.
+ * Returns the commands to load. If the first argument is a key of `commands`, only that command is loaded. Otherwise
+ * all are loaded, for example for `--help`.
  */
 function commandsOf([name = ""]: readonly string[]): (() => Promise<AnyCommand>)[] {
   const asked = Object.hasOwn(commands, name) ? commands[name] : undefined;
@@ -46,9 +46,10 @@ function commandsOf([name = ""]: readonly string[]): (() => Promise<AnyCommand>)
 const nullSink: Sink = { write: () => {}, isTTY: false, columns: undefined };
 
 /**
- * Runs the program and returns its exit code (see `exitCode`). All input and output goes through the given platform.
+ * Runs the program and returns its exit code (see `exitCode`).
  *
  * @param args the arguments, without the interpreter and the script
+ * @param platform provides the standard streams, the files and the environment variables
  */
 export async function main(args: readonly string[], platform: Platform): Promise<number> {
   const { argv, isQuiet, env } = moveCommandFirst(args);

@@ -35,11 +35,14 @@ export class RunMeter {
   readonly #downOrPaused = new Set<number>();
   #hasHadLeader: boolean;
   #lostLeader = false;
-  /** The possible winners at the start of the current scenario step. Undefined if there was a leader at that time. */
+  /**
+   * The servers that could win an election just after the current scenario step's action, such as a crash. Undefined if
+   * the cluster had a leader at that time.
+   */
   #eligibleAtStepStart: readonly number[] | undefined;
   /** The possible winners of the most recent election. */
   #eligible: readonly number[] | undefined;
-  /** Whether there is currently no leader. */
+  /** True while the cluster needs a new leader. A leader that is only paused or unreachable does not make this true. */
   #isLeaderless: boolean;
   /**
    * The server that was elected most recently. A crash or a pause does not clear this field. It becomes null when that
@@ -56,7 +59,10 @@ export class RunMeter {
     this.#isLeaderless = leader === null;
   }
 
-  /** Records the possible winners of the next election. Called when a scenario step starts without a leader. */
+  /**
+   * Records the possible winners of the next election. Called if the cluster has no leader just after a scenario step's
+   * action, such as a crash.
+   */
   vacant(eligible: readonly number[]): void {
     this.#eligibleAtStepStart = eligible;
     // `eligible` lists the servers that could win the next election. A leader that is only paused or unreachable may

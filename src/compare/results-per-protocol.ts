@@ -7,7 +7,7 @@ import type { TwoLeadersUntil } from "./time-with-and-without-leader.ts";
 export interface Run extends Summary {
   /** The leader at the end, or null if there is none. */
   readonly leader: number | null;
-  /** The servers that consider themselves leader at the end, in sid order. */
+  /** The servers that consider themselves leader at the end, in sid order. Paused servers are left out. */
   readonly leading: readonly number[];
   /**
    * The servers that could have won the most recent election. Null if the run had no election, because the initial

@@ -87,7 +87,7 @@ export function findHostNames({ services }: ComposeProject, own: ComposeService)
 }
 
 /**
- * Returns the containers that the service `own` cannot reach, because they are on other networks (Compose
+ * Returns the host names that the service `own` cannot reach, because their containers are on other networks (Compose
  * Specification, "Networks").
  */
 export function findHostsOnOtherNetworks(project: ComposeProject, own: ComposeService): string[] {

@@ -33,7 +33,7 @@ export interface ComposeProject {
   readonly hasIncludes: boolean;
 }
 
-/** A Compose service as one file defines it, before it is merged with an override file. */
+/** A Compose service as the YAML defines it, before its env files are read. */
 interface Definition {
   readonly fields: Fields;
   readonly environment: ReadonlyMap<string, Variable>;

@@ -15,7 +15,8 @@ const maxLength = 100_000;
  */
 export function interpolate(text: string, known: ReadonlyMap<string, string>): string {
   let length = text.length;
-  // Treat `${NAME:-}` as an unknown value rather than as empty, because the user probably sets NAME in the shell.
+  // If the whole value is `${NAME:-}`, treat it as unknown rather than as empty. The user probably sets NAME in the
+  // shell.
   const required = text.replace(/^(\$\{\w+):?-\}$/, "$1}");
   return required.replace(expression, (_, dollar, bare, braced, colon, operator, argument = "") => {
     if (dollar) return "$";

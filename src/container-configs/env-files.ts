@@ -5,7 +5,7 @@ import { interpolate } from "./compose-variable-interpolation.ts";
 /** The contents of a Compose project's env files, keyed by the file name that the Compose file uses. */
 export type EnvFiles = ReadonlyMap<string, string>;
 
-/** Returns `.env` and the names of env files that a Compose file mentions. */
+/** Returns `.env`, plus the file names in a Compose file that look like env files, such as `zk.env` or `.env.prod`. */
 export function findEnvFileNames(text: string): string[] {
   const named = text.match(/(?<![\w./-])(?:\.\/)?(?:[\w-][\w.-]*\/)*[\w.-]*\.env(?:\.[\w-]+)?(?![\w/])/g) ?? [];
   return [...new Set([".env", ...named.map(stripDotSlash)])];

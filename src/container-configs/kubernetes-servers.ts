@@ -1,4 +1,4 @@
-/** Finds ZooKeeper servers in Kubernetes manifests, if they get their id from an environment variable. */
+/** Finds ZooKeeper servers in Kubernetes manifests. */
 
 import { fieldsOf } from "../parsers/object-type-guards.ts";
 import { buildContainerServer, serverIdVariables, serverListVariables } from "./docker-entrypoint-config.ts";

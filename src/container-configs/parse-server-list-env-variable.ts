@@ -18,8 +18,8 @@ export type ListProblem = "list-format" | "bare-addresses" | "client-port-suffix
 
 interface ServerList {
   /**
-   * The `server.N` settings parsed from an environment variable such as ZOO_SERVERS. Empty if it has an unresolved
-   * placeholder.
+   * The zoo.cfg settings, such as `server.1`, parsed from an environment variable such as ZOO_SERVERS. Empty if an
+   * unresolved placeholder makes the list unreadable.
    */
   readonly entries: readonly ListEntry[];
   readonly problem: ListProblem | undefined;

@@ -31,7 +31,10 @@ import { mayHoldConfig, suppliesConfig } from "./volume-mounts.ts";
 export type Neighbours = readonly string[] | "untold";
 
 export interface ComposeServer extends ContainerServer {
-  /** The host names that the container can resolve. Undefined if the container may use host networking. */
+  /**
+   * The host names that the container can resolve. Undefined if it may use host networking, or if the input is neither
+   * a Compose file nor a `docker run` command.
+   */
   readonly neighbours: Neighbours | undefined;
   /** The names of the other containers in the Compose file that share no network with this container. */
   readonly onOtherNetworks?: readonly string[];

@@ -29,7 +29,7 @@ function countSpareInGroups(view: EnsembleView): number {
 }
 
 /**
- * Counts how many servers must fail, in the worst case, to break a quorum that uses groups and weights
+ * Returns the smallest number of server failures that can break a quorum that uses groups and weights
  * (QuorumHierarchical.containsQuorum).
  */
 export function countFailuresToLoseQuorum(voters: readonly Member[], isUp: (sid: number) => boolean): number {

@@ -28,7 +28,7 @@ export interface EnsembleView {
   readonly areVotersAssumed: boolean;
   /** At least this many members were not queried, because the user did not give their addresses. */
   readonly notAsked: number;
-  /** An upper bound on the number of voting servers that `status` did not query. */
+  /** An estimate of how many voting servers `status` did not query. */
   readonly votersNotAsked: number;
 }
 

@@ -13,9 +13,9 @@ export type Request = {
 
 /**
  * Why a request got no complete response. "connect": no connection was made. "silent": nothing arrived in time.
- * "closed": the server disconnected without answering. "incomplete": the response did not end in time. "too-long": the
- * response exceeded the size limit. "tls": the TLS handshake failed. "malformed": the response is not in ZooKeeper's
- * format.
+ * "closed": the server disconnected without answering. "incomplete": the response was cut off or did not end in time.
+ * "too-long": the response exceeded the size limit. "tls": TLS failed, for example because a certificate was rejected.
+ * "malformed": the response is not in ZooKeeper's format.
  */
 export type RequestFailure = "connect" | "silent" | "closed" | "incomplete" | "too-long" | "tls" | "malformed";
 

@@ -28,7 +28,7 @@ export function parseOwnSid(text: string): number | undefined {
  * Parses the members in a response to `conf` (QuorumMaj.toString, QuorumHierarchical.toString). Since ZooKeeper 3.5.
  */
 export function parseConfMembership(text: string): Membership | undefined {
-  // A complete `conf` response ends with a `version=` line. Without that line, the response was cut off.
+  // A complete member list ends with a `version=` line. Without that line, the list is missing or was cut off.
   if (!/^version=/m.test(text)) return undefined;
   const entries = (name: string) =>
     Array.from(

@@ -57,7 +57,7 @@ export function isServing({ state }: { readonly state: ServerState | null }): bo
   return state === "LEADING" || state === "FOLLOWING" || state === "OBSERVING";
 }
 
-/** Sends `srvr` to all servers at once. It is the only four-letter word that ZooKeeper allows by default. */
+/** Sends `srvr` to all servers at once. ZooKeeper allows this command by default, unlike `stat` or `mntr`. */
 export function queryStates(targets: readonly Target[], send: Send): Promise<ServerReport[]> {
   return Promise.all(targets.map((target) => queryState(target, send)));
 }

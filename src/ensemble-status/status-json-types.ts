@@ -93,7 +93,7 @@ export type StatusNote =
    * or a different leader id.
    */
   | { readonly kind: "other-leader"; readonly addresses: readonly string[] }
-  /** The servers report different members. */
+  /** The servers disagree about which members are voters. */
   | { readonly kind: "members-differ" }
   /** Some followers are not synchronized. `synced` is the leader's count, and `followers` is the expected count. */
   | { readonly kind: "followers-missing"; readonly synced: number; readonly followers: number }

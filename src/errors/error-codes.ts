@@ -19,7 +19,7 @@ export type SidSummary = { from: number; to: number } | { first: readonly number
 
 /**
  * Every kind of input error, as a code followed by its parameters, such as `["noStep", 5, 3]`. Each language's
- * `errors.ts` has the messages. Parameters taken from the user's input are already quoted.
+ * `errors.ts` has the messages.
  */
 export type ErrorCode = Readonly<
   // The following error codes are about a whole file.
@@ -58,7 +58,7 @@ export type ErrorCode = Readonly<
   | ["notWritten", reason: MessagePart]
   | ["cannotWrite", reason: MessagePart]
 
-  // The following error codes are about JSON and YAML syntax.
+  // The following error codes are mostly about the syntax of JSON, YAML and tables.
   | ["badJson", expected: MessagePart, found: MessagePart]
   | ["badJsonText"]
   | ["deepJson", max: number]
@@ -119,7 +119,7 @@ export type ErrorCode = Readonly<
   | ["slowHeartbeat", heartbeat: number, least: number]
   | ["intervalsReversed", min: number, max: number]
 
-  // The following error codes are about a scenario's servers.
+  // The following error codes are mostly about a scenario's servers and their data.
   | ["noRound", round: number, last: number]
   | ["noStep", step: number, of: number]
   | ["noServer", sid: number, known: SidSummary]
@@ -178,7 +178,7 @@ export type ErrorCode = Readonly<
 
   // The following error codes are about a scenario's steps and its initial leader.
   | ["listedTwice", sid: number]
-  /** A `start` step has a string instead of a list, so it is unclear whether the servers start together. */
+  /** A `start` step has a string such as "1,2" instead of a list. It is unclear whether the servers start together. */
   | ["startUnclear", found: MessagePart]
   | ["alreadyUp", sid: number]
   | ["alreadyDown", sid: number]
@@ -224,7 +224,7 @@ export type ErrorCode = Readonly<
   | ["waitTooLong", step: number, ms: number, maxEvents: number]
   | ["waitTraceTooLong", step: number, ms: number, maxLines: number]
 
-  // The following error codes are about command-line arguments.
+  // The following error codes are about command-line arguments and the files that they name.
   | ["noServers"]
   | ["flagTwice", first: string, second: string]
   | ["valueCount", values: number, servers: number, sids: SidSummary]
@@ -278,7 +278,7 @@ export type ErrorCode = Readonly<
   /** The file does not exist, but `meant` has a similar name. */
   | ["noFileNear", meant: string]
   | ["noElectionThen", of: number]
-  /** No log lines are in the requested period. `first` and `last` are timestamps as written in the logs. */
+  /** No log lines are in the requested period. The logs cover the time from `first` to `last`. */
   | ["noLinesThen", first: string, last: string]
   | ["noElection", number: number, of: number]
   | ["onlySimulated"]
@@ -289,7 +289,7 @@ export type ErrorCode = Readonly<
   | ["goesOnlyWith", option: string]
   /** The output file's extension does not match the output format. */
   | ["otherFormat", ending: string, format: string]
-  /** The output file has a bitmap extension such as .png, but the command cannot write bitmaps. */
+  /** The user asked for a bitmap such as PNG, with a file extension or `--format`. zk-elect cannot write bitmaps. */
   | ["pixels", ending: string]
   | ["outputIsInput"]
   | ["noCommand", name: string]
@@ -299,7 +299,7 @@ export type ErrorCode = Readonly<
   | ["questionAsCommand", text: string, command: string]
   /** The user wrote `--file x.yaml` or similar, but a file needs no option. `command` is the corrected command line. */
   | ["fileBehindOption", command: string]
-  /** The input is a URL. `command` downloads it. */
+  /** The user gave a URL or `host:port` instead of a file. `command` saves the response from that address to a file. */
   | ["isAddress", command: string]
   /** Options were given before the command. `command` is the corrected command line. */
   | ["commandFirst", command: string]
@@ -325,11 +325,11 @@ export type ErrorCode = Readonly<
   /** OpenSSL rejected the client certificate or its key with this error code. */
   | ["unusableKey", code: string]
 
-  // The following error codes are about traces.
+  // The following error codes are about traces, except for `internalError`.
   | ["notTrace", header: string]
   /** The trace starts with an event instead of its header. */
   | ["headless", header: string]
-  /** The input is JSON output of zk-elect, but not a trace. `type` is the value of its `type` field. */
+  /** The input is JSON, but not a trace. `type` is the value of its `type` field. */
   | ["otherDocument", type: string]
   | ["emptyTrace"]
   | ["cutTrace"]

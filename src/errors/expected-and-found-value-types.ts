@@ -3,10 +3,7 @@
  * code with arguments, so that it can be translated.
  */
 export type MessagePart = Readonly<
-  /**
-   * Text that an error message includes without translation, because it comes from the user, a parser or the operating
-   * system.
-   */
+  /** Text that an error message includes without translation, such as a value from the user's input. */
   | ["written", text: string]
   /** In an error message, refers to a line of the input, counted from 1. */
   | ["line", number: number]

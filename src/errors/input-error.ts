@@ -7,7 +7,7 @@ import { escapeControlCharacters } from "./quote-value-in-error.ts";
 export interface InputLocation {
   /** The file as the user named it, or `-` for standard input. Absent for command-line flags. */
   file?: string;
-  /** The 1-based line number. Absent if the input has no lines. */
+  /** The 1-based line number. Absent if the problem is not on a particular line. */
   line?: number;
   /** The 1-based column, in UTF-16 units. */
   column?: number;
@@ -29,7 +29,7 @@ export interface LocatedError extends InputLocation {
 /** The fallback if a bug creates an `InputError` without any problems. */
 const noReason: LocatedError = { fault: ["internalError", "the input was rejected without a reason"] };
 
-/** Invalid input (exit code 2). Holds every problem found, in input order. */
+/** Invalid input (exit code 2). One error can hold several problems. */
 export class InputError extends Error {
   readonly problems: readonly Problem[];
   /** The problems as language-neutral error codes. */

@@ -54,7 +54,8 @@ export function summarizeSids(sids: readonly number[]): SidSummary {
 }
 
 /**
- * Removes `type` and `version` from a JSON document. `--json` leaves them out, to stay compatible with zk-elect 0.1.
+ * Removes `type` and `version` from a JSON document. Some commands, such as `rules --json`, leave them out to stay
+ * compatible with zk-elect 0.1.
  */
 export function omitTypeAndVersion<T extends { readonly type: string; readonly version: number }>({
   type,

@@ -17,7 +17,10 @@ interface LanguageEntry<Code> {
    * matches several entries of the language list, the later entry is used.
    */
   readonly called: RegExp;
-  /** The messages in this language. If absent, the messages of the `fallback` language are used. */
+  /**
+   * The messages in this language. If absent, they come from the `fallback` language, in traditional Chinese characters
+   * if `script` is set.
+   */
   readonly texts?: MessageModule<en.SharedMessages>;
   readonly fallback?: Code;
   readonly script?: "traditional";

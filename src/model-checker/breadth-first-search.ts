@@ -30,7 +30,7 @@ export function bytesPerState({ initial }: Model): number {
  * Visits every reachable state of a model breadth-first, so the paths in the result are shortest paths. A hash
  * collision cannot hide a state, because whole states are compared.
  *
- * The search stops early after `maxStates` states, or if the model throws IdOverflowError.
+ * The search stops early after `maxStates` states, at a condition in `stopAt`, or if the model throws IdOverflowError.
  */
 export function searchBreadthFirst(model: Model, { maxStates, stopAt = 0, onProgress }: SearchOptions): Exploration {
   const createState = () => {

@@ -12,7 +12,10 @@ interface Props {
   readonly onZxid: ((name: string, zxid: string) => boolean) | undefined;
 }
 
-/** If the election table has more columns than this, its cells are abbreviated even on a wide screen. */
+/**
+ * If the election table has more columns than this, the page explains the abbreviation "→" on every screen. With fewer
+ * columns, it does so only on phones.
+ */
 const maxWideColumns = 6;
 
 export function ServerDetails({ animation, scene, selected, messages, onZxid }: Props) {

@@ -54,7 +54,8 @@ function measureFlowList(text: string, start: number): Extent | undefined {
   token.lastIndex = start;
   let [count, depth] = [1, 0];
   for (let found = token.exec(text)?.[0]; found !== undefined; found = token.exec(text)?.[0]) {
-    // Give up counting YAML list items at a comment or a quote, because commas inside them would make the count wrong.
+    // Give up at a comment, a single quote, or a double-quoted string that `token` cannot skip. Commas inside them
+    // would make the count wrong.
     if (found === '"' || found === "'" || found === "#") return undefined;
     if (found === "[" || found === "{") depth++;
     else if (found === "," && depth === 1) count++;

@@ -1,6 +1,6 @@
 /** Interprets a small part of shell syntax without running anything: words, variables, and `for` loops over a list. */
 
-/** The maximum number of loop iterations. A loop over the servers of an ensemble never needs more. */
+/** The maximum number of loop iterations. Further items of a `for` list are ignored. */
 const maxItems = 100;
 
 const assignment = /^\s*(?:export +|local +|readonly +)?(\w+)=(?:"([^"$`]*)"|'([^']*)'|([^\s"'$`;]+))\s*(?:#.*)?$/;
@@ -63,7 +63,7 @@ function range(from: number, to: number): number[] {
   return Array.from({ length: Math.min(Math.max(to - from + 1, 0), maxItems) }, (_, at) => from + at);
 }
 
-/** Splits a line into words as a shell does, and removes the quotes. */
+/** Splits a shell command line into words, and removes the quotes. Backslash escapes are not supported. */
 export function splitShellWords(line: string): string[] {
   const words = line.replace(/\\\s*$/, "").match(/(?:[^\s"']|"[^"]*"|'[^']*')+/g) ?? [];
   return words.map((word) => word.replace(/["']/g, ""));

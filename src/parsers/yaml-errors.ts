@@ -125,7 +125,7 @@ function quoteBefore(text: string, offset: number): number {
   return Math.max(text.lastIndexOf('"', offset - 1), text.lastIndexOf("'", offset - 1), 0);
 }
 
-/** Returns the offset of the first character on the next non-empty line. */
+/** Returns the offset of the first non-whitespace character on the next line that has one. */
 function nextLine(text: string, offset: number): number {
   const found = /\n\s*(?=\S)/.exec(text.slice(offset));
   return found ? offset + found.index + found[0].length : offset;

@@ -16,7 +16,7 @@ import { type TextOptions, validateFormat } from "./validate-options.ts";
 
 const formats = ["text", "markdown", "csv", "json"] as const;
 
-/** The options of `zk-elect compare`, under the same names. */
+/** Options for comparing protocols. The fields declared here are named after the options of `zk-elect compare`. */
 export interface CompareOptions extends TextOptions, Pick<ScenarioOptions, "set"> {
   readonly format?: (typeof formats)[number];
   /** The protocols to compare. Default: every protocol that can run the scenario. */

@@ -1,4 +1,4 @@
-/** Opens the in-memory files that a caller passes to the library. They are read in the same way as files on disk. */
+/** Opens the in-memory files that a caller passes to the library. */
 
 import { exceedsSizeLimit } from "../archives/decompressed-size-limit.ts";
 import { formatUnpackCommand, looksLikeGzip, rejectUnreadableFormats } from "../archives/detect-binary-format.ts";

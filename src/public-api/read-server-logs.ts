@@ -11,7 +11,7 @@ import { type TextOptions, validateFormat } from "./validate-options.ts";
 
 /** The options of `zk-elect trace`. */
 export interface TraceLogsOptions {
-  /** Include every election in the logs, not only the last ones. */
+  /** Include every election in the logs. Default: the last election, and any that is still in progress. */
   readonly all?: boolean;
   /** Include only the election with this number, starting at 1. */
   readonly election?: number;

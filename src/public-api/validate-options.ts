@@ -1,6 +1,6 @@
 /**
- * Options that the library functions share. They are validated at run time, because JavaScript callers can pass
- * anything.
+ * Options that the library functions share. `format` and `set` are validated at run time, because JavaScript callers
+ * can pass anything.
  */
 
 import { unknownNameErrorCode } from "../errors/did-you-mean.ts";

@@ -21,7 +21,9 @@ export type Cell = readonly CellLine[];
 export interface Table {
   readonly head: readonly string[];
   readonly rows: readonly (readonly Cell[])[];
-  /** The index of the one column that grows or shrinks to fit the terminal. */
+  /**
+   * The index of the column that takes up spare terminal width. If the table is too wide, this column shrinks first.
+   */
   readonly flexible: number | undefined;
   /**
    * Names two columns that can be stacked into one if the table is too wide.

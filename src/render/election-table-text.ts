@@ -159,7 +159,7 @@ function indentOf({ within }: ElectionTableRow): string {
 function drawLayout(candidate: TableLayout, { chalk, width }: TextStyle): string[] {
   const { electionTable, gap, legend } = candidate;
   const widths = columnWidths(candidate);
-  // Keep the row labels at least `minLabelWidth` wide, even if the line then overflows.
+  // Do not shrink the label column below `minLabelWidth`, even if the line then overflows.
   const labels = Math.min(
     labelWidth(electionTable) + margin - gap,
     Math.max(minLabelWidth, width - bodyWidth(candidate)),

@@ -177,7 +177,10 @@ function isSameState({ text, shape }: ElectionTableCell, above: ElectionTableCel
   return text === above?.text || (shape === "follows" && above?.text.startsWith(`${text} `) === true);
 }
 
-/** The events that cause messages, such as a crash or a new vote. A sequence diagram shows them above the arrows. */
+/**
+ * The cell shapes for a crashed server, a server that has not started, and a vote. A sequence diagram shows changes to
+ * such cells above the arrows, because these changes cause the messages.
+ */
 const causeShapes: readonly ElectionTableCell["shape"][] = ["down", "off", "vote"];
 
 /** Returns the cells of the previous row, skipping rows without cells. */

@@ -35,7 +35,10 @@ export function widestWord(text: string): number {
   return Math.max(...text.split(words).map(widthOf));
 }
 
-/** Arranges the words of `text` (`parts`) in lines of at most `width` columns, keeping the original spacing. */
+/**
+ * Arranges words in lines of at most `width` columns. `parts` are the words of `text`. The spaces between them are
+ * taken from `text`.
+ */
 function fillLines(text: string, parts: readonly string[], width: number): string[] {
   const lines: string[] = [];
   let line = "";

@@ -7,7 +7,7 @@ type End = number | string;
 /** The latency, loss rate and status of the network link from one server to another, in that direction only. */
 interface Link {
   readonly conditions: ChannelConditions;
-  /** False if the link is cut or loses every message. */
+  /** False if the link is cut, or if `network.slow` gives it 100% loss. */
   readonly carries: boolean;
 }
 
@@ -42,7 +42,7 @@ export class Links {
     return new Links(this.#network, []);
   }
 
-  /** True if any link loses some, but not all, of its messages. */
+  /** True if an entry in `network.slow` has a loss rate above 0% and below 100%. `network.loss` is not checked. */
   get isLossy(): boolean {
     return (this.#network.slow ?? []).some(({ loss = 0 }) => loss > 0 && loss < 1);
   }
@@ -72,7 +72,7 @@ export class Links {
   }
 }
 
-/** Returns whether the seed can change a run: the whole network, or a single link, has a latency range or loss. */
+/** Returns true if the whole network, or a single link, has a latency range or a loss rate above 0. */
 export function isRandomNetwork({ latency, loss, slow = [] }: Network): boolean {
   return [{ latency, loss }, ...slow].some(
     (link) => (link.latency && link.latency.min < link.latency.max) || (link.loss ?? 0) > 0,

@@ -1,6 +1,6 @@
 /** Detects the encoding of input and decodes it. Used for logs, scenarios, traces and configuration files. */
 
-/** The number of leading bytes used to detect an encoding. */
+/** The sample size for detecting an encoding: bytes for UTF-16, and two-byte characters for GBK and Big5. */
 const headLength = 4096;
 
 /**

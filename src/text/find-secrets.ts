@@ -1,6 +1,6 @@
 /**
- * This file finds passwords and other secrets in text. The search takes linear time, because it examines only a fixed
- * number of characters around each setting's name.
+ * This file finds passwords and other secrets in text. To stay fast on long input, the search looks back only a fixed
+ * number of characters from each setting's name.
  */
 
 /** A range of offsets; `to` is exclusive. */
@@ -149,7 +149,10 @@ function inlineValue(text: string, from: number, terminator: RegExp): Span {
   return { from: start, to: search(closingQuotes[quote] ?? terminator, text, start) };
 }
 
-/** Returns the position of a multi-line value, which continues on indented lines or after a trailing backslash. */
+/**
+ * Returns the position of a value that may span several lines. The value continues on lines that are indented by more
+ * than `indent`, and after a trailing backslash.
+ */
 function blockValue(text: string, from: number, indent: number): Span {
   let to = search(lineEnd, text, from);
   for (let next = matchAt(nextLine, text, to); next; next = matchAt(nextLine, text, to)) {

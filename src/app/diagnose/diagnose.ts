@@ -33,7 +33,7 @@ export interface DiagnosisResult {
   readonly diagnosis: Diagnosis;
   /** Errors for the files that were readable but had nothing to diagnose. */
   readonly unusableFileErrors: readonly LocatedError[];
-  /** Errors for the files that could not be read. */
+  /** Errors for the files that could not be read, and for the paths that led to no input file. */
   readonly faults: readonly LocatedError[];
 }
 
@@ -56,7 +56,7 @@ export interface DiagnosisFilter {
   readonly mayLackFiles?: boolean | undefined;
   /** One error for each path that the user gave but that led to no input file, such as a folder without logs. */
   readonly emptyArgumentErrors?: readonly LocatedError[] | undefined;
-  /** Whether any input file is a stream that can be read only once, like standard input. */
+  /** True if the caller passed a file's content as a stream. The diagnosis then never reads the files a second time. */
   readonly hasStream?: boolean | undefined;
 }
 

@@ -25,9 +25,7 @@ export interface StatusInput {
   readonly network: Network;
 }
 
-/**
- * The maximum number of server addresses that `status` queries at once. Each address needs up to five file descriptors.
- */
+/** The maximum number of server addresses that `status` accepts. Each address needs up to five file descriptors. */
 export const maxTargets = 100;
 
 /**

@@ -6,7 +6,9 @@
 import { isServerLog } from "../../diagnose/evidence/clients/client-log.ts";
 import { looksLikeStatusOutput } from "../../diagnose/evidence/status/parse-srvr-stat-mntr-output.ts";
 
-/** Matches the extensions of known file types other than logs: source code, documents, images, archives and so on. */
+/**
+ * Matches common file extensions: source code, text, documents, images, archives and so on. `.log` is not one of them.
+ */
 const knownExtension =
   /\.(?:[ch](?:c|pp|xx)?|java|class|jar|war|kt|scala|groovy|gradle|[cm]?[jt]sx?|map|py[co]?|rb|go|rs|php|pl|lua|sh|bash|bat|cmd|ps1|sql|p?html?|css|xml|xsd|ya?ml|json[5l]?|csv|tsv|txt|md|markdown|rst|adoc|tex|properties|cfg|conf|ini|toml|env|lock|tmpl|tpl|j2|service|svg|png|jpe?g|gif|webp|pdf|docx?|xlsx?|pptx?|odt|zip|t?gz|bz2|xz|zst|7z|rar|tar|so|dll|exe|bin|db|dynamic(?:\.[\da-f]+)?)$/i;
 
@@ -28,8 +30,8 @@ function isUninformativeName(name: string): boolean {
 }
 
 /**
- * A .txt or .eml file counts as a log only if it has log lines within this many characters. This excludes documents
- * that quote a log further down.
+ * How many characters at the start of a .txt or .eml file are searched for log lines. The limit keeps a document that
+ * quotes a log further down from counting as a log.
  */
 const textHeadLength = 1000;
 /** Matches the file extensions of logs exported from tools such as Loki or Kibana. */

@@ -10,7 +10,7 @@ import { findFilesRecursively, isLog, isSampleName } from "./find-log-files.ts";
 import type { Io } from "./io-interface.ts";
 
 /**
- * The number of characters compared to detect two copies of the same log. They cover the first timestamp and message.
+ * How many leading characters of each log are stored. If two logs differ within them, neither is a copy of the other.
  */
 const logPrefixLength = 200;
 

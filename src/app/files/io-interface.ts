@@ -33,16 +33,16 @@ export interface Io extends Platform {
   /** The stream for notes and progress: standard error. With `--quiet`, it discards everything. */
   readonly notes: Sink;
   /**
-   * Checks whether a file is an archive. Available after `mountArchives`.
+   * Checks whether a file is an archive. `mountArchives` adds this method if it finds any archive.
    *
    * - "open": an archive that can be read like a directory.
-   * - "closed": an unreadable archive. Reading it throws.
-   * - undefined: not an archive.
+   * - "closed": an archive that could not be opened, or another file that is named like an archive.
+   * - undefined: any other file.
    */
   archive?(file: string): "open" | "closed" | undefined;
 }
 
-/** All of the program's access to streams, files and the environment. Tests supply their own implementation. */
+/** Gives commands access to streams, files and the environment. Tests supply their own implementation. */
 export interface Platform {
   readonly stdout: Terminal;
   /** Standard error. A failed write is ignored, because there is nowhere to report it. */

@@ -26,7 +26,10 @@ import type { EnsembleInfo } from "../../zookeeper/log-replay/server-states-at-o
 
 /** Facts about an ensemble that come from its configuration or from options, not from its logs. */
 export interface KnownEnsemble {
-  /** The ensemble's members according to its configuration. Empty if there is no configuration. */
+  /**
+   * The ensemble's members according to its configuration. Empty if there is no configuration, or if the configuration
+   * files disagree.
+   */
   readonly members: readonly ConfiguredMember[];
   /** The members in the newest version of a dynamic configuration, if there are several versions. */
   readonly latest?: readonly ConfiguredMember[];

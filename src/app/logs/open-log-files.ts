@@ -33,7 +33,7 @@ interface OpenLogFiles {
 }
 
 interface OpenLogOptions {
-  /** The zk-elect command that the user ran. It is quoted in the error about logs from several ensembles. */
+  /** The zk-elect command to suggest in the error about logs from several ensembles. */
   readonly command: "trace" | "explain";
   readonly config?: string;
   readonly tz?: Zone;

@@ -18,7 +18,7 @@ export type LogNotice =
   | { readonly kind: "zero-weight"; readonly sids: readonly number[] }
   /** No configuration lists the members, so they were inferred from the logs. */
   | { readonly kind: "members-inferred"; readonly sids: readonly number[] }
-  /** The logs have several elections, and only the last is explained. */
+  /** The logs have several elections, and the earlier ones are not explained. `elections` is the total number. */
   | { readonly kind: "last-election-only"; readonly elections: number };
 
 export interface LogListener {

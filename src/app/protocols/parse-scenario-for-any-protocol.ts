@@ -16,7 +16,7 @@ import * as changes from "../../scenario/what-if/apply-changes.ts";
 import { protocolExtensions } from "./registry.ts";
 
 /**
- * Parses and validates a scenario. The format (JSON, YAML or zoo.cfg) is detected from the content.
+ * Parses and validates a scenario. The format, such as JSON, YAML or zoo.cfg, is detected from the content.
  *
  * @param text the whole file; CRLF and a byte order mark are accepted
  * @param file the name to use in error messages, or `-` for standard input

@@ -8,5 +8,5 @@ import type { ProtocolEvent } from "../../trace/format/non-zookeeper-event-types
 
 type OwnEvent = RaftEvent | ZenEvent | CuratorEvent | RaceEvent | KafkaEvent;
 
-/** An event of any protocol. Its `type` field determines its other fields. */
+/** An event of any protocol. Two protocols can use the same `type`, such as "state", with different fields. */
 export type RunEvent = TraceEvent | ProtocolEvent<OwnEvent & { readonly t: number }>;

@@ -40,7 +40,7 @@ export async function detectLogFile(name: string, io: Io): Promise<{ readonly is
   }
 }
 
-/** Matches the `servers` field that every scenario file has. */
+/** Matches the `servers` field of a YAML or JSON scenario, in English or Chinese. */
 const describesServers = /^[\s{"]*(?:servers|服务器)"?\s*[:：]/m;
 
 export interface NoElection {
@@ -52,7 +52,7 @@ export interface NoElection {
 }
 
 /**
- * Returns the last election in the logs as a trace.
+ * Converts logs to a trace. The trace has the last election that chose a leader, and any later elections.
  *
  * @param firstLogChunks the bytes of the first log, if the caller has already started to read it
  */

@@ -29,10 +29,7 @@ export {
   waitRules,
 };
 
-/**
- * The largest number allowed in `--faults`, as in `--faults loss=9`. Each extra fault makes the search about four times
- * larger.
- */
+/** The largest number allowed in `--faults`, as in `--faults loss=9`. More faults make the search larger. */
 export const maxFaults = 9;
 const limits = { slow: [0, 210], states: [1, 200_000_000], walks: [1, 1_000_000_000], seed: [0, 2 ** 32 - 1] } as const;
 

@@ -35,8 +35,11 @@ const maxRivals = 3;
 const maxServers = 50;
 
 /**
- * Creates the question "which change makes this server win?" for a server that lost. Tries the highest sids first.
- * Returns undefined if none can win after a single change.
+ * Creates the question "which change makes this server win?" for a server that lost. Tries only a few servers, highest
+ * sid first.
+ *
+ * Returns undefined if none of them can win after a single change, or if the ensemble has more than `maxServers`
+ * servers.
  */
 export async function createWhatIfQuestion(
   cluster: Cluster,

@@ -171,8 +171,8 @@ async function printElectionTrace(
     options.all ? "all" : wanted,
     (line) => printer.line(line),
     (found, all) => checkElectionsFound(found, all, selection, "--"),
-    // Flush the output while the logs are still being read, but only for NDJSON. Other formats need the whole trace
-    // first.
+    // For NDJSON, flush the output while the logs are still being read. Other formats are not usable until the trace is
+    // complete.
     format === "ndjson" ? () => output.flush() : undefined,
   );
   if (elections === 0) notices.note(messages.noElection);

@@ -37,7 +37,7 @@ async function send(request: Request, timeoutMs: number, secureContext: SecureCo
       socket.on("data", (chunk) => exchange.add(chunk));
       socket.on("end", () => exchange.end());
       socket.on("error", (error) => exchange.fail(error));
-      // Send the four-letter command without a newline. The server reads only four bytes, and any extra byte causes a
+      // Send the four-letter command without a newline. The server reads only four bytes, and an extra byte can cause a
       // connection reset.
       socket.write(request.word);
       return;

@@ -40,7 +40,7 @@ function collectSooner({ setFlagsFromString }: V8): void {
   setFlagsFromString("--no-allocation-site-pretenuring");
 }
 
-/** Stops V8's heap for new objects (the young generation) from growing beyond `maxYoungBytes`. */
+/** Stops V8's heap for new objects (the young generation) from growing once it has reached `maxYoungBytes`. */
 function capYoungGeneration({ getHeapSpaceStatistics, setFlagsFromString }: V8): void {
   if (isCapped) return;
   const young = getHeapSpaceStatistics().find(({ space_name: name }) => name === "new_space");

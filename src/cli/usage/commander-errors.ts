@@ -13,7 +13,7 @@ interface MessageParts {
 }
 
 /**
- * Maps each of Commander's error codes to a zk-elect error. `pattern` extracts details such as the option's name, which
+ * Maps Commander's common error codes to zk-elect errors. `pattern` extracts details such as the option's name, which
  * Commander gives only in its message.
  */
 const errors: Record<string, { pattern: RegExp; fault: (named: MessageParts) => ErrorCode }> = {

@@ -15,7 +15,7 @@ export function createHelpConfiguration(command: Command, language: () => Langua
     displayWidth: widthOf,
     boxWrap: (text, width) => wrap(text, width).join("\n"),
     styleTitle: (title) => (texts().titles as Readonly<Record<string, string>>)[title] ?? title,
-    // List all arguments in the help. By default, Commander leaves out those that were declared without a description.
+    // List all arguments in the help. By default, Commander lists none unless one was declared with a description.
     visibleArguments: ({ registeredArguments }) => [...registeredArguments],
     commandDescription: () => own()?.description ?? texts().program.description,
     subcommandDescription: (sub) => commandHelp(texts(), sub.name())?.description ?? "",

@@ -97,7 +97,10 @@ export function settingsByHost(key: string, { configs, myids }: Facts) {
   });
 }
 
-/** Returns the host name that all `server.N` lines share, or undefined if they have different hosts. */
+/**
+ * Returns the host name that all `server.N` lines share. Returns undefined if the hosts differ, or if there are fewer
+ * than two such lines.
+ */
 function onlyHost({ servers }: ConfigFile): string | undefined {
   const hosts = new Set([...servers.values()].flatMap(({ endpoints }) => endpoints.map(({ host }) => host)));
   return servers.size > 1 && hosts.size === 1 ? [...hosts][0] : undefined;
@@ -124,7 +127,7 @@ export function isReleaseBefore(version: string, { image, file, settings }: Conf
   return versions.length > 0 && versions.every((one) => rank(one) < rank(version));
 }
 
-/** Returns the ZooKeeper version, such as "3.8", from the latest start in each log. */
+/** Returns the most recent ZooKeeper version, such as "3.8", in each log. Only the end of a long log is searched. */
 function findLoggedVersions({ logTails, logsWithoutElections }: Facts): string[] {
   return [...logTails, ...logsWithoutElections].flatMap(
     ({ tail }) => [...tail.text.matchAll(/Server environment:zookeeper\.version=(\d+\.\d+)/g)].at(-1)?.[1] ?? [],

@@ -89,7 +89,7 @@ function findListenLine(peer: number, triedAddress: string, facts: Pick<Facts, "
   return resolvedAddress.test(triedAddress) && seen?.args["address"] === triedAddress ? seen : undefined;
 }
 
-/** A peer that stays unreachable for this many ms is reported, even if only one connection attempt failed. */
+/** A peer that stays unreachable for this many ms can be reported, even if only one connection attempt failed. */
 const minAbsenceMs = 60_000;
 
 /**
@@ -127,7 +127,7 @@ function groupByCause(failed: readonly FailedConnection[], facts: Facts): [Faile
   return byInvolvedServers.length < byConnectingServers.length ? byInvolvedServers : byConnectingServers;
 }
 
-/** Connection failures that are caused by the network or DNS, not by a stopped server. */
+/** Connection failures that can be caused by the network or by DNS. */
 const networkCauses: ReadonlySet<string> = new Set(["no-route", "timeout", "unresolved"]);
 
 /**
@@ -160,7 +160,7 @@ function isWorthReporting(
   const trustsExcerpt =
     isChosenExcerpt && !facts.logs.some((one) => one.sid === peer && !(networkCauses.has(cause) && isBlocked(one)));
   // Report an unresolved host name if one of these is true:
-  // - The log is a short excerpt.
+  // - The log is a short excerpt in which one failure is enough (`trustsExcerpt`).
   // - The lookup failed at least three times.
   // - An election is stuck, and this peer is missing from it.
   if (cause === "unresolved") return trustsExcerpt || seen.count >= 3 || missing.has(peer);
@@ -176,7 +176,10 @@ function isWorthReporting(
   return trustsExcerpt || endsWithError || lasted >= graceMs || absenceMs >= minAbsenceMs;
 }
 
-/** Returns whether server `sid` was running after the time `ms` (ms since 1970): it logged a line or sent a vote. */
+/**
+ * Returns whether server `sid` was running after the time `ms` (ms since 1970). The evidence is a later vote from that
+ * server, or a later line in its log. A log that ends with the server's exit does not count.
+ */
 function isBack(sid: number, ms: number, { logs }: Facts): boolean {
   return logs.some((log) => (log.sid === sid ? !log.exit && log.until > ms : (log.heard.get(sid)?.last ?? ms) > ms));
 }

@@ -9,7 +9,10 @@ import { isKnownSid } from "../model/placeholder-for-unknown-server-id.ts";
 import type { Occurrence } from "../model/repeated-log-message.ts";
 import { parseSyncedSids } from "../parse/java-errors.ts";
 
-/** Returns the number of servers in a quorum, or 0 if the servers have voting weights that the input does not show. */
+/**
+ * Returns how many servers a quorum needs. If the configuration has `group.N` lines, returns how many groups it needs.
+ * Returns 0 if the servers have voting weights that the input does not show.
+ */
 export function quorumSize({ members }: Facts): number {
   const { need, guessed } = members.supportOf([]);
   return guessed === "weights" ? 0 : need;
@@ -100,7 +103,7 @@ function inferLeader(one: SilentLeader, lost: readonly LostQuorum[]): SilentLead
   return one.leader === null && only && others.length === 0 ? { ...one, leader: only.sid } : one;
 }
 
-/** A `syncLimit` of at most this many ticks is so short that healthy followers time out. */
+/** A `syncLimit` of at most this many ticks is so short that even healthy followers may time out. */
 const shortSyncLimit = 2;
 
 function toLeaderSilentFinding(

@@ -129,7 +129,7 @@ function findSilentPairs(facts: Facts): Silence[] {
 function findSilence(peer: number, log: ServerLog, looking: LookingPeriod, facts: Facts): TimeSpan | undefined {
   const silence = longestSilence(looking, peer);
   const { from, to } = silence;
-  // True if connections to the peer were repeatedly opened and dropped, which proves that the peer is running.
+  // True if connections to the peer were repeatedly opened and dropped. The peer is then assumed to be running.
   const isDropped = isDroppedRepeatedly(looking.droppedConnections.get(peer)) && !log.unreachable.has(peer);
   if (peer === log.sid || to - from < graceMs) return undefined;
   if (!isDropped && !wasRunningDuring(silence, peer, log, facts)) return undefined;
@@ -187,7 +187,10 @@ export function isServing(sid: number, facts: Facts): boolean {
   return isSeen && (sid === leader || following.includes(sid)) && !isServerGone(sid, facts);
 }
 
-/** Returns whether `peer` received votes from the server `sid` during a time span. */
+/**
+ * Returns whether `peer` probably received votes from the server `sid` during a time span. Only the times of the first
+ * and last vote are compared with the span.
+ */
 function isHeardBy(peer: number, sid: number, { from, to }: TimeSpan, { logs }: Facts): boolean {
   return logs.some((log) => {
     const heard = log.sid === peer ? log.heard.get(sid) : undefined;

@@ -1,4 +1,7 @@
-/** Turns each exit of a server process into one finding. An exit with an unknown cause is reported too. */
+/**
+ * Builds findings for server processes that exited with an error, even if the cause is unknown. Repeated exits of a
+ * server with the same error share one finding.
+ */
 
 import { type Facts, findingFromLogs, singleOccurrence } from "../ensemble-state/build-facts-about-ensemble.ts";
 import type {
@@ -59,7 +62,7 @@ export const minExits = 3;
 
 const installationProblems = ["jars", "old-java"] as const;
 
-/** Exceptions that only a bug causes, so the user cannot fix them. */
+/** Matches exceptions that usually point to a bug in ZooKeeper, such as a NullPointerException. */
 const bugExceptions =
   /\b(?:NullPointer|BufferUnderflow|BufferOverflow|(?:Array|String)?IndexOutOfBounds|ClassCast|ConcurrentModification|NegativeArraySize)Exception\b|\bAssertionError\b/;
 

@@ -4,13 +4,19 @@ import type { EarlierFindings } from "../engine/rule-interface.ts";
 import type { Finding } from "../model/finding.ts";
 import { ofKind } from "../model/read-finding-fields.ts";
 
-/** Returns the servers that earlier findings say are gone or unreachable. */
+/**
+ * Returns the servers that earlier findings say are gone or unreachable. Skips some findings that come from command
+ * output or a manifest instead of a log.
+ */
 export function findServersReportedAbsent({ all, absent }: EarlierFindings): Set<number> {
   const [elections, others] = [ofKind("no-quorum", all), all.filter(({ kind }) => kind !== "no-quorum")];
   return new Set([...elections, ...others.filter((finding) => !isFromCommandOrManifest(finding))].flatMap(absent));
 }
 
-/** Returns whether a finding is based on command output or a manifest, which may be older or newer than the logs. */
+/**
+ * Returns true for certain findings that come from command output or a manifest, such as a firewall that blocks a port.
+ * Such input may be older or newer than the logs.
+ */
 function isFromCommandOrManifest(finding: Finding): boolean {
   if (finding.kind === "stand-alone") return finding.first === null;
   if (finding.kind === "not-in-list") return finding.pods !== undefined;

@@ -193,8 +193,8 @@ function isVoteless(sid: number, { members, lists, configs }: Facts): boolean {
 }
 
 /**
- * Returns whether a log continues until `endMs`, the latest time in all logs. A log that ends earlier was truncated, or
- * its server died.
+ * Returns whether a LOOKING server's log continues until about `endMs`, the latest time in all logs. If it ends much
+ * earlier, the log was probably truncated, or the server died.
  */
 function reachesEnd({ until, looking }: ServerLog, endMs: number): boolean {
   // Allow a gap of twice the longest timeout so far, because a LOOKING server logs nothing while it waits for votes.

@@ -1,4 +1,7 @@
-/** Finds servers that do not start, or that start with the wrong id. */
+/**
+ * Finds startup problems: a missing or invalid myid file, data that cannot be loaded, and a server that was started
+ * twice.
+ */
 
 import type { Setup } from "../../container-configs/look-up-docker-image.ts";
 import {

@@ -26,16 +26,16 @@ export type Tag =
   | "link-broken"
   /** Tags a finding about a fault that prevents a leader and its followers from staying connected. */
   | "blocks-leading"
-  /** Tags a finding that reports missing servers or a missing leader, without giving the cause. */
+  /** Tags a finding that reports a symptom but not its cause, such as a missing server or repeated elections. */
   | "symptom-only"
   /**
    * The finding describes how a server looks from outside, such as a missing process, a closed port or a rejected
    * client.
    */
   | "seen-from-outside"
-  /** Tags a finding about a zoo.cfg error that prevents the server from starting. */
+  /** Tags a finding about a configuration error that can prevent the server from starting. */
   | "config-error"
-  /** Tags a `diagnose` finding about one wrong line in zoo.cfg. */
+  /** Tags a finding about wrong or missing lines in a server's configuration. */
   | "config-line"
   /**
    * The finding can quote an error that a server logs at startup, such as an invalid zoo.cfg or a missing myid file.
@@ -84,9 +84,12 @@ type PerFinding<F, T> = T | ((finding: F) => T);
 
 /** The findings that other rules have already produced. They are passed to rules that run in a later stage. */
 export interface EarlierFindings {
-  /** All findings so far, including those that the report omits because another finding explains them. */
+  /** The findings from earlier stages, including those that the report omits because another finding explains them. */
   readonly all: readonly Finding[];
-  /** The findings of earlier rules that will appear in the `diagnose` report. */
+  /**
+   * For a rule with `stage: "late"`, the findings chosen for the report so far. For other rules, the same list as
+   * `all`.
+   */
   readonly reported: readonly Finding[];
   /** Returns the servers that a finding says are gone or unreachable. */
   readonly absent: (finding: Finding) => readonly number[];
@@ -97,7 +100,7 @@ export interface EarlierFindings {
  * decide this (`when` and `covers` in a rule) receive this context.
  */
 export interface CauseContext {
-  /** The findings that may have caused the one being checked: all other errors and warnings, but no notes. */
+  /** The other findings that may have caused the one being checked. They are errors and warnings, never notes. */
   readonly others: readonly Finding[];
   /** The leader at the end of the logs. */
   readonly leader: number | null;
@@ -151,7 +154,7 @@ export interface Consequence<By> {
 }
 
 export interface Rule<K extends Kind = Kind, F = FindingOf<K>> {
-  /** The name of the `diagnose` finding, as used in JSON, in `--ignore` and for the rule's file. */
+  /** The name of the rule's findings, as used in the JSON output and in `--ignore`. */
   readonly kind: K;
   /** A description of what this `diagnose` rule detects, for docs/findings.md. */
   readonly summary: string;
@@ -160,8 +163,8 @@ export interface Rule<K extends Kind = Kind, F = FindingOf<K>> {
   /** The kinds of input that can reveal the fault. Shown in docs/findings.md. */
   readonly needs: readonly Source[];
   /**
-   * Whether the input shows the fault directly (observed) or only suggests it (inferred). The message of an inferred
-   * finding must say "probably" or "check whether".
+   * Whether the input shows the fault directly (observed) or only suggests it (inferred). If a message states a guess,
+   * it should use a word such as "probably".
    */
   readonly basis: PerFinding<F, Basis>;
   /** Whether the rule draws conclusions from missing log lines. Its findings are dropped if a log has gaps. */

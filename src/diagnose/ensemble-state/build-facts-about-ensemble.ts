@@ -30,7 +30,7 @@ export interface LogTail {
 
 /** Everything that is known from the input. Each rule receives this, and turns it into findings. */
 export interface Facts extends Observations {
-  /** One log per server process, in order of first appearance. */
+  /** A summary of each server log, in order of first appearance. One log can cover several restarts of its server. */
   readonly logs: readonly ServerLog[];
   /** The starts and exits of the server processes in each log, including logs whose server id is unknown. */
   readonly lives: readonly ProcessTracker[];
@@ -60,7 +60,7 @@ export interface Facts extends Observations {
   readonly clients: readonly ClientLog[];
   /** The client sessions that the servers ended because of a timeout. */
   readonly expired: readonly ExpiredSession[];
-  /** Whether the logs have Windows line endings. */
+  /** Whether at least one server log has Windows line endings. */
   readonly isFromWindows: boolean;
   readonly machines: HostObservations;
   /** The ids of the servers whose logs have no election messages. */
@@ -77,7 +77,7 @@ export interface Facts extends Observations {
 
 /**
  * Returns whether the input has no logs, status responses, configurations or data files. It may still have other
- * command output, such as `netstat`.
+ * command output, such as `netstat`, or server logs without election messages.
  */
 export function hasNoServerEvidence({
   logs,

@@ -7,7 +7,7 @@ export function isLoss(reason: StateReason): boolean {
   return reason !== "start" && reason !== "restart" && reason !== "heard";
 }
 
-/** Returns whether a leader was lost and another had to be elected. */
+/** Returns whether an election was held because the leader was lost. The same server may have been elected again. */
 export function isReelection({ looking, outcome }: ElectionSummary): boolean {
   return outcome.kind !== "joined" && looking.some(({ reason }) => isLoss(reason));
 }

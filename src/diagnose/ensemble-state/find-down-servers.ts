@@ -22,7 +22,7 @@ export interface ServerAbsence {
   readonly seen: readonly Occurrence[];
 }
 
-/** A server that keeps logging for this many ms while it is unreachable is not down. The network is at fault. */
+/** A server that keeps logging for this many ms while a peer cannot reach it does not count as down. */
 const minRunningUnreachableMs = 10_000;
 
 /**

@@ -155,7 +155,7 @@ function areDifferentEnsembles(one: Summary, other: Summary): boolean {
  */
 const quietMs = 600_000;
 
-/** Returns whether two groups of logs have different members and do not overlap in time. */
+/** Returns whether two groups of logs have different members and are more than `quietMs` apart in time. */
 function areFromSeparatePeriods(one: Summary, other: Summary): boolean {
   if (one.members === undefined || other.members === undefined || one.members === other.members) return false;
   return one.endMs + quietMs < other.beginMs || other.endMs + quietMs < one.beginMs;

@@ -17,7 +17,8 @@ export function serversOnHost(host: string, facts: Facts): number[] {
   const listed = serversListedOnHost(host, facts);
   if (listed.length > 0 || host === "") return listed;
   const named = sidFromName(host, false);
-  // True if the number in the host name is small enough to be a server id, as in zk3 but not node102.
+  // True if the number in the host name may be used as the server id. The number must be small, as in zk3 but not
+  // node102. Also, no configuration may have `server.N` lines.
   const isLikely = named !== undefined && named <= maxSidInName && configs.every(({ servers }) => servers.size === 0);
   return named !== undefined && (isLikely || members.has(named)) ? [named] : [];
 }

@@ -30,7 +30,10 @@ export class Members {
     return this.sids.includes(sid);
   }
 
-  /** Returns how many votes these servers have, and how many a quorum needs. */
+  /**
+   * Returns how many votes these servers have, and how many a quorum needs. If the configuration has `group.N` lines,
+   * counts groups instead of votes.
+   */
   supportOf(sids: Iterable<number>): Support {
     return supportOf({ servers: this.#all }, sids);
   }
@@ -42,7 +45,7 @@ export class Members {
   }
 }
 
-/** The ensemble's members according to the logs. Used if no configuration lists them. */
+/** What the logs show about the members of the ensemble. */
 interface LoggedMembership {
   /** The members in the `server.N` lines that servers print in their logs, by id. */
   readonly echoed: ReadonlyMap<number, Member>;

@@ -80,9 +80,9 @@ const readers = {
   unfitImages: { read: readImageMismatches },
   /** Failed attempts to run a script such as zkServer.sh. */
   failedStarts: { read: readFailedStartCommands },
-  /** Rolling updates that stopped a server while another server was still restarting. */
+  /** Rolling updates that stopped a server only seconds after another server had restarted. */
   hastyUpdates: { read: readUnsafeRollingUpdates },
-  /** Istio proxies that run in the servers' pods. */
+  /** Lines that mention an Istio proxy, or a setting that adds one to each pod. */
   sidecars: { read: readSidecars },
   connectStrings: { read: readConnectStrings },
   /** Entries of /etc/hosts, except those for loopback addresses. */
@@ -156,7 +156,10 @@ function withHostFromFileName<T extends { readonly host: string }>(read: Reader<
   };
 }
 
-/** Returns the input files that show a host's state, such as the output of `netstat` or `df`. */
+/**
+ * Returns the input files that show a host's state, such as the output of `netstat` or `df`. Files that show only IP
+ * addresses do not count.
+ */
 export function sourceFilesOf({ addresses, ...others }: HostObservations): Set<string> {
   return new Set(
     Object.values(others)

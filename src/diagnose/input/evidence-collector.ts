@@ -56,7 +56,7 @@ export class Collector {
   readonly #logIdByFileId = new Map<number, number>();
   /** The summary of each server log, by log id. */
   readonly #logs = new Map<number, ServerLog>();
-  /** For each sid, the log that has the server's most recent record. */
+  /** For each sid, the log to which a record of that server was last added. */
   readonly #latest = new Map<number, ServerLog>();
   /** A cache of the logs, keyed by the name of their last file. Adding a record clears the cache. */
   #byLastFile: Map<string, ServerLog[]> | undefined;
@@ -224,7 +224,8 @@ export class Collector {
     const copies = findDuplicateLogs([...this.#logs.values()]);
     const copied = new Set(copies.map(({ copy }) => copy));
     const logs = [...this.#logs.values()].filter((log) => !copied.has(log));
-    // If every log looks like grep output, assume that lines are missing from all of them.
+    // If every log looks like grep output, grep may have removed the result of the last election. Mark the logs that
+    // may lack this result as incomplete.
     if (logs.every(({ isGrepOutput }) => isGrepOutput)) for (const log of logs) log.markAsFiltered();
     const ensembles = groupLogsByEnsemble(logs);
     const duplicateStreams = new Set(copies.map(({ copy }) => copy.stream));

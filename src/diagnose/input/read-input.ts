@@ -46,7 +46,10 @@ export type Input =
       readonly override?: NamedText | undefined;
       /** A key that identifies this group of containers. One pasted text can define several groups. */
       readonly origin?: string;
-      /** The name of the environment variable from which a Compose file takes its server list, such as `${SERVERS}`. */
+      /**
+       * The name of the environment variable from which a Compose file takes its server list, such as "SERVERS" for
+       * `${SERVERS}`.
+       */
       readonly serverListVariable?: string | undefined;
     }
   | { readonly kind: "kubernetes"; readonly text: string; readonly workloads: KubernetesWorkloads }

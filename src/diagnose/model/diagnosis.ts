@@ -10,7 +10,10 @@ export interface Diagnosis {
     readonly logs: number;
     readonly configs: number;
     readonly myids: number;
-    /** Number of saved status outputs, such as responses to srvr, stat and mntr. */
+    /**
+     * Number of responses to status commands such as srvr, plus the number of files with other command output, such as
+     * that of kubectl or netstat.
+     */
     readonly answers: number;
     /** Number of epoch files, snapshots and transaction logs. */
     readonly dataFiles: number;
@@ -83,7 +86,7 @@ export type Doubt =
   | { readonly why: "no-states" }
   /** The logs of the servers do not overlap in time. */
   | { readonly why: "times" }
-  /** The input has only client logs. */
+  /** The input has client logs, but no server logs. */
   | { readonly why: "client" }
   /** The input has responses to srvr or mntr, but no logs. */
   | { readonly why: "answers" }
@@ -107,7 +110,7 @@ export type Doubt =
    * and monitors ZooKeeper, such as Exhibitor or Monit.
    */
   | { readonly why: "supervisor"; readonly by: Supervisor; readonly serves: boolean }
-  /** The input has only files from a data directory. */
+  /** The input has files from a data directory, but no logs or status responses. */
   | { readonly why: "data" }
   /**
    * The diagnosis is inconclusive because the input files in `files` were not recognized. The configurations that could
@@ -131,14 +134,14 @@ export interface Leadership {
   readonly following: readonly number[];
   /** The servers in `following` that are observers. Present only if there are any. */
   readonly observing?: readonly number[];
-  /** Members that neither lead nor follow, according to their own logs or those of other servers. */
+  /** Members that have a log in the input, but neither lead nor follow. Empty if no leader is known. */
   readonly missing: readonly number[];
   /**
    * The time since which the ensemble has been running without some of its members. If several are missing, this is the
    * earliest time. Null unless the time is known for each of them.
    */
   readonly missingSince: string | null;
-  /** Members for which no log was given. */
+  /** Members for which no log was given. A member is not listed if a status response shows that it leads or follows. */
   readonly unlogged: readonly number[];
 }
 
@@ -149,10 +152,10 @@ export interface Leadership {
 export interface LeaderChange {
   /** The number of the election that chose the new leader. */
   readonly election: number;
-  /** The timestamp at which the ensemble stopped serving. */
+  /** The timestamp at which the first election after the loss of the old leader began. */
   readonly at: string;
   readonly leader: number;
-  /** The previous leader, or null if there was none. */
+  /** The previous leader, or null if the logs do not show which server it was. */
   readonly before: number | null;
   /** The length of the outage in ms, or null if the logs do not show when service resumed. */
   readonly recoveryMs: number | null;

@@ -50,17 +50,23 @@ export type Basis = "observed" | "inferred";
 
 export interface Common {
   readonly severity: Severity;
-  /** Whether the finding is observed or inferred. Absent only in JSON output from earlier zk-elect releases. */
+  /**
+   * Whether the finding is observed or inferred. Every finding in a finished diagnosis has this field, except in JSON
+   * output from earlier zk-elect releases.
+   */
   readonly basis?: Basis;
   /** The ids of the servers that show the problem. Empty if the input does not identify them. */
   readonly sids: readonly number[];
   /** The input lines that the report quotes for this finding. */
   readonly evidence: readonly Evidence[];
-  /** The first log line that shows the problem, or null if the finding is not from a log. */
+  /**
+   * The earliest line that shows the problem. Null if the finding has no time range, as for a problem in zoo.cfg or in
+   * a client's log.
+   */
   readonly first: Evidence | null;
   /** The last log line that shows the problem. */
   readonly last: Evidence | null;
-  /** The number of log lines that show the problem. */
+  /** The number of input lines that show the problem. */
   readonly count: number;
   /** Present if the problem is over: the servers work again at the end of the input. The severity is then "note". */
   readonly past?: true;

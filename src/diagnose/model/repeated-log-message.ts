@@ -36,8 +36,8 @@ export function evidenceAt(file: string, at: number, text = ""): Evidence {
 }
 
 /**
- * Returns the log text that the report quotes for an entry. If the original was not stored, rebuilds it in the wording
- * of ZooKeeper 3.6.
+ * Returns the text that the report quotes for a log entry. If the original text was not stored, builds a similar one
+ * from the entry's fields.
  */
 function textOf(entry: Entry, sid: number): string {
   switch (entry.kind) {

@@ -1,6 +1,9 @@
 /** This file has helpers that use file names to tell the files of several ensembles apart. */
 
-/** Splits a path into its folders and the words of its name. Drops the suffixes of rotated and compressed logs. */
+/**
+ * Splits a path into its folders and the words of its name. Drops `.log` or `.out` and everything after it, as in
+ * `.log.1.gz`.
+ */
 export function splitFileName(file: string): string[] {
   const folders = file.split(/[/\\]/);
   const name = folders.pop() ?? "";

@@ -61,7 +61,7 @@ export function classifyDatabaseError(reason: string): DatabaseProblem {
   // (FileTxnSnapLog.checkSnapDir and checkLogDir).
   if (/(?:Snapshot|Log) directory has (?:log|snapshot) files/.test(reason)) return "mixed-up";
   if (/No snapshot found/.test(reason)) return "no-snapshot";
-  // Thrown by Learner.syncWithLeader and FileTxnLog.truncate.
+  // Logged by Learner.syncWithLeader, or thrown by FileTxnLog.truncate.
   if (/Not able to truncate the log|No log files found to truncate/.test(reason)) return "uncut";
   const length = /Unreasonable length ?= ?(-?\d+)/.exec(reason)?.[1];
   // In an "Unreasonable length" error, a negative or huge length means a damaged file. Any other length means that a
@@ -82,7 +82,7 @@ const corruptions: readonly (readonly [DatabaseProblem, RegExp])[] = [
     "snapshot",
     /CRC corruption|mismatching magic headers|valid snapshots|ZipException|FAILED_TO_UNCOMPRESS|NegativeArraySize|missing acls/,
   ],
-  // Errors of a damaged transaction log, from FileTxnLog.FileTxnIterator.
+  // Errors of a damaged transaction log. They come from FileTxnLog.FileTxnIterator and DataTree.processTxn.
   ["log", /CRC check failed|has invalid magic number|Invalid type of op/],
   // ZKDatabase.addCommittedProposal reports missing transactions since 3.9.4. Earlier versions ignore the gap.
   ["gap", /Committed proposal cached out of order/],

@@ -5,8 +5,8 @@ import { isReelection } from "../ensemble-state/elections-after-leader-loss.ts";
 import type { LeaderChange } from "../model/diagnosis.ts";
 
 /**
- * Returns every loss of a leader, with the length of the outage. Several elections within one outage count as one
- * change.
+ * Returns each loss of a leader after which a leader was elected again, with the length of the outage. Several
+ * elections within one outage count as one change.
  *
  * @param sidsWithLog the ids of the servers whose log is in the input
  */

@@ -15,7 +15,7 @@ import type { Finding } from "../model/finding.ts";
 
 /**
  * Decides whether the ensemble is healthy. That needs two things: no problem was found, and the input shows a leader
- * with a quorum. If the input has only configurations, no leader is needed.
+ * with a quorum. No leader is needed for a standalone server, or if the input has only configurations.
  *
  * @param logsWithoutElections the server logs that have no election messages
  */

@@ -45,7 +45,7 @@ function isQuoted(block: Block): boolean {
   return block.kind === "entry" && block.whole === true;
 }
 
-/** Maximum number of leader changes to list. More changes are summarized in one line. */
+/** Maximum number of leader changes to list. If there are more, one summary line replaces the whole list. */
 const maxChanges = 10;
 
 function changeBlocks(changes: Diagnosis["changes"], words: DiagnoseMessages): Block[] {

@@ -1,7 +1,4 @@
-/**
- * The list of all `diagnose` rules, with causes before symptoms. The report uses this order to break ties when it sorts
- * the findings.
- */
+/** The list of all `diagnose` rules. The report uses this order to break ties when it sorts the findings. */
 
 import { RuleSet } from "../engine/look-up-rules.ts";
 import { clientCutOffRule } from "./clients/client-cut-off-from-servers.ts";

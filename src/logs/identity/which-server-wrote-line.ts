@@ -19,9 +19,7 @@ export interface LineTime {
   readonly tickMs: number;
 }
 
-/**
- * What is known about one server that wrote lines in a log file. The object stays the same when the server restarts.
- */
+/** What is known about one server that wrote lines in a log file. */
 export interface LoggingServer {
   /**
    * A number that marks all log records of this server. Undefined while it is unclear whether this is a new server, or
@@ -69,7 +67,7 @@ interface PrefixGroup {
   readonly pod: boolean;
   readonly servers: LoggingServer[];
   current: LoggingServer;
-  /** The servers in this group whose log lines have not revealed a server id yet. */
+  /** The servers whose log seems to begin in the middle of the file, and whose id is not known yet. */
   serversWithoutSid: LoggingServer[];
 }
 
@@ -94,8 +92,8 @@ export const idKeywords: readonly string[] = [
 /** The first message that a server logs, before it knows its id (QuorumPeerConfig.parse). */
 const firstMessage = "Reading configuration from: ";
 /**
- * If a log's time jumps back by more than this many ms, the server's clock was changed. Smaller jumps are normal,
- * because threads log slightly out of order.
+ * A log's time may jump back by up to this many ms, because threads log slightly out of order. A larger jump has
+ * another cause, such as a clock change or two logs joined in one file.
  */
 export const maxClockJitterMs = 1000;
 /** Matches the heading that `head` and `tail` print before each file: "==> zk1/zookeeper.log <==". */
@@ -317,7 +315,7 @@ export class ServerAttribution {
   }
 }
 
-/** The maximum number of unreachable peers that are remembered for one server. No real ensemble is larger. */
+/** The maximum number of unreachable peers that are remembered for one server. */
 const maxFailedTargets = 100;
 
 function recordFailedConnection({ unreachableSids }: LoggingServer, message: string): void {

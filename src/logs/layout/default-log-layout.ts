@@ -4,7 +4,7 @@ import { daysFromCivil } from "../time/time-zone.ts";
 
 /** Matches the container name that docker compose puts before "|" on each line. */
 const composeName = /^([\w.@-]+) +$/;
-/** The text after the timestamp in ZooKeeper's default layout, since 3.5. */
+/** The text between the timestamp and the server id in ZooKeeper's default log layout. */
 const myidPrefix = " [myid:";
 /** The two most common log levels, as they appear in a line. Comparing strings is faster than a regular expression. */
 const commonLevels = [" - INFO  [", " - WARN  ["];
@@ -64,7 +64,10 @@ export function parseDefaultLayout(text: string): Line | undefined {
   };
 }
 
-/** Parses the text between `from` and `to` as a server id of up to 15 digits. Returns undefined for other text. */
+/**
+ * Parses the text between `from` and `to` as a server id of up to 15 digits. Returns 0 for empty text, and undefined
+ * for any other text.
+ */
 function idAt(text: string, from: number, to: number): number | undefined {
   if (to - from > 15) return undefined;
   let id = 0;

@@ -121,7 +121,7 @@ function textOf(leaves: readonly Leaf[]): string | undefined {
     ([path, value]) =>
       fields.text.test(path) && !fields.errorText.test(path) && typeof value === "string" && value.trim() !== "",
   );
-  // If several fields look like the log message, return the longest, which is the complete one.
+  // If several fields look like the log message, return the longest, which is most likely to be complete.
   return named.map(([, value]) => String(value)).sort((one, other) => other.length - one.length)[0];
 }
 

@@ -60,7 +60,10 @@ const apacheLayout = new RegExp(
   ` *(?:\\[myid[:=](\\d*)\\] )?- ${levels} +\\[(.*?)(?::[\\w.$]+@[\\d?]+)?\\](?:\\[[^\\]]*\\])? - `,
   "y",
 );
-/** Matches "INFO message (class) [thread]" (Confluent, Strimzi) and "[thread] INFO class - message" (logback). */
+/**
+ * Matches the start of a log header, up to the end of the level.
+ * Examples: "INFO " (Confluent, Strimzi) and "[thread] INFO " (logback).
+ */
 const levelFirstLayout = new RegExp(` *(?:\\[myid[:=](\\d*)\\])?[ -]*(?:\\[(.*?)\\] +)?\\[?${levels}\\]?:? +`, "y");
 const threadFirst = /\[(.*?)\] +/y;
 /**
@@ -75,7 +78,8 @@ const maxTrailingClassLength = 1000;
 const threadId = /\[myid=(\d+)\]/;
 
 /**
- * Parses a log line. If it has no known layout, as in a stack trace, the whole line becomes the message.
+ * Parses a log line. If its layout is unknown, as in a stack trace, everything after any timestamp and container name
+ * becomes the message.
  *
  * @param text a line that has been passed through {@link sanitizeLine}
  */

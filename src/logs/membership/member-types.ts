@@ -46,7 +46,10 @@ export class Members {
   readonly #fromLoggedConfig = new Map<number, Member>();
   readonly #provenMembers = new Set<number>();
   readonly #observers = new Set<number>();
-  /** The servers whose host refused a connection, which means that the machine is up but the server is not. */
+  /**
+   * The servers whose host refused a connection. This usually means that the machine is up but ZooKeeper is not
+   * running.
+   */
   readonly refused = new Set<number>();
   /** The servers from which a vote was received, according to the logs. */
   readonly heard = new Set<number>();
@@ -126,7 +129,7 @@ export class Members {
   }
 
   /**
-   * Returns the members in sid order. Without a configuration, every server that the logs mention is a member.
+   * Returns the members in sid order. Without a configuration, they are inferred from the logs.
    *
    * @param weightless the sids of the servers to mark as having weight 0
    */

@@ -10,11 +10,11 @@ interface PendingRecords {
   readonly next?: PendingRecords | undefined;
 }
 
-/** The maximum number of records to look ahead in one server's log. */
+/** The maximum number of records to look ahead in one log file. */
 const maxAhead = 500;
 const maxRememberedVotes = 64;
 
-/** Where a server is in its elections: whether it is LOOKING, and how many elections it has finished. */
+/** Whether a server is LOOKING, and how many elections it has finished at the timestamp `ms`. */
 interface Progress {
   readonly isLooking: boolean;
   /** The log timestamp at which the server last started or finished an election, in ms. */
@@ -29,7 +29,7 @@ interface Progress {
  * - All servers finish one election before the next election begins.
  */
 export class CausalOrder {
-  /** The votes that each server has cast so far according to its own log, keyed by sid. */
+  /** The most recent votes that each server has cast according to its own log, keyed by sid. */
   readonly #cast = new Map<number, Set<string>>();
   readonly #progress = new Map<number, Progress>();
   /**

@@ -96,7 +96,10 @@ function combinePairSkews(
   return ahead;
 }
 
-/** Returns how many ms the clock of `a` is ahead of that of `b`, or undefined if they exchanged no votes. */
+/**
+ * Returns how many ms the clock of server `a` is ahead of the clock of server `b`. Returns undefined if no vote appears
+ * in both servers' logs.
+ */
 function estimatePairSkew(sightings: Map<string, Sightings>, a: number, b: number): number | undefined {
   const own = (sid: number) => sightings.get(`${sid} ${sid}`) ?? new Map<string, number[]>();
   // A vote's delay is the receiver's timestamp minus the sender's. The real delay is tiny, so this mostly measures the

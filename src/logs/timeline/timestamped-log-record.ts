@@ -5,7 +5,7 @@ export interface TimedRecord {
   readonly record: LogRecord;
   /** The time of the log record in ms since 1970 (UTC), corrected for differences between the servers' clocks. */
   readonly ms: number;
-  /** Which process wrote the record, if several use the same sid at once: 0 for the first, then 1, 2 and so on. */
+  /** Normally 0. It is 1 or higher if a second process that uses the same sid at the same time wrote the record. */
   readonly processNumber: number;
   /** The sids of the servers that this log record shows to be dead, for example by a refused connection. */
   readonly died?: readonly number[];

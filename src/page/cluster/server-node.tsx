@@ -10,7 +10,7 @@ interface Props {
   readonly cell: ElectionTableCell;
   readonly column: number;
   readonly layout: ClusterLayout;
-  /** The label inside the server's circle that shows its last zxid. */
+  /** The label that shows the server's last zxid, on the bottom edge of its circle. */
   readonly log: string | undefined;
   /**
    * True during the short wait at the end of an election. A quorum already agrees with this server's vote, but a better
@@ -122,7 +122,9 @@ interface CircleStyle {
   readonly dashes?: string;
 }
 
-/** Returns the colours and outline of a server's circle. The colours match the server's cell in the election table. */
+/**
+ * Returns the colours and outline of a server's circle. They are similar to those of its cell in the election table.
+ */
 function circleStyleOf(cell: ElectionTableCell): CircleStyle {
   switch (shapeOf(cell)) {
     case "leads":

@@ -29,7 +29,10 @@ const padding = 13;
 /** The space between two sides of a network partition. */
 const sideGap = 22;
 
-/** Computes the positions and size of the servers in the drawing, with one ring per side of a network partition. */
+/**
+ * Computes the positions and size of the servers in the drawing. The servers form a ring, or a grid in a large cluster.
+ * Each side of a network partition gets its own ring or grid.
+ */
 export function layOutCluster(
   count: number,
   sides: readonly (readonly number[])[],

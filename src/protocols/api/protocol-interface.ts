@@ -37,9 +37,9 @@ export interface TableOptions {
   readonly messages?: true | undefined;
   /** Show every scenario step in full, instead of shortening a long run to fit the screen. */
   readonly full?: true | undefined;
-  /** Show only this scenario step (numbered from 1). */
+  /** Show only this scenario step (numbered from 1) in the election table. */
   readonly step?: number | undefined;
-  /** The command line that produced the output. Picture formats print it at the bottom of the image. */
+  /** The command line that produced the output. The SVG format shows it at the bottom of the image, if it fits. */
   readonly command?: string | undefined;
 }
 
@@ -127,9 +127,8 @@ export interface ProtocolService {
    */
   simulate(cluster: Cluster, emit?: (event: AnyEvent) => void, options?: { readonly keepsEvents: boolean }): AnyResult;
   /**
-   * Creates a printer for this protocol's traces.
-   *
-   * @throws InputError if the options name a step or server that is not in the trace
+   * Creates a printer for this protocol's traces. The printer may throw an InputError if the options name a step or
+   * server that is not in the trace.
    */
   tables(options: TableOptions, style: () => Style): Promise<TracePrinter>;
   /**

@@ -89,8 +89,8 @@ export function renderProtocolElectionTable<E extends OwnEvent>(
 const maxRowsWithoutRepeat = 12;
 
 /**
- * Returns the election table's first row, which shows the servers' initial states. Returns no row if no server has
- * started yet.
+ * Returns the election table's first row, which shows the servers' states before the first displayed step. Returns no
+ * row if no server has started yet.
  */
 function firstRow<E extends OwnEvent>(
   [first]: readonly StepRows<E>[],
@@ -102,7 +102,10 @@ function firstRow<E extends OwnEvent>(
   return isUp ? [{ label: words.first, cells: cellsAt(index, context), line: view.lineBefore(index) }] : [];
 }
 
-/** Dims each cell that has the same text as the cell above it. Also sanitizes the text of all cells. */
+/**
+ * Dims each cell that has the same text as the cell above it, unless the cell already has a `tone`. Also sanitizes the
+ * text of all cells.
+ */
 function dimUnchangedCells(rows: readonly ElectionTableRow[]): ElectionTableRow[] {
   return rows.map((row, at) => ({
     ...row,

@@ -11,8 +11,8 @@ export const maxScreenRows = 20;
 const leadingStepCount = 3;
 
 /**
- * Shortens the election table to `maxRows` rows. The last election is shown in full. Each of the other scenario steps
- * shrinks to one row.
+ * Shortens the election table to about `maxRows` rows. Scenario steps shrink to one row each, except for the last
+ * election. If that is not enough, steps in the middle are hidden, even if they contain an election.
  */
 export function collapseStepRows<E extends OwnEvent>(
   chapters: readonly StepRows<E>[],

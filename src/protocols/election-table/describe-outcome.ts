@@ -63,7 +63,10 @@ export function describeLeaderOverlaps<E extends OwnEvent>(
     .map(({ sids, ms }) => protocolWords.overlap(extension.leaderTitle, sids, ms));
 }
 
-/** Describes how long there was no leader. Returns undefined if there always was one. */
+/**
+ * Describes how long there was no leader. Counts only the periods that end in the given steps, and returns undefined if
+ * there are none. A period that never ends counts for the trace's last step.
+ */
 export function describeLeaderlessTime<E extends OwnEvent>(
   chapters: readonly StepRows<E>[],
   context: ElectionTableContext<E>,

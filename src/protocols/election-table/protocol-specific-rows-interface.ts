@@ -31,7 +31,7 @@ export interface ElectionTableExtension<E extends OwnEvent> {
   step?(action: StepAction): string | undefined;
   /** Returns the label of the row in which the servers `sids` become leader, such as "S2 leads". */
   elected?(sids: readonly number[]): string;
-  /** Returns this protocol's extra election table rows for one scenario step, in time order and with repeats merged. */
+  /** Returns this protocol's extra election table rows for one scenario step. The caller sorts them by `index`. */
   rows?(segment: Segment<ProtocolEvent<E>>): readonly ProtocolRow[];
   /** Returns the text below the election table: the reasons for the result, and what happened to the writes. */
   below(segments: readonly Segment<ProtocolEvent<E>>[]): readonly Block[];
@@ -50,6 +50,6 @@ export interface ProtocolRow {
   /** The row's cells, by sid. A server without an entry gets its default cell, such as "follows". */
   readonly cells: ReadonlyMap<number, ElectionTableCell>;
   readonly count?: string;
-  /** True if this table row shows enough votes to elect a leader. */
+  /** True if this row's `count`, such as the number of votes, is high enough to elect a leader. */
   readonly decides?: boolean;
 }

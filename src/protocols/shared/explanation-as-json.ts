@@ -7,7 +7,7 @@ import type { Fact, ProtocolExplanation, Statement } from "../api/protocol-outpu
 
 /**
  * One sentence of an explanation, as data. `events` lists the line numbers of the trace events that the sentence is
- * based on. The trace's header is line 1.
+ * based on. Line numbers start at 1 and include the trace's header.
  */
 type FactWithLines<F extends Fact> = F & { readonly events: readonly number[] };
 
@@ -64,7 +64,7 @@ interface FullDocument<F extends Fact> extends BriefDocument<F>, ClosingFields<F
   readonly parts: readonly PartDocument<F>[];
 }
 
-/** The output of `explain --format document`, which has the same shape for all protocols. */
+/** The output of `explain --format document` for every protocol except ZooKeeper's own. */
 export type ProtocolExplanationDocument<F extends Fact> = FullDocument<F> | BriefDocument<F>;
 
 /**

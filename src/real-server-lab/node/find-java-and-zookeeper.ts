@@ -40,7 +40,10 @@ export function findInstallation(folder: string | undefined, env: Environment): 
   return { java: dieWithParent(java, path), classPath };
 }
 
-/** Wraps the `java` command so that Linux kills the JVM when this program dies, even by SIGKILL. */
+/**
+ * Wraps the `java` command so that Linux kills the JVM when this program dies, even by SIGKILL. Returns the plain
+ * command if no suitable `setpriv` program is installed.
+ */
 function dieWithParent(java: string, path: readonly string[]): Installation["java"] {
   const setpriv = findProgram("setpriv", path);
   const options = ["--pdeathsig", "KILL"];

@@ -106,7 +106,7 @@ export class Ensemble {
   }
 
   #createFiles(): void {
-    // Do not use `recursive: true`, because Node.js would then loop forever if the path is under /proc.
+    // Create this folder without `recursive: true`. With that option, Node.js loops forever on a path under /proc.
     if (this.#options.keep === undefined) fs.mkdirSync(this.folder, { mode: 0o700 });
     else if (!fs.existsSync(this.folder)) fs.mkdirSync(this.folder);
     for (const [name, text] of Object.entries(loggingFiles)) fs.writeFileSync(join(this.folder, name), text);

@@ -41,7 +41,10 @@ interface Connection {
   hasCrashedPeer: boolean;
 }
 
-/** The TCP proxies between real servers. They simulate a network partition by holding back all traffic. */
+/**
+ * The TCP proxies between real servers. They simulate a network partition by holding back the traffic between its
+ * sides.
+ */
 export class Proxies {
   readonly #ports: ReadonlyMap<number, Ports>;
   /** The proxies of the running servers, by sid. A server that is down has none, so connections to it are refused. */

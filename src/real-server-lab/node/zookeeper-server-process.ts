@@ -25,7 +25,7 @@ export class LabServer {
   readonly logFile: string;
   /** The folder with `myid` and `version-2`. */
   readonly dataDir: string;
-  /** The state of the server's process. `exited` means that the process ended without being killed. */
+  /** The state of the server's process. `exited` means that the process ended although `kill` was not called. */
   #condition: "down" | "running" | "paused" | "exited" = "down";
   #process: ChildProcess | undefined;
   #ended: Promise<unknown> = Promise.resolve();

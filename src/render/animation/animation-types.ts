@@ -44,7 +44,7 @@ export interface Scene {
   readonly focus?: Focus;
   /** How two votes compare, with one entry per field (such as zxid), in the order that the election checks them. */
   readonly compared?: readonly ComparedField[];
-  /** For each server, in column order, the votes that it has received. */
+  /** For each server, in column order, the votes that it has counted, including its own. */
   readonly known?: readonly (readonly KnownVote[])[];
   /** The place in ZooKeeper's source code that implements what this scene shows. */
   readonly source?: string;
@@ -108,7 +108,7 @@ export interface Tally {
   readonly isEnough: boolean;
 }
 
-/** A vote that a server has received. `agrees` is true if it matches the server's own vote. */
+/** A vote that a server has counted. `agrees` is true if it matches the server's own vote. */
 export interface KnownVote {
   readonly from: string;
   readonly text: string;

@@ -6,10 +6,10 @@ export type { PageMessages };
 /** The data embedded in a web page, with all text in every language. */
 export interface PageData {
   readonly language: string;
-  /** The pre-rendered animation, keyed by language. Empty if the page runs the simulation in the browser. */
+  /** The pre-rendered animation, keyed by language. If it is empty, the page runs the simulation in the browser. */
   readonly animations: Readonly<Record<string, Animation>>;
   readonly messages: Readonly<Record<string, PageMessages>>;
-  /** The scenario. It is included only if the page runs the simulation in the browser. */
+  /** The scenario. It is included only if the page can simulate it again in the browser. */
   readonly description?: unknown;
   /** The text that explains the election result, keyed by language. Its lines are not wrapped. */
   readonly why?: Readonly<Record<string, string>>;

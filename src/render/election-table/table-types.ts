@@ -1,6 +1,6 @@
 /**
  * An election as a table with one column per server and time running downwards. Each cell shows a server's state or
- * vote. Protocols build these tables from traces; this folder only draws them.
+ * vote. Each protocol builds its own table from a trace.
  */
 export interface ElectionTable {
   readonly columns: readonly string[];
@@ -100,9 +100,9 @@ export interface ElectedBy {
   readonly voters: readonly number[];
   /** The vote count as text, such as `3 of 5 votes`. */
   readonly count: string;
-  /** One or two lines of text that say how long the leader waited for a better vote. */
+  /** Lines of text that say how long the leader waited for a better vote. Empty if there is no wait to show. */
   readonly wait: readonly string[];
-  /** How long the leader waited for a better vote, in ms, or 0. */
+  /** How long the leader waited for a better vote, in ms. It is 0 if there is no wait to show. */
   readonly waitMs: number;
 }
 

@@ -1,7 +1,7 @@
 import { sanitize } from "../../text/strip-control-characters.ts";
 import { formatCsvLine } from "../csv.ts";
 
-/** The CSV columns that the traces of all protocols share. */
+/** The CSV columns that all protocols share, except ZooKeeper's own election. */
 const shared = `t type index sid from to reason term kind leader repeats
   action.start action.fail action.restart action.wipe action.pause action.resume action.partition action.cut action.heal
   action.write action.write.n action.write.reach action.wait action.for action.at`;
@@ -9,7 +9,7 @@ const shared = `t type index sid from to reason term kind leader repeats
 const namesIn = (text: string) => text.split(/\s+/);
 
 /**
- * Returns a protocol's CSV columns: its own, then those that all protocols share. They are the same for every run.
+ * Returns a protocol's CSV columns: `t`, `type` and `index`, then its own columns, then the other shared ones.
  *
  * @param own the protocol's own column names, such as `content.term`, separated by whitespace
  */

@@ -17,9 +17,7 @@ import { drawElectionArrows, drawVoteArrows } from "./draw-vote-arrows.ts";
 import { computeLayout, countWidth, type Layout, labelWidth, margin, maxSideLabelHeight, width } from "./layout.ts";
 import { emWidth, escapeXml, svgElement, wrapToEmWidth } from "./svg.ts";
 
-/**
- * The maximum number of server columns on a slide. With more servers, the servers with identical cells share a column.
- */
+/** If a slide has more server columns than this, the servers with identical cells share a column. */
 const maxColumns = 9;
 
 export interface Slide {

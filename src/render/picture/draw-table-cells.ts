@@ -32,7 +32,10 @@ interface LabelSpace {
 /** The font scales to try, in this order, until a label fits. If none fits, the label is truncated. */
 const labelScales = [1, 0.9, 0.8, 0.72];
 
-/** Draws the label to the left of a row. Indented rows, such as rounds of votes, get a smaller font. */
+/**
+ * Draws the label to the left of a row. A row that shows a detail of a step, such as a round of votes, gets a smaller
+ * font.
+ */
 export function drawRowLabel(
   { label, within }: ElectionTableRow,
   middle: number,

@@ -11,7 +11,9 @@ export function svgElement(name: string, attributes: Readonly<Record<string, Val
   return children.length === 0 ? `${start}/>` : `${start}>${children.join("")}</${name}>`;
 }
 
-/** Escapes text for XML content or attributes. Control characters are not valid XML, so they become spaces. */
+/**
+ * Escapes text for XML content or attributes. Control characters become spaces, because most of them are not valid XML.
+ */
 export function escapeXml(text: string): string {
   return text
     .replace(/[\p{Cc}\p{Cs}\u200e\u200f\u202a-\u202e\u2066-\u2069\ufffe\uffff]/gu, " ")

@@ -37,7 +37,7 @@ interface ServerEntry {
 /**
  * Applies command-line flags to the scenario `base`. Without `base`, builds a scenario from the flags alone.
  *
- * If the flags can change who wins, the scenario's `expect`, `title` and `source` are removed, as they may now be
+ * Every flag except `--latency` and `--seed` removes the scenario's `expect`, `title` and `source`, as they may now be
  * wrong.
  *
  * @throws {InputError} if a flag is malformed, or if neither `base` nor the flags define the servers

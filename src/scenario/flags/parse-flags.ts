@@ -50,8 +50,8 @@ export interface ScenarioFlags {
 }
 
 /**
- * A parsed flag that adds scenario steps. `stepArguments` holds one argument per step: `--start 1+2,3` gives `[[1, 2],
- * [3]]`.
+ * A parsed flag that adds scenario steps. `stepArguments` holds one argument per step.
+ * For example, `--start 1+2,3` gives `[[1, 2], [3]]`.
  */
 export interface StepValue {
   readonly flag: StepFlag["flag"];
@@ -101,7 +101,7 @@ const flagSyntax: Readonly<Record<SingleFlag | StepFlag["flag"], FlagSyntax>> = 
   loss: { pattern: /^(\d+(\.\d*)?|\.\d+)(e-?\d+)?$/i, expected: ["probability"] },
 };
 
-/** The flags whose values are sids. They also accept server names such as `S3` or `zk3`. */
+/** The flags in which a server name such as `S3` or `zk3` is replaced with its sid. */
 const sidFlags: readonly string[] = ["servers", "observers", "leader", "down", ...stepFlags];
 
 /**

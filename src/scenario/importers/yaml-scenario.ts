@@ -16,7 +16,7 @@ import { readProseOnly } from "./prose/scenario-from-sentences.ts";
 
 import { mentionsField } from "./unsupported-input.ts";
 
-/** All scenario field names. They help to recognise broken YAML, and typos such as `servers:5`. */
+/** Common scenario field names. They help to recognise broken YAML, and typos such as `servers:5`. */
 const knownFields: ReadonlySet<string> = new Set([
   ...chineseFieldNames,
   ...`title source protocol servers epoch leader committed commitLogCount release until steps network timing expect sid zxid

@@ -90,7 +90,10 @@ export interface Network {
   latency: { min: number; max: number };
   loss: number;
   seed: number;
-  /** Network links with their own latency or loss. If several entries match a link, the last one applies. */
+  /**
+   * Network links with their own latency or loss. If several entries set the same field for a link, the last one
+   * applies.
+   */
   slow?: SlowLink[];
   /** Links that are blocked for the whole run. */
   cut?: LinkEnds[];

@@ -1,6 +1,6 @@
 /** Upper limits for the numbers in a scenario. They keep sums and products within JavaScript's safe integers. */
 
-/** Maximum number of servers. An election among n servers takes O(n²) time, and real ensembles have fewer than ten. */
+/** Maximum number of servers. An election among n servers takes O(n²) time. Most real ensembles have fewer than ten. */
 export const maxServers = 2_000;
 export const maxSteps = 10_000;
 /** Maximum number of entries in a list of slow or cut links. */
@@ -17,9 +17,7 @@ export const maxSeed = 2 ** 32 - 1;
 /** Maximum for three scenario values: a server's `weight`, the size of a `write` step, and `commitLogCount`. */
 export const maxCount = 2 ** 31 - 1;
 
-/**
- * Maximum length of a scenario file, in UTF-16 code units. Even 2,000 servers with all fields need only about 5% of it.
- */
+/** Maximum length of a scenario file, in UTF-16 code units. */
 export const maxLength = 5_000_000;
 
 export function hasTooManySteps<T extends object>(data: T): data is T & { readonly steps: readonly unknown[] } {

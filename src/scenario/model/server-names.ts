@@ -1,9 +1,6 @@
 /** Converts server names such as `S3`, `zk-3` or `C` to sids. */
 
-/**
- * The letters and Chinese characters that can name a server: A is sid 1 and J is sid 10. The letters stop at J, so that
- * the S in `S3` is not read as a server.
- */
+/** The letters and Chinese characters that can name a server, in sid order. For example, A is sid 1 and J is sid 10. */
 const letterSequences = ["abcdefghij", "甲乙丙丁戊己庚辛壬癸", "一二三四五六七八九十"] as const;
 
 const serverNoun = "(?:server|zookeeper|zk|node|host|machine|peer|no\\.|服务器|伺服器|节点|節點|机器|機器|主机|主機)";
@@ -30,7 +27,7 @@ export function replaceNamesWithSids(text: string): string {
     .replace(letter, (_, name: string) => sidOfLetter(name));
 }
 
-/** Captures the number in a host name such as `zk3.example.com` or `zk3:2181`. IP addresses do not match. */
+/** Captures the number in a host name such as `zk3.example.com` or `zk3:2181`. IPv4 addresses do not match. */
 const hostNamePattern = /^[^\d:=.]*[^\d:=.-]-?(\d{1,16})(?:[.:][\w.:-]*)?$/u;
 
 /** Returns the sid in a server name, as a string of digits. Returns undefined if the name implies no sid. */

@@ -4,7 +4,7 @@ export interface ReportedStatus {
   readonly role?: "leader" | "participant" | "observer";
   /** Whether the server is down. Undefined if the input does not say. */
   readonly isDown?: boolean;
-  /** True if the input lists the server as LOOKING. Such a server starts late and joins the leader, if there is one. */
+  /** True if the input lists the server as LOOKING. */
   readonly isLooking?: boolean;
 }
 

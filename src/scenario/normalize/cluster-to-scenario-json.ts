@@ -1,4 +1,4 @@
-/** Converts a normalized cluster back to scenario JSON, for the header of a trace. */
+/** Converts a validated cluster back to scenario JSON, for example for the header of a trace. */
 import { hexZxid } from "../../zxid.ts";
 import type {
   Cluster,

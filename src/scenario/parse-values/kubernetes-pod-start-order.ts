@@ -40,7 +40,7 @@ export function startStepsFor(
   return { steps: (order === "inOrder" ? sorted : sorted.slice(0, 1)).map((sid) => ({ start: [sid] })) };
 }
 
-/** Adds steps to a scenario, so that its servers start in the same order as their Kubernetes pods. */
+/** Sets a scenario's `steps` or `leader`, so that its servers start in the same order as their Kubernetes pods. */
 export function applyPodOrder(order: PodOrder | undefined, description: Description): Description {
   const data = fieldsOf(description.data);
   const { servers } = data;

@@ -48,7 +48,10 @@ function kindOf(field: string): Kind | undefined {
   return kindsByField.get(field);
 }
 
-/** Parses `30s`, `10%` or `S3` as a number if the field takes that kind of value. Other text is returned unchanged. */
+/**
+ * Parses text such as `30s`, `10%` or `S3` as a number, if the scenario field takes that kind of value. Text that
+ * cannot be parsed is returned unchanged.
+ */
 export function parseNumberWithUnit(field: string, text: string): unknown {
   const kind = kindOf(field);
   return kind ? readers[kind](text) : text;

@@ -16,7 +16,7 @@ type Found<Check extends (...args: never[]) => unknown> = NonNullable<ReturnType
 export type ScenarioNotice =
   | Exclude<ImportNotice, { kind: "external-servers" }>
   | ({ readonly kind: "assumed-zxids" } & Found<typeof findAssumedZxids>)
-  /** ZooKeeper rejects a configuration with observers and only one voter. */
+  /** By default, ZooKeeper rejects a configuration with observers and only one voter. */
   | { readonly kind: "single-voter-with-observers"; readonly sid: number }
   | ({ readonly kind: "followers-ahead" } & Found<typeof findFollowersAhead>)
   | ({ readonly kind: "missing-servers" } & Found<typeof findMissingServers>)

@@ -8,7 +8,7 @@
 /** Identifies a simulated process: a server's sid, or "zookeeper" for the ZooKeeper service that servers connect to. */
 export type Address = number | "zookeeper";
 
-/** A message between simulated processes. `kind` is its name in the real system's source code. */
+/** A message between simulated processes. `kind` is the message's name, such as Raft's "RequestVote". */
 export interface Message {
   readonly kind: string;
 }
@@ -125,9 +125,9 @@ export interface ClusterView<S> {
  * are copied into the trace's result line.
  */
 export interface Outcome {
-  /** The leader that has the support of a quorum, or null. */
+  /** The sid of the current leader, or null if there is none. Each protocol defines when a server counts as leader. */
   readonly leader: number | null;
-  /** The servers that could lead now under the protocol's rules, including the current leader. */
+  /** The sids of the servers that could lead now under the protocol's rules. */
   readonly eligible: readonly number[];
   readonly [field: string]: unknown;
 }

@@ -101,7 +101,10 @@ export class ActorSimulation<S, M extends Message, E extends UntimedEvent, O> {
     }
   }
 
-  /** Runs one scenario step, such as a crash, until the cluster settles or the step's time limit is reached. */
+  /**
+   * Runs one scenario step, such as a crash. If the step has a `for` duration, the simulation runs for that long.
+   * Otherwise it runs until the cluster settles.
+   */
   run(step: Step, index: number): void {
     const { action, forMs } = step;
     this.#report.step(this.#now, step, index);

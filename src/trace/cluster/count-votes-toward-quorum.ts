@@ -54,7 +54,7 @@ function findMajorityVoters({ servers }: TraceCluster): MajorityVoters | null {
   return { voters: voters.map(({ sid }) => sid), guessed };
 }
 
-/** Returns the smallest number that is more than half of `total`. */
+/** Returns the smallest integer that is more than half of `total`. */
 export function majorityOf(total: number): number {
   return Math.floor(total / 2) + 1;
 }

@@ -1,6 +1,6 @@
 import type { Header } from "../format/events.ts";
 
-/** Returns the leader that the scenario expects, or null if it expects none. */
+/** Returns the sid in the scenario's `expect.leader`. Returns null if that field is null or missing. */
 export function expectedLeader({ cluster }: Header): number | null {
   const expect = cluster["expect"];
   if (typeof expect !== "object" || expect === null || !("leader" in expect)) return null;

@@ -23,7 +23,7 @@ export const notMember = v.pipe(
 );
 export const serverState = v.picklist(["LOOKING", "FOLLOWING", "LEADING", "OBSERVING", "DOWN"]);
 
-/** Optional fields of every event, present only in traces from logs. */
+/** Optional event fields that are present only in traces made from real logs. */
 export const logOnlyFields = {
   inferred: v.optional(
     v.pipe(v.literal(true), v.description("the event was not logged, but inferred from other servers' logs")),

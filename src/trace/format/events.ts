@@ -1,6 +1,6 @@
 /**
- * The trace format, version 1. Simulations write traces, and real logs are converted into them. All output and
- * explanations are built from a trace alone. Zxids are bigint in memory and `"0x…"` in JSON.
+ * The trace format, version 1. A trace is a list of events, such as votes and state changes. Simulations write traces,
+ * and real logs can be converted into them. Zxids are bigint in memory and `"0x…"` in JSON.
  */
 
 /** A vote. `leader` is null if the sender cannot vote. */
@@ -120,7 +120,7 @@ export interface TraceServer {
 /** A string in one language, or its translations by language code. */
 export type LocalizedText = string | { readonly en: string; readonly [language: string]: string };
 
-/** The ensemble of a trace, as a scenario that `zk-elect simulate` accepts. */
+/** The ensemble of a trace. In a simulation's trace, this is a scenario that `zk-elect simulate` accepts. */
 export interface TraceCluster {
   readonly title?: LocalizedText;
   readonly servers: readonly TraceServer[];
@@ -160,7 +160,7 @@ export interface Header {
   readonly logs?: { readonly files: readonly string[]; readonly skew?: Readonly<Record<string, number>> };
 }
 
-/** A step as written in the scenario, such as `{ fail: [3, 5] }`. */
+/** A scenario step in JSON form, such as `{ fail: [3, 5] }`. */
 export type StepAction = Readonly<Record<string, unknown>>;
 
 interface At {
@@ -242,7 +242,7 @@ export interface TallyEvent extends OfServer {
   readonly type: "tally";
   readonly electionEpoch: number;
   readonly vote: Vote;
-  /** The sorted sids of the servers whose latest vote equals `vote`. */
+  /** The sorted sids of the servers that this server counts as supporting `vote`. */
   readonly supporters: readonly number[];
   /** True if the servers that support the vote form a quorum. */
   readonly quorum: boolean;
@@ -305,7 +305,7 @@ export interface PhaseEvent extends OfServer {
     readonly leader: number;
     /** The leader's epoch. Absent if it is not established yet, or the log does not show it. */
     readonly epoch?: number;
-    /** The server's last zxid when it enters this Zab phase, if known. */
+    /** The server's last zxid, if known. In the `synchronization` phase, this is the zxid after synchronizing. */
     readonly zxid?: bigint;
     /** How the leader brings a learner (a follower or observer) up to date. Set in the `synchronization` phase. */
     readonly mode?: "DIFF" | "TRUNC" | "SNAP";

@@ -19,7 +19,7 @@ export interface RoleEvent {
   readonly to: ServerState;
   /** Why the server changed its role: "start", "restart", "crash", or a protocol-specific reason. */
   readonly reason: string;
-  /** Raft's term or Kafka's controller epoch. Absent if the protocol has no such number. */
+  /** Raft's term, or the controller epoch of a Kafka broker that becomes LEADING. Absent otherwise. */
   readonly term?: number;
 }
 
@@ -50,7 +50,7 @@ export interface PartyResult {
 export interface ProtocolResult {
   readonly type: "result";
   readonly leader: number | null;
-  /** The servers that are eligible to be the leader at the end of the run, including the actual leader. */
+  /** The sids of the servers that could lead at the end of the run, under the protocol's rules. */
   readonly eligible: readonly number[];
   /** The number of messages sent, excluding heartbeats. */
   readonly messages: number;

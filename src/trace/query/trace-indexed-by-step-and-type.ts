@@ -44,8 +44,8 @@ export interface Segment<E extends AnyEvent = AnyEvent> extends Range {
   /** The time at which the next scenario step starts or the trace ends, in ms. */
   readonly end: number;
   /**
-   * The `settled` event, which says that the cluster became stable after the step. Undefined if the step ran for a
-   * fixed time or the trace is truncated.
+   * The `settled` event, which says that the simulation found nothing new happening after the step. Undefined if there
+   * is none, for example because the step ran for a fixed time.
    */
   readonly settled: Occurrence<SettledEvent> | undefined;
 }

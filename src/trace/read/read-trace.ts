@@ -47,7 +47,7 @@ const onlyZooKeeper: EventSchemas = async (protocol) =>
  * Streams a trace in NDJSON or as a JSON array, skipping lines of unknown type. Lines come in batches, because one
  * `await` per line would be slower than the parsing.
  *
- * @param unwanted event types to validate but not yield, such as `send`, which makes up a third of a ZooKeeper trace
+ * @param unwanted event types to validate but not yield, such as the numerous `send` events of a ZooKeeper trace
  * @param schemasOf looks up a protocol's schemas; by default, only ZooKeeper traces are accepted
  * @returns the numbered lines in order; a batch may be empty
  * @throws TraceError if a line is invalid or the trace is truncated; all earlier lines are yielded first

@@ -45,7 +45,11 @@ export interface Outage {
    * It is omitted if the outage included a `wait` step, because the scenario then sets the outage's length on purpose.
    */
   readonly revival?: RecoveryStep;
-  /** The first phase of the outage: the ms until some server noticed the failure and started an election. */
+  /**
+   * The first phase of the outage: the ms until some server noticed the failure and started an election.
+   *
+   * If `revival` is set, this phase and the later ones count only the time after the scenario step in `revival`.
+   */
   readonly noticedMs: number;
   /** The reason for the first change to LOOKING in this outage, such as "leader-lost". */
   readonly reason: StateEvent["reason"] | undefined;

@@ -14,7 +14,7 @@ export interface Voter {
  * A quorum needs more than half of the weight in more than half of the groups. Groups of weight 0 do not count. A
  * simple majority (QuorumMaj) is one group in which every server has weight 1.
  *
- * Weights are kept as running sums, so checking for a quorum never iterates over the votes.
+ * `isQuorum` takes a running total of the weights, so it does not need to iterate over the votes.
  */
 export class QuorumVerifier {
   /** The servers that can vote (ZooKeeper's "participants"), in sid order. */

@@ -4,7 +4,7 @@ import { noVote, type Vote } from "./vote.ts";
 import type { Notification, PeerState } from "./vote-notification.ts";
 import { VoteSet } from "./vote-set.ts";
 
-/** The settings of one server that stay fixed while it runs. */
+/** The settings of one server. The election algorithm reads them but never changes them. */
 export interface ServerConfig {
   readonly sid: number;
   readonly verifier: QuorumVerifier;

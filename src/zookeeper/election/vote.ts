@@ -23,7 +23,7 @@ export interface Comparison {
   readonly by: Rule;
 }
 
-/** The vote of an observer, which every other vote beats. */
+/** An empty vote, which proposes no server and never wins a comparison. Observers cast this vote. */
 export const noVote: Vote = { leader: null, zxid: 0n, peerEpoch: 0 };
 
 /** The zxid that Java represents as -1. It means that the server has no usable history, so its votes are ignored. */
@@ -39,7 +39,7 @@ const weightless = outcome(false, "weight");
 
 /**
  * Compares two votes (FastLeaderElection.totalOrderPredicate). The higher peerEpoch wins, then the higher zxid, then
- * the higher sid. A server of weight 0 never wins.
+ * the higher sid. `candidate` never wins if it proposes a server of weight 0.
  *
  * Java compares zxids as signed numbers, which gives the same result for every real zxid.
  *

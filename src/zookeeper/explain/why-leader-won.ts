@@ -66,7 +66,10 @@ export function canWin({ role, weight }: TraceServer): boolean {
   return role === "participant" && weight !== 0;
 }
 
-/** Checks whether a server was already the leader when the trace began, with no election since. */
+/**
+ * Checks whether a server was already the leader when the trace began. For real logs, it also checks that they show no
+ * election with a winner.
+ */
 function ledFromTheStart(leader: number, { header, hasElected }: ElectionTracker): boolean {
   const { servers, leader: first } = header.cluster;
   if (leader !== first) return false;
@@ -108,8 +111,8 @@ function highest<T>(items: readonly T[], number: (item: T) => bigint): T[] {
 }
 
 /**
- * Returns the vote field (peerEpoch, zxid or sid) that decided the election. Returns "only" if the winner had no rival,
- * and null if the field is unknown.
+ * Returns the vote field (peerEpoch, zxid or sid) that decided the election. Returns "only" if no other electable
+ * server voted for the winner, and null if the field is unknown.
  */
 function findDecidingField({ sids, highestEpoch, highestZxid }: Field, supporters: readonly number[]) {
   if (!supporters.every((sid) => sids.includes(sid))) return null;

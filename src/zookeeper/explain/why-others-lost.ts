@@ -165,7 +165,10 @@ function findCut(
   return lostTo === undefined ? undefined : { how: "loss", line: lost.get(lostTo) ?? 0 };
 }
 
-/** Explains why a server is not the leader, if the trace does not show anyone winning an election. */
+/**
+ * Explains why a server is not the leader. Used if the trace ends without a leader, or does not show how the final
+ * leader was elected.
+ */
 function lossWithoutWinner(server: TraceServer, elections: ElectionTracker, answer: Answer): Loss {
   const { sid } = server;
   const standing = elections.standings.get(sid);

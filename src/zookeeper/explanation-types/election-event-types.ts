@@ -5,7 +5,12 @@ import type { PeerState, Reason, Rule, ServerState, StateReason, Vote } from "..
 import type { OfServer, Proven } from "./references-to-trace-lines.ts";
 import type { ZabFact } from "./zab-phase-types.ts";
 
-/** A comparison of two votes, field by field. In each pair, the first value is from the received vote. */
+/**
+ * A comparison of two votes, field by field.
+ *
+ * If a server received a vote, each pair is `[received vote, own vote]`. If the comparison explains why a server did
+ * not win, each pair is `[that server's vote, winner's vote]`.
+ */
 export interface Comparison {
   /** What decided the comparison, such as "zxid" or "sid". */
   readonly rule: Rule;
@@ -101,7 +106,9 @@ export interface VoteLostFact extends InRound {
   readonly comparison: Comparison | undefined;
 }
 
-/** A server received a vote equal to its own, and counted it towards a quorum. */
+/**
+ * A server received a vote equal to its own. The vote counts towards a quorum, unless the server already has a quorum.
+ */
 export interface AgreedFact extends InRound {
   readonly kind: "agreed";
   readonly from: number;
@@ -189,7 +196,10 @@ export interface DecidedFact extends OfServer {
    * reached a quorum, or from the last vote that it received after that. Absent if the trace does not show the wait.
    */
   readonly waited: number | undefined;
-  /** The state of the server that was chosen as leader: normally LEADING, but DOWN if it had already crashed. */
+  /**
+   * The state of the server that was chosen as leader. It is normally LEADING. It can differ: for example, it is DOWN
+   * if that server had already crashed.
+   */
   readonly leaderState: ServerState;
 }
 
@@ -214,7 +224,10 @@ export interface JoinedFact extends OfServer {
   readonly wouldHaveWon: boolean | undefined;
 }
 
-/** The server's wait for a notification timed out, so it resent its vote and doubled the wait. */
+/**
+ * The server's wait for a notification timed out. After each timeout, the server doubles the wait, up to a maximum. It
+ * normally also resends its vote.
+ */
 export interface WaitedFact extends OfServer {
   readonly kind: "waited";
   /** The length of each timeout that expired while the server waited for notifications, in ms. */
@@ -226,7 +239,7 @@ export interface EstablishedFact extends OfServer {
   readonly kind: "established";
   readonly t: number;
   readonly epoch: number;
-  /** The servers that serve in this epoch, including the leader. */
+  /** The servers that began to serve clients in this epoch during this scenario step or election. */
   readonly sids: readonly number[];
 }
 

@@ -42,10 +42,13 @@ export interface Part {
 
 /** The servers that voted for the winner of an election, and which of them had the highest epoch and zxid. */
 export interface Field {
-  /** The servers that ended up voting for the winner, in sid order. */
+  /**
+   * The electable servers that ended up voting for the winner, in sid order. A server is left out if the trace does not
+   * show its initial vote.
+   */
   readonly sids: readonly number[];
   /**
-   * The servers whose initial votes had the highest peerEpoch. Those with the highest zxid among them are in
+   * The servers in `sids` whose initial votes had the highest peerEpoch. Those with the highest zxid among them are in
    * `highestZxid`.
    */
   readonly highestEpoch: readonly number[];
@@ -69,8 +72,8 @@ export type Answer =
       /** How many votes the leader had when it decided, and how many a quorum needs. */
       readonly support: Support;
       /**
-       * The vote field that made the leader win. "only" if there was no other candidate, and null if the trace lacks
-       * votes.
+       * The vote field that made the leader win. It is "only" if no other electable server voted for the leader, and
+       * null if the trace lacks votes.
        */
       readonly by: "peerEpoch" | "zxid" | "sid" | "only" | null;
       readonly field: Field;
@@ -87,7 +90,7 @@ export type Answer =
       readonly told: readonly number[];
     })
   | (Proven & {
-      /** The server was the leader before the trace began, and there has been no election since. */
+      /** The server was already the leader when the trace began, and is still the leader at the end. */
       readonly kind: "in-office";
       readonly leader: number;
       /**
@@ -134,16 +137,16 @@ export type Criterion =
   | "sid"
   /** The server's vote came after the leader had decided, or before the leader was LOOKING (see `leaderBegan`). */
   | "late"
-  /** The server's vote did not reach the other servers, because of a partition, a pause or lost messages. */
+  /** The server's vote did not get through, for example because of a partition, a pause or lost messages. */
   | "cut-off"
   /**
    * No server won the election. As far as is known, this server's vote was not worse than the vote with the most
    * supporters.
    */
   | "short"
-  /** There was no election in this trace. */
+  /** The leader did not need an election. It led from the start of the trace, or took over in a reconfiguration. */
   | "no-election"
-  /** The trace does not show the server's vote. */
+  /** The trace does not show why the server lost, for example because its vote is missing. */
   | "unknown";
 
 /** Why one configured server did not win. */
@@ -169,7 +172,7 @@ export interface Loss extends OfServer {
    */
   readonly latency?: readonly [min: number, max: number];
   /**
-   * Why the server's vote did not reach the other servers; `away` means that it was not LOOKING. Present only if
+   * Why the server's vote did not get through; `away` means that the server was not LOOKING. Present only if
    * `criterion` is "cut-off".
    */
   readonly how?: "partition" | "link" | "pause" | "loss" | "away";

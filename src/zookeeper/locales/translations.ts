@@ -2,7 +2,7 @@ import { createMessageLookup, type Language } from "../../locales/languages.ts";
 import * as en from "./en/index.ts";
 import * as zhCN from "./zh-CN/index.ts";
 
-/** Returns all messages of the ZooKeeper protocol in a language. */
+/** Returns the user-facing texts about ZooKeeper, such as explanations and lessons, in one language. */
 const textsOf = createMessageLookup({ en, "zh-CN": zhCN });
 
 export const faqMessagesOf = (language: Language) => textsOf(language).asked;

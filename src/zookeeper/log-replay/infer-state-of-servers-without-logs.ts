@@ -89,7 +89,7 @@ export class InferredServers {
     }
   }
 
-  /** Marks a server as DOWN because other servers can no longer connect to it. */
+  /** Marks a server whose log is missing as DOWN, for example because other servers can no longer connect to it. */
   markDown(sid: number, t: number, record: LogRecord): void {
     this.#joins.forget(sid);
     this.#emitStateIfChanged(sid, "DOWN", this.#lastBallots.get(sid)?.electionEpoch ?? 0, t, record);

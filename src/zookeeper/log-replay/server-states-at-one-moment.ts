@@ -22,7 +22,10 @@ export const emptySnapshot: Snapshot = { servers: [], members: [] };
 export interface EnsembleInfo extends Ensemble {
   /** Checks whether the logs contain any information about this server's state. */
   readonly isKnown: (sid: number) => boolean;
-  /** Checks whether the logs show a refused connection to server `sid`, which means that it was not running then. */
+  /**
+   * Checks whether the logs show a refused connection to server `sid`. That usually means that the server was not
+   * running then.
+   */
   readonly wasRefused: (sid: number) => boolean;
   /** The log files that were read, as the user named them. */
   readonly files: readonly string[];
@@ -100,7 +103,7 @@ function buildTraceServer(
     ...(member.group !== undefined && { group: member.group }),
     ...(member.member === false && { member: false as const }),
     state: previous?.state ?? "DOWN",
-    // The names of this server's fields whose values were guessed. Other programs expect the list even if it is empty.
+    // The names of this server's fields whose values were guessed. The list is written even if it is empty.
     inferred: guessedFields,
   };
 }

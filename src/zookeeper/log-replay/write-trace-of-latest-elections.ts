@@ -28,7 +28,10 @@ export class LiveElections implements ElectionListener {
     return this.#latestElections.elections + (this.#stream?.elections ?? 0);
   }
 
-  /** The number of elections included in the trace. */
+  /**
+   * The number of elections included in the trace. Once the trace is being streamed, this also counts the earlier
+   * elections that were left out.
+   */
   get shown(): number {
     return this.#stream ? this.elections : this.#latestElections.shown;
   }

@@ -24,8 +24,8 @@ interface NumberedSection {
 }
 
 /**
- * Groups trace events for the vote tables: first by scenario step or election, then by round. For a large ensemble,
- * drops most events to limit memory use.
+ * Groups trace events for the vote tables: first by scenario step or election, then by round. For a large ensemble, it
+ * can drop most events to limit memory use.
  */
 export class RoundLogBuilder {
   readonly #header: Header;

@@ -87,8 +87,8 @@ export class ServerProgress {
   }
 
   /**
-   * Returns whether a received notification tells the server something new: it differs from the sender's previous one,
-   * or it had an effect.
+   * Returns false if a received notification repeats the sender's previous one, and the receiver only kept its vote.
+   * Returns true for any other notification.
    */
   isNews(event: ReceiveEvent): boolean {
     const before = this.#last.get(event.from);

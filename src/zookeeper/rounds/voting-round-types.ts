@@ -50,7 +50,7 @@ export interface Row {
    * one that made the server change its vote or join a leader.
    */
   readonly heard: ReceivedVote[];
-  /** The number of notifications from other servers that the server handled. */
+  /** The number of notifications from other servers that the server handled. Repeats may be left out. */
   heardCount: number;
   /** Which servers have the same vote as this server, according to its own count at the end of the round. */
   tally: TallyEvent | undefined;

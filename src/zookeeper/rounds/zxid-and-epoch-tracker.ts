@@ -108,7 +108,10 @@ export class HistoryTracker {
     return this.#shown;
   }
 
-  /** The transactions that were committed and later lost, in the order of their loss. */
+  /**
+   * The committed transactions that a new leader lacked, in the order of their loss. A loss is listed only if a disk
+   * was wiped, or if the transactions were committed before the trace began.
+   */
   get committedLosses(): readonly CommittedLoss[] {
     return this.#losses;
   }
@@ -268,7 +271,10 @@ export class HistoryTracker {
     if (epoch >= (this.#latest?.detail.epoch ?? 0)) this.#latest = event;
   }
 
-  /** Commits everything in a new leader's log. Committed transactions that the leader lacks are recorded as lost. */
+  /**
+   * Commits everything in a new leader's log. If the leader lacks committed transactions, this may record them in
+   * `committedLosses`.
+   */
   #moveCommitPoint(event: PhaseEvent, disk: ZxidSet): void {
     const last = this.#committedUpTo;
     const own = disk.ranges.at(-1)?.[1] ?? 0n;

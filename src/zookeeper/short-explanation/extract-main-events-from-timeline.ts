@@ -77,7 +77,7 @@ class StepNarrator {
   }
 
   #add(event: TraceEvent, index: number, segment: ZooKeeperSegment): void {
-    // Handle votes first, without allocating any objects here: a large election has half a million votes.
+    // Handle votes first, without allocating any objects here: a large election can have half a million votes.
     if (event.type === "vote") {
       this.#vote(event, index);
       return;

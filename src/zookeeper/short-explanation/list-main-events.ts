@@ -8,10 +8,13 @@ export function describeWhatHappened(timeline: Timeline): StepStatement[] {
   return addQuorumSize(dropRepetitions(narrateSteps(timeline)), timeline);
 }
 
-/** If the "What happened" list has more items than this, only its last election is shown in detail. */
+/** If the "What happened" list has more items than this, its earlier scenario steps are shortened. */
 const maxDetailed = 24;
 
-/** Shortens a long "What happened" list: for all elections but the last, keeps the result and drops the votes. */
+/**
+ * Shortens a long "What happened" list. Drops details, such as votes, from the scenario steps before the last one that
+ * elects a leader. A list made from real logs has no steps, so it stays unchanged.
+ */
 export function shortenEarlierSteps(statements: readonly StepStatement[]): readonly StepStatement[] {
   const last = statements.findLast(({ kind }) => kind === "elected")?.step ?? 0;
   if (statements.length <= maxDetailed) return statements;
@@ -33,7 +36,10 @@ const detailKinds: ReadonlySet<StepStatement["kind"]> = new Set([
   "outage",
 ] as const);
 
-/** Removes repeated items from the "What happened" list, as when a server keeps joining and leaving a leader. */
+/**
+ * Removes repeated items from the "What happened" list, in scenario steps that loop forever. In such a step, a server
+ * may keep joining and leaving a leader.
+ */
 function dropRepetitions(statements: readonly StepStatement[]): StepStatement[] {
   const isLoop = (one: StepStatement) =>
     one.kind === "repeats" || (one.kind === "looking" && one.reason === "leader-behind");

@@ -93,7 +93,8 @@ export function describeLosses(
 /**
  * Works out why a server lost the election.
  *
- * @param moment the index of the trace event in which the leader was elected
+ * @param moment the index of the trace event in which the leader was elected, or the end of the trace if there is no
+ *   such event
  */
 function findLossReason(loss: Loss, moment: number, timeline: Timeline): LossReason {
   const { criterion, own, winner, comparison, latency } = loss;

@@ -35,7 +35,8 @@ export class ConnectionTimeouts {
   }
 
   /**
-   * Returns how long a follower or observer tolerates a silent leader, in ms. Infinity while it is still synchronizing.
+   * Returns how long a follower or observer tolerates a silent leader, in ms. Returns Infinity during synchronization,
+   * because `syncUntil` sets the deadline then.
    */
   maxLeaderSilenceMs(learner: Node): number {
     return isUpToDate(learner) ? this.#syncMs : never;

@@ -40,7 +40,7 @@ export class ElectionRunner {
    * Maximum number of notifications and timeouts handled in one scenario step. It stops an election that never ends.
    */
   readonly maxInputs: number;
-  /** When a server last started an election, decided, or lengthened its timeout, in virtual ms. */
+  /** The last time at which any server started an election, chose a leader or lengthened its timeout, in virtual ms. */
   lastProgressMs = 0;
   #inputs = 0;
   /**

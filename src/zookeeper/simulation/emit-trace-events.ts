@@ -110,7 +110,7 @@ export class TraceReporter {
     this.#emit({ type: "decide", t, sid: node.sid, electionEpoch, leader, via, vote, round, supporters });
   }
 
-  /** Emits a LOOKING server's vote count if it has changed. Called before virtual time advances. */
+  /** Emits a LOOKING server's vote count if it has changed. */
   tally(t: number, node: ReportedServer): void {
     const { fle } = node;
     if (fle?.peerState !== "LOOKING" || fle.proposal.leader === null) return;

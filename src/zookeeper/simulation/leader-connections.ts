@@ -21,9 +21,9 @@ import { ZabRunner } from "./zab-runner.ts";
  * serving.
  */
 export interface LeaderConnectionEvents {
-  /** Called when the server has lost its leader or its quorum, and must start a new election. */
+  /** Called when the server must start a new election, for example because it has lost its leader or its quorum. */
   look(node: Node, reason: StateReason): void;
-  /** Called when the scenario makes a server crash in the middle of synchronization. */
+  /** Called when a server reaches the point in synchronization at which the next scenario step will crash it. */
   stops(node: Node): void;
   /** Called when the server starts serving clients in `epoch`. */
   serves(node: Node, epoch: number): void;
@@ -31,7 +31,7 @@ export interface LeaderConnectionEvents {
 
 /**
  * Manages the connections between leaders and learners, and their timeouts. Servers notice a closed connection at once,
- * and a silent one after syncLimit ticks. `ZabRunner` handles the packets.
+ * and a silent one only after a timeout. `ZabRunner` handles the packets.
  */
 export class LeaderConnections {
   readonly #nodes: readonly Node[];

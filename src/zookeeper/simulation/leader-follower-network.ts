@@ -11,7 +11,7 @@ import type { Node } from "./simulated-server.ts";
 interface LinkDirection {
   readonly to: Node;
   readonly channel: Channel;
-  /** Packets that the receiver has not read yet because it is paused or unreachable. */
+  /** Packets that cannot be delivered yet, for example because the receiver is paused or unreachable. */
   readonly waiting: Packet[];
   /**
    * Blocks packets about this zxid and later ones until the next scenario step. This simulates a write that reaches

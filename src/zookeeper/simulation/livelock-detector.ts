@@ -1,7 +1,10 @@
 import { counterOf, epochOf } from "../../zxid.ts";
 import type { Node } from "./simulated-server.ts";
 
-/** How many times the cluster's state must repeat at equal intervals before it counts as a livelock. */
+/**
+ * How many times the cluster's state must repeat at equal intervals before it counts as a livelock. Applies only if
+ * latency and loss are not random.
+ */
 const minRepeats = 3;
 /**
  * How often the cluster must return to the same state to count as a livelock, if latency or loss is random. The number
@@ -31,7 +34,7 @@ interface EpochCounter {
 interface Sighting {
   readonly clocks: readonly EpochCounter[];
   readonly t: number;
-  /** When the cluster was first seen in this state, in virtual ms. */
+  /** When the current series of repetitions began, in virtual ms. */
   readonly first: number;
   readonly times: number;
   readonly interval: number;
@@ -44,7 +47,7 @@ interface Sighting {
 export class LivelockDetector {
   readonly #nodes: readonly Node[];
   /**
-   * A callback that returns the ms until a follower gives up on its chosen leader, or Infinity if no timeout is
+   * Returns the ms until a server's next timeout as a leader, follower or observer. Returns Infinity if none is
    * pending.
    */
   readonly #timeUntilTimeout: (node: Node) => number;

@@ -263,8 +263,8 @@ export class Network {
   }
 
   /**
-   * Records an attempt to send a notification, and returns true if it will arrive. If there is no connection, the
-   * notification is kept for later.
+   * Records an attempt to send a notification. Returns false if the network drops it, or if there is no connection.
+   * Without a connection, the notification is kept for later.
    */
   #recordSend(from: number, to: number, notification: Notification, onSend: OnSend | undefined): boolean {
     const unsent = this.#unsent[from];

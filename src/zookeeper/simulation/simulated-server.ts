@@ -20,7 +20,7 @@ export interface Node {
   fle: ServerState | null;
   /** The server's data, both on disk (which survives a crash) and in memory. */
   history: History;
-  /** The server's Zab state if it was elected leader, or else null. */
+  /** The server's Zab state while it is the leader, or else null. It may stay null if Zab is not simulated. */
   leader: LeaderState | null;
   learner: LearnerState | null;
   /**
@@ -32,7 +32,10 @@ export interface Node {
   inbox: Notification[];
   /** The synchronization step at which the scenario crashes this server, or null if there is none. */
   failsAt: SyncMilestone | null;
-  /** The server's last zxid on disk after a crash in the middle of synchronization. Null if there was no such crash. */
+  /**
+   * The last zxid on the server's disk, set just before a crash in the middle of synchronization. The crash writes it
+   * to the trace and resets it to null.
+   */
   zxidAfterCrash: bigint | null;
   /**
    * The virtual time in ms at which the server stops waiting for an election notification, or Infinity if it is not

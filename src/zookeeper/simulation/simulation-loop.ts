@@ -96,8 +96,8 @@ export class Simulation {
   }
 
   /**
-   * Runs one scenario step: performs its action, such as a crash, then simulates until nothing new happens or the
-   * step's time limit is reached.
+   * Runs one scenario step: performs its action, such as a crash, and simulates what follows. If the step has a
+   * duration, the simulation runs for that long. Otherwise it runs until nothing new happens.
    */
   run(step: Step, index: number): void {
     const { action, forMs } = step;

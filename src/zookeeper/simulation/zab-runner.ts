@@ -31,7 +31,7 @@ const syncOrderByRelease: Readonly<Record<Release, SyncOrder>> = {
 
 /** Callbacks through which leaders and learners use the ensemble's connections and report changes. */
 export interface ZabCallbacks {
-  /** Returns the leader's connection to this learner, or undefined if it is closed. */
+  /** Returns the leader's connection to this learner, or undefined if the leader has none. */
   linkTo(leader: Node, learner: number): Link | undefined;
   /** Returns the learner's connection to its leader. */
   linkFrom(learner: Node): Link | undefined;

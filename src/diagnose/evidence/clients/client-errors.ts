@@ -41,7 +41,7 @@ export const clientErrorPatterns: readonly (readonly [ClientTrouble, RegExp])[] 
   ],
   ["forbidden", /KeeperErrorCode = (?:NoAuth|InvalidACL)\b|\bkazoo\S*\.NoAuthError\b|\bzk: not authenticated/],
   // The client uses a feature that is too new for the server, such as container or TTL nodes (added in 3.5). The server
-  // then answers "Unimplemented" (PrepRequestProcessor).
+  // then answers "Unimplemented" (UnimplementedRequestProcessor).
   ["too-new", /KeeperErrorCode = Unimplemented\b|\bkazoo\S*\.UnimplementedError\b/],
   ["unresolved", unresolved],
   ["refused", /connection refused|ECONNREFUSED/i],

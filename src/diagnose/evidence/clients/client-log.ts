@@ -1,6 +1,6 @@
 /**
- * Reads the log of a ZooKeeper client, such as Kafka, HBase, Mesos, ClickHouse, or a Python or Go program. Such a log
- * shows which server does not respond, but not why.
+ * Reads the log of a ZooKeeper client, such as Kafka, HBase, Mesos, ClickHouse, or a Python or Go program. Finds the
+ * client's problem, and the servers that it tried to reach.
  */
 
 import { translateOsMessages } from "../../../logs/os-messages/translate-chinese-os-errors.ts";
@@ -27,7 +27,10 @@ export interface ClientLog {
   /** The protocol of the reply, such as HTTP, if the client reached something other than ZooKeeper. Otherwise null. */
   readonly speaks: ForeignProtocol | null;
   readonly hadSession: boolean;
-  /** How long the client was paused, in ms, or null if it was not. */
+  /**
+   * The longest time that the client process was frozen, in ms. Null unless such a pause lasted at least the session
+   * timeout.
+   */
   readonly pausedMs: number | null;
   /** The sessions whose connection the client lost. */
   readonly sessions: ReadonlySet<string>;

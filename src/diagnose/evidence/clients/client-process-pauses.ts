@@ -25,7 +25,10 @@ const sessionLost =
  * 60 s). HBase setups use more: 90 to 180 s.
  */
 const maxSessionMs = 180_000;
-/** The session timeout to assume if the log does not show it, in ms. Most clients use this or less. */
+/**
+ * Most clients use this session timeout or a shorter one, in ms. If the log does not show the real timeout, the pause
+ * in a warning such as "We slept …" is compared with this value.
+ */
 const usualSessionMs = 30_000;
 
 /** Returns a client's longest pause, counting only pauses that lasted at least the session timeout. */

@@ -1,4 +1,4 @@
-/** A container as a Compose file or a `docker run` command defines it. */
+/** A container as a Compose file, a `docker run` command or a Kubernetes manifest defines it. */
 
 import type { BadVariable, Unevaluated } from "../../../container-configs/docker-entrypoint-config.ts";
 import type { Setup } from "../../../container-configs/look-up-docker-image.ts";
@@ -23,7 +23,10 @@ export interface Container {
    * the image is not known.
    */
   readonly setup: Setup | undefined;
-  /** The line that defines the container. Set only if the container should join an ensemble but has no server list. */
+  /**
+   * Set only if the container should join an ensemble but has no server list. This is the line to quote: the
+   * container's definition, or `replicas:` in a Kubernetes manifest.
+   */
   readonly missingServerList: Evidence | undefined;
   readonly scaled: Scaled | undefined;
   /**

@@ -65,7 +65,7 @@ export interface ConfigFile {
    * session.
    */
   readonly shown?: LineContext | undefined;
-  /** For a container, the Compose file or the commands that define it. */
+  /** For a container, the name of the input that defines it, such as a Compose file or a Kubernetes manifest. */
   readonly origin?: string;
   /**
    * The host names that this server's container can resolve. Undefined if the server is not in a container, or if the
@@ -78,7 +78,7 @@ export interface ConfigFile {
   readonly forwarded?: ReadonlyMap<number, number> | undefined;
   /** Whether the container may get more settings from a file or command that is not in the input. */
   readonly isOpen?: boolean;
-  /** Whether some settings of the container are left out, because the input does not show their values. */
+  /** Whether some settings of the container may be missing here, because the input does not show their values. */
   readonly isPartial?: boolean;
   readonly container?: {
     readonly name: string;
@@ -215,8 +215,8 @@ const dynamicFileSuffix = /\.dynamic(?:\.([0-9a-f]{1,16}))?$/;
 type Versioned = ConfigLocation & Partial<Pick<ConfigFile, "settings">>;
 
 /**
- * Returns the version of the member list, from the file name or the `version` setting. It is 0 before any
- * reconfiguration.
+ * Returns the version of the member list, from the file name or the `version` setting. Returns 0 if neither has a
+ * version.
  */
 export function versionOf(config: Versioned): bigint {
   const inside = /^[0-9a-f]{1,16}$/.exec(config.settings?.get("version")?.value ?? "");

@@ -25,7 +25,8 @@ export function isDataFileName(file: string): boolean {
 export function parseDataFileName(file: string, isEmpty: boolean): DataFile | undefined {
   const [, which, digits] = dataFileName.exec(file) ?? [];
   if (!which || !digits) return undefined;
-  // Parse the zxid as a signed number, as Util.getZxidFromName does, because an empty database can have the zxid -1.
+  // Parse the zxid as a signed number. An empty database can have the zxid -1, which a file name shows as
+  // ffffffffffffffff.
   const zxid = BigInt.asIntN(64, BigInt(`0x${digits}`));
   const evidence = { file, line: 1, at: null, ms: null, text: isEmpty ? "(empty)" : "" };
   const baseName = file.replace(/^.*[/\\]/, "");

@@ -35,7 +35,10 @@ const stopCommand =
 const unknown = () => undefined;
 const open = () => true;
 
-/** Returns the last state of each firewall on each host. */
+/**
+ * Returns the state of each firewall on each host. A later state usually replaces an earlier one. But if the user
+ * stopped a firewall, its earlier state is kept, because the firewall may have caused the problem.
+ */
 export function readFirewalls(document: Document): Firewall[] {
   if (!mentionsFirewall.test(document.text)) return [];
   const found: Firewall[] = [];

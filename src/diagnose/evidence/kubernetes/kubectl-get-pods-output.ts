@@ -20,7 +20,10 @@ const transientState =
   /^(?:Pending|ContainerCreating|PodInitializing|Init:\d|Terminating|ErrImagePull|ImagePullBackOff|Completed)/;
 /** Captures the namespace in `kubectl -n NAMESPACE`, whose output has no namespace column. */
 const namespaceOption = /\b(?:kubectl|oc)\b.* (?:-n|--namespace)[ =]?([\w-]+)/;
-/** Matches a kubectl or oc command that is piped to grep or awk. Its output may lack some of the servers. */
+/**
+ * Matches a kubectl or oc command that is piped to grep or awk, so its output may lack some of the servers. Does not
+ * match if the filter contains "zoo" or "zk".
+ */
 const filteredCommand = /\b(?:kubectl|oc)\b.*\| *(?:grep|awk)\b(?!.*(?:zoo|zk))/i;
 
 /**

@@ -10,8 +10,8 @@ export interface EmbeddedFile {
   /** The line (counted from 1) of the pasted text at which this embedded file starts. */
   readonly line: number;
   /**
-   * The content of the embedded file. Empty lines are added at the top, so that its line numbers match those of the
-   * pasted text.
+   * The content of the embedded file. Except for a myid file, empty lines are added at the top, so that its line
+   * numbers match those of the pasted text.
    */
   readonly text: string;
   /** Where a pasted zoo.cfg comes from: its host and path, taken from a line above it such as `ssh zk1 cat zoo.cfg`. */
@@ -20,7 +20,7 @@ export interface EmbeddedFile {
   readonly host?: string;
 }
 
-/** Matches the start or end of a code block in Markdown, Jira or HTML. */
+/** Matches markup for a code block in Markdown, Jira or HTML, such as `{code}` or `<pre>`. */
 const codeMarkup = /^[ \t>]*(?:```|~~~|\{(?:code|noformat)\b|<pre\b)/m;
 const logLine = /\[myid[:=]\d*\]|^[ \t[]*\d{4}-\d\d-\d\d .{0,200}\b(?:INFO|WARN|ERROR)\b/m;
 
@@ -43,7 +43,10 @@ const setting = /^\s*([A-Za-z][\w.-]*)\s*=\s*\S/;
 const commonKey = /^(?:server\.\d+|clientPort|dataDir|tickTime|initLimit|syncLimit|dynamicConfigFile)$/;
 /** Keys that occur once per configuration. A second occurrence starts the next configuration. */
 const uniqueKey = /^(?:clientPort|dataDir|tickTime)$/;
-/** Minimum number of typical settings, such as `dataDir`, for pasted text to count as a zoo.cfg. */
+/**
+ * Minimum number of typical settings, such as `dataDir`, for pasted text to count as a zoo.cfg. Fewer are enough if a
+ * file name or host name above the text marks it as a configuration.
+ */
 const minSettings = 3;
 
 export function findEmbeddedFiles(document: Document): EmbeddedFile[] {

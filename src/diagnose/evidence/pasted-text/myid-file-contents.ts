@@ -16,7 +16,7 @@ export interface PrintedMyid {
 
 /** Matches a command such as `cat myid`, also as part of a longer command such as `ssh zk1 "cat myid"`. */
 const printsMyid = /\b(?:cat|more|type|head|tail|grep)\b[^|;&]*\bmyid\b["'\s)]*(?:[;&].*)?$/;
-/** Matches "zk1: 1", as pdsh and grep print it. */
+/** Matches a server id after a host or folder name: "zk1: 1" from pdsh, or "zk1/myid:1" from grep. */
 const idWithHost = /^([\w.@/-]+?)(?:\/myid)?: ?(\d{1,15})$/;
 /** Matches the notices that kubectl and ssh print before the output. */
 const toolNotice = /^(?:Defaulted container|Defaulting container|Unable to use a TTY|Warning: |Use 'kubectl)/i;

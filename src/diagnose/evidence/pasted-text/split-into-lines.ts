@@ -29,7 +29,10 @@ export class Document {
     return this.#lines;
   }
 
-  /** A copy of this document in which ZooKeeper's log lines are replaced by empty lines. Line numbers stay the same. */
+  /**
+   * A copy of this document in which most of ZooKeeper's log lines are replaced by empty lines. ERROR lines are kept.
+   * Line numbers stay the same.
+   */
   get withoutLogLines(): Document {
     if (!this.#withoutLogLines) {
       const blanked = blankOutLogLines(this.text);
@@ -156,7 +159,10 @@ const logLineMarkers = [" - INFO  [", " - WARN  [", " - DEBUG [", " - TRACE [", 
 /** Matches a log line that starts a multi-line list of `server.N` entries, which could be mistaken for a zoo.cfg. */
 const memberList = /\bserver\.\d+=/;
 
-/** Replaces ZooKeeper's log lines with empty lines. This speeds up the search for command output in a long log. */
+/**
+ * Replaces most of ZooKeeper's log lines with empty lines, but keeps ERROR lines. This speeds up the search for command
+ * output in a long log.
+ */
 export function blankOutLogLines(text: string): string {
   let result = "";
   let copiedUpTo = 0;

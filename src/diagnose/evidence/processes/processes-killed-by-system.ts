@@ -22,7 +22,10 @@ import type { Document } from "../pasted-text/split-into-lines.ts";
 
 export interface SystemKill {
   readonly by: Killer;
-  /** The server id in the name of the pod or container, or undefined if there is none. */
+  /**
+   * The server id that the name of the pod or container suggests, such as 1 for the pod "zk-0". Undefined if the name
+   * suggests none.
+   */
   readonly sid: number | undefined;
   /** The name of the pod or container, or "" if it is not shown. */
   readonly name: string;
@@ -124,7 +127,7 @@ const zooKeeperName = /zoo|zk/i;
 const unitHeading = /^[^\w\s]? ?([\w@.-]+)\.service(?: - |$)/;
 const systemdLine = /^\s*Active: |systemd\[\d+\]|\.service\b/;
 const startedAgain = /systemd\[\d+\]: Started .*(?:zoo ?keeper|\bzk)/i;
-/** Matches a line of ZooKeeper's own log, as opposed to a message from Kubernetes, Docker, systemd or the kernel. */
+/** Matches an INFO, WARN, DEBUG or TRACE line of ZooKeeper's own log. */
 const serverLogLine = / - (?:INFO|WARN|DEBUG|TRACE) +\[/;
 /** Maximum length of a line that is checked. System messages are shorter, and the patterns are slow on long lines. */
 const maxLineLength = 4000;

@@ -1,5 +1,5 @@
 /**
- * Maps the addresses of followers and observers to their server ids. When a leader closes a connection, it logs only
+ * Maps the addresses of followers and observers to their server ids. When a leader closes a connection, it may log only
  * the address.
  */
 

@@ -11,7 +11,7 @@ const maxHosts = 100;
 const togetherMs = 5000;
 
 interface DroppedFollower extends Occurrence {
-  /** True if the connection timed out, false if the other side closed it. */
+  /** True if at least one of the leader's connections to this follower timed out. */
   readonly hasTimedOut: boolean;
   /** The follower's IP address and port, as the leader logged them when it last lost this follower. */
   readonly address: string;

@@ -109,13 +109,16 @@ const maxSyncMs = 60_000;
 const maxTerms = 1000;
 const maxFollowers = 1000;
 
-/** The kinds of log record after which a server is no longer the leader. */
+/** The kinds of log record after which a server is no longer the leader. The state line "LEADING" is an exception. */
 const endsLeadership: ReadonlySet<string> = new Set(["start", "state", "left", "exit", "look"]);
 
 /** Tracks one server's periods as leader or follower, and the failures that ended them. */
 export class RoleTracker {
   readonly failedFollows = new Map<FollowCause, FailedFollow>();
-  /** Disk errors that occurred while the server was becoming a leader or a follower, by type of error. */
+  /**
+   * The disk errors that disrupted leading or following, by type of error. Cleared whenever the server gets in sync
+   * with its leader or its followers.
+   */
   readonly diskErrors = new Map<DiskProblem, Occurrence & { readonly reason: string }>();
   /** How often the server has failed to follow a leader since it last followed or led successfully. */
   failures = 0;
@@ -160,7 +163,10 @@ export class RoleTracker {
   /** The candidate that this server last voted for. */
   #vote: number | null = null;
   #reportedLeader: number | null = null;
-  /** The id of the peer whose vote said that it is LEADING, received while this server was LOOKING. */
+  /**
+   * The id of the peer whose vote said that it is LEADING, received while this server was LOOKING. A "Suggested leader"
+   * log line also sets this id.
+   */
   #selfDeclaredLeader: number | null = null;
   /** The election round (electionEpoch) of the current leader, taken from the leader's own LEADING notification. */
   #selfDeclaredLeaderRound = 0;

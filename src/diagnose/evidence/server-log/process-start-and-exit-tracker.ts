@@ -4,7 +4,10 @@ import type { Evidence } from "../../model/finding.ts";
 import { countOccurrence, evidenceOf, type Occurrence } from "../../model/repeated-log-message.ts";
 import { classifyDiskError } from "../../parse/java-errors.ts";
 
-/** A logged exit, or an error after which a process cannot continue normally. */
+/**
+ * A failure of a server process: an exit with a non-zero code, or an error after which the process cannot continue
+ * normally.
+ */
 export interface ProcessEnd {
   seen: Occurrence;
   /** The type of the last error before the exit, such as "out-of-memory", or "" if none was logged. */
@@ -44,7 +47,9 @@ const fatalSignatures: ReadonlySet<string> = new Set([
   ...["listener-left", "not-in-list", "no-jvm", "jvm-crashed", "script-failed"],
 ]);
 
-/** Matches startup errors that give no reason, such as "FAILED TO START". */
+/**
+ * Matches general startup errors, such as "FAILED TO START". An earlier log line often gives a more specific reason.
+ */
 const genericError =
   /^Command \[\S*ub ensure |Could not create the Java Virtual Machine|during initialization of VM|insufficient memory for the Java|FAILED TO START$/;
 /** The names of the errors that end a server process before its first election. */

@@ -97,11 +97,13 @@ export class ServerLog {
   lacksCause = false;
   /** The container or pod that wrote this log, if a line prefix such as "zoo1 | " names it. */
   name: string | undefined;
-  /** Whether the log ends while the server is starting, before it opens any port. */
+  /** Whether the log ends while the server is still starting. */
   isStarting = false;
-  /** The number of lines in the log, or undefined if the log is too long to be counted. */
+  /**
+   * The number of lines in the log. Undefined if the log is too long to be counted, or was rotated into several files.
+   */
   length: number | undefined;
-  /** The last error in the log, and the errors logged just before it. */
+  /** The last error near the end of the log, and the errors logged just before it. */
   lastErrors: readonly LastError[] = [];
   errors: readonly LastError[] = [];
   state: PeerState | undefined;
@@ -124,7 +126,7 @@ export class ServerLog {
    * election round that the peer reported.
    */
   peersWithLeader: LookingPeriod["peersWithLeader"] = new Map();
-  /** When the server last established a client session, in ms since 1970. */
+  /** When the server last established a client session, in ms since 1970. Only the end of the log is searched. */
   lastSessionMs = Number.NEGATIVE_INFINITY;
   readonly heard = new Map<number, PeerContact>();
   /** Maps each server id, including this server's own, to its election address (`host:port`). */
@@ -150,7 +152,7 @@ export class ServerLog {
   readonly #contactedPeers = new ContactedPeerTracker();
   /**
    * How often this server logged "Have smaller server identifier, so dropping the connection" for each peer. Counts
-   * only the lines at the start of the log, where the server's state is still unknown.
+   * only the lines logged while the server's state is unknown, as at the start of the log.
    */
   readonly #dropped = new Map<number, Occurrence>();
   /**
@@ -166,7 +168,8 @@ export class ServerLog {
   /**
    * Starts the summary of a server's log from its first record.
    *
-   * @param before the summary of the same server's previous log, such as the file before a log rotation
+   * @param before the summary of the same server's previous log. The server's state is carried over from it, unless the
+   *   server exited or restarted in between.
    */
   constructor(record: LogRecord, before?: ServerLog) {
     this.sid = record.sid;
@@ -254,7 +257,7 @@ export class ServerLog {
     this.tls.add(record, evidence);
   }
 
-  /** Every peer that the log names as a member of this ensemble. */
+  /** The ids of the other servers that this server heard from or tried to connect to. */
   get knownPeers(): ReadonlySet<number> {
     return this.#peers;
   }
@@ -325,7 +328,8 @@ export class ServerLog {
         this.#stopLooking(undefined);
         break;
       case "look":
-        // Skip the plain "LOOKING" log line, which has no zxid and is handled as a state change.
+        // An entry without a zxid was inferred from a log line that only shows the state LOOKING. Skip the entry,
+        // because that line is already handled as a state change.
         if (entry.zxid === null) break;
         this.hasElectionStart = true;
         // Forget earlier connection failures if the log has gaps, because the peers may have reconnected during a gap.
@@ -371,7 +375,8 @@ export class ServerLog {
   }
 
   #startLooking(evidence: Evidence): void {
-    // True if LOOKING is the first known state of this server.
+    // True if the server's previous state is unknown. That is the case at the start of the log, after a restart, and
+    // after the server stopped leading or following.
     const isFirst = this.state === undefined;
     const before = isFirst ? [...this.broken] : [];
     this.state = "LOOKING";

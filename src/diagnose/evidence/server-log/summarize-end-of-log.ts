@@ -38,15 +38,18 @@ export function isZooKeeperLine(line: string): boolean {
 export interface TailSummary {
   /** The time of the last line, in ms since 1970. */
   readonly ms: number;
-  /** Whether the log contains INFO, DEBUG or TRACE lines. */
+  /** Whether the end of the log contains INFO, DEBUG or TRACE lines. */
   readonly hasInfoLines: boolean;
   /** Whether the log ends with a "Server environment:" line, which a server prints while starting. */
   readonly isStarting: boolean;
-  /** When the server last started, in ms since 1970. This is the time of its "Reading configuration from" line. */
+  /**
+   * The time of the server's last "Reading configuration from" line, which it logs at startup, in ms since 1970. Only
+   * the end of the log is searched.
+   */
   readonly lastStartMs: number;
-  /** The last burst of errors in the log, oldest first. */
+  /** The last burst of errors near the end of the log, oldest first. */
   readonly lastErrors: readonly LastError[];
-  /** All errors in the last `tailBytes` bytes of the log. */
+  /** The errors in the last `tailBytes` bytes of the log. Only the last `maxErrors` are kept. */
   readonly errors: readonly LastError[];
   /** The container or pod name from a line prefix such as "zoo1_1  | ", if there is one. */
   readonly name: string | undefined;
@@ -54,7 +57,7 @@ export interface TailSummary {
   readonly length: number | undefined;
   /** Whether the log is preceded by the startup banner of zkServer.sh or a Docker image. */
   readonly hasStartBanner: boolean;
-  /** When the server last established a client session, in ms since 1970. */
+  /** When the server last established a client session, in ms since 1970. Only the end of the log is searched. */
   readonly lastSessionMs: number;
   /** Whether the log looks like grep output, because all of its messages contain the same word. */
   readonly isGrepOutput: boolean;

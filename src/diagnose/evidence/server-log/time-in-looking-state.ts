@@ -11,7 +11,10 @@ export interface LookingPeriod {
   readonly firstVoteMs: Map<number, number>;
   /** For each peer, the time of the last vote received or the last failed connection, in ms since 1970. */
   readonly lastContactMs: Map<number, number>;
-  /** For each peer, the longest time that this server waited before a vote from the peer arrived. */
+  /**
+   * For each peer, the longest silence that ended with a vote from the peer. A silence is a time span with no vote from
+   * the peer and no failed connection to it.
+   */
   readonly longestSilences: Map<number, TimeSpan>;
   /**
    * How often this server closed its own connection to each peer. This is normal: a server drops a connection to a peer
@@ -36,7 +39,10 @@ export interface LookingPeriod {
   longestGapMs: number;
 }
 
-/** Returns the longest time span in which this server logged nothing about `peer`: no vote and no failed connection. */
+/**
+ * Returns the longest time span with no vote from `peer` and no failed connection to it. Only spans that end with a
+ * vote or at `until` are considered.
+ */
 export function longestSilence(looking: LookingPeriod, peer: number, until = looking.until): TimeSpan {
   const { since, lastContactMs, longestSilences } = looking;
   const now = { from: lastContactMs.get(peer) ?? since.ms ?? until, to: until };

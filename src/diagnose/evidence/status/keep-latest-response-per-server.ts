@@ -79,7 +79,10 @@ function dropOutdated(answers: readonly StatusResponse[]): StatusResponse[] {
   return answers.filter(({ mode }) => modesWithoutRole.has(mode) || mode === last?.mode);
 }
 
-/** Adds the sid and port to a status response, to distinguish servers that run on the same host. */
+/**
+ * Distinguishes servers that run on the same host. Appends the port or the zoo.cfg path to the response's `host`, and
+ * takes its `sid` from that path.
+ */
 function identifyOnSharedHost(answer: StatusResponse, configOrPort: string): StatusResponse {
   const sid = sidFromName(answer.config, false);
   const host =

@@ -13,8 +13,8 @@ export type StatusMode = ServerMode | "unreachable" | "running" | "unready";
 /** One server's response to a status command, such as `srvr` or `mntr`. */
 export interface StatusResponse {
   /**
-   * The id of the server that responded, guessed from a number in its host name or file name. Undefined if there is no
-   * number.
+   * The id of the server that responded, or undefined if unknown. The id is looked up by host in the configurations and
+   * logs, or guessed from a name such as zk1.
    */
   readonly sid: number | undefined;
   /** The host that the status command (such as `srvr`) was sent to, or "" if unknown. */
@@ -31,14 +31,17 @@ export interface StatusResponse {
   readonly nodes: { readonly count: number; readonly evidence: Evidence } | null;
   /** The number of synchronized followers, from a leader's response to mntr. */
   readonly synced: number | null;
-  /** The number of voting servers, from a leader's response to mntr. */
+  /** The number of voting servers, from the response to mntr. */
   readonly voters: number | null;
   /** The id of the leader, if the response contains it. */
   readonly leader: number | null;
   /** The four-letter word that the server refused to run, if any. */
   readonly command: string | null;
   readonly evidence: Evidence;
-  /** The line number at which this status response begins, if it is part of a pasted terminal session. */
+  /**
+   * The line number at which this server's part of a pasted terminal session begins. That part may include other output
+   * above the status response.
+   */
   readonly since?: number;
 }
 

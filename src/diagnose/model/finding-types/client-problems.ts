@@ -20,7 +20,7 @@ export interface ClientFinding {
 }
 
 /**
- * The problem that a client's log shows.
+ * The problem that a client's log shows, or `none`.
  *
  * Problems whose cause the log does not show:
  * - `leaderless`: there is no leader

@@ -95,8 +95,10 @@ export type ConfigFinding =
       readonly free?: number;
     }
   /**
-   * `server.N` lines have wrong host names. The names either refer to the local host (`self` is true), or match none of
-   * the containers in `known`.
+   * `server.N` lines name hosts at which the other servers cannot be reached. There are three cases:
+   * - `self` is true: the names refer to the local host
+   * - `isolated` is present: the hosts are on another Docker network
+   * - otherwise: the names match none of the containers in `known`
    */
   | {
       readonly kind: "no-such-host";

@@ -9,7 +9,7 @@ export type ConnectionFinding =
       readonly peers: readonly number[];
       readonly address: string;
       readonly cause: ConnectCause;
-      /** Whether the unreachable server was running the whole time, according to its own log. */
+      /** Whether the input shows that the unreachable server was running while connections to it failed. */
       readonly peerRuns: boolean;
       /**
        * The new address of the unreachable server, such as "zk2/10.0.0.7:3888". Null unless the other servers still use
@@ -47,7 +47,7 @@ export type ConnectionFinding =
       readonly kind: "unresolved";
       readonly peer: number | null;
       readonly host: string;
-      /** The ids of all servers whose host names do not resolve. */
+      /** The ids of the servers whose host names do not resolve. Empty if the ids are unknown. */
       readonly peers: readonly number[];
       readonly hosts: readonly string[];
       /** Whether the DNS server did not respond. If so, the host names may be correct. */
@@ -102,7 +102,7 @@ export type ConnectionFinding =
   | {
       readonly kind: "wildcard-address";
       readonly peer: number | null;
-      /** The ids of all peers whose connections are dropped. */
+      /** The ids of all peers that do not connect back to this server. */
       readonly peers: readonly number[];
       readonly proven: boolean;
     }
@@ -136,7 +136,7 @@ export interface Certificate {
 /** Why TLS with clients fails. */
 export interface ClientTls {
   readonly problem: TlsProblem;
-  /** The side that rejects the other side's certificate. */
+  /** The side that ended the TLS handshake, for example because it rejected the other side's certificate. */
   readonly by: "server" | "client";
   /**
    * The expiry date of a TLS certificate that was rejected as expired.

@@ -34,7 +34,10 @@ export type MachineFinding =
       readonly ports: readonly number[];
       readonly isUp: boolean;
     }
-  /** A container does not publish these ports, so other hosts cannot reach the servers in `peers`. */
+  /**
+   * A container does not publish these ports, so other hosts cannot reach its server. `peers` lists the servers that
+   * the logs show to be unreachable, if any.
+   */
   | {
       readonly kind: "unpublished";
       readonly hosts: readonly string[];

@@ -37,7 +37,7 @@ export type ProcessFinding =
     }
   /** A key store or trust store that cannot be used. */
   | { readonly kind: "key-store"; readonly reason: string }
-  /** A server restarts repeatedly without logging an error: `starts` times within `withinMs`. */
+  /** Servers restart repeatedly without logging an error. Together, they started `starts` times within `withinMs`. */
   | {
       readonly kind: "stopped-outside";
       readonly starts: number;
@@ -61,7 +61,7 @@ export type ProcessFinding =
       readonly code: ExitCode | null;
       /** The systemd unit, if systemd reported the problem. */
       readonly unit?: string;
-      /** The first affected Kubernetes pod in a list of pods, written as arguments for kubectl: `zk-1 -n kafka`. */
+      /** The first affected Kubernetes pod, written as arguments for kubectl: `zk-1 -n kafka`. Null if unknown. */
       readonly pod: string | null;
       /**
        * How many of the ensemble's pods are ready. Null if the input lists only one pod. Also null if the logs show a
@@ -135,7 +135,7 @@ export type ProcessFinding =
  * - `evicted`: its node ran out of resources
  * - `node`: its node does not respond
  * - `crashed`: the JVM crashed
- * - `emulated`: the JVM crashed in an image built for another CPU
+ * - `emulated`: its image was built for another CPU, which can crash the JVM
  * - `uncalled`: its command is missing or cannot be run
  * - `pending`: no node accepts its pod
  * - `forbidden`: a quota or policy forbids its pod
@@ -146,7 +146,7 @@ export type Killer =
   | ("memory" | "probe" | "signal" | "itself" | "evicted" | "node" | "stopped" | "crashed" | "emulated" | "uncalled")
   | NotStartedCause;
 
-/** Why a container was never started. */
+/** Why a server was never started. */
 export type NotStartedCause = "pending" | "forbidden" | "image" | "volume" | "setup" | "unit";
 
 /** The exit codes of ZooKeeper that identify a reason (ExitCode, from 3.5). */

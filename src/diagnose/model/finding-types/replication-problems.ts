@@ -66,16 +66,17 @@ export type ReplicationFinding =
   | {
       readonly kind: "cannot-follow";
       readonly leader: number | null;
-      /** The leader's quorum address, if it is unreachable and the log names it. Otherwise "". */
+      /**
+       * The leader's quorum address if it is unreachable, or the leader's host name if that does not resolve. It is ""
+       * for other causes, or if the log does not name the address.
+       */
       readonly address: string;
       /** Present if the leader's host name resolves to different IP addresses on different servers. */
       readonly elsewhere?: { readonly name: string; readonly address: string };
       readonly cause: FollowCause;
       /** Whether one of the followers that cannot join the leader has newer data than the leader. */
       readonly newer: boolean;
-      /**
-       * Whether a server that cannot follow the leader has the wildcard address 0.0.0.0 in one of its `server.N` lines.
-       */
+      /** Whether any server's configuration has the wildcard address 0.0.0.0 in that server's own `server.N` line. */
       readonly wildcard: boolean;
       /**
        * Whether all servers that cannot follow the leader are observers. If so, the ensemble may still have a quorum.
@@ -92,7 +93,7 @@ export type ReplicationFinding =
   /** The servers were split into groups, and each server received messages only from its own group. */
   | {
       readonly kind: "partition";
-      /** The leader when the network partition began, or null if there was none yet. */
+      /** The leader when the network partition began, or null if none is known. */
       readonly leader: number | null;
       readonly groups: readonly (readonly number[])[];
       /** True if the network partition is known to leave no side large enough for a quorum. */
@@ -104,7 +105,7 @@ export type ReplicationFinding =
       readonly leader: number | null;
       /** Present if only observers lost contact with the leader. Observers do not vote, so no election follows. */
       readonly observed?: true;
-      /** Present if the leader's own log shows that it was left alone: all its followers disconnected at once. */
+      /** Present if the leader's own log shows that it lost all its followers. */
       readonly alone?: true;
       /** The configured syncLimit, in ticks. Present only if it is very low. */
       readonly ticks?: number;
@@ -117,7 +118,10 @@ export type ReplicationFinding =
       readonly followers: readonly number[];
       /** The addresses of the timed-out followers whose server id is not in the leader's log. */
       readonly hosts: readonly string[];
-      /** Whether the leader's connections to several followers closed at about the same time. */
+      /**
+       * Whether the leader's connections to several followers closed at about the same time. This is checked only if
+       * the input has just one server log, which is a short excerpt.
+       */
       readonly ended: boolean;
       /** Whether the leader dropped the followers because they were too late in acknowledging writes. */
       readonly late: boolean;
@@ -145,7 +149,7 @@ export type ReplicationFinding =
       /** Set if a leader lost its quorum while the disk was slow. Gives that leader and the time. */
       readonly lost: { readonly leader: number; readonly at: string } | null;
     }
-  /** A server could not write its files. `problem` gives the reason; `full` is true if the disk is full. */
+  /** A server could not write or read its files. `problem` gives the reason; `full` is true if the disk is full. */
   | {
       readonly kind: "disk-failed";
       readonly full: boolean;
@@ -183,7 +187,7 @@ export type ReplicationFinding =
   | { readonly kind: "zxid-rollover" | "voter-left" }
   /**
    * The server refuses four-letter commands such as `ruok`. `probed` is true if a liveness probe therefore fails and
-   * restarts the server. `variable` names the environment variable that enables the commands.
+   * restarts the server. `variable` names the environment variable or Helm value that enables the commands.
    */
   | {
       readonly kind: "command-blocked";

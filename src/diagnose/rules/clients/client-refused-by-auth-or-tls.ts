@@ -65,7 +65,8 @@ function findFailedHandshakes(facts: Facts): FindingOf<"client-refused">[] {
 }
 
 function describeHandshake({ exceptionText, seen, reason }: FailedHandshake): ClientTls {
-  // If the server logs a TLS "fatal alert", the client has rejected the server's certificate.
+  // If the server logs a TLS "fatal alert", the client ended the handshake, usually because it rejected the server's
+  // certificate.
   const by = /fatal alert/i.test(exceptionText) ? "client" : "server";
   return {
     problem: classifyTlsError(exceptionText),

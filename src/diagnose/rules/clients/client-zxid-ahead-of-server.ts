@@ -29,7 +29,7 @@ function hasNoData(text: string): boolean {
 
 /**
  * Returns whether the client's zxid and the server's zxid in a log message are both in epoch 0. Only standalone servers
- * use epoch 0.
+ * write data in epoch 0. Returns false if the server has no data.
  */
 function areBothInEpochZero(text: string): boolean {
   const both = (zxidPair.exec(text) ?? []).slice(1);

@@ -38,8 +38,8 @@ function findOverwrittenData({ data, logs }: Facts): FindingOf<"overwritten">[] 
 }
 
 /**
- * Returns whether the new leader started an epoch that was used before. This happens only if the servers that elected
- * it had lost their data.
+ * Returns whether the new leader started an epoch that is no newer than the epoch of the overwritten data. This
+ * suggests that the servers that elected the leader had lost that data, or never had it.
  */
 function reusesEpoch({ lostZxid, leader, leaderZxid }: OverwrittenData, logs: readonly ServerLog[]): boolean {
   const terms = logs.flatMap(({ sid, roles }) => (sid === leader ? roles.terms : []));

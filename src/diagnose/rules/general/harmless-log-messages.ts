@@ -45,7 +45,7 @@ const patterns: readonly (readonly [Harmless, RegExp])[] = [
   ["admin", /Problem starting AdminServer(?! on address)|Unable to (?:start JettyAdminServer|load jetty)/],
 ];
 
-/** Minimum number of times that a harmless message must occur to get a note in the report. */
+/** In a long log, most harmless messages get a note in the report only if they occur at least this many times. */
 const minRepeats = 2;
 
 /**

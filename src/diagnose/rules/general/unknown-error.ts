@@ -62,7 +62,8 @@ const closingExceptions =
 
 /** For each server that is not serving, reports the first unknown error at the end of its log. */
 function findFinalErrors({ logs, tallies }: Facts): FindingOf<"unknown-error">[] {
-  // Skip this check for a standalone server, because its log does not show whether it still serves clients.
+  // Skip this check if any server runs standalone, because a standalone server's log does not show whether it still
+  // serves clients.
   if (tallies.of("stand-alone").length > 0) return [];
   const last = logs.flatMap(({ sid, lastErrors, roles }) => {
     // Matches a "Failed connect to" error about the leader. The `cannot-follow` rule reports these, so they are not
@@ -90,8 +91,8 @@ function findFinalErrors({ logs, tallies }: Facts): FindingOf<"unknown-error">[]
 const maxPerServer = 3;
 
 /**
- * Reports unknown errors that a server logged while it was leading or following. Errors from before its last election
- * are ignored, because the server joined despite them.
+ * Reports unknown errors of servers that lead or follow at the end of their logs. Most errors from before a server's
+ * last election are ignored, because the server joined despite them.
  */
 function findErrorsWhileServing({ logs, tallies }: Facts): FindingOf<"unknown-error">[] {
   const seen = logs.flatMap(({ sid, stream, start, errors, state, looking, leaderFoundMs, exit }) => {

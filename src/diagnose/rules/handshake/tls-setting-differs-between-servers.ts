@@ -15,7 +15,7 @@ export const tlsDiffersRule: Rule<"tls-differs"> = {
 };
 
 /**
- * Reports that some servers use TLS (`sslQuorum`) and others do not. That is fine if all TLS servers set
+ * Reports that some servers use TLS (`sslQuorum`) and others do not. Reports nothing if all TLS servers set
  * `portUnification`.
  */
 function findMixedTls(facts: Facts): FindingOf<"tls-differs">[] {

@@ -75,7 +75,9 @@ export const oneWayRule: Rule<"one-way"> = {
   ],
 };
 
-/** An ensemble's first election may take up to this many ms without being reported as a problem. */
+/**
+ * Before the first leader is elected, two servers may miss each other's votes for this many ms without being reported.
+ */
 const firstElectionMs = 60_000;
 
 /**

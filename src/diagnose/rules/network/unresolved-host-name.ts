@@ -56,7 +56,10 @@ function undefinedHosts(findings: readonly Finding[]): string[] {
   return findings.flatMap((one) => (one.kind === "no-such-host" || one.kind === "pods-unnamed" ? one.hosts : []));
 }
 
-/** Returns whether a host is a pod that was never created, because an earlier pod of its StatefulSet is not ready. */
+/**
+ * Returns whether a host is a pod that has no DNS name because a pod of its StatefulSet is not running. The stopped pod
+ * may be the host itself, or an earlier pod that the host waits for.
+ */
 function waitsForPod(host: string, findings: readonly Finding[]): boolean {
   const parsePodName = (name: string) => /^(.+)-(\d{1,4})(?=[. ]|$)/.exec(name.split(".")[0] ?? "") ?? [];
   const [, set, ordinal] = parsePodName(host);

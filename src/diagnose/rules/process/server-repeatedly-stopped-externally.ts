@@ -24,7 +24,10 @@ export const stoppedOutsideRule: Rule<"stopped-outside"> = {
   ],
 };
 
-/** Up to this many quick restarts are ignored, because a user may be trying things out. */
+/**
+ * A series of quick restarts gets a note if the server started more than this many times. A shorter series may just be
+ * a user trying things out.
+ */
 const maxManualRestarts = 6;
 
 function findSilentRestarts({ lives, configs }: Facts): FindingOf<"stopped-outside">[] {

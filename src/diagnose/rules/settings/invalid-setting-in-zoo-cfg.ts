@@ -47,8 +47,8 @@ export const refusedSettingRule: Rule<"refused-setting"> = {
 const uncertainProblems: readonly RefusedProblem[] = ["election-algorithm", "several-addresses", "no-data-dir"];
 
 /**
- * For each zoo.cfg mistake, the first ZooKeeper version that rejects it. Mistakes that every version rejects are not
- * listed.
+ * A zoo.cfg mistake listed here is not reported if the server is known to be older than the given ZooKeeper version.
+ * Older versions may accept it.
  */
 const rejectedSince: Partial<Record<RefusedProblem, string>> = {
   "election-algorithm": "3.6",

@@ -20,7 +20,7 @@ export const shortTicksRule: Rule<"short-ticks"> = {
   ],
 };
 
-/** The shortest workable value of tickTime × syncLimit, in ms. */
+/** tickTime is reported as too short if tickTime × syncLimit is below this many ms. */
 const minSyncMs = 500;
 
 /** Reports a tickTime that is so short that it was probably meant as seconds instead of ms. */

@@ -194,7 +194,7 @@ function showsSwappedIds(other: Finding): boolean {
   return other.kind === "ids-moved" || (other.kind === "id-not-read" && other.severity === "error");
 }
 
-/** The default port numbers, used if an error message does not give the number. */
+/** The usual port numbers, used if an error message does not give the number. */
 const defaultPorts = { client: 2181, admin: 8080, quorum: 2888, election: 3888, metrics: 7000 } as const;
 
 /**

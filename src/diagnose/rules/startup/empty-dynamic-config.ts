@@ -12,10 +12,7 @@ export const emptyDynamicRule: Rule<"empty-dynamic"> = {
   check: findEmptyDynamicFiles,
 };
 
-/**
- * Reports dynamic configuration files without server lines. The file can end up empty if a server is killed while
- * rewriting it.
- */
+/** Reports dynamic configuration files that have no `server.N` lines. */
 function findEmptyDynamicFiles({ configs, myids, lives }: Facts): FindingOf<"empty-dynamic">[] {
   const empty = configs.filter((config) => isDynamic(config) && config.servers.size === 0);
   const ends = lives.flatMap((one) => [...one.ends.values()]);

@@ -106,7 +106,10 @@ function hostAndPortOf([first]: readonly AssignedPort[]): string {
   return `${first?.host} ${first?.port}`;
 }
 
-/** Returns the `clientPort` of a zoo.cfg with the server that uses it, or an empty list if either is unknown. */
+/**
+ * Returns the `clientPort` setting of a zoo.cfg, together with the server that listens on it. Returns an empty list if
+ * the port or the server is unknown, or if that server's `server.N` line has its own client port.
+ */
 function ownClientPort(
   { settings, servers }: ConfigFile,
   owner: number | undefined,

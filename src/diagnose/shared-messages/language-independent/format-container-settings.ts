@@ -34,7 +34,8 @@ export function formatWhitelistSetting(variable: string, commands: readonly stri
 }
 
 /**
- * Returns a corrected server list for a Docker image, such as `ZOO_SERVERS="…"`. Unknown hosts become HOST1 to HOST3.
+ * Returns a corrected server list for a Docker image, such as `ZOO_SERVERS="…"`. If no addresses are known, it lists
+ * the placeholders HOST1, HOST2 and HOST3.
  */
 export function formatCorrectedServerList({ name, id, addresses }: FindingOf<"bad-variable">): string {
   return `${name}="${formatImageServerList(id, addresses.length > 0 ? addresses : ["HOST1", "HOST2", "HOST3"])}"`;

@@ -1,6 +1,9 @@
 /**
- * Simulates the pings with which an Elasticsearch master and its nodes detect failures (NodesFaultDetection,
- * MasterFaultDetection). Unlike real nodes, simulated nodes ping only when the master is silent.
+ * Simulates the pings with which an Elasticsearch master and its followers detect failures (NodesFaultDetection,
+ * MasterFaultDetection).
+ *
+ * The master pings its followers regularly. Unlike a real follower, a simulated one pings its master only when that
+ * master is silent.
  */
 
 import { startPingRound } from "./discover-nodes-by-ping.ts";

@@ -24,7 +24,7 @@ interface Join {
   readonly kind: "join";
 }
 
-/** The reply to a join request if the receiver is not the master (NotMasterException). */
+/** Refuses a join request, because the node that was asked is not the master (NotMasterException). */
 interface JoinRefused {
   readonly kind: "join-refused";
 }

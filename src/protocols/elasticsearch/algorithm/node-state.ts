@@ -42,7 +42,7 @@ export interface Node {
   readonly round: number;
   /** Version of the last applied cluster state. It is 0 after the process starts. */
   readonly version: number;
-  /** The nodes in the last applied cluster state. */
+  /** The nodes in the last applied cluster state. The list is emptied when this node starts to search for a master. */
   readonly nodes: readonly number[];
   /**
    * The nodes that have sent this Elasticsearch node a join request while it had no master. If this node tries to

@@ -18,7 +18,10 @@ export const ordersByStateVersion = oncePerTrace((trace: ZenTrace): boolean => {
   return defaultOrder === "version" && !isOld;
 });
 
-/** Whether the master won because it had the newest cluster state. False if only the ids decided the election. */
+/**
+ * Checks whether the cluster state versions affected the ranking of the candidates for master. Returns false if only
+ * the node ids mattered.
+ */
 export function isDecidedByStateVersion(trace: ZenTrace, versions: readonly number[]): boolean {
   return ordersByStateVersion(trace) && versions.some((version) => version !== versions[0]);
 }

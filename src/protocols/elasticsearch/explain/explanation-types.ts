@@ -24,7 +24,10 @@ export type NotMaster =
   | "data-only"
   | "higher-id"
   | "older-state"
-  /** The node joined the cluster after the master had been elected. */
+  /**
+   * The node now follows the master. It was not a candidate, because the master got no ping reply from it during the
+   * election.
+   */
   | "late"
   /**
    * The winner of the Elasticsearch election got no ping reply from this node, so this node was not a candidate. It has
@@ -43,7 +46,10 @@ export type ZenFact =
        * if it won just by having the lowest node id.
        */
       readonly newest: number | undefined;
-      /** True if all candidates for master had equally new cluster states, so the node id decided the election. */
+      /**
+       * True if the node id broke a tie, because all candidates for master had equally new cluster states. Always false
+       * if the scenario ranks the candidates by id only.
+       */
       readonly alike: boolean;
       readonly have: number;
       readonly need: number;

@@ -38,7 +38,7 @@ import {
 
 type BrokerStep = Step<Broker, KafkaMessage, KafkaEvent | StateEvent>;
 
-/** Handles one input of a broker. A broker that is down ignores everything except `start`. */
+/** Handles one input of a broker. A broker that is down ignores everything except `start` and `initial-leader`. */
 export function brokerStep(broker: Broker, input: Input<KafkaMessage>): BrokerStep {
   if (input.kind === "initial-leader") {
     const { broker: state, effects } = brokerWithLeader(broker, input.leader, input.up);

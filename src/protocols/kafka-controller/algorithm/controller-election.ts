@@ -137,7 +137,10 @@ export function onEpochRaised(draft: Draft, reply: Extract<Reply, { kind: "done"
   addTask(draft, { kind: "failover" });
 }
 
-/** Resets the broker after its session has expired. If it was the controller, it resigns. */
+/**
+ * Handles the expiry of a broker's ZooKeeper session. The broker resigns if it was the controller, and must register
+ * again. It keeps leading or following its partitions.
+ */
 export function onSessionLost(draft: Draft): void {
   const { sid, controller } = draft;
   if (controller !== null) {

@@ -92,8 +92,8 @@ function decideOnline(
 
 /**
  * Decides the next state of a partition that is moving to the brokers in `target`
- * (KafkaController.onPartitionReassignment). The old replicas stay until all new ones are in sync. Then a new replica
- * leads, and the old ones are removed.
+ * (KafkaController.onPartitionReassignment). The old replicas stay until all brokers in `target` are in sync. Then the
+ * other replicas are removed. A live leader that is in `target` keeps leading.
  */
 function decideReassignment(
   controller: Controller,

@@ -31,7 +31,7 @@ export function onControllerRpc(draft: Draft, from: number, rpc: ControllerRpc):
   }
   const roleCounts = kind === "LeaderAndIsr" ? applyLeaderAndIsr(draft, rpc.partitions) : applyStopReplica(draft, rpc);
   emitEvent(draft, { type: "accepted", sid, from, rpc: kind, epoch, ...roleCounts });
-  // A broker that is shutting down does not fetch, because it would exit before the response arrived.
+  // Start fetching from the partition leaders now, unless this broker is shutting down.
   if (draft.shutdown === null) sendFetches(draft, null);
 }
 

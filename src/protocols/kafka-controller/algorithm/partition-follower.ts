@@ -4,7 +4,10 @@ import { type Broker, type Draft, emitEvent, type KafkaEffect, type Replica } fr
 import type { AnnouncedPartition, PartitionFetchRequest, PartitionFetchResponse } from "./model/network-messages.ts";
 import { appendBatch, endOfEpoch, lastEpoch, truncateLog } from "./model/replica-log.ts";
 
-/** How long a leader delays its reply to a fetch request if there are no new records (replica.fetch.wait.max.ms). */
+/**
+ * The interval between a follower's periodic fetch requests, in ms. The value is the default of Kafka's
+ * replica.fetch.wait.max.ms.
+ */
 export const fetchIntervalMs = 500;
 
 /** Makes the replica follow the leader that the controller has chosen (Partition.makeFollower). */

@@ -79,7 +79,10 @@ function targetOf(events: readonly AnyEvent[], { event, line }: IndexedEvent<"pa
   return written?.type === "znode" ? (decodePartitionState(written.data).target ?? []) : [];
 }
 
-/** Maps each of the given trace lines to the brokers that were down or paused at that point. */
+/**
+ * Maps each of the given trace lines to the brokers that were down or paused at that point. A broker that never starts
+ * is not listed.
+ */
 function notRunningAt(
   events: readonly AnyEvent[],
   lines: ReadonlySet<number>,

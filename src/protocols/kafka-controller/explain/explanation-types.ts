@@ -77,7 +77,7 @@ export type KafkaFact =
       readonly ms: number;
     }
   | { readonly kind: "unopposed"; readonly sid: number; readonly epoch: number; readonly ms: number }
-  /** No broker considered itself the controller for `ms` milliseconds. */
+  /** There was no controller for `ms` milliseconds. A paused controller does not count as a controller. */
   | { readonly kind: "vacant"; readonly ms: number }
   /**
    * Kafka broker `sid` still believes that it is the controller, although another broker has replaced it.

@@ -2,10 +2,13 @@
 import { lineOf } from "../../../trace/query/trace-indexed-by-step-and-type.ts";
 import type { AnyEvent, IndexedEvent } from "./trace-types.ts";
 
-/** A change of a partition's leader, with its effect on the partition's records. */
+/**
+ * A change of a partition's leader, with its effect on the partition's records. A write to a leader that has already
+ * been replaced also gets an entry, which counts its records as `lost`.
+ */
 export interface PartitionLeaderChange {
   readonly partition: string;
-  /** The sid of the partition's new leader. */
+  /** The sid of the partition's new leader, or of the replaced leader that accepted a write. */
   readonly sid: number;
   readonly was: number | null;
   /** Number of committed records that the new leader lacks. */

@@ -32,7 +32,7 @@ const sids = listSchema(sid, ["sidList", "[1, 2, 3]"], maxServers);
 const maybeSids = v.pipe(v.array(sid, expectedMessage(["sidList", "[1, 2]"])), v.maxLength(maxServers));
 const positiveMs = integer(1, maxMs, "milliseconds");
 const flag = v.boolean(expectedMessage(["either", "true", "false"]));
-// The topic names that Kafka accepts (Topic.validate).
+// The characters and the length that Kafka allows in a topic name (Topic.validate).
 const legalName = new RegExp(`^[A-Za-z0-9._-]{1,${maxNameLength}}$`);
 const name = v.pipe(
   v.string(expectedMessage(["partitionName", "orders-0"])),

@@ -40,7 +40,7 @@ export interface AppendEntriesResult extends Common {
   readonly kind: "AppendEntriesResult";
   readonly success: boolean;
   /**
-   * On success, the index of the last entry that the follower's log shares with the leader's. On failure, the
+   * On success, the index up to which the follower confirms that its log matches the leader's. On failure, the
    * prevLogIndex of the rejected request.
    */
   readonly index: number;

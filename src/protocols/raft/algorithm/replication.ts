@@ -80,7 +80,10 @@ function sendToAll(collector: EffectCollector): void {
   for (const other of others(collector)) if (!progressOf(collector, other).probing) sendEntries(collector, other);
 }
 
-/** Sends all entries that server `to` lacks. Connections are reliable, so sent entries are assumed to arrive. */
+/**
+ * Sends server `to` the entries that it lacks, except those that the scenario holds back. Connections are reliable, so
+ * sent entries are assumed to arrive.
+ */
 function sendEntries(collector: EffectCollector, to: number): void {
   const progress = progressOf(collector, to);
   const { log, heldEntries } = collector.server;

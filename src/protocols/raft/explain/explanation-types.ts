@@ -77,7 +77,8 @@ export type RaftFact =
       readonly of: number;
     }
   /**
-   * The Raft simulation ended without a leader. `won` counts the servers that won an election but then stepped down.
+   * The Raft simulation ended without a leader. `won` counts the elections in the last scenario step whose winner
+   * stepped down again.
    */
   | {
       readonly kind: "no-winner";

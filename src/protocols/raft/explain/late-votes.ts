@@ -6,8 +6,7 @@ import type { LateFact, WonLateFact } from "./explanation-types.ts";
 import { eventsOfType, type RaftEventOf, type RaftRun, type Step } from "./reconstruct-run-from-trace.ts";
 
 /**
- * Finds the delayed vote requests that are answered in `step`. They were sent in an earlier step, while the voter was
- * unreachable or paused.
+ * Finds the vote requests that are answered in `step` but were sent in an earlier step, for example to a paused voter.
  */
 export function findLateRequests(step: Step): Statement<LateFact>[] {
   const currentBallotLines = new Set(step.candidacies.flatMap(({ ballots }) => ballots.map(({ line }) => line)));

@@ -22,7 +22,10 @@ export interface Member {
   readonly commit: number;
 }
 
-/** One attempt by a server to collect votes or pre-votes, with the answers that it received. */
+/**
+ * One attempt by a server to collect votes or pre-votes, with the voters' answers. An answer is listed even if it never
+ * reached the server.
+ */
 export interface Candidacy {
   readonly line: number;
   readonly event: RaftEventOf<"candidate">;
@@ -40,7 +43,10 @@ export interface Step {
   readonly candidacies: readonly Candidacy[];
   readonly before: ReadonlyMap<number, Member>;
   readonly after: ReadonlyMap<number, Member>;
-  /** The servers that consider themselves leader at the end of the scenario step, highest term first. */
+  /**
+   * The servers that consider themselves leader at the end of the scenario step, highest term first. Paused servers are
+   * left out.
+   */
   readonly leaders: readonly { readonly sid: number; readonly term: number }[];
 }
 
@@ -131,7 +137,10 @@ export function firstTerm(events: readonly Event[], term: number, up: readonly n
   return first?.type === "append" || first?.type === "commit" ? Math.min(term, first.term) : term;
 }
 
-/** Returns the sids of the servers that are already running before the first scenario step. */
+/**
+ * Returns the sids of the servers that are already running before the first scenario step. Use it only for a scenario
+ * that starts with a leader.
+ */
 export function initiallyRunning(servers: readonly { readonly sid: number }[], events: readonly Event[]): number[] {
   const late = events.flatMap((event) => (event.type === "state" && event.reason === "start" ? [event.sid] : []));
   return servers.map(({ sid }) => sid).filter((sid) => !late.includes(sid));

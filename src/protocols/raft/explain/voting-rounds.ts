@@ -23,7 +23,10 @@ export interface RepeatedFailedTerms {
   readonly lines: readonly number[];
 }
 
-/** If more voting rounds than this fail in a row, the output summarizes them. */
+/**
+ * If more voting rounds than this fail in a row, the output summarizes them. The round just before a winning round is
+ * not counted.
+ */
 const maxFailedRounds = 4;
 const shownFailedRounds = 2;
 

@@ -66,8 +66,8 @@ function explainLoss(
 }
 
 /**
- * Whether two servers are on the same side of a network partition at the end of step `until`. False if one of them is
- * paused.
+ * Whether two servers are on the same side of a network partition at the end of step `until`. False if there is no
+ * partition, or if one of the servers is paused.
  */
 function areOnSameSide(one: number, other: number, until: Step, run: RaftRun): boolean {
   const begins = run.steps.filter(({ from }) => from <= until.from).map(({ events }) => events[0]?.event);

@@ -164,8 +164,8 @@ function lateLines({ step, run, texts }: Context): PositionedBlocks[] {
 }
 
 /**
- * Renders a table of each server's log before and after the scenario step. Servers whose log did not change are
- * omitted.
+ * Renders a table of each server's log before and after the scenario step. A server is omitted if neither its log nor
+ * its commit index changed.
  */
 function replicationBlocks({ step, texts, signs }: Context): Block[] {
   const changed = changedLogs(step);

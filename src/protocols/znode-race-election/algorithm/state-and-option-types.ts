@@ -46,7 +46,10 @@ export interface ViewEvent {
   readonly why: "created" | "read" | "watch" | "session-expired";
 }
 
-/** Reports the number of watches in ZooKeeper at the start of each scenario step. */
+/**
+ * Reports the number of watches in ZooKeeper at the start of each scenario step. If the step crashes a server, that
+ * server's watches are already gone.
+ */
 export interface WatchCountEvent {
   readonly type: "holds";
   readonly watches: number;

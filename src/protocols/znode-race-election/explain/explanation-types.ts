@@ -70,7 +70,7 @@ export type RaceFact =
  * servers compete to create a leader znode.
  */
 export interface StepStatistics {
-  /** Number of znode watches registered in ZooKeeper when the scenario step begins. */
+  /** Number of znode watches in ZooKeeper when the scenario step begins, without those of servers that it crashes. */
   readonly before: number;
   /** Number of znode watches registered in ZooKeeper when the scenario step ends. */
   readonly after: number;

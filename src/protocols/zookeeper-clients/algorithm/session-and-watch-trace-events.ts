@@ -1,4 +1,7 @@
-/** The trace events of the ZooKeeper service. Their field `held` is the total number of watches after the event. */
+/**
+ * The trace events of the ZooKeeper service. In session and watch events, `held` is the total number of watches after
+ * the event.
+ */
 import type { WatchEventType } from "./client-server-messages.ts";
 
 export type ZnodeEvent =

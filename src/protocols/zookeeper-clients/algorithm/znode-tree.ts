@@ -48,7 +48,7 @@ export function deleteZnode(
   triggerWatches(draft, "children", parentOf(path), "children");
 }
 
-/** Sets a watch, unless the session already has one on that path (WatchManager.addWatch). */
+/** Sets a watch, unless the session already has one of the same kind on that path (WatchManager.addWatch). */
 export function addWatch(draft: Draft, on: "data" | "children", path: string, session: number): void {
   const watches = setWatch(on === "data" ? draft.dataWatches : draft.childWatches, path, session);
   if (watches === null) return;

@@ -16,7 +16,10 @@ export interface Store {
   readonly childWatches: Watches;
   /** The total number of data watches and child watches that the simulated ZooKeeper service holds. */
   readonly held: number;
-  /** Number of children ever created under each path (Stat.cversion). It becomes the next sequential znode's suffix. */
+  /**
+   * Number of children ever created under each path (StatPersisted.cversion). It becomes the next sequential znode's
+   * suffix.
+   */
   readonly cversions: ShardedMap<number>;
   readonly lastSession: number;
   readonly lastZxid: number;

@@ -2,8 +2,8 @@ import type { ArrowLabel } from "../../../render/mermaid.ts";
 import type { MessageEvent } from "../../../trace/format/non-zookeeper-event-types.ts";
 
 /**
- * Returns the sequence diagram's label for a ZooKeeper client message, such as "NodeExists". Undefined if the message
- * does not affect the election.
+ * Returns the sequence diagram's label for a message to or from a ZooKeeper client, such as "NodeExists". Returns
+ * undefined for messages that the diagram leaves out.
  *
  * @param onlyPath if given, messages about other znodes get no label
  */

@@ -1,6 +1,9 @@
 import { type IgnorableField, zookeeperOnlyFields } from "../../../scenario/model/protocol-specific-fields.ts";
 
-/** Scenario fields that apply only to ZooKeeper servers. Protocols that are clients of ZooKeeper ignore them. */
+/**
+ * Scenario fields that the Curator and znode-race protocols ignore. Their servers are only clients of ZooKeeper, and
+ * store no data themselves.
+ */
 export const serverOnlySettings: readonly IgnorableField[] = [
   "zxid",
   "epoch",

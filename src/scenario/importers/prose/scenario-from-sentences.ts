@@ -21,7 +21,8 @@ import {
 /**
  * Reads a text that consists only of sentences.
  *
- * @throws {InputError} if any part of it is not understood, or if it does not say which servers there are
+ * @throws {InputError} if a part that may affect the election is not understood, or if the text does not say which
+ *   servers there are
  */
 export function readProseOnly(text: string, file: string): Description {
   const plain = text.normalize("NFKC");

@@ -74,7 +74,7 @@ export class EventIndex {
     for (const [sid, state] of states) if (leader !== null && state !== "DOWN") this.#leaders.set(sid, leader);
   }
 
-  /** Returns the trace line of an event, or 0 if the event was not added. */
+  /** Returns the trace line of an event, or 0 if this index does not store that event. */
   lineOf(event: object): number {
     return this.#lines.get(event) ?? 0;
   }

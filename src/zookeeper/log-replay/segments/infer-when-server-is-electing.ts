@@ -19,7 +19,7 @@ export class InferredLookingTracker {
   readonly #logged: ReadonlySet<number>;
   /** The time at which each server found its leader, by sid. Infinity while the server has none. */
   readonly #decidedAtMs = new Map<number, number>();
-  /** The time of each server's last attempt to find the existing leader, by sid. */
+  /** When each LOOKING server's latest vote arrived, in ms, by sid. Covers only servers whose own log is missing. */
   readonly #lastLookingMs = new Map<number, number>();
 
   /** @param logged the sids of the servers whose logs are available */

@@ -13,6 +13,9 @@ export interface Divergence {
   readonly record: LogRecord;
   readonly expected: Act;
   readonly found: Act;
-  /** True if the log lacks the received votes or the member list, so the server's behaviour cannot be checked. */
+  /**
+   * True if the mismatch does not prove an error. Either the log lacks the election's votes, or a reconfiguration has
+   * made the member list uncertain.
+   */
   readonly unknown: boolean;
 }

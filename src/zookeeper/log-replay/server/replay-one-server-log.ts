@@ -79,7 +79,7 @@ export class Replica {
    * not prove an error.
    */
   #reconfigured = false;
-  /** The ZooKeeper release, detected from the format of the logged notifications. */
+  /** The ZooKeeper release that introduced the format of this server's notification log lines. */
   #release: LoggedNotification["release"] = "3.6.0";
   /** Records whether received votes had a version field. Seeing both true and false means mixed ZooKeeper releases. */
   readonly #versioned = new Set<boolean>();

@@ -123,7 +123,7 @@ export class CastVoteRegistry {
     return this.#decided.get(sid, ballot) !== undefined;
   }
 
-  /** Checks whether the server decided on this leader in any election. */
+  /** Checks whether the server chose this leader in one of its recent elections. */
   hasDecidedOn(sid: number, leader: number | null): boolean {
     return this.#decided.bySid.get(sid)?.some(({ vote }) => vote.leader === leader) === true;
   }

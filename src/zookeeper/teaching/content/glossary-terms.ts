@@ -371,7 +371,7 @@ export function extractCandidateNames(phrase: string): string[] {
   return [...new Set(all.map((name) => name.trim()))].filter((name) => name !== "");
 }
 
-/** The maximum length of a term's name, in words or Chinese characters. */
+/** The longest sequence of words or Chinese characters that is cut out of a phrase and tried as a term's name. */
 const maxNameLength = 8;
 
 /** Returns all slices of 2 to `maxNameLength` items, longest first. Example: a, b, c gives abc, ab and bc. */

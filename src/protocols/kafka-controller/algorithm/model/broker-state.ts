@@ -17,7 +17,10 @@ export interface Replica {
   readonly leader: number | null;
   /** The leader epoch, or -1 if no controller has announced one yet. */
   readonly epoch: number;
-  /** Whether this follower is waiting for a fetch response from its leader. */
+  /**
+   * True if this follower has an unanswered fetch request for the partition. The follower repeats the request
+   * periodically.
+   */
   readonly waiting: boolean;
   /** Extra state that only the partition's leader keeps. Null on a follower. */
   readonly led: LeaderPartitionState | null;
@@ -32,7 +35,7 @@ export interface LeaderPartitionState {
   readonly target: readonly number[] | null;
   /** Version of the partition's znode. */
   readonly version: number;
-  /** The length of this replica's log (log end offset) when it became leader. */
+  /** The length of the leader's log (log end offset) at the start of the current leader epoch. */
   readonly epochStartOffset: number;
   /**
    * Each follower's progress, by sid. The follower has confirmed the records up to offset `end`. The leader has sent it

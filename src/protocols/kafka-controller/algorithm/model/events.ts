@@ -59,7 +59,7 @@ export type KafkaEvent =
        * /controller_epoch. `reason` is then `epoch-raised`.
        */
       readonly change: "attempt" | "lost-race" | "elected" | "resigned";
-      /** The broker's controller epoch, or null if it has none. */
+      /** The controller epoch in which this broker was elected. Null if the broker has not become the controller. */
       readonly epoch: number | null;
       /** The sid of the broker that won the race and owns /controller. Present only if `change` is `lost-race`. */
       readonly winner?: number | null;
@@ -119,11 +119,17 @@ export type KafkaEvent =
       readonly from: number;
       readonly rpc: "LeaderAndIsr" | "UpdateMetadata" | "StopReplica";
       readonly epoch: number;
-      /** Number of partitions that this RPC told the broker to lead. `follows` counts those that it must follow. */
+      /**
+       * Number of partitions that the broker leads in a new leader epoch because of this RPC. `follows` counts those
+       * that it follows.
+       */
       readonly leads: number;
       readonly follows: number;
     }
-  /** A replica became the partition's leader. `end` is its log end offset. */
+  /**
+   * A replica starts leading the partition in a new leader epoch. It may have led in the previous epoch too. `end` is
+   * its log end offset.
+   */
   | {
       readonly type: "leads";
       readonly sid: number;

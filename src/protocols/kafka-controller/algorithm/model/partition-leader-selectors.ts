@@ -26,7 +26,7 @@ type Live = ReadonlySet<number>;
 /**
  * Replaces a failed leader with the first replica that is live and in sync (OfflinePartitionLeaderSelector).
  *
- * @param unclean whether an out-of-sync replica may lead as a last resort, although records are then lost
+ * @param unclean whether an out-of-sync replica may lead as a last resort, although records may then be lost
  */
 export function selectOffline(
   { replicas, isr }: PartitionState,

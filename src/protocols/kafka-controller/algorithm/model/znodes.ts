@@ -26,7 +26,7 @@ export function brokerOf(path: string): number | null {
   return path.startsWith(`${brokersPath}/`) ? Number(path.slice(brokersPath.length + 1)) : null;
 }
 
-/** The contents of a partition's znode. Real Kafka stores `replicas` and `target` in the topic's znode instead. */
+/** The contents of a partition's znode. Real Kafka stores `replicas` and `target` in other znodes. */
 export interface StoredPartition extends PartitionState {
   readonly leaderEpoch: number;
   readonly controllerEpoch: number;

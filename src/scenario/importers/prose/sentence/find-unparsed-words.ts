@@ -12,7 +12,7 @@ export interface WordUsage {
   readonly words: readonly Token[];
   /** The indexes of the words that the parser understood or skipped on purpose. */
   readonly consumed: ReadonlySet<number>;
-  /** The indexes of the words that produced a scenario step: a start, crash, restart, pause or partition. */
+  /** The indexes of the words that describe an action, such as a start, a crash or a partition. */
   readonly actions: readonly number[];
   /** The indexes of the words that state something about a server, such as "leader" in "S3 is the leader". */
   readonly claims: readonly number[];
@@ -24,7 +24,10 @@ export interface WordUsage {
  */
 export interface UnparsedWord {
   readonly word: Token;
-  /** True if the word is in a remark that does not change the scenario, such as "S1 has 2 votes". */
+  /**
+   * True if the word's clause seems to be only a remark, because it mentions no event such as a crash. An example is
+   * "S1 does not change its vote".
+   */
   readonly isRemark: boolean;
 }
 

@@ -35,7 +35,7 @@ export function readFieldValue(state: ParserState, says: "zxid" | "epoch" | "sid
   const { found: values, next } = parseNumberList(state.words, state.at);
   if (next === state.at) return;
   state.at = next;
-  // In `Its zxid is 9`, "its" refers to the server that was named last.
+  // In `S3 is the leader, and its zxid is 9`, "its" refers to the server that was named last in the same sentence.
   const lastNamedSid = state.words.slice(0, state.at - 1).findLast(isServerNameToken)?.value;
   if (isIts && of.length === 0 && values.length === 1) {
     if (lastNamedSid === undefined) {

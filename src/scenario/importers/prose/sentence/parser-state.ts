@@ -21,13 +21,13 @@ export class ParserState {
   hasPredicate = false;
   /** True if the parser has read a word such as "not" and has not yet applied it to a verb. */
   isNegated = false;
-  /** The kind of server list that the parser expects next in the user's sentence: the observers or the start order. */
+  /** Set to "observers" if the parser expects a list of observers next, as in `observers: 4, 5`. */
   expectedList: "observers" | "order" | undefined;
   /** True if the current clause is a question, so it states nothing about the servers. */
   isInQuestion = false;
   /** True if the sentence being parsed has a verb that adds nothing to the scenario, as in "S1 votes" or "S1 syncs". */
   hasHarmlessVerb = false;
-  /** True if the user's sentence has the word "then", and the parser has not yet read the event that follows it. */
+  /** True if the parser has read a word such as "then" or "also", but not yet the event that follows it. */
   isAfterThen = false;
   /**
    * True if the sentence parser has just read a phrase such as "S3 too". The previous event is then repeated for that
@@ -35,8 +35,8 @@ export class ParserState {
    */
   isAfterAlso = false;
   /**
-   * The scenario field that the user's sentence mentioned last. A later number without a label is a value for this
-   * field too.
+   * The field that the sentence mentioned last. In `S1 has zxid 100, S2 has 90`, it tells the parser that 90 is a zxid
+   * too.
    */
   lastField: "zxid" | "epoch" | undefined;
   /** The character offset in the user's sentence at which the current grammatical subject, such as "S3", begins. */

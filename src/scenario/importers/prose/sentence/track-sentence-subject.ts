@@ -79,7 +79,7 @@ export function readServerReference(state: ParserState, who: ServerReference, ne
     !state.isInQuestion &&
     who.sids.length === 1
   ) {
-    // Record the named server as the expected result of the election, as in the sentence `The winner is S3`.
+    // Record that the sentence names the winner of an election, as in `The winner is S3`.
     state.add({ says: "leader", sid: who.sids[0] ?? 0, isOutcome: true });
     state.subject = who;
     state.hasPredicate = true;
