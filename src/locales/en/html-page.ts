@@ -3,7 +3,10 @@ export const en = {
   /** The language's own name, shown in the list of languages. */
   name: "English",
   language: "Language",
-  /** The heading for a scenario that has no title. It is shown until the result is known. */
+  /**
+   * The page's default heading. It is used if a run has no title and zk-elect cannot derive one, such as "S3 fails". It
+   * is shown until the animation reaches the result.
+   */
   untitled: "Leader election",
 
   // Labels of the buttons that move through the animation.

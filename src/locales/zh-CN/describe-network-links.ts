@@ -2,7 +2,7 @@ import { formatSpan } from "../message-helpers/format-numbers.ts";
 import { type LinkName, parseNetworkLinks, type SlowLinks } from "../message-helpers/network-link-names.ts";
 import { list } from "./grammar.ts";
 
-/** Describes a network link: 「S1 到 S2」, 「S1 与 S2 之间」. */
+/** Describes a network link in Chinese: 「S1 到 S2」 (from S1 to S2), 「S1 与 S2 之间」 (between S1 and S2). */
 export function linkText({ from, to, both }: LinkName): string {
   if (both && from !== undefined && to !== undefined) return `S${from} 与 S${to} 之间`;
   if (both) return `S${from ?? to} 收发`;

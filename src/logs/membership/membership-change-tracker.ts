@@ -34,8 +34,8 @@ const lagMs = 2000;
 const maxSids = 1000;
 
 /**
- * Tracks which servers are members of the ensemble. Log records can be added in any order: if two disagree, the one
- * with the later timestamp wins.
+ * Tracks which servers are members of the ensemble. If one log record shows a server as a member and another does not,
+ * the record with the later timestamp wins.
  */
 export class MemberTracker {
   readonly #listed = new Map<number, Listed>();

@@ -35,8 +35,8 @@ export class ContactedPeerTracker {
   }
 
   /**
-   * Returns whether this server has an election connection to `sid`. Without one, it cannot notice when that peer
-   * stops.
+   * Returns false if this server has not contacted the peer `sid` since a reconfiguration closed its election
+   * connections. Such a server cannot notice when that peer stops. A failed attempt to connect also counts as contact.
    */
   isConnectedTo(sid: number): boolean {
     return this.#contacted?.has(sid) ?? true;

@@ -34,10 +34,10 @@ export interface ElectionSummary {
         readonly leader: number;
         /** The servers that are known to have voted for the leader by the time it won. There may have been more. */
         readonly supporters: readonly number[];
-        /** Other servers that were leading at the same time. In a single ensemble, this cannot happen. */
+        /** Other servers whose own logs show that they also won this election and were still leading. */
         readonly rivals?: readonly number[];
       }
-    /** There was no election: the old leader left the ensemble and handed the leadership to `leader`. */
+    /** There was no election: a reconfiguration made `leader` the new leader. */
     | { readonly kind: "handed-over"; readonly leader: number }
     /** No new leader was elected: the servers in `sids` joined the existing one. */
     | { readonly kind: "joined"; readonly leader: number; readonly sids: readonly number[] }

@@ -57,7 +57,10 @@ export type Entry =
       /** The state of the server that sent the notification. */
       readonly state: PeerState;
       readonly myState: PeerState;
-      /** The ZooKeeper release that introduced the format of this log line. */
+      /**
+       * The oldest ZooKeeper release that this log line may come from, judging by its format. The formats before 3.4
+       * also give "3.4.0".
+       */
       readonly release: "3.4.0" | "3.4.6" | "3.6.0";
       /** Set if the sender runs an old ZooKeeper release, shown by a "message format version" of 0. */
       readonly unversioned?: true;
@@ -74,7 +77,7 @@ export type Entry =
    * if the line is missing and the state was inferred from votes.
    */
   | { readonly kind: "state"; readonly state: PeerState; readonly isInferred?: true }
-  /** The server enters a phase of Zab: "Peer state changed: following - synchronization - diff" (since 3.6). */
+  /** The server enters a phase of Zab: "Peer state changed: following - synchronization - diff" (since 3.5.10). */
   | {
       readonly kind: "phase";
       readonly state: PeerState;
@@ -83,7 +86,7 @@ export type Entry =
     }
   /**
    * A follower or observer starts to synchronize with the leader: "Getting a diff from the leader 0x…". `zxid` is null
-   * if it was not logged, as in SNAP mode before 3.4.11 and in 3.5.0 to 3.5.4.
+   * if it was not logged, as in SNAP mode before 3.4.11 and in 3.5.0 to 3.5.3.
    */
   | { readonly kind: "sync"; readonly mode: "DIFF" | "SNAP" | "TRUNC"; readonly zxid: bigint | null }
   /**

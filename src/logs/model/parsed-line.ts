@@ -14,6 +14,8 @@ export interface Line {
   readonly message: string;
   /** True if a level, thread or class precedes the message. The lines of a stack trace have no such header. */
   readonly headed: boolean;
-  /** True if the log line's layout was recognized, so it is certain where `message` starts. */
+  /**
+   * True if it is certain where `message` starts. If false, `message` may still include a part of the line's header.
+   */
   readonly certain: boolean;
 }

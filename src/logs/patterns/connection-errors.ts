@@ -2,8 +2,8 @@ import type { Pattern } from "../model/log-record-types.ts";
 import { defineFailure } from "./define-log-pattern.ts";
 
 /**
- * Patterns for the log messages about ignored votes. A vote is ignored if its sender or its candidate is not a member
- * of the ensemble (FastLeaderElection.validVoter).
+ * Patterns for the log messages about ignored votes. A vote is ignored if its sender or its candidate is not a voting
+ * member of the ensemble (FastLeaderElection.validVoter).
  */
 export const nonMemberVotePatterns: readonly Pattern[] = [
   defineFailure(
@@ -29,7 +29,7 @@ export const connectionErrorPatterns: readonly Pattern[] = [
   // A peer's host name could not be resolved (QuorumPeer.QuorumServer.recreateSocketAddresses, 3.4 and 3.5).
   defineFailure("unresolved", ["Failed to resolve address: "], /^Failed to resolve address: (?<host>[^\s"]+)/),
   // The server received a connection that claims its own sid, usually because two servers use the same sid
-  // (QuorumCnxManager.handleConnection, since 3.5.8 and 3.6).
+  // (QuorumCnxManager.handleConnection, since 3.5.8 and 3.6.1).
   defineFailure(
     "own-id",
     ["We got a connection request from a server with our own ID"],
@@ -39,7 +39,7 @@ export const connectionErrorPatterns: readonly Pattern[] = [
   // duplicate sid in older releases, which do not reject such connections.
   defineFailure("own-id", ["Connection broken for id"], /^Connection broken for id (\d+), my id = \1(?!\d)/),
   // The server drops its connection to a peer with a larger sid, and waits for that peer to connect back
-  // (QuorumCnxManager.startConnection; initiateConnection before 3.5).
+  // (QuorumCnxManager.startConnection, or initiateConnection in older releases).
   defineFailure(
     "smaller-id",
     ["Have smaller server identifier"],
@@ -71,8 +71,8 @@ export const connectionErrorPatterns: readonly Pattern[] = [
     ["SASL authorization completed, "],
     /^SASL authorization completed, (?<principal>\S+) is not authorized to connect$/,
   ),
-  // A connecting peer failed the required SASL authentication (SaslQuorumAuthServer.authenticate,
-  // LearnerHandler.authenticateLearner).
+  // A connecting peer failed the required SASL authentication (SaslQuorumAuthServer.authenticate, LearnerHandler's
+  // constructor).
   defineFailure(
     "sasl-refused",
     ["Failed to authenticate using SASL", "Server failed to authenticate quorum learner"],
@@ -85,7 +85,8 @@ export const connectionErrorPatterns: readonly Pattern[] = [
     [", closing server connection"],
     /^Exception handling connection, addr: (?<address>[^\s,]+), closing server connection/,
   ),
-  // The server cannot use DIGEST-MD5 authentication in FIPS mode (SecurityUtils.createSaslClient, since 3.9).
+  // The server cannot use DIGEST-MD5 authentication in FIPS mode (SecurityUtils.createSaslClient, since 3.8.5 and
+  // 3.9.4).
   defineFailure(
     "fips-digest",
     ["because FIPS mode is enabled"],

@@ -180,7 +180,7 @@ function parseBroken(message: string): Entry | undefined {
   return to === undefined ? undefined : { kind: "broken", to };
 }
 
-/** Parses "Cannot open channel to …" (QuorumCnxManager.initiateConnection, or connectOne up to 3.5). */
+/** Parses "Cannot open channel to …" (QuorumCnxManager.initiateConnection, or connectOne in older releases). */
 function parseUnreachable(message: string): Entry | undefined {
   const match = /^Cannot open channel to (\d{1,16}) at election address ([^\s"]+)"?$/.exec(message);
   const to = match ? parseSid(match[1] as string) : undefined;

@@ -8,8 +8,8 @@ import { startupErrorPatterns } from "./startup-errors.ts";
 import { truncatedPatterns } from "./truncated-messages.ts";
 
 /**
- * The patterns for all failure messages in the logs of ZooKeeper 3.4 to 3.9. Normal election messages are in
- * `election-messages.ts`.
+ * The patterns for the failure messages of ZooKeeper 3.4 to 3.9 that zk-elect recognizes, and for messages that help to
+ * explain a failure. Normal election messages are in `election-messages.ts`.
  */
 export const failurePatterns: readonly Pattern[] = [
   ...startupErrorPatterns,

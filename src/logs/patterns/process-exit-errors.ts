@@ -62,8 +62,8 @@ export const exitErrorPatterns: readonly Pattern[] = [
     ],
     /^(?:(?:\S+: )?exec (?:\S+|user process caused): (?:exec format error|no such file or directory|permission denied)|(?:.*\.\.\. ?)?(?:start )?already running as process \d+\.?|nohup: failed to run command .+|No CA found\. Thus exiting\.|F(?:ai|ia)led to (?:extract|parse) .*ordinal .+|The container name "[^"]*(?:zoo|zk)[^"]*" is already in use by container.*|\S*(?:zoo|zk)\S*\.service: start operation timed out.*|(?:\S+: )?(?:\d+: )?\S+: Syntax error: .+|Error response from daemon: (?!No such |manifest |pull access ).+|ERROR: for \S*(?:zoo|zk)\S* +Cannot start service .+|.*[Jj]ava.* was unexpected at this time\.|'"?java"?' is not recognized as an internal.*|(?:java\.io\.IOException: )?Could not start ZK at requested port of .+|Starting zookeeper \.\.\. FAILED TO START|Classpath is empty\. Please build.+|.*(?:zoo|zk).*(?:port is already allocated|Ports are not available: .+)|(?:\S+: )?(?:\d+: )?\S*(?:zk|zoo|entrypoint|start)\S*\.sh: (?:command )?not found|\S*sh: \d+: .+: (?:Permission denied|Read-only file system|No space left on device|No such file or directory)|ZOO[A-Z_]+ is required\.?|(?:\S+: )?\S*sh(?:\^M)?: bad interpreter: .+|(?:\S*env: )['"‘]?\w*sh\\r['"’]?: No such file or directory|keytool error: .+|\[Errno \d+\] .+|ERROR +==> .+|Error executing '.+|Command \[.+\] FAILED !|(?:java\.io\.IOException: )?Could not find my address: .+|(?:[\w.-]+: )?[\w./-]+: line \d+: .+|(?:ls|mkdir|cp|mv|rm|ln|touch|chown|chmod|cat|tee|sed|find|install|ba?sh|sh): .*: (?:Permission denied|Operation not permitted|Read-only file system|No space left on device|Input\/output error)|(?:(?:cp|mv|ln|sed|chown|chmod): |grep: (?=\S+\/bin\/\.\.\/))(?:cannot \w+ |can't \w+ )?['"‘]?\S+\.(?:cfg|properties)['"’]?: No such file or directory)$/,
   ),
-  // A `server.N` line is malformed (QuorumPeerConfig.parseProperties, up to 3.4). The server logs this and then fails
-  // to start with a different error message.
+  // A `server.N` line is malformed (QuorumPeerConfig.parseProperties, up to 3.4). The server usually then fails to
+  // start, with a different error message.
   defineFailure("config-hint", [" does not have the form host:port"], /^\S.* does not have the form host:port/),
   // Matches a start script's error about a missing configuration file. It adds detail to the server's own "invalid
   // configuration" error.
@@ -72,8 +72,7 @@ export const exitErrorPatterns: readonly Pattern[] = [
     [": No such file or directory"],
     /^(?:(?:e?grep|awk|source|\.): |cat: can't open )['"‘]?(?=\/)(?!\S*log(?:4j|back))\S+\.(?:cfg|properties)['"’]?: No such file or directory$/,
   ),
-  // A ZooKeeper thread died from an uncaught exception (NIOServerCnxnFactory, NettyServerCnxnFactory,
-  // ZooKeeperThread.handleException).
+  // A ZooKeeper thread died from an uncaught exception (NIOServerCnxnFactory, ZooKeeperThread.handleException).
   defineFailure(
     "thread-died",
     ["Thread Thread[", "Exception occurred from thread", 'Exception in thread "'],

@@ -1,7 +1,7 @@
 import type { Entry, Pattern } from "../model/log-record-types.ts";
 import { defineFailure } from "./define-log-pattern.ts";
 
-/** Errors that a server survives but that indicate a fixable problem. */
+/** Errors that a server usually survives, but that indicate a fixable problem. */
 export const recoverableErrorPatterns: readonly Pattern[] = [
   // The dynamic configuration file could not be written or closed (QuorumPeer.setLastSeenQuorumVerifier and
   // setQuorumVerifier).
@@ -22,15 +22,14 @@ export const recoverableErrorPatterns: readonly Pattern[] = [
     ["Failed to write new file ", "Unable to delete tmp file ", "Unable to abort file "],
     /^(?:Failed to write new file (?<path>\S+)$|Unable to (?:delete tmp file(?: during abort)?|abort file) (?<file>\S+Epoch)\.tmp)/,
   ),
-  // A transaction log is damaged (LearnerHandler, TxnLogProposalIterator, Util.readTxnBytes). The server may then fail
-  // to start.
+  // A transaction log is damaged (ZKDatabase, TxnLogProposalIterator, Util.readTxnBytes). The server may then fail to
+  // start.
   defineFailure(
     "log-damaged",
     ["Last transaction was partial.", "Unable to read txnlog from disk"],
     /^(?:Last transaction was partial\.|Unable to read txnlog from disk)$/,
   ),
-  // A snapshot file is damaged or unreadable (FileSnap.deserialize and findNValidSnapshots,
-  // SnapStream.isValidCheckedStream).
+  // A snapshot file is damaged or unreadable (FileSnap.deserialize and findNValidSnapshots, SnapStream).
   defineFailure(
     "snapshot-damaged",
     [
@@ -135,8 +134,7 @@ export const recoverableErrorPatterns: readonly Pattern[] = [
   ),
   // A snapshot was skipped because the previous one is still being written (SyncRequestProcessor.run).
   defineFailure("snapshots-skipped", ["Too busy to snap, skipping"], /^Too busy to snap, skipping$/),
-  // A znode quota was exceeded (ZooKeeperServer.checkQuota since 3.7, if quotas are enforced; DataTree.checkQuota
-  // before that).
+  // A znode quota was exceeded (ZooKeeperServer.checkQuota since 3.7, if quotas are enforced; DataTree before that).
   defineFailure(
     "quota-exceeded",
     ["Quota exceeded: "],

@@ -3,7 +3,7 @@ import { defineFailure } from "./define-log-pattern.ts";
 
 /** Messages that a leader logs when it loses a follower or observer, or hands over the leadership. */
 export const departurePatterns: readonly Pattern[] = [
-  // The leader closes its connection to a learner, and names the learner's sid (LearnerHandler.closeSocket, since 3.6).
+  // The leader closes its connection to a learner, and names the learner's sid (LearnerHandler.closeSocket, since 3.7).
   defineFailure(
     "learner-closed",
     ["closing socket to learner "],
@@ -17,7 +17,7 @@ export const departurePatterns: readonly Pattern[] = [
   ),
 ];
 
-/** Messages about problems after a leader has been elected. */
+/** Messages about synchronization, replication and client connections. Most report a problem, but some are normal. */
 export const replicationErrorPatterns: readonly Pattern[] = [
   // An exception made the server stop leading or following (QuorumPeer.run). One cause is a new leader that waited too
   // long for its followers. The stack trace then shows where it waited: Leader.getEpochToPropose or waitForEpochAck.
@@ -34,13 +34,14 @@ export const replicationErrorPatterns: readonly Pattern[] = [
     ["Unexpected exception causing shutdown while sock", "Unexpected exception in LearnerHandler"],
     /^Unexpected exception (?:causing shutdown while sock still open|in LearnerHandler)/,
   ),
-  // The leader logs that a follower has finished synchronizing (LearnerHandler.run, up to 3.5).
+  // The leader logs that a follower has finished synchronizing (LearnerHandler.run). Since 3.5, this is a DEBUG
+  // message.
   defineFailure(
     "synchronised",
     ["Received NEWLEADER-ACK message from "],
     /^Received NEWLEADER-ACK message from (?<id>\d{1,15})$/,
   ),
-  // A follower or observer has finished synchronizing and starts serving (Learner.syncWithLeader, since 3.6).
+  // A follower or observer has finished synchronizing and starts serving (Learner.syncWithLeader, since 3.5).
   defineFailure("up-to-date", ["Learner received UPTODATE message"], /^Learner received UPTODATE message$/),
   ...departurePatterns,
   // The leader's connection to a learner has ended (LearnerHandler.run, in every release).
@@ -57,8 +58,8 @@ export const replicationErrorPatterns: readonly Pattern[] = [
     ["Exception caught", "Unexpected exception in receive"],
     /^(?:Exception caught|Unexpected exception in receive)$/,
   ),
-  // A client's TLS handshake failed (NettyServerCnxnFactory.CertificateVerifier, since 3.5). The exception is in the
-  // preceding log message.
+  // A client's TLS handshake failed (NettyServerCnxnFactory.CertificateVerifier, since 3.5). The exception is in a
+  // separate log message.
   defineFailure(
     "client-handshake",
     ["Unsuccessful handshake with session"],
@@ -86,7 +87,7 @@ export const replicationErrorPatterns: readonly Pattern[] = [
     /^Closing connection to peer due to transaction timeout/,
   ),
   // A reconfiguration chose another server as the next leader, so this leader may not commit transactions
-  // (Leader.startZkServer, Leader.tryToCommit). Happens only with reconfigEnabled.
+  // (Leader.startZkServer). Happens only with reconfigEnabled.
   defineFailure(
     "not-designated",
     ["is not the designated leader"],
@@ -128,7 +129,7 @@ export const replicationErrorPatterns: readonly Pattern[] = [
   ),
   // The server writes a snapshot (FileTxnSnapLog.save).
   defineFailure("snapshot", ["Snapshotting: 0x"], /^Snapshotting: (?<zxid>0x[0-9a-f]{1,16}) to /),
-  // The JVM or the machine paused, for example for garbage collection (JvmPauseMonitor, since 3.6).
+  // The JVM or the machine paused, for example for garbage collection (JvmPauseMonitor, since 3.5.10).
   defineFailure(
     "pause",
     ["Detected pause in JVM or host machine"],
@@ -136,8 +137,8 @@ export const replicationErrorPatterns: readonly Pattern[] = [
   ),
   // A packet is larger than jute.maxbuffer (BinaryInputArchive.checkLength).
   defineFailure("too-long", ["Unreasonable length"], /Unreasonable length ?= ?(?<length>-?\d+)/),
-  // A message on the client port has an invalid length (NIOServerCnxn.readLength, NettyServerCnxn.receiveMessage). The
-  // log line names the client since 3.8.
+  // A message on the client port has an invalid length (NIOServerCnxn.readLength, NettyServerCnxn.receiveMessage).
+  // Since 3.7, NIOServerCnxn also names the client.
   defineFailure(
     "len-error",
     ["Len error"],
@@ -176,7 +177,7 @@ export const replicationErrorPatterns: readonly Pattern[] = [
     /^(?:First digest mismatch on txn: |(?:\[\d+ times\] )?Message: ?Digests are not matching)/,
   ),
   // Loading transactions or taking a snapshot took 10 s or longer (FileTxnSnapLog.fastForwardFromEdits,
-  // ZKDatabase.fastForwardDataBase, ZooKeeperServer.takeSnapshot).
+  // ZooKeeperServer.takeSnapshot).
   defineFailure(
     "slow-data",
     [" txns loaded in ", "fastForwardFromEdits elapsed", "Snapshot taken in "],

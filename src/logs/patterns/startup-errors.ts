@@ -50,7 +50,10 @@ export function isBeforeStart(entry: Entry): boolean {
   return entry.kind === "member" || (entry.kind === "failure" && configurationSignatures.has(entry.signature));
 }
 
-/** Messages about errors that prevent a server from starting or from taking part in elections. */
+/**
+ * Messages about a server's startup. Some are normal. Others report errors that prevent the server from starting or
+ * from taking part in elections.
+ */
 export const startupErrorPatterns: readonly Pattern[] = [
   // The server uses hierarchical quorums (QuorumHierarchical.parse). The log message is only three numbers, such as
   // "9, 9, 3", so it has no word to search for. Search for the Java class name in the line's header instead.
@@ -84,8 +87,8 @@ export const startupErrorPatterns: readonly Pattern[] = [
   defineFailure("log-gap", ["Committed proposal cached out of order"], /^Committed proposal cached out of order: /),
   // The server cannot load its data (QuorumPeer.loadDataBase). The exception below this log line gives the reason.
   defineFailure("database", ["Unable to load database on disk"], /^Unable to load database on disk/),
-  // The server cannot listen on its election port (QuorumCnxManager.Listener.run; since 3.8
-  // ListenerHandler.acceptConnections, which names the address).
+  // The server cannot listen on its election port (QuorumCnxManager.Listener.run, or ListenerHandler.acceptConnections
+  // since 3.6). Since 3.8, the message names the address.
   defineFailure(
     "cannot-listen",
     ["Exception while listening"],

@@ -31,7 +31,10 @@ const elected = defineFailure(
   /^(?<state>FOLLOWING|LEADING|OBSERVING) - LEADER ELECTION TOOK - \d+/,
 );
 
-/** The patterns for truncated log messages. They must be tried after the patterns for the complete messages. */
+/**
+ * The patterns for truncated log messages, and for "LEADER ELECTION TOOK". They must be tried after the patterns for
+ * the complete messages.
+ */
 export const truncatedPatterns: readonly Pattern[] = [notification, quorum, elected];
 
 export function isTruncatedEntry(entry: Entry | undefined): boolean {

@@ -10,7 +10,7 @@ type Notification = Extract<Entry, { kind: "notification" }>;
 const observerLeader = "-9223372036854775808";
 
 const state = "(LOOKING|FOLLOWING|LEADING|OBSERVING)";
-/** Matches a Java long. ZooKeeper 3.4.0 logs it in decimal, and later releases in hexadecimal. */
+/** Matches a Java long. ZooKeeper logs zxids and epochs in decimal up to 3.4.2, and in hexadecimal since 3.4.3. */
 const long = "(0x[0-9a-f]{1,16}|-?\\d{1,19})";
 const sid = "(\\d{1,19})";
 const leader = "(-?\\d{1,19})";
@@ -90,7 +90,7 @@ const sendingOld = new RegExp(
 
 /**
  * Parses "Sending Notification: …", a DEBUG message of FastLeaderElection.sendNotifications. The order of its fields
- * changed in 3.8.
+ * changed in 3.8.5 and 3.9.2.
  */
 export function parseSending(message: string): Entry | undefined {
   const recent = sendingNew.exec(message) as unknown as string[] | null;

@@ -59,7 +59,7 @@ export interface ReadOptions {
    * counter.
    */
   readonly nextStream: () => number;
-  /** Called with the log's warnings, in line order, after it has been read. */
+  /** Called once for each warning. Most warnings are reported in line order, after the whole log has been read. */
   readonly warn: (warning: LogWarning) => void;
 }
 
@@ -368,7 +368,8 @@ class LogReader {
         isGeneratedHeadingName(name) && !this.file.endsWith(name) ? [] : [name.replace(/^pod\/(.*)\.log$/, "$1")];
       if (sid !== undefined) this.warnings.add("assumed-server", undefined, sid, ...shown);
     }
-    // A record without a timestamp, such as script output, takes the time of its server's next record.
+    // A record may still have no time, such as script output before the first timestamp. Give it the time of its
+    // server's next record.
     const next = new Map<LoggingServer, LineTime>();
     for (const held of this.held.toReversed()) {
       const server = resolveMergedServer(held.server);

@@ -136,10 +136,7 @@ async function* prependChunk(first: Uint8Array, rest: AsyncIterator<Uint8Array>)
   for (let next = await rest.next(); !next.done; next = await rest.next()) yield next.value;
 }
 
-/**
- * Decodes bytes as Latin-1, one character per byte. This is enough to detect a log's format, because only ASCII
- * characters are examined.
- */
+/** Decodes bytes as Latin-1, one character per byte. This loses no bytes, whatever the log's real encoding is. */
 function latin1(bytes: Uint8Array): string {
   return Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length).toString("latin1");
 }

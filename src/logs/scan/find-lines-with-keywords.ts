@@ -59,7 +59,10 @@ export interface FoundLine {
   mayHaveException(name: string): boolean;
 }
 
-/** Finds the lines of a log that contain a keyword. Only those lines are decoded, and memory use stays constant. */
+/**
+ * Finds the lines of a log that contain a keyword. Other lines are decoded only on request. Memory use does not grow
+ * with the size of the log.
+ */
 export class LineScanner {
   private readonly words: readonly string[];
   private find: KeywordSearch | undefined;

@@ -15,8 +15,8 @@ interface TrieNode {
 }
 
 /**
- * Finds the message patterns that can match a log line, based on the line's keywords. This usually leaves one or two of
- * about a hundred patterns.
+ * Finds the message patterns that can match a log line, based on the line's keywords. This usually leaves only one or
+ * two patterns to try.
  */
 export class KeywordIndex {
   readonly words: readonly string[];
@@ -31,9 +31,8 @@ export class KeywordIndex {
   }
 
   /**
-   * Returns the log message patterns that use any of the given keywords, in order of priority.
-   *
-   * @param found the keywords in a log line, as indexes into `words`
+   * Returns the log message patterns that use any of the given keywords, in order of priority. Returns all patterns if
+   * there are too many keywords or the cache is full.
    */
   of(found: readonly number[]): readonly Pattern[] {
     if (found.length > maxWords) return this.#patterns;

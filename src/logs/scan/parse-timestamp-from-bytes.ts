@@ -32,7 +32,10 @@ export class ByteTimestampParser {
     return this.#secondMs + this.#ms;
   }
 
-  /** Parses the first timestamp in a line and returns its offset, or `end` if there is none. */
+  /**
+   * Parses a line's first timestamp in the format `2026-11-22 09:54:13,058`. Returns its offset, or `end` if there is
+   * none near the start of the line.
+   */
   find(view: DataView, start: number, end: number): number {
     const last = Math.min(end - timestampLength, start + maxTimestampOffset);
     for (let at = start; at <= last; at++) {

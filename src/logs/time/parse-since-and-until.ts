@@ -8,7 +8,7 @@ const timeArgumentPattern =
 export interface TimeArgument {
   /** The time in ms since 1970 (UTC), or undefined if only a time of day was given. */
   readonly ms: number | undefined;
-  /** The time in ms since midnight, in the time zone of the logs. */
+  /** The time of day as the user gave it, in ms since midnight. */
   readonly ofDay: number;
 }
 
@@ -36,7 +36,8 @@ export function parseTimeArgument(text: string, zone: Zone): TimeArgument | unde
 /** Checks whether `ms` is before `moment`. If `moment` has no date, only the time of day is compared. */
 export function isBefore(ms: number, moment: TimeArgument, zone: Zone): boolean {
   if (moment.ms !== undefined) return ms < moment.ms;
-  // Convert UTC to local time. Looking up the zone's offset by the UTC time is accurate enough here.
+  // Convert UTC to local time. `offsetOf` expects a local time but gets UTC here. So the result can be an hour off for
+  // some hours around a daylight saving change.
   const local = ms + offsetOf(zone, ms);
   return ((local % dayMs) + dayMs) % dayMs < moment.ofDay;
 }

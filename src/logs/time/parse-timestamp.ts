@@ -2,7 +2,7 @@
 import { dateOf, daysFromCivil, timeOfDay } from "./time-zone.ts";
 
 export interface Timestamp {
-  /** The timestamp as written in the line. */
+  /** The timestamp as written in the line. A Unix or TAI64N timestamp is converted to ISO 8601. */
   readonly at: string;
   /**
    * The local time in ms since 1970. If the timestamp has no year, year 0 is used. If it has no date, this is the time
@@ -66,7 +66,7 @@ export interface LocatedTimestamp {
   readonly stamp: Timestamp;
 }
 
-/** Returns all timestamps in the text, in order. */
+/** Returns the timestamps in the text, in order. Unix and TAI64N timestamps count only if there are no others. */
 export function findTimestamps(text: string): LocatedTimestamp[] {
   const found: LocatedTimestamp[] = [];
   const add = (match: RegExpExecArray, stamp: Timestamp | undefined) => {

@@ -39,7 +39,7 @@ export interface NetworkReach {
   readonly partitioned: number;
   /** The network links that are currently cut. */
   readonly links: NetworkSplit;
-  /** The trace line of the scenario's last `cut` step, or 0 if there was none. */
+  /** The trace line of the scenario's last `cut` step. It is 0 before the first `cut` step and after a `heal` step. */
   readonly linksCut: number;
   /** Maps each paused server's sid to the trace line of the scenario step that paused it. */
   readonly paused: ReadonlyMap<number, number>;

@@ -1,4 +1,4 @@
-/** Determines which server leads at the end of a trace. All output formats use this module, so that they agree. */
+/** Determines which server leads at the end of a trace. */
 
 import { isQuorum, supportOf } from "../../trace/cluster/count-votes-toward-quorum.ts";
 import type { ElectionTracker } from "./election-tracker.ts";
@@ -14,7 +14,10 @@ export function findFinalLeader(tracker: ElectionTracker): number | null {
   return result.event.leader ?? (header.source === "log" ? findLeaderByStates(tracker) : null);
 }
 
-/** Returns the server that is LEADING. If there are several, it returns the one that decided last. */
+/**
+ * Returns the server that is LEADING. If there are several, returns the one that decided last. If there is none,
+ * returns an elected server that a quorum follows, but whose own state was never logged.
+ */
 function findLeaderByStates(tracker: ElectionTracker): number | null {
   // For real logs, trust a server's state only if an event shows it. The initial state in the trace header may be
   // outdated.

@@ -31,12 +31,16 @@ export class VoteTracker {
   decision: EventAtLine<DecideEvent> | undefined;
   /** True if the server has served clients since its last state change. Assumed true if that change was not logged. */
   hasServed = false;
-  /** The first vote (`initial`) and the last vote (`vote`) that this server cast in its previous election. */
+  /**
+   * The first vote (`initial`) and the last vote (`vote`) that this server cast in its previous election. Both are
+   * forgotten when the server restarts.
+   */
   before:
     | { readonly initial: EventAtLine<VoteEvent> | undefined; readonly vote: EventAtLine<VoteEvent> | undefined }
     | undefined;
   /**
-   * The votes that this server sent but the network lost. Maps the recipient's sid to the trace line of the first loss.
+   * The votes that this server has sent since it last became LOOKING, but that the network lost. Maps the recipient's
+   * sid to the trace line of the first loss.
    */
   lost: ReadonlyMap<number, number> = new Map();
 

@@ -6,7 +6,10 @@ import { maxEpoch, maxZxid } from "../../zxid.ts";
 import type { Explanation, Loss } from "../explanation-types/explanation.ts";
 import { startOrder } from "./describe-change.ts";
 
-/** Alternative ways to help a server win the election, smallest first. Each is a list of scenario changes. */
+/**
+ * Alternative ways to help a server win the election, in the order in which to try them. Each is a list of scenario
+ * changes.
+ */
 export type Fixes = readonly (readonly Change[])[];
 
 /** The highest usable zxid. FastLeaderElection ignores a zxid of all ones (`lastLoggedZxid == -1`). */

@@ -103,7 +103,7 @@ export interface WhyNot {
   readonly before: Explanation;
   /** The reason why the server lost, or null if it is the leader. */
   readonly loss: Loss | null;
-  /** True if the server was down during the election but is running at the end. */
+  /** True if the server was down during the election but is running at the end. Always false for real logs. */
   readonly isBack: boolean;
   /** The moment at which the server switched its vote to the winner, or null if it never did. */
   readonly gaveUp: VoteChangedFact | ElectionJoinedFact | null;

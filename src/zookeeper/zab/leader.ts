@@ -67,8 +67,7 @@ export function initialLeader(
   };
   const known = committed ?? lastQuorumAckedZxid(state);
   const processed = known < zxid ? known : zxid;
-  // The leader's in-memory data includes only the transactions that a quorum has logged. Later ones are only in its
-  // transaction log.
+  // The leader's in-memory data includes only the committed transactions. Later ones are only in its transaction log.
   const memory = { processed, committedLog: logUpTo(history.committedLog, processed) };
   return { ...state, history: { ...history, ...memory }, committed: processed };
 }

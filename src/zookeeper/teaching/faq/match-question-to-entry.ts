@@ -160,7 +160,10 @@ function isSpecific(parts: Pattern): boolean {
  * them, because a longer list would not help.
  */
 const maxTerms = 3;
-/** Word categories that show that a phrase is a question, such as `why` and `how`. */
+/**
+ * Word categories of which a phrase needs at least one to be treated as a question. `filler` covers common words such
+ * as "is" and "the".
+ */
 const questionMeanings: readonly WordCategory[] = [
   "why",
   "what",

@@ -77,12 +77,12 @@ export function isAboutUncoveredSystem(phrase: string): boolean {
   return uncoveredSystems.test(phrase);
 }
 
-/** Checks whether the whole string is the name of another system, such as "kafka". */
+/** Checks whether the whole string is the name of another system that the FAQ covers, such as "kafka". */
 export function isOtherSystem(name: string): boolean {
   return systems.some(({ names }) => names.includes(name.trim().toLowerCase()));
 }
 
-/** Returns the systems other than ZooKeeper, such as Kafka, that a phrase names. */
+/** Returns the systems that a phrase names, such as Kafka. It finds only the systems in the `systems` list. */
 export function findOtherSystems(phrase: string): readonly OtherSystem[] {
   const names = systems.flatMap((system) => system.names.map((name) => [name, system.electionTerms.join()] as const));
   const named = tokenize(phrase, buildDictionary(names, [])).flatMap(({ meanings }) => [...meanings]);

@@ -75,7 +75,7 @@ function keysOf(question: Question): string[] {
   return [question.kind, ...question.choices.flatMap(({ mistake }) => mistake ?? []), signatureOf(question)];
 }
 
-/** The priority of each kind of quiz question. Kinds with a higher weight are selected first. */
+/** The base score of each kind of quiz question. A higher weight makes a question more likely to be selected. */
 const weights: Record<Question["kind"], number> = {
   ...{ vote: 6, leader: 5, "last-write": 4, decision: 4, needed: 3, data: 3, epoch: 2, clock: 2 },
 };

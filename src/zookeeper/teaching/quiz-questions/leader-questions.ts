@@ -80,8 +80,8 @@ function buildLeaderQuestion(
   decided: Vote | undefined,
 ): LeaderQuestion[] {
   const { leader } = settled.event;
-  // Create no quiz question if the scenario step ends with a paused leader, because "who leads?" then has no clear
-  // answer.
+  // Create no quiz question if the scenario step ends with a LEADING server that is paused or has no quorum. "Who
+  // leads?" then has no clear answer.
   if (leader === null && view.leadersAt(settled.index).length > 0) return [];
   const looking = candidates.filter(({ isLooking }) => isLooking);
   const [first, ...others] = looking.map(({ vote }) => vote);

@@ -104,7 +104,9 @@ export interface DecisionQuestion extends Asked<DecisionTiming> {
 export interface EpochQuestion extends Asked<number> {
   readonly kind: "epoch";
   readonly leader: number;
-  /** The highest epoch that the new leader or its followers had accepted before this election. */
+  /**
+   * The highest acceptedEpoch among the new leader and the servers that had connected to it when it chose its epoch.
+   */
   readonly accepted: number;
 }
 

@@ -70,7 +70,10 @@ export function dataQuestions(view: ZooKeeperView): DataQuestion[] {
   });
 }
 
-/** Returns the last zxid that was committed before the trace event at `index`. */
+/**
+ * Returns the zxid of the last `commit` event before the trace event at `index`. If there is no such event, returns the
+ * zxid that counts as committed when the scenario begins.
+ */
 function committedAt(view: ZooKeeperView, index: number): bigint {
   const commit = view.ofType("commit", { from: 0, to: index }).at(-1)?.event;
   if (commit) return commit.zxid;

@@ -4,8 +4,8 @@ import { allMyths, type MythId } from "../content/misconceptions.ts";
 import type { RenderedQuestion } from "./question-text.ts";
 
 /**
- * Splits a text after its first sentence. The quiz shortens the right choice to one sentence, so that it does not stand
- * out as the longest.
+ * Splits a text after its first sentence. A quiz question shows only that sentence as its correct answer. A longer
+ * answer would be easy to guess from its length.
  */
 const firstSentence = /^(.+?(?:\.(?= )|。))\s*(.+)$/;
 

@@ -60,8 +60,8 @@ export function renderFeedback(question: RenderedQuestion, key: string | undefin
 /**
  * Renders all quiz questions, followed by the answer key.
  *
- * @param open an extra question without choices: "How could server `sid` become leader?" Its answer is
- * `smallestChange`.
+ * @param open an extra question without choices, such as "which single change makes S4 the leader?" Its answer is
+ *   `smallestChange`.
  */
 export function renderQuizSheet(
   questions: readonly RenderedQuestion[],

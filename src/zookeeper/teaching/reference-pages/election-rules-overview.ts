@@ -88,10 +88,7 @@ const otherNames: Readonly<Record<string, readonly string[]>> = {
   electionEpoch: clockNames,
 };
 
-/**
- * The ids of FAQ entries that a plain `zk-elect rules` does not print. They appear only when the user searches for
- * them.
- */
+/** The ids of the FAQ entries and misconceptions that `zk-elect rules` does not print when it has no arguments. */
 const lookupOnlyIds: readonly string[] = [
   ...["winner", "when", "duration", "why-leader", "epoch-use", "first-start", "epoch-change", "tie", "during"],
   ...["noticed", "for-clients", "consistency", "zab-raft", "zab-paxos"],
@@ -223,8 +220,7 @@ export function listRuleNames(texts: RulesMessages) {
     ],
     found: [
       ...rules.map(({ id, term }) => [id, [term]] as const),
-      // Users can also find an FAQ entry by its id, such as "majority". Ids with a hyphen, such as "why-leader", are
-      // left out.
+      // The id of an FAQ entry is also a keyword, if it is a single word such as "majority".
       ...questions.filter(({ id }) => !id.includes("-")).map(({ id }) => [id, [id]] as const),
       ...Object.entries(otherNames),
     ].flatMap(([id, names]) => names.map((name) => [name, id] as const)),

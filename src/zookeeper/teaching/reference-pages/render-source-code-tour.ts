@@ -28,7 +28,10 @@ function branchBlock(branch: JavaBranch, texts: SourceTourMessages, who?: string
   return { kind: "entry", label: String(branchSteps[branch].line), text, ...(who !== undefined && { note: who }) };
 }
 
-/** Renders one step of the tour through ZooKeeper's source, under the name of its Java method. */
+/**
+ * Renders one part of the tour through ZooKeeper's source, under the name of its Java method. The part is one step, one
+ * branch of the loop in lookForLeader, or that whole loop.
+ */
 export function renderTourStop(place: TourStop, texts: SourceTourMessages): Block[] {
   if (place === "loop" || "branch" in place) {
     const shown = place === "loop" ? javaBranches : [place.branch];

@@ -67,8 +67,7 @@ export function buildScene(
     ...{ cells, rowCount, follows, network: networkAt(cells), t: findLastChangeTime(view, moment) },
     tallies: buildTallies(countVotes(cellStates, moment, view), rows.words),
   };
-  // An animation of real logs does not display each server's last zxid, because logs show a zxid only when the server
-  // votes.
+  // An animation of real logs does not display each server's last zxid, because logs do not record every write.
   if (view.trace.header.source === "log") return scene;
   return {
     ...scene,
@@ -91,8 +90,8 @@ export function trackOwnVotes(view: ZooKeeperView) {
 }
 
 /**
- * Builds an animation scene's vote counters ("3 of 5") for the top one or two candidates. Returns none if the quorum
- * size is only a guess.
+ * Builds an animation scene's vote counters, such as "3 of 5 votes", for the top one or two candidates. Returns none if
+ * the quorum size is only a guess.
  */
 export function buildTallies(counts: readonly VoteCount[], words: ElectionTableMessages): Tally[] {
   const shared = counts.filter(({ sids }) => sids.length > 1);

@@ -127,7 +127,10 @@ function renderAnimationLegend(
   ]);
 }
 
-/** Returns the opening scene of the animation. Its caption says which servers lack the leader's data. */
+/**
+ * Returns the opening scene of the animation. If a simulation starts with a leader, the caption says which servers lack
+ * that leader's data.
+ */
 function buildInitialScene(frame: Frame, row: number, context: SceneContext): PlannedScene {
   const scene = buildLabelScene(frame, row, context);
   // The first caption of the animation compares the servers' initial zxids. Real logs do not show those zxids, so skip

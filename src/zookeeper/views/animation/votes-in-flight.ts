@@ -160,8 +160,8 @@ export class FlightFinder {
     for (const { vote, fate, ...ends } of find()) {
       const [from, to] = [this.#sids.indexOf(ends.from), this.#sids.indexOf(ends.to)];
       if (from < 0 || to < 0 || from === to || vote.leader === null) continue;
-      // A server that already has a leader replies with a vote whose zxid is outdated. So the animation labels such a
-      // reply with just the leader's name.
+      // A server that already has a leader replies with a vote whose zxid may be outdated. So the animation labels such
+      // a reply with just the leader's name.
       const text = fate === "reply" ? words.server(vote.leader) : formatElectionTableVote(vote, notation);
       flights.set(`${from} ${to}`, { from, to, fate, text, short: String(vote.leader) });
     }

@@ -14,7 +14,7 @@ export function findDetectionTimeout({ reason }: Outage, view: ZooKeeperView): S
   return reason === "leader-silent" && view.trace.header.source === "simulation" ? timingOf(view) : undefined;
 }
 
-/** A wait for better votes may exceed finalizeWait by 10%. Anything longer means that a message restarted the wait. */
+/** A wait for better votes may exceed finalizeWait by 10%. If it is longer, assume that a message restarted it. */
 const waitTolerance = 1.1;
 
 /**

@@ -70,11 +70,14 @@ export type FrameCause =
   | ({ readonly kind: "states"; readonly down: readonly number[] } & RowTime)
   /**
    * The last table row, if the last election has no winner.
-   * - `isOpen`: true if the logs end too early to show the result.
+   * - `isOpen`: true if the logs do not show the result, for example because they end too early.
    * - `hasLeader`: true if an earlier leader still leads.
    */
   | { readonly kind: "nobody"; readonly isOpen: boolean; readonly hasLeader: boolean }
-  /** A table row for a reconfiguration. `sids` are the new members, and `index` is the index of the trace event. */
+  /**
+   * A table row for a reconfiguration. `sids` lists all members after the change. `index` is the index of the trace
+   * event.
+   */
   | {
       readonly kind: "members";
       readonly sids: readonly number[];

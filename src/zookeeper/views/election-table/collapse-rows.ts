@@ -19,7 +19,10 @@ export function collapseChapters(chapters: readonly Chapter[], maxRows: number):
   });
 }
 
-/** Gives each election's first votes their own table row, as far as `maxRows` allows. */
+/**
+ * Gives each election's first votes their own table row, if all those rows fit in `maxRows`. Otherwise only the last
+ * election gets such a row, if there is room for one.
+ */
 export function splitFirstRounds(chapters: readonly Chapter[], maxRows: number): Frame[] {
   const frames = chapters.flatMap((chapter) => chapter.frames);
   const firstRounds = frames.filter(({ isFirstRound }) => isFirstRound);

@@ -20,7 +20,7 @@ export interface Election {
   readonly leftLooking: Set<number>;
   /** The servers that became LEADING in this election, as inferred from other servers' logs. */
   readonly inferredLeaders: Set<number>;
-  /** For each sid, the time in ms at which that server last had a quorum for its vote. */
+  /** For each sid, the time in ms at which that server last counted a quorum for its vote. */
   readonly quorumAt: Map<number, number>;
   /**
    * The trace index just after the last `decide` event of this election. If no server has decided, it is the index of
@@ -29,7 +29,10 @@ export interface Election {
   decidedIndex: number;
 }
 
-/** Splits one scenario step into elections. A new election begins when a server becomes LOOKING for a second time. */
+/**
+ * Splits one scenario step into elections. A new election begins when a server becomes LOOKING for a second time. It
+ * also begins when a server becomes LOOKING after the previous election has ended.
+ */
 export function findElections(segment: ZooKeeperSegment, view: ZooKeeperView): Election[] {
   const elections: Election[] = [];
   const lookingAtFirst = [...view.servers.at(segment.from)].flatMap(([sid, { state, presence }]) =>

@@ -34,7 +34,10 @@ export interface EventGroup {
   newEpoch?: number;
 }
 
-/** Events that are more than this many ms apart are shown in separate rows of the election table. */
+/**
+ * An event starts a new row of the election table if it comes more than this many ms after the previous row's last
+ * event.
+ */
 export const maxGapMs = 1000;
 
 export function groupEvents(

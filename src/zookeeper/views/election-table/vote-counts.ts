@@ -10,8 +10,8 @@ export interface VoteCount extends Support {
   readonly vote: Vote;
   readonly sids: readonly number[];
   /**
-   * True if the servers with this vote form a quorum and can reach each other. Always false if the quorum size is only
-   * a guess.
+   * True if one of the servers with this vote can reach enough of the others to form a quorum. Always false if the
+   * quorum size is only a guess.
    */
   readonly isEnough: boolean;
 }

@@ -9,7 +9,8 @@ export type Trigger =
   /** The election began because the leader stopped running, fell silent, or gave up leading. */
   | { readonly kind: "exits" | "down" | "silent" | "gives-up"; readonly leader: number }
   /**
-   * The election began because the leader lost its quorum. `silent` lists the followers that it no longer hears from.
+   * The election began because the leader lost its quorum. `silent` lists the servers that seemed frozen or cut off at
+   * that time.
    */
   | { readonly kind: "deserted"; readonly leader: number; readonly silent: readonly number[] };
 

@@ -98,7 +98,8 @@ function findReason(
   const { leader, vote } = won.event;
   const { kind } = timeline.serverAt(sid, won.index);
   const wasDown = kind === "down" || kind === "stopped";
-  // Always explain why a former leader lost, because users expect it to lead again after a restart.
+  // A former leader that was down during the election always gets an explanation, because users expect it to lead again
+  // after a restart.
   if (wasDown && terms.some((term) => term.sid === sid && (term.began?.index ?? -1) < won.index))
     return { kind: "led" };
   if (!isBetterVote(own.event.vote, vote)) return undefined;

@@ -90,8 +90,8 @@ function describeLearnerSync(
   if (texts[0] === "") return "";
   const isStart = mode === "SNAP" && zxid !== undefined && zxid !== 0n && counterOf(zxid) === 0;
   if (isStart) texts.push(words.zab.snapshotZxid(sids, formatZxidInContext(zxid, notation), epochOf(zxid)));
-  // Say so if the learner has not yet written its new data to disk. Real logs do not show this reliably. They are
-  // excluded by the check of `why`, which only a simulation sets.
+  // Add a sentence if the learner has not yet written its new data to disk. Skip this for real logs, which do not show
+  // it reliably. In a trace from logs, `why` is always undefined.
   if (!written && why !== undefined) texts.push(words.zab.notWritten(sids));
   return words.paragraph(texts);
 }

@@ -12,7 +12,10 @@ export function groupRepeatedParts(parts: readonly Part[]): (readonly [Part, ...
   return runs.map((run) => run.parts);
 }
 
-/** Returns a key that is equal for logged elections that differ only in timing. Returns "" for a simulation. */
+/**
+ * Returns a key that is equal for logged elections that differ only in their timing and election numbers. Returns ""
+ * for a simulation.
+ */
 function keyOf({ step, at, facts, down }: Part): string {
   if (step || at === undefined) return "";
   return JSON.stringify([down, facts.map(withoutTimes).sort()]);

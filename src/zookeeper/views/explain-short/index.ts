@@ -39,8 +39,8 @@ export function renderShortExplanation(
 ): Block[] {
   const { words, electionTable, step } = options;
   const timeline = timelineOf(view);
-  // Votes should look the same here as in the election table. Their format depends on which votes that table contains,
-  // so collect those votes first.
+  // The short explanation writes votes in the same format as the election table. The table shows epochs only if they
+  // are needed to compare its votes. So collect the table's votes first.
   const rows = buildChapters(view).flatMap(({ frames }) => frames.map(votesIn));
   const context = { words, electionTable, view, notation: chooseElectionTableNotation(view, rows) };
   const answer = describeAnswer(conclusion.answer, timeline);

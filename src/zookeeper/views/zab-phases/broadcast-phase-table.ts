@@ -12,7 +12,7 @@ import { formatZxidRange, mergeRanges } from "./format-zxids.ts";
 import { buildMemberTable, textCell } from "./per-server-table.ts";
 import type { ZabContext } from "./rendering-options.ts";
 
-/** For real logs, renders a table of when each server started serving. A simulation gets a sentence instead. */
+/** Renders a table of when each server started serving, for real logs. Returns nothing for a simulation. */
 export function renderServingTable({ leader, members }: LeaderAttempt, context: ZabContext): Block[] {
   const { zab, notation, servers, simulated } = context;
   const serving = members.filter(({ broadcast }) => broadcast);

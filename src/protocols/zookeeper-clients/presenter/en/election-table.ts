@@ -18,7 +18,7 @@ export const en = {
   leads: "LEADS",
   controls: "CONTROLS",
 
-  // The following messages are for the election table's "ZooKeeper" column.
+  // The following messages are for the election table's extra column, which shows the znodes in ZooKeeper.
   service: "ZooKeeper",
   lineOf: "znodes of",
   /**
