@@ -41,7 +41,7 @@ describe("the built program", () => {
       "zk-elect: -:2:19: expect.leader: no server 4; servers are 1 to 3\n",
     ],
     ["invalid YAML", "servers: [\n", 2, "zk-elect: -:2:1: a closing ] is missing before this position\n"],
-    ["empty input", "", 2, "zk-elect: -: is empty; expected a scenario (JSON, YAML or zoo.cfg)\n"],
+    ["empty input", "", 2, "zk-elect: -: this input is empty; expected a scenario (JSON, YAML or zoo.cfg)\n"],
   ])("simulate exits with the right code for %s", async (_, input, code, err) => {
     const ended = await runProgram(["simulate", "-"], { input });
     expect(ended).toEqual({ code, err, out: code === 2 ? "" : expect.stringContaining("S3 becomes the leader") });
@@ -113,9 +113,9 @@ describe.each(["/dev/full"].filter(existsSync))("the full device %s", (device) =
   }
 
   test.each([
-    [["simulate", "observer"], "standard output: no space left on device"],
-    [["simulate", "observer", "--json"], "standard output: no space left on device"],
-    [["schema", "trace"], "standard output: no space left on device"],
+    [["simulate", "observer"], "cannot write to standard output: no space left on device"],
+    [["simulate", "observer", "--json"], "cannot write to standard output: no space left on device"],
+    [["schema", "trace"], "cannot write to standard output: no space left on device"],
     [["--help"], "cannot write: no space left on device"],
   ])("is reported as an error when it is the standard output of %s", async (argv, problem) => {
     const result = await withDevice((stdout) => runProgram(argv, { stdout }));

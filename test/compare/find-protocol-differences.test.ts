@@ -54,7 +54,7 @@ describe("the reported differences", () => {
     expect(
       describeDifferences(row("zookeeper", none), row("curator", { leader: 1, up: [1, 2], service: true })),
     ).toEqual([
-      "zookeeper has no leader: 2 of 5 servers are up, and 3 are needed. curator does have a leader, because it elects through an external ZooKeeper and needs no majority of its own servers.",
+      "zookeeper has no leader: 2 of 5 servers are up, and 3 are needed. curator does have a leader, because it needs no majority: its servers are clients of a separate ZooKeeper ensemble.",
     ]);
     // Enough servers are up, so the server counts do not explain the missing leader.
     expect(describeDifferences(row("zookeeper"), row("raft", { leader: null }))).toEqual(["raft has no leader."]);
@@ -144,10 +144,10 @@ describe("the reported differences", () => {
       row("curator", { write: "outside" }),
     ];
     expect(describeDifferences(...rows)).toEqual([
-      "Writes that were not committed when the leader failed are kept with zookeeper, lost with raft.",
+      "Some writes were not yet committed when the leader failed: zookeeper kept them; raft lost them.",
     ]);
     expect(describeDifferences(row("raft"), row("zookeeper", { write: "committed-lost" }))).toEqual([
-      "In this scenario, committed writes are lost with zookeeper.",
+      "In this scenario, zookeeper lost committed writes.",
     ]);
   });
 

@@ -26,7 +26,7 @@ test.each([
   const { zookeeper } = await compareByProtocol(`leader: 5, steps: ${steps}`, "--protocols", "zookeeper");
   const files = { "c.yaml": `{ servers: 5, leader: 5, steps: ${steps} }` };
   const { out } = await run(["simulate", "c.yaml"], { files });
-  const [, ms = "0", times = "1"] = /could not write for ([\d,]+) ms(?:, (\d+) times)?/.exec(out) ?? [];
+  const [, times = "1", ms = "0"] = /could not write (?:(\d+) times, )?for ([\d,]+) ms(?! in total)/.exec(out) ?? [];
   expect(zookeeper?.withoutServiceMs).toBe(Number(times) * Number(ms.replace(",", "")));
 });
 

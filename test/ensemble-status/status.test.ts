@@ -59,7 +59,7 @@ describe("a healthy ensemble", () => {
         3    LEADING    0x100000007  zk3:2181
         4    OBSERVING  0x100000007  zk4:2181
 
-      The ensemble can tolerate 1 more voter failure (3 of 3 voters serving).
+      3 of 3 voters are serving. The ensemble can now tolerate the failure of 1 voter.
       If S3 crashes now, S2 should be elected: the zxids are equal, and it has the
       highest sid.
 
@@ -87,8 +87,8 @@ describe("a healthy ensemble", () => {
         ?    LEADING    0x100000007  zk3:2181
         ?    OBSERVING  0x100000007  zk4:2181
 
-      If there are no other members, the ensemble can tolerate 1 more voter failure
-      (3 of 3 voters serving).
+      3 of 3 voters are serving. If you listed all members, the ensemble can now
+      tolerate the failure of 1 voter.
       If zk3:2181 crashes now, one of these servers wins: zk1:2181 and zk2:2181. Their
       zxids are equal, so the server with the highest sid wins.
       This is uncertain. The server ids (sids) are not known. The ensemble may have
@@ -210,7 +210,8 @@ describe("a failure", () => {
 
       zk1:2181: connection refused.
 
-      The ensemble cannot tolerate another voter failure (2 of 3 voters serving).
+      2 of 3 voters are serving. The ensemble cannot tolerate the failure of a voter
+      now.
       If S3 crashes now, no quorum is left to elect a leader.
 
       A network partition takes about 10 s (syncLimit) to show in this report.
@@ -239,8 +240,9 @@ describe("a failure", () => {
 
       zk3:2181: connected, but no answer within the timeout. The process may be paused
       or overloaded.
-      The servers still report a leader. You may not have listed the leader's address.
-      If the address is listed, the leader did not answer or has just failed.
+      zk-elect found no leader, although some servers still follow one. You may not
+      have listed the leader's address. If you did, the leader did not answer or has
+      just failed.
 
       A network partition takes about 10 s (syncLimit) to show in this report.
       "

@@ -8,7 +8,7 @@ import { knownFields } from "../scenario/known-fields.ts";
 const broken: [string, string][] = [
   ['{"servers": 3\n "leader": 1}', '2:2: not valid JSON: expected "," or "}", found "leader"'],
   ['{"servers": 3', '1:14: not valid JSON: expected "," or "}", found the end of the text'],
-  ["{servers: 3}", '1:2: not valid JSON: expected a field name in "quotes", found "servers"'],
+  ["{servers: 3}", '1:2: not valid JSON: expected a field name in double quotes, found "servers"'],
   ['{"servers" 3}', '1:12: not valid JSON: expected ":", found "3"'],
   ['{"servers": }', '1:13: not valid JSON: expected a value, found "}"'],
   ['{"servers": [1 2]}', '1:16: not valid JSON: expected "," or "]", found "2"'],
@@ -58,7 +58,7 @@ describe("problems in JSON", () => {
       `c.json:1:16: unknown field "toString"; known: ${knownFields}`,
     ]);
     expect(await problemsOf('{"__proto__": {"servers": 3}}', "c.json")).toEqual([
-      "c.json:1:1: servers: missing; expected a list of servers, or a number of servers",
+      "c.json:1:1: servers: no value was given for this field; expected a list of servers, or a number of servers",
     ]);
   });
 

@@ -95,10 +95,10 @@ describe("options from untyped callers", () => {
     'language: unknown language "xx"; known: en': () => zk.explain(raft, { language: "xx" as "en" }),
     'format: unknown format "html"; known: text': () => zk.table(raft, { format: "html" as "text" }),
     'format: unknown format "bogus"; known: text': () => zk.diagnose({}, { format: "bogus" as "text" }),
-    "protocols: is empty": () => zk.compare(raft, { protocols: [] }),
+    "protocols: this input is empty": () => zk.compare(raft, { protocols: [] }),
     "set: expected an option and its value": () => zk.run(raft, { set: 5 as unknown as string }),
-    "files: is empty": () => zk.traceLogs({}),
-    "files: is  empty": () => zk.diagnose({}),
+    "files: this input is empty": () => zk.traceLogs({}),
+    "files: this input is  empty": () => zk.diagnose({}),
   };
   test.each(Object.entries(wrong))("an invalid option is rejected with: %s", async (message, run) => {
     const error = await run().catch((thrown: unknown) => thrown);

@@ -14,7 +14,7 @@ const contradiction = expect.stringContaining("The real logs contradict zk-elect
 test("the verdict is agreement if the real and simulated leaders are the same after every step", () => {
   expect(judge([3, null], [3, null])).toEqual([
     "agreement",
-    "On the real servers no server leads, as in the simulation.",
+    "The real servers and the simulation agree: there is no leader.",
     "(replay)",
   ]);
 });

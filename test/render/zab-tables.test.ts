@@ -95,7 +95,7 @@ const deposed = () => roundLogFromEvents(head, states, ...written, ...elected, .
 describe("discovery", () => {
   test("shows the reported epochs, the resulting epoch and the servers that joined later", () => {
     expect(linesBetween(textOf(deposed(), { selection: phases }), "Discovery", "└")).toEqual([
-      "Discovery  new epoch 2, after epoch 1, the highest accepted by S1,S2,S4",
+      "Discovery  new epoch 2, because S1,S2,S4 had accepted epochs up to 1",
       "┌──────────┬───────────┬───────────────┬──────────────┬─────────┐",
       "│ server   │ last zxid │ acceptedEpoch │ currentEpoch │ counted │",
       "├──────────┼───────────┼───────────────┼──────────────┼─────────┤",
@@ -151,7 +151,9 @@ describe("discovery", () => {
     expect(
       text.search(/That\s+is\s+a\s+quorum\s+\(2\s+of\s+3\)\.\s+S2\s+serves\s+clients\s+in\s+epoch\s+3\./),
     ).toBeGreaterThan(0);
-    expect(text.indexOf("acknowledge NEWLEADER")).toBeLessThan(text.indexOf("After 205 ms"));
+    const acknowledged = text.search(/acknowledge\s+the\s+leader's\s+NEWLEADER/);
+    expect(acknowledged).toBeGreaterThan(0);
+    expect(acknowledged).toBeLessThan(text.indexOf("After 205 ms"));
   });
 
   test("is shown even if it fails", () => {
@@ -163,27 +165,27 @@ describe("discovery", () => {
 
 describe("synchronization", () => {
   test("shows how and why each follower is synchronized, and which have acknowledged and are serving", () => {
-    expect(linesBetween(textOf(deposed(), { selection: phases }), "Synchronization", "still has them")).toEqual([
+    expect(linesBetween(textOf(deposed(), { selection: phases }), "Synchronization", "leftover copy")).toEqual([
       "Synchronization  leader S2 has all transactions up to zxid 1:8",
       "┌──────────┬─────┬────────────────────────────┬─────────┬─────┬─────┐",
       "│ server   │ had │ mode, why                  │ gets    │ has │ ACK │",
       "├──────────┼─────┼────────────────────────────┼─────────┼─────┼─────┤",
-      "│ S1       │ 1:8 │ DIFF, up to date           │         │ 1:8 │ ✔   │",
+      "│ S1       │ 1:8 │ DIFF, lacks nothing        │         │ 1:8 │ ✔   │",
       "│ S2 leads │ 1:8 │                            │         │ 1:8 │ ✔   │",
       "│ S4       │ 1:7 │ DIFF, lacks 1 transaction  │ 1:8     │ 1:8 │ ✔   │",
       "│ S5       │ 1:6 │ DIFF, lacks 2 transactions │ 1:7–1:8 │ 1:8 │     │",
       "└──────────┴─────┴────────────────────────────┴─────────┴─────┴─────┘",
       "",
-      "S1, S2 and S4 write currentEpoch 2 and acknowledge NEWLEADER. That is a quorum",
-      "(3 of 5). They serve clients in epoch 2.",
-      "Transactions 1:9–1:10 are lost: leader S2 serves clients without them. Only S3",
-      "still has them.",
+      "S1, S2 and S4 save epoch 2 in the currentEpoch file and acknowledge the leader's",
+      "NEWLEADER message. That is a quorum (3 of 5). They serve clients in epoch 2.",
+      "The transactions with zxids 1:9–1:10 are lost: leader S2 serves clients without",
+      "them. A leftover copy remains only on S3.",
     ]);
   });
 
   test("of a returning server is shown separately, with the transactions that it drops", () => {
     const text = textOf(deposed(), { selection: phases });
-    expect(text).toMatch(/It serves clients in\nepoch 2\./);
+    expect(text).toMatch(/It serves clients in epoch 2\./);
     expect(linesBetween(text, "is already serving in epoch 2", "It serves")).toEqual([
       "Discovery  leader S2 is already serving in epoch 2",
       "┌────────┬───────────┬───────────────┬──────────────┐",
@@ -193,13 +195,14 @@ describe("synchronization", () => {
       "└────────┴───────────┴───────────────┴──────────────┘",
       "",
       "Synchronization  leader S2, epoch 2",
-      "┌────────┬──────┬──────────────────────────────────┬──────────┬─────┬─────┐",
-      "│ server │ had  │ mode, why                        │ drops    │ has │ ACK │",
-      "├────────┼──────┼──────────────────────────────────┼──────────┼─────┼─────┤",
-      "│ S3     │ 1:10 │ TRUNC, 2 writes the leader lacks │ 1:9–1:10 │ 1:8 │ ✔   │",
-      "└────────┴──────┴──────────────────────────────────┴──────────┴─────┴─────┘",
+      "┌────────┬──────┬───────────────────────────┬──────────┬─────┬─────┐",
+      "│ server │ had  │ mode, why                 │ drops    │ has │ ACK │",
+      "├────────┼──────┼───────────────────────────┼──────────┼─────┼─────┤",
+      "│ S3     │ 1:10 │ TRUNC, has 2 extra writes │ 1:9–1:10 │ 1:8 │ ✔   │",
+      "└────────┴──────┴───────────────────────────┴──────────┴─────┴─────┘",
       "",
-      "S3 writes currentEpoch 2 and acknowledges NEWLEADER. It serves clients in",
+      "S3 saves epoch 2 in the currentEpoch file and acknowledges the leader's",
+      "NEWLEADER message. It serves clients in epoch 2.",
     ]);
   });
 
@@ -212,11 +215,11 @@ describe("synchronization", () => {
   test.each([
     [
       { mode: "DIFF", why: "new-epoch", from: "1:0", received: ["1:1"] },
-      "DIFF, 1:0 only marks the start of an epoch; lacks 1 tr",
+      "DIFF, lacks 1 transaction; its zxid 1:0 marks the start of an epoch",
     ],
     [
       { mode: "TRUNC", why: "diverged", discarded: ["1:9"], received: ["2:1"] },
-      "TRUNC, 1 write in conflict with the leader",
+      "TRUNC, has 1 extra write, lacks others",
     ],
     [
       { mode: "SNAP", why: "too-far", zxid: "2:0", received: ["1:1"] },
@@ -224,7 +227,7 @@ describe("synchronization", () => {
     ],
     [
       { mode: "SNAP", why: "too-far", zxid: "1:0", from: "0:0" },
-      "SNAP, the leader (zxid 1:0) has no recent transactions to send",
+      "SNAP, the leader has no recent transactions to send (its zxid is 1:0)",
     ],
     [{ mode: "SNAP", why: "too-far" }, "SNAP, too far behind to get transactions one by one"],
     [{ mode: "SNAP", why: "unknown" }, "SNAP, history unknown"],
@@ -271,8 +274,8 @@ describe("broadcast", () => {
     expect(linesBetween(text, "2:1–2:3", "2:1–2:3")).toEqual([
       "│ 2:1–2:3 │ S2          │ S1,S2,S4,S5 → 4 of 5 ✔ committed │",
     ]);
-    expect(text).toContain("Leader S2 commits 3 transactions, up to zxid 2:3, on S1, S2, S4 and S5.\n");
-    expect(text).toContain("Of 5 transactions proposed, 3 are committed and 2 are lost (1:9–1:10).\n");
+    expect(text).toContain("Leader S2 commits 3 transactions on S1, S2, S4 and S5. The last one has\nzxid 2:3.\n");
+    expect(text).toContain("Of 5 transactions proposed, 3 are committed and 2 are lost (zxids 1:9–1:10).\n");
   });
 
   test("reports uncommitted and dropped writes in the default tables too", () => {
@@ -286,7 +289,7 @@ describe("broadcast", () => {
         "",
       ].join("\n"),
     );
-    expect(text).toContain("S3 drops 1:9–1:10 (TRUNC).\n");
+    expect(text).toContain("S3 drops zxids 1:9–1:10 (TRUNC).\n");
     expect(text).not.toContain("Discovery");
   });
 
@@ -298,7 +301,7 @@ describe("broadcast", () => {
       ...elected.map((event) => (event.type === "vote" && event.sid === 2 ? initial(1, 2, "1:9", 1) : event)),
     ];
     const text = textOf(roundLogFromEvents(head, states, ...carried), { selection: phases });
-    expect(text).toContain("Transaction 1:9 is committed now, because leader S2 has it in its history.");
+    expect(text).toContain("The transaction with zxid 1:9 is committed now, because leader S2 has it in its\nhistory.");
     expect(text).toContain("Step 1 of 2: 1 transaction is written, but only S2");
   });
 });
@@ -310,7 +313,7 @@ test("--server filters the rows but keeps the sentences", () => {
     "│ S4     │ 1:7       │ 1 → 2         │ 1            │ ✔       │",
     "│ S4     │ 1:7 │ DIFF, lacks 1 transaction │ 1:8  │ 1:8 │ ✔   │",
   ]);
-  expect(text).toContain("S1, S2 and S4 write currentEpoch 2");
+  expect(text).toContain("S1, S2 and S4 save epoch 2 in the currentEpoch file");
 });
 
 describe.each([["deposed", deposed()] as const, ...builtinRoundLogs()])("with --phases, %s", (_, story) => {
@@ -397,7 +400,7 @@ test("Markdown has the same tables", () => {
       "",
       "| server | had | mode, why | drops | has | ACK |",
       "| --- | --- | --- | --- | --- | --- |",
-      "| S3 | 1:10 | TRUNC, 2 writes the leader lacks | 1:9–1:10 | 1:8 | **✔** |",
+      "| S3 | 1:10 | TRUNC, has 2 extra writes | 1:9–1:10 | 1:8 | **✔** |",
     ].join("\n"),
   );
 });

@@ -221,7 +221,7 @@ describe("invalid flags", () => {
         '--seed: expected an integer, found "1.5"',
         '--latency: expected milliseconds such as 1, or a range such as 1-20, found "20-"',
         '--loss: expected a probability from 0 to 1, found "half"',
-        '--start: expected server ids such as 1,2,3, or 1+2,3 to start 1 and 2 together, found "1,,2"',
+        '--start: expected a start order such as 1,2,3 (one after another) or 1+2,3 (S1 and S2 together, then S3), found "1,,2"',
         '--fail: expected server ids such as 3,5, found "3,"',
         '--partition: expected the server ids on each side of the partition, such as 1,2,3/4,5, found "1/"',
       ],
@@ -237,7 +237,9 @@ describe("invalid flags", () => {
     ],
     [
       { servers: "2", zxid: "-" },
-      ['--zxid: "-" stands for the highest zxid of the other servers, but no zxid is given for any other server'],
+      [
+        '--zxid: the zxid is "-" (unknown), and no other server has a zxid to use instead; give the zxid of at least one server',
+      ],
     ],
     [{ servers: "3", steps: [partition("1,4/2")] }, ["--partition: no server 4; servers are 1 to 3"]],
     [{ servers: "1,2,2" }, ["--servers: server 2 is in this list twice"]],
@@ -266,7 +268,7 @@ describe("invalid flags", () => {
     ],
     [
       { servers: "5", steps: [start("1,2,3"), restart("4")] },
-      ["--restart: server 4 has not crashed; use --start instead"],
+      ["--restart: server 4 has not started yet; to start it, use --start"],
     ],
   ])("%j is rejected", async (flags, problems) => {
     expect(await failure(() => withFlags(flags))).toEqual(problems);

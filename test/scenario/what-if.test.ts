@@ -48,21 +48,21 @@ test.each([
 test.each([
   [
     "",
-    "--what-if: expected a change such as 4.zxid=9, 5.up (the server is up) or start=1,2+3 (start order), found nothing",
+    "--what-if: expected a change such as 4.zxid=9, 5.up (S5 is up) or start=3,1,2 (the start order), found nothing",
   ],
   [
     "four",
-    '--what-if: expected a change such as 4.zxid=9, 5.up (the server is up) or start=1,2+3 (start order), found "four"',
+    '--what-if: expected a change such as 4.zxid=9, 5.up (S5 is up) or start=3,1,2 (the start order), found "four"',
   ],
   [
     "-1.zxid=2",
-    '--what-if: expected a change such as 4.zxid=9, 5.up (the server is up) or start=1,2+3 (start order), found "-1.zxid=2"',
+    '--what-if: expected a change such as 4.zxid=9, 5.up (S5 is up) or start=3,1,2 (the start order), found "-1.zxid=2"',
   ],
   ["4.zxd=9", '--what-if: unknown field "zxd"; did you mean zxid?'],
   ["4.color=9", '--what-if: unknown field "color"; known: zxid, epoch, electionEpoch, weight, group, role, up, down'],
-  ["4.zxid", "--what-if: 4.zxid: missing; expected a value"],
-  ["4.role=", "--what-if: 4.role: missing; expected a value"],
-  ["4.up=1", '--what-if: 4.up: takes no value, found "1"'],
+  ["4.zxid", "--what-if: 4.zxid: no value was given for this field; expected a value"],
+  ["4.role=", "--what-if: 4.role: no value was given for this field; expected a value"],
+  ["4.up=1", '--what-if: 4.up: this change takes no value, found "1"'],
   ["4.zxid=-1", '--what-if: 4.zxid: expected a zxid (an integer, "0x…" or "epoch:counter"), found "-1"'],
   [
     "4.zxid=18446744073709551616",
@@ -70,9 +70,12 @@ test.each([
   ],
   ["4.epoch=1.5", '--what-if: 4.epoch: expected an integer, found "1.5"'],
   ["4.role=leader", '--what-if: 4.role: expected participant or observer, found "leader"'],
-  ["start=", '--what-if: start: expected server ids such as 1,2,3, or 1+2,3 to start 1 and 2 together, found ""'],
-  ["4.zxid=9 4.zxid=8", "--what-if: 4.zxid is changed twice"],
-  ["4.up 4.down", "--what-if: 4.up/.down is changed twice"],
+  [
+    "start=",
+    '--what-if: start: expected a start order such as 1,2,3 (one after another) or 1+2,3 (S1 and S2 together, then S3), found ""',
+  ],
+  ["4.zxid=9 4.zxid=8", "--what-if: more than one of your changes sets 4.zxid; keep only one of them"],
+  ["4.up 4.down", "--what-if: more than one of your changes sets 4.up/.down; keep only one of them"],
   [
     "4.\u001b[31m=9",
     '--what-if: unknown field "\\u001b[31m"; known: zxid, epoch, electionEpoch, weight, group, role, up, down',

@@ -45,6 +45,6 @@ test("a missing header and a JSON document of another type each get their own er
   const votes = mapLines((line) => line).filter((line) => line.includes('"type":"vote"'));
   expect(await readTraceError(votes.join("\n"))).toMatch(/^1:: the trace is missing its header line/);
   expect(await readTraceError('{"type":"explanation","version":1,"events":[{"t":1}]}')).toBe(
-    '1:: is JSON of type "explanation", not a trace; to create a trace, run zk-elect simulate --json',
+    '1:: this input is JSON of type "explanation", not a trace; to create a trace, run zk-elect simulate --json',
   );
 });

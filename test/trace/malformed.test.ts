@@ -37,7 +37,9 @@ describe("a truncated trace", () => {
   test("truncation after a line is reported after that line", async () => {
     for (const line of [1, 2, count - 1]) {
       expect(await readTraceError(`${textLines.slice(0, line).join("\n")}\n`)).toMatch(
-        new RegExp(`^${line}:: the trace is cut short after this line; expected a result`),
+        new RegExp(
+          `^${line}:: the trace is cut short after this line; a complete trace ends with a line of type "result"`,
+        ),
       );
     }
   });
@@ -72,12 +74,14 @@ describe("input that is not a trace", () => {
   });
 
   test("a second header, as in two concatenated traces, is rejected", async () => {
-    expect(await readTraceError([textLines[0], ...textLines].join("\n"))).toMatch(/^2:: found a second trace header/);
+    expect(await readTraceError([textLines[0], ...textLines].join("\n"))).toMatch(
+      /^2:: a second trace begins on this line/,
+    );
   });
 
   test("anything after the result is rejected", async () => {
     expect(await readTraceError(`${text}${textLines[1]}\n`)).toMatch(
-      new RegExp(`^${count + 1}:: unexpected text after the result`),
+      new RegExp(`^${count + 1}:: found more text after the line of type "result"`),
     );
     expect(await readTraceError(`${text}what?\n`)).toMatch(new RegExp(`^${count + 1}:: this line is not JSON`));
     expect(await readTraceError(`[${textLines.join(",")}] more`)).toMatch(/^1:: this line is not JSON/);
@@ -101,7 +105,7 @@ describe("an invalid field", () => {
       "vote.zxid: expected a lower-case hexadecimal zxid",
     ],
     ["a zxid that is a number", "vote", '"zxid":"0x8"', '"zxid":8', "vote.zxid: expected string, found 8"],
-    ["a missing zxid", "vote", '"zxid":"0x8",', "", "vote.zxid: missing"],
+    ["a missing zxid", "vote", '"zxid":"0x8",', "", "vote.zxid: this field is missing"],
     ["a sid that is a string", "receive", /"sid":\d/, '"sid":"1"', 'sid: expected number, found "1"'],
     ["a negative sid", "send", /"to":\d/, '"to":-1', "to: expected a number of 0 or more, found -1"],
     ["a round that is a fraction", "send", /"round":\d/, '"round":1.5', "round: expected an integer, found 1.5"],
@@ -122,7 +126,7 @@ describe("an invalid field", () => {
       "supporters[0]: expected number, found null",
     ],
     ["a missing type", "vote", '"type":"vote",', "", "type: expected an object with a type"],
-    ["a missing time", "timeout", /"t":\d+,/, "", "t: missing"],
+    ["a missing time", "timeout", /"t":\d+,/, "", "t: this field is missing"],
   ])("is reported with its line and path: %s", async (_, type, from, to, expected) => {
     expect(await readTraceError(replaceInLine(type, from, to))).toContain(`${lineOf(type)}:${expected}`);
   });

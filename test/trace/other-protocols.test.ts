@@ -89,13 +89,17 @@ describe("a trace of another protocol", () => {
       text.slice(0, text.indexOf(receivedLine) + 9),
       /^5:: this line is not JSON, or is cut short/,
     ],
-    ["a second header", text.replace(receivedLine, header), "5:: found a second trace header; expected only one trace"],
+    [
+      "a second header",
+      text.replace(receivedLine, header),
+      "5:: a second trace begins on this line; expected only one trace",
+    ],
     [
       "an event after the result",
       `${text}${receivedLine}`,
-      "8:: unexpected text after the result, which must be the last line",
+      '8:: found more text after the line of type "result", which must be the last line of a trace',
     ],
-    ["a missing protocol-specific field", text.replace(',"text":"hi"', ""), "5:text: missing"],
+    ["a missing protocol-specific field", text.replace(',"text":"hi"', ""), "5:text: this field is missing"],
     ["an invalid protocol-specific field", text.replace('"zookeeper","text"', '"dog","text"'), /^5:from: expected /],
     [
       "an invalid shared field",

@@ -221,7 +221,7 @@ test("the input is closed if the caller stops reading", async () => {
   expect(closed).toBe(true);
   closed = false;
   expect((await readUntilError(chunks())).error).toMatchObject({
-    message: "found a second trace header; expected only one trace",
+    message: "a second trace begins on this line; expected only one trace",
   });
   expect(closed).toBe(true);
 });

@@ -21,17 +21,19 @@ const parts: OutagePhaseMessages = {
 function timeText(outages: readonly Outage[]): string {
   const { ms, times, areAllEqual, isLowerBound } = sumOutages(outages);
   const time = `for ${isLowerBound ? "at least " : ""}${ms} ms`;
-  return `${time}${times === 1 ? "" : areAllEqual ? `, ${times} times` : ` in total, in ${times} interruptions`}`;
+  return times === 1 ? time : `${times} times, ${time} ${areAllEqual ? "each time" : "in total"}`;
 }
 
 function revivedText({ sids, endedByServers, ms, times, areAllEqual }: RevivedOutages): string {
   const who = sids.length > 0 ? shortServers(sids) : "enough servers";
   const what = endedByServers ? "came back" : "reached each other again";
-  const after = ms === "0" ? "" : `${areAllEqual ? "" : "up to "}${ms} ms after `;
-  return `until ${after}${who} ${what}${times === 1 ? "" : `, ${times} times`}`;
+  const after = ms === "0" ? "" : `, and for ${areAllEqual ? "" : "up to "}${ms} ms after that`;
+  return `until ${who} ${what}${after}${times === 1 ? "" : ` (${times} times)`}`;
 }
 
-/** English messages about how long clients could not write. All outputs share them. */
+/**
+ * English messages about how long clients could not write. ZooKeeper's election table and short explanation share them.
+ */
 export const en = {
   noService: (outages: readonly Outage[]) => {
     const { timed, revived } = splitOutages(outages);

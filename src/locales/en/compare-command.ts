@@ -11,20 +11,21 @@ type DifferenceMessages = {
 };
 
 const fates = {
-  kept: "kept",
-  lost: "lost",
-  split: "partly kept",
-  open: "not decided yet",
+  kept: "kept them",
+  lost: "lost them",
+  split: "kept some of them",
+  open: "left them undecided",
 };
 
-/** Formats groups of protocols, for example "kept with raft and zookeeper, lost with curator". */
+/** Formats groups of protocols, for example "raft and zookeeper kept them; kafka-controller lost them". */
 function formatProtocolGroups<T>(groups: readonly Group<T>[], text: (is: T) => string): string {
-  return groups.map(({ protocols, is }) => `${text(is)} with ${list(protocols)}`).join(", ");
+  return groups.map(({ protocols, is }) => `${list(protocols)} ${text(is)}`).join("; ");
 }
 
 function shortText({ unit, have, need, of: total }: Support): string {
-  const what = unit === "groups" ? "server groups have a majority of their votes available" : "servers are up";
-  return `${have} of ${total} ${what}, and ${need} are needed`;
+  return unit === "groups"
+    ? `enough servers are up in ${have} of ${plural(total, "server group")}, but a quorum needs ${plural(need, "group")}`
+    : `${have} of ${total} servers are up, and ${need} are needed`;
 }
 
 const difference: DifferenceMessages = {
@@ -33,8 +34,8 @@ const difference: DifferenceMessages = {
     const text = `${list(without)} ${pluralForm(without, "has", "have")} no leader${why ? `: ${why}` : ""}.`;
     if (!short || elsewhere.length === 0) return text;
     return elsewhere.length === 1
-      ? `${text} ${list(elsewhere)} does have a leader, because it elects through an external ZooKeeper and needs no majority of its own servers.`
-      : `${text} ${list(elsewhere)} do have a leader, because they elect through an external ZooKeeper and need no majority of their own servers.`;
+      ? `${text} ${list(elsewhere)} does have a leader, because it needs no majority: its servers are clients of a separate ZooKeeper ensemble.`
+      : `${text} ${list(elsewhere)} do have a leader, because they need no majority: their servers are clients of a separate ZooKeeper ensemble.`;
   },
   sessions: ({ waiting: { protocols } }) =>
     `${list(protocols)} ${protocols.length === 1 ? "waits" : "wait"} for the failed server's ZooKeeper session to expire (see the sessionTimeout setting).`,
@@ -57,10 +58,10 @@ const difference: DifferenceMessages = {
     return [
       ...(uncommitted.length > 0
         ? [
-            `Writes that were not committed when the leader failed are ${formatProtocolGroups(uncommitted, (fate) => fates[fate])}.`,
+            `Some writes were not yet committed when the leader failed: ${formatProtocolGroups(uncommitted, (fate) => fates[fate])}.`,
           ]
         : []),
-      ...(committed.length > 0 ? [`In this scenario, committed writes are lost with ${list(committed)}.`] : []),
+      ...(committed.length > 0 ? [`In this scenario, ${list(committed)} lost committed writes.`] : []),
     ].join(" ");
   },
   chance: ({ protocols }) =>
@@ -93,16 +94,19 @@ export const en = {
     without: "time in which no server believed it was the leader",
     service: "time after a failure in which no leader could do its work",
     two: "time in which more than one server believed it was the leader",
-    eligible: '"-" means that the leader was not replaced',
+    eligible: 'who could have been elected; "-" if the leader was not replaced',
     write: "writes that were not committed when the leader failed",
     writes: {
-      none: '"-" means that no leader failed with uncommitted writes',
-      outside: '"elsewhere" means that writes are stored outside the protocol, which only elects a leader',
+      none: '"-" means that there were no such writes',
+      outside: '"elsewhere" means that the protocol only elects a leader, and the application stores the data',
     },
   },
   ofSteps: (steps: readonly number[]) =>
     `"To step ${steps.join(", ")}" means that the period lasted until that step of the scenario.`,
-  /** `compare --runs` simulates many seeds, but its tables show only one run. This sentence names that run's seed. */
+  /**
+   * `compare --runs` simulates many seeds, but its first two tables show only one run. This sentence names that run's
+   * seed.
+   */
   ofSeed: (seed: number) => `The two tables show the run with seed ${seed}.`,
   believing: "A server shown in brackets wrongly believes that it is still the leader.",
   /**
@@ -116,8 +120,8 @@ export const en = {
   toTheEnd: "to the end",
   never: "never",
   /**
-   * Replaces a duration in the `compare` table. It means that a state, such as having two leaders, lasted until
-   * scenario step `step` (counted from 1).
+   * Returns the text that the `compare` table shows instead of a duration, such as "to step 3". This example means that
+   * a problem, such as having two leaders, lasted until the scenario's third step.
    */
   toStep: (step: number) => `to step ${step}`,
   attempts: (count: number, unit: NonNullable<Row["attempts"]>["unit"]) => plural(count, unit),
@@ -130,7 +134,8 @@ export const en = {
     none: "-",
     outside: "elsewhere",
   } satisfies Record<Row["write"], string>,
-  zookeeper: "the server with the highest epoch, then zxid, then sid (ZooKeeper 3.4 to 3.9)",
+  zookeeper:
+    "the server with the highest epoch; on a tie, the highest zxid, then the highest server id (ZooKeeper 3.4 to 3.9)",
 
   differences: "What differs",
   /**
@@ -143,7 +148,8 @@ export const en = {
   runs: (count: number, first: number, last: number) =>
     count === 1 ? `1 run, seed ${first}` : `${count} runs, seeds ${first} to ${last}`,
   medianAndWorst: "median / worst, times in ms",
-  single: (protocols: readonly string[]) => `There is no randomness in ${list(protocols)}, so one run is enough.`,
+  single: (protocols: readonly string[]) =>
+    `This scenario involves no randomness for ${list(protocols)}, so one run is enough.`,
   /**
    * Says that the random seed made no difference for these protocols: `compare --runs` got the same result with every
    * seed.
@@ -160,7 +166,8 @@ export const en = {
     `write: ${writes.map(({ write, runs }) => `${en.write[write]} in ${plural(runs, "run")}`).join(", ")}`,
 
   running: (protocol: string, done: number, total: number) => `${protocol}: ${done} of ${total} runs`,
-  leftOut: (protocol: string, why: string) => `note: ${protocol} does not support this scenario and is skipped: ${why}`,
+  leftOut: (protocol: string, why: string) =>
+    `note: ${protocol} is skipped, because it cannot run this scenario (${why})`,
 };
 
 /** The `compare` messages that every language must provide. */

@@ -68,7 +68,7 @@ function passedOverText(sid: number, leader: number, why: PassedOverReason): str
     case "early":
       return `The vote of S${sid} reached S${leader} too early, while S${leader} was still FOLLOWING. S${leader} was later elected without counting that vote.`;
     case "leading":
-      return `S${sid} was still LEADING and waiting for followers, so it did not vote when S${leader} was elected.`;
+      return `S${sid} already considered itself the leader and was waiting for followers, so it was not voting when S${leader} was elected.`;
     case "uncounted":
       return `S${leader} already had a majority, and decided without counting the vote of S${sid}.`;
     case "weightless":
@@ -99,13 +99,14 @@ interface PossiblyConfirmedWrites {
 
 function doubtText({ why, empty, isOddStart }: PossiblyConfirmedWrites, count: number): string {
   const theWrites = pluralForm(count, "the write", "the writes");
+  const they = pluralForm(count, "it", "they");
   switch (why) {
     case "observer":
-      return `An observer had ${theWrites}, and observers get only committed writes. So clients were told that ${theWrites} succeeded. The state in which this scenario starts cannot occur in a real ensemble.`;
+      return `Clients were told that ${theWrites} succeeded: an observer had ${them(count)}, and observers get a write only after it is committed. A real ensemble cannot reach this scenario's initial state.`;
     case "quorum":
-      return `A quorum had ${theWrites}, so clients may have been told that ${pluralForm(count, "it", "they")} succeeded.${isOddStart ? " In a real ensemble, the state in which this scenario starts occurs only through a bug such as ZOOKEEPER-4643." : ""}`;
+      return `A quorum had ${theWrites}, so clients may have been told that ${they} succeeded.${isOddStart ? " A real ensemble can reach this scenario's initial state only through a bug such as ZOOKEEPER-4643." : ""}`;
     case "members":
-      return `${shortServers(empty)} had no data. If ${pluralForm(empty, "it is a new member", "they are new members")}, the old members had already committed ${theWrites} and reported success to clients.`;
+      return `Clients may have been told that ${theWrites} succeeded. ${shortServers(empty)} had no data and may be new to the ensemble, and a quorum of the other servers had ${them(count)}.`;
   }
 }
 
@@ -123,7 +124,7 @@ interface FailedLeaderChoice {
   readonly sids: readonly number[];
   readonly leader: number | undefined;
   readonly reason: StateReason;
-  /** True if the chosen leader can reach too few servers to be elected. */
+  /** True if network faults prevent the server that this group voted for (`leader`) from reaching a quorum. */
   readonly isCutOff: boolean;
 }
 
@@ -158,7 +159,8 @@ function stepText(action: StepAction, leader: number | undefined): string {
   if (write !== undefined) {
     const { count, reach } = parseWriteStep(write);
     if (!reach || leader === undefined) return writes(count);
-    return `${writes(count)}, on ${shortServers([leader, ...reach])}${reach.length === 0 ? " alone" : ""}`;
+    if (reach.every((sid) => sid === leader)) return `only S${leader} gets ${writes(count)}`;
+    return `${shortServers([leader, ...reach])} get ${writes(count)}`;
   }
   return Array.isArray(partition) ? "the network splits" : "a step";
 }
@@ -194,7 +196,9 @@ export const en = {
     return `${texts.join(", ")}${counts.length > maxCandidates ? " …" : ""}`;
   },
 
-  /** Says how many votes the leader has, such as "3 of 5 votes". It labels an arrow in the election diagram. */
+  /**
+   * Says how many votes a candidate has, such as "3 of 5 votes". Pictures and animations of an election show this text.
+   */
   votes: ({ have, of: total, unit, guessed }: Support) =>
     guessed ? plural(have, "vote") : `${have} of ${total} ${unit}`,
   /**
@@ -206,15 +210,15 @@ export const en = {
   /** The legend of the election picture: what a solid blue and a solid orange shape mean. */
   filled: {
     leader: "Solid blue: the leader at the end.",
-    comparison: "Solid orange: the closest contest between two votes.",
+    comparison: "Solid orange: the smallest gap in epoch, zxid or sid.",
   },
 
   // Labels for the rows of the election table.
   first: "at first",
   step: stepText,
-  /** Appends "S4 joins" to a row label of the election table, or only "joins" if the label already names S4. */
+  /** Appends "S4 joins" to a row label of the election table, or only "and joins" if the label already names S4. */
   joins: (text: string, sids: readonly number[], same: boolean) =>
-    `${text}${same ? "," : `: ${shortServers(sids)}`} ${pluralForm(sids, "joins", "join")}`,
+    `${text}${same ? " and" : `: ${shortServers(sids)}`} ${pluralForm(sids, "joins", "join")}`,
   /**
    * Labels the row in which servers become LOOKING: the time of day for real logs, or a delay such as "200 ms later".
    */
@@ -290,7 +294,7 @@ export const en = {
     stays: (leader: number) => `S${leader} stays the leader`,
     is: (leader: number) => `S${leader} is the leader`,
     becomes: (leader: number) => `S${leader} becomes the leader`,
-    "becomes-again": (leader: number) => `S${leader} is elected again`,
+    "becomes-again": (leader: number) => `a new election chooses S${leader} again`,
     "becomes-and-stays": (leader: number) => `S${leader} becomes and stays the leader`,
     last: (leader: number) => `S${leader} leads in the end`,
     "without-majority": (leader: number) => `S${leader} is LEADING, but no majority follows it`,
@@ -298,7 +302,7 @@ export const en = {
   severalLeaders: (sids: readonly number[]) => `${shortServers(sids)} are LEADING at the same time`,
   noLeaderOutcome: {
     none: "there is no leader",
-    deserted: "no leader has a majority",
+    deserted: "there is no working leader",
     open: "the logs end before a leader is elected",
     unknown: "the logs do not show who the leader is",
   },
@@ -323,17 +327,21 @@ export const en = {
     { need, unit, of: total, guessed }: Support,
     groups: readonly (readonly number[])[],
   ) => {
-    const who = plural(voters, "server");
+    const who = plural(voters, observers + weightless.length > 0 ? "voting server" : "server");
     if (guessed) return explainUnknownQuorum(voters, guessed);
     const aside = [
-      observers > 0 ? `, and ${plural(observers, "observer")} without a vote` : "",
-      weightless.length > 0 ? `, and ${shortServers(weightless)} with weight 0 (cannot lead, vote not counted)` : "",
+      observers > 0
+        ? ` There ${pluralForm(observers, "is", "are")} also ${plural(observers, "observer")}, which cannot vote.`
+        : "",
+      weightless.length > 0
+        ? ` ${shortServers(weightless)} ${pluralForm(weightless, "has weight 0, so it cannot lead and its vote does", "have weight 0, so they cannot lead and their votes do")} not count.`
+        : "",
     ].join("");
     if (unit === "groups") {
       const which = groups.map((sids) => serverLabel(sids)).join(" | ");
-      return `${who} in ${plural(total, "group")} (${which})${aside}. A leader must win ${pluralForm(need, "this group", `${need} groups`)}. It wins a group if its voters there have more than half of the group's weight.`;
+      return `${who} in ${plural(total, "group")} (${which}). A leader needs a majority of the votes, by weight, in ${pluralForm(need, "this group", `each of ${need} groups`)}.${aside}`;
     }
-    return `${who}${aside}, so ${need} vote${pluralForm(need, " is", "s are")} needed.`;
+    return `${who}, so ${need} vote${pluralForm(need, " is", "s are")} needed.${aside}`;
   },
   vote: (vote: string, leader: number, zxid: string, epoch: number | undefined) =>
     `${vote} is a vote for S${leader}, whose zxid is ${zxid}${epoch === undefined ? "" : ` and whose epoch is ${epoch}`}.`,
@@ -346,7 +354,7 @@ export const en = {
   rule: "The higher epoch wins, then the higher zxid (last write), then the higher sid.",
   notServing: (isLog: boolean): string =>
     isLog
-      ? "(LEADING) marks an elected server that the logs do not show serving clients."
+      ? "(LEADING) marks an elected server. The logs do not show that it served clients."
       : "(LEADING) marks an elected server that is not serving clients yet.",
   unknownState: '"unknown" means that the logs do not show the state of that server.',
 
@@ -364,15 +372,15 @@ export const en = {
     const why = {
       peerEpoch: "higher epoch",
       zxid: "higher zxid",
-      sid: "same zxid, higher sid",
+      sid: "same zxid, higher server id",
       restart: "a newer election had begun",
     }[rule];
     const changed = `${shortServers(sids)} changed ${pluralForm(sids, "its vote", "their votes")}`;
     return `${changed}${to === undefined ? "" : ` to S${to}`}: ${why}${numbers === undefined ? "" : ` (${numbers})`}`;
   },
   /**
-   * A one-line summary below the election table. It is used when every change of a vote had the same reason, such as a
-   * higher zxid.
+   * Returns a one-line summary for below the election table. It is used if votes changed in several elections, and
+   * always for the same reason, such as a higher zxid.
    */
   always: (rule: BetterBy | "restart", held: ZxidMeaning) =>
     ({
@@ -400,7 +408,7 @@ export const en = {
   and: (texts: readonly string[]) => list(texts),
   range: (from: string, to: string) => `${from} to ${to}`,
   sends: (leader: number, sids: readonly number[], { text, count }: WriteList, snapshot: boolean) =>
-    `S${leader} sent ${shortServers(sids)} ${snapshot ? "a snapshot with " : ""}the ${pluralForm(count, "write", "writes")} that ${pluralForm(sids, "it was", "they were")} missing (zxid ${text}).`,
+    `${shortServers(sids)} lacked the ${pluralForm(count, "write with zxid", "writes with zxids")} ${text} and got ${them(count)} ${snapshot ? "in a snapshot " : ""}from S${leader}.`,
   /** The summary sentence for a leader that sent several followers their missing writes. */
   sendsAll: (leader: number, sids: readonly number[], maxMissingWrites: number) =>
     `S${leader} sent ${shortServers(sids)} the writes that they were missing (at most ${maxMissingWrites} per server).`,
@@ -409,18 +417,18 @@ export const en = {
    * electionEpoch).
    */
   newerElection: (sids: readonly number[], epoch: number, sidInNewerElection: number | undefined) =>
-    `${sidInNewerElection === undefined ? "Another server" : `S${sidInNewerElection}`} was already in election ${epoch}, so ${shortServers(sids)} voted again in election ${epoch}. The election number (electionEpoch, or n.round in logs) does not decide who wins.`,
+    `${sidInNewerElection === undefined ? "Another server" : `S${sidInNewerElection}`} was already in election ${epoch}, so ${shortServers(sids)} moved to that election and voted again. The election number (electionEpoch, or n.round in logs) does not decide who wins.`,
   /** Describes a step in which the same failed election repeats forever. */
   repeats: (ms: number, choices: readonly FailedLeaderChoice[]) =>
     `This repeats forever, every ${duration(ms)}: ${choices.map(failedChoiceText).join("; ")}.`,
   fromSnapshot: (zxid: string, sids: readonly number[], leader: number) =>
-    `No write has zxid ${zxid}. ${shortServers(sids)} got this zxid from a snapshot when ${pluralForm(sids, "it", "they")} joined S${leader}.`,
+    `${shortServers(sids)} got zxid ${zxid} from a snapshot when ${pluralForm(sids, "it", "they")} joined S${leader}. That zxid marks the start of an epoch, not a write.`,
   /**
    * Explains how a single client write in `epoch` would affect the election. All voters would then have the same zxid,
    * so the highest sid would win.
    */
   afterAnyWrite: (epoch: number, wins: number, isSame: boolean) =>
-    `After any client write in epoch ${epoch}, all voters would have that write's zxid, and S${wins} would ${isSame ? "still " : ""}win because its sid is higher.`,
+    `If all voters had received a write in epoch ${epoch}, their zxids would be equal. The highest sid would then decide, so S${wins} would ${isSame ? "still " : ""}win.`,
   deleted: (written: WriteList, sids: readonly number[], doubt: PossiblyConfirmedWrites | undefined) => {
     const deletes = `${shortServers(sids)} ${pluralForm(sids, "deletes", "delete")} ${write(written)}`;
     return doubt
@@ -443,17 +451,18 @@ export const en = {
   comesBack: (written: WriteList, leader: number, sids: readonly number[]) =>
     `Uncommitted ${write(written)} ${pluralForm(written.count, "comes", "come")} back. S${leader} still has ${pluralForm(written.count, "the write", "the writes")} in memory, and includes ${them(written.count)} in the snapshot that it sends to ${shortServers(sids)}.`,
   lost: (written: WriteList, sids: readonly number[], doubt: PossiblyConfirmedWrites | undefined) => {
-    const lost = `${capitalize(write(written))} ${pluralForm(written.count, "is", "are")} lost: only ${shortServers(sids)} had ${them(written.count)}`;
+    const lost = `${capitalize(write(written))} ${pluralForm(written.count, "is", "are")} lost`;
+    const had = `${shortServers(sids)} had ${them(written.count)}`;
     return doubt
-      ? `${lost}. ${doubtText(doubt, written.count)}`
-      : `${lost}, and no client was told that ${pluralForm(written.count, "it", "they")} succeeded.`;
+      ? `${lost}, although ${had}. ${doubtText(doubt, written.count)}`
+      : `${lost}: only ${had}, and no client was told that ${pluralForm(written.count, "it", "they")} succeeded.`;
   },
   /**
    * Explains a loss of committed writes (ZOOKEEPER-4643). A server that lacked the writes won the election, because
    * votes are compared by epoch first and by zxid second.
    */
   undone: (written: WriteList, leader: number, left: readonly number[]) =>
-    `${capitalize(write(written))} ${pluralForm(written.count, "is", "are")} lost, though clients were told that ${pluralForm(written.count, "it", "they")} succeeded.${left.length > 0 ? ` Only ${shortServers(left)} still ${pluralForm(left, "has", "have")} ${them(written.count)}.` : ""} S${leader} won without ${pluralForm(written.count, "the write", "the writes")}, because epochs are compared before zxids. This loss can happen if a server saves a new epoch and crashes before it saves the data. The bug is ZOOKEEPER-4643, in releases up to 3.8.4 and 3.9.1.`,
+    `${capitalize(write(written))} ${pluralForm(written.count, "is", "are")} lost, though clients were told that ${pluralForm(written.count, "it", "they")} succeeded.${left.length > 0 ? ` A leftover copy remains only on ${shortServers(left)}.` : ""} S${leader} lacked ${pluralForm(written.count, "the write", "the writes")} but won, because S${leader} had a higher epoch, which counts more than the zxid. This loss can happen if a server saves a new epoch and crashes before it saves the data. The bug is ZOOKEEPER-4643, in releases up to 3.8.4 and 3.9.1.`,
   survived: (written: WriteList, leader: number, sids: readonly number[]) =>
     `${capitalize(write(written))} ${pluralForm(written.count, "is", "are")} not lost: ${shortServers(sids)} had already logged ${them(written.count)}, and the new leader S${leader} is one of these servers.`,
   open: (written: WriteList, sids: readonly number[]) =>

@@ -17,39 +17,42 @@ const didYouMean = (words: readonly string[]) =>
 /** English messages for every input error, keyed by error code. */
 export const en: ErrorMessages = {
   // Errors about a whole file.
-  emptyFile: "is empty",
-  empty: "is empty; expected a scenario (JSON, YAML or zoo.cfg)",
+  emptyFile: "this input is empty",
+  empty: "this input is empty; expected a scenario (JSON, YAML or zoo.cfg)",
   notUtf8: "this line is not valid UTF-8; save the file as UTF-8",
-  ownMessage: "starts with a note or error message instead of a trace; pipe only standard output, without 2>&1",
-  isTrace: "is a trace, not a scenario; read it with zk-elect table or zk-elect explain",
-  notLog: "is neither a server log nor a configuration",
-  isLog: "is a server log, not a scenario; read it with zk-elect trace or zk-elect diagnose",
-  isStatus: "is a server's status output, not a scenario; read it with zk-elect diagnose",
+  ownMessage:
+    "this input starts with a note or error message instead of a trace; pipe only standard output, without 2>&1",
+  isTrace: "this input is a trace, not a scenario; read it with zk-elect table or zk-elect explain",
+  notLog: "this input is neither a server log nor a configuration",
+  isLog: "this input is a server log, not a scenario; read it with zk-elect trace or zk-elect diagnose",
+  isStatus: "this input is a server's status output, not a scenario; read it with zk-elect diagnose",
   isKraft: (command) =>
-    `configures Kafka in KRaft mode, which uses Raft instead of ZooKeeper; to see a Raft election, run: ${command}`,
+    `this input configures Kafka in KRaft mode, which uses Raft instead of ZooKeeper; to see a Raft election, run: ${command}`,
   unfilledVariable: (name) =>
-    `reads its server list from the variable ${name}, but no .env file in the same folder sets this variable; pass the output of docker compose config instead`,
+    `this input reads its server list from the variable ${name}, but no .env file in the same folder sets this variable; pass the output of docker compose config instead`,
   isTemplate: (place) =>
-    `is a template: the placeholder ${place} has not been replaced. Pass the zoo.cfg from a server instead. If a server really uses this file, ZooKeeper takes the text ${place} as the value`,
+    `this input is a template: the placeholder ${place} has not been replaced. Pass the zoo.cfg from a server instead. If a server really uses this file, ZooKeeper takes the text ${place} as the value`,
   isKeeper: (command) =>
-    `configures ClickHouse Keeper, which supports ZooKeeper clients but elects its leader with Raft; to see a Raft election, run: ${command}`,
-  isDescription: "is a scenario, not a log; use zk-elect explain to see which server it elects",
-  brokenArchive: "is a damaged or truncated compressed file; copy it again",
-  isBoard: "is a printed election table, which cannot be read back; save a trace with zk-elect simulate --json instead",
-  isMarkup: "is a web page or XML, not a scenario; save it as plain text",
+    `this input configures ClickHouse Keeper, which supports ZooKeeper clients but elects its leader with Raft; to see a Raft election, run: ${command}`,
+  isDescription: "this input is a scenario, not a log; use zk-elect explain to see which server it elects",
+  brokenArchive: "this input is a damaged or truncated compressed file; copy it again",
+  isBoard:
+    "this input is a printed election table, which cannot be read back; save a trace with zk-elect simulate --json instead",
+  isMarkup: "this input is a web page or XML, not a scenario; save it as plain text",
   noDescription: (line) =>
     `expected a scenario (YAML, JSON, a table or zoo.cfg), found ${line}; try describing the cluster with flags, for example: ${flagExample}`,
-  isImage: (kind) => `is an image (${kind}); only text files can be read`,
+  isImage: (kind) => `this input is an image (${kind}); only text files can be read`,
   isData: (which) =>
-    `is a ZooKeeper ${which === "log" ? "transaction log" : "snapshot"}, which holds only data; pass the server's log instead: zookeeper*.out, zookeeper.log, or the output of docker logs, kubectl logs or journalctl`,
-  notText: "is not a text file",
-  isDocument: (kind) => `is a document (${kind}), not a text file; save it as plain text, or as CSV if it is a table`,
-  tooLong: (max) => `has more than ${max} characters, too many for a scenario`,
+    `this input is a ZooKeeper ${which === "log" ? "transaction log" : "snapshot"}, which holds only data; pass the server's log instead: zookeeper*.out, zookeeper.log, or the output of docker logs, kubectl logs or journalctl`,
+  notText: "this input is not a text file",
+  isDocument: (kind) =>
+    `this input is a document (${kind}), not a text file; save it as plain text, or as CSV if it is a table`,
+  tooLong: (max) => `this input has more than ${max} characters, too many for a scenario`,
   refused: (reason) => formatPart(reason),
-  notWritten: (reason) => `standard output: ${formatPart(reason)}`,
+  notWritten: (reason) => `cannot write to standard output: ${formatPart(reason)}`,
   cannotWrite: (reason) => `cannot write: ${formatPart(reason)}`,
 
-  // Syntax errors in JSON and YAML.
+  // Errors in parsing an input, mostly syntax errors in JSON, YAML and tables.
   badJson: (expected, found) => `not valid JSON: expected ${formatPart(expected)}, found ${formatPart(found)}`,
   badJsonText: "not valid JSON: a string is unterminated or has an invalid escape",
   deepJson: (max) => `not valid JSON: more than ${max} levels deep`,
@@ -86,13 +89,13 @@ export const en: ErrorMessages = {
   unknownNear: (kind, word, words) => `unknown ${kind} ${word}; ${didYouMean(words)}`,
   electsBy: (system, protocol) =>
     `unknown protocol ${system}; its election is based on ${protocol}, so use ${protocol} instead`,
-  missing: "missing",
-  missingField: (expected) => `missing; expected ${formatPart(expected)}`,
+  missing: "this field is missing",
+  missingField: (expected) => `no value was given for this field; expected ${formatPart(expected)}`,
   expected: (what, found) => `expected ${formatPart(what)}, found ${formatPart(found)}`,
   tooManyItems: (max, found) => `expected at most ${max} items, found ${found}`,
   tooManySteps: (max, found) => `expected at most ${max} steps, found ${found}`,
   noAction: (known) => `the step has no action; add one of: ${known.join(", ")}`,
-  severalActions: (actions) => `found the actions ${actions.join(" and ")} in one step; use one step per action`,
+  severalActions: (actions) => `this step has more than one action (${actions.join(", ")}); use one step per action`,
   largeZxid: (zxid, max) => `${zxid} does not fit in 64 bits (0x0 to ${max})`,
   largeHalf: (zxid, max) => `${zxid} is out of range; the epoch and the counter must each fit in 32 bits (0 to ${max})`,
   inexactZxid: (zxid, hex) => `${zxid} loses precision as a number; write it as a string, "${hex}"`,
@@ -104,13 +107,14 @@ export const en: ErrorMessages = {
     `the heartbeat interval is ${heartbeat} ms; expected less than the shortest electionTimeout, ${least} ms`,
   intervalsReversed: (min, max) => `minNotificationInterval (${min}) is larger than maxNotificationInterval (${max})`,
 
-  // The following messages are mostly about references to something that does not exist, and about invalid server
-  // lists.
+  // The following messages are about references to something that does not exist, invalid server lists, and a server's
+  // inconsistent epochs or zxids.
   noStep: (step, total) => `no step ${step}; ${total === 0 ? "the scenario has no steps" : `the last one is ${total}`}`,
   noRound: (round, last) => `no round ${round}; ${last === 0 ? "no vote was cast" : `the last one is ${last}`}`,
   noServer: (sid, known) =>
     `no server ${sid}; ${"first" in known ? pluralForm(known.first, "the only server is", "servers are") : "servers are"} ${sidsText(known)}`,
-  noOtherZxid: '"-" stands for the highest zxid of the other servers, but no zxid is given for any other server',
+  noOtherZxid:
+    'the zxid is "-" (unknown), and no other server has a zxid to use instead; give the zxid of at least one server',
   sameId: (id, containers, variable, isUnset) =>
     `${list(containers)} have the same id, ${id}${isUnset ? ` (the default if ${variable} is not set)` : ""}; give each its own ${variable}`,
   idNotListed: (container, id, sids) =>
@@ -127,14 +131,15 @@ export const en: ErrorMessages = {
   weightAlone: "weights apply only with groups; give every participant a group",
   acceptedBehind: (accepted, current) =>
     `the accepted epoch (${accepted}) must not be less than the current epoch (${current}), because a server accepts an epoch before it uses that epoch`,
-  noTransaction: (zxid) => `${zxid} is not a transaction; the first transaction of an epoch has counter 1`,
+  noTransaction: (zxid) =>
+    `zxid ${zxid} cannot be in a transaction log, because the transactions of each epoch are numbered from 1`,
   logDescends: (zxid, before) =>
-    `${zxid} comes after ${before}; expected the log's zxids in ascending order, without duplicates`,
-  logGap: (expected, before, zxid) => `expected ${expected} after ${before}, found ${zxid}`,
+    `zxid ${zxid} is listed after zxid ${before}; expected the log's zxids in ascending order, without duplicates`,
+  logGap: (expected, before, zxid) => `expected zxid ${expected} after zxid ${before}, found zxid ${zxid}`,
   epochBegins: (epoch, expected, zxid) =>
-    `expected ${expected} as the first transaction of epoch ${epoch}, found ${zxid}`,
+    `expected zxid ${expected} as the first transaction of epoch ${epoch}, found zxid ${zxid}`,
   otherThanLog: (zxid, last) =>
-    `${zxid} is not the last zxid in the server's transaction log; set the zxid field to ${last}, or remove the field`,
+    `the zxid field is ${zxid}, but the server's transaction log ends at zxid ${last}; set the field to ${last}, or remove it`,
   snapshotAhead: (snapshot, zxid) => `the snapshot goes up to zxid ${snapshot}, but the server's last zxid is ${zxid}`,
   snapshotGap: (expected, first, snapshot) =>
     `the snapshot ends at zxid ${snapshot}, but the log begins at ${first}, which leaves a gap; the snapshot must reach at least ${expected}`,
@@ -149,7 +154,7 @@ export const en: ErrorMessages = {
   notReplica: (sid, replicas) =>
     `server ${sid} has no replica of this partition; the servers with a replica are: ${sidsText(replicas)}`,
   noInSync: (replicas) =>
-    `the partition has no in-sync replica; list at least one of these servers: ${sidsText(replicas)}`,
+    `the partition has no in-sync replica; list at least one of its replicas (${"first" in replicas ? pluralForm(replicas.first, "server", "servers") : "servers"} ${sidsText(replicas)})`,
   tooFewBrokers: (factor, brokers) =>
     `a replication factor of ${factor} needs that many servers, but the cluster has ${brokers}`,
 
@@ -158,7 +163,7 @@ export const en: ErrorMessages = {
     `electing the initial master needs ${need} master-eligible nodes, but the cluster has ${have}`,
 
   // Errors in a zoo.cfg file.
-  notInZooCfg: "is not a zoo.cfg setting; use a flag or a scenario file instead",
+  notInZooCfg: "this is a scenario field, not a zoo.cfg setting; use a flag or a scenario file instead",
   commentBehind: "a comment after a value becomes part of the value; move the comment to its own line",
   noServerLine: "no server.N line was found, so this is a standalone server, which has no election",
   serversElsewhere: (file) => `the servers are listed in another file, ${file}; pass that file instead`,
@@ -170,7 +175,8 @@ export const en: ErrorMessages = {
   inOtherGroup: (sid, group) => `server ${sid} is already in group ${group}`,
   weightAgain: (sid) => `server ${sid} already has a weight`,
 
-  // The following messages are about an invalid step or an invalid initial leader in a scenario.
+  // The following messages are about a scenario's steps and initial leader, scenarios written in sentences, and the
+  // limits of the simulation.
   listedTwice: (sid) => `server ${sid} is in this list twice`,
   startUnclear: (found) =>
     `${formatPart(found)} is ambiguous; write start: [1, 2] to start servers together, or one start step per server to start them in turn`,
@@ -181,9 +187,10 @@ export const en: ErrorMessages = {
   isDown: (sid) => `server ${sid} is down`,
   isUp: (sid) => `server ${sid} has not crashed; it is up`,
   isNotPaused: (sid) => `server ${sid} is not paused`,
-  startInstead: (sid, word = "start") => `server ${sid} has not crashed; use ${word} instead`,
-  resumeInstead: (sid, word = "resume") => `server ${sid} has not crashed; use ${word} instead`,
-  restartCrashed: (sid, word = "restart") => `server ${sid} has crashed; use ${word} instead`,
+  startInstead: (sid, word = "start") => `server ${sid} has not started yet; to start it, use ${word}`,
+  resumeInstead: (sid, word = "resume") =>
+    `server ${sid} is paused and has not crashed; to let it continue, use ${word}`,
+  restartCrashed: (sid, word = "restart") => `server ${sid} has crashed; to start it again, use ${word}`,
   failFirst: (sids, flags) =>
     `${havingServers(sids)} not crashed; crash ${pluralForm(sids, "it", "them")} first: ${flags}`,
   pauseFirst: (sids, flags) =>
@@ -192,7 +199,7 @@ export const en: ErrorMessages = {
     `this step crashes ${sids.length} servers, but the field "at" works only in a step that crashes one server`,
   reachObserver: (sid, participants) =>
     `server ${sid} is an observer, so it receives no proposals; choose from the participants: ${sidsText(participants)}`,
-  restartDown: (sid, word = "restart") => `server ${sid} is down; use ${word} instead`,
+  restartDown: (sid, word = "restart") => `server ${sid} is down, not paused; to start it again, use ${word}`,
   leaderObserves: (sid) => `server ${sid} is an observer and cannot lead`,
   leaderWeightless: (sid) => `server ${sid} has weight 0 and cannot lead`,
   allDown: "all servers are down, so there is nothing to run; leave at least one server out of this list",
@@ -202,7 +209,8 @@ export const en: ErrorMessages = {
     `${found} is not understood; reword it, or use flags, as in this unrelated example: ${flagExample}`,
   whichUnsaid: (found) => `${found} does not say which servers are meant; name them by their ids`,
   tooMuchSaid: (max) => `the text has more than ${max} statements about the servers; shorten it, or write it as steps`,
-  tooWordy: (max) => `has more than ${max} characters, too many for a scenario written in sentences; shorten it`,
+  tooWordy: (max) =>
+    `this input has more than ${max} characters, too many for a scenario written in sentences; shorten it`,
   leaderUnsaid: "the text does not name the leader; add, for example: S3 is the leader.",
   leaderDown: (sid) => `server ${sid} is down after the last step, so it cannot be the expected leader`,
   unsettled: (events, ms) =>
@@ -214,7 +222,7 @@ export const en: ErrorMessages = {
   waitTraceTooLong: (step, ms, maxLines) =>
     `step ${step} lasts ${ms} ms, which would add too many lines to the trace (the limit is ${maxLines}); reduce \`wait\` or \`for\` in that step`,
 
-  // Errors in command-line arguments.
+  // Errors in command-line arguments, and in the logs and archives that the arguments name.
   noServers: "no servers given; pass --servers, a file, or the name of a built-in scenario",
   flagTwice: (first, second) => `is given twice, as ${first} and as ${second}; give it only once`,
   valueCount: (values, servers, sids) =>
@@ -229,29 +237,32 @@ export const en: ErrorMessages = {
   noBuiltinNear: (name, meant) => `no built-in scenario ${name}; ${didYouMean([meant])}`,
   noTrace: "no trace was given; pass a trace file, or use a pipe: zk-elect simulate --json | zk-elect table",
   otherThanTrace: (kind, command) =>
-    `is ${kind === "log" ? "a server log, not a trace; to see its elections" : "a scenario, not a trace; to run it"}: ${command}`,
+    `this input is ${kind === "log" ? "a server log, not a trace; to see its elections" : "a scenario, not a trace; to run it"}: ${command}`,
   scenarioAsTrace: (name, command) => `${name} is a built-in scenario, not a trace; to run it: ${command}`,
   wholeTrace: (format) => `--rounds and --server apply only to tables; a trace cannot be filtered (--format ${format})`,
   onlyScenario: "applies only to a scenario, but the input is a trace or a log",
   notIn: (protocol) => `is not supported for protocol ${protocol}; it works only for ZooKeeper's own election`,
-  changedTwice: (target) => `${target} is changed twice`,
-  takesNoValue: (found) => `takes no value, found ${found}`,
+  changedTwice: (target) => `more than one of your changes sets ${target}; keep only one of them`,
+  takesNoValue: (found) => `this change takes no value, found ${found}`,
   nobodyStarts: (leader) =>
     `the start order cannot be changed, because the scenario has no start step. Server ${leader} is already the leader when the scenario begins. Mark a server as up or down instead`,
   nobodyToStart: "no server is left to start",
   severalEnsembles: (commands) =>
     `these logs come from ${commands.length} ensembles; pass one ensemble at a time: ${commands.join(", or ")}`,
-  packed: (kind, command) => `is compressed with ${kind}, which is not supported; unpack it first: ${command}`,
-  innerArchive: (command) => `is compressed inside another archive; unpack the outer archive first: ${command}`,
-  encrypted: (command) => `is encrypted; unpack it first, with its password: ${command}`,
-  archivePart: (command) => `is one part of a split archive; join the parts first: ${command}`,
+  packed: (kind, command) =>
+    `this input is compressed with ${kind}, which is not supported; unpack it first: ${command}`,
+  innerArchive: (command) =>
+    `this input is compressed inside another archive; unpack the outer archive first: ${command}`,
+  encrypted: (command) => `this input is encrypted; unpack it first, with its password: ${command}`,
+  archivePart: (command) => `this input is one part of a split archive; join the parts first: ${command}`,
   newestFirstTooLarge: (maxMiB) =>
-    `has the newest line first, and is too large to reverse in memory (over ${maxMiB} MiB); export the log with the oldest line first, or export a shorter period`,
+    `this input has the newest line first, and is too large to reverse in memory (over ${maxMiB} MiB); export the log with the oldest line first, or export a shorter period`,
   unpacksToMore: (command) =>
-    `unpacks to more than 250 times its size, which is unusual for logs; if you trust it, unpack it yourself: ${command}`,
-  longPipe: (megabytes) => `is an archive of more than ${megabytes} MB; save it to a file and pass the file name`,
+    `this input unpacks to more than 250 times its size, which is unusual for logs; if you trust it, unpack it yourself: ${command}`,
+  longPipe: (megabytes) =>
+    `this archive is too large to read from a pipe (over ${megabytes} MB); save it to a file and pass the file name`,
   noLogFiles: "contains no logs: no file has a log name (*.log, *.out, optionally .gz) or begins with log lines",
-  notServerLog: "is not a ZooKeeper server log, or contains nothing about elections",
+  notServerLog: "this input is not a ZooKeeper server log, or contains nothing about elections",
   noFileNear: (meant) => `no such file or directory; ${didYouMean([meant])}`,
   noLogs: "no logs given; expected files, directories or patterns, or logs on standard input",
   noElectionThen: (total) => `no election in that period; the logs have ${countElections(total)} (see --list)`,
@@ -259,7 +270,7 @@ export const en: ErrorMessages = {
   noElection: (number, total) =>
     `election ${number} is not in these logs; they have ${countElections(total)} (see --list)`,
   counterexampleRerun:
-    "this trace cannot be simulated again: it comes from zk-elect check, which chose the delay of each message",
+    "this trace cannot be simulated again, because the simulator cannot repeat the message delays that zk-elect check chose for it",
   nothingToCheck:
     "the scenario has no election to check; add a step that causes one, such as --fail with the leader's sid",
   tooManyVoters: (found, max) => `check handles at most ${max} voting servers, but the scenario has ${found}`,
@@ -267,7 +278,7 @@ export const en: ErrorMessages = {
     "an election from real logs cannot be simulated again; expected a scenario, or the trace of a simulation",
   pixels: (ending) => `cannot write ${ending} images; use .svg, or use .html and click "Save as PNG" on the page`,
   otherFormat: (ending, format) => `the file name ends in ${ending}, but the format is ${format}`,
-  outputIsInput: "is both the input and the output of this command, and would be overwritten; nothing was written",
+  outputIsInput: "the output would overwrite this file, which is also an input; nothing was written",
   goesNotWith: (option) => `cannot be used with ${option}`,
   goesOnlyWith: (option) => `can be used only with ${option}`,
   questionAsCommand: (text, command) => `unknown command ${text}; to look it up, run: ${command}`,
@@ -282,7 +293,7 @@ export const en: ErrorMessages = {
   formatAsFile: (name, format) =>
     `${name} is a format, not a file; use --format ${format}. If you do mean a file, write ./${name}`,
   noCommand: (name) => `unknown command ${name}; zk-elect help lists the commands`,
-  noArgument: (name) => `missing required argument ${name}`,
+  noArgument: (name) => `the command needs the argument ${name}`,
   noOptionArgument: (option) => `option ${option} needs a value`,
   tooManyArguments: (command, expected, found) =>
     `too many arguments for ${command}; expected ${plural(expected, "argument")} but got ${found}`,
@@ -299,16 +310,17 @@ export const en: ErrorMessages = {
 
   // Error messages for an invalid trace file.
   headless: (header) =>
-    `the trace is missing its header line, ${header}; keep the first and last lines when you filter a trace`,
-  otherDocument: (type) => `is JSON of type ${type}, not a trace; to create a trace, run zk-elect simulate --json`,
+    `the trace is missing its header line, ${header}; if you filter a trace, keep its first line (the header) and its last line (the result)`,
+  otherDocument: (type) =>
+    `this input is JSON of type ${type}, not a trace; to create a trace, run zk-elect simulate --json`,
   notTrace: (header) =>
     `not a trace; a trace begins with the header ${header}, like the output of zk-elect simulate --json`,
   emptyTrace: "the trace is empty; expected its header as the first line",
-  cutTrace: "the trace is cut short after this line; expected a result as the last line",
+  cutTrace: 'the trace is cut short after this line; a complete trace ends with a line of type "result"',
   cutLine: "this line is not JSON, or is cut short; expected one JSON object per line",
   noType: "expected an object with a type field",
-  secondHeader: "found a second trace header; expected only one trace",
-  afterResult: "unexpected text after the result, which must be the last line",
+  secondHeader: "a second trace begins on this line; expected only one trace",
+  afterResult: 'found more text after the line of type "result", which must be the last line of a trace',
 
   internalError: (text) => `internal error: ${text} (set ZK_ELECT_DEBUG=1 to see the stack trace)`,
 };

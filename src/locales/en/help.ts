@@ -1,7 +1,7 @@
 /** An example command line and a short note about it. The note may be empty. */
 export type Example = readonly [command: string, note: string];
 
-/** The `--help` text of one command. Arguments and options are keyed by name, without dashes. */
+/** The `--help` text of one command. Arguments and options are keyed by name, without the leading `--`. */
 export interface CommandHelp {
   readonly description: string;
   readonly arguments: Readonly<Record<string, string>>;
@@ -25,26 +25,26 @@ export const en = {
 
   /** The description of each schema in the list that `zk-elect schema` prints. */
   schemas: {
-    cluster: "a scenario: the input of simulate, explain and compare",
-    trace: "one line of a trace: the output of simulate --json and trace",
-    explanation: "explain --json, also with --why-not or --what-if",
-    diagnosis: "diagnose --json",
-    status: "status --json",
-    comparison: "compare --json",
-    check: "check --json",
-    elections: "trace --list --json",
-    replay: "trace --replay --json",
-    quiz: "quiz --json",
-    lessons: "learn --json",
-    lesson: "learn 3 --json",
-    rules: "rules --json, also with a term, --myths or --source",
-    scenarios: "scenarios --json",
+    cluster: "a scenario file, as read by simulate, explain and compare",
+    trace: "one line of the output of simulate --json or of the trace command",
+    explanation: "the output of explain --json (also with --why-not or --what-if)",
+    diagnosis: "the output of diagnose --json",
+    status: "the output of status --json",
+    comparison: "the output of compare --json",
+    check: "the output of check --json",
+    elections: "the output of trace --list --json",
+    replay: "the output of trace --replay --json",
+    quiz: "the output of quiz --json",
+    lessons: "the output of learn --json",
+    lesson: "the output of learn N --json",
+    rules: "the output of rules --json (also with a term, --myths or --source)",
+    scenarios: "the output of scenarios --json",
   },
 
   program: {
     description: "See how a ZooKeeper ensemble elects its leader, vote by vote.",
     start: "Start here:",
-    topics: (names: readonly string[]) => `More: zk-elect help ${names.join(", ")}`,
+    topics: (names: readonly string[]) => `More: zk-elect help TOPIC (topics: ${names.join(", ")})`,
     examples: [
       ["zk-elect simulate", "the classic example: five servers, two fail"],
       ["zk-elect explain", "why that server won"],
@@ -70,7 +70,7 @@ export const en = {
     tz: "time zone of the logs, such as Asia/Shanghai or +08:00 (default: UTC)",
 
     servers: "number of servers, or their sids: 5, or 1,2,4",
-    zxid: "last zxid of each server (8,8,7), or one zxid for all; a zxid looks like 8, 0x100000008 or 1:8; - means unknown",
+    zxid: "last zxid of each server (8,8,7), or one zxid for all. Write a zxid as 8, 0x100000008 or 1:8 (epoch:counter). Write - for an unknown zxid",
     epoch: "currentEpoch of each server, or one for all",
     observers: "servers that do not vote: 4,5",
     leader: "the initial leader",
@@ -110,7 +110,7 @@ export const en = {
         ["zk-elect simulate", "five servers, of which two fail"],
         [
           "zk-elect simulate --servers 5 --zxid 8,8,8,7,7 --epoch 1 --leader 3 --fail 3,5",
-          "the same scenario as flags",
+          "the same run, written with flags",
         ],
         ["zk-elect simulate --servers 5 --start 1,2,3,4,5", "start servers in turn"],
         ["zk-elect simulate zoo.cfg --zxid 9,8,8", "your own ensemble"],
@@ -222,7 +222,7 @@ export const en = {
       },
       examples: [
         ["zk-elect lab five-server-restart", ""],
-        ["zk-elect lab partition --keep run", "then: zk-elect explain run"],
+        ["zk-elect lab partition --keep run", "keep the logs, then: zk-elect explain run"],
         ["zk-elect lab --servers 3 --stay", "three servers to experiment with"],
       ],
     },
@@ -246,18 +246,18 @@ export const en = {
       description: "try every order of messages in an election: who can win, and can two servers lead?",
       arguments: { scenario: `${scenario} (default: three servers without data)` },
       options: {
-        wait: "when a server may stop waiting for votes. any: at any time; own: when no message is on its way to that server; all: when no message is on its way to any server",
-        slow: "allow at most k slow connections; messages on the other connections arrive in a fixed order (default: 2 if there are five or more voters)",
+        wait: "when a server may stop waiting for votes: at any time (any), only when no message is on its way to that server (own), or only when no message is on its way to any server (all)",
+        slow: "shorten the search: at most k connections may delay messages, and the others deliver promptly, in a fixed order (default: 2 for five or more voters, unless you pass --wait or --walks)",
         faults: "maximum number of each kind of fault in a run, such as loss=1,timeout=1,crash=1",
         property: "check only these properties: agreement, one-leader, best-vote",
         states:
           "stop the search after n states, with exit code 4 (default: 8000000, or fewer if they would need more than 500 MB)",
         walks: "try n random message orders instead of all orders",
         counterexample: "print the shortest run that violates this property, as a trace",
-        seed: "random seed for --walks; without --walks, the seed for latency and loss before the election",
+        seed: "seed for the random message orders of --walks. Without --walks, it is the seed for random latency and loss in the steps before the checked election",
       },
       examples: [
-        ["zk-elect check", "three servers, any delay"],
+        ["zk-elect check", "check 3 servers; votes may be late"],
         ["zk-elect check --wait own --faults loss=1", "what if one vote is lost?"],
         ["zk-elect check five-server-restart", ""],
         ["zk-elect check --counterexample one-leader | zk-elect explain", ""],
@@ -296,7 +296,7 @@ export const en = {
     },
     rules: {
       description: "print the rules of the election, and common misunderstandings",
-      arguments: { term: "a term to look up (epoch, recvset, 选举轮次, lookForLeader), or a question" },
+      arguments: { term: "a term such as epoch, a name from ZooKeeper's source such as lookForLeader, or a question" },
       options: {
         myths: "list all common misunderstandings",
         source: "show a tour of ZooKeeper's source, from startup to the end of an election",
@@ -381,8 +381,9 @@ event, with its time t in ms. zxids are strings such as "0x100000008".
   zk-elect simulate --json | zk-elect explain              explain a trace
   zk-elect schema trace                                    every field
 
-All other commands print one JSON document. --format document always includes
-the fields type and version. --json keeps the layout of zk-elect 0.1.
+All other commands print one JSON document. In a new script, prefer
+--format document, which always includes the fields type and version.
+--json omits them for some commands, to stay compatible with zk-elect 0.1.
 
   zk-elect schema                                          list the formats
 `,

@@ -1,8 +1,11 @@
 import type { LogWarning } from "../../logs/model/log-record-types.ts";
 import { formatZoneDifference } from "../message-helpers/format-numbers.ts";
-import { plural, pluralForm, servers } from "./grammar.ts";
+import { plural, pluralForm, serverList, servers } from "./grammar.ts";
 
-/** What a server did in a replayed election, formatted for printing: it voted, it decided, or it did nothing. */
+/**
+ * A server's action in an election: it votes, it decides, or it does nothing. `trace --replay` prints both the logged
+ * action and the action that the algorithm expects.
+ */
 export type FormattedAction =
   | { readonly kind: "vote"; readonly vote: string; readonly election: number }
   | { readonly kind: "decide"; readonly state: string; readonly leader: number | null }
@@ -40,7 +43,7 @@ const warnings: Record<LogWarning["kind"], (...args: readonly (string | number)[
   "unknown-notification": (count) =>
     `skipped a notification in an unknown format${repeatCount(Number(count))}; please report it`,
   guessed: (at) =>
-    `unknown log layout; lines are recognized by ZooKeeper's message text${at === undefined ? "" : `, and "${at}" is assumed to be a timestamp`}`,
+    `the log layout is unknown, so zk-elect searches each line for ZooKeeper's known messages${at === undefined ? "" : `, and assumes that "${at}" is a timestamp`}`,
   "no-time": () => "the lines have no timestamps; they are read in file order",
   repeated: () => "from here on, the log repeats earlier lines; the repeats are ignored",
   excerpt: () => "this log looks filtered, for example by grep; events that are not in the log may still have happened",
@@ -80,13 +83,13 @@ export const en = {
    * files, if any.
    */
   differ: (folder: string | undefined) =>
-    `note: the configurations${folder === undefined ? "" : ` in ${folder}`} list different members; run zk-elect diagnose for details`,
+    `note: the configuration files${folder === undefined ? "" : ` in the folder ${folder}`} disagree about the ensemble's members; run zk-elect diagnose for details`,
   /** Warns that servers run standalone. `place` is the log line that shows this, as `file:line`. */
   alone: (sids: readonly number[], place: string) => {
     const [first, second] = sids;
     const who =
       first === undefined ? "the server runs" : `${servers(sids)} ${second === undefined ? "runs" : "each run"}`;
-    return `${who} standalone (${place}). zoo.cfg has no server.N lines, so there is no ensemble and no election. Add the same server.N lines on every server`;
+    return `${who} standalone (see the log line at ${place}). zoo.cfg has no server.N lines, so there is no ensemble and no election. Add the same server.N lines on every server`;
   },
   noElection: "note: these logs contain no votes, so there is no election to show",
   diverged: (count: number) =>
@@ -100,7 +103,7 @@ export const en = {
 
   columns: { number: "#", when: "when", looking: "LOOKING", outcome: "outcome", took: "took" },
   elected: (leader: number, supporters: readonly number[]) =>
-    `S${leader} elected${supporters.length === 0 ? "" : `, counted ${servers(supporters)}`}`,
+    `S${leader} elected${supporters.length === 0 ? "" : `, votes seen: ${serverList(supporters)}`}`,
   joined: (sids: readonly number[], leader: number) =>
     `${servers(sids)} ${pluralForm(sids, "joins", "join")} leader S${leader}`,
   severalLead: (leaders: readonly number[]) => `${servers(leaders)} lead at the same time!`,
@@ -116,11 +119,12 @@ export const en = {
 
   agrees: (elections: number, notifications: number, votes: number, decisions: number) =>
     `The logs agree with the election algorithm: ${plural(elections, "election")}, ${plural(notifications, "notification")} received, ${plural(votes, "vote")} cast and ${plural(decisions, "decision")}, all as expected.`,
-  disagrees: (count: number) => `The logs disagree with the election algorithm in ${plural(count, "place")}:`,
+  disagrees: (count: number) =>
+    `The logs disagree with the election algorithm in ${plural(count, "place")}. Votes are written as (sid, zxid, peer epoch).`,
   unknown: (count: number) =>
-    `${plural(count, "place")} in the logs cannot be checked. Either the votes that a server received are not in the logs, or its list of members after a membership change is unknown.`,
+    `${plural(count, "logged vote or decision", "logged votes or decisions")} cannot be checked. Either the logs lack the votes that the server received, or they do not show which members the server knew after a membership change.`,
   divergence: (sid: number, expected: FormattedAction, found: FormattedAction) =>
-    `S${sid} ${formatAction(found, "does")}; the election algorithm ${expected.kind === "none" ? "does not expect this" : `expects it to ${formatAction(expected, "to")}`}`,
+    `S${sid} ${formatAction(found, "does")}; the election algorithm ${expected.kind === "none" ? `expects no ${found.kind === "vote" ? "new vote" : "decision"} at this point` : `expects it to ${formatAction(expected, "to")}`}`,
 };
 
 function formatAction(text: FormattedAction, form: "does" | "to"): string {

@@ -1,6 +1,6 @@
 import { formatThousands } from "../message-helpers/format-numbers.ts";
 import { formatPartitionSide } from "../message-helpers/format-server-lists.ts";
-import { capitalize, list, plural, pluralForm, serverList, servers, shortServers, spellOutCount } from "./grammar.ts";
+import { capitalize, list, plural, pluralForm, servers, shortServers, spellOutCount } from "./grammar.ts";
 import type { ServersByState } from "./vote-tables.ts";
 
 const considersItselfText = (sids: readonly number[], office: string) =>
@@ -16,13 +16,13 @@ export const en = {
   /** Names the initial leader. `office` is the protocol's term for it: leader, controller or master. */
   inOffice: (office: string, sid: number) => `S${sid} is the ${office} at the start`,
   /**
-   * Describes the end of a simulation in one sentence: "In the end S3 is the leader: …", followed by the state of each
+   * Describes the end of a simulation in a sentence such as "In the end S3 is the leader.", followed by the state of each
    * server. `office` is the protocol's word for its leader, such as "controller".
    */
   end: (office: string, leader: number | null, others: readonly number[], states: ServersByState) => {
     const one = leader === null ? `there is no ${office}` : `S${leader} is the ${office}`;
     const too = others.length === 0 ? "" : `; ${considersItselfText(others, office)}${leader === null ? "" : ", too"}`;
-    return `In the end ${one}${too}: ${states.map(({ state, sids }) => `${state} ${serverList(sids)}`).join("; ")}.`;
+    return `In the end ${one}${too}. ${states.map(({ state, sids }) => `${shortServers(sids)} ${pluralForm(sids, "is", "are")} ${state}`).join("; ")}.`;
   },
   /** States which servers are leaders at the point where a truncated trace ends. */
   atCut: (office: string, leading: readonly number[]) => {

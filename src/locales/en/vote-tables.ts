@@ -17,6 +17,7 @@ import {
   formatSupport,
   plural,
   pluralForm,
+  sentence,
   servers,
   span,
   spellOutCount,
@@ -74,7 +75,7 @@ function stepText(action: StepAction): string {
   if (Array.isArray(action.partition)) {
     return `the network splits: ${action.partition.map((group) => formatServerRanges(extractNumbers(group), " to ").join(", ")).join(" | ")}`;
   }
-  if (action.command) return `command ${formatStepCommand(action.command)}`;
+  if (action.command) return `the scenario runs the command ${formatStepCommand(action.command)}`;
   return "a step";
 }
 
@@ -97,8 +98,8 @@ const stateReasons: Record<StateReason, string> = {
   "quorum-lost": "lost its quorum",
   "quorum-never": "never had a quorum",
   "sync-timeout": "not synchronized in time",
-  "leader-behind": "ahead of its leader",
-  "epoch-behind": "epoch older than its last write",
+  "leader-behind": "leader out of date",
+  "epoch-behind": "currentEpoch file out of date",
   "zxid-rollover": "zxid counter overflowed",
   elected: "elected",
   joined: "joined",
@@ -124,7 +125,7 @@ export const en = {
   },
 
   sentences: (texts: readonly string[]) => texts.join(" "),
-  legend: (parts: readonly string[]) => `${capitalize(parts.join("; "))}.`,
+  legend: (parts: readonly string[]) => parts.map(sentence).join(" "),
   /** Formats a labelled group of servers with optional reasons: "LOOKING: S1 and S2 (started)". */
   group: (label: string, sids: readonly number[], why: readonly string[]) =>
     `${label}: ${servers(sids)}${why.length === 0 ? "" : ` (${why.join(", ")})`}`,
@@ -141,15 +142,15 @@ export const en = {
   election: (epoch: number, also = "") => `election epoch ${epoch}${also && ` (${also})`}`,
   looking: "LOOKING",
   /**
-   * Says why and how soon a server changed its state, such as "leader lost, after 200 ms". Returns "" if neither is
-   * known.
+   * Says why and how soon a server changed its state, such as "leader lost, became LOOKING after 200 ms". Returns
+   * "" if neither is known.
    *
    * @param detail the reason as a log states it
    */
   because: (reason: StateReason, afterMs: Span, detail = "") => {
     const why =
       reason === "left" && detail === "" ? [] : [`${stateReasons[reason] ?? reason}${detail && `: ${detail}`}`];
-    return [...why, ...(afterMs[1] > 0 ? [`after ${span(afterMs)} ms`] : [])].join(", ");
+    return [...why, ...(afterMs[1] > 0 ? [`became LOOKING after ${span(afterMs)} ms`] : [])].join(", ");
   },
   stillLooking: "still LOOKING",
   down: "down",
@@ -158,10 +159,12 @@ export const en = {
 
   notation: {
     votes: (epochShown: boolean): string =>
-      epochShown ? "Votes are (sid, zxid, eN), where N is the peerEpoch" : "Votes are (sid, zxid)",
-    everyEpoch: (epoch: number) => `every epoch is ${epoch}`,
-    splitZxid: "a zxid is written as epoch:counter",
-    shortZxid: "zxids are written without their epoch, as in most tutorials",
+      epochShown
+        ? "A vote is written as (server id, zxid, epoch), where e2 means epoch 2"
+        : "A vote is written as (server id, zxid)",
+    everyEpoch: (epoch: number) => `all votes have epoch ${epoch}`,
+    splitZxid: "a zxid such as 1:9 means epoch 1, transaction 9",
+    shortZxid: "the zxids are written without their epoch, as in most tutorials",
     changed: "a * marks changed votes",
   },
 
@@ -173,9 +176,9 @@ export const en = {
    * Heading for the messages that a server receives when it joins an ensemble that already has a leader. They are its
    * peers' replies, and votes left over from the earlier election.
    */
-  answers: "Answers and older votes",
-  noChange: "no vote changes",
-  noChangeLate: "no vote changes; a server stops counting votes once it has a quorum",
+  answers: "The other servers answer",
+  noChange: "no server changes its vote",
+  noChangeLate: "no server changes its vote; a server stops counting once it has a quorum",
 
   wins: (sign: string) => `wins, ${sign}`,
   loses: (sign: string) => `loses, ${sign}`,
@@ -185,15 +188,15 @@ export const en = {
    */
   agreesLate: "agrees late",
   /**
-   * Adds "old" to the label of a vote, as in "old, agrees". A vote is old if its sender has found a leader since
+   * Adds "old" to the label of a vote, as in "agrees (old)". A vote is old if its sender has found a leader since
    * sending it.
    */
-  old: (comparisonText: string) => `old, ${comparisonText}`,
+  old: (comparisonText: string) => `${comparisonText} (old)`,
   oldVotes: '"old" marks a vote sent before its sender found a leader',
   weightless: "loses, weight 0",
   rule: { peerEpoch: "epoch", zxid: "zxid", sid: "sid" },
-  newerElection: (epoch: number, comparison: string) => `newer election epoch ${epoch}; ${comparison}`,
-  olderElection: (epoch: number) => `older election epoch ${epoch}, reply sent`,
+  newerElection: (epoch: number, comparison: string) => `from later election ${epoch}; ${comparison}`,
+  olderElection: (epoch: number) => `from earlier election ${epoch}, answered`,
   ignored: {
     observer: "ignored",
     member: "ignored, not a voting member",
@@ -202,11 +205,11 @@ export const en = {
   reports: (state: ServerState, leader: number | null, otherEpoch: number | undefined) =>
     `${state}${state === "LEADING" ? "" : ` ${leader === null ? "nobody" : `S${leader}`}`}${otherEpoch === undefined ? "" : `, epoch ${otherEpoch}`}`,
   observer: "observer, answered",
-  first: "wins, the first vote",
+  first: "wins, no vote to beat",
   noVote: "none",
   /**
-   * A server that joins an existing leader counts no votes, and relies on its peers' answers. This text then takes the
-   * place of its vote count.
+   * Shown in place of a server's vote count if the server has counted no votes. The server has instead received replies
+   * to its own vote, which tell it who already leads.
    */
   answersInstead: "answers instead",
   quorumReached: "quorum",
@@ -225,7 +228,7 @@ export const en = {
     `${servers(sids)} ${pluralForm(sids, "joins", "join")} leader S${leader}, based on the ${pluralForm(reporters, "answer", "answers")} of ${servers(reporters)}.`,
   established: (epoch: number) => `Epoch ${epoch} begins: a quorum now follows the leader.`,
   commit: (count: number, leader: number, zxid: string, on: readonly number[]) =>
-    `Leader S${leader} commits ${plural(count, "transaction", "transactions")}, up to zxid ${zxid}, on ${servers(on)}.`,
+    `Leader S${leader} commits ${plural(count, "transaction", "transactions")} on ${servers(on)}. ${pluralForm(count, "Its zxid is", "The last one has zxid")} ${zxid}.`,
   nothingCommitted: "There is no active leader, so nothing is written.",
   nothingHappens: "No server starts an election.",
   decideOn: (sids: readonly number[], leader: number, state: ServerState) =>
@@ -239,13 +242,13 @@ export const en = {
     rounds: number,
     ms: number,
   ) => {
-    const where = election === undefined ? "" : ` in election epoch ${election}`;
-    return `S${leader} leads${where}: ${votedText(voted, support)}. It took ${plural(rounds, "round", "rounds")} and ${ms} ms.`;
+    const where = election === undefined ? "" : ` (election epoch ${election})`;
+    return `S${leader} leads${where}: ${votedText(voted, support)}. The election took ${ms} ms and ${plural(rounds, "round", "rounds")} of votes.`;
   },
   follows: (sids: readonly number[], leader: number, reporters: readonly number[]) =>
     `${servers(sids)} ${pluralForm(sids, "joins", "join")} leader S${leader}, based on the ${pluralForm(reporters, "answer", "answers")} of ${servers(reporters)}. There is no new election.`,
   undecided: (sids: readonly number[] | undefined, vote: string, support: Support, ms: number) =>
-    `${sids ? `${servers(sids)} ${pluralForm(sids, "finds", "find")} no leader` : `No leader after ${ms} ms`}: the vote ${vote} has the support of ${formatSupport(support)}, but a quorum is ${formatNeededSupport(support)}.`,
+    `${sids ? `${servers(sids)} ${pluralForm(sids, "finds", "find")} no leader` : `No leader after ${ms} ms`}: the vote ${vote} has the support of ${formatSupport(support)}${support.unit === "votes" && !support.guessed ? " servers" : ""}, but a quorum is ${formatNeededSupport(support)}.`,
   pending: (vote: string, support: Support, ms: number, waitMs: number) =>
     `No decision yet after ${ms} ms. The vote ${vote} has a quorum (${formatSupport(support)}), but the ${waitMs} ms wait for a better vote is not over.`,
   noLeader: (sids: readonly number[]) => `No leader: ${servers(sids)} ${pluralForm(sids, "is", "are")} LOOKING.`,
@@ -253,7 +256,7 @@ export const en = {
     `S${sid} has already accepted epoch ${accepted}, but leader S${leader} is in the older epoch ${epoch}. S${leader} will therefore keep rejecting S${sid}.`,
   end: (leader: number | null, byState: ServersByState) =>
     `In the end ${leader === null ? "nobody leads" : `S${leader} leads`}: ${byState
-      .map(({ state, sids }) => `${state} ${servers(sids)}`)
+      .map(({ state, sids }) => are(sids, state))
       .join("; ")}.`,
   /** Reports a livelock: a step that repeats the same cycle and never settles. */
   repeats: (ms: number) => `Without intervention, this repeats forever, once every ${ms} ms.`,

@@ -18,7 +18,7 @@ export const en = {
         ? "why there is no leader"
         : `why S${leader}${rival === undefined ? "" : `, and why not S${rival}`}`,
     messages: (votes: boolean) => `every ${votes ? "vote" : "message"} that was sent`,
-    fromFlags: "the same scenario as flags",
+    fromFlags: "this run, written with flags",
     whyNot: (sid: number) => `what would make S${sid} win`,
     whatIf: (sid: number) => `the result if S${sid} were up`,
     full: "every comparison",
@@ -44,19 +44,19 @@ export const en = {
   /** Lists the table columns or server fields that were ignored. The names are already quoted. */
   unread: (columns: readonly string[]) => `note: ${list(columns)} ${pluralForm(columns, "is", "are")} ignored`,
   /** Shows how a scenario written in sentences was understood, as the equivalent command or flags. */
-  readAs: (command: string) => `note: read as: ${command}`,
+  readAs: (command: string) => `note: your text was understood as: ${command}`,
   /**
    * The user wrote a vote as three bare numbers, such as (1, 8, 3). This note says which field zk-elect took each
    * number to be.
    */
   votesAs: (vote: string, order: string) =>
-    `note: ${vote} is read as ${order}; if the numbers are in another order, write the field names above the votes`,
+    `note: the vote ${vote} is read as ${order}. If that is wrong, add a line above the votes that has these names in the right order, in parentheses`,
   /** Reports the sids that were assigned to servers named by letters: A is S1, B is S2, and so on. */
   lettered: (names: readonly string[], sids: readonly string[]) =>
     `note: ${list(names)} ${pluralForm(names, "is", "are")} called ${list(sids.map((sid) => `S${sid}`))} here; if votes tie, the server with the highest number (sid) wins`,
   /** The heading above the scenarios for beginners in `zk-elect scenarios`. */
   beginWith: "Start here:",
-  /** Says which zxid was assumed for servers that have none in the scenario. */
+  /** Says which zxid was assumed for the servers whose zxid the user wrote as "-" (unknown). */
   assumedZxid: (sids: readonly number[], zxid: string) => {
     const names = list(sids.map((sid) => `S${sid}`));
     return `note: the last write (zxid) of ${names} is not given; assuming ${zxid}, the highest zxid among the other servers`;
@@ -75,7 +75,7 @@ export const en = {
    * show, and the user gave no scenario to select from.
    */
   serverOfExample: (sids: readonly number[]) =>
-    `note: --server ${sids.join(",")} only shows ${list(sids.map((sid) => `S${sid}`))} in the default example; to define your own ensemble, use --servers`,
+    `note: --server ${sids.join(",")} does not define an ensemble: it selects ${list(sids.map((sid) => `S${sid}`))} in the default example. To define your own ensemble, use --servers`,
   /** Tells the user that zk-elect stopped waiting for data on standard input. */
   silentPipe: (seconds: number) =>
     `note: standard input is ignored, because no data arrived within ${seconds} s; to wait longer, pass - as the file name`,
@@ -90,7 +90,7 @@ export const en = {
    * therefore runs first, before any server fails.
    */
   failWithoutLeader: (sids: readonly number[]) =>
-    `note: no leader was given, so the servers elect one before --fail takes effect. After this first election, all servers have the same zxid. To skip the first election, use --down ${sids.join(",")} instead, or add --leader SID`,
+    `note: no leader was given, so the servers elect one before --fail takes effect. After this first election, all servers have the same zxid. To skip the first election, replace --fail with --down ${sids.join(",")}, or name the initial leader with --leader`,
   /**
    * Points out that servers in one `start` step start simultaneously. The user may have expected them to start one
    * after another.
@@ -111,13 +111,13 @@ export const en = {
     `note: ${servers(sids)} ${pluralForm(sids, "is", "are")} in the list of servers, but the file starts no container for ${pluralForm(sids, "it", "them")}`,
   /** Reports members that have no container in the file and are assumed to run elsewhere. */
   elsewhere: (sids: readonly number[], others: readonly number[]) =>
-    `note: the file has no container for ${anyServer(sids)}, so ${pluralForm(sids, "it is", "they are")} assumed to run elsewhere; if ${pluralForm(sids, "it is", "they are")} not running, use --start ${others.join("+")}`,
+    `note: the file has no container for ${anyServer(sids)}, so zk-elect assumes that ${servers(sids)} ${pluralForm(sids, "runs", "run")} elsewhere. To start only the other servers, use --start ${others.join("+")}`,
   /**
    * Warns about a likely misuse of `--zxid`. In "1:8,2:8", the number before each colon is an epoch, but the user may
    * have meant it as a server id.
    */
   sidsAsEpochs: ({ text, sid, counter }: ZxidPair, counters: readonly string[]) =>
-    `note: ${text} is read as write ${counter} of epoch ${sid}. If you meant that S${sid} has zxid ${counter}, use --zxid ${counters.join(",")}`,
+    `note: ${text} is read as write ${counter} of epoch ${sid}. If you meant that S${sid} has zxid ${counter}, list only the zxids, in the order of the servers: --zxid ${counters.join(",")}`,
   /** Warns that lines were removed from a trace, for example by grep. */
   gap: (sid: number, line: number) =>
     `note: lines are missing from the trace before line ${line}, including a change on S${sid}; the output may be wrong`,

@@ -9,8 +9,8 @@ const fates = { kept: "保留", lost: "丢失", split: "部分保留", open: "�
 const units = { round: "轮", term: "个 term", attempt: "次", turn: "任" };
 
 /**
- * Lists which protocols had which result, in Chinese. Example: 「raft、zookeeper 保留；curator 丢失」 ("raft, zookeeper: kept;
- * curator: lost").
+ * Lists which protocols had which result, in Chinese. Example: 「raft、zookeeper 保留；kafka-controller 丢失」 ("raft,
+ * zookeeper: kept; kafka-controller: lost").
  */
 function formatProtocolGroups<T>(groups: readonly Group<T>[], text: (is: T) => string): string {
   return groups.map(({ protocols, is }) => `${list(protocols)} ${text(is)}`).join("；");
@@ -42,9 +42,9 @@ export const zhCN: CompareMessages = {
     without: "没有服务器自认为是 Leader 的时间",
     service: "发生故障后，没有 Leader 能够工作的时间",
     two: "不止一台服务器自认为是 Leader 的时间",
-    eligible: "-：Leader 没有换过",
+    eligible: "哪些服务器有可能当选；- 表示 Leader 没有更换",
     write: "Leader 失效时尚未提交的写入，最后如何",
-    writes: { none: "-：没有这样的写入", outside: "不涉及：协议只管选举，不管数据" },
+    writes: { none: "-：没有这样的写入", outside: "不涉及：协议只负责选举，数据由应用自己保存" },
   },
   ofSteps: (steps) => `到第 ${steps.join("、")} 步：表示一直持续到场景的这一步。`,
   paperTimeout:
@@ -66,7 +66,7 @@ export const zhCN: CompareMessages = {
     none: "-",
     outside: "不涉及",
   },
-  zookeeper: "epoch 最大的服务器；相同时比较 zxid，再相同比较 sid（3.4 到 3.9）",
+  zookeeper: "epoch 最大的服务器；相同时比较 zxid，再相同比较 sid（ZooKeeper 3.4 到 3.9）",
 
   differences: "区别在哪里",
   withSeed: (seed) => `随机种子为 ${seed} 时`,
@@ -75,7 +75,7 @@ export const zhCN: CompareMessages = {
       const why = short ? shortText(short) : split && "网络分区后，没有一边过半";
       const text = `${list(without)} 没有 Leader${why ? `：${why}` : ""}。`;
       if (!short || elsewhere.length === 0) return text;
-      return `${text}${list(elsewhere)} 却有 Leader：选举通过外部的 ZooKeeper 进行，不需要自己的服务器过半。`;
+      return `${text}${list(elsewhere)} 却有 Leader：这些服务器是另一个 ZooKeeper 集群的客户端，通过它选举，不需要自己过半。`;
     },
     sessions: ({ waiting }) =>
       `${list(waiting.protocols)} 要等故障服务器的 ZooKeeper 会话过期（时长由 sessionTimeout 设置）。`,
@@ -83,7 +83,7 @@ export const zhCN: CompareMessages = {
       [
         ...(refused.length > 0 ? [`使用 ${list(refused)} 时，其他服务器会拒绝旧 Leader。`] : []),
         ...(unguarded.length > 0
-          ? [`使用 ${list(unguarded)} 时，旧 Leader 仍可能写入其他系统，要由对方拒绝（fencing）。`]
+          ? [`使用 ${list(unguarded)} 时，旧 Leader 仍可能写入其他系统，必须由这些系统拒绝它的写入（fencing）。`]
           : []),
         ...(both.length > 0
           ? [`使用 ${list(both)} 时，如果 minimum_master_nodes 没有过半，两个 master 会各自继续工作（脑裂）。`]
@@ -102,7 +102,7 @@ export const zhCN: CompareMessages = {
       `${list(protocols.map(({ protocol }) => protocol))} 由谁当选带有随机性，各自当选的次数见下文。`,
     watches: ({ groups }) => {
       const [herd, line] = groupByWatchPattern(groups);
-      return `${list(herd)} 的服务器都监听同一个 znode，它一消失就全部惊醒（羊群效应）；${list(line)} 的服务器只监听排在自己前面的那一个。`;
+      return `${list(herd)} 的服务器都监听同一个 znode，它被删除时全部被唤醒（羊群效应）；${list(line)} 的服务器只监听排在自己前面的那一个。`;
     },
   },
 

@@ -56,7 +56,7 @@ function doubtText({ why, empty, isOddStart }: NonNullable<Parameters<ElectionTa
     case "quorum":
       return `过半服务器都有，所以可能已向客户端确认过。${isOddStart ? "除非遇到 ZOOKEEPER-4643 这类缺陷，真实的集群不会出现本场景的初始状态。" : ""}`;
     case "members":
-      return `如果没有数据的 ${servers(empty)} 是新加入的，那么在它们加入之前就已提交，并向客户端确认过。`;
+      return `这些写入可能已向客户端确认过：${servers(empty)} 没有数据，也许是新加入的成员，而其余服务器中有过半保存了这些写入。`;
   }
 }
 
@@ -70,9 +70,9 @@ function passedOverText(sid: number, leader: number, why: PassedOverReason): str
     case "led":
       return `它恢复时 S${leader} 已经当选，投给自己的票不起作用。${staysLeader}`;
     case "early":
-      return `S${sid} 投票时 S${leader} 还处于 FOLLOWING 状态，之后 S${leader} 没有统计这张票就当选了。`;
+      return `S${sid} 的选票到得太早，当时 S${leader} 还处于 FOLLOWING 状态，之后 S${leader} 没有统计这张票就当选了。`;
     case "leading":
-      return `S${leader} 当选时，S${sid} 还处于 LEADING 状态等待跟随者，没有参加投票。`;
+      return `S${leader} 当选时，S${sid} 已认为自己是 Leader，正在等待跟随者，所以没有参加投票。`;
     case "uncounted":
       return `S${leader} 得票过半，在统计到 S${sid} 的选票之前就作出了决定。`;
     case "weightless":
@@ -112,7 +112,7 @@ export const zhCN: ElectionTableMessages = {
   votes: ({ have, of, unit, guessed }) => (guessed ? `${have} 票` : `${have}/${of} ${unit === "votes" ? "票" : "组"}`),
   waited: (ms) => [`再等 ${duration(ms)}：`, "没有更优的选票"],
 
-  filled: { leader: "实心蓝色：最终的 Leader。", comparison: "实心橙色：差距最小的比较。" },
+  filled: { leader: "实心蓝色：最终的 Leader。", comparison: "实心橙色：epoch、zxid 或 sid 差距最小的一次比较。" },
   first: "起初",
   step: stepText,
   joins: (text, sids, same) => `${text}，${same ? "" : `${servers(sids)} `}加入`,
@@ -167,7 +167,7 @@ export const zhCN: ElectionTableMessages = {
   severalLeaders: (sids) => `${servers(sids)} 同时处于 LEADING 状态`,
   noLeaderOutcome: {
     none: "没有 Leader",
-    deserted: "没有得到过半支持的 Leader",
+    deserted: "没有能正常工作的 Leader",
     open: "日志结束时选举还在进行",
     unknown: "从日志看不出谁是 Leader",
   },
@@ -194,7 +194,7 @@ export const zhCN: ElectionTableMessages = {
       ? `${epoch}:0 是 epoch ${epoch} 的起点，不是写入。`
       : epoch === 0n
         ? `0:${counter} 是第 ${counter} 次写入；冒号前的数是这次写入的 epoch。`
-        : `${epoch}:${counter} 是 epoch ${epoch} 的第 ${counter} 次写入；每换一任 Leader，epoch 加 1。`,
+        : `${epoch}:${counter} 是 epoch ${epoch} 的第 ${counter} 次写入；每任新 Leader 开始一个新 epoch。`,
   network: networkText,
   chosenDelays: "这次运行中的延迟由 zk-elect check 选定。",
   rule: "先比 epoch，再比 zxid（最新的事务 ID），最后比 sid（myid），大的胜出。",
@@ -246,7 +246,7 @@ export const zhCN: ElectionTableMessages = {
   fromSnapshot: (zxid, sids, leader) =>
     `没有哪次写入的 zxid 是 ${zxid}：${servers(sids)} 加入时收到 S${leader} 的快照，zxid 由此而来。`,
   afterAnyWrite: (epoch, wins, isSame) =>
-    `如果客户端在 epoch ${epoch} 中写入过任何数据，各服务器的 zxid 就会相同，那时 S${wins} ${isSame ? "同样" : ""}会因 sid 更大而当选。`,
+    `如果参加投票的服务器都收到过 epoch ${epoch} 中的写入，它们的 zxid 就会相同，那时 S${wins} ${isSame ? "同样" : ""}会因 sid 更大而当选。`,
   deleted: ({ text, count }, sids, doubt) =>
     doubt
       ? `${servers(sids)} 删除 zxid 为 ${text} 的事务。${doubtText(doubt)}`
@@ -254,13 +254,13 @@ export const zhCN: ElectionTableMessages = {
   staysInTree: ({ text }, sids) =>
     `${servers(sids)} 把 zxid 为 ${text} 的事务从日志中截掉，但最近的快照里仍有这些数据，所以从 ${servers(sids)} 读取的客户端会一直看到（ZOOKEEPER-1549）。`,
   cannotStart: (sid, zxid) =>
-    `S${sid} 无法启动：最后的写入是 ${zxid}，而它的 epoch（文件 currentEpoch）比这更旧。它会立即退出，不参加投票。`,
+    `S${sid} 无法启动：currentEpoch 文件里的 epoch 小于它最后一个事务（zxid ${zxid}）的 epoch。它会立即退出，不参加投票。`,
   comesBack: ({ text }, leader, sids) =>
     `zxid 为 ${text} 的事务从未提交，却又出现了：S${leader} 的数据里还留着，并以快照发给 ${servers(sids)}。`,
   lost: ({ text }, sids, doubt) =>
-    `zxid 为 ${text} 的事务丢失：只有 ${servers(sids)} 有${doubt ? `。${doubtText(doubt)}` : "，也从未向客户端确认过。"}`,
+    `zxid 为 ${text} 的事务丢失${doubt ? `，尽管 ${servers(sids)} 保存过。${doubtText(doubt)}` : `：只有 ${servers(sids)} 有，也从未向客户端确认过。`}`,
   undone: ({ text }, leader, left) =>
-    `zxid 为 ${text} 的事务丢失，尽管已向客户端确认过：S${leader} 没有它也当选，因为先比 epoch。在 3.8.4、3.9.1 及以前的版本中，服务器保存了 epoch、还没保存数据就崩溃，可能导致这种情况（ZOOKEEPER-4643）。${left.length > 0 ? `只有 ${servers(left)} 还留着。` : ""}`,
+    `zxid 为 ${text} 的事务丢失，尽管已向客户端确认过：S${leader} 缺少这些数据，但 epoch 更大，而选举先比 epoch，所以仍然当选。在 3.8.4、3.9.1 及以前的版本中，服务器保存了 epoch、还没保存数据就崩溃，可能导致这种情况（ZOOKEEPER-4643）。${left.length > 0 ? `只有 ${servers(left)} 还留着。` : ""}`,
   survived: ({ text }, leader, sids) =>
     `zxid 为 ${text} 的事务没有丢失：此前 ${servers(sids)} 都已记录，当选的 S${leader} 就是其中之一。`,
   open: ({ text }, sids) => `zxid 为 ${text} 的事务尚未提交：只有 ${servers(sids)} 有，也没有向客户端确认。`,

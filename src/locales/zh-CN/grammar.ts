@@ -20,8 +20,8 @@ export function serversInOrder(sids: readonly number[]): string {
 /** Returns a sentence that explains why the logs do not show the quorum size. */
 export function explainUnknownQuorum(voters: number, guessed: NonNullable<Support["guessed"]>): string {
   return guessed === "weights"
-    ? "服务器设有权重，需要多少票只有配置才能说明。"
-    : `日志提到 ${voters} 台服务器；是否还有别的、需要多少票，日志没有说明。`;
+    ? "各服务器的选票有权重，没有配置文件就无法确定需要多少票。"
+    : `日志提到 ${voters} 台服务器，但实际可能更多，所以无法确定需要多少票。`;
 }
 
 /**

@@ -13,33 +13,33 @@ export const zhCN: HelpMessages = {
   extra: (texts) => `（${texts.join("；")}）`,
 
   schemas: {
-    cluster: "场景，供 simulate、explain 和 compare 读取",
-    trace: "trace 中的一行：simulate --json、trace",
-    explanation: "explain --json，包括 --why-not 和 --what-if",
-    diagnosis: "diagnose --json",
-    status: "status --json",
-    comparison: "compare --json",
-    check: "check --json",
-    elections: "trace --list --json",
-    replay: "trace --replay --json",
-    quiz: "quiz --json",
-    lessons: "learn --json",
-    lesson: "learn 3 --json",
-    rules: "rules --json，包括单个术语、--myths 和 --source",
-    scenarios: "scenarios --json",
+    cluster: "场景文件，供 simulate、explain 和 compare 读取",
+    trace: "simulate --json 或 trace 命令输出的一行",
+    explanation: "explain --json 的输出，包括 --why-not 和 --what-if",
+    diagnosis: "diagnose --json 的输出",
+    status: "status --json 的输出",
+    comparison: "compare --json 的输出",
+    check: "check --json 的输出",
+    elections: "trace --list --json 的输出",
+    replay: "trace --replay --json 的输出",
+    quiz: "quiz --json 的输出",
+    lessons: "learn --json 的输出",
+    lesson: "learn N --json 的输出",
+    rules: "rules --json 的输出，包括单个术语、--myths 和 --source",
+    scenarios: "scenarios --json 的输出",
   },
 
   program: {
     description: "看清 ZooKeeper 集群如何选出 Leader，细到每一张选票。",
     start: "从这里开始：",
-    topics: (names) => `更多说明：zk-elect help ${names.join("、")}`,
+    topics: (names) => `更多说明：zk-elect help 主题（可选主题：${names.join("、")}）`,
     examples: [
       ["zk-elect simulate", "经典例子：五台服务器，两台宕机"],
       ["zk-elect explain", "用文字说明为什么是这个结果"],
       ["zk-elect learn", "十五节短课，从头学起"],
       ["zk-elect scenarios", "列出全部例子"],
       ["zk-elect diagnose logs/", "诊断自己的集群：哪里出了问题"],
-      ["zk-elect explain logs/", "说明自己的集群为什么选出了这个 Leader"],
+      ["zk-elect explain logs/", "解释自己集群的最近一次选举"],
     ],
   },
 
@@ -57,7 +57,7 @@ export const zhCN: HelpMessages = {
     tz: "日志所用的时区，例如 Asia/Shanghai 或 +08:00（默认 UTC）",
 
     servers: "服务器的数量，或各台的 sid：5，或 1,2,4",
-    zxid: "每台服务器最后一次写入的 zxid，只写一个则全部相同：8,8,7、0x100000008、1:8；未知写 -",
+    zxid: "每台服务器最后的 zxid（8,8,7），只写一个则全部相同。zxid 可写成 8、0x100000008 或 1:8（epoch:counter），未知写 -",
     epoch: "每台服务器的 currentEpoch，只写一个则全部相同",
     observers: "哪些服务器没有投票权：4,5",
     leader: "起初的 Leader",
@@ -69,7 +69,7 @@ export const zhCN: HelpMessages = {
     resume: "哪些暂停的服务器恢复运行",
     heal: "网络恢复，所有服务器又能互相通信",
     write: "提交多少次写入",
-    wipe: "哪些宕机的服务器换上空磁盘",
+    wipe: "清空这些服务器的数据，它们必须已宕机",
     partition: "网络分区后，哪些服务器仍能互相通信：1,2,3/4,5",
     seed: "随机延迟和随机丢失所用的种子",
     latency: "单程延迟（ms），固定值或范围：1、1-20",
@@ -102,14 +102,14 @@ export const zhCN: HelpMessages = {
       description: "用文字说明选举为什么是这个结果",
       arguments: { input },
       options: {
-        "why-not": "只看这台服务器：为什么没有当选，差多少就能当选",
-        "what-if": '并列显示改动前后的结果，改动写作 "4.zxid=9" 或 "5.up"',
+        "why-not": "说明这台服务器为什么落选，怎样才能当选",
+        "what-if": '并列显示改动前后的结果，例如 "4.zxid=9"（S4 的 zxid 改为 9）或 "5.up"（S5 在线）',
         server: "只讲这些服务器看到的经过，例如 1,4",
         round: "只讲这几轮交换，例如 2 或 1-2",
         full: "每一张选票、每一次比较",
         brief: "只用一行给出答案",
         source: "每一步背后的 Java 类和方法",
-        json: "输出结构化的事实（等同于 --format json）",
+        json: "以 JSON 输出解释（等同于 --format json）",
       },
       examples: [
         ["zk-elect explain late-joiner", ""],
@@ -137,10 +137,10 @@ export const zhCN: HelpMessages = {
         election: "按 --list 中的序号选择一次选举",
         since: "只取在此之后仍在进行的选举，例如 09:54 或 2026-11-22T09:54",
         until: "只取在此之前开始的选举",
-        all: "全部选举；这几项都不写时，取最后一次和仍在进行的一次",
-        replay: "用协议核对服务器的行为；不一致时退出码为 1",
+        all: "选择全部选举（默认：最后一次，以及仍在进行的选举）",
+        replay: "按选举算法核对日志中的选票；不一致时退出码为 1",
         config: "集群的 zoo.cfg；不写时，以日志中出现的服务器为成员",
-        json: "输出 trace；列表和核对结果输出为一份 JSON（等同于 --format ndjson）",
+        json: "输出 trace（等同于 --format ndjson）；与 --list 或 --replay 同用时输出一份 JSON",
       },
       examples: [
         ["zk-elect trace logs/*.log | zk-elect explain", ""],
@@ -160,7 +160,7 @@ export const zhCN: HelpMessages = {
         json: "输出诊断结果（等同于 --format json）",
         since: "只列出在这之后还出现的问题，例如 09:54 或 2026-11-22T09:54",
         until: "只看这之前的日志",
-        ignore: "不计入的问题，按种类列出：slow-disk,even-ensemble；可重复使用",
+        ignore: "忽略这些种类的问题，例如 slow-disk,even-ensemble；可重复使用",
       },
       examples: [
         ["zk-elect diagnose /var/log/zookeeper", ""],
@@ -200,7 +200,7 @@ export const zhCN: HelpMessages = {
       },
       examples: [
         ["zk-elect lab five-server-restart", ""],
-        ["zk-elect lab partition --keep run", "之后可运行 zk-elect explain run"],
+        ["zk-elect lab partition --keep run", "保留日志，之后可运行 zk-elect explain run"],
         ["zk-elect lab --servers 3 --stay", "启动三台服务器，自己动手试"],
       ],
     },
@@ -225,8 +225,8 @@ export const zhCN: HelpMessages = {
       arguments: { scenario: `${scenario}；默认是三台没有数据的服务器` },
       options: {
         wait: "服务器何时可以结束等待：any（任何时候）、own（收完发给自己的消息后）或 all（所有消息都到达后）",
-        slow: "最多允许 k 条慢连接，其余消息按固定顺序到达（五台及以上时默认为 2）",
-        faults: "一次运行中最多允许的故障数，例如 loss=1,timeout=1,crash=1",
+        slow: "缩小搜索范围：最多 k 条连接可以延迟消息，其余连接按固定顺序及时送达（投票成员有五个及以上，且未指定 --wait 或 --walks 时，默认为 2）",
+        faults: "一次运行中每种故障最多发生几次，例如 loss=1,timeout=1,crash=1",
         property: "只检查这些性质：agreement、one-leader、best-vote",
         states: "搜索到 n 个状态就停止，退出码为 4（默认：8000000 个；如果会超过 500 MB，则相应减少）",
         walks: "不穷举，改为随机运行 n 次",
@@ -234,7 +234,7 @@ export const zhCN: HelpMessages = {
         seed: "--walks 的种子；没有 --walks 时，用于这次选举之前的随机延迟和丢包",
       },
       examples: [
-        ["zk-elect check", "三台服务器，任意延迟"],
+        ["zk-elect check", "检查三台服务器，选票可能迟到"],
         ["zk-elect check --wait own --faults loss=1", "如果丢失一张选票会怎样"],
         ["zk-elect check five-server-restart", ""],
         ["zk-elect check --counterexample one-leader | zk-elect explain", ""],
@@ -245,21 +245,21 @@ export const zhCN: HelpMessages = {
       description: "十五节关于选举的短课，每课有几道题",
       arguments: { n: "第几课，1 到 15；不写则列出全部课程和学习进度" },
       options: {
-        "no-save": "不保存学习进度（保存在 $XDG_STATE_HOME/zk-elect/learn.json）",
+        "no-save": "不保存学习进度（默认保存在 $XDG_STATE_HOME/zk-elect/learn.json）",
         json: "输出 JSON（等同于 --format json）",
       },
       examples: [
         ["zk-elect learn", ""],
-        ["zk-elect learn 3 -o lesson.md", "给课堂用"],
+        ["zk-elect learn 3 -o lesson.md", "课堂讲义"],
       ],
     },
     quiz: {
-      description: "猜猜接下来发生什么，并弄懂原因",
+      description: "答题：选举中接下来会发生什么",
       arguments: { scenario: input },
       options: {
         random: "用随机生成的选举不断出题；相同的 --seed 给出相同的题目",
         questions: "最多几题",
-        answers: "批改这些答案，例如 a,c,b（- 表示未作答）；有不对的，退出码为 1",
+        answers: "批改这些答案，例如 a,c,b（- 表示未作答）；没有全部答对时退出码为 1",
         json: "以一个 JSON 文档输出题目和答案（等同于 --format json）",
         seed: "随机种子：与 --random 同用时决定题目，否则用于随机延迟和随机丢失",
       },
@@ -336,7 +336,7 @@ steps:                  # 每一步进行到集群稳定为止
   - resume: [4]         # 恢复运行
   - partition: [[1, 2], [3, 4, 5]]
   - heal: true          # 网络恢复
-expect: { leader: 5 }   # 否则退出码为 1
+expect: { leader: 5 }   # 结果不符时退出码为 1
 
   zk-elect simulate mine.yaml                 运行
   zk-elect scenarios late-joiner > mine.yaml  从一个例子开始改
@@ -347,14 +347,14 @@ expect: { leader: 5 }   # 否则退出码为 1
 simulate 和 trace 输出 trace：每行一个 JSON 对象。第一行描述集群，最后一行是
 结果，中间是各个事件，t 是以 ms 计的时间。zxid 是 "0x100000008" 这样的字符串。
 
-  zk-elect simulate --json | jq -r .type | sort | uniq -c  有哪些事件
-  zk-elect simulate --json | zk-elect explain              explain 可以读取
+  zk-elect simulate --json | jq -r .type | sort | uniq -c  统计各类事件
+  zk-elect simulate --json | zk-elect explain              解释一份 trace
   zk-elect schema trace                                    全部字段
 
-其他命令输出一个 JSON 文档。--format document 的文档都带有 type 和 version；
---json 保持 0.1 版的形式。
+其他命令输出一个 JSON 文档。新脚本建议使用 --format document，
+它总是带有 type 和 version 字段。为兼容 0.1 版，有些命令的 --json 会省略它们。
 
-  zk-elect schema                                          有哪些文档
+  zk-elect schema                                          列出全部格式
 `,
   "exit-codes": `0  完成，预期全部成立
 1  完成，但结论是否定的：预期不成立，或发现了问题

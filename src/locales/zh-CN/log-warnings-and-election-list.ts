@@ -15,24 +15,28 @@ const warnings: Record<
   "half-line": (count) =>
     Number(count) > 1
       ? `此日志中有 ${count} 行被截断，可能缺少部分信息`
-      : "只有半行，没有读取；日志可能被截断，或仍在写入",
+      : "跳过了不完整的一行；日志可能被截断，或仍在写入",
   "long-line": (count) => `有一行超过 64 KiB，只读了开头${repeatCount(count)}`,
-  "not-utf8": (count) => `不是有效的 UTF-8，无法识别的字符以问号代替${repeatCount(count)}`,
+  "not-utf8": (count) => `不是有效的 UTF-8，无效的字节显示为问号${repeatCount(count)}`,
   "clock-backwards": (ms) => `时钟在此处倒退了 ${ms} ms；保持原来的行序`,
   "no-server": (count) =>
     `不知道这份日志是哪台服务器写的，其中 ${count} 行略去；请在文件名中写上服务器 ID，例如 zookeeper-1.log`,
   "voted-server": (sid) => `当作 S${sid} 的日志：日志中的第一张选票来自 S${sid}，而服务器通常最先收到自己的选票`,
   "assumed-server": (sid, name) =>
-    name === undefined ? `仅凭日志行上方的文字，把这些行当作 S${sid} 的` : `仅凭名称（${name}）当作 S${sid}`,
+    name === undefined
+      ? `假定这些日志行来自 S${sid}，依据只是上方的文字提到了它`
+      : `假定这是 S${sid} 的日志，依据只是名称（${name}）`,
   "same-server": (sid, other) => `这份日志与 ${other} 在同一时段都声称来自 S${sid}`,
-  "unknown-notification": (count) => `通知的写法无法识别，略去${repeatCount(count)}；请向我们报告`,
-  guessed: (at) => `格式未知；按 ZooKeeper 的日志消息识别各行${at === undefined ? "" : `，以“${at}”为时间`}`,
+  "unknown-notification": (count) => `跳过了格式未知的通知${repeatCount(count)}；请向我们报告`,
+  guessed: (at) =>
+    `日志格式未知，因此在每行中查找已知的 ZooKeeper 消息${at === undefined ? "" : `，并假定“${at}”是时间戳`}`,
   "no-time": () => "各行没有时间戳；按行的顺序处理",
   repeated: () => "日志从此处起又重复一遍；重复的内容只处理一次",
-  excerpt: () => "此日志缺了一些行（如 grep 的输出）；日志中没有的事件仍可能发生过",
+  excerpt: () => "此日志似乎被过滤过（例如用 grep）；日志中没有的事件仍可能发生过",
   nothing: () => "其中没有与选举有关的内容",
   "broken-archive": () => "压缩文件已损坏或不完整；能解压的部分已经读取",
-  "older-config": (count) => `其中 ${count} 份配置与外面的配置不同，视为旧备份，未读取；如需读取，请直接指定该压缩包`,
+  "older-config": (count) =>
+    `跳过了压缩包中的 ${count} 份配置，因为压缩包外的配置很可能更新；如需读取，请直接指定该压缩包`,
 };
 
 /** Simplified Chinese messages for reading logs, listing elections and `trace --replay`. */
@@ -46,15 +50,15 @@ export const zhCN: LogMessages = {
         : `S${sid} 日志中的时间比 S${other} ${ms > 0 ? "晚" : "早"} ${zones}：是时区不同，不是时钟不准`;
     return `注意：${what}；各日志按因果顺序排列`;
   },
-  inferred: (sids) => `注意：成员取自日志：${servers(sids)}；--config 可给出准确的成员`,
+  inferred: (sids) => `注意：根据日志推断成员为 ${servers(sids)}；要使用准确的成员列表，请指定 --config`,
   weightless: (sids) =>
     `注意：投给 ${servers(sids)} 的选票更优，却没有别的服务器投它：在设有分组的 zoo.cfg 中，它的权重可能为 0；请用 --config 给出该文件，过半才能算对`,
   moreFiles: (count, text) => `另有 ${count} 个文件：${text}`,
   configured: (file) => `注意：成员取自 ${file}`,
   differ: (folder) =>
-    `注意：${folder === undefined ? "给出" : `${folder} 里`}的配置列出的成员不同；详情请运行 zk-elect diagnose`,
+    `注意：${folder === undefined ? "" : `目录 ${folder} 中`}各配置文件列出的集群成员不一致；详情请运行 zk-elect diagnose`,
   alone: (sids, place) =>
-    `${padBeforeChinese(sids.length === 0 ? "服务器" : servers(sids))}${sids.length > 1 ? "各自" : ""}以单机模式运行（${place}）：zoo.cfg 里没有 server.N 行，所以没有集群，也没有选举；请在每台服务器上写入相同的 server.N 行`,
+    `${padBeforeChinese(sids.length === 0 ? "服务器" : servers(sids))}${sids.length > 1 ? "各自" : ""}以单机模式运行（见日志 ${place}）：zoo.cfg 里没有 server.N 行，所以没有集群，也没有选举；请在每台服务器上写入相同的 server.N 行`,
   noElection: "注意：这些日志里没有选票，因此没有可显示的选举",
   diverged: (count) => `注意：有 ${count} 行与选举算法不符；--replay 会指出是哪些`,
   picked: (shown, of) => `注意：共 ${of} 次选举，这里是 ${shown} 次；--list 列出全部，--all 显示全部`,
@@ -64,10 +68,10 @@ export const zhCN: LogMessages = {
 
   columns: { number: "#", when: "时间", looking: "LOOKING", outcome: "结果", took: "用时" },
   elected: (leader, supporters) =>
-    `S${leader} 当选${supporters.length === 0 ? "" : `，计入 ${servers(supporters)} 的选票`}`,
+    `S${leader} 当选${supporters.length === 0 ? "" : `，已知选票：${servers(supporters)}`}`,
   joined: (sids, leader) => `${servers(sids)} 加入 Leader S${leader}`,
   severalLead: (leaders) => `${servers(leaders)} 同时为 Leader！`,
-  handedOver: (leader) => `S${leader} 接任：成员变更`,
+  handedOver: (leader) => `成员变更后 S${leader} 接任`,
   unknownLeader: (sids) => `${servers(sids)} 跟随了未知的 Leader`,
   none: "没有 Leader",
   alike: (count) => `同样的还有 ${count} 次`,
@@ -78,11 +82,11 @@ export const zhCN: LogMessages = {
 
   agrees: (elections, notifications, votes, decisions) =>
     `日志与选举算法一致：${elections} 次选举，收到 ${notifications} 个通知，投出 ${votes} 张选票，作出 ${decisions} 个决定，都符合预期。`,
-  disagrees: (count) => `日志与选举算法有 ${count} 处不一致：`,
+  disagrees: (count) => `日志与选举算法有 ${count} 处不一致。选票写作 (sid, zxid, peerEpoch)。`,
   unknown: (count) =>
-    `另有 ${count} 处无法判断：日志里没有服务器收到的选票，或者那时集群成员已经变更，日志没有说明它所知的成员是哪些。`,
+    `日志中有 ${count} 次投票或决定无法核对：日志里缺少该服务器收到的选票，或者没有说明成员变更后它所知的成员列表。`,
   divergence: (sid, expected, found) =>
-    `S${sid} ${formatAction(found)}；按选举算法${expected.kind === "none" ? "不该如此" : `应当${formatAction(expected)}`}`,
+    `S${sid} ${formatAction(found)}；按选举算法${expected.kind === "none" ? `此时不应${found.kind === "vote" ? "投出新的选票" : "作出决定"}` : `应当${formatAction(expected)}`}`,
 };
 
 function formatAction(text: FormattedAction): string {
@@ -90,7 +94,7 @@ function formatAction(text: FormattedAction): string {
     case "vote":
       return `在选举轮次 ${text.election} 中投 ${text.vote}`;
     case "decide":
-      return `变为 ${text.state}${text.leader === null ? "" : `，Leader 为 ${text.leader}`}`;
+      return `变为 ${text.state}${text.leader === null ? "" : `，Leader 为 S${text.leader}`}`;
     case "none":
       return "继续 LOOKING";
   }

@@ -14,7 +14,7 @@ export const zhCN: ProtocolMessages = {
       others.length === 0
         ? ""
         : `，${servers(others)} ${leader === null ? "" : "也"}自认为是${padAfterChinese(office)}`;
-    return `最终${padAfterChinese(one)}${too}：${states.map(({ state, sids }) => `${state} ${servers(sids)}`).join("；")}。`;
+    return `最终${padAfterChinese(one)}${too}。${states.map(({ state, sids }) => `${servers(sids)} 为 ${state}`).join("；")}。`;
   },
   atCut: (office, leading) => {
     const [one, ...more] = leading;

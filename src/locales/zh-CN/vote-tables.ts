@@ -41,7 +41,7 @@ function stepText(action: StepAction): string {
   if (Array.isArray(action.partition)) {
     return `网络分区：${action.partition.map((group) => servers(extractNumbers(group))).join(" | ")}`;
   }
-  if (action.command) return `命令 ${formatStepCommand(action.command)}`;
+  if (action.command) return `执行命令 ${formatStepCommand(action.command)}`;
   return "一个步骤";
 }
 
@@ -64,12 +64,12 @@ const stateReasons: Record<StateReason, string> = {
   "quorum-lost": "失去过半的跟随者",
   "quorum-never": "始终没有过半的跟随者",
   "sync-timeout": "未能及时完成同步",
-  "leader-behind": "比 Leader 还新",
-  "epoch-behind": "epoch 比最后的 zxid 旧",
+  "leader-behind": "Leader 比自己旧",
+  "epoch-behind": "currentEpoch 文件过旧",
   "zxid-rollover": "本 epoch 的 zxid 已用尽",
   elected: "选举产生",
   joined: "加入",
-  left: "放弃了原来的 Leader",
+  left: "放弃",
   reconfigured: "成员变更",
   exited: "进程退出",
   heard: "据所收到的通知",
@@ -105,7 +105,7 @@ export const zhCN: TableCatalog = {
   because: (reason, afterMs, detail = "") => {
     const why =
       reason === "left" && detail === "" ? [] : [`${stateReasons[reason] ?? reason}${detail && `：${detail}`}`];
-    return [...why, ...(afterMs[1] > 0 ? [`${formatSpan(afterMs, " 至 ")} ms 之后`] : [])].join("，");
+    return [...why, ...(afterMs[1] > 0 ? [`${formatSpan(afterMs, " 至 ")} ms 后进入 LOOKING`] : [])].join("，");
   },
   stillLooking: "仍在 LOOKING",
   down: "已宕机",
@@ -124,16 +124,16 @@ export const zhCN: TableCatalog = {
   ownVotes: "各投自己",
   votesArrive: "收到选票，依次比较 epoch、zxid、sid",
   counting: "计票",
-  answers: "答复和旧选票",
-  noChange: "选票不再变化",
-  noChangeLate: "选票不再变化；计到过半，就不再计票",
+  answers: "其他服务器的答复",
+  noChange: "没有服务器改投",
+  noChangeLate: "没有服务器改投；票数过半后不再计票",
 
   wins: (sign) => `胜出，${sign}`,
   loses: (sign) => `落败，${sign}`,
   agrees: "一致",
-  agreesLate: "一致，已迟",
-  old: (comparisonText) => `旧，${comparisonText}`,
-  oldVotes: "旧选票在发送方选定 Leader 之前发出",
+  agreesLate: "一致，未计入",
+  old: (comparisonText) => `${comparisonText}（旧）`,
+  oldVotes: "“旧”表示发送方在选定 Leader 之前发出的选票",
   weightless: "落败，权重为 0",
   rule: { peerEpoch: "epoch", zxid: "zxid", sid: "sid" },
   newerElection: (epoch, comparison) => `选举轮次 ${epoch} 较新；${comparison}`,
@@ -146,7 +146,7 @@ export const zhCN: TableCatalog = {
   reports: (state: ServerState, leader, otherEpoch) =>
     `${state}${state === "LEADING" ? "" : ` ${leader === null ? "-" : `S${leader}`}`}${otherEpoch === undefined ? "" : `，epoch ${otherEpoch}`}`,
   observer: "观察者，已回复",
-  first: "胜出，第一张选票",
+  first: "胜出，此前没有选票",
   noVote: "无",
   answersInstead: "以答复为准",
   quorumReached: "过半",
@@ -156,12 +156,12 @@ export const zhCN: TableCatalog = {
   told: (leader) => `S${leader} 是 Leader`,
 
   triedAgain: (sids, from, to) =>
-    `${servers(sids)} 在 ${from === to ? `${from} ms` : `${from} 到 ${to} ms`} 内没有收到新消息，于是重试。`,
+    `${servers(sids)} 在 ${from === to ? `${from} ms` : `${from} 到 ${to} ms`} 内没有收到新的选票，于是再次尝试交换选票。`,
   finalized: (ms) => `等了 ${ms} ms，没有收到更优的选票。`,
   become: (becoming) =>
     `${becoming.map(({ state, sids, leader }) => `${servers(sids)} 变为 ${state}${leader === undefined ? "" : `，跟随 S${leader}`}`).join("；")}。`,
   joins: (sids, leader, told) => `${servers(sids)} 根据 ${servers(told)} 的答复，加入 Leader S${leader}。`,
-  established: (epoch) => `过半跟随，进入 epoch ${epoch}。`,
+  established: (epoch) => `过半的服务器已跟随 Leader，进入 epoch ${epoch}。`,
   commit: (count, leader, zxid, on) =>
     `Leader S${leader} 提交 ${count} 个事务（${count === 1 ? "" : "到 "}zxid ${zxid}），${servers(on)} 已写入。`,
   nothingCommitted: "没有 Leader 在服务，什么也没有写入。",
@@ -179,11 +179,11 @@ export const zhCN: TableCatalog = {
   pending: (vote, support, ms, waitMs) =>
     `${ms} ms 后尚未决定：${vote} 得到 ${formatSupport(support)}，已经过半，但等待更优选票的 ${waitMs} ms 还没有过去。`,
   turnedAway: (sid, accepted, leader, epoch) =>
-    `S${sid} 已接受 epoch ${accepted}，而 Leader S${leader} 在 epoch ${epoch} 中服务：它会一再被拒绝。`,
+    `S${sid} 已接受 epoch ${accepted}，而 Leader S${leader} 在 epoch ${epoch} 中服务，这个 epoch 更旧，所以 S${sid} 会一再被拒绝。`,
   noLeader: (sids) => `没有 Leader：${servers(sids)} 仍在 LOOKING。`,
   end: (leader, byState) =>
     `最终${leader === null ? "没有 Leader" : ` S${leader} 是 Leader`}：${byState
-      .map(({ state, sids }) => `${state} ${servers(sids)}`)
+      .map(({ state, sids }) => `${servers(sids)} 为 ${state}`)
       .join("；")}。`,
   repeats: (ms) => `如果不加干预，同样的过程每隔 ${ms} ms 就会重复一次，没有尽头。`,
   expected: (met, leader, found) => {

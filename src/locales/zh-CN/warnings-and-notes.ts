@@ -10,7 +10,7 @@ export const zhCN: NoticeMessages = {
     },
     messages: (votes) => (votes ? "发送过的每一张选票" : "发送过的每一条消息"),
     fromFlags: "用选项写出同一个例子，便于修改",
-    whyNot: (sid) => `S${sid} 差在哪里`,
+    whyNot: (sid) => `S${sid} 怎样才能当选`,
     whatIf: (sid) => `假如 S${sid} 在线`,
     term: "查询术语，例如 recvset",
     full: "每一次比较",
@@ -24,11 +24,12 @@ export const zhCN: NoticeMessages = {
   zk-elect diagnose …      哪里有问题，如何解决
   zk-elect trace … --json  供其他程序读取的 trace
 `,
-  readAs: (command) => `注意：读作 ${command}`,
-  votesAs: (vote, order) => `注意：${vote} 按 ${order} 读取；如果不是这样，请在选票上方按顺序写出各项名称`,
+  readAs: (command) => `注意：输入的文字被理解为：${command}`,
+  votesAs: (vote, order) =>
+    `注意：选票 ${vote} 按 ${order} 读取；如果不对，请在选票上方加一行，在括号中按正确的顺序写出这些名称`,
   unread: (columns) => `注意：没有使用 ${columns.join("、")}`,
   lettered: (names, sids) =>
-    `注意：${list(names)} 在这里是 ${list(sids.map((sid) => `S${sid}`))}；选票相同时，编号大者胜出`,
+    `注意：${list(names)} 在这里是 ${list(sids.map((sid) => `S${sid}`))}；其他条件相同时，编号（sid）最大的胜出`,
   unsimulated: (settings) =>
     `注意：忽略 ${list(settings)}：它${settings.length > 1 ? "们" : ""}开启的功能不在模拟范围内`,
   ignored: (protocols, what) => `注意：${list(protocols)} 会忽略 ${list(what)}`,
@@ -41,27 +42,27 @@ export const zhCN: NoticeMessages = {
   leftOut: (sids, of) =>
     `注意：表中有 ${sids.length} 台服务器，按整个集群处理；如果集群共有 ${of} 台，其余已宕机，请加上 --servers ${of} --start ${sids.join("+")}`,
   serverOfExample: (sids) =>
-    `注意：--server ${sids.join(",")} 只显示示例中的 ${serversInOrder(sids)}；要定义自己的集群，请用 --servers`,
-  silentPipe: (seconds) => `注意：标准输入 ${seconds} 秒内没有内容，不再等待；要一直等待，请把名称写成 -`,
+    `注意：--server ${sids.join(",")} 不是定义集群，而是选择默认示例中的 ${serversInOrder(sids)}；要定义自己的集群，请用 --servers`,
+  silentPipe: (seconds) => `注意：标准输入 ${seconds} 秒内没有数据，已忽略；要一直等待，请把文件名写成 -`,
   bareHex: (zxid) => `注意：zxid ${zxid} 按十进制读取；如果是十六进制（例如来自事务日志的文件名），请写成 0x${zxid}`,
   failWithoutLeader: (sids) =>
-    `注意：在 --fail 之前，所有服务器会先选出 Leader，zxid 因此变得相同；要跳过这次选举，请改用 --down ${sids.join(",")}，或加上 --leader SID`,
+    `注意：没有指定 Leader，所以在 --fail 生效之前会先选出一个，之后所有服务器的 zxid 都相同；要跳过这次选举，请把 --fail 换成 --down ${sids.join(",")}，或用 --leader 指定初始 Leader`,
   startsTogether: (sids) =>
-    `注意：一个 start 步骤让它们同时启动；要依次启动，请每台写一个步骤，或用 --start ${sids.join(",")}`,
+    `注意：同一个 start 步骤中的服务器会同时启动；要依次启动，请每台写一个步骤，或用 --start ${sids.join(",")}`,
   pods: {
     inOrder: (sids) =>
       `注意：Pod 依次启动（podManagementPolicy: OrderedReady），并假定没有 Leader 时也能就绪；要同时启动，请用 --start ${sids.join("+")}`,
     firstAlone: (sids) =>
-      `注意：只有 S${sids[0]} 启动：其余 Pod 要等它就绪（podManagementPolicy: OrderedReady），而它的探针要求已有 Leader，这需要过半；podManagementPolicy: Parallel 会让它们同时启动，在这里用 --start ${sids.join("+")}`,
+      `注意：只有 S${sids[0]} 启动：其余 Pod 要等它就绪（podManagementPolicy: OrderedReady），而它永远不会就绪：就绪探针要求已有 Leader，选出 Leader 又需要过半。要让 Pod 同时启动，请设置 podManagementPolicy: Parallel；要模拟这个设置，请用 --start ${sids.join("+")}`,
     joining: (sids) =>
       `注意：Operator 先让 S${sids[0]} 单独组成集群，其余再加入；要同时启动，请用 --start ${sids.join("+")}`,
   },
   off: (sids) => `注意：${servers(sids)} 在服务器列表里，但文件没有启动对应的容器`,
   elsewhere: (sids, others) =>
-    `注意：文件里没有 ${servers(sids)} 的容器，按运行在别处处理；如果没有运行，请用 --start ${others.join("+")}`,
+    `注意：文件里没有 ${servers(sids)} 的容器，因此假定在别处运行；要只启动其余服务器，请用 --start ${others.join("+")}`,
   sidsAsEpochs: ({ text, sid, counter }, counters) =>
-    `注意：${text} 表示 epoch ${sid} 的第 ${counter} 次写入；如果想说 S${sid} 的 zxid 是 ${counter}，请用 --zxid ${counters.join(",")}`,
+    `注意：${text} 表示 epoch ${sid} 的第 ${counter} 次写入；如果想说 S${sid} 的 zxid 是 ${counter}，请按服务器的顺序只写 zxid：--zxid ${counters.join(",")}`,
   gap: (sid, line) => `注意：trace 在第 ${line} 行之前缺少几行（S${sid} 的变化）；以下内容可能有误`,
   votesMissing: (votes, of) => `注意：trace 缺少几行，收到的 ${of} 张选票只剩 ${votes} 张；以下内容可能有误`,
-  runAgain: (line) => `trace 在第 ${line} 行之后中断；按开头记录的场景从头运行到底`,
+  runAgain: (line) => `trace 在第 ${line} 行之后中断；因此按文件头记录的场景重新模拟`,
 };

@@ -64,7 +64,7 @@ export function buildFullExplanationBlocks(
     const when = cutAfter !== undefined && part === lastStep ? words.upToCut(begins) : begins;
     blocks.push({ kind: "heading", text: heading, ...(when !== undefined && { note: when }) });
     for (const one of told) {
-      const label = one.label === undefined ? {} : { label: one.label };
+      const label = one.label === undefined ? {} : { label: formatLabel(one.label) };
       blocks.push({ kind: "entry", ...label, text: one.text, ...note(one) });
     }
   }
@@ -77,6 +77,11 @@ export function buildFullExplanationBlocks(
     for (const text of today) blocks.push({ kind: "entry", text });
   }
   return blocks;
+}
+
+/** Turns a sid such as "3" into the server name "S3". Other labels, such as Kafka partition names, stay as they are. */
+function formatLabel(label: string): string {
+  return /^\d+$/.test(label) ? `S${label}` : label;
 }
 
 /** A sentence cites at most this many ranges of trace lines, such as "7-9". */

@@ -64,10 +64,7 @@ async function explainBrief(source: Source, options: ExplainOptions, { style }: 
   if (options.format === "json") return { text: renderExplanationJson({ answer, unknown }), met };
   const { messages } = style();
   const words = explainMessagesOf(messages.language);
-  const texts = [
-    renderHeadline({ answer, unknown }, messages, words),
-    ...unknown.map((what) => describeUnknown(what, words)),
-  ];
+  const texts = [renderHeadline({ answer, unknown }, words), ...unknown.map((what) => describeUnknown(what, words))];
   return { text: `${words.paragraph(texts)}\n`, met };
 }
 

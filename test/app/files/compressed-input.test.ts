@@ -20,15 +20,19 @@ test.each([
   [
     "cluster.xlsx",
     zip("[Content_Types].xml"),
-    "is a document (Office), not a text file; save it as plain text, or as CSV if it is a table",
+    "this input is a document (Office), not a text file; save it as plain text, or as CSV if it is a table",
   ],
   [
     "cluster.rtf",
     "{\\rtf1 servers: 3}",
-    "is a document (RTF), not a text file; save it as plain text, or as CSV if it is a table",
+    "this input is a document (RTF), not a text file; save it as plain text, or as CSV if it is a table",
   ],
-  ["slide.png", "\x89PNG\r\n", "is an image (PNG); only text files can be read"],
-  ["cluster.bz2", "BZh9", "is compressed with bzip2, which is not supported; unpack it first: bzip2 -dk cluster.bz2"],
+  ["slide.png", "\x89PNG\r\n", "this input is an image (PNG); only text files can be read"],
+  [
+    "cluster.bz2",
+    "BZh9",
+    "this input is compressed with bzip2, which is not supported; unpack it first: bzip2 -dk cluster.bz2",
+  ],
 ])("every command names the file type of %s", async (name, content, problem) => {
   writeFileSync(join(folder, name), Buffer.from(content, "latin1"));
   for (const command of ["simulate", "explain", "table", "compare"]) {
@@ -41,7 +45,9 @@ test("commands that do not read logs ask the user to unpack an archive", async (
   writeFileSync(join(folder, "cluster.tgz"), gzipSync(tarOf({ "cluster.yaml": text })));
   for (const command of ["simulate", "table", "compare"]) {
     const { err } = await runIn(folder, [command, "cluster.zip"]);
-    expect(err).toContain("is compressed with zip, which is not supported; unpack it first: unzip cluster.zip\n");
+    expect(err).toContain(
+      "this input is compressed with zip, which is not supported; unpack it first: unzip cluster.zip\n",
+    );
     expect((await runIn(folder, [command, "cluster.tgz"])).err).toContain("unpack it first: tar xf cluster.tgz\n");
   }
   expect((await runIn(folder, ["explain", "cluster.zip"])).err).toContain("cluster.zip: contains no logs");

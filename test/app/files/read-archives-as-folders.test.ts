@@ -333,7 +333,7 @@ describe("damaged or unsupported archives", () => {
     }
     expect(await runIn(writeTestFolder({ "a.zip": "PK\x03\x04" }), ["diagnose", "a.zip"])).toMatchObject({
       code: 2,
-      err: "zk-elect: a.zip: is a damaged or truncated compressed file; copy it again\n",
+      err: "zk-elect: a.zip: this input is a damaged or truncated compressed file; copy it again\n",
     });
   });
 
@@ -345,7 +345,7 @@ describe("damaged or unsupported archives", () => {
       "some.zip": zipOf([other, secret]),
       "long.zip": zipOf([other, { name: "zk2.log", text: "?", method: 9 }]),
     });
-    const first = "is encrypted; unpack it first, with its password: unzip";
+    const first = "this input is encrypted; unpack it first, with its password: unzip";
     expect((await runIn(cwd, ["diagnose", "all.zip"])).err).toBe(`zk-elect: all.zip: ${first} all.zip\n`);
     expect(await runIn(cwd, ["diagnose", "some.zip"])).toMatchObject({
       code: 2,
@@ -353,7 +353,7 @@ describe("damaged or unsupported archives", () => {
       err: `zk-elect: some.zip/zk2.log: ${first} some.zip\n`,
     });
     expect((await runIn(cwd, ["diagnose", "long.zip"])).err).toBe(
-      "zk-elect: long.zip/zk2.log: is compressed with Deflate64, which is not supported; unpack it first: unzip long.zip\n",
+      "zk-elect: long.zip/zk2.log: this input is compressed with Deflate64, which is not supported; unpack it first: unzip long.zip\n",
     );
   });
 
@@ -398,7 +398,7 @@ describe("damaged or unsupported archives", () => {
       ["my logs.z01", "my logs.zip", "my logs-whole.zip", "zip -s 0 './my logs.zip' --out './my logs-whole.zip'"],
     ] as const) {
       const parts = { [first]: whole.subarray(0, half), [second]: whole.subarray(half) };
-      const problem = `./${second}: is one part of a split archive; join the parts first: ${command}\n`;
+      const problem = `./${second}: this input is one part of a split archive; join the parts first: ${command}\n`;
       expect(await runIn(writeTestFolder(parts), ["diagnose", "."])).toMatchObject({
         code: 2,
         err: expect.stringContaining(problem),
@@ -440,7 +440,7 @@ describe("damaged or unsupported archives", () => {
       expect(await runIn(cwd, ["diagnose", "a.tar"])).toMatchObject({
         code: 2,
         out: expect.stringContaining(unreachable),
-        err: `zk-elect: a.tar/${place}: is compressed inside another archive; unpack the outer archive first: tar xf a.tar\n`,
+        err: `zk-elect: a.tar/${place}: this input is compressed inside another archive; unpack the outer archive first: tar xf a.tar\n`,
       });
     }
   });
@@ -455,7 +455,7 @@ describe("damaged or unsupported archives", () => {
     const cwd = writeTestFolder({ [name]: Buffer.from(magic, "hex") });
     for (const path of [name, "."]) {
       const shown = path === "." ? `./${name}` : name;
-      const problem = `is compressed with ${kind}, which is not supported; unpack it first: ${command} ${shown}`;
+      const problem = `this input is compressed with ${kind}, which is not supported; unpack it first: ${command} ${shown}`;
       expect(await runIn(cwd, ["diagnose", path])).toEqual({
         code: 2,
         out: "",
@@ -466,7 +466,9 @@ describe("damaged or unsupported archives", () => {
 
   test("a zip that declares an implausibly large size is rejected before unpacking", async () => {
     const cwd = writeTestFolder({ "a.zip": zipOf([{ name: "zk1.log", text: failingLog, length: 2 ** 31 }]) });
-    expect((await runIn(cwd, ["diagnose", "a.zip"])).err).toContain("a.zip: unpacks to more than 250 times its size");
+    expect((await runIn(cwd, ["diagnose", "a.zip"])).err).toContain(
+      "a.zip: this input unpacks to more than 250 times its size",
+    );
   });
 
   test("unpacking stops early if the data grows far more than logs do", async () => {
@@ -477,7 +479,7 @@ describe("damaged or unsupported archives", () => {
       "zk2.log": failingLog,
     });
     const problem =
-      "unpacks to more than 250 times its size, which is unusual for logs; if you trust it, unpack it yourself: tar xzf";
+      "this input unpacks to more than 250 times its size, which is unusual for logs; if you trust it, unpack it yourself: tar xzf";
     expect(await runIn(cwd, ["diagnose", "."])).toMatchObject({
       code: 2,
       out: expect.stringContaining(unreachable),

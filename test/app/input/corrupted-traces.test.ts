@@ -63,7 +63,7 @@ describe("a truncated trace", () => {
       expect(await runAndCheckOutput(["explain"], cut)).toBe(0);
       const { err } = await run(["table", "-"], { stdin: `${cut.join("\n")}\n` });
       expect(err).toBe(
-        `zk-elect: -:${end}: the trace is cut short after this line; expected a result as the last line\n`,
+        `zk-elect: -:${end}: the trace is cut short after this line; a complete trace ends with a line of type "result"\n`,
       );
     }
   });
@@ -107,7 +107,7 @@ describe("table on a trace with one changed field or line", () => {
     [
       "names a missing time",
       () => race?.map((line) => line.replace(/("type":"watch"),"t":\d+/, "$1")),
-      /^\d+: t: missing/,
+      /^\d+: t: this field is missing/,
     ],
   ])("%s", async (_, lines, expected) => {
     expect(await refusal(lines())).toMatch(expected);

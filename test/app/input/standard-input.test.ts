@@ -21,7 +21,7 @@ test("simulate ignores an empty pipe, but explain reports it as an error", async
   expect(await run(["explain"], { stdin: "" })).toMatchObject({
     code: 2,
     out: "",
-    err: expect.stringContaining("-: is empty"),
+    err: expect.stringContaining("-: this input is empty"),
   });
 });
 

@@ -17,33 +17,29 @@ test.each(["en", "zh-CN", "zh-TW"])("the default output in %s fits 80 by 24 with
 });
 
 test.each([
-  [
-    "--wait own",
-    0,
-    "Search bounds: a server's timer expires only after all messages to that server have arrived, no faults.",
-  ],
+  ["--wait own", 0, "Assumptions: a server stops waiting only when no message is on its way to it; no faults."],
   [
     "--slow 1",
     0,
-    "Search bounds: at most 1 slow connection (the other connections deliver in a fixed order), no faults.",
+    "Assumptions: at most 1 connection is slow, and messages on the others always arrive in the same order; no faults.",
   ],
-  ["--property best-vote", 0, "holds within the bounds"],
+  ["--property best-vote", 0, "holds under assumptions"],
   ["--wait all --faults loss=1,timeout", 0, "at most 1 lost message and 1 timeout."],
   ["--wait own --faults loss=1", 1, "A vote from S3 to S2 is lost."],
   [
     "five-server-restart --latency 1-20",
     0,
-    "The check ignores the scenario's latency and message loss. It uses its own bounds on delays and faults.",
+    "The check ignores the scenario's latency and message loss. It uses these assumptions instead.",
   ],
   [
     "five-server-cold-start",
     0,
-    "Election in step 3 among S1, S2 and S3: only S3 can win in the runs that were checked.",
+    "Election in step 3 among S1, S2 and S3: only S3 can win, under the assumptions below.",
   ],
   ["--states 50", 4, "Incomplete: the search stopped after 50 states"],
   ["--states 1000", 1, "Incomplete: the search stopped after 1,000 states"],
-  ["--walks 50 --wait own --seed 7", 4, "Incomplete: the search tried only 50 random walks (seed 7)."],
-  ["--walks 200", 1, "(shorter runs may exist)"],
+  ["--walks 50 --wait own --seed 7", 4, "Incomplete: the search tried only 50 random message orders (seed 7)."],
+  ["--walks 200", 1, "; a shorter example may exist)"],
 ])("check %s exits with %i and says %j", async (flags, expectedCode, text) => {
   const { code, out } = await runCheck(flags);
   expect(code).toBe(expectedCode);
@@ -68,7 +64,7 @@ test("random walks print one JSON line that depends only on the seed", async () 
 
 test.each([
   [["check"], /^\rzk-elect: 1 state, depth 0, 0 MB/],
-  [["check", "--walks", "100"], /^\rzk-elect: 64 of 100 walks/],
+  [["check", "--walks", "100"], /^\rzk-elect: 64 of 100 random orders/],
 ])("%j shows progress on a terminal, and erases it", async (argv, expected) => {
   const ran = { code: -1, out: "", err: "", files: {} };
   const io = fakeIo({}, ran);
@@ -113,12 +109,12 @@ describe("--counterexample", async () => {
     expect(out).not.toContain("500 ms");
   });
 
-  test("prints nothing and names the bounds if there is none", async () => {
+  test("prints nothing and names the assumptions if there is none", async () => {
     const ran = await runCheck("--counterexample best-vote -o run.ndjson");
     expect(ran).toMatchObject({
       code: 0,
       out: "",
-      err: expect.stringContaining("Search bounds: any message delay, no faults."),
+      err: expect.stringContaining("Assumptions: any message delay; no faults."),
     });
     expect(ran.files).toEqual({});
   });

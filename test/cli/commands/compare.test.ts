@@ -38,7 +38,7 @@ describe("zk-elect compare", () => {
     const { out } = await run(["compare", "no-quorum", "-f", "csv", "--protocols", "zookeeper", "--runs", "3"]);
     expect(out.split("\r\n")).toEqual([
       "protocol,leader,leading,eligible,messages,watches,attempts,unit,withoutLeaderMs,twoLeadersMs,twoLeadersUntil,write,decides,runs,leaders,writes,medianWithoutLeaderMs,medianTwoLeadersMs,medianTwoLeadersUntil,medianMessages,medianAttempts,worstWithoutLeaderMs,worstTwoLeadersMs,worstTwoLeadersUntil,worstMessages,worstAttempts,withoutServiceMs,medianWithoutServiceMs,worstWithoutServiceMs,withoutServiceUntil,medianWithoutServiceUntil,worstWithoutServiceUntil",
-      'zookeeper,,,none,5,,2,round,,0,,none,"the server with the highest epoch, then zxid, then sid (ZooKeeper 3.4 to 3.9)",1,none:1,none:1,,0,,5,2,,0,,5,2,,,,,,',
+      'zookeeper,,,none,5,,2,round,,0,,none,"the server with the highest epoch; on a tie, the highest zxid, then the highest server id (ZooKeeper 3.4 to 3.9)",1,none:1,none:1,,0,,5,2,,0,,5,2,,,,,,',
       "",
     ]);
   });
@@ -177,7 +177,7 @@ describe("a protocol that cannot run the scenario", () => {
   const text = "servers: 3\nleader: 1\nkafka-controller: { partitions: [{ name: a, replicas: [1], isr: [] }] }\n";
   const files = { "noisr.yaml": text, "own.yaml": `protocol: kafka-controller\n${text}` };
   const why = (place: string) =>
-    `${place}: kafka-controller.partitions[0].isr: the partition has no in-sync replica; list at least one of these servers: 1`;
+    `${place}: kafka-controller.partitions[0].isr: the partition has no in-sync replica; list at least one of its replicas (server 1)`;
 
   test.each([
     ["noisr.yaml", "3:65"],
@@ -194,7 +194,7 @@ describe("a protocol that cannot run the scenario", () => {
         .map((line) => line.split(",")[0]),
     ).toEqual(others);
     expect(err).toBe(
-      `zk-elect: note: kafka-controller does not support this scenario and is skipped: ${why(`${file}:${place}`)}\n`,
+      `zk-elect: note: kafka-controller is skipped, because it cannot run this scenario (${why(`${file}:${place}`)})\n`,
     );
   });
 

@@ -22,8 +22,9 @@ duplicate-myid/zookeeper-2.log and duplicate-myid/zookeeper-3.log.
   Fix:
     1. Correct the myid files (ZOO_MY_ID in containers), so that each id is used
        once.
-    2. Restart the servers that had a wrong id, one at a time (while there is a
-       leader, wait for each server to rejoin).
+    2. Restart the servers that had a wrong id, one at a time. Wait for each
+       server to rejoin before you restart the next, unless there is no leader
+       to join.
 
 1 problem found in 3 logs of 2 servers and 3 configurations (1 election). These
 logs do not show a leader with a quorum. There is no log of S3.
@@ -170,11 +171,11 @@ S3.
   test("that are unusable are bad input, unless another file is usable", async () => {
     const files = { "a.txt": "hello\n", "b.log": log };
     expect(await runAndGetErrors(["diagnose", "a.txt"], { files })).toEqual([
-      "a.txt: is neither a server log nor a configuration",
+      "a.txt: this input is neither a server log nor a configuration",
     ]);
     expect(await run(["diagnose", "a.txt", "b.log"], { files })).toMatchObject({
       code: 0,
-      err: "zk-elect: a.txt: is neither a server log nor a configuration\n",
+      err: "zk-elect: a.txt: this input is neither a server log nor a configuration\n",
     });
     expect(await runAndGetErrors(["diagnose", "c.log"], { files })).toEqual(["c.log: no such file or directory"]);
     expect(await runAndGetErrors(["diagnose"])).toEqual([

@@ -117,7 +117,7 @@ describe("formats of rules", () => {
     const { out } = await run(["rules", "--no-color"], { columns: 50, env: { LANG: "C.UTF-8" } });
     const said = out.split("\n").filter((line) => !line.startsWith('"'));
     for (const line of said) expect(line.length, line).toBeLessThanOrEqual(50);
-    expect(out).toMatch(/^ {2}peerEpoch {6}in a vote: the currentEpoch of\n {17}the proposed server/m);
+    expect(out).toMatch(/^ {2}peerEpoch {6}the currentEpoch of the server\n {17}that a vote proposes as leader/m);
   });
 });
 

@@ -35,10 +35,10 @@ describe("votes", () => {
   test("in an even split are a tie, and votes that never arrived are not compared", async () => {
     const text = await runAndJoinLines(full, "servers: 4\nleader: 4\nsteps: [{ partition: [[1, 2], [3, 4]] }]\n");
     expect(text).toMatch(
-      /^There is no leader: candidates \(2, 0\) and \(4, 0\) each have 2 of 4 votes, but a quorum is 3\./,
+      /^There is no leader: S2 \(zxid 0\) and S4 \(zxid 0\) each have 2 of 4 votes, but a quorum is 3\./,
     );
-    expect(text).toContain("S2 not heard: a network partition blocked its vote");
-    expect(text).not.toContain("lower sid (2 < 4)");
+    expect(text).toContain("S2 a network partition blocked its vote");
+    expect(text).not.toContain("lower server id (sid 2 < 4)");
   });
 
   test("are reported for each side of a partition in which no side has a quorum", async () => {
@@ -59,12 +59,12 @@ describe("votes", () => {
         await runAndJoinLines(["explain", name, "--full"]),
         await runAndJoinLines(["simulate", name, "--messages"]),
       ]) {
-        expect(text).toContain('Answers and older votes "old" marks a vote sent before its sender found a leader');
+        expect(text).toContain('The other servers answer "old" marks a vote sent before its sender found a leader');
         expect(text).not.toContain("Round 3");
       }
     }
     expect(await runAndJoinLines(["simulate", "late-joiner", "--messages"])).toContain(
-      "S1 (4, 8) old, loses, zxid 8 < 9",
+      "S1 (4, 8) loses, zxid 8 < 9 (old)",
     );
   });
 });
@@ -130,7 +130,9 @@ steps: [{ write: 2 }, { fail: [3] }, { restart: [3] }, { write: { n: 1, reach: [
       /2:1, which leader S3 never had\. So S2 truncates its log back to zxid 1:10 \(TRUNC\)/,
     );
     const late = await runAndJoinLines(["explain", "deposed-leader-late", "--full"]);
-    expect(late).toContain("has already written in a later epoch and cannot use TRUNC");
+    expect(late).toContain(
+      "the leader's log continues in a later epoch. In this case, ZooKeeper does not remove extra transactions by truncating a log (TRUNC)",
+    );
     expect(late).not.toContain("across epochs");
   });
 
@@ -191,8 +193,8 @@ describe("FAQ answers agree with simulations", () => {
   });
 
   test("a server that is still LOOKING gets answers after the election", async () => {
-    expect(await runAndJoinLines(["simulate", "late-joiner", "--messages"])).toContain("Answers and older votes");
-    expect(await card("notification")).toContain("a server only replies to servers that are still LOOKING");
+    expect(await runAndJoinLines(["simulate", "late-joiner", "--messages"])).toContain("The other servers answer");
+    expect(await card("notification")).toContain("it sends its vote only in reply to servers that are still LOOKING");
     expect(await runAndJoinLines(["rules", "--source"])).not.toContain("nothing more is sent");
   });
 
@@ -201,7 +203,7 @@ describe("FAQ answers agree with simulations", () => {
     const scenario = `servers: [${servers}]\nsteps: [{ start: [1, 2, 4, 5] }]\n`;
     expect(await runAndJoinLines(["simulate", "my.yaml"], scenario)).toContain("S5 becomes the leader");
     expect(await card("groups")).toContain(
-      "with three groups of three servers, four servers can be a quorum: two from one group and two from another",
+      "A hierarchical quorum can be smaller than a majority of all servers. With three groups of three servers, four servers can be enough: two from one group and two from another",
     );
   });
 
@@ -227,9 +229,11 @@ describe("--what-if", () => {
     );
     expect(more).toContain("S5 ends as FOLLOWING instead of DOWN.");
     const write = await runAndJoinLines(["explain", "five-server-restart", "--what-if", "3.zxid=9"]);
-    expect(write).toContain("Transaction 9 was logged only on S3, and is never committed");
+    expect(write).toContain("The transaction with zxid 9 was logged only on S3, and is never committed");
     const by = await runAndJoinLines(["explain", "five-server-restart", "--what-if", "1.zxid=7"]);
-    expect(by).toContain("What changes: the election is decided by zxid instead of sid.");
+    expect(by).toContain(
+      "What changes: the election is decided by the last write (zxid) instead of the server id (sid).",
+    );
   });
 
   test('omits the "What changes" remark if the leader changes', async () => {

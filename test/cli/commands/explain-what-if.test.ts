@@ -82,9 +82,9 @@ test("a simulated trace can be run again, but a trace of real logs cannot", asyn
   const real = trace.replace('"source":"simulation"', '"source":"log"');
   const { code, out } = await run(["explain", "--why-not", "4"], { stdin: real });
   expect(code).toBe(0);
-  expect(out).toContain("It lost to S2 in round 2: lower zxid (7 < 8)");
+  expect(out).toContain("S4 lost to S2 in round 2: lower zxid (7 < 8)");
   expect(out.replace(/\s+/g, " ")).toContain(
-    "It is unknown which change would make this server win: an election from real logs cannot be rerun.",
+    "zk-elect cannot tell which change would make S4 win: an election from real logs cannot be rerun.",
   );
   expect(await runAndGetErrors(["explain", "-", "--what-if", "5.up"], { stdin: real })).toEqual([
     "--what-if: an election from real logs cannot be simulated again; expected a scenario, or the trace of a simulation",

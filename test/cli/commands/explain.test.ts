@@ -67,7 +67,7 @@ describe.each(names.map((name, turn) => [name, turn] as const))("the scenario %s
     const { out: whole } = await run(["explain", name, "--full"]);
     const answer = whole.slice(0, whole.indexOf("\n\n")).replace(/\n/g, " ");
     // For a tie, the brief explanation names one vote, and the full explanation names all.
-    const brief = answer.replace(/candidates \([^)]*\) and (\([^)]*\)) each have/, "candidate $1 has");
+    const brief = answer.replace(/S\d+ \([^)]*\) and (S\d+ \([^)]*\)) each have/, "$1 has");
     // The full answer may continue with what happened to transactions, so compare only its start.
     expect(brief.slice(0, out.trimEnd().length)).toBe(out.trimEnd());
   });
@@ -175,7 +175,7 @@ describe("a truncated trace", async () => {
     ]);
     expect(await runAndGetErrors(["explain"], { stdin: `${lines.slice(1).join("\n")}\n` })).toHaveLength(1);
     expect(await runAndGetErrors(["explain"], { stdin: "" })).toEqual([
-      "-: is empty; expected a scenario (JSON, YAML or zoo.cfg)",
+      "-: this input is empty; expected a scenario (JSON, YAML or zoo.cfg)",
     ]);
   });
 });
@@ -215,7 +215,9 @@ describe("a trace of incomplete logs", async () => {
     expect(others.find(({ sid }) => sid === 4)).toMatchObject({ criterion: "unknown", own: null });
     expect(unknown).toContainEqual({ kind: "silent", sids: [4] });
     const { out } = await run(["explain", "--full"], { stdin });
-    expect(out).toMatch(/^S2 leads: S1, S2 and S4 vote for it \(3 of 5\)\. Some votes are missing from the\s+trace\./);
+    expect(out).toMatch(
+      /^S2 leads: S1, S2 and S4 vote for it \(3 of 5\)\. The trace shows too little of the\s+voting to say why S2 won\./,
+    );
   });
 
   test("identifies a leader whose own log is missing from the logs of its followers", async () => {
@@ -237,7 +239,7 @@ describe("filtering an explanation", () => {
   test("--server shows that a server received the leader's committed writes", async () => {
     const stdin = "servers: 3\nleader: 3\nsteps: [{ write: 2 }, { fail: [3] }]\n";
     const { out } = await run(["explain", "-", "--server", "1"], { stdin });
-    expect(out).toContain("Leader S3 commits 2 transactions, up to zxid 2, on S1, S2 and S3.");
+    expect(out).toContain("Leader S3 commits 2 transactions on S1, S2 and S3. The last one has zxid 2.");
   });
 
   test("--round shows only that round's facts", async () => {

@@ -58,10 +58,10 @@ test("the final question simulates any change that the user types", async () => 
   const keys = questions.map(({ answer }) => answer);
   const { out, err } = await runWithTypedInput([], [...keys, "4.zxid=5", "what?", "1.down 4.zxid=9", "4.epoch=3"]);
   expect(out).toContain("6 of 6 right.");
-  expect(out).toContain("Wrong: with the change 4.zxid=5, S2 leads.");
+  expect(out).toContain('Wrong: with your answer "4.zxid=5", S2 leads.');
   expect(err).toContain('found "what?"');
   expect(out).toContain("You made 2 changes, but one is enough.");
-  expect(out).toContain("Right: with the change 4.epoch=3, S4 leads.");
+  expect(out).toContain('Right: your answer "4.epoch=3" makes S4 the leader.');
   expect(open).toMatchObject({ server: 4, example: "4.zxid=8" });
 });
 

@@ -29,7 +29,7 @@ describe("a configuration among the logs", () => {
     const { err } = await run(["trace", ...names, "b.cfg", "--list"], {
       files: { ...files, "b.cfg": "clientPort=2181\nserver.1=a:1:2\nserver.7=b:1:2\n" },
     });
-    expect(err).toContain("the configurations list different members");
+    expect(err).toContain("the configuration files disagree about the ensemble's members");
   });
 
   test("is rejected if no log is given", async () => {
@@ -42,7 +42,7 @@ describe("trace --list", () => {
   test("can be printed as Markdown or CSV", async () => {
     const { out: page } = await trace("leader-crash", "--list", "--format", "markdown");
     expect(page.split("\n")[0]).toBe("| \\# | when | LOOKING | outcome | took |");
-    expect(page).toContain("| S5 elected, counted S1, S2 and S5 | 0.317 s |");
+    expect(page).toContain("| S5 elected, votes seen: S1, S2, S5 | 0.317 s |");
     const { out: rows } = await trace("leader-crash", "--list", "--format", "csv", "--lang", "zh-CN");
     expect(rows.split("\r\n")[0]).toBe("number,when,looking,outcome,took");
     expect(rows.split("\r\n")).toHaveLength(6);
@@ -52,11 +52,11 @@ describe("trace --list", () => {
     expect(await trace("leader-crash", "--list")).toEqual({
       code: 0,
       // The expected times are those of the "New election" and state lines in the recording's logs.
-      out: `#  when                     LOOKING                          outcome                            took
-1  2026-11-22 09:53:31,030  S1, S2 and S3 (started)          S3 elected, counted S1, S2 and S3  5.212 s
-2  2026-11-22 09:53:38,692  S4 (started)                     S4 joins leader S3                 0.113 s
-3  2026-11-22 09:53:41,090  S5 (started)                     S5 joins leader S3                 0.042 s
-4  2026-11-22 09:53:45,078  S1, S2, S4 and S5 (leader lost)  S5 elected, counted S1, S2 and S5  0.317 s
+      out: `#  when                     LOOKING                          outcome                             took
+1  2026-11-22 09:53:31,030  S1, S2 and S3 (started)          S3 elected, votes seen: S1, S2, S3  5.212 s
+2  2026-11-22 09:53:38,692  S4 (started)                     S4 joins leader S3                  0.113 s
+3  2026-11-22 09:53:41,090  S5 (started)                     S5 joins leader S3                  0.042 s
+4  2026-11-22 09:53:45,078  S1, S2, S4 and S5 (leader lost)  S5 elected, votes seen: S1, S2, S5  0.317 s
 `,
       err: membersNote("leader-crash"),
     });
@@ -113,7 +113,7 @@ describe("a trace", () => {
     const { out: lines } = await trace("article-8-8-8-7-7");
     const { out } = await run(["explain", "--brief"], { stdin: lines });
     expect(out).toBe(
-      "S2 leads: S1, S2 and S4 vote for it (3 of 5). Among the servers that were up, S1 and S2 had the highest zxid (1:8). S2 won because it had the higher sid.\n",
+      "S2 leads: S1, S2 and S4 vote for it (3 of 5). Among the servers that were up, S1 and S2 had the highest zxid (epoch:counter = 1:8). S2 won because it had the higher server id (sid).\n",
     );
     const tables = await run(["table"], { stdin: lines });
     expect(tables.out).toBe((await trace("article-8-8-8-7-7", "--format", "table")).out);
@@ -161,10 +161,10 @@ describe("trace --replay", () => {
   test("does not judge actions after a membership change", async () => {
     const { code, out, err } = await trace("3.8.0-reconfig-add-server", "--replay");
     expect(code).toBe(0);
-    expect(out).toContain("6 decisions, all as expected.\n1 place in the logs cannot be checked.");
+    expect(out).toContain("6 decisions, all as expected.\n1 logged vote or decision cannot be checked.");
     expect(err).toBe("");
     expect((await trace("3.8.0-reconfig-add-server", "--replay", "--lang", "zh-CN")).out).toContain(
-      "另有 1 处无法判断",
+      "日志中有 1 次投票或决定无法核对",
     );
     const { out: json } = await trace("3.8.0-reconfig-add-server", "--replay", "--json");
     expect(JSON.parse(json)).toMatchObject({ agrees: true, unknown: 1, divergences: [] });
@@ -176,7 +176,7 @@ describe("trace --replay", () => {
     const { code, out } = await run(["trace", "-", "--replay"], { stdin: input });
     expect(code).toBe(0);
     expect(out).toContain(
-      "0 decisions, all as expected.\n1 place in the logs cannot be checked. Either the votes that a server received",
+      "0 decisions, all as expected.\n1 logged vote or decision cannot be checked. Either the logs lack the votes that the server received",
     );
   });
 
@@ -282,7 +282,7 @@ describe("an unreadable file", () => {
     const { code, out, err } = await runIn(output, ["trace", "a b.log", "--list"]);
     expect({ code, out }).toEqual({ code: 2, out: "" });
     expect(err).toBe(
-      `zk-elect: a b.log: is compressed with ${kind}, which is not supported; unpack it first: ${command}\n`,
+      `zk-elect: a b.log: this input is compressed with ${kind}, which is not supported; unpack it first: ${command}\n`,
     );
   });
 });
@@ -333,7 +333,7 @@ describe("a part of a log, which may not name all servers", () => {
 
   test.each([
     ["receives only its own vote", log(note(1, 1)), /The logs end before/],
-    ["leads", log(note(1, 1), "LEADING"), /S1 leads: it vote[ds] for itself/],
+    ["leads", log(note(1, 1), "LEADING"), /S1 leads(?:: it voted for itself|\. The logs show a vote for it from S1)\./],
     ["follows", log(note(1, 1), note(2, 2), note(1, 2), "FOLLOWING"), /S2 leads: S1 and S2 voted? for it/],
     [
       "times out while waiting for votes",
@@ -421,11 +421,13 @@ describe("logs that do not belong together", () => {
     const log = `[2024-05-06 03:12:00,100] WARN ${line} (org.apache.zookeeper.server.quorum.QuorumPeerMain)\n`;
     const files = { "zk1/zookeeper.log": log, "zk2/zookeeper.log": log };
     const said =
-      "S1 and S2 each run standalone (zk1/zookeeper.log:1). zoo.cfg has no server.N lines, so there is no ensemble and no election. Add the same server.N lines on every server\n";
+      "S1 and S2 each run standalone (see the log line at zk1/zookeeper.log:1). zoo.cfg has no server.N lines, so there is no ensemble and no election. Add the same server.N lines on every server\n";
     const { code, out, err } = await run(["trace", ...Object.keys(files)], { files });
     expect({ code, out, err }).toEqual({ code: 1, out: "", err: `zk-elect: ${said}` });
     expect(await run(["explain", ...Object.keys(files)], { files })).toMatchObject({ code: 1, out: said, err: "" });
-    expect((await run(["explain"], { stdin: log })).out).toMatch(/^the server runs standalone \(-:1\)/);
+    expect((await run(["explain"], { stdin: log })).out).toMatch(
+      /^the server runs standalone \(see the log line at -:1\)/,
+    );
   });
 
   test("from two servers with the same id are reported, as are two simultaneous leaders", async () => {

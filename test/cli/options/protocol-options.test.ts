@@ -38,7 +38,8 @@ describe("a scenario of another protocol", () => {
       Step 1 of 3: S1 and S2 start
       en: 0-4
 
-      Step 2 of 3: command say {"from":1,"to":2,"text":"hello, you"}
+      Step 2 of 3: the scenario runs the command say {"from":1,"to":2,"text":"hello,
+      you"}
 
       ┌─────┬──────┬────────────┬──────┐
       │ sid │ from │ text       │ zxid │
@@ -46,10 +47,10 @@ describe("a scenario of another protocol", () => {
       │ 2   │ 1    │ hello, you │ 8    │
       └─────┴──────┴────────────┴──────┘
 
-      Step 3 of 3: command lead 2  at 1 ms
+      Step 3 of 3: the scenario runs the command lead 2  at 1 ms
       en: 8-12
 
-      In the end S2 is the leader: LEADING S2; FOLLOWING S1.
+      In the end S2 is the leader. S2 is LEADING; S1 is FOLLOWING.
       As expected: leader S2.
       "
     `);

@@ -84,7 +84,7 @@ test("zxids written as sid:zxid are read as epoch:counter, and a note shows the 
   const { err, leader } = await simulateAndParse("--servers", "3,4,5", "--zxid", "3:9,4:8,5:8");
   expect(leader).toBe(5);
   expect(err).toBe(
-    "zk-elect: note: 3:9 is read as write 9 of epoch 3. If you meant that S3 has zxid 9, use --zxid 9,8,8\n",
+    "zk-elect: note: 3:9 is read as write 9 of epoch 3. If you meant that S3 has zxid 9, list only the zxids, in the order of the servers: --zxid 9,8,8\n",
   );
   expect(await simulateAndParse("--servers", "3,4,5", "--zxid", "9,8,8")).toMatchObject({ err: "", leader: 3 });
   expect((await simulateAndParse("--servers", "2", "--zxid", "1:9,1:9")).err).toBe("");

@@ -48,7 +48,7 @@ test("a truncated compressed file is reported as an input error", async () => {
     expect(await inFolder([command, "cut.gz"])).toEqual({
       code: 2,
       out: "",
-      err: "zk-elect: cut.gz: is a damaged or truncated compressed file; copy it again\n",
+      err: "zk-elect: cut.gz: this input is a damaged or truncated compressed file; copy it again\n",
     });
   }
 });
@@ -76,7 +76,7 @@ describe("-o", () => {
     for (const name of ["trace", "link"]) {
       expect(await inFolder(["table", "trace", "-o", name])).toMatchObject({
         code: 2,
-        err: `zk-elect: ${name}: is both the input and the output of this command, and would be overwritten; nothing was written\n`,
+        err: `zk-elect: ${name}: the output would overwrite this file, which is also an input; nothing was written\n`,
       });
       expect(textOf("trace")).toBe(trace);
     }
@@ -151,7 +151,9 @@ test("a bad output extension lists the formats, and table on a scenario suggests
     "a.txt": "something else\n",
   };
   const table = async (file: string) => (await run(["table", file], { files })).err;
-  expect(await table("e.md")).toBe("zk-elect: e.md: is a scenario, not a trace; to run it: zk-elect simulate e.md\n");
+  expect(await table("e.md")).toBe(
+    "zk-elect: e.md: this input is a scenario, not a trace; to run it: zk-elect simulate e.md\n",
+  );
   expect(await table("a.log")).toContain("a server log, not a trace; to see its elections: zk-elect trace a.log");
   expect(await table("a.txt")).toContain("a.txt:1: not a trace; a trace begins with the header");
 });

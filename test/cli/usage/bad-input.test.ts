@@ -16,8 +16,8 @@ const tooLarge = "does not fit in 64 bits (0x0 to 0xffffffffffffffff)";
 
 describe("an invalid YAML scenario", () => {
   test.each<[string, string, string[]]>([
-    ["is empty", "", [" is empty; expected a scenario (JSON, YAML or zoo.cfg)"]],
-    ["has only whitespace", "\n \n", [" is empty; expected a scenario (JSON, YAML or zoo.cfg)"]],
+    ["is empty", "", [" this input is empty; expected a scenario (JSON, YAML or zoo.cfg)"]],
+    ["has only whitespace", "\n \n", [" this input is empty; expected a scenario (JSON, YAML or zoo.cfg)"]],
     ["is indented with a tab", "servers:\n\t- 1\n", ["2:1: indented with a tab; expected spaces"]],
     [
       "has unknown fields",
@@ -39,7 +39,7 @@ describe("an invalid YAML scenario", () => {
       'servers:\n  - { sid: 1, epoch: 2, acceptedEpoch: 1 }\n  - { sid: 2, log: ["1:8", "1:7"] }\ncommitted: "1:9"\n',
       [
         "2:40: servers[0].acceptedEpoch: the accepted epoch (1) must not be less than the current epoch (2), because a server accepts an epoch before it uses that epoch",
-        "3:28: servers[1].log[1]: 1:7 comes after 1:8; expected the log's zxids in ascending order, without duplicates",
+        "3:28: servers[1].log[1]: zxid 1:7 is listed after zxid 1:8; expected the log's zxids in ascending order, without duplicates",
         "4:12: committed: zxid 1:9 is marked as committed, but no server has it",
       ],
     ],
@@ -114,7 +114,7 @@ describe("an invalid trace", async () => {
     [
       "is truncated between lines",
       `${header}\n${second}\n`,
-      "2: the trace is cut short after this line; expected a result as the last line",
+      '2: the trace is cut short after this line; a complete trace ends with a line of type "result"',
     ],
     [
       "is truncated inside a line",
@@ -131,17 +131,17 @@ describe("an invalid trace", async () => {
     ["is a list of numbers", "[1, 2]", notATrace],
     ["is binary", "\0\u0001\u0002", notATrace],
     ["has a later version", header.replace('"version":1', '"version":2'), "1: version: expected 1, found 2"],
-    ["lacks a field", header.replace(/"zxid":"0x8",/, ""), "1: cluster.servers[0].zxid: missing"],
+    ["lacks a field", header.replace(/"zxid":"0x8",/, ""), "1: cluster.servers[0].zxid: this field is missing"],
     [
       "has control characters",
       `${header}\n{"type":"settled","t":"\\u001b[31m"}`,
       String.raw`2: t: expected number, found "\u001b[31m"`,
     ],
-    ["has a second header", `${header}\n${header}`, "2: found a second trace header; expected only one trace"],
+    ["has a second header", `${header}\n${header}`, "2: a second trace begins on this line; expected only one trace"],
     [
       "has lines after its result",
       [...lines, second].join("\n"),
-      `${lines.length + 1}: unexpected text after the result, which must be the last line`,
+      `${lines.length + 1}: found more text after the line of type "result", which must be the last line of a trace`,
     ],
   ])("is rejected if it %s", async (_, text, expected) => {
     expect(await problemsOf("table", "trace.ndjson", text)).toEqual([expected]);
@@ -152,14 +152,14 @@ describe("an invalid trace", async () => {
     '{\n  "servers": 3\n}\n',
   ])("that is really a scenario gets a suggestion to run simulate: %j", async (text) => {
     expect(await runAndGetErrors(["table", "a.txt"], { files: { "a.txt": text } })).toEqual([
-      "a.txt: is a scenario, not a trace; to run it: zk-elect simulate a.txt",
+      "a.txt: this input is a scenario, not a trace; to run it: zk-elect simulate a.txt",
     ]);
     expect(await runAndGetErrors(["table", "-"], { stdin: text })).toEqual([`-:${notATrace}`]);
   });
 
   test("given to simulate gets a pointer to the commands that read traces", async () => {
     expect(await problemsOf("simulate", "trace.ndjson", lines.join("\n"))).toEqual([
-      " is a trace, not a scenario; read it with zk-elect table or zk-elect explain",
+      " this input is a trace, not a scenario; read it with zk-elect table or zk-elect explain",
     ]);
   });
 
@@ -210,7 +210,7 @@ describe("an input file", () => {
   });
 
   test.each([
-    ["simulate", "-: has more than 5000000 characters, too many for a scenario"],
+    ["simulate", "-: this input has more than 5000000 characters, too many for a scenario"],
     ["table", `-:${notATrace}`],
   ])("that never ends is not read to its end by %s", async (command, problem) => {
     async function* endless(): AsyncGenerator<string> {

@@ -54,7 +54,7 @@ describe("with --lang zh-CN, the program", () => {
         "course.yaml:1:30: servers[1].sid: sid 1 已被 servers[0] 使用",
         "course.yaml:2:9: leader: 没有服务器 7；现有服务器 1、4",
         "course.yaml:5:12: steps[1].fail[0]: 服务器 4 已经宕机",
-        "course.yaml:6:19: expect.leader: 服务器 4 在最后一个步骤之后没有运行，不能当 Leader",
+        "course.yaml:6:19: expect.leader: 服务器 4 在最后一个步骤之后没有运行，不能作为预期的 Leader",
       ],
     ],
     ["simulate tab.yaml", ["tab.yaml:2:1: 用制表符缩进；应使用空格"]],
@@ -164,7 +164,7 @@ describe("the language of an error", () => {
   test("also applies to system errors", async () => {
     const env = { LANG: "zh_TW.UTF-8" };
     const full = { env, stdoutError: systemError("ENOSPC", "write") };
-    expect(await runAndGetErrors(["simulate", "observer"], full)).toEqual(["標準輸出：磁碟空間已用完"]);
+    expect(await runAndGetErrors(["simulate", "observer"], full)).toEqual(["無法寫入標準輸出：磁碟空間已用完"]);
     expect(await runAndGetErrors(["--help"], full)).toEqual(["無法寫入：磁碟空間已用完"]);
     const odd = { odd: systemError("EODD", "read") };
     expect(await runAndGetErrors(["table", "odd"], { env, files: odd })).toEqual([

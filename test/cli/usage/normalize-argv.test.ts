@@ -72,7 +72,7 @@ test("--quiet hides notes but not errors", async () => {
 
 test("--server without a scenario filters the default example, with a note", async () => {
   expect((await run(["simulate", "--server", "5"])).err).toBe(
-    "zk-elect: note: --server 5 only shows S5 in the default example; to define your own ensemble, use --servers\n",
+    "zk-elect: note: --server 5 does not define an ensemble: it selects S5 in the default example. To define your own ensemble, use --servers\n",
   );
   expect((await run(["simulate", "five-server-restart", "--server", "5"])).err).toBe("");
 });
@@ -85,7 +85,7 @@ test("an argument after -- is not an option", async () => {
 test("explain accepts several servers and a range of rounds", async () => {
   const one = (await run(["explain", "--server", "1", "--round", "2"])).out;
   const both = (await run(["explain", "--server", "1,4", "--round", "1-2"])).out;
-  expect(one).toContain("S1 changes its vote to (2, 8)");
+  expect(one).toContain("S1 changes its vote to S2 (zxid 8)");
   expect(one).not.toContain("S4 changes");
   expect(both).toContain("S4 changes");
   expect(both.split("\n").length).toBeGreaterThan(one.split("\n").length);

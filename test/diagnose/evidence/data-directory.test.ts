@@ -79,7 +79,7 @@ test.each([
   const bytes = new Map([[name, text]]);
   const { code, out, err } = await runWithBinaryFiles(bytes, ["diagnose", name], { files: { [name]: text } });
   expect({ code, out }).toEqual({ code: 2, out: "" });
-  expect(err).toContain(`${name}: is a ZooKeeper ${kind}, which holds only data`);
+  expect(err).toContain(`${name}: this input is a ZooKeeper ${kind}, which holds only data`);
 });
 
 test("a file is closed if only its beginning is read", async () => {

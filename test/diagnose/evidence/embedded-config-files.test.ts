@@ -57,7 +57,7 @@ test("a shell variable is not checked, unless it has a default", async () => {
   expect([id.told, id.code]).toEqual([[], 0]);
   const open = await diagnoseIssue(fenced(compose("$ZK_ID", "$ZK_SERVERS")));
   expect([open.told, open.code]).toEqual([[], 2]);
-  expect(open.err).toContain("issue.md: is neither a server log nor a configuration");
+  expect(open.err).toContain("issue.md: this input is neither a server log nor a configuration");
   const given = await diagnoseIssue(fenced(compose(`$\{ZK_ID:-x}`, "server.1=zoo1:2888:3888")));
   expect(given.told[0]).toBe("myid-not-number [] 6");
 });
@@ -102,7 +102,7 @@ test("a table of servers is not a log, although it has server states", async () 
   const { code, err } = await run(["diagnose", "zk.md"], { files: { "zk.md": table } });
   expect({ code, err }).toEqual({
     code: 2,
-    err: "zk-elect: zk.md: is a scenario, not a log; use zk-elect explain to see which server it elects\n",
+    err: "zk-elect: zk.md: this input is a scenario, not a log; use zk-elect explain to see which server it elects\n",
   });
 });
 
@@ -190,7 +190,7 @@ describe("files that are printed one after another", () => {
     const { out } = await run(["diagnose", "issue.md"], {
       files: { "issue.md": pod(0, 1, 2, 3) + pod(1, 1, 2, 3) + pod(2, 1, 2) },
     });
-    expect(out).toContain("server.3 is missing from issue.md:18 (zk-2).");
+    expect(out).toContain("server.3 is missing from the configuration in issue.md:18 (zk-2),");
   });
 
   test("include files that a here-document writes", async () => {

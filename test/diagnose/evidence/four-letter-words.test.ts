@@ -458,5 +458,5 @@ test("servers that respond only with imok are named together", async () => {
   const { out } = await run(["diagnose", "paste.txt", "zoo.cfg"], {
     files: { "paste.txt": text, "zoo.cfg": cfg([1, 2, 3]) },
   });
-  expect(out).toContain('S1, S2 and S3 are running (the reply is "imok")');
+  expect(out).toContain('The reply "imok" shows that S1, S2 and S3 are running');
 });

@@ -55,7 +55,7 @@ test("a duplicate id explains why the unused id is unreachable", async () => {
     "2026-01-30 06:11:20,733 [myid:2] - WARN  [WorkerSender[myid=2]:QuorumCnxManager@588] - Cannot open channel to 3 at election address zk-2/10.0.0.3:3888\njava.net.ConnectException: Connection refused\n";
   const text = `${refused}\n$ for i in 0 1 2; do kubectl exec zk-$i -- cat /data/myid; done\n1\n1\n2\n`;
   const { out } = await run(["diagnose", "a"], { files: { a: text } });
-  expect(out).toContain("The id 1 is used twice: zk-0 and zk-1.");
+  expect(out).toContain("The id 1 is used twice. It is set in zk-0 and zk-1.");
   expect(out).toMatch(/No\s+server\s+has\s+the\s+id\s+3\./);
   expect(out).toContain("1 problem found");
 });

@@ -13,7 +13,7 @@ test.each([
   [
     "Ansible",
     servers("{{ groups.zk[0] }}", "{{ groups.zk[1] }}"),
-    "zoo.cfg:6: is a template: the placeholder {{ groups.zk[0] }}",
+    "zoo.cfg:6: this input is a template: the placeholder {{ groups.zk[0] }}",
   ],
   [
     "Jinja's loops",

@@ -21,7 +21,7 @@ function findDataAdvice(source: string): string[] {
     .replace(/^\s*(?:\/\/|\/?\*).*$/gm, "")
     // These two files are in dataDir, but hold no data.
     .replace(
-      /(?:zookeeper_server\.pid|myid file|only that file) from dataDir|dataDir 中的 (?:zookeeper_server\.pid|myid)|dataDir 中删除这一个文件/g,
+      /(?:zookeeper_server\.pid|myid file|only that file) from dataDir|dataDir 中的 (?:zookeeper_server\.pid|myid)|dataDir 中只删除这一个文件/g,
       "a file",
     );
   const found = [english, chinese, commands].flatMap((pattern) => text.match(pattern) ?? []);

@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
 import { LeadershipTimes } from "../../../src/compare/time-with-and-without-leader.ts";
+import { run } from "../../cli/fake-io.ts";
 import { clusterOf, findEligibleBrokers, presenter, scenarioStep, traceOf } from "./run.ts";
 
 const coldStartCluster = (...sids: number[]) => clusterOf([9, 9, 9], [scenarioStep({ kind: "start", sids })], null);
@@ -21,7 +22,7 @@ test("after a cold start, the leader stored in ZooKeeper is not reported as havi
   const texts = facts
     .filter(({ kind }) => kind === "changed")
     .map((fact) => presenter.words("en")["changed"]?.(fact as never));
-  expect(texts[0]).toContain("ZooKeeper still lists S");
+  expect(texts[0]).toContain("Before the scenario began, ZooKeeper already listed S");
   expect(texts.join()).not.toContain("remains the leader");
   const later = presenter
     .explain(traceOf(controllerFailsCluster))
@@ -78,7 +79,7 @@ test("a partition without a leader is not described as keeping its leader", () =
   ];
   const trace = traceOf(clusterOf([9, 9, 9], steps), { partitions });
   expect(explainSteps(trace)[1]?.[0]).toBe(
-    "b still has no leader: the preferred replica is not live (Kafka's rule: PreferredReplicaPartitionLeaderSelector).",
+    "Partition b still has no leader: the preferred replica is not live (see Kafka's class PreferredReplicaPartitionLeaderSelector).",
   );
   // The scenario ends with a preferred leader election, so the explanation also says when Kafka runs one automatically.
   expect(explainSteps(trace)[1]?.slice(1)).toEqual([expect.stringContaining("auto.leader.rebalance.enable")]);
@@ -127,8 +128,8 @@ test("each batch of RPCs is reported when it is sent, with whether it was still 
     text?.includes("RPC"),
   );
   expect(reported).toEqual([
-    "Controller S1 sends RPCs with controller epoch 1. It sends LeaderAndIsr requests to S1, S2, S3. It sends UpdateMetadata requests to S1, S2, S3.",
-    "Controller S1 sends RPCs with controller epoch 1. It sends LeaderAndIsr requests to S3. It sends UpdateMetadata requests to S1, S2, S3. It sends StopReplica requests to S1, S2.",
+    "Controller S1 sends requests (RPCs) with controller epoch 1. A LeaderAndIsr request tells S1, S2 and S3 which partitions to lead or follow. An UpdateMetadata request tells S1, S2 and S3 the state of the cluster.",
+    "Controller S1 sends requests (RPCs) with controller epoch 1. A LeaderAndIsr request tells S3 which partitions to lead or follow. An UpdateMetadata request tells S1, S2 and S3 the state of the cluster. A StopReplica request tells S1 and S2 which partitions to stop replicating.",
   ]);
   const cut = [
     scenarioStep({ kind: "command", name: "reassign", argument: { a: [3] } }, 4),
@@ -142,7 +143,7 @@ test("each batch of RPCs is reported when it is sent, with whether it was still 
 test("a broker that is down but has a session can be chosen as leader, and a reassignment to it does not finish", () => {
   const cluster = clusterOf([9, 9, 9], [scenarioStep({ kind: "fail", sids: [1, 2] })]);
   expect(explainSteps(traceOf(cluster))[0]?.join()).toContain(
-    "S2 is not running, but its session has not expired yet, so it still counts as live.",
+    "Although S2 is not running, the controller counts it as live, because S2's session has not expired yet.",
   );
   const steps = [
     scenarioStep({ kind: "fail", sids: [3] }),
@@ -168,4 +169,12 @@ test("a write that no partition leader accepts is reported", () => {
   expect(explainSteps(traceOf(clusterOf([9, 9, 9], steps, 3)))[1]?.join(" ")).toContain(
     "Client writes are not accepted",
   );
+});
+
+test.each([
+  ["--fail 1 --restart 1", true],
+  ["--pause 1 --resume 1 --fail 1 --restart 1", false],
+])("a broker is said to be down during the election only if it was: %s", async (steps, wasDown) => {
+  const { out } = await run(`explain --protocol kafka-controller --servers 3 --leader 1 ${steps}`.split(" "));
+  expect(/S1 +down during the election/.test(out)).toBe(wasDown);
 });

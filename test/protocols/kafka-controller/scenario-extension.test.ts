@@ -28,7 +28,7 @@ test.each([
   [{ name: "a", replicas: [1, 1] }, "replicas[1]: server 1 is in this list twice"],
   [
     { name: "a", replicas: [1, 2], isr: [] },
-    "isr: the partition has no in-sync replica; list at least one of these servers: 1, 2",
+    "isr: the partition has no in-sync replica; list at least one of its replicas (servers 1, 2)",
   ],
   [
     { name: "a", replicas: [1, 2], isr: [3] },

@@ -271,7 +271,7 @@ test("a write that a later step commits is not reported as lost", async () => {
   expect((await writtenIn(alone)).join()).toContain("a commit needs 2 servers. The entry is not committed.");
   // The next leader has the written entry, and commits it together with the first entry of its own term.
   expect((await writtenIn([{ write: { n: 1, reach: [2] } }, { fail: [3] }])).join()).toContain(
-    "S2 and S3 (2 of 3 servers) have the entry, but too few acknowledgements reach S3. The entry is not committed until step 2.",
+    "S2 and S3 (2 of 3 servers) have the entry. That would be enough for a commit, but S3 does not know this, because too few acknowledgements reach it. The entry is not committed until step 2.",
   );
 });
 
@@ -296,4 +296,17 @@ test("there is no leader in term 0, except in traces from version 0.1", async ()
   const { out: table } = await run(["table"], { stdin: before });
   expect(table).toContain("LEADS t0");
   expect(table).toContain("S2 wins term 1");
+});
+
+test("a paused leader is not described as an election that has yet to start", async () => {
+  const { out } = await run("explain --protocol raft --servers 1 --leader 1 --pause 1".split(" "));
+  expect(out.split("\n")[0]).toBe("There is no working leader, and no server has started a new election.");
+});
+
+test("a server that wins its pre-vote is not said to lose it, although one voter still hears the leader", async () => {
+  const cut = [1, 2, 4].map((to) => ({ from: 3, to }));
+  const scenario = { protocol: "raft", raft: { preVote: true }, servers: 5, leader: 3, steps: [{ cut }] };
+  const { out } = await run(["simulate", "-"], { stdin: JSON.stringify(scenario) });
+  expect(out).toContain("S4 wins");
+  expect(out).not.toContain("S4 loses its trial election");
 });

@@ -55,7 +55,7 @@ test("any text gives either a cluster or one-line errors, in every language", as
       }, text);
       const error = await refusal(() => read(damaged, "f"));
       for (const problem of error?.message.split("\n") ?? []) {
-        expect(problem).toMatch(/^f: is |^f:\d+:\d+: |^f: no server/);
+        expect(problem).toMatch(/^f: this input is |^f:\d+:\d+: |^f: no server/);
       }
       for (const { fault, ...place } of error?.faults ?? []) {
         for (const language of languages) {

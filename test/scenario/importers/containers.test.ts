@@ -114,7 +114,7 @@ test.each([
     "may run elsewhere",
     compose({ ZOO_MY_ID: 1 }, { ZOO_MY_ID: 2 }),
     "S1, S2 and S3 start: S3 becomes the leader.",
-    "note: the file has no container for S3, so it is assumed to run elsewhere; if it is not running, use --start 1+2",
+    "note: the file has no container for S3, so zk-elect assumes that S3 runs elsewhere. To start only the other servers, use --start 1+2",
   ],
   [
     "is beyond the StatefulSet's replica count",
@@ -205,7 +205,7 @@ test("a deployment file without an ensemble gets a one-line error", async () => 
     "f: no server.N line was found, so this is a standalone server, which has no election",
   ]);
   expect(await problemsOf("apiVersion: v1\nkind: Service\nmetadata: { name: zookeeper }\n", "f")).toEqual([
-    'f:1:1: expected a scenario (an object with a servers field), found an object with "apiVersion", "kind", "metadata"',
+    'f:1:1: expected a scenario (an object with a servers field), found an object with the fields "apiVersion", "kind", "metadata"',
   ]);
   expect(await problemsOf(json(statefulSet({ image: "zookeeper" }, 0)), "f")).toEqual([
     "f:12:1: servers: expected a number of servers from 1 to 2000, found 0",

@@ -40,7 +40,7 @@ describe("one-line errors for other formats", () => {
     const config = "tickTime=2000\nserver.1=a:1:2\nserver.2=b:1:2 # the second\nleader=2\n#server.3=c:1:2\n";
     expect(await problemsOf(config, "zoo.cfg")).toEqual([
       "zoo.cfg:3:1: server.2: a comment after a value becomes part of the value; move the comment to its own line",
-      "zoo.cfg:4:1: leader: is not a zoo.cfg setting; use a flag or a scenario file instead",
+      "zoo.cfg:4:1: leader: this is a scenario field, not a zoo.cfg setting; use a flag or a scenario file instead",
     ]);
   });
 });

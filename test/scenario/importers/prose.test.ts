@@ -121,7 +121,7 @@ test.each([
   ],
 ])("a question in prose is simulated, with a note that shows the flags: %s", async (stdin, flags) => {
   const { code, err, out } = await run(["simulate", "-"], { stdin });
-  expect(err).toContain(`zk-elect: note: read as: zk-elect simulate ${flags}\n`);
+  expect(err).toContain(`zk-elect: note: your text was understood as: zk-elect simulate ${flags}\n`);
   expect(code).toBe(0);
   expect(out).toBe((await run(["simulate", ...flags.split(" ")])).out);
 });
@@ -228,14 +228,14 @@ test.each([
   ],
 ])("a step-by-step narrative starts the servers in that order: %s", async (stdin, flags) => {
   const { err, out } = await run(["simulate", "-"], { stdin });
-  expect(err).toContain(`read as: zk-elect simulate ${flags}\n`);
+  expect(err).toContain(`your text was understood as: zk-elect simulate ${flags}\n`);
   expect(out).toBe((await run(["simulate", ...flags.split(" ")])).out);
 });
 
 test("three-number votes without a heading get a note about the assumed order", async () => {
   const noted = async (stdin: string) => (await run(["simulate", "-"], { stdin })).err;
-  expect(await noted("(1, 8, 1), (1, 9, 2), (1, 9, 3)")).toContain("(1, 8, 1) is read as (epoch, zxid, sid);");
-  expect(await noted("S1 (1, 8, 2), S2 (2, 9, 2), S3 (3, 9, 2)")).toContain("is read as (sid, zxid, epoch);");
+  expect(await noted("(1, 8, 1), (1, 9, 2), (1, 9, 3)")).toContain("(1, 8, 1) is read as (epoch, zxid, sid).");
+  expect(await noted("S1 (1, 8, 2), S2 (2, 9, 2), S3 (3, 9, 2)")).toContain("is read as (sid, zxid, epoch).");
   expect(await noted("(epoch, zxid, sid): (1, 8, 1), (1, 9, 2), (1, 9, 3)")).toBe("");
 });
 

@@ -225,27 +225,27 @@ describe("history", () => {
 
 describe("input that is not a scenario", () => {
   test.each([
-    ["an empty file", "", "is empty; expected a scenario (JSON, YAML or zoo.cfg)"],
-    ["only whitespace", " \r\n\t\n", "is empty; expected a scenario (JSON, YAML or zoo.cfg)"],
+    ["an empty file", "", "this input is empty; expected a scenario (JSON, YAML or zoo.cfg)"],
+    ["only whitespace", " \r\n\t\n", "this input is empty; expected a scenario (JSON, YAML or zoo.cfg)"],
     [
       "a trace",
       '{"type":"trace","version":1,"source":"simulation"}\n{"type":"step"}\n',
-      "is a trace, not a scenario; read it with zk-elect table or zk-elect explain",
+      "this input is a trace, not a scenario; read it with zk-elect table or zk-elect explain",
     ],
     [
       "a trace as an array",
       '[\n{ "version": 1, "type": "trace" },\n{ "type": "step" }]',
-      "is a trace, not a scenario; read it with zk-elect table or zk-elect explain",
+      "this input is a trace, not a scenario; read it with zk-elect table or zk-elect explain",
     ],
     [
       "a server log",
       "2024-01-02 03:04:05,678 [myid:1] - INFO  [main:QuorumPeerMain@1] - Starting\n",
-      "is a server log, not a scenario; read it with zk-elect trace or zk-elect diagnose",
+      "this input is a server log, not a scenario; read it with zk-elect trace or zk-elect diagnose",
     ],
     [
       "a very long text",
       `servers: 3 # ${"x".repeat(5_000_000)}`,
-      "has more than 5000000 characters, too many for a scenario",
+      "this input has more than 5000000 characters, too many for a scenario",
     ],
   ])("%s is rejected", async (_, text, message) => {
     expect(await problemsOf(text, "input")).toEqual([`input: ${message}`]);

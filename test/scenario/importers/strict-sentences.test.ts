@@ -47,7 +47,7 @@ test.each([
   ],
 ])("the events are simulated in order, and the first note shows how the text was read: %s", async (stdin, flags, leader) => {
   const { out, err } = await run(["simulate", "-", "--json"], { stdin });
-  expect(err.split("\n")[0]).toBe(`zk-elect: note: read as: ${flags}`);
+  expect(err.split("\n")[0]).toBe(`zk-elect: note: your text was understood as: ${flags}`);
   expect(JSON.parse(out.trim().split("\n").at(-1) ?? "").leader).toBe(leader);
 });
 

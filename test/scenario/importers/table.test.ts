@@ -69,7 +69,7 @@ test("numbers in spreadsheet formats are parsed, unless digits are lost", async 
   expect(await problemsOf("sid;zxid\n1;4.29E+09\nn/a;8\n;7\n", "f")).toEqual([
     'f:2:3: zxid: expected a zxid (an integer, "0x…" or "epoch:counter"), found "4.29E+09"',
     'f:3:1: expected a server id (an integer from 0 to 9007199254740991), found "n/a"',
-    "f:4:1: missing; expected a server id",
+    "f:4:1: no value was given for this field; expected a server id",
   ]);
   expect(await problemsOf("sid;zxid\n", "f")).toEqual([
     "f:1:1: servers: expected a list of servers, found an empty list",
@@ -115,7 +115,9 @@ test("unknown and empty cells are not read as zero", async () => {
     "f:3:1: epoch: expected an integer from 0 to 4294967295, found nothing",
   ]);
   // The cells of one row were pasted on separate lines.
-  expect((await problemsOf("sid\tzxid\n1\t\n8\t\n", "f"))[0]).toMatch(/^f:2:1: zxid: "-" stands for the highest/);
+  expect((await problemsOf("sid\tzxid\n1\t\n8\t\n", "f"))[0]).toMatch(
+    /^f:2:1: zxid: the zxid is "-" \(unknown\), and no other server has a zxid/,
+  );
 });
 
 test("a server that is down crashes if there is a leader, and otherwise never starts", async () => {

@@ -6,7 +6,7 @@ const formatProseError = (line: string) =>
   `1:1: expected a scenario (YAML, JSON, a table or zoo.cfg), found "${line}"; try describing the cluster with flags, for example: zk-elect simulate --servers 5 --zxid 8,8,8,7,7 --leader 3 --fail 3,5`;
 
 const formatKraftError = (servers: string) =>
-  `configures Kafka in KRaft mode, which uses Raft instead of ZooKeeper; to see a Raft election, run: zk-elect simulate --servers ${servers} --protocol raft`;
+  `this input configures Kafka in KRaft mode, which uses Raft instead of ZooKeeper; to see a Raft election, run: zk-elect simulate --servers ${servers} --protocol raft`;
 
 /** Inputs that are not scenarios, each with its expected one-line error. */
 const unsupportedInputs: { [what: string]: readonly [text: string, problem: string] } = {
@@ -15,16 +15,19 @@ const unsupportedInputs: { [what: string]: readonly [text: string, problem: stri
     formatProseError("天气很好，大家都在：谁当选？"),
   ],
   "a letter": ["Dear all:\n  the leader is gone\nagain: and again: why?\n", formatProseError("Dear all:")],
-  "settings of another program": ["a: 1\nb: 2\n", `${expected} an object with "a", "b"`],
-  "an object with many unrelated fields": ["a: 1\nb: 2\nc: 3\nd: 4\n", `${expected} an object with "a", "b", "c", …`],
+  "settings of another program": ["a: 1\nb: 2\n", `${expected} an object with the fields "a", "b"`],
+  "an object with many unrelated fields": [
+    "a: 1\nb: 2\nc: 3\nd: 4\n",
+    `${expected} an object with the fields "a", "b", "c", …`,
+  ],
   "a web page": [
     "<!DOCTYPE html>\n<html><pre>servers: 5</pre></html>\n",
-    "is a web page or XML, not a scenario; save it as plain text",
+    "this input is a web page or XML, not a scenario; save it as plain text",
   ],
-  XML: ["<cluster><server/></cluster>", "is a web page or XML, not a scenario; save it as plain text"],
+  XML: ["<cluster><server/></cluster>", "this input is a web page or XML, not a scenario; save it as plain text"],
   "the output of srvr": [
     "Zookeeper version: 3.8.4, built on 2024-02-12 22:16 UTC\nLatency min/avg/max: 0/0.0/0\nZxid: 0x1\nMode: follower\n",
-    "is a server's status output, not a scenario; read it with zk-elect diagnose",
+    "this input is a server's status output, not a scenario; read it with zk-elect diagnose",
   ],
   "KRaft in server.properties": [
     "process.roles=broker,controller\ncontroller.quorum.voters=4@a:9093,5@b:9093,6@c:9093\n",
@@ -41,7 +44,7 @@ const unsupportedInputs: { [what: string]: readonly [text: string, problem: stri
   "KRaft in Helm values": ["kraft:\n  enabled: true\n", formatKraftError("3")],
   "the output of mntr": [
     "zk_version\t3.8.4\nzk_server_state\tleader\n",
-    "is a server's status output, not a scenario; read it with zk-elect diagnose",
+    "this input is a server's status output, not a scenario; read it with zk-elect diagnose",
   ],
 };
 
@@ -50,7 +53,7 @@ test.each(Object.entries(unsupportedInputs))("%s gets a one-line error", async (
 });
 
 test("a binary file is rejected", async () => {
-  expect(await problemsOf("\x7fELF\x02\0\0\0\ufffd", "f")).toEqual(["f: is not a text file"]);
+  expect(await problemsOf("\x7fELF\x02\0\0\0\ufffd", "f")).toEqual(["f: this input is not a text file"]);
 });
 
 describe("one error per mistake", () => {
@@ -60,7 +63,7 @@ describe("one error per mistake", () => {
     ]);
     expect(await problemsOf("servers:\n- { sidd: 1 }\n- { zxid: 3 }\n", "f")).toEqual([
       'f:2:5: servers[0]: unknown field "sidd"; did you mean sid?',
-      "f:3:3: servers[1].sid: missing; expected a server id",
+      "f:3:3: servers[1].sid: no value was given for this field; expected a server id",
     ]);
   });
 

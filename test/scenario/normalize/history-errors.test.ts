@@ -25,13 +25,13 @@ const cases: { [what: string]: { text: string; problems: string[] } } = {
       '- { sid: 6, log: [0, 1, "1:0", "1:1"] }',
     ].join("\n"),
     problems: [
-      "2:26: servers[0].log[1]: 1:7 comes after 1:8; expected the log's zxids in ascending order, without duplicates",
-      "3:26: servers[1].log[1]: 1:7 comes after 1:7; expected the log's zxids in ascending order, without duplicates",
-      "4:26: servers[2].log[1]: expected 1:8 after 1:7, found 1:9",
-      "5:26: servers[3].log[1]: expected 2:1 as the first transaction of epoch 2, found 2:2",
-      "6:26: servers[4].log[1]: 1:2 comes after 2:1; expected the log's zxids in ascending order, without duplicates",
-      "7:19: servers[5].log[0]: 0 is not a transaction; the first transaction of an epoch has counter 1",
-      "7:25: servers[5].log[2]: 1:0 is not a transaction; the first transaction of an epoch has counter 1",
+      "2:26: servers[0].log[1]: zxid 1:7 is listed after zxid 1:8; expected the log's zxids in ascending order, without duplicates",
+      "3:26: servers[1].log[1]: zxid 1:7 is listed after zxid 1:7; expected the log's zxids in ascending order, without duplicates",
+      "4:26: servers[2].log[1]: expected zxid 1:8 after zxid 1:7, found zxid 1:9",
+      "5:26: servers[3].log[1]: expected zxid 2:1 as the first transaction of epoch 2, found zxid 2:2",
+      "6:26: servers[4].log[1]: zxid 1:2 is listed after zxid 2:1; expected the log's zxids in ascending order, without duplicates",
+      "7:19: servers[5].log[0]: zxid 0 cannot be in a transaction log, because the transactions of each epoch are numbered from 1",
+      "7:25: servers[5].log[2]: zxid 1:0 cannot be in a transaction log, because the transactions of each epoch are numbered from 1",
     ],
   },
   "malformed logs": {
@@ -47,13 +47,13 @@ const cases: { [what: string]: { text: string; problems: string[] } } = {
   "a zxid that is not the last of the log": {
     text: 'servers: [{ sid: 1, zxid: 8, log: ["1:7", "1:8"] }]',
     problems: [
-      "1:27: servers[0].zxid: 8 is not the last zxid in the server's transaction log; set the zxid field to 1:8, or remove the field",
+      "1:27: servers[0].zxid: the zxid field is 8, but the server's transaction log ends at zxid 1:8; set the field to 1:8, or remove it",
     ],
   },
   "a zxid that differs from the snapshot when the log is empty": {
     text: 'servers: [{ sid: 1, zxid: "1:6", log: [], snapshot: "1:5" }]',
     problems: [
-      "1:27: servers[0].zxid: 1:6 is not the last zxid in the server's transaction log; set the zxid field to 1:5, or remove the field",
+      "1:27: servers[0].zxid: the zxid field is 1:6, but the server's transaction log ends at zxid 1:5; set the field to 1:5, or remove it",
     ],
   },
   "snapshots beyond the last zxid": {

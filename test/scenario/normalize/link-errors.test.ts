@@ -40,7 +40,7 @@ const cases: { [what: string]: { text: string; problems: string[] } } = {
     problems: [
       "3:9: network.slow: expected a list of links such as [{ from: 1, to: 2, latency: 400 }], found an object",
       '4:20: network.cut[0]: unknown field "latency"; known: from, to',
-      "4:45: network.cut[1].between: expected two server ids such as [1, 2], found a list",
+      "4:45: network.cut[1].between: expected a list of exactly two server ids such as [1, 2], found a list",
       '4:50: network.cut[1]: unknown field "from"; known: between',
       "4:61: network.cut[2]: expected an object such as { from: 1, to: 2 }, found 3",
       '4:83: network.cut[3]: unknown field "from"; known: between',

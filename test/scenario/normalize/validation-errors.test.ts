@@ -6,7 +6,7 @@ import { knownFields } from "../known-fields.ts";
 const cases: { [what: string]: { text: string; problems: string[] } } = {
   "a file with only a comment": {
     text: "\n# only a comment\n",
-    problems: [" is empty; expected a scenario (JSON, YAML or zoo.cfg)"],
+    problems: [" this input is empty; expected a scenario (JSON, YAML or zoo.cfg)"],
   },
   "a null document": {
     text: "---\n",
@@ -24,7 +24,7 @@ const cases: { [what: string]: { text: string; problems: string[] } } = {
   },
   "a missing servers field": {
     text: "leader: 1",
-    problems: ["1:1: servers: missing; expected a list of servers, or a number of servers"],
+    problems: ["1:1: servers: no value was given for this field; expected a list of servers, or a number of servers"],
   },
   "a server count written as a word": {
     text: "servers: five",
@@ -47,7 +47,7 @@ const cases: { [what: string]: { text: string; problems: string[] } } = {
     problems: [
       '1:1: unknown field "sevrers"; did you mean servers?',
       '3:15: servers[0]: unknown field "zxidd"; did you mean zxid?',
-      "4:5: servers[1].sid: missing; expected a server id",
+      "4:5: servers[1].sid: no value was given for this field; expected a server id",
       '4:16: servers[1]: unknown field "foo"; known: sid, zxid, epoch, acceptedEpoch, log, snapshot, electionEpoch, role, weight, group',
       '4:24: servers[1]: unknown field "rolle"; did you mean role?',
     ],
@@ -183,8 +183,8 @@ const cases: { [what: string]: { text: string; problems: string[] } } = {
   "missing nested fields": {
     text: "servers: 3\ntitle: { zh-CN: 三 }\nexpect: {}",
     problems: [
-      "2:8: title.en: missing; expected the English text",
-      "3:9: expect.leader: missing; expected a server id or null",
+      "2:8: title.en: no value was given for this field; expected the English text",
+      "3:9: expect.leader: no value was given for this field; expected a server id or null",
     ],
   },
   "control characters in escaped form": {

@@ -28,7 +28,7 @@ describe("if the new leader's log is missing", async () => {
   test("the explanation still gives the same votes and reasons", async () => {
     const whole = await renderTrace(await traceOf("leader-crash", []));
     const part = await renderTrace(trace);
-    const answer = /S5 leads: S1, S2, S4 and S5 vote for it[^.]*\./.exec(whole)?.[0] ?? "none";
+    const answer = /S5 leads: S1, S2, S4 and S5 vote for it[^.]*\./.exec(whole)?.[0] ?? "(no answer found)";
     expect(part).toContain(answer);
     const reasons = "S1 lower zxid (0:0 < 1:0) S2 lower zxid (0:0 < 1:0) S3 down";
     expect(whole).toContain(reasons);
@@ -45,8 +45,8 @@ test("a server that is elected in the trace is not described as the initial lead
 test("overlapping elections are described in chronological order, and an epoch only after its decision", async () => {
   const text = await renderTrace(await traceOf("one-way", []));
   expect(text.match(/Epoch 1 begins/g)).toHaveLength(1);
-  expect(text).not.toContain("then to (3, 0)");
-  expect(text).not.toContain("then again");
+  expect(text).not.toMatch(/then to (S3|itself) \(zxid 0/);
+  expect(text).not.toMatch(/more times, with waits of up to/);
   const gaveUp = text.indexOf("S1 cannot connect to leader S3");
   expect(gaveUp).toBeGreaterThan(text.indexOf("S1 decides on S3 as the leader, but S3 is LOOKING"));
   expect(text.indexOf("does not get a quorum of followers")).toBeGreaterThan(gaveUp);
@@ -61,9 +61,9 @@ test.each([
 });
 
 test.each([
-  ["en", "too few for a quorum of the known members"],
-  ["zh-CN", "按这里已知的成员，尚未过半"],
-  ["zh-TW", "按這裡已知的成員，尚未過半"],
+  ["en", "S4 is elected, although the trace shows no quorum for it"],
+  ["zh-CN", "但trace中看不出它得票过半"],
+  ["zh-TW", "但trace中看不出它得票過半"],
 ])("a decision whose supporters are not a quorum of the known members is flagged: %s", async (language, words) => {
   expect(await renderTrace(await traceOf("members-disagree", []), language)).toContain(words);
 });
@@ -104,9 +104,11 @@ describe("a server that starts when there is already a leader", () => {
 
   test("is compared with the vote that the other servers report", async () => {
     const log = begins("0x100000005", "0x1") + joins;
-    expect(await explained(log, "--why-not", "3")).toContain("its vote is better than the winner's (zxid 1:5 > 1:3)");
+    expect(await explained(log, "--why-not", "3")).toContain(
+      "Its vote came too late, although it is better than the winner's (zxid 1:5 > 1:3)",
+    );
     // The initial vote of S1 is unknown, so the explanation must not state it.
-    expect(await explained(log, "--why-not", "1")).not.toMatch(/S1 (?:started with|had) the vote/);
+    expect(await explained(log, "--why-not", "1")).not.toMatch(/S1 (?:started with|first voted)/);
   });
 
   test("is described as still LOOKING if the log ends before it joins", async () => {

@@ -12,13 +12,13 @@ type Verdict = number | "none" | "unknown";
 
 /** Reads which server is the leader from the first paragraph of a command's English output. */
 function readVerdict(text: string): Verdict {
-  const [first = ""] = text.split(/\n\n|\n\d+ servers?\b|\nWhat happened/);
+  const [first = ""] = text.split(/\n\n|\n\d+ (?:voting )?servers?\b|\nWhat happened/);
   const line = first.replace(/\s+/g, " ");
-  if (/no quorum (follows|is following)|no leader|nobody leads/i.test(line)) return "none";
+  if (/no quorum (follows|is following)|no (working )?leader|nobody leads/i.test(line)) return "none";
   const named =
-    /S(\d+) (?:(?:already )?leads|(?:was|is already) the leader|(?:is|becomes|stays) (?:and stays )?the leader|is elected again)/.exec(
+    /S(\d+) (?:(?:already )?leads|(?:was|is already) the leader|(?:is|becomes|stays) (?:and stays )?the leader)/.exec(
       line,
-    );
+    ) ?? /a new election chooses S(\d+) again/i.exec(line);
   if (named) return Number(named[1]);
   if (/unknown|do not show|logs end before|at the same time/i.test(line)) return "unknown";
   throw new Error(`no verdict in: ${line}`);

@@ -52,7 +52,7 @@ test("a single step is described as if the scenario ended with it", property, ()
 
 test("a single step omits the title and the writes and outages of other steps, in every format", async () => {
   const first = await runCommand("simulate deposed-leader --step 1");
-  expect(first).toContain("2 writes, on S3 alone: S3 stays the leader.");
+  expect(first).toContain("Only S3 gets 2 writes: S3 stays the leader.");
   expect(first).not.toMatch(/deletes|could not write|S5 becomes/);
   expect(await runCommand("simulate empty-disks --step 1")).toContain("Clients cannot write now.");
   for (const format of ["svg", "mermaid", "markdown"]) {
@@ -85,7 +85,9 @@ test("the election table names a server that was already LOOKING when others joi
   const { out } = await run(["simulate", "my.yaml"], {
     files: { "my.yaml": `{ servers: 3, leader: 3, steps: ${steps} }` },
   });
-  expect(out.replace(/\s+/g, " ")).toContain("S1 was already in election 3, so S2 and S3 voted again in election 3.");
+  expect(out.replace(/\s+/g, " ")).toContain(
+    "S1 was already in election 3, so S2 and S3 moved to that election and voted again.",
+  );
 });
 
 async function runCommand(commandLine: string, files: Record<string, string> = {}): Promise<string> {
@@ -111,15 +113,18 @@ test("the legend uses the winner's vote, and the election table explains why a b
     " ",
   );
   expect(weights).toContain("(2, 0) is a vote for S2");
-  expect(weights).toContain("1 group (S1 S2), and S3 with weight 0");
+  expect(weights).toContain("2 voting servers in 1 group (S1 S2).");
+  expect(weights).toContain("S3 has weight 0, so it cannot lead and its vote does not count.");
   expect(weights).toContain("Why not S3, whose sid is higher? Its weight is 0");
 });
 
 test("if nothing was written, no write is called newer, and the output says which server would win after a write", async () => {
   for (const command of ["simulate", "explain"]) {
     const text = (await runCommand(`${command} --servers 5 --start 5,4,3,2,1 --fail 5`)).replace(/\s+/g, " ");
-    expect(text).not.toMatch(/(had|has) the newest|: newer/);
-    expect(text).toContain("all voters would have that write's zxid, and S4 would win because its sid is higher");
+    expect(text).not.toMatch(/newest|: newer|newer (write|data)/);
+    expect(text).toContain(
+      "If all voters had received a write in epoch 1, their zxids would be equal. The highest sid would then decide, so S4 would win.",
+    );
   }
 });
 
@@ -149,9 +154,11 @@ test("no leader is said to have served in epoch 0", async () => {
   expect(text).toContain("0:8 is write 8. The number before the colon is the epoch of the write.");
   expect(text).not.toContain("epoch 0");
   expect(await runCommand(`${led} --write 2 --lang zh`)).not.toContain("epoch 0");
-  expect(await runCommand(`${led} --phases`)).toContain("epoch 1, because the scenario gives no epoch");
+  expect(await runCommand(`${led} --phases`)).toContain(
+    "epoch 1, because the scenario gives S1,S2,S5 no earlier epoch",
+  );
   // Servers that have never had a leader have acceptedEpoch 0, so here the 0 is shown.
-  expect(await runCommand("simulate --servers 3 --phases")).toContain("after epoch 0, the highest accepted by S1,S3");
+  expect(await runCommand("simulate --servers 3 --phases")).toContain("because S1,S3 had accepted epochs up to 0");
 });
 
 test("Chinese text uses the plural for several writes", async () => {
@@ -174,11 +181,11 @@ test("the step in which a server returns explains why it does not lead", async (
   const other = await text("simulate --servers 5 --leader 3 --fail 5 --fail 3 --restart 5");
   expect(other).toContain("Why not S5, whose sid is higher? It came back after S4 was elected");
   const whyNot = await text("explain --servers 3 --leader 3 --fail 3 --restart 3 --why-not 3");
-  expect(whyNot).toContain("When it came back, S2 was already the leader");
-  expect(whyNot).toContain("This server wins if it stays up.");
+  expect(whyNot).toContain("When S3 came back, S2 was already the leader");
+  expect(whyNot).toContain("S3 wins if it stays up.");
   // For a server that never restarted, the only reason given is that it was down.
   expect(await text("explain --servers 3 --leader 3 --fail 3 --why-not 3")).toContain(
-    "It was down. Smallest change This server wins if it is up",
+    "S3 was down. Smallest change S3 wins if it is up",
   );
 });
 

@@ -36,7 +36,7 @@ test("an outage caused by a pause is broken down, including the detection timeou
 
 test("several outages are listed in the explanation and summarised in the election table", async () => {
   expect(await findOutageSentences(await runSimulate("[{ fail: [5] }, { fail: [4] }]", "--json"))).toEqual([
-    "Clients could not write for 207 ms, 2 times.",
+    "Clients could not write 2 times, for 207 ms each time.",
     [4, 3].map(
       (leader) =>
         `Clients could not write for 207 ms: 2 ms voting, 200 ms waiting for a better vote, 5 ms until S${leader} served clients.`,
@@ -48,7 +48,7 @@ test("an outage that ends without an election is reported", async () => {
   const trace = await runSimulate("[{ pause: [1, 2, 3], for: 500 }, { resume: [3] }]", "--json");
   expect(await findOutageSentences(trace)).toEqual([
     "Clients could not write for 500 ms.",
-    ["Clients could not write for 500 ms: 500 ms until enough servers were back."],
+    ["Clients could not write for 500 ms, until enough servers were back."],
   ]);
 });
 

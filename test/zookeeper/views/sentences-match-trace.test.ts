@@ -13,18 +13,18 @@ test.each([
   [
     "a server lacks two writes of a new epoch",
     `${restarted} --write 2 --restart 3`,
-    "S3 the writes that it was missing (zxid 1:1 and 1:2)",
+    "S3 lacked the writes with zxids 1:1 and 1:2 and got them",
   ],
   [
     "the new epoch has more writes than the old one",
     `${restarted} --write 7 --restart 3`,
-    "S3 the writes that it was missing (zxid 1:1 to 1:7)",
+    "S3 lacked the writes with zxids 1:1 to 1:7 and got them",
   ],
   ["a server deletes writes", "deposed-leader-late", "S3 deletes writes 1:9 and 1:10"],
   [
     "the servers' last writes are from different epochs",
     "--servers 3 --zxid 1:3,1:3,2:8",
-    "S1 and S2 the writes that they were missing (zxid 2:1 to 2:8)",
+    "S1 and S2 lacked the writes with zxids 2:1 to 2:8 and got them",
   ],
 ])("zxids are shown with their epoch if their counters are ambiguous: %s", async (_, flags, words) => {
   expect(await runCommand("simulate", flags)).toContain(words);
@@ -36,7 +36,7 @@ test("a follower of a server that died before leading becomes LOOKING again only
     runCommand("explain", "c.yaml", { "c.yaml": `{ servers: 3, leader: 1, steps: ${steps} }` });
   const isBackInTime = "[{ fail: [1], for: 100 }, { fail: [3], for: 200 }, { restart: [1, 3] }]";
   expect(await after(isBackInTime)).toContain(
-    "S2 counts a quorum for S3 and becomes FOLLOWING, but S3 is down. step 3",
+    "S2 sees a quorum of votes for S3 and becomes FOLLOWING, but S3 is down. step 3",
   );
   const isGone = "[{ fail: [1], for: 100 }, { fail: [3] }]";
   expect(await after(isGone)).toContain("S2 cannot connect to its chosen leader, S3, and becomes LOOKING again.");

@@ -44,7 +44,9 @@ describe("the short explanation of any simulation", () => {
 test("a better vote that arrives during the wait for a decision is reported", async () => {
   const servers = [8, 8, 9].map((zxid, at) => ({ sid: at + 1, zxid }));
   const text = await explainScenario({ servers, steps: [{ start: [1, 2], for: 100 }, { start: [3] }] });
-  expect(text).toMatch(/S\d counts a quorum for S2\. But \d+ ms later, before S\d decides, a better vote arrives/);
+  expect(text).toMatch(
+    /S\d sees a quorum of votes for S2\. But \d+ ms later, before S\d decides, a better vote arrives/,
+  );
 });
 
 test("a server with a newer epoch than the leader's is reported once as unable to follow", async () => {
@@ -56,12 +58,16 @@ test("a server with a newer epoch than the leader's is reported once as unable t
 
 test("the explanation says why a briefly paused leader was not replaced", async () => {
   const text = await explainScenario({ servers: 5, leader: 5, steps: [{ pause: [5], for: 5000 }, { resume: [5] }] });
-  expect(text).toContain("Followers start an election only after 10,000 ms of silence (syncLimit 5 × tickTime 2000)");
+  expect(text).toContain(
+    "No new leader was elected: followers start an election only after 10,000 ms of silence (syncLimit 5 × tickTime 2000)",
+  );
 });
 
 test("a single server that elects itself is described in the singular", async () => {
   const text = await explainScenario({ servers: 1 });
-  expect(text).toContain("S1 starts. It votes for itself: (1, 0). There is only one voter, so one vote is a quorum.");
+  expect(text).toContain(
+    "S1 starts. It votes for itself: (sid, zxid) = (1, 0). There is only one voter, so one vote is a quorum.",
+  );
 });
 
 test("an even split has no leader, and no server is said to lose by its vote", async () => {

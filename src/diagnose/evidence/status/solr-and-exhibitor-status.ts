@@ -47,7 +47,6 @@ function modeOf({
 }: Readonly<Record<string, unknown>>): StatusMode | undefined {
   const role = isLeader === true ? "leader" : roles.find((one) => one === state);
   if (role) return role;
-  if (typeof isLeader === "boolean")
-    return code === 3 ? "follower" : code === 2 ? "not-serving" : "unreachable";
+  if (typeof isLeader === "boolean") return code === 3 ? "follower" : code === 2 ? "not-serving" : "unreachable";
   return ok === false ? "unreachable" : undefined;
 }

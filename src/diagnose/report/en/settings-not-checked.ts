@@ -7,7 +7,7 @@ const phrases: Record<Unevaluated["kind"], (names: readonly string[]) => string>
   file: (names) => `the ${pluralForm(names, "file", "files")} ${list(names)}`,
   config: (names) => `the configuration that is mounted into ${list(names)}`,
   image: (names) => `the unknown ${pluralForm(names, "image", "images")} ${list(names)}`,
-  script: (names) => `the custom startup of ${list(names)}`,
+  script: (names) => `the container setup of ${list(names)} (such as a custom start command)`,
 };
 
 /** Returns the report's "Not checked:" line. It lists the variables, scripts and files whose content is unknown. */

@@ -5,7 +5,7 @@ import type { Doubt, Leadership } from "../../model/diagnosis.ts";
 import { serverLogLocations } from "../../shared-messages/zh-CN/common-phrases.ts";
 
 const howToGetLogs =
-  "可以使用日志文件，也可以使用 docker compose logs --no-color 或 kubectl logs --tail=-1 POD 的输出。不加 --tail=-1 时，kubectl logs -l 只输出最后 10 行。";
+  "可以使用日志文件，也可以使用 docker compose logs --no-color 或 kubectl logs --tail=-1 POD 的输出。按标签（-l）选择 Pod 时，如果不加 --tail=-1，kubectl 只输出最后 10 行。";
 
 export function doubtText(
   doubt: Doubt,
@@ -54,7 +54,7 @@ export function doubtText(
       };
     case "awaited":
       return {
-        why: `${leader === null ? "已经有 Leader" : `S${leader} 是 Leader`}，但日志在启动后不久就被截断，那时还连不上 ${servers(doubt.sids)}。`,
+        why: `${leader === null ? "已经有 Leader" : `S${leader} 是 Leader`}，但日志在启动后不久就结束了，那时还连不上 ${servers(doubt.sids)}。`,
         get: `请在 ${servers(doubt.sids)} 上运行 zkServer.sh status，或提供日志的其余部分。${howToGetLogs}`,
       };
     case "served":
@@ -79,7 +79,7 @@ export function doubtText(
       };
     case "client":
       return {
-        why: "这是客户端的日志：只能看出服务器有没有正常应答，看不出原因。",
+        why: "这是客户端的日志：只能看出服务器有没有应答，看不出服务器出故障的原因。",
         get: `请提供 ZooKeeper 服务器的日志。${howToGetLogs}`,
       };
     case "answers":

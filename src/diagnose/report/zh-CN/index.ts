@@ -67,7 +67,7 @@ export const texts: DiagnoseMessages = {
   notes: "提示",
   weight: (severity, seen, others) => {
     const weight = [{ error: "错误", warning: "警告", note: "提示" }[severity], seen].filter(Boolean).join("，");
-    return others.length === 0 ? weight : `${weight}；${servers(others)} 也有同样的问题`;
+    return others.length === 0 ? weight : `${weight}；${servers(others)} 也报告了同样的问题`;
   },
   seen: (from, to, count) => (count === 1 ? `时间 ${from}` : `首次 ${from}，末次 ${to}，共 ${count} 次`),
   looked: (problems, { logs, configs, myids, answers, dataFiles, servers: sids, elections }) => {

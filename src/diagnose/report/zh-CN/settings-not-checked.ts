@@ -7,7 +7,7 @@ const phrases: Record<Unevaluated["kind"], (names: string) => string> = {
   file: (names) => `文件 ${names} 的内容`,
   config: (names) => `挂载到 ${names} 的配置`,
   image: (names) => `未知镜像 ${names} 的行为`,
-  script: (names) => `容器 ${names} 的自定义启动方式`,
+  script: (names) => `${names} 的容器定义（例如自定义的启动命令）`,
 };
 
 /**

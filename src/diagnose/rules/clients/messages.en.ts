@@ -21,7 +21,7 @@ const networkPathFix =
 const noSession = "The client has no session, so it cannot read or write.";
 
 function clientTlsValidity({ ends, begins }: ClientTls): string {
-  if (begins) return `is not valid until ${begins}`;
+  if (begins) return `is not valid yet (valid from ${begins})`;
   return ends ? `expired on ${ends}` : "is not currently valid";
 }
 
@@ -93,15 +93,15 @@ export const messages: Messages<
     },
     effect: ({ sids, begun, alone, fresh }) =>
       fresh
-        ? "The server rejects every client that has seen the server's earlier data, each time that client connects. Other clients are not affected."
+        ? "A server rejects any client that has seen a higher zxid than its own. Clients that remember the earlier data are therefore rejected each time they connect. Other clients are not affected."
         : begun
-          ? `${subject(sids)} ${verb(sids, "has", "have")} no transaction from the new leader's epoch yet. Either the server does not follow the new leader, or nothing has been written since the election.`
+          ? `${subject(sids)} ${verb(sids, "has", "have")} no transaction from the new leader's epoch yet. Either ${nameServers(sids)} ${verb(sids, "does", "do")} not follow the new leader, or nothing has been written since the election.`
           : alone
-            ? "The server rejects the clients that have seen a newer zxid. A standalone server never receives the writes of other servers."
+            ? "The server rejects the clients that have seen a higher zxid than its own. The server will not receive the writes that those clients saw, because a standalone server never copies data from other servers."
             : "The server rejects the clients that have seen newer data, until the server has caught up.",
     fix: ({ sids, begun, alone, fresh }) =>
       fresh
-        ? `If you do not need the old data, restart the clients, so that they forget the old zxid. The quoted lines show the clients' addresses. If an address is 127.0.0.1, an old client process is still running on the server's host. Follow the steps below only if you need the old data. ${restoreLostData()}`
+        ? `If you do not need the old data, restart the clients, so that they forget the old zxid. The quoted lines show the clients' addresses (127.0.0.1 is an old client process on the server's own host).\nFollow the steps below only if you need the old data. ${restoreLostData()}`
         : begun
           ? numberSteps([
               "Find the leader: run echo srvr | nc HOST 2181 for each server.",
@@ -153,7 +153,7 @@ export const messages: Messages<
         unreached: `A client cannot connect to ${at}: the connection is neither accepted nor refused.`,
         silent: `A client timed out waiting for a response from ${at}.`,
         unresolved: `A client cannot resolve the host name of ${at}.`,
-        none: `A client connects to ${at}.`,
+        none: `zk-elect found no problem in the log of a client${called.length === 0 ? "" : ` that connects to ${at}`}.`,
       }[trouble];
     },
     effect: ({ trouble, hadSession, expiredMs }) => {

@@ -77,31 +77,31 @@ export const messages: Messages<
   "client-ahead": {
     what: ({ sids, seen, own, begun, alone, fresh }) =>
       fresh
-        ? `${allServerNames(sids)}启动时没有数据，而有客户端还记得旧的数据：它们见过 zxid ${seen}，而服务器只到 ${own}。`
+        ? `${allServerNames(sids)}启动时没有数据，但客户端见过以前的数据。客户端见过的 zxid 是 ${seen}，而服务器最新的 zxid 是 ${own}。`
         : begun
-          ? `${allServerNames(sids)}拒绝客户端，因为它们见过新 epoch 的起点：zxid ${seen}，而服务器只到 ${own}。新的 Leader 已经开始了这个 epoch。`
+          ? `${allServerNames(sids)}拒绝客户端，因为客户端已经见过新 Leader 的 zxid。客户端见过的 zxid 是 ${seen}，而服务器最新的 zxid 是 ${own}。`
           : alone
-            ? `${servers(sids)} 以单机模式运行，数据与客户端原来所连的服务器不同：它们见过 zxid ${seen}，而服务器只到 ${own}。`
-            : `连到 ${servers(sids)} 的客户端见过较新的数据：zxid ${seen}，而服务器只到 ${own}。`,
+            ? `${servers(sids)} 以单机模式运行，数据与客户端原来所连的服务器不同。客户端见过的 zxid 是 ${seen}，而服务器最新的 zxid 是 ${own}。`
+            : `客户端见过的数据比 ${servers(sids)} 上的新。客户端见过的 zxid 是 ${seen}，而服务器最新的 zxid 是 ${own}。`,
     effect: ({ sids, begun, alone, fresh }) =>
       fresh
-        ? "这些客户端每次连接都会被拒绝；其他客户端不受影响。"
+        ? "客户端见过的 zxid 比服务器的大时，服务器会拒绝连接。因此，见过以前数据的客户端每次连接都会被拒绝；其他客户端不受影响。"
         : begun
-          ? `${servers(sids)} 还没有这个 epoch 的任何数据：没有跟随那个 Leader，或者选举之后还没有写入。`
+          ? `${servers(sids)} 还没有新 Leader 所在 epoch 的任何事务：要么没有跟随新的 Leader，要么选举之后还没有写入。`
           : alone
-            ? "该服务器会拒绝这些客户端，也收不到其他服务器写入的数据。"
+            ? "该服务器会拒绝见过更大 zxid 的客户端。单机服务器不会从其他服务器同步数据，所以也得不到这些客户端见过的写入。"
             : "在服务器的数据追上之前，见过较新数据的客户端都会被拒绝。",
     fix: ({ sids, begun, alone, fresh }) =>
       fresh
-        ? `如果不需要旧的数据，重新启动这些客户端，让客户端忘掉见过的 zxid；地址写在这几行里（127.0.0.1 是本机上较早启动的进程）。如果需要，按下面的步骤${restoreLostData()}`
+        ? `如果不需要旧的数据，重启这些客户端，以清除它们记住的 zxid。客户端的地址见引用的日志行（127.0.0.1 是服务器本机上的旧客户端进程）。\n只有需要旧的数据时，才执行下面的步骤。${restoreLostData()}`
         : begun
           ? numberSteps([
               "对每台服务器执行 echo srvr | nc HOST 2181，找出 Leader。",
               "查看 Leader 自当选以来的日志。",
-              "如果一直没有变化，在其余服务器运行时重启 Leader。不要删除数据。",
+              "如果客户端仍被拒绝，在其余服务器运行时重启 Leader。不要删除数据。",
             ])
           : alone
-            ? `如果${nameServers(sids)}本来就是单机，只把这一台的地址告诉客户端。如果要组成集群，请注意 ${joinServers("在每台服务器的 zoo.cfg 中写入相同的 server.N 行，在各自的 dataDir 中写好 myid 文件。")}`
+            ? `如果要让${nameServers(sids)}保持单机运行，每个客户端只配置一台服务器的地址。只有要组成集群时，才执行下面的步骤。${joinServers("在每台服务器的 zoo.cfg 中写入相同的 server.N 行，在各自的 dataDir 中写好 myid 文件。")}`
             : "查明数据是否丢失过、是否从备份恢复，或者客户端是否来自另一个集群；如果服务器上的数据正是你需要的，重启客户端，以清除客户端记住的 zxid。",
   },
   "client-cut-off": {
@@ -136,27 +136,27 @@ export const messages: Messages<
         forbidden: `客户端对${at}的请求没有权限：znode 的 ACL 不允许。`,
         paused: `客户端停顿了 ${duration(pausedMs)}，超过了会话超时：可能是进程停顿，也可能是主机停顿。`,
         foreign: `客户端连接${at.trimEnd()}，而那里使用的是${padWithinChinese(protocolNames[speaks ?? "text"]).trimEnd()}：该客户端连错了端口。`,
-        leaderless: "operator 询问了所有服务器，没有一台是 Leader。",
+        leaderless: "Kubernetes operator 询问了所有服务器，没有一台是 Leader。",
         refused: `客户端连接${at}时被拒绝：那里没有进程在监听。`,
         closed: hadSession ? `客户端断开了与${at}的连接。` : `客户端连上${at}之后，还没有建立会话就被断开。`,
         unreached: `客户端连不上${at.trimEnd()}：没有应答，也没有被拒绝。`,
         silent: `客户端没有按时收到${at}的应答。`,
         unresolved: `客户端无法解析${at}的主机名。`,
-        none: `客户端连接的是${at.trimEnd()}。`,
+        none: `客户端的日志中没有发现问题${called.length === 0 ? "" : `，该客户端连接的是 ${list(called)}`}。`,
       }[trouble];
     },
     effect: ({ trouble, hadSession, expiredMs }) => {
       if (expiredMs !== undefined) return "客户端的临时节点已被删除，客户端要建立新的会话，并再次创建这些节点。";
       if (trouble === "none") return "客户端日志中没有问题。";
-      if (trouble === "too-new" || trouble === "forbidden") return "客户端已连接，但请求失败。";
+      if (trouble === "too-new" || trouble === "forbidden") return "客户端已连接，但请求被服务器拒绝。";
       if (trouble === "paused") return "客户端的会话已过期，临时节点也已被删除。";
       return hadSession ? "如果没有及时重新连上，会话就会过期。" : "客户端没有会话，不能读也不能写。";
     },
     fix: ({ trouble, speaks, hadSession, expiredMs }) =>
       ({
         "too-long": numberSteps([
-          "把客户端的系统属性 jute.maxbuffer 设得比这个长度大，服务器上也设成一样。",
-          "找出数据或子节点过多的 znode。",
+          "把客户端的系统属性 jute.maxbuffer 设得比报错中的长度大，服务器上也设成一样。",
+          "找出过大的 znode：其数据或子节点列表超过了 jute.maxbuffer。",
         ]),
         "unknown-user":
           "对照服务器 JAAS 文件的 Server 部分，检查客户端 JAAS 文件（java.security.auth.login.config）的 Client 部分；使用 Kerberos 时，还要检查 keytab、时钟，以及服务器的 principal 是不是 zookeeper/主机名。",
@@ -170,12 +170,12 @@ export const messages: Messages<
             ? "让客户端使用 TLS（zookeeper.client.secure=true 并配置信任库），或者改连 clientPort，而不是 secureClientPort。"
             : "在客户端的连接字符串中写上服务器的 clientPort，通常是 2181。",
         leaderless: "查看各台服务器的日志：是否运行的台数太少，或者互相连不上。",
-        refused: "查看服务器是否在运行、clientPort 是不是这个端口，如果已退出，到日志中查找原因。",
+        refused: "查看服务器是否在运行、clientPort 是不是客户端所用的端口。如果服务器已退出，到日志中查找原因。",
         closed: hadSession
-          ? `查看服务器在那个时间的日志：服务器可能退出了，或者失去了 Leader。${expiredMs === undefined ? "" : longerSessionHint}`
+          ? `查看客户端断开时服务器的日志：服务器可能退出了，或者失去了 Leader。${expiredMs === undefined ? "" : longerSessionHint}`
           : "查看服务器的日志：通常是服务器没有 Leader，在选出之前会拒绝客户端。",
         unreached: networkPathFix,
-        silent: `查看服务器的日志中有没有长时间停顿，以及中间的防火墙、负载均衡器。${expiredMs === undefined ? "" : longerSessionHint}`,
+        silent: `查看服务器的日志中有没有长时间停顿，并检查客户端与服务器之间的防火墙和负载均衡器。${expiredMs === undefined ? "" : longerSessionHint}`,
         unresolved:
           "改正客户端的连接字符串，或 DNS 记录。容器或 Pod 没有运行，或在另一个网络中时，也无法解析它的名称：docker compose ps -a、kubectl get svc,pods。",
         none: "不需要处理。",
@@ -185,7 +185,7 @@ export const messages: Messages<
     what: ({ sids, plain, tls }) =>
       tls
         ? clientTlsText.what(sids, tls)
-        : `${servers(sids)} 拒绝${plain ? "在 TLS 端口上不加密" : "没有通过认证"}的客户端。`,
+        : `${servers(sids)} 拒绝${plain ? "在 TLS 端口上不使用 TLS " : "未认证"}的客户端。`,
     effect: () => "这些客户端得不到会话；其他客户端不受影响。",
     fix: ({ sids, plain, tls }) =>
       tls
@@ -197,7 +197,8 @@ export const messages: Messages<
   "too-many-connections": {
     what: ({ sids, clients, limit }) =>
       `${servers(sids)} 拒绝来自 ${list(clients)} 的连接：maxClientCnxns 只允许每个地址有 ${limit} 个连接。`,
-    effect: () => "该地址上的客户端只能改连其他服务器；如果都连不上，会话就会过期。",
+    effect: () =>
+      "某个地址的连接数达到上限后，服务器会拒绝该地址的新连接。被拒绝的客户端必须改连其他服务器，否则会话会过期。",
     fix: () => "检查该地址上是否有客户端泄漏连接；如果确实需要这么多连接，调大 zoo.cfg 中的 maxClientCnxns。",
   },
 };

@@ -3,7 +3,7 @@
 import { list, plural, pluralForm, servers } from "../../../locales/en/grammar.ts";
 import { Servers, serversAndHosts, verb, withQuorumState } from "../../shared-messages/en/common-phrases.ts";
 import { addStepsForExistingData, oneAtATime } from "../../shared-messages/en/data-recovery-procedures.ts";
-import { copiesOf, uniqueReplicaIdsFix } from "../../shared-messages/en/docker-and-kubernetes-replicas.ts";
+import { uniqueReplicaIdsFix } from "../../shared-messages/en/docker-and-kubernetes-replicas.ts";
 import { numberSteps } from "../../shared-messages/language-independent/data-recovery-steps.ts";
 import {
   formatCorrectedServerList,
@@ -61,7 +61,7 @@ export const messages: Messages<
     effect: () =>
       "Two pods were probably out of the ensemble at the same time. If the remaining servers are not a quorum, no clients are served until one of the two pods has rejoined.",
     fix: () =>
-      `Do not delete any data:${numberSteps([
+      `Do not delete any data. Follow these steps:${numberSteps([
         "Wait until the pods are running. The servers then elect a leader automatically.",
         "Before the next update, give the StatefulSet a readinessProbe that succeeds only if the output of srvr has a Mode line. Alternatively, set updateStrategy to OnDelete and delete one pod at a time, with the leader last. Wait for each pod to rejoin before you delete the next pod.",
       ])}`,
@@ -98,7 +98,7 @@ export const messages: Messages<
   "no-server-list": {
     what: ({ hosts, scaled }) =>
       scaled
-        ? `The ${copiesOf(scaled)} are probably meant to be an ensemble, but have no server list.`
+        ? `The replicas of the ${scaled.as} ${scaled.name} are probably meant to be an ensemble, but have no server list.`
         : `${list(hosts)} are probably meant to be an ensemble, but have no server list.`,
     effect: ({ scaled }) =>
       scaled

@@ -9,7 +9,7 @@ import {
 import type { Messages } from "../../shared-messages/message-catalog-type.ts";
 import { serversAndHosts, withQuorumState } from "../../shared-messages/zh-CN/common-phrases.ts";
 import { addStepsForExistingData, oneAtATime } from "../../shared-messages/zh-CN/data-recovery-procedures.ts";
-import { copiesOf, uniqueReplicaIdsFix } from "../../shared-messages/zh-CN/docker-and-kubernetes-replicas.ts";
+import { uniqueReplicaIdsFix } from "../../shared-messages/zh-CN/docker-and-kubernetes-replicas.ts";
 
 export const messages: Messages<
   | "bad-variable"
@@ -59,16 +59,17 @@ export const messages: Messages<
     effect: () =>
       "两个 Pod 很可能同时不在集群中。如果剩余的服务器不过半，在这两个 Pod 之一重新加入之前，集群无法提供服务。",
     fix: () =>
-      `不要删除任何数据：${numberSteps([
+      `不要删除任何数据。按以下步骤处理：${numberSteps([
         "等待所有 Pod 运行起来，服务器会自动选出 Leader。",
         "下次更新之前，为 StatefulSet 设置 readinessProbe，仅当 srvr 的响应中有 Mode 行时才算就绪。也可以把 updateStrategy 设为 OnDelete，逐个删除 Pod，等上一个重新加入后再删下一个，最后删除 Leader。",
       ])}`,
   },
   "host-port": {
-    what: ({ addresses, port }) => `${list(addresses)} 用的是主机上的端口：容器之间应当用 ${port}。`,
+    what: ({ addresses, port }) =>
+      `${list(addresses)} 用的是映射到 Docker 主机上的端口，而其他容器必须连接端口 ${port}。`,
     effect: () => "其他容器中的客户端无法连接。",
     fix: ({ addresses, port }) =>
-      `改成 ${list(addresses.map((one) => one.replace(/:\d+$/, `:${port}`)))}；主机上的端口只供容器之外的客户端使用。`,
+      `把客户端的连接字符串改成 ${list(addresses.map((one) => one.replace(/:\d+$/, `:${port}`)))}。映射到主机的端口只供 Docker 网络之外的客户端使用。`,
   },
   "ignored-variable": {
     what: ({ name, wanted, servers }) =>
@@ -95,7 +96,7 @@ export const messages: Messages<
   "no-server-list": {
     what: ({ hosts, scaled }) =>
       scaled
-        ? `${copiesOf(scaled)}很可能应当组成一个集群，但没有配置服务器列表。`
+        ? `${scaled.as === "service" ? "服务" : scaled.as} ${scaled.name} 的各个副本很可能应当组成一个集群，但没有配置服务器列表。`
         : `${list(hosts)} 很可能应当组成一个集群，但没有配置服务器列表。`,
     effect: ({ scaled }) =>
       scaled
@@ -115,16 +116,16 @@ export const messages: Messages<
       isolated
         ? `${list(isolated)} 与 ${list(hosts)} 不在同一个 Docker 网络中。`
         : self
-          ? `${servers(ids)} 的 server 行写的是 ${list(hosts)}，${contained ? "在容器里那就是容器自己" : "也就是读这份配置的机器自己"}。`
+          ? `${servers(ids)} 的 server 行写的是 ${list(hosts)}，${contained ? "而在容器中，这种地址指向容器自身" : "而在每台机器上，这种地址都指向本机"}。`
           : known.length === 0
             ? `${servers(ids)} 的 server 行写的是 ${list(hosts)}，而没有用 --network 启动的容器，彼此的名字无法解析。`
-            : `${servers(ids)} 的 server 行写的是 ${list(hosts)}，而文件中没有叫这个名字的容器：${list(known)}。`,
+            : `${servers(ids)} 的 server 行写的是 ${list(hosts)}，但文件中没有叫这个名字的容器。文件中定义的名字是 ${list(known)}。`,
     effect: ({ ids, isolated }) => `其他服务器无法连接 ${isolated ? list(isolated) : servers(ids)}。`,
     fix: ({ self, contained, known, isolated, hosts }) =>
       isolated
         ? `为 ${list(isolated)} 设置与 ${list(hosts)} 相同的 networks。没有这一项的服务只在默认网络中。`
         : !contained
-          ? "在每一行 server 中写上那台服务器的地址或主机名，所有服务器都写成一样；0.0.0.0 只能代表读这份配置的那一台。"
+          ? "在每一行 server 中写上那台服务器的地址或主机名，所有服务器都写成一样；每台服务器只能在自己的那一行使用 0.0.0.0。"
           : known.length === 0
             ? `把容器放到同一个网络中：${numberSteps(["运行 docker network create zk。", "在 server 行中使用容器名（--name）。这样每个容器都可以使用 2888 和 3888 端口。", "所有容器都用 --network zk 启动。"])}`
             : self
@@ -137,7 +138,7 @@ export const messages: Messages<
         ? `Service ${service} 选择带 ${wanted} 的 Pod，而 StatefulSet ${set} 的 Pod ${has ? `带的是 ${has}` : "没有这个标签"}。`
         : why === "service"
           ? `server 行中的主机名用的是 Service ${wanted}，而 StatefulSet ${set} 的 serviceName 是 ${has}。`
-          : `StatefulSet ${set} 的 Service ${service} 不是 headless。`,
+          : `StatefulSet ${set} 的 Service ${service} 不是 Headless Service（缺少 clusterIP: None）。`,
     effect: ({ set, service, ids, hosts }) =>
       `${hosts[0] ?? `${set}-0.${service}`} 这样的名字无法解析：连不上${ids.length === 0 ? "这些服务器" : ` ${servers(ids)}`}。`,
     fix: ({ why, set, service, wanted, has }) =>
@@ -145,7 +146,7 @@ export const messages: Messages<
         ? `把 Service 的 selector 改成 Pod 的标签${has ? `（${has}）` : ""}，之后 kubectl get endpoints ${service} 应当列出这些 Pod。Pod 不必重启。`
         : why === "service"
           ? `把 server 行中的 ${wanted} 改成 ${has}，例如 ${set}-0.${has}。`
-          : "设置 clusterIP: None；为此要删除并重建这个 Service（Pod 不受影响）。",
+          : `删除 Service ${service}，加上 clusterIP: None 后重建。这不会删除 Pod。`,
   },
   "scaled-down": {
     what: ({ set, count, missing }) =>
@@ -160,7 +161,7 @@ export const messages: Messages<
     effect: () =>
       "ZooKeeper 只在 Pod 的地址上监听其他服务器的连接，而 sidecar（Istio 1.10 之前）转发到的是 127.0.0.1。",
     fix: () =>
-      `在所有服务器的 zoo.cfg（ConfigMap）中加上 quorumListenOnAllIPs=true，并逐个重启 Pod${oneAtATime}；或让 sidecar 不处理这些端口：traffic.sidecar.istio.io/excludeInboundPorts 和 excludeOutboundPorts 设为 "2888,3888"。如果仍然如此，请带上一台服务器的日志重新运行 diagnose。`,
+      `在所有服务器的 zoo.cfg（ConfigMap）中加上 quorumListenOnAllIPs=true，并逐个重启 Pod${oneAtATime}；或让 sidecar 不处理这些端口：traffic.sidecar.istio.io/excludeInboundPorts 和 excludeOutboundPorts 设为 "2888,3888"。如果问题仍未解决，请带上一台服务器的日志重新运行 diagnose。`,
   },
   unpublished: {
     what: ({ sids, hosts, ports }) =>

@@ -52,11 +52,12 @@ export const messages: Messages<
       return `If the servers that lost the data form a quorum, they elect a leader. The ensemble then serves clients as if the lost data had never been written.${kept}`;
     },
     fix: ({ sids, severity, holder }) => {
-      const why = `Check whether dataDir of ${nameServers(sids)} is on temporary storage, which is emptied at a restart.`;
-      if (severity !== "error") return `No action is needed if the data was removed on purpose. ${why}`;
+      const check = `whether dataDir of ${nameServers(sids)} is on temporary storage, which is emptied at a restart.`;
+      if (severity !== "error")
+        return `No action is needed if the data was removed on purpose. Otherwise, check ${check}`;
       return holder === null
-        ? `${why} ${restoreLostData()}`
-        : `Do not remove the data of S${holder.sid}. ${why} Rebuild the ensemble from the data of S${holder.sid}. The rebuild discards all writes made since the data loss. Only the backup copies from step 2 will still contain those writes:${rebuildFrom(holder.sid)}`;
+        ? `Check ${check}\n${restoreLostData()}`
+        : `Do not remove the data of S${holder.sid}. Check ${check} Rebuild the ensemble from the data of S${holder.sid}. The rebuild discards all writes made since the data loss. Only the backup copies from step 2 will still contain those writes:${rebuildFrom(holder.sid)}`;
     },
   },
   digest: {
@@ -87,7 +88,7 @@ export const messages: Messages<
         : `The ensemble has lost the writes after zxid ${taken}. On a majority of the servers, the data was probably removed or restored from an older copy.`,
     fix: (finding) =>
       finding.isCut
-        ? `The transaction log of ${nameServers(finding.sids)} was truncated. To recover the data, you need a backup, or a server that has not followed S${finding.leader} yet. If there is such a server, stop that server now. ${restoreLostData()}`
+        ? `The transaction log of ${nameServers(finding.sids)} was truncated. To recover the data, you need a backup, or a server that has not followed S${finding.leader} yet. If there is such a server, stop that server now.\n${restoreLostData()}`
         : rescueOverwritten(finding),
   },
   "znodes-differ": {
@@ -104,6 +105,6 @@ export const messages: Messages<
     effect: () =>
       "The leader steps down to start a new epoch. An epoch has room for 4,294,967,295 transactions, so a short election occurs each time that number is reached.",
     fix: () =>
-      "No action is needed. To choose the time of the next election yourself, restart the leader before the zxids run out again. All other servers must be up during that restart.",
+      "No action is needed. Another election occurs when the new epoch also reaches its limit on transactions. To choose the time of that election yourself, restart the leader before then. All other servers must be up during that restart.",
   },
 };

@@ -20,7 +20,7 @@ function zxidText(lost: readonly { readonly sid: number; readonly had: string; r
 }
 
 const spreadsIfLeader =
-  "连接这种服务器的客户端读到的数据与其他客户端不同。如果该服务器成为 Leader，其数据还可能扩散到所有服务器。";
+  "连接该服务器的客户端读到的数据与其他客户端不同。如果该服务器成为 Leader，其数据还可能扩散到所有服务器。";
 
 export const messages: Messages<
   | "ahead-of-leader"
@@ -48,8 +48,8 @@ export const messages: Messages<
       const why = `检查${nameServers(sids)}的 dataDir 所在的存储是否会在重启时丢失。`;
       if (severity !== "error") return `如果是有意清空的，不必处理；否则${why}`;
       return holder === null
-        ? `${why}然后${restoreLostData()}`
-        : `不要清空 S${holder.sid}。${why}用 S${holder.sid} 的数据重建集群。数据丢失之后的写入将只保留在备份中：${rebuildFrom(holder.sid)}`;
+        ? `${why}\n${restoreLostData()}`
+        : `不要清空 S${holder.sid}。${why}用 S${holder.sid} 的数据重建集群。重建会丢弃数据丢失之后的所有写入，这些写入只保留在第 2 步的备份中：${rebuildFrom(holder.sid)}`;
     },
   },
   digest: {
@@ -59,25 +59,25 @@ export const messages: Messages<
   },
   diverged: {
     what: ({ sids, snapshot, truncated }) =>
-      `S${sids[0]} 仍保留着 Leader 已丢弃的事务：日志被截断到 zxid ${truncated}，快照却到了 ${snapshot}。`,
+      `S${sids[0]} 仍保留着 Leader 已丢弃的事务：事务日志已被截断到 zxid ${truncated}，但快照中还有之后的事务，直到 zxid ${snapshot}。`,
     effect: ({ sids }) => `连接 S${sids[0]} 的客户端可能看到其他服务器没有的数据（ZOOKEEPER-1549）。`,
     fix: ({ sids }) => resyncFromLeader(sids),
   },
   "other-epoch": {
-    what: ({ sids, from }) => `S${from} 确认的不是 Leader S${sids[0]} 的 epoch。`,
+    what: ({ sids, from }) => `S${from} 发给 Leader S${sids[0]} 的确认（ACK）中，epoch 不正确。`,
     effect: ({ from }) => `S${from} 的确认无效，Leader 可能因此得不到过半的确认。`,
-    fix: ({ from }) => `${restart([from])}。如果再次出现，${resyncFromLeader([from])}`,
+    fix: ({ from }) => `先${restart([from])}。只有该错误再次出现时，才执行下面的步骤。${resyncFromLeader([from])}`,
   },
   overwritten: {
     what: ({ sids, had, leader, taken }) =>
-      `${firstServerName(sids)}用 Leader S${leader} 的数据替换了自己的（zxid ${had}），而那个 Leader 当选时${taken === "0x0" ? "没有任何数据" : `只有较旧的数据（${taken}）`}。`,
+      `${firstServerName(sids)}用 Leader S${leader} 的数据替换了自己的数据（zxid ${had}），而 S${leader} 当选时${taken === "0x0" ? "没有任何数据" : `只有较旧的数据（zxid ${taken}）`}。`,
     effect: ({ taken }) =>
       taken === "0x0"
         ? "集群丢失了之前的所有写入。"
         : `集群丢失了 zxid ${taken} 之后的写入。很可能有过半的服务器被清空，或恢复成了较旧的副本。`,
     fix: (finding) =>
       finding.isCut
-        ? `${nameServers(finding.sids).trimStart()}的日志已被截断，需要以前的备份，或一台还没有跟随 S${finding.leader} 的服务器。如果有这样的服务器，立即停止该服务器。然后${restoreLostData()}`
+        ? `${nameServers(finding.sids).trimStart()}的事务日志已被截断。要恢复数据，需要以前的备份，或一台还没有跟随 S${finding.leader} 的服务器。如果有这样的服务器，立即停止该服务器。\n${restoreLostData()}`
         : rescueOverwritten(finding),
   },
   "znodes-differ": {
@@ -85,11 +85,12 @@ export const messages: Messages<
       `最后一次写入相同（zxid ${zxid}），${list([...sids.map((sid) => `S${sid}`), ...hosts]) || "某台服务器"} 却有 ${nodes} 个 znode，其他服务器有 ${usual} 个。`,
     effect: () => spreadsIfLeader,
     fix: ({ sids, hosts }) =>
-      `再查询一次：正在写入时，数目可能短暂不同。如果一直不同，${resyncFromLeader(sids, { hosts })}`,
+      `再查询一次：正在写入时，各台的 znode 数可能短暂不同。只有 znode 数仍然不同时，才执行下面的步骤。${resyncFromLeader(sids, { hosts })}`,
   },
   "zxid-rollover": {
     what: ({ sids }) => `Leader S${sids[0]} 用完了本 epoch 的 zxid。`,
     effect: () => "Leader 主动退位，以便开始新的 epoch：每 4294967295 个事务会有一次短暂的选举。",
-    fix: () => "不必处理；如果时间不合适，可以提前挑一个其余服务器都在线的时间重新启动 Leader。",
+    fix: () =>
+      "不必处理。新 epoch 的事务数达到上限时，还会发生同样的选举。如果想自己选择时间，可以在那之前重启 Leader；重启时其余服务器必须都在线。",
   },
 };

@@ -28,7 +28,7 @@ const missingCauses: Record<MissingCause, string> = {
   exited: "process exited",
   silent: "no votes received",
   local: "no connection at 127.0.0.1",
-  mute: "reachable, but does not connect back",
+  mute: "reachable, but does not open its own connection to send votes",
   unheard: "running and receiving votes, but its own votes do not arrive",
 };
 
@@ -43,11 +43,17 @@ function missingText(all: readonly { readonly sid: number; readonly why: Missing
 }
 
 const electionTriggers: Partial<Record<StateReason, string>> = {
-  "leader-lost": "the leader was lost",
+  "leader-lost": "a server lost its connection to the leader",
   "leader-silent": "the leader sent nothing within the syncLimit timeout",
   "leader-unreachable": "the leader was unreachable",
   "quorum-lost": "the leader lost its quorum",
   "quorum-never": "the leader never got a quorum",
+  "sync-timeout": "a server did not synchronize with the leader in time",
+  "leader-behind": "a server had newer data or a higher epoch than the leader",
+  "zxid-rollover": "the leader used up the zxids of its epoch",
+  reconfigured: "the member list changed",
+  exited: "a server exited",
+  left: "a server stopped leading or following for an unknown reason",
 };
 
 /** Returns the instructions for adding running servers to the ensemble as voters. */
@@ -69,7 +75,7 @@ export const messages: Messages<"left-out" | "no-quorum" | "repeated-elections" 
         case "old-list":
           return `${looks}, although ${led}. ${first(sids)} still connects to ${servers(why.removed)}, which ${pluralForm(why.removed, "was", "were")} removed from the ensemble.`;
         case "rounds":
-          return `${looks}, although ${led}. The other servers report different election rounds: ${list(why.rounds.map(({ sid, round }) => `round ${round} on S${sid}`))}. Votes from different rounds do not add up to a quorum.`;
+          return `${looks}, although ${led}. The other servers report that leader to S${sids[0]}, but with different election rounds: ${list(why.rounds.map(({ sid, round }) => `round ${round} on S${sid}`))}. To join, S${sids[0]} needs a quorum of replies with the same round.`;
         default:
           return `${looks}, although ${led}.`;
       }
@@ -118,12 +124,17 @@ export const messages: Messages<"left-out" | "no-quorum" | "repeated-elections" 
         others.length === 0
           ? ""
           : ` ${servers(others)} ${pluralForm(others, "is running, but is not a member and has", "are running, but are not members and have")} no vote.`;
-      if (voteless && support.have === 0)
-        return `No quorum: ${servers(looking)} ${look}, but ${pluralForm(looking, "is not a member and has", "are not members and have")} no vote${away}.`;
-      // The LOOKING servers are members but have zero votes, so they are all observers.
+      if (voteless && support.have === 0 && looking.every((sid) => voteless.sids.includes(sid)))
+        return `No quorum: ${servers(looking)} ${look}, but no voting server is present. ${servers(looking)} cannot vote, because ${pluralForm(looking, "it is not a member", "they are not members")}${away}.`;
+      // None of the LOOKING servers has the right to vote, although they are in the member list. So report them as
+      // observers.
       if (support.have === 0 && support.unit === "votes")
         return `No quorum: ${servers(looking)} ${look}, but ${pluralForm(looking, "is only an observer", "are only observers")}. A quorum needs ${support.need} of the ${support.of} voting servers${away}.`;
-      return `No quorum: ${servers(looking)} ${look}. Only ${countSupport(support)} ${support.have === 1 ? "is" : "are"} present, but a quorum needs ${support.need}${away}.${more}`;
+      const shortfall =
+        support.unit === "groups"
+          ? `Only ${support.have} of ${plural(support.of, "server group")} (the group.N settings) ${pluralForm(support.have, "has", "have")} enough servers present, but a quorum needs ${plural(support.need, "such group")}`
+          : `Only ${countSupport(support)} ${pluralForm(support.have, "is", "are")} present, but a quorum needs ${support.need}`;
+      return `No quorum: ${servers(looking)} ${look}. ${shortfall}${away}.${more}`;
     },
     effect: ({ looking, perhaps, support }) => {
       if (support.guessed)
@@ -173,7 +184,7 @@ export const messages: Messages<"left-out" | "no-quorum" | "repeated-elections" 
       const reasons = why.map(
         ({ reason, times }) => `${electionTriggers[reason] ?? reason} (${plural(times, "time")})`,
       );
-      return `There were ${elections} elections within ${duration(withinMs)}${reasons.length === 0 ? "" : `: ${list(reasons)}`}.`;
+      return `There were ${elections} elections within ${duration(withinMs)}${reasons.length === 0 ? "" : `. They started because ${reasons.join(", or because ")}`}.`;
     },
     effect: () => "No client is served during an election, and sessions may expire.",
     fix: ({ slowDisks }) =>
@@ -186,14 +197,18 @@ export const messages: Messages<"left-out" | "no-quorum" | "repeated-elections" 
       const why = lists
         ? `. The reason is that the ${lists.ports ? "ports in the server lines of" : "server lines in"} ${list(lists.files)} differ from the ${lists.ports ? "ports" : "server lines"} in the other files`
         : "";
-      return `${list([...(leaders.length > 0 ? [servers(leaders)] : []), ...hosts])} are leaders at the same time${both.length === 0 ? "" : `, and ${servers(both)} ${pluralForm(both, "follows", "follow")} both leaders`}. The servers form two separate ensembles${why}.`;
+      const shared =
+        both.length === 0
+          ? ""
+          : ` According to their logs, both leaders counted ${servers(both)} towards their quorum.`;
+      return `${list([...(leaders.length > 0 ? [servers(leaders)] : []), ...hosts])} are leaders at the same time. The servers form two separate ensembles${why}.${shared}`;
     },
     effect: () => "Data that clients write to one ensemble is missing from the other ensemble.",
     fix: ({ leaders, lists }) => {
       const [odd, ...others] = lists?.sids ?? [];
       const right = leaders.filter((sid) => sid !== odd);
       return lists && odd !== undefined && others.length === 0
-        ? `Stop S${odd} now, so that clients write no more data to S${odd}. The steps below keep the data of ${servers(right)}. ${resyncFromLeader([odd], { change: `Replace the server lines in ${list(lists.files)} with the server lines that the other servers use.` })}`
+        ? `Stop S${odd} now, without waiting for step 2, so that clients write no more data to S${odd}. In the steps below, "the leader" is ${right.length === 0 ? "the other leader" : servers(right)}, whose data is kept. ${resyncFromLeader([odd], { change: `Replace the server lines in ${list(lists.files)} with the server lines that the other servers use.` })}`
         : joinServers("Make the server lines identical on all servers, including the ports.");
     },
   },

@@ -28,8 +28,8 @@ const missingCauses: Record<MissingCause, string> = {
   exited: "进程已经退出",
   silent: "没有收到选票",
   local: "在 127.0.0.1 无法连接",
-  mute: "能连上，但不连回来",
-  unheard: "正在运行，也收得到选票，但回复传不过来",
+  mute: "能连上，但不主动建立连接来发送选票",
+  unheard: "正在运行，也收得到选票，但它的选票送不到",
 };
 
 function missingText(all: readonly { readonly sid: number; readonly why: MissingCause }[]): string {
@@ -39,14 +39,23 @@ function missingText(all: readonly { readonly sid: number; readonly why: Missing
 }
 
 const electionTriggers: Partial<Record<StateReason, string>> = {
-  "leader-lost": "失去 Leader",
+  "leader-lost": "有服务器与 Leader 断开连接",
   "leader-silent": "Leader 在 syncLimit 个 tick 内没有消息",
   "leader-unreachable": "连不上 Leader",
   "quorum-lost": "Leader 失去了过半的跟随者",
   "quorum-never": "Leader 始终没有过半的跟随者",
+  "sync-timeout": "有服务器未能及时与 Leader 完成同步",
+  "leader-behind": "有服务器的数据或 epoch 比 Leader 的新",
+  "zxid-rollover": "Leader 用完了本 epoch 的 zxid",
+  reconfigured: "成员列表变更",
+  exited: "有服务器退出",
+  left: "有服务器因不明原因不再担任 Leader 或跟随者",
 };
 
-const amount = ({ have, of: all, unit }: Support) => (unit === "votes" ? `${have}/${all} 票` : `${have}/${all} 组`);
+const shortfall = ({ have, of: all, need, unit }: Support) =>
+  unit === "votes"
+    ? `只有 ${have}/${all} 票，需要 ${need} 票`
+    : `${all} 个服务器分组（group.N 设置）中只有 ${have} 组有足够的服务器参加，需要 ${need} 组`;
 
 /** Returns the instructions for adding running servers to the ensemble as voters. */
 const addVotersFix = ({ sids, isStatic }: { readonly sids: readonly number[]; readonly isStatic: boolean }) =>
@@ -58,7 +67,7 @@ export const messages: Messages<"left-out" | "no-quorum" | "repeated-elections" 
   "left-out": {
     what: ({ sids, leader, ms, why }) => {
       const looks = `${firstServerName(sids)}寻找 Leader 已有 ${duration(ms)}`;
-      const led = leader === null ? "而别的服务器已有 Leader" : `而 S${leader} 正是 Leader`;
+      const led = leader === null ? "而别的服务器已有 Leader" : `而 S${leader} 已经是 Leader`;
       switch (why?.is) {
         case "few":
           return `${looks}：S${leader} 已当选，但${why.followers.length === 0 ? "没有服务器" : `只有 ${servers(why.followers)} `}跟随它，没有过半。`;
@@ -67,7 +76,7 @@ export const messages: Messages<"left-out" | "no-quorum" | "repeated-elections" 
         case "old-list":
           return `${looks}，${led}。${firstServerName(sids)}仍在连接已经移除的 ${servers(why.removed)}。`;
         case "rounds":
-          return `${looks}，${led}。其他服务器回复的选举轮次不同（${list(why.rounds.map(({ sid, round }) => `S${sid} 是 ${round}`))}），这些选票无法合计为过半。`;
+          return `${looks}，${led}。其他服务器的回复指向这个 Leader，但选举轮次不同（${list(why.rounds.map(({ sid, round }) => `S${sid} 是 ${round}`))}）。S${sids[0]} 要收到过半且轮次相同的回复才能加入。`;
         default:
           return `${looks}，${led}。`;
       }
@@ -83,7 +92,7 @@ export const messages: Messages<"left-out" | "no-quorum" | "repeated-elections" 
         case "old-list":
           return `S${sids[0]} 的成员列表已经过时。${numberSteps([`备份 S${sids[0]} 的动态配置文件。`, `从正常服务器最新的动态配置文件中，把 server 行复制到 S${sids[0]} 的动态配置文件。`, `重启 S${sids[0]}。`])}`;
         case "few":
-          return `${why.unheard.length === 0 ? "" : `启动 ${servers(why.unheard)}，或查明为什么收不到 ${servers(why.unheard)} 的选票。`}其余问题在下一次选举后会自行恢复；initLimit 太大会推迟选举，通常设为 10 即可。`;
+          return `${why.unheard.length === 0 ? "" : `启动 ${servers(why.unheard)}，或查明为什么收不到 ${servers(why.unheard)} 的选票。`}下一次选举应该能解决问题，但要等 initLimit 超时后才开始。initLimit 越大，等得越久，通常设为 10 即可。`;
         case "leads":
           return `等待 initLimit 个 tick，之后 S${sids[0]} 会退位，转而跟随${leader === null ? "另一台" : ` S${leader}`}。如果没有，重新启动 S${sids[0]}。`;
         case "rounds":
@@ -100,18 +109,20 @@ export const messages: Messages<"left-out" | "no-quorum" | "repeated-elections" 
       const who = `${servers(looking)} 寻找 Leader 已有 ${duration(ms)}`;
       const short = away.length === 0 ? "" : `；缺少 ${missingText(away)}`;
       if (support.of === 1 && short === "") return `${who}，没有收到其他服务器的选票。`;
-      if (support.guessed) return `${who}，没有选出来${short}。`;
+      if (support.guessed) return `${who}，仍未选出 Leader${short}。`;
       if (support.have >= support.need) {
         const mute = away.flatMap(({ sid, why }) => (why === "timeout" ? [sid] : []));
-        return `${who}，它们虽然过半，却没有选出来${mute.length === 0 ? "" : `：都在等没有应答的 ${servers(mute)}`}。`;
+        return `${who}，虽然在线的服务器已经过半，却仍未选出 Leader${mute.length === 0 ? "" : `：${servers(mute)} 没有应答，拖慢了选举`}。`;
       }
       const others = voteless?.sids.filter((sid) => !looking.includes(sid)) ?? [];
       const more = others.length === 0 ? "" : `${servers(others)} 也在运行，但不在成员名单中，没有投票权。`;
-      if (voteless && support.have === 0) return `没有过半：${who}，但不在成员名单中，没有投票权${short}。`;
-      // The LOOKING servers are members but have zero votes, so they are all observers.
+      if (voteless && support.have === 0 && looking.every((sid) => voteless.sids.includes(sid)))
+        return `没有过半：${who}，但没有任何有投票权的服务器参加选举。${servers(looking)} 不在成员名单中，不能投票${short}。`;
+      // None of the LOOKING servers has the right to vote, although they are in the member list. So report them as
+      // observers.
       if (support.have === 0 && support.unit === "votes")
         return `没有过半：${who}，但只是观察者；${support.of} 台有投票权的服务器中，需要 ${support.need} 台${short}。`;
-      return `没有过半：${who}，只有 ${amount(support)}，需要 ${support.need} ${support.unit === "votes" ? "票" : "组"}${short}。${more}`;
+      return `没有过半：${who}，${shortfall(support)}${short}。${more}`;
     },
     effect: ({ looking, perhaps, support }) => {
       if (support.guessed) return `${servers(looking)} 不提供服务。要判断集群有没有 Leader，需要其他服务器的日志。`;
@@ -128,8 +139,8 @@ export const messages: Messages<"left-out" | "no-quorum" | "repeated-elections" 
         return `启动 ${servers(sids)}。集群使用了分组或权重，请同时提供 zoo.cfg，以便判断哪几台就够。`;
       if (short <= 0)
         return away.some(({ why }) => why === "timeout")
-          ? `启动 ${servers(away.map(({ sid }) => sid))}，或使用 3.5.8、3.6.1 及以后的版本：在那之前，等待一台没有应答的服务器时，发给其他服务器的选票也会被耽搁。升级之前，可以设置系统属性 zookeeper.cnxTimeout=500。`
-          : `逐台重新启动 ${servers(looking)}，让它们重新连接和投票。如果仍然如此，比较它们的 server 行和版本；zoo.cfg 中有 group 或 weight 时，请同时提供该文件。`;
+          ? `启动 ${servers(away.map(({ sid }) => sid))}，或使用 3.5.8、3.6.1 及以后的版本：在更早的版本中，服务器等待连接一台没有应答的服务器时，不会发送任何选票。升级之前，可以设置系统属性 zookeeper.cnxTimeout=500。`
+          : `逐台重新启动 ${servers(looking)}，让它们重新连接和投票。如果问题仍未解决，比较它们的 server 行和版本；zoo.cfg 中有 group 或 weight 时，请同时提供该文件。`;
       const isShut = away.every(({ why }) => why === "timeout" || why === "no-route");
       if (pinged && isShut && !(unwalled && pinged === "all")) return pingHint(sids, pinged, open);
       if (away.every(({ why }) => why === "no-route")) return noRouteHint(sids, unwalled, open);
@@ -151,10 +162,10 @@ export const messages: Messages<"left-out" | "no-quorum" | "repeated-elections" 
           : `检查 ${servers(sids)} 是否在线，以及途中有没有阻断选举端口和 quorum 端口（防火墙、安全组、路由）。`;
       const start =
         support.unit === "votes" && short < sids.length
-          ? `在 ${servers(sids)} 中再启动 ${short} 台。`
+          ? `在 ${servers(sids)} 中至少再启动 ${short} 台。`
           : `启动 ${servers(sids)}。`;
       return away.every(({ why }) => why === "local")
-        ? `${start}${firstServerName(looking)}在本机上连接 ${servers(sids)}。如果 ${servers(sids)} 应当在别的主机上运行，启动转发这些端口的程序（sidecar、stunnel），或在 server 行中写上实际的地址。`
+        ? `${start}${firstServerName(looking)}用本机地址连接 ${servers(sids)}。如果 ${servers(sids)} 应当在别的主机上运行，在 server 行中写上实际的地址。如果本机端口应当由 sidecar、stunnel 等程序转发，启动该程序。${voteless ? addVotersFix(voteless) : ""}`
         : `${start}${voteless ? addVotersFix(voteless) : ""}`;
     },
   },
@@ -167,19 +178,19 @@ export const messages: Messages<"left-out" | "no-quorum" | "repeated-elections" 
     fix: ({ slowDisks }) =>
       slowDisks.length > 0
         ? `先解决 ${servers(slowDisks)} 的慢磁盘。`
-        : "检查那些时刻有没有长时间停顿（GC）、网络丢包和慢磁盘。",
+        : "检查发生选举时有没有长时间停顿（GC）、网络丢包和慢磁盘。",
   },
   "two-leaders": {
     what: ({ leaders, hosts, both, lists }) => {
       const why = lists ? `，因为 ${list(lists.files)} 的 server 行${lists.ports ? "中，端口" : ""}与其他文件不同` : "";
-      return `${list([...(leaders.length > 0 ? [servers(leaders)] : []), ...hosts])} 同时是 Leader${both.length === 0 ? "" : `，${servers(both)} 两边都跟随`}：实际上有两个集群${why}。`;
+      return `${list([...(leaders.length > 0 ? [servers(leaders)] : []), ...hosts])} 同时是 Leader：实际上有两个集群${why}。${both.length === 0 ? "" : `日志显示，两个 Leader 计算过半时都算上了 ${servers(both)}。`}`;
     },
     effect: () => "客户端写到一边的数据，另一边没有。",
     fix: ({ leaders, lists }) => {
       const [odd, ...others] = lists?.sids ?? [];
       const right = leaders.filter((sid) => sid !== odd);
       return lists && odd !== undefined && others.length === 0
-        ? `在写入更多数据之前，立即停止 S${odd}。以 ${servers(right)} 的数据为准，${resyncFromLeader([odd], { change: `把 ${list(lists.files)} 的 server 行改成与其他文件一致。` })}`
+        ? `立即停止 S${odd}，不要等到第 2 步，以免客户端继续向 S${odd} 写入数据。下面步骤中的 Leader 指${right.length === 0 ? "另一个 Leader" : ` ${servers(right)}`}，其数据会保留。${resyncFromLeader([odd], { change: `把 ${list(lists.files)} 的 server 行改成与其他文件一致。` })}`
         : joinServers("让所有服务器的 server 行（包括端口）一致。");
     },
   },

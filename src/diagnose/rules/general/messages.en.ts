@@ -16,7 +16,7 @@ interface MishapMessage {
    * Returns the heading of a `diagnose` finding.
    *
    * @param who the server's name, such as "S1" or "A server"
-   * @param about the file or user that the logged error names
+   * @param about the thing that the logged error names, such as a file, a user or a Java class; "" if there is none
    */
   readonly what: (who: string, about: string) => string;
   readonly effect: string;
@@ -134,7 +134,7 @@ const mishaps: Readonly<Record<RecoverableError, MishapMessage>> = {
     effect:
       "Transaction logs were lost or moved, or the server was killed while it was writing a log. The server's data may differ from the data of the other servers.",
     fix: (sids) =>
-      `Check that dataLogDir of ${nameServers(sids)} is still the same folder as before. ${resyncFromLeader(sids)}`,
+      `First check whether dataLogDir of ${nameServers(sids)} is still the same folder as before. Then follow the steps below in either case. ${resyncFromLeader(sids)}`,
   },
   "proposal-missed": {
     what: (who) => `${who} never received a transaction that the leader committed`,

@@ -18,7 +18,7 @@ interface MishapMessage {
 }
 
 const repairFix = (sids: readonly number[]) =>
-  `磁盘写满时，文件会不完整。如果${nameServers(sids)}在正常服务，就不用处理；无法启动时才需要${resyncFromLeader(sids)}`;
+  `磁盘写满可能导致文件不完整。如果${nameServers(sids)}在正常服务，就不用处理。只有无法启动时，才执行下面的步骤。${resyncFromLeader(sids)}`;
 
 const shown = (about: string) => (about === "" ? "" : `（${about}）`);
 
@@ -30,7 +30,7 @@ const mishaps: Readonly<Record<RecoverableError, MishapMessage>> = {
   },
   "members-stale": {
     what: (who) => `${who}收到的成员名单比它自己的旧`,
-    effect: "带着旧文件回来的服务器，会按已经不存在的集群计算过半。",
+    effect: "用旧配置文件重启的服务器，会按过时的成员名单计算过半。",
     fix: (sids) =>
       `比较所有服务器的 zoo.cfg.dynamic 文件：文件名末尾数字最大的那份最新。先备份${nameServers(sids)}的旧文件，换成最新的那份，再${restart(sids)}。`,
   },
@@ -70,7 +70,7 @@ const mishaps: Readonly<Record<RecoverableError, MishapMessage>> = {
     fix: '在该服务器的 JAAS 文件中写入 user_NAME="PASSWORD"：客户端用 Server 一节，服务器之间用 QuorumServer 一节；或在另一方改正用户名。',
   },
   "no-login": {
-    what: (who) => `${who}没有自己的 SASL 登录，而客户端要用 SASL 认证`,
+    what: (who) => `${who}没有配置 SASL 登录，而客户端要用 SASL 认证`,
     effect: "客户端连得上，但无法通过认证。",
     fix: "给该服务器配置含有 Server 一节的 JAAS 文件（-Djava.security.auth.login.config=文件；使用 Kerberos 时，还要写上 keytab 和 principal zookeeper/主机名），并在 zoo.cfg 中设置 authProvider.1=org.apache.zookeeper.server.auth.SASLAuthenticationProvider。如果客户端不需要认证，就删掉客户端 JAAS 文件中的 Client 一节。",
   },
@@ -82,13 +82,14 @@ const mishaps: Readonly<Record<RecoverableError, MishapMessage>> = {
   },
   "keys-unread": {
     what: (who) => `${who}无法读取 keyStore 或 trustStore`,
-    effect: "TLS 继续使用以前读到的证书；如果以前没有读到过，或在下次启动之后，TLS 连接就会失败。",
+    effect: "如果服务器之前加载过 TLS 密钥，会继续使用，下次重启后 TLS 连接才会失败；否则 TLS 连接现在就会失败。",
     fix: "检查最近改过的那个文件的路径、密码和类型（服务器之间是 ssl.quorum.keyStore 和 ssl.quorum.trustStore，客户端是 ssl.keyStore 和 ssl.trustStore），以及运行 ZooKeeper 的用户能否读取。更换时先在旁边写好新文件，再改名（mv），以免读到只写了一半的文件。",
   },
   "keys-unwatched": {
     what: (who) => `${who}无法检测 keyStore 或 trustStore 的更改`,
     effect: "该服务器继续使用旧证书，过期了也不换。",
-    fix: (sids) => `不要移动或删除这些文件所在的目录，并让运行 ZooKeeper 的用户能读取；然后${restart(sids)}。`,
+    fix: (sids) =>
+      `确认 keyStore 和 trustStore 所在的目录存在，并且运行 ZooKeeper 的用户能读取该目录。然后${restart(sids)}。`,
   },
   "auth-unloaded": {
     what: (who, about) => `${who}无法加载客户端认证所用的类${about === "" ? "" : ` ${about}`}`,
@@ -108,22 +109,23 @@ const mishaps: Readonly<Record<RecoverableError, MishapMessage>> = {
   "log-uncut": {
     what: (who, about) => `${who}无法删除${about === "" ? "一个事务日志" : ` ${about}`}，其中有 Leader 已丢弃的事务`,
     effect: "重启后，该服务器会重新加载这些已丢弃的事务，数据将与其他服务器不同。",
-    fix: (sids) => resyncFromLeader(sids, { change: "把 dataLogDir 交给运行 ZooKeeper 的用户（chown）。" }),
+    fix: (sids) => resyncFromLeader(sids, { change: "把 dataLogDir 的属主改为运行 ZooKeeper 的用户（chown）。" }),
   },
   "log-short": {
     what: (who) => `${who}的事务日志中，最后一个事务早于最新的快照`,
     effect: "事务日志丢失或被移走，或者写日志时进程被杀。该服务器的数据可能与其他服务器不同。",
-    fix: (sids) => `检查${nameServers(sids)}的 dataLogDir 是否还是原来的目录。然后${resyncFromLeader(sids)}`,
+    fix: (sids) =>
+      `先检查${nameServers(sids)}的 dataLogDir 是否还是原来的目录。无论结果如何，都要再执行下面的步骤。${resyncFromLeader(sids)}`,
   },
   "proposal-missed": {
     what: (who) => `${who}缺少一个 Leader 已提交的事务`,
-    effect: "该服务器的数据可能与其他服务器不同，连到那里的客户端会读到旧值。",
-    fix: (sids) => `${resyncFromLeader(sids)}\n3.9.4 之前的版本出现这种缺口后会继续运行：请逐台升级所有服务器。`,
+    effect: "该服务器的数据可能与其他服务器不同，其客户端可能读到旧值。",
+    fix: (sids) => `${resyncFromLeader(sids)}\n3.9.4 之前的版本漏掉事务后会继续运行：请逐台升级所有服务器。`,
   },
   "snapshots-skipped": {
     what: (who) => `该写下一个快照时，${who}还没有写完上一个`,
     effect: "该服务器跳过这个快照；事务日志越来越大，下次启动也更慢。",
-    fix: "换用更快的磁盘，并让 dataLogDir 独占一块盘；或调大 snapCount。",
+    fix: "换用更快的磁盘，或让 dataLogDir 独占一块盘。要降低写快照的频率，可以调大 snapCount。",
   },
   "quota-exceeded": {
     what: (who, about) => `${who}有客户端${about === "" ? "" : `在 ${about} 下`}写入的内容超过了配额`,
@@ -158,8 +160,8 @@ export const messages: Messages<"harmless" | "log-copy" | "mishap" | "other-time
     what: ({ sids, what }) =>
       ({
         "hang-up": `${sids.length === 0 ? "" : `${servers(sids)} 的`}客户端没有关闭会话就断开了连接。`,
-        refusal: "这种 KeeperException 是给客户端的答复：它要创建的节点已经存在，或它要访问的节点不存在。",
-        expiry: "有客户端的会话过期了：在那么长的时间里没有收到它的消息。",
+        refusal: "这种 KeeperException 是给客户端的正常应答，例如节点已经存在或不存在。",
+        expiry: "有客户端的会话过期了：这些客户端在会话超时时间内没有发送任何消息。",
         command: "有程序连接后没有建立会话。健康检查（ruok、srvr 或端口检查）通常如此。",
         early: "有些服务器连不上，很可能是当时还没有启动。每台服务器一启动就会连接所有其他服务器。",
         admin: `${allServerNames(sids)}没有 AdminServer：它没能启动，通常是端口已被占用。`,
@@ -181,7 +183,7 @@ export const messages: Messages<"harmless" | "log-copy" | "mishap" | "other-time
         command: "不必处理。",
         early: "如果所有服务器后来都已启动，不必处理；在每台上运行 zkServer.sh status 就能看到。",
         admin:
-          "不必处理。需要 AdminServer 时，换一个不是 8080 的端口（admin.serverPort）；不需要时，设置 admin.enableServer=false，日志就不再报错。",
+          "不必处理。需要 AdminServer 时，把 admin.serverPort 设为空闲的端口；不需要时，设置 admin.enableServer=false，日志就不再报错。",
       })[what],
   },
   "log-copy": {
@@ -201,13 +203,13 @@ export const messages: Messages<"harmless" | "log-copy" | "mishap" | "other-time
   "other-times": {
     what: ({ spans }) =>
       `各份日志没有共同的时间段：${list(spans.map(({ sid, from, to }) => `S${sid} 为 ${from} 至 ${to}`))}。`,
-    effect: () => "一份日志说明不了另一份当时的情况。",
+    effect: () => "这些日志的时间段不重叠，无法相互对照。",
     fix: () => "请给出所有服务器在同一时间段的日志。",
   },
   "unknown-error": {
     what: ({ sids, said, reason }) => `${firstServerName(sids)}记录了一个本工具不认识的错误：${reason ?? said}。`,
     effect: ({ serves }) =>
       serves ? "该服务器仍在运行，但引发该错误的操作可能已经失败。" : "日志中看不到 Leader，原因可能就是这个错误。",
-    fix: () => "查看那一行下面的堆栈，并搜索该错误的文本。",
+    fix: () => "查看引用的日志行下面的堆栈，并搜索该错误的文本。",
   },
 };

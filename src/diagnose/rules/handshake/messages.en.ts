@@ -39,7 +39,7 @@ const certificates = (of: readonly number[]) =>
 
 function certificateValidity({ of, ends, begins }: Certificate): string {
   const isOne = of.length < 2;
-  if (begins) return `${isOne ? "is" : "are"} not valid until ${begins}`;
+  if (begins) return `${isOne ? "is" : "are"} not valid yet (valid from ${begins})`;
   if (ends) return isOne ? `expired on ${ends}` : `have expired (the first one expired on ${ends})`;
   return `${isOne ? "is" : "are"} not currently valid`;
 }
@@ -93,10 +93,16 @@ export const certificateText = {
   },
 };
 
-const tlsProblems: Partial<Record<TlsProblem, string>> = {
-  plain: ": the other side does not use TLS",
-  version: ": the two sides have no protocol version or cipher in common",
-};
+/** Returns the heading for failed TLS connections between servers, if no certificate was rejected. */
+function describeTlsFailure(sids: readonly number[], peers: readonly number[], problem: TlsProblem): string {
+  const isPlain = problem === "plain";
+  const why = problem === "version" ? ": the two sides have no protocol version or cipher in common" : "";
+  if (isMutual(sids, peers))
+    return `${servers(sids)} cannot open TLS connections to each other${isPlain ? ": one end of each connection does not use TLS" : why}.`;
+  if (peers.length === 0)
+    return `${first(sids)} rejects ${isPlain ? "connections that do not use TLS" : `TLS connections${why}`}.`;
+  return `${first(sids)} cannot open a TLS connection to ${servers(peers)}${isPlain ? `, because ${servers(peers)} ${pluralForm(peers, "does", "do")} not use TLS` : why}.`;
+}
 
 export const messages: Messages<
   | "bad-greeting"
@@ -193,11 +199,7 @@ export const messages: Messages<
   },
   tls: {
     what: ({ sids, peers, problem, certificate }) =>
-      certificate
-        ? certificateText.what(certificate, problem)
-        : isMutual(sids, peers)
-          ? `${servers(sids)} cannot open TLS connections to each other${tlsProblems[problem] ?? ""}.`
-          : `${first(sids)} ${peers.length === 0 ? "rejects TLS connections" : `cannot open a TLS connection to ${servers(peers)}`}${tlsProblems[problem] ?? ""}.`,
+      certificate ? certificateText.what(certificate, problem) : describeTlsFailure(sids, peers, problem),
     effect: ({ sids, peers, standing, certificate }) =>
       certificate
         ? certificateText.effect(standing.without, standing)

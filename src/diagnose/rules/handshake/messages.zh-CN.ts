@@ -110,7 +110,7 @@ export const messages: Messages<
         ? "连接被断开。如果对方是使用 TLS 的服务器，两台服务器就无法交换选票。"
         : speaks === "ipv6"
           ? "连接被断开，服务器之间无法交换选票。"
-          : "连接被断开；对方如果是别的版本，或用了 TLS，就收不到对方的选票。",
+          : "连接被断开。如果对方是其他版本或使用 TLS 的 ZooKeeper 服务器，它的选票就会丢失。",
     fix: ({ speaks }) => {
       if (speaks === "much-newer")
         return `3.4.6 及以后的版本能识别两种格式。${numberSteps(["逐台把所有服务器升级到 3.4 的最后一个版本。", "之后再升级到 3.5 或更新版本。"])}`;
@@ -121,7 +121,7 @@ export const messages: Messages<
         return "所有服务器的 sslQuorum 要一致；如果不能停机，先在所有服务器上设置 portUnification=true。";
       if (speaks === "http" || speaks === "ssh")
         return "查出是谁在连接：健康检查、监控或端口扫描；ZooKeeper 服务器不会这样连接。";
-      return "查出是谁在连接选举端口：别的版本、只有一边用 TLS，或端口扫描。";
+      return "查出是谁在连接选举端口：可能是其他版本的服务器、使用 TLS 的服务器，或端口扫描程序。";
     },
   },
   "fips-digest": {
@@ -142,8 +142,8 @@ export const messages: Messages<
       if (port === "client" && speaks === "tls")
         return "连接该端口时不要用 TLS，或设置 secureClientPort 并改用那个端口。";
       if (speaks === "http")
-        return "查出是哪个浏览器、健康检查或监控在访问：HTTP 应该发给 AdminServer（端口 8080，/commands/ruok）或 metricsProvider 的端口；负载均衡器用 TCP 检查即可。不需要改 jute.maxbuffer。";
-      return "查出是谁在连接：该程序不是 ZooKeeper 客户端。不需要改 jute.maxbuffer。";
+        return "查出是哪个浏览器、健康检查或监控在访问：HTTP 应该发给 AdminServer（端口 8080，/commands/ruok）或 metricsProvider 的端口；负载均衡器用 TCP 检查即可。不要修改 jute.maxbuffer。";
+      return "查出是谁在连接：该程序不是 ZooKeeper 客户端。不要修改 jute.maxbuffer。";
     },
   },
   "sasl-failed": {
@@ -174,7 +174,7 @@ export const messages: Messages<
         ? certificateText.what(certificate, problem)
         : isMutual(sids, peers)
           ? `${servers(sids)} 之间无法建立 TLS 连接${tlsProblems[problem] ?? ""}。`
-          : `${firstServerName(sids)}${peers.length === 0 ? "拒绝 TLS 连接" : `无法与 ${servers(peers)} 建立 TLS 连接`}${tlsProblems[problem] ?? ""}。`,
+          : `${firstServerName(sids)}${peers.length === 0 ? (problem === "plain" ? "拒绝连接" : "拒绝 TLS 连接") : `无法与 ${servers(peers)} 建立 TLS 连接`}${tlsProblems[problem] ?? ""}。`,
     effect: ({ sids, peers, standing, certificate }) =>
       certificate
         ? certificateText.effect(standing.without, standing)
@@ -208,7 +208,7 @@ export const messages: Messages<
     fix: () =>
       numberSteps([
         "把系统属性 jute.maxbuffer 调到比该长度大，并在所有服务器和客户端上保持一致。",
-        "找出数据或子节点过多的 znode。",
+        "找出过大的 znode：其数据或子节点列表超过了 jute.maxbuffer。",
       ]),
   },
 };

@@ -14,7 +14,7 @@ import type { Messages } from "../../shared-messages/message-catalog-type.ts";
 function recreateMyid(sids: readonly number[], correction: string): string {
   return numberSteps([
     correction,
-    `Copy the wrong myid file of ${nameServers(sids)} to a safe place, and remove only that file from dataDir. Some images do not overwrite an existing myid file.`,
+    `Copy the myid file of ${nameServers(sids)} to a safe place, then remove only that file from dataDir. Otherwise the invalid id may stay, because some images do not overwrite an existing myid file.`,
   ]);
 }
 
@@ -54,8 +54,8 @@ export const messages: Messages<
       return how === "logs"
         ? `${capitalize(spellOutCount(files.length))} servers run with the id ${sids[0]}. Their log lines come from ${list(files)}.`
         : sids.length > 1
-          ? `The ids ${list(sids)} are each used twice: ${list(shortenFileLabels(files))}.`
-          : `The id ${sids[0]} is used ${files.length > 2 ? `${spellOutCount(files.length)} times` : "twice"}: ${list(shortenFileLabels(files))}.`;
+          ? `The ids ${list(sids)} are each used more than once. They are set in ${list(shortenFileLabels(files))}.`
+          : `The id ${sids[0]} is used ${files.length > 2 ? `${spellOutCount(files.length)} times` : "twice"}. It is set in ${list(shortenFileLabels(files))}.`;
     },
     effect: ({ free }) =>
       `If several servers have the same id, only one of them can take part in elections.${free.length === 0 ? "" : ` No server has the ${pluralForm(free, "id", "ids")} ${list(free)}.`}`,
@@ -93,14 +93,14 @@ export const messages: Messages<
         return `A server reads myid only at startup, so${where} ${restart(sids)}. You do not need to change the file.`;
       return how === "elsewhere"
         ? "Find the zoo.cfg that the server was started with (ps shows its path). Correct the myid file in the dataDir of that zoo.cfg."
-        : `A server reads myid only at startup. If the file belongs to ${nameServers(sids)} and has the right id, ${restart(sids)}.`;
+        : `Check whether the myid file belongs to the server that runs as S${sids[0]}, and has the id that you want. If so, the server still uses its old id, because it reads myid only at startup. To apply the new id, ${restart(sids)}.`;
     },
   },
   "ids-moved": {
     what: ({ hosts }) =>
       `${hosts.length === 1 ? "A server has the id of another server" : "Servers have each other's ids"}: ${list(hosts.map(({ host, id, wanted }) => `${host} has the id ${id} instead of ${wanted}`))}.`,
     effect: () =>
-      "A server with the wrong id takes no part in elections. It may try to listen on another server's address, and fail. Otherwise, the other servers confuse it with the real owner of the id.",
+      "A server with the wrong id takes no part in elections. Either it fails to listen on the address that belongs to that id, or the other servers confuse it with the real owner of the id.",
     fix: ({ hosts }) =>
       numberSteps([
         `Stop ZooKeeper on ${list(hosts.map(({ host }) => host))}.`,
@@ -150,12 +150,12 @@ export const messages: Messages<
       const myids = `the myid ${pluralForm(ids, "file", "files")} of ${servers(ids)}`;
       if (pods)
         return pods.from === pods.wanted
-          ? `The StatefulSet ${pods.set} has ${pods.count} pods. Give every pod a server line, or pass the number of pods to the start script with --servers. Or set "replicas: ${listed.length}" in the StatefulSet.`
+          ? `The StatefulSet ${pods.set} has ${pods.count} pods, but not every pod has a server line. Add the missing server lines, or pass the number of pods to the start script with --servers. Or set "replicas: ${listed.length}" in the StatefulSet, to match the existing server lines.`
           : `The start script gives ${pods.set}-0 the id ${pods.from}, but that pod is server.${pods.wanted} in the server list. Make the script write the pod's number${pods.wanted === 0 ? "" : ` plus ${pods.wanted}`} into myid.`;
       if (refused)
         return `If the refused reconfiguration was meant to add ${servers(ids)}, fix the cause of the refusal, and run the reconfiguration again. Otherwise correct ${myids}.`;
       if (setup?.isNumbered)
-        return `The image numbers the addresses in ${setup.list} from 1, and uses these numbers as server ids. ${setup.id === "ZOO_SERVER_ID" ? `Add the id after each address (HOST:2888:3888::${id}), or set` : "Set"} ${setup.id} to the server's position in that list.`;
+        return `The image gives the server id 1 to the first address in ${setup.list}, the id 2 to the second address, and so on. ${setup.id === "ZOO_SERVER_ID" ? `Add the id after each address (HOST:2888:3888::${id}), or set` : "Set"} ${setup.id} to the server's position in that list.`;
       if (setup)
         return `Correct ${setup.id}, or add the missing ${pluralForm(ids, "server", "servers")} to ${setup.list} in all containers.`;
       if (removed)

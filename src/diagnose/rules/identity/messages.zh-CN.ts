@@ -15,7 +15,7 @@ import { copiesOf, uniqueReplicaIdsFix } from "../../shared-messages/zh-CN/docke
 function recreateMyid(sids: readonly number[], correction: string): string {
   return numberSteps([
     correction,
-    `备份${nameServers(sids)}错误的 myid 文件，并只从 dataDir 中删除这一个文件。有的镜像不会覆盖已有的 myid 文件。`,
+    `备份${nameServers(sids)}的 myid 文件，再从 dataDir 中只删除这一个文件。有的镜像不会覆盖已有的 myid 文件，不删除的话，无效的 ID 可能一直保留。`,
   ]);
 }
 
@@ -52,8 +52,8 @@ export const messages: Messages<
       if (how === "connection") return `${firstServerName(sids)}收到一台与自己 ID 相同的服务器的连接。`;
       if (scaled) return `${copiesOf(scaled)}的 ID 都是 ${sids[0]}。`;
       return how === "logs"
-        ? `有 ${files.length} 台服务器的 ID 都是 ${sids[0]}：${list(files)}。`
-        : `服务器 ID ${list(sids.map(String))} 重复：${list(shortenFileLabels(files))}。`;
+        ? `有 ${files.length} 台服务器的 ID 都是 ${sids[0]}，它们的日志来自 ${list(files)}。`
+        : `服务器 ID ${list(sids.map(String))} 重复，分别设置在 ${list(shortenFileLabels(files))} 中。`;
     },
     effect: ({ free }) =>
       `每个 ID 只有一台服务器能参加选举。${free.length === 0 ? "" : `没有服务器使用 ID ${list(free.map(String))}。`}`,
@@ -85,13 +85,13 @@ export const messages: Messages<
     effect: ({ sids, file, how }) =>
       how === "unknown"
         ? `要么这个文件属于另一台服务器，要么文件改过，而服务器仍以 S${sids[0]} 的身份运行。`
-        : `该服务器使用 S${sids[0]} 的地址和选票，而没有任何服务器是 S${file}。`,
+        : `该服务器使用 S${sids[0]} 的地址，并以 S${sids[0]} 的身份投票。没有服务器以 myid 文件中的 ID（S${file}）运行。`,
     fix: ({ sids, host, how }) => {
       if (how === "changed")
         return `${host === "" ? "" : `在 ${host} 上`}${restart(sids)}：服务器只在启动时读取 myid。文件不用再改。`;
       return how === "elsewhere"
         ? "找到服务器启动时使用的 zoo.cfg（用 ps 查看路径），改正其 dataDir 下的 myid 文件。"
-        : `如果文件是${nameServers(sids)}的，并且没有写错，就${restart(sids)}：服务器只在启动时读取 myid。`;
+        : `确认该 myid 文件是否属于以 S${sids[0]} 身份运行的服务器，其中的 ID 是否正确。如果是，说明服务器还在使用旧 ID，因为 myid 只在启动时读取。要让新 ID 生效，${restart(sids)}。`;
     },
   },
   "ids-moved": {
@@ -107,7 +107,7 @@ export const messages: Messages<
       ]),
   },
   "myid-missing": {
-    what: ({ sids }) => `${firstServerName(sids)}没有 myid 文件。`,
+    what: ({ sids }) => `${firstServerName(sids)}找不到 myid 文件。`,
     effect: () => "该服务器无法启动。",
     fix: ({ sids, cut, swept, variable }) =>
       variable
@@ -146,12 +146,12 @@ export const messages: Messages<
     fix: ({ id, ids, setup, dynamic, refused, removed, pods, listed }) => {
       if (pods)
         return pods.from === pods.wanted
-          ? `StatefulSet ${pods.set} 有 ${pods.count} 个 Pod：为每个 Pod 写一行 server，或用 --servers 把 Pod 的数量传给启动脚本；也可以设置 replicas: ${listed.length}。`
+          ? `StatefulSet ${pods.set} 有 ${pods.count} 个 Pod，但有的 Pod 没有对应的 server 行。补上缺少的 server 行，或用 --servers 把 Pod 的数量传给启动脚本；也可以设置 replicas: ${listed.length}，与现有的 server 行数一致。`
           : `启动脚本给 ${pods.set}-0 的 ID 是 ${pods.from}，而该 Pod 对应的是 server.${pods.wanted}：让脚本把 Pod 的编号${pods.wanted === 0 ? "" : `加 ${pods.wanted} 后`}写进 myid。`;
       if (refused)
         return `如果 ${servers(ids)} 是要通过那次被拒绝的更改加入的，先解决被拒绝的原因，再重新提交更改；否则改正 ${servers(ids)} 的 myid 文件。`;
       if (setup?.isNumbered)
-        return `${setup.list} 中的地址从 1 起依次编号：${setup.id === "ZOO_SERVER_ID" ? `在每个地址后面写上 ID（HOST:2888:3888::${id}），或` : ""}把 ${setup.id} 设为该服务器在列表中的位置。`;
+        return `镜像按 ${setup.list} 中地址的顺序，从 1 起分配服务器 ID。${setup.id === "ZOO_SERVER_ID" ? `在每个地址后面写上 ID（HOST:2888:3888::${id}），或` : ""}把 ${setup.id} 设为该服务器在列表中的位置。`;
       if (setup) return `改正 ${setup.id}，或把缺少的服务器加进 ${setup.list}，各台保持一致。`;
       if (removed)
         return `S${id} 以前是成员，所以 myid 文件没有错。如果是有意移除的，就不要再启动 S${id}。要重新加入，不使用动态配置的集群只需把 server.${id} 写进每台服务器的 zoo.cfg。使用动态配置时：${addByReconfig(id, "服务器列表")}`;

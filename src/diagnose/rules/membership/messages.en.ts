@@ -36,14 +36,15 @@ export const messages: Messages<
       if (how === "id")
         return `${list(renamed.map(({ host }) => host))} have the ids ${list(renamed.map(({ id }) => String(id)))} in ${list(files)}. In the other files, the same hosts have the ids ${list(renamed.map(({ other }) => String(other)))}.`;
       const lines = ids.length > 2 ? `The server lines of ${servers(ids)}` : list(ids.map((id) => `server.${id}`));
-      if (how === "missing") return `${lines} ${pluralForm(ids, "is", "are")} missing from ${list(files)}.`;
+      if (how === "missing")
+        return `${lines} ${pluralForm(ids, "is", "are")} missing from the configuration in ${list(files)}, but present in at least one other configuration.`;
       const other =
         how === "role"
           ? pluralForm(ids, "a different role", "different roles")
           : ports
             ? "different ports"
             : pluralForm(ids, "a different address", "different addresses");
-      return `${lines} ${pluralForm(ids, "has", "have")} ${other} in ${list(files)}.`;
+      return `${lines} ${pluralForm(ids, "has", "have")} ${other} in ${list(files)} than in the other configurations.`;
     },
     effect: ({ ids, how, standing }) => {
       if (standing)
@@ -87,7 +88,7 @@ export const messages: Messages<
         : `The votes of S${stranger} do not count, and the servers disagree about which servers form a quorum. S${stranger} may be unable to join the ensemble, or two leaders may be elected.`,
     fix: ({ sids, stranger }) =>
       isRemoved(sids, stranger)
-        ? `If a reconfiguration removed S${stranger} on purpose, stop S${stranger}. Otherwise add S${stranger} again: connect zkCli.sh to a working server, and run reconfig -add. Or correct the line server.${stranger} on S${stranger}, and restart S${stranger}. The line is in the dynamic configuration file if there is one, and otherwise in zoo.cfg.`
+        ? `If a reconfiguration removed S${stranger} on purpose, stop S${stranger}. If a reconfiguration removed S${stranger} by mistake, connect zkCli.sh to a working server, and run reconfig -add. If no reconfiguration removed S${stranger}, correct the line server.${stranger} on S${stranger}, and restart S${stranger}. The line is in the dynamic configuration file if there is one, and otherwise in zoo.cfg.`
         : `Make the server lines identical on all servers, starting with ${servers(sids)}. Then restart the servers ${oneAtATime}.`,
   },
   "no-vote": {
@@ -114,7 +115,7 @@ export const messages: Messages<
     effect: ({ sids, strangers, isLed }) =>
       isLed
         ? `${servers(strangers)} still ${pluralForm(strangers, "counts", "count")} as ${pluralForm(strangers, "a member that is", "members that are")} down, so the ensemble tolerates fewer failures.`
-        : `${servers(sids)} ${pluralForm(sids, "counts", "count")} ${servers(strangers)} as ${pluralForm(strangers, "a member that is", "members that are")} down. More of the remaining servers must therefore be up to form a quorum. Votes from new members are ignored.`,
+        : `${servers(sids)} ${pluralForm(sids, "counts", "count")} ${servers(strangers)} as ${pluralForm(strangers, "a member that is", "members that are")} down. A quorum may therefore need more running servers than it would with the member list in zoo.cfg. Votes from new members are ignored.`,
     fix: ({ sids, strangers, how }) =>
       how === "unread"
         ? `To load the new zoo.cfg, ${restart(sids)}. Do not change any data.`
@@ -129,11 +130,11 @@ export const messages: Messages<
         : `A reconfiguration was refused: ${refusals[why]}.`,
     effect: ({ why, joins, waiting = [] }) =>
       joins
-        ? `The server exits repeatedly.${waiting.length === 0 ? "" : ` ${servers(waiting)} ${pluralForm(waiting, "is", "are")} LOOKING without a quorum, so no client is served. The ensemble will not recover by itself.`}`
+        ? `The server that tries to join exits repeatedly.${waiting.length === 0 ? "" : ` Meanwhile, ${servers(waiting)} ${pluralForm(waiting, "is", "are")} LOOKING without a quorum, so no client is served. The ensemble will not recover by itself.`}`
         : `The member list is unchanged${why === "few" ? "" : ". If the reconfiguration was meant to add a server, that server has no vote"}.`,
     fix: ({ why, joins }) =>
       joins && why === "quorum"
-        ? "Keep all data. Start the missing servers with their old data and the old member list. This restores the quorum without a reconfiguration. If a Kubernetes operator requests the reconfiguration, you can update the operator instead. In future, delete one pod at a time, and wait until the new pod is ready."
+        ? "Keep all data. Start the missing servers with their old data and the old member list. The ensemble then has a quorum again, with no change to its members. If the refused request to join comes from a Kubernetes operator, another solution is to update that operator. In future, delete one pod at a time, and wait until the new pod is ready."
         : {
             off: `Set reconfigEnabled=true on all servers, or change the server lines on all servers. Then restart the servers ${oneAtATime}.`,
             few: "Keep at least two voting members. With standaloneEnabled=false, one voting member is enough.",

@@ -36,19 +36,21 @@ export const messages: Messages<
       if (how === "id")
         return `${list(renamed.map(({ host }) => host))} 在 ${list(files)} 中的 ID 是 ${list(renamed.map(({ id }) => String(id)))}，在别处是 ${list(renamed.map(({ other }) => String(other)))}。`;
       const lines = list(ids.map((id) => `server.${id}`));
-      if (how === "missing") return `${list(files)} 中缺少 ${lines}。`;
-      return `${lines} 在 ${list(files)} 中的${how === "role" ? "角色" : ports ? "端口" : "地址"}与别处不同。`;
+      if (how === "missing") return `${list(files)} 的配置中缺少 ${lines}，而其他配置中至少有一份包含。`;
+      return `${lines} 在 ${list(files)} 中的${how === "role" ? "角色" : ports ? "端口" : "地址"}与其他配置不同。`;
     },
     effect: ({ ids, how, standing }) => {
       if (standing)
         return withQuorumState(
-          `其他服务器连接 ${servers(standing.without)} 时用的端口无人监听，收不到它的消息`,
+          `其他服务器连接 ${servers(standing.without)} 所用的地址上没有进程在监听，因此收不到 ${servers(standing.without)} 的选票`,
           standing,
         );
       if (how === "missing")
         return `配置中缺少 ${servers(ids)} 的服务器会忽略 ${servers(ids)} 的选票，计算过半的方式也与其他服务器不同。`;
       if (how === "id") return "服务器不理会自己名单中没有的 ID 投来的票；名单中没有自己的 ID 时，它无法启动。";
-      return how === "role" ? "各台按不同的成员名单计算过半。" : `有的服务器会到错误的地址去找 ${servers(ids)}。`;
+      return how === "role"
+        ? "哪些服务器有投票权、计入过半，各台服务器的判断不一致。"
+        : `有的服务器可能用错误的地址连接 ${servers(ids)}。`;
     },
     fix: ({ sids, files, right, how, renamed = [] }) => {
       const [one] = renamed;
@@ -78,12 +80,12 @@ export const messages: Messages<
         : `S${stranger} 的选票不计入，各台按不同的成员名单计算过半；S${stranger} 可能被排除在外，也可能出现两个 Leader。`,
     fix: ({ sids, stranger }) =>
       isRemoved(sids, stranger)
-        ? `如果是有意通过重新配置移除的，停止 S${stranger}。否则重新加入 S${stranger}（连到正在服务的服务器，用 zkCli.sh 执行 reconfig -add），或在 S${stranger} 的配置（包括动态配置文件）中改正 server.${stranger}，再重新启动 S${stranger}。`
+        ? `如果是有意通过重新配置移除的，停止 S${stranger}。如果是误移除的，用 zkCli.sh 连接一台正常的服务器，执行 reconfig -add。如果不是重新配置移除的，改正 S${stranger} 上的 server.${stranger} 一行，再重启 S${stranger}。有动态配置文件时，这一行在动态配置文件中，否则在 zoo.cfg 中。`
         : `让所有服务器的 server 行一致，先改 ${servers(sids)}，再逐台重启${oneAtATime}。`,
   },
   "no-vote": {
     what: ({ sids, leader, observes }) =>
-      `${firstServerName(sids)}${observes ? "以观察者身份" : ""}跟随 S${leader}，但没有投票权：它不在成员列表中。`,
+      `${firstServerName(sids)}${observes ? "以观察者身份" : ""}跟随 S${leader}，但没有投票权：它不在 Leader 的成员列表中。`,
     effect: ({ sids }) => `S${sids[0]} 为客户端服务，但不参与选举，也不计入过半。`,
     fix: ({ sids, isStatic }) =>
       isStatic
@@ -104,37 +106,37 @@ export const messages: Messages<
     effect: ({ sids, strangers, isLed }) =>
       isLed
         ? `${servers(strangers)} 仍算作宕机的成员，其余服务器能容忍的故障因此更少。`
-        : `${servers(sids)} 把 ${servers(strangers)} 算作宕机的成员，过半就需要更多的其余服务器；新加入的服务器则被忽略。`,
+        : `${servers(sids)} 把 ${servers(strangers)} 算作宕机的成员，因此与按 zoo.cfg 的成员名单计算相比，可能需要更多的服务器在线才能过半。新成员的选票会被忽略。`,
     fix: ({ sids, strangers, how }) =>
       how === "unread"
         ? `${restart(sids)}，以读取新的 zoo.cfg。数据不用动。`
         : how === "dynamic"
           ? `在任一成员上用 zkCli.sh 移除 ${servers(strangers)}：reconfig -remove ${strangers.join(",")}。reconfigEnabled=true 时，只改 zoo.cfg 不起作用。`
-          : "把所有服务器逐台升级到 3.5.9、3.6.2 或更新的版本，Leader 最后：在那之前，重启也去不掉旧名单（ZOOKEEPER-3829）。不用改数据，也不用改主机名。",
+          : "把所有服务器逐台升级到 3.5.9、3.6.2 或更新的版本，Leader 最后：更早的版本重启后仍会保留旧名单（ZOOKEEPER-3829）。不用改数据，也不用改主机名。",
   },
   "reconfig-refused": {
     what: ({ why, joins, sids }) =>
       joins
-        ? `${firstServerName(sids)}无法启动：启动时要把它加入成员，这个请求被拒绝：${refusals[why]}。`
+        ? `${firstServerName(sids)}无法启动：加入集群的请求被拒绝，因为${refusals[why]}。`
         : `更改成员的请求被拒绝：${refusals[why]}。`,
     effect: ({ why, joins, waiting = [] }) =>
       joins
-        ? `该服务器反复退出。${waiting.length === 0 ? "" : `${servers(waiting)} 在找 Leader，但不过半：整个集群不提供服务，而且不会自行恢复。`}`
-        : `成员保持原样${why === "few" ? "" : "：要加入的服务器没有投票权"}。`,
+        ? `要加入的服务器反复退出。${waiting.length === 0 ? "" : `与此同时，${servers(waiting)} 处于 LOOKING 状态，且没有过半：整个集群不提供服务，而且不会自行恢复。`}`
+        : `成员保持原样${why === "few" ? "" : "。如果这次更改是要加入一台服务器，该服务器没有投票权"}。`,
     fix: ({ why, joins }) =>
       joins && why === "quorum"
-        ? "用原来的数据和成员列表启动不在线的服务器，这样不必更改成员就能恢复过半。也可以升级发出该请求的 operator。不要删除任何数据。以后每次只删除一个 pod，等它就绪后再删下一个。"
+        ? "用原来的数据和成员列表启动不在线的服务器，这样不必更改成员就能恢复过半。如果被拒绝的加入请求来自 Kubernetes operator，另一个办法是升级该 operator。不要删除任何数据。以后每次只删除一个 pod，等它就绪后再删下一个。"
         : {
             off: `在所有服务器上设置 reconfigEnabled=true，或者修改所有服务器的 server 行。然后逐台重启${oneAtATime}。`,
             few: "至少保留两名有投票权的成员；设置 standaloneEnabled=false 后，一名也可以。",
             groups: "给出完整的新成员列表：在 zkCli.sh 中用 reconfig -members 或 -file。",
-            auth: "以超级用户（zookeeper.DigestAuthenticationProvider.superDigest）请求，或给该用户 /zookeeper/config 的权限。",
+            auth: "以超级用户（zookeeper.DigestAuthenticationProvider.superDigest）请求，或给该用户 /zookeeper/config 的写权限。",
             quorum:
               "先查明其他成员为什么不在线：更改成员时，新旧两组成员都要过半。已经永久下线的成员，趁还有过半服务器在运行时移除：reconfig -remove ID。让要加入的服务器先以观察者身份启动，再逐台加入。",
           }[why],
   },
   "voter-left": {
-    what: ({ sids }) => `Leader S${sids[0]} 主动退位，因为投过它的服务器又回到了 LOOKING。`,
+    what: ({ sids }) => `Leader S${sids[0]} 主动退位，因为有些投票给它的服务器重新发起了选举（LOOKING）。`,
     effect: () => "接着又是一次选举。",
     fix: () => "检查重新发起选举的服务器是否断开过连接，或者重启过。",
   },

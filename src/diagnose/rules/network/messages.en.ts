@@ -4,6 +4,7 @@ import { list, plural, pluralForm, servers } from "../../../locales/en/grammar.t
 import type { ConnectCause } from "../../model/finding-types/connection-problems.ts";
 import { mayBeRefused } from "../../parse/java-errors.ts";
 import {
+  cannotVoteText,
   duration,
   first,
   hearsOnlyItself,
@@ -35,6 +36,9 @@ const connectionErrors: Record<ConnectCause, string> = {
  * group".
  */
 const firewallsFor = (address: string) => (isPodHost(address) ? "NetworkPolicy" : "firewall, security group");
+
+const cachedAddresses =
+  "Without a restart, Java and older ZooKeeper releases may keep using the cached address (networkaddress.cache.ttl).";
 
 /** Returns a clause such as "S1 cannot reach S2 and S3", or "S1, S2 and S3 cannot reach each other". */
 function cannotReachText(sids: readonly number[], peers: readonly number[]): string {
@@ -72,13 +76,14 @@ export const messages: Messages<
         callers.length === 0
           ? ""
           : `. That is ${ports.length === 0 ? "probably " : ""}why ${servers(callers)} cannot connect`;
-      return `The firewall of ${serversAndHosts(sids, hosts)} is enabled${closed}${cut}.`;
+      const namedHosts = hosts.map((host) => `host ${host}`);
+      return `The firewall of ${serversAndHosts(sids, namedHosts)} is enabled${closed}${cut}.`;
     },
     effect: ({ sids, hosts, callers, peers, standing }) =>
       callers.length > 0 && peers.length === 0
         ? `${serversAndHosts(sids, hosts)} can be elected leader, but no follower can connect, so a new election begins.`
         : peers.length > 0
-          ? withQuorumState(`${servers(peers)} cannot vote`, standing)
+          ? cannotVoteText(peers, standing)
           : "The firewall blocks connections from other servers, unless it has a rule that allows them. The input shows no such rule.",
     fix: ({ by, ports, open }) =>
       `Open the quorum and election ports on every server: ${openPortsFix(open, by, ports)}.`,
@@ -92,11 +97,11 @@ export const messages: Messages<
           : `${sids.length === 0 ? "A server" : servers(sids)} ${verb(sids, "listens", "listen")} for elections only on the loopback interface: ${list(addresses)}.`,
     effect: ({ unlisted }) =>
       unlisted
-        ? "If the server line uses the host's own name, the server probably listens only on an address that other hosts cannot reach. The server then receives no votes."
+        ? "A server listens on the address of the host name in its server line. If that line has the name shown above, other hosts probably cannot connect, so the server receives no votes."
         : "The other servers cannot connect to the address on which the server listens, so their votes do not arrive.",
     fix: ({ sids, reached }) =>
       reached
-        ? `Set quorumListenOnAllIPs=true. With ZooKeeper 3.5.8, 3.6.1 or later, you can use 0.0.0.0 in the server's own server line instead. Then ${restart(sids)}. In Docker Swarm, you can instead set endpoint_mode: dnsrr, so that the service name resolves to the container.`
+        ? `Set quorumListenOnAllIPs=true, or use 0.0.0.0 in the server's own server line (only with ZooKeeper 3.5.8, 3.6.1 or later). In Docker Swarm, a third option is endpoint_mode: dnsrr, which makes the service name resolve to the container. After the change, ${restart(sids)}.`
         : numberSteps([
             "Replace localhost in the server lines with the real host name.",
             "Correct /etc/hosts, so that the host's own name does not resolve to 127.0.1.1 or 127.0.0.1. Alternatively, set quorumListenOnAllIPs=true.",
@@ -107,7 +112,7 @@ export const messages: Messages<
     what: ({ sids, hosts, ports, isUp }) => {
       const where = `${pluralForm(ports, "port", "ports")} ${list(ports.map(String))}`;
       return isUp
-        ? `On ${serversAndHosts(sids, hosts)}, a server listens for clients, but not for elections (${where}).`
+        ? `On ${serversAndHosts(sids, hosts)}, ZooKeeper listens for clients, but not for elections (${where}).`
         : `No process listens on ${where} of ${serversAndHosts(sids, hosts)}.`;
     },
     effect: ({ isUp }) =>
@@ -160,9 +165,9 @@ export const messages: Messages<
   unreachable: {
     what: ({ sids, peer, peers, cause, peerRuns, movedTo, port, uncalled }) =>
       port !== undefined
-        ? `${cannotReachText(sids, peers)}. The election port of S${peer} is ${port}, but connections from the other servers go to a different port.`
+        ? `${cannotReachText(sids, peers)}. The election port of S${peer} is ${port}, but the failed connections go to a different port.`
         : movedTo !== null
-          ? `${cannotReachText(sids, peers)} at its old address. The new address of S${peer} is ${movedTo}.${uncalled ? ` Also, ${servers(uncalled.by)} ${pluralForm(uncalled.by, "does", "do")} not connect back to ${servers(uncalled.sids)}.` : ""}`
+          ? `${cannotReachText(sids, peers)}. S${peer} has a new address (${movedTo}), but the failed connections go to its old address.${uncalled ? ` Also, ${servers(uncalled.by)} ${pluralForm(uncalled.by, "does", "do")} not connect back to ${servers(uncalled.sids)}.` : ""}`
           : `${cannotReachText(sids, peers)}: ${connectionErrors[cause]}${peerRuns ? `, although ${servers(peers)} ${pluralForm(peers, "is", "are")} running` : ""}.`,
     effect: ({ sids, peers, peerRuns, standing, uncalled }) =>
       uncalled
@@ -171,7 +176,7 @@ export const messages: Messages<
           ? hearsOnlyItself
           : peerRuns
             ? withQuorumState(`Votes that are sent over the failed connection do not reach ${servers(peers)}`, standing)
-            : withQuorumState(`${servers(peers)} cannot vote`, standing),
+            : cannotVoteText(peers, standing),
     fix: ({
       sids,
       peer,
@@ -193,10 +198,10 @@ export const messages: Messages<
         return `Compare server.${peer} in all zoo.cfg files. If the other servers all use port ${/\d+$/.exec(address)?.[0]}, write that port into the zoo.cfg of S${peer} too, and restart only S${peer}.`;
       if (movedTo !== null && uncalled) {
         const all = [...new Set([...sids, ...uncalled.by])].sort((a, b) => a - b);
-        return `Do not change any data.${numberSteps([`On ${servers(all)}, look up the host name of S${peer} (getent hosts NAME).`, "If you get the old address, correct DNS.", `If you get the new address, ${restart(all)}. Java and older ZooKeeper releases cache addresses (networkaddress.cache.ttl).`])}`;
+        return `Do not change any data.${numberSteps([`On ${servers(all)}, look up the host name of S${peer} (getent hosts NAME).`, "If you get the old address, correct DNS.", `If you get the new address, ${restart(all)}. ${cachedAddresses}`])}`;
       }
       if (movedTo !== null)
-        return `On ${servers(sids)}, check that the host name resolves to the new address. Then ${restart(sids)}. Java and older ZooKeeper releases cache addresses (networkaddress.cache.ttl).`;
+        return `On ${servers(sids)}, check that the host name resolves to the new address. Then ${restart(sids)}. ${cachedAddresses}`;
       if (peerRuns && !mayBeRefused(cause) && isMutual(sids, peers))
         return `The network probably drops the connections. Open the election and quorum ports between all servers (${firewallsFor(address)}).`;
       if (peerRuns)
@@ -218,10 +223,9 @@ export const messages: Messages<
     effect: ({ sids, peers, hosts, standing }) =>
       isMutual(sids, peers)
         ? hearsOnlyItself
-        : withQuorumState(
-            `${peers.length > 0 ? servers(peers) : hosts.length > 1 ? "Those servers" : "A server"} cannot vote`,
-            standing,
-          ),
+        : peers.length > 0
+          ? cannotVoteText(peers, standing)
+          : withQuorumState(`${hosts.length > 1 ? "Those servers" : "A server"} cannot vote`, standing),
     fix: ({ sids, peers, hosts, unanswered }) => {
       if (unanswered)
         return `The DNS server of ${servers(sids)} does not answer. Check the nameserver line in /etc/resolv.conf. Also check that the DNS server (CoreDNS in Kubernetes) is running.`;

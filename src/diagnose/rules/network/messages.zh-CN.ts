@@ -8,6 +8,7 @@ import { isPodHost, loopbackOf } from "../../shared-messages/language-independen
 import type { Messages } from "../../shared-messages/message-catalog-type.ts";
 import {
   allServerNames,
+  cannotVoteText,
   duration,
   firstServerName,
   hearsOnlyItself,
@@ -55,8 +56,8 @@ export const messages: Messages<
 > = {
   "ends-at-once": {
     what: ({ sids, peers, count }) =>
-      `S${sids[0]} 连到 ${servers(peers)} 之后，连接立刻断开${count > 1 ? `，共 ${count} 次` : ""}，从未收到选票。`,
-    effect: ({ sids, peers }) => `S${sids[0]} 与 ${servers(peers)} 之间的选票会丢失。`,
+      `S${sids[0]} 与 ${servers(peers)} 的连接在收到选票之前就断开了${count > 1 ? `，共 ${count} 次` : ""}。`,
+    effect: ({ sids, peers }) => `S${sids[0]} 无法与 ${servers(peers)} 交换选票。`,
     fix: () =>
       "很可能是代理或 sidecar 接受了连接，却无法转发。检查服务器之间是否有这样的代理。使用 Istio 时，让 2888 和 3888 端口绕过 sidecar，或设置 quorumListenOnAllIPs=true。",
   },
@@ -71,7 +72,7 @@ export const messages: Messages<
       callers.length > 0 && peers.length === 0
         ? `${serversAndHosts(sids, hosts)}即使当选，也没有服务器能跟随它，选举又会重新开始。`
         : peers.length > 0
-          ? withQuorumState(`${servers(peers)} 不能投票`, standing)
+          ? cannotVoteText(peers, standing)
           : "除非有放行规则，否则防火墙会阻止其他服务器的连接。输入中没有这样的规则。",
     fix: ({ by, ports, open }) => `在每台服务器上开放 quorum 端口和选举端口：${openPortsFix(open, by, ports)}。`,
   },
@@ -80,15 +81,15 @@ export const messages: Messages<
       reached
         ? `${allServerNames(sids)}只在 ${list(addresses)} 上监听选举端口，而别的服务器连的是 ${list(reached)}。`
         : unlisted
-          ? `某台机器自己的名字指向了别的机器连不到的地址：${list(addresses)}。`
+          ? `某台主机把自己的主机名解析成了其他主机无法访问的地址：${list(addresses)}。`
           : `${allServerNames(sids)}只在回环接口上监听选举端口：${list(addresses)}。`,
     effect: ({ unlisted }) =>
       unlisted
-        ? "如果 server 行中写的是这个名字，服务器很可能只监听该地址，收不到选票。"
+        ? "服务器监听的是自己 server 行中主机名对应的地址。如果该行写的是上述主机名，其他主机很可能连不上，该服务器就收不到选票。"
         : "其他服务器连不到该地址，选票无法送达。",
     fix: ({ sids, reached }) =>
       reached
-        ? `设置 quorumListenOnAllIPs=true，或在该服务器自己的 server 行中写 0.0.0.0（3.5.8、3.6.1 起），然后${restart(sids)}。在 Docker swarm 中，endpoint_mode: dnsrr 使服务名直接指向它的容器。`
+        ? `设置 quorumListenOnAllIPs=true，或在该服务器自己的 server 行中写 0.0.0.0（需要 3.5.8、3.6.1 或更高版本）。在 Docker Swarm 中，也可以设置 endpoint_mode: dnsrr，让服务名直接解析到容器。修改之后${restart(sids)}。`
         : numberSteps([
             "把 server 行中的 localhost 改成真实的主机名。",
             "改正 /etc/hosts，使主机自己的名字不指向 127.0.1.1 或 127.0.0.1；也可以改为设置 quorumListenOnAllIPs=true。",
@@ -99,29 +100,29 @@ export const messages: Messages<
     what: ({ sids, hosts, ports, isUp }) => {
       const where = list(ports.map(String));
       return isUp
-        ? `${serversAndHosts(sids, hosts)}上的服务器监听了客户端端口，却没有监听选举端口 ${where}。`
+        ? `${serversAndHosts(sids, hosts)}上的 ZooKeeper 监听了客户端端口，却没有监听选举端口 ${where}。`
         : `${serversAndHosts(sids, hosts)}上没有进程监听端口 ${where}。`;
     },
     effect: ({ isUp }) =>
-      isUp ? "该服务器不参加选举：要么是以单机模式运行，要么是没能监听那个端口。" : "该主机上没有服务器在运行。",
+      isUp ? "该服务器不参加选举：要么是以单机模式运行，要么是没能监听选举端口。" : "该主机上没有服务器在运行。",
     fix: ({ isUp }) =>
       isUp
-        ? "查看 zkServer.sh 在 Using config 后面给出的文件里有没有那些 server 行，以及日志中没能监听的原因。"
+        ? "确认配置文件中有 server 行（zkServer.sh 会在 Using config 后面输出该文件的路径），再到日志中查找绑定端口失败的错误。"
         : "启动该服务器。如果一启动就退出，请同时提供日志（logs/zookeeper-*.out）。",
   },
   "one-way": {
     what: ({ sids, peers, mutual, silentMs, isHeard }) => {
       const time = silentMs === null ? "始终" : `有 ${padBeforeChinese(duration(silentMs))}`;
-      if (mutual && peers.length > 1) return `S${sids[0]} 与 ${servers(peers)} 都在运行，却${time}收不到对方的消息。`;
-      if (mutual) return `${servers(sids)} 都在运行，却${time}收不到对方的消息。`;
-      return `${firstServerName(sids)}${time}收不到 ${servers(peers)} 的消息，而 ${servers(peers)} 正在运行${isHeard ? `，并且收得到 S${sids[0]} 的消息` : ""}。`;
+      if (mutual && peers.length > 1) return `S${sids[0]} 与 ${servers(peers)} 都在运行，却${time}收不到对方的选票。`;
+      if (mutual) return `${servers(sids)} 都在运行，却${time}收不到对方的选票。`;
+      return `${firstServerName(sids)}${time}收不到 ${servers(peers)} 的选票，而 ${servers(peers)} 正在运行${isHeard ? `，并且收得到 S${sids[0]} 的选票` : ""}。`;
     },
     effect: ({ sids, peers, longestWaitMs }) =>
-      `${servers([...sids, ...peers])} 之间的选票很可能丢失了${longestWaitMs > 0 ? `；重试间隔已经增加到 ${duration(longestWaitMs)}` : ""}。`,
+      `${servers([...sids, ...peers])} 之间的选票很可能丢失了${longestWaitMs > 0 ? `。服务器重发选票的间隔会越来越长，现已达到 ${duration(longestWaitMs)}` : ""}。`,
     fix: ({ sids, peers, mutual, isHeard }) =>
       isHeard && !mutual
         ? reconnectFix(peers, sids)
-        : "检查选举端口的两个方向（防火墙、NAT）；如果是连接悄悄失效，设置 tcpKeepAlive=true。",
+        : "检查防火墙或 NAT 是否在任一方向上阻断了选举端口。设置 tcpKeepAlive=true 可以发现已失效的连接。",
   },
   "other-address": {
     what: ({ name, called, own }) => `其他服务器用 ${called} 连接 ${name}，而该主机的地址是 ${list(own)}。`,
@@ -135,9 +136,9 @@ export const messages: Messages<
   },
   partition: {
     what: ({ leader, groups }) =>
-      `很可能发生了网络分区，把 ${groups.map((group) => servers(group)).join(" 与 ")} 隔开：${leader === null ? "两边互相收不到消息" : `Leader S${leader} 只剩下自己这一边`}。`,
+      `很可能发生了网络分区，把 ${groups.map((group) => servers(group)).join(" 与 ")} 隔开：${leader === null ? "两边都收不到对方的选票" : `Leader S${leader} 只剩下同一边的跟随者`}。`,
     effect: ({ halved }) =>
-      halved ? "哪一边都不过半：在重新连通之前，谁也不能提供服务。" : "只有过半的一边在选出 Leader 之后才能提供服务。",
+      halved ? "两边都不过半，网络恢复之前集群无法提供服务。" : "只有过半的一边才能选出 Leader 并提供服务。",
     fix: ({ groups, leader }) =>
       `检查 ${groups.map(servers).join(" 与 ")} 之间的网络（交换机、防火墙、路由）${leader === null ? "" : "。原因不是 Leader 停顿：停顿的 Leader 会失去所有跟随者，而不只是一部分"}。`,
   },
@@ -146,14 +147,16 @@ export const messages: Messages<
       port !== undefined
         ? `${cannotReachText(sids, peers)}：S${peer} 的选举端口是 ${port}，而对方连接的是另一个端口。`
         : movedTo !== null
-          ? `${cannotReachText(sids, peers)}：连接用的是 S${peer} 的旧地址，而 S${peer} 现在的地址是 ${movedTo}。${uncalled ? `${servers(uncalled.by)} 也从不连回 ${servers(uncalled.sids)}。` : ""}`
+          ? `${cannotReachText(sids, peers)}：连接用的是 S${peer} 的旧地址，而 S${peer} 现在的地址是 ${movedTo}。${uncalled ? `${servers(uncalled.by)} 也没有反向连接 ${servers(uncalled.sids)}。` : ""}`
           : `${cannotReachText(sids, peers)}：${connectionErrors[cause]}${peerRuns ? `，而 ${servers(peers)} 正在运行` : ""}。`,
     effect: ({ sids, peers, peerRuns, standing, uncalled }) =>
       uncalled
-        ? `${servers(uncalled.sids)} 收不到 ${servers(uncalled.by)} 的消息，被排除在外。`
+        ? `${servers(uncalled.sids)} 收不到 ${servers(uncalled.by)} 的选票，无法加入集群。`
         : isMutual(sids, peers)
           ? hearsOnlyItself
-          : withQuorumState(peerRuns ? `选票到不了 ${servers(peers)}` : `${servers(peers)} 不能投票`, standing),
+          : peerRuns
+            ? withQuorumState(`经由该连接发送的选票到不了 ${servers(peers)}`, standing)
+            : cannotVoteText(peers, standing),
     fix: ({
       sids,
       peer,
@@ -170,15 +173,15 @@ export const messages: Messages<
       open,
     }) => {
       if (fronted)
-        return `S${peer} 监听的正是这个地址，所以很可能是中间的设备拒绝了连接。在 Docker Swarm 中，这是服务的虚拟地址：在每台服务器自己的 server 行里，把自己的名字换成 0.0.0.0（或设置 quorumListenOnAllIPs=true），或为服务设置 endpoint_mode: dnsrr。在别处，检查是否有防火墙拒绝访问 ${address}。`;
+        return `S${peer} 监听的正是这个地址，所以很可能是中间的设备拒绝了连接。在 Docker Swarm 中，原因是服务的虚拟 IP。要绕过虚拟 IP，可以在每台服务器自己的 server 行里，把自己的名字换成 0.0.0.0（或设置 quorumListenOnAllIPs=true），或为服务设置 endpoint_mode: dnsrr。如果不是 Docker Swarm，检查是否有防火墙拒绝访问 ${address}。`;
       if (port !== undefined)
-        return `对照所有 zoo.cfg 中的 server.${peer}。如果其他服务器写的都是端口 ${/\d+$/.exec(address)?.[0]}，改正 S${peer} 上的，然后只重新启动 S${peer}。`;
+        return `对照所有 zoo.cfg 中的 server.${peer}。如果其他服务器写的都是端口 ${/\d+$/.exec(address)?.[0]}，就把 S${peer} 的 zoo.cfg 也改成该端口，然后只重启 S${peer}。`;
       if (movedTo !== null && uncalled) {
         const all = [...new Set([...sids, ...uncalled.by])].sort((a, b) => a - b);
         return `不要改动数据。${numberSteps([`在 ${servers(all)} 上解析 S${peer} 的主机名（getent hosts 主机名）。`, "如果得到旧地址，修正 DNS。", `如果得到新地址，${restart(all)}。Java 和较旧的 ZooKeeper 会缓存地址（networkaddress.cache.ttl）。`])}`;
       }
       if (movedTo !== null)
-        return `确认在 ${servers(sids)} 上该主机名已解析到新地址，然后${restart(sids)}：Java 和较旧的版本会一直使用最初得到的地址（networkaddress.cache.ttl）。`;
+        return `确认在 ${servers(sids)} 上该主机名已解析到新地址，然后${restart(sids)}。Java 和较旧的 ZooKeeper 会缓存地址（networkaddress.cache.ttl）。`;
       if (peerRuns && !mayBeRefused(cause) && isMutual(sids, peers))
         return `连接很可能在网络中被丢弃了。请在所有服务器之间放行选举端口和 quorum 端口（${firewallsFor(address)}）。`;
       if (peerRuns)
@@ -191,25 +194,28 @@ export const messages: Messages<
         return `如果 S${peer} 在另一台机器上，改正 ${servers(sids)} 上的 /etc/hosts：那里把 S${peer} 的主机名写成了 ${self}，也就是本机。如果都在同一台机器上，启动 ${servers(peers)}。`;
       return mayBeRefused(cause)
         ? `启动 ${servers(peers)}，或在日志中查看退出的原因；如果 S${peer} 在运行，检查 S${peer} 是否监听 ${address}。`
-        : `检查 ${servers(peers)} 是否在线，以及途中（例如到 ${address}）有没有阻断（防火墙、路由）。`;
+        : `检查 ${servers(peers)} 是否在线，以及到 ${address} 的连接是否被防火墙、网络策略或路由阻断。`;
     },
   },
   unresolved: {
-    what: ({ sids, peers, hosts }) => `${cannotReachText(sids, peers)}：主机名 ${list(hosts)} 无法解析。`,
-    effect: ({ sids, peers, standing }) =>
+    what: ({ sids, peers, hosts }) =>
+      `${peers.length === 0 && hosts.length > 1 ? `${allServerNames(sids)}连不上其他服务器` : cannotReachText(sids, peers)}：主机名 ${list(hosts)} 无法解析。`,
+    effect: ({ sids, peers, hosts, standing }) =>
       isMutual(sids, peers)
         ? hearsOnlyItself
-        : withQuorumState(peers.length === 0 ? "有一台服务器不能投票" : `${servers(peers)} 不能投票`, standing),
+        : peers.length > 0
+          ? cannotVoteText(peers, standing)
+          : withQuorumState(hosts.length > 1 ? "这些主机上的服务器不能投票" : "有一台服务器不能投票", standing),
     fix: ({ sids, peers, hosts, unanswered }) => {
       if (unanswered)
-        return `${servers(sids)} 的域名服务器没有应答：查看那里 /etc/resolv.conf 中的 nameserver，以及 DNS（Kubernetes 中为 CoreDNS）是否在运行。`;
+        return `${servers(sids)} 的 DNS 服务器没有应答。检查 /etc/resolv.conf 中的 nameserver，以及 DNS（Kubernetes 中为 CoreDNS）是否在运行。`;
       if (hosts.some(isPodHost))
         return numberSteps([
-          "检查这些 Pod 是否存在（kubectl get pods）。",
+          "检查 server 行中的 Pod 是否存在（kubectl get pods）。",
           "为 headless Service 设置 publishNotReadyAddresses: true，并在 StatefulSet 中设置 podManagementPolicy: Parallel。否则 Pod 就绪之前名字无法解析，而就绪又需要过半的服务器。",
-          "如果两者都已设置，检查名字的末尾是否为集群的域名（Pod 内的 /etc/resolv.conf）。",
+          "如果两者都已设置，检查主机名是否以 Kubernetes 集群的域名结尾（该域名见任一 Pod 的 /etc/resolv.conf）。",
         ]);
-      const lines = peers.length === 0 ? "那一行 server" : ` ${list(peers.map((peer) => `server.${peer}`))}`;
+      const lines = peers.length === 0 ? "相应 server 行" : ` ${list(peers.map((peer) => `server.${peer}`))}`;
       const correct = `在 ${servers(sids)} 上改正 zoo.cfg 中的${lines}，或改正 /etc/hosts 或 DNS 中的记录。其他服务器如果有同样的配置行，也要一并改正。`;
       // Host names without a domain may be Docker container names, so add a hint about containers.
       return hosts.every((host) => /^[a-z][\w-]*$/i.test(host))
@@ -227,12 +233,12 @@ export const messages: Messages<
     },
     effect: ({ sids, peers }) =>
       peers.length === 0
-        ? "3.5.0 到 3.5.7 以及 3.6.0 版本中，sid 更大的服务器无法连回来；之后的版本可以。"
-        : `S${sids[0]} 收不到 ${servers(peers)} 的消息，被排除在外。`,
+        ? "3.5.0 到 3.5.7 以及 3.6.0 版本中，如果服务器把自己的地址写成 0.0.0.0，ID 更大的服务器就无法反向连接该服务器。之后的版本不受影响。"
+        : `S${sids[0]} 收不到 ${servers(peers)} 的选票，无法加入集群。`,
     fix: ({ sids, peers, proven }) => {
       const own = `server.${sids.length === 1 ? sids[0] : "N"}`;
       return proven || peers.length === 0
-        ? `在${sids.length > 1 ? "各自" : "该服务器自己"}的 zoo.cfg 里，把 ${own} 写成真实地址（需要时加上 quorumListenOnAllIPs=true），或使用 3.5.8、3.6.1 及以后的版本。`
+        ? `在${sids.length > 1 ? "各自" : "该服务器自己"}的 zoo.cfg 里，把 ${own} 写成真实地址。如果服务器无法监听该地址，再设置 quorumListenOnAllIPs=true。也可以升级到 3.5.8、3.6.1 及以后的版本。`
         : `日志没有说明原因。${numberSteps([`检查 ${servers(peers)} 能否连上 S${sids[0]} 的选举端口（防火墙、NAT、网络策略）。`, `在 3.5.0 到 3.5.7 以及 3.6.0 中，检查 S${sids[0]} 的 zoo.cfg 里 ${own} 是否为 0.0.0.0；如果是，改成真实地址。`, `如果 S${sids[0]} 换了地址（例如新的 Pod），请${restart(peers)}。`])}`;
     },
   },

@@ -10,6 +10,7 @@ import type {
 } from "../../model/finding-types/process-problems.ts";
 import {
   abortFixes,
+  cannotVoteText,
   countSupport,
   duration,
   first,
@@ -19,7 +20,6 @@ import {
   serversAndHosts,
   timeOf,
   verb,
-  withQuorumState,
 } from "../../shared-messages/en/common-phrases.ts";
 import {
   addStepsForExistingData,
@@ -40,13 +40,13 @@ const notStartedReasons: Readonly<Record<NotStartedCause, (its: string, areMany:
 };
 
 const exitCodeMeanings: Readonly<Record<ExitCode, string>> = {
-  2: "that the configuration is invalid",
-  3: "that dataDir cannot be used",
-  4: "that the AdminServer could not start, usually because port 8080 is in use",
-  10: "that a write to disk failed",
-  12: "that a commit did not match the leader's proposal",
-  13: "that the server's data did not match the leader's data",
-  14: "that the election port could not be opened",
+  2: "the configuration is invalid",
+  3: "dataDir cannot be used",
+  4: "the AdminServer could not start, usually because port 8080 is in use",
+  10: "a write to disk failed",
+  12: "a commit did not match the leader's proposal",
+  13: "the server's data did not match the leader's data",
+  14: "the election port could not be opened",
 };
 
 /** Returns two sentences: how many pods of the ensemble are ready, and whether the ensemble still serves clients. */
@@ -129,7 +129,7 @@ export const messages: Messages<
       if (by === "signal")
         return `${Servers(sids)} ${verb(sids, "was", "were")} killed from outside (SIGKILL)${restartsText}.`;
       if (by === "itself")
-        return `${Servers(sids)} ${verb(sids, "does", "do")} not keep running${restarts === null ? "" : `, and ${verb(sids, "was", "were")} restarted ${plural(restarts, "time")}`}${code === null ? "" : `. In ZooKeeper, exit code ${code} means ${exitCodeMeanings[code]}`}.`;
+        return `${Servers(sids)} failed to stay running${restarts === null ? "" : `, and ${verb(sids, "was", "were")} restarted ${plural(restarts, "time")}`}${code === null ? "" : `. In ZooKeeper, exit code ${code} means that ${exitCodeMeanings[code]}`}.`;
       return `${Servers(sids)} failed ${verb(sids, "its liveness probe, and was", "their liveness probes, and were")} restarted${timesText(restarts ?? 1)}.`;
     },
     effect: ({ by, sids, restarts, severity, ensemble }) =>
@@ -179,9 +179,9 @@ export const messages: Messages<
   },
   "killed-by-hand": {
     what: ({ sids, pid, port }) => {
-      const held = port === null ? "" : `${pid === null ? "the process that" : ", which"} held port ${port}`;
-      const process = pid === null ? held || "that process" : `process ${pid}${held}${port === null ? "" : ","}`;
-      return `${Servers(sids)} was killed by a user: ${process} was the ZooKeeper server.`;
+      const server = sids.length === 0 ? "a ZooKeeper server" : `the ZooKeeper server ${servers(sids)}`;
+      if (port === null) return `A user killed ${server}${pid === null ? "" : ` (process ${pid})`}.`;
+      return `A user killed the process that held port ${port}${pid === null ? "" : ` (process ${pid})`}. That process was ${server}.`;
     },
     effect: () => "The server has not been started again, so clients cannot connect.",
     fix: ({ port }) =>
@@ -248,17 +248,18 @@ export const messages: Messages<
       return `${servers(sids)} ${down}${left}.`;
     },
     effect: ({ sids, until, standing }) =>
-      until !== null
-        ? `${servers(sids)} cannot vote while it is down.`
-        : withQuorumState(`${servers(sids)} cannot vote`, standing),
+      until !== null ? `${servers(sids)} cannot vote while it is down.` : cannotVoteText(sids, standing),
     fix: ({ sids, until }) =>
       until !== null
         ? `Check whether ${servers(sids)} is up now: echo srvr | nc HOST 2181.`
         : `Start ${servers(sids)}, or check ${pluralForm(sids, "its log", "their logs")} to see why the process exited.`,
   },
   "stopped-outside": {
-    what: ({ sids, starts, withinMs, led }) =>
-      `${servers(sids)} started ${starts} times within ${duration(withinMs)}, and logged no error before the restarts. Another program probably keeps stopping ${led ? "the leader" : servers(sids)}.`,
+    what: ({ sids, starts, withinMs, led }) => {
+      const name = servers(sids);
+      const leader = verb(sids, `${name}, mostly while ${name} is the leader`, "whichever server is the leader");
+      return `${name} started ${starts} times within ${duration(withinMs)}, and logged no error before the restarts. Another program probably keeps stopping ${led ? leader : name}.`;
+    },
     effect: ({ led }) =>
       led
         ? "Each restart causes an election, during which no client is served."
@@ -287,7 +288,7 @@ export const messages: Messages<
           `Start ${by} with --hostname NAME, using a name that the other hosts can resolve. Then correct the server list in ${by}.`,
         );
       return problem === "together"
-        ? "Restart the servers one at a time, and wait until each server reports that it is the leader or a follower (echo srvr | nc HOST 2181). Note that a configuration change restarts all servers."
+        ? `In future, restart the servers one at a time. Wait until each server reports that it is the leader or a follower (echo srvr | nc HOST 2181). Be careful when you change the configuration, because ${by} then restarts all servers by itself.`
         : `Run diagnose again with ZooKeeper's own log: ${serverLogLocations[by]}.`;
     },
   },

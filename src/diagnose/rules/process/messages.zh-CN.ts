@@ -12,13 +12,13 @@ import type { Messages } from "../../shared-messages/message-catalog-type.ts";
 import {
   abortFixes,
   allServerNames,
+  cannotVoteText,
   duration,
   firstServerName,
   servedAfterRestart,
   serverLogLocations,
   serversAndHosts,
   timeOf,
-  withQuorumState,
 } from "../../shared-messages/zh-CN/common-phrases.ts";
 import {
   addStepsForExistingData,
@@ -32,12 +32,12 @@ import {
 function readyText({ namespace, ready, of: count }: PodEnsemble): string {
   const need = Math.floor(count / 2) + 1;
   const left = `${namespace === "" ? "" : `${namespace} 中的 `}${count} 台服务器只有 ${ready} 台就绪，${count === 2 ? "两台缺一不可" : `需要 ${need} 台`}`;
-  return `${left}：${ready < need ? "没有服务" : ready === need ? "再有一台出故障，集群就停止服务" : "其余的继续服务"}。`;
+  return `${left}：${ready < need ? "集群无法提供服务" : ready === need ? "再有一台出故障，集群就停止服务" : "集群仍在提供服务"}。`;
 }
 
 const notStartedReasons: Readonly<Record<NotStartedCause, string>> = {
   pending: "没有节点可以运行它的 Pod",
-  forbidden: "不允许创建它的 Pod",
+  forbidden: "配额或策略不允许 Kubernetes 创建它的 Pod",
   image: "无法拉取它的镜像",
   volume: "无法挂载它的存储卷",
   unit: "systemd 无法运行它的 unit 指定的命令",
@@ -49,9 +49,9 @@ const isUnstarted = (by: Killer): by is NotStartedCause => Object.hasOwn(notStar
 const exitCodeMeanings: Readonly<Record<ExitCode, string>> = {
   2: "配置有误",
   3: "无法使用 dataDir",
-  4: "有程序占用了 AdminServer 的端口（8080）",
+  4: "无法启动 AdminServer，通常是因为 8080 端口被占用",
   10: "无法写入磁盘",
-  12: "写入与 Leader 的不一致",
+  12: "提交的事务与 Leader 的提案不一致",
   13: "数据与 Leader 的不一致",
   14: "无法监听选举端口",
 };
@@ -62,7 +62,7 @@ const exitFixes: Readonly<Record<ExitCause, (sids: readonly number[]) => string>
   "out-of-step": (sids) =>
     `再次启动${nameServers(sids).trimEnd()}，从 Leader 补上缺少的数据。如果又出现同样的错误，${resyncFromLeader(sids)}`,
   bug: (sids) =>
-    `重启${nameServers(sids).trimEnd()}。这很可能是 ZooKeeper 的缺陷：如果再次出现，搜索该异常，并使用最新的版本。`,
+    `重启${nameServers(sids).trimEnd()}。这很可能是 ZooKeeper 的缺陷：如果再次出现，到 ZooKeeper 的 issue 列表中搜索该异常，并升级到最新版本。`,
 };
 
 export const messages: Messages<
@@ -98,7 +98,7 @@ export const messages: Messages<
       /^#? ?SIG/.test(said ?? "")
         ? "JVM 自己崩溃了：详情见 hs_err_pid*.log。SIGBUS 通常是磁盘满了，包括 /tmp；否则请更新 Java。"
         : said === null
-          ? "查看那一行之前的最后一个错误。"
+          ? "查看所引行之前的最后一个错误。"
           : flaw === null
             ? "解决异常所指的问题，再启动该服务器；前面几行也许有更多线索。"
             : exitFixes[flaw](sids),
@@ -117,7 +117,7 @@ export const messages: Messages<
       if (by === "uncalled") return `${allServerNames(sids)}从未启动：用来启动它的命令不存在，或无法执行。`;
       if (by === "signal") return `${allServerNames(sids)}被外部强制终止（SIGKILL）${restartsText}。`;
       if (by === "itself")
-        return `${allServerNames(sids)}无法持续运行${restarts === null ? "" : `，已重新启动 ${restarts} 次`}${code === null ? "" : `；退出码 ${code} 在 ZooKeeper 中表示${exitCodeMeanings[code]}`}。`;
+        return `${allServerNames(sids)}未能持续运行${restarts === null ? "" : `，已重新启动 ${restarts} 次`}${code === null ? "" : `；退出码 ${code} 在 ZooKeeper 中表示${exitCodeMeanings[code]}`}。`;
       return `${allServerNames(sids)}没有通过存活探针，被重新启动${(restarts ?? 1) > 1 ? `了 ${restarts} 次` : ""}。`;
     },
     effect: ({ by, restarts, severity, ensemble }) => {
@@ -130,7 +130,7 @@ export const messages: Messages<
     },
     fix: ({ by, unit, pod }) =>
       ({
-        pending: `在该 Pod 的事件中查看原因${pod ? `（kubectl describe pod ${pod}）` : ""}：节点太少，不满足反亲和性（podAntiAffinity，许多 chart 中可以设置）；内存不足；存储卷申领没有绑定；或存储卷只能在别的节点上使用。`,
+        pending: `查看该 Pod 的事件${pod ? `（kubectl describe pod ${pod}）` : ""}。常见原因是节点太少，不满足反亲和性（podAntiAffinity），或节点内存不足。还要检查存储卷：PVC 可能没有绑定，存储卷也可能只能在别的节点上使用。`,
         forbidden: "解决该事件所指的问题：配额、安全策略（PodSecurity、SCC），或缺少的 service account。",
         image: "改正镜像的名称和标签，或拉取镜像所用的 secret。Bitnami 的旧镜像已移到 docker.io/bitnamilegacy。",
         volume:
@@ -138,7 +138,7 @@ export const messages: Messages<
         setup: `在该 Pod 的事件中查看${pod ? `（kubectl describe pod ${pod}）` : ""}缺少哪个 ConfigMap、Secret、存储卷或命令，创建或改正它。`,
         unit: "systemd 的 unit 文件中，命令、用户或工作目录不存在，或无权访问。用 systemctl cat UNIT 查看该文件，并改正有误的设置。",
         evicted: "为该 Pod 设置合适的 requests（memory、ephemeral-storage），把数据和日志放在卷中，并为节点腾出空间。",
-        node: "恢复该节点。只有确定该节点已关机且不会再启动，才强制删除 Pod（kubectl delete pod --force），让新的 Pod 接替。保留存储卷申领，数据在那里。",
+        node: "恢复该节点。只有确定该节点已关机且不会再启动，才强制删除 Pod（kubectl delete pod --force），让新的 Pod 接替。PVC 中存有数据，务必保留。",
         memory: "调大容器或主机的内存限制，或让堆明显小于该限制（SERVER_JVMFLAGS 中的 -Xmx，或 ZK_SERVER_HEAP）。",
         probe:
           "如果日志表明服务器当时在正常服务，问题就在存活探针：探针中只使用 ruok 命令，因为没有过半时 srvr 和 mntr 都会失败；并调大 timeoutSeconds 和 failureThreshold。如果服务器当时还在加载数据，就延长启动时间：使用 startupProbe，或调大 initialDelaySeconds。",
@@ -158,8 +158,11 @@ export const messages: Messages<
       })[by],
   },
   "killed-by-hand": {
-    what: ({ sids, pid, port }) =>
-      `${allServerNames(sids)}被人为终止：${port === null ? "" : `占用端口 ${port} 的`}${pid === null ? "进程" : `进程 ${pid} `}就是 ZooKeeper 本身。`,
+    what: ({ sids, pid, port }) => {
+      const server = `ZooKeeper 服务器${sids.length === 0 ? "" : ` ${servers(sids)}`}`;
+      if (port === null) return `有人终止了 ${server}${pid === null ? "" : `（进程 ${pid}）`}。`;
+      return `有人终止了占用端口 ${port} 的进程${pid === null ? "" : ` ${pid}`}，而该进程正是 ${server}。`;
+    },
     effect: () => "之后没有重新启动，客户端连不上。",
     fix: ({ port }) =>
       port === 8080
@@ -167,12 +170,12 @@ export const messages: Messages<
         : "再次启动该服务器（zkServer.sh start）。",
   },
   neighbour: {
-    what: ({ name, reason }) => `${name} 退出了，它不是 ZooKeeper：${reason}。`,
-    effect: () => "与 ZooKeeper 无关。",
+    what: ({ name, reason }) => `${name}（不是 ZooKeeper）退出了：${reason}。`,
+    effect: () => "该程序的退出与 ZooKeeper 无关。",
     fix: ({ reason }) =>
       /memory|reserve/i.test(reason)
-        ? "给容器所在的机器更多内存，或调小它的 JVM 堆（Kafka 用 KAFKA_HEAP_OPTS）。"
-        : "解决那一行所指的问题，再启动那个容器。",
+        ? "给容器所在的机器更多内存，或调小已退出程序的 JVM 堆（Kafka 用 KAFKA_HEAP_OPTS）。"
+        : "解决所引行中的问题，再启动那个容器。",
   },
   "not-running": {
     what: ({ sids, hosts }) =>
@@ -196,14 +199,14 @@ export const messages: Messages<
       /thread/i.test(reason)
         ? "调大该服务器的用户或容器的线程数上限（ulimit -u、pids 限制）。如果容器中报 EPERM，把 Docker 更新到 20.10.10 及以后的版本：旧版本不让新镜像创建线程。"
         : /insufficient memory|reserve enough|[Cc]annot allocate/.test(reason)
-          ? `机器或容器的空闲内存少于它的 JVM 所要的：调小堆（${heapVariable}），或增加内存。`
-          : `给它的 JVM 更大的堆（${heapVariable}，要小于容器的限制），并查明数据为什么变多。`,
+          ? `主机或容器的空闲内存不够 JVM 使用。请调小堆（${heapVariable}），或增加内存。`
+          : `调大该服务器的堆（${heapVariable}，要小于容器的限制），并查明数据为什么变多。`,
   },
   paused: {
     what: ({ sids, longestMs, count }) =>
       `${firstServerName(sids)}的 JVM 或主机${count === 1 ? "停顿了" : "多次停顿，最长"} ${duration(longestMs)}。`,
     effect: () => "如果停顿超过 syncLimit 个 tick，Leader 和跟随者就会断开，会话也可能过期。",
-    fix: () => "查看垃圾回收日志（堆太小、使用了交换空间），以及主机是否被暂停或过载。",
+    fix: () => "在 GC 日志中查看堆是否太小，并检查主机当时是否在使用 swap、被暂停或过载。",
   },
   "server-down": {
     what: ({ sids, since, until, standing: { support } }) => {
@@ -217,7 +220,7 @@ export const messages: Messages<
       return `${servers(sids)} ${down}；${all} ${count}中有 ${have} ${count}在线，需要 ${short}。`;
     },
     effect: ({ sids, until, standing }) =>
-      until !== null ? `宕机期间，${servers(sids)} 不能投票。` : withQuorumState(`${servers(sids)} 不能投票`, standing),
+      until !== null ? `宕机期间，${servers(sids)} 不能投票。` : cannotVoteText(sids, standing),
     fix: ({ sids, until }) =>
       until !== null
         ? `检查 ${servers(sids)} 现在是否在线：echo srvr | nc HOST 2181。`
@@ -225,32 +228,32 @@ export const messages: Messages<
   },
   "stopped-outside": {
     what: ({ sids, starts, withinMs, led }) =>
-      `${servers(sids)} 在 ${padBeforeChinese(duration(withinMs))}内启动了 ${starts} 次，之前都没有记录错误。很可能有外部程序一再停止${led ? " Leader" : "该进程"}。`,
+      `${servers(sids)} 在 ${padBeforeChinese(duration(withinMs))}内启动了 ${starts} 次，之前都没有记录错误。很可能有外部程序一再停止${led ? "正在担任 Leader 的服务器" : "该进程"}。`,
     effect: ({ led }) => (led ? "每次都要重新选举，其间没有服务。" : "每次都要重新同步。"),
     fix: ({ mute }) =>
       mute
         ? "去掉 leaderServes=no：设置该项后，Leader 对 srvr 的应答与未提供服务时相同，健康检查会因此重启 Leader。也可以让健康检查改用 ruok。"
-        : "检查是什么停止了进程：存活探针（kubectl describe pod）、OOM killer（退出码 137，dmesg）或守护程序；给探针更多时间。",
+        : "检查是什么停止了进程：存活探针（kubectl describe pod）、OOM killer（退出码 137，dmesg）或守护程序。如果是探针，就放宽探针的时限。",
   },
   supervised: {
     what: ({ by, problem, servers: count, list: managed }) => {
-      if (problem === "nameless") return `${by} 不知道自己主机的名字：它管理的服务器是 ${managed}。`;
+      if (problem === "nameless") return `${by} 不知道自己的主机名。其服务器列表（ID:主机）是 ${managed}。`;
       return problem === "together"
         ? `${by} 几乎同时停掉了 ${count} 台服务器。`
-        : `${by} 说有 ${count} 台服务器不提供服务。`;
+        : `${by} 报告有 ${count} 台服务器不提供服务。`;
     },
     effect: ({ problem, from, to }) => {
       if (problem === "nameless") return "每台服务器都单独运行，各有各的数据。";
       return problem === "together"
         ? `从 ${from} 到 ${to} 没有过半的服务器，无法提供服务。`
-        : "连到那里的客户端会被拒绝。";
+        : "客户端无法连接不提供服务的服务器。";
     },
     fix: ({ by, problem }) => {
       if (problem === "nameless")
         return addStepsForExistingData(`启动 ${by} 时用 --hostname 指定别的主机能解析的名字，再改正它的服务器列表。`);
       return problem === "together"
-        ? "要一台一台地重新启动：前一台回答 leader 或 follower 之后（echo srvr | nc HOST 2181），再重启下一台；修改配置会让所有服务器重新启动。"
-        : `原因写在 ZooKeeper 自己的日志里，请同时提供：${serverLogLocations[by]}。`;
+        ? `今后请逐台重启：等上一台报告自己是 leader 或 follower（echo srvr | nc HOST 2181），再重启下一台。修改配置时要小心，${by} 会自动重启所有服务器。`
+        : `请同时提供 ZooKeeper 自己的日志：${serverLogLocations[by]}。`;
     },
   },
   "unit-returns": {

@@ -33,16 +33,20 @@ const followProblems: Record<FollowCause, string> = {
   other: "synchronization does not finish",
 };
 
-const syncedText = (synced: readonly number[] | null) =>
-  synced === null
-    ? ""
-    : synced.length === 0
-      ? "no server was synchronized"
-      : `only ${servers(synced)} ${pluralForm(synced, "was", "were")} synchronized`;
+/** Says which followers were synchronized. ZooKeeper's list `synced` usually includes the leader itself. */
+function syncedText(synced: readonly number[] | null, leader: number | undefined): string {
+  if (synced === null) return "";
+  const others = synced.filter((sid) => sid !== leader);
+  if (others.length === 0) return "no follower was synchronized";
+  return `${others.length < synced.length ? "apart from the leader, " : ""}only ${servers(others)} ${pluralForm(others, "was", "were")} synchronized`;
+}
 
-/** Returns the sentence "A quorum needs N servers" if too few servers were synchronized, or else "". */
+/**
+ * Returns ". A quorum needs N servers, including the leader", to be appended to a sentence. Returns "" if enough
+ * servers are known to be synchronized with the leader.
+ */
 const neededText = ({ need, synced }: { readonly need: number; readonly synced: readonly number[] | null }) =>
-  need > 1 && (synced?.length ?? 0) < need ? `. A quorum needs ${need} servers` : "";
+  need > 1 && (synced?.length ?? 0) < need ? `. A quorum needs ${need} servers, including the leader` : "";
 
 /**
  * Returns the fix for servers whose epoch is higher than the leader's. The user must choose whose data to keep: theirs
@@ -54,7 +58,7 @@ function newerEpochFix(sids: readonly number[]): string {
   const rebuild = rebuildFrom(
     only ?? `Choose the server with the newest data among ${name}. This is the source server.`,
   );
-  return `Do not restart the other servers yet: ${name} could win the election and overwrite the data of the other servers. If the other servers were emptied or restored from an old copy by mistake, use procedure A. If their data is right, use procedure B.\nA: Rebuild the ensemble from the data of ${name}:${rebuild}\nB: ${resyncFromLeader(sids)}`;
+  return `Do not restart the other servers yet: ${name} could win the election and overwrite the data of the other servers. First decide whose data to keep. If the other servers were emptied or restored from an old copy by mistake, keep the data of ${name} (procedure A). If the data on the other servers is right, keep that data (procedure B).\nA: Rebuild the ensemble from the data of ${name}:${rebuild}\nB: ${resyncFromLeader(sids)}`;
 }
 
 const portsInBrackets = (ports: readonly number[] | undefined) =>
@@ -79,7 +83,7 @@ export const messages: Messages<
 > = {
   "cannot-commit": {
     what: ({ sids }) =>
-      `${servers(sids)} is the leader, but is not allowed to commit writes. According to its own configuration, another server should be the leader.`,
+      `${servers(sids)} ${verb(sids, "is the leader, but is", "each became the leader, but are")} not allowed to commit writes. According to ${verb(sids, "its", "each server's")} own configuration, another server should be the leader.`,
     effect: () => "Clients cannot write or open sessions.",
     fix: ({ sids }) =>
       `Wait until the host name of ${servers(sids)} resolves, then restart ${servers(sids)}. If you never add or remove servers at run time, also set reconfigEnabled=false.`,
@@ -95,8 +99,8 @@ export const messages: Messages<
       elected
         ? "No leader gets a quorum of followers, so elections repeat and no client is served."
         : observes
-          ? `${Servers(sids)} ${verb(sids, "serves", "serve")} no clients. Observers have no vote, so the other servers are not affected.`
-          : `${Servers(sids)} ${verb(sids, "starts", "start")} looking for a leader again. If too few followers remain, the leader steps down too.`,
+          ? `${Servers(sids)} ${verb(sids, "serves", "serve")} no clients. The other servers are not affected, because ${servers(sids)} ${verb(sids, "is an observer and does", "are observers and do")} not vote.`
+          : `${Servers(sids)} ${verb(sids, "starts", "start")} looking for a leader again. If that leaves the leader without a quorum of followers, the leader steps down.`,
     fix: ({ sids, leader, cause, newer, wildcard, address, reason, elsewhere, elected, ports }) => {
       if (elected)
         return `Allow connections to ${ports?.length ? list(ports.map(String)) : "the quorum port (2888 by default)"} between all servers (firewall, security group, network policy). Check that each server listens on the address in its server line.`;
@@ -156,7 +160,7 @@ export const messages: Messages<
     fix: ({ sids, followers, hosts, loading, mutual }) => {
       const whom = lostFollowers(followers, hosts, "that follower");
       if (loading)
-        return `Raise initLimit in zoo.cfg on all servers. Synchronization takes longer with a large snapshot, a slow network or a slow disk. Restart the servers ${oneAtATime}. Begin with S${sids[0]}.`;
+        return `Raise initLimit in zoo.cfg on all servers. Synchronization takes longer with a large snapshot, a slow network or a slow disk. Beginning with S${sids[0]}, restart the servers ${oneAtATime}.`;
       if (mutual)
         return `Check the network between S${sids[0]} and ${whom}, in both directions. Look for packet loss, and for a firewall or VPN that drops connections. You can also raise syncLimit.`;
       return followers.length + hosts.length > 1
@@ -188,7 +192,7 @@ export const messages: Messages<
     what: ({ sids, synced, count, deserted, late }) => {
       if (deserted)
         return `${first(sids)} was elected leader, but ${late.length === 0 ? "no server" : `only ${servers(late)}`} connected as a follower. At the end of the election, ${servers(deserted.by)} voted for S${deserted.to} instead.`;
-      const known = syncedText(synced);
+      const known = syncedText(synced, sids[0]);
       return `${first(sids)} was elected${count === 1 ? "" : ` ${count} times`}, but too few followers synchronized within the initLimit timeout${known === "" ? "" : `: ${known}`}.`;
     },
     effect: (finding) =>
@@ -206,7 +210,7 @@ export const messages: Messages<
   },
   "quorum-lost": {
     what: ({ sids, synced }) => {
-      const known = syncedText(synced);
+      const known = syncedText(synced, sids[0]);
       return `Leader S${sids[0]} lost its quorum of followers${known === "" ? "" : `: ${known}`}.`;
     },
     effect: (finding) =>

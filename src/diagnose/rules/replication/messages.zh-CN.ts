@@ -29,24 +29,27 @@ const followProblems: Record<FollowCause, string> = {
   "leader-older": "该 Leader 的 epoch 低于跟随者自己的",
   "no-address": "Leader 没有可以到达的地址（IllegalArgumentException）",
   unresolved: "Leader 的主机名无法解析",
-  closed: "还没有同步，连接就断了",
+  closed: "同步还没完成，连接就断开了",
   "too-long": "数据包超过 jute.maxbuffer",
   tls: "TLS 连接失败",
   gap: "Leader 发来的事务不完整",
-  other: "还没有同步就放弃了",
+  other: "同步没有完成",
 };
 
-const syncedText = (synced: readonly number[] | null) => {
+/** Says which followers were synchronized. ZooKeeper's list `synced` usually includes the leader itself. */
+function syncedText(synced: readonly number[] | null, leader: number | undefined): string {
   if (synced === null) return "";
-  return synced.length === 0 ? "没有一台完成同步" : `只有 ${servers(synced)} 完成了同步`;
-};
+  const others = synced.filter((sid) => sid !== leader);
+  if (others.length === 0) return "没有跟随者处于同步状态";
+  return `${others.length < synced.length ? "除 Leader 外，" : ""}只有 ${servers(others)} 处于同步状态`;
+}
 
 /**
- * Returns the Chinese suffix "; N servers are needed", where N is the quorum size. Returns "" if enough servers have
- * already synchronized with the leader.
+ * Returns the Chinese for "; a quorum needs N servers (including the leader)". Returns "" if enough servers are known
+ * to be synchronized with the leader.
  */
 const neededText = ({ need, synced }: { readonly need: number; readonly synced: readonly number[] | null }) =>
-  need > 1 && (synced?.length ?? 0) < need ? `；需要 ${need} 台` : "";
+  need > 1 && (synced?.length ?? 0) < need ? `；过半需要 ${need} 台（含 Leader）` : "";
 
 /**
  * Returns the fix for servers whose epoch is higher than the leader's. The user must choose whose data to keep: theirs
@@ -77,32 +80,33 @@ export const messages: Messages<
   | "quorum-lost"
 > = {
   "cannot-commit": {
-    what: ({ sids }) => `${allServerNames(sids)}是 Leader，却不能提交任何写入：其配置指定了另一台服务器担任 Leader。`,
+    what: ({ sids }) =>
+      `${allServerNames(sids)}${sids.length > 1 ? "都曾当选" : "是"} Leader，却不能提交任何写入：其配置指定了另一台服务器担任 Leader。`,
     effect: () => "客户端不能写入，也不能建立会话。",
     fix: ({ sids }) =>
-      `等 ${servers(sids)} 自己的主机名能解析之后，重启 ${servers(sids)}；如果成员从不变化，设置 reconfigEnabled=false。`,
+      `等 ${servers(sids)} 自己的主机名能解析之后，重启 ${servers(sids)}；如果从不在运行期间增删服务器，再设置 reconfigEnabled=false。`,
   },
   "cannot-follow": {
     what: ({ sids, leader, cause, reason, address, elsewhere, elected, ports }) =>
       elected
         ? `无论谁当选，都没有服务器能跟随它：${servers(elected)} 先后当选，它们的 quorum 端口${ports?.length ? `（${list(ports.map(String))}）` : ""}都连接不上。`
         : elsewhere
-          ? `${servers(sids)} 无法跟随 ${leaderName(leader)}：它访问的是 ${address}，而在别处 ${elsewhere.name} 的地址是 ${elsewhere.address}。`
+          ? `${servers(sids)} 无法跟随 ${leaderName(leader)}：连接的地址是 ${address}，而在另一台主机上，${elsewhere.name} 解析为 ${elsewhere.address}。`
           : `${servers(sids)} 无法跟随 ${leaderName(leader)}：${cause === "other" && reason !== "" ? reason : followProblem(cause, address)}。`,
     effect: ({ sids, observes, elected }) =>
       elected
-        ? "没有哪个 Leader 得到过半的跟随者：选举一次接一次，集群不提供服务。"
+        ? "每个 Leader 都得不到过半的跟随者，因此反复选举，集群无法提供服务。"
         : observes
-          ? `${servers(sids)} 不提供服务。观察者没有投票权：其余服务器不受影响。`
-          : `${servers(sids)} 回到 LOOKING；没有过半的跟随者，Leader 也会回到 LOOKING。`,
+          ? `${servers(sids)} 不提供服务。${servers(sids)} 是观察者，不参与投票，所以其余服务器不受影响。`
+          : `${servers(sids)} 重新开始寻找 Leader。如果剩下的跟随者不足以过半，Leader 就会退位。`,
     fix: ({ sids, leader, cause, newer, wildcard, address, reason, elsewhere, elected, ports }) => {
       if (elected)
-        return `在所有服务器之间开放 ${ports?.length ? list(ports.map(String)) : "quorum 端口（默认 2888）"}，就像选举端口那样（防火墙、安全组、网络策略），并确认每台服务器都在自己 server 行的地址上监听它。`;
+        return `在所有服务器之间开放 ${ports?.length ? list(ports.map(String)) : "quorum 端口（默认 2888）"}（防火墙、安全组、网络策略），并确认每台服务器监听的都是自己 server 行中的地址。`;
       if (elsewhere)
-        return `查明 ${elsewhere.name} 自己的地址，改正不一致的记录（/etc/hosts 或 DNS，先查 ${servers(sids)}），然后${restart(sids)}。`;
+        return `查明 ${elsewhere.name} 的真实地址，改正不一致的记录（/etc/hosts 或 DNS，先查 ${servers(sids)}），然后${restart(sids)}。`;
       if (cause === "no-address")
         return wildcard
-          ? `在每台服务器自己的 zoo.cfg 里，把 server 行中的 0.0.0.0 改成真实地址（需要时加上 quorumListenOnAllIPs=true），然后逐台重启${oneAtATime}。`
+          ? `在每台服务器自己的 zoo.cfg 里，把 server 行中的 0.0.0.0 改成真实地址。如果服务器无法监听该地址，再设置 quorumListenOnAllIPs=true。然后逐台重启${oneAtATime}。`
           : `在 3.6.0 中，跟随者只有 ping 通 Leader 才会连接。请升级到 3.6.1 或更高版本。在此之前放行 ping（ICMP），或用 -Dzookeeper.multiAddress.reachabilityCheckEnabled=false 启动。如果某个 zoo.cfg 中的 server.${leader ?? "N"} 是 0.0.0.0，请改成真实地址。`;
       if (cause === "unresolved")
         return `在 ${servers(sids)} 上改正 zoo.cfg 中的 server.${leader ?? "N"}，或它在 /etc/hosts 或 DNS 中的记录。`;
@@ -111,25 +115,23 @@ export const messages: Messages<
       if (cause === "too-long") return "在所有服务器上把 jute.maxbuffer 调大，并保持一致。";
       if (cause === "tls") return "所有服务器的 sslQuorum 要一致，并比较它们的证书、主机名和信任库（ssl.quorum.*）。";
       if (cause === "gap")
-        return `先确认其余服务器过半在线，再重新启动 ${leaderName(leader)}：它内存中缺少的变更会从磁盘重新读取，或由另一台服务器当选。3.9.3 会留下这样的缺口：把所有服务器升级到 3.9.4 或更新的版本。`;
+        return `先确认除 Leader 外的服务器仍然过半，再重启 ${leaderName(leader)}，使其从磁盘重新加载事务。ZooKeeper 3.9.3 有一个缺陷会导致事务缺失，请把所有服务器升级到 3.9.4 或更新的版本。`;
       if (cause === "other" && reason === "")
         return `输入中缺少该行下方的异常。请提供 ${servers(sids)} 的完整日志，以及 ${leaderName(leader)} 在同一时刻的日志。`;
       if (cause === "other") return "解决异常所指的问题；并查看 Leader 在同一时刻的日志。";
       if (cause === "leader-older" && newer)
         return `${nameServers(sids).trimStart()}的数据比 ${leaderName(leader)} 的新。${newerEpochFix(sids)}`;
       if (cause === "unreachable" && wildcardAddress.test(address))
-        return `${address} 就是 ${servers(sids)} 自己：在所有服务器的 zoo.cfg 中，给 server.${leader ?? "N"} 写上真实地址。3.5.0 至 3.5.7 以及 3.6.0 的服务器，如果自己的 server 行写的是 0.0.0.0，会把它传给其他服务器：请升级到更新的版本，或在那里也写真实地址。`;
+        return `${address} 是 ${servers(sids)} 的本机地址，不是 Leader 的地址。在所有服务器（包括 Leader）的 zoo.cfg 中，给 server.${leader ?? "N"} 写上真实地址。在 3.5.0 至 3.5.7 以及 3.6.0 中，如果服务器自己的 server 行写的是 0.0.0.0，就会让其他服务器去连接 0.0.0.0。`;
       if (cause === "unreachable")
-        return address === ""
-          ? "开放 Leader 的 quorum 端口（默认 2888），并核对双方的 server 行。"
-          : `对 ${servers(sids)} 开放 ${address}（防火墙、安全组），并核对双方关于 Leader 的 server 行。`;
+        return `${address === "" ? "开放 Leader 的 quorum 端口（默认 2888）" : `对 ${servers(sids)} 开放 ${address}（防火墙、安全组）`}。确认 Leader 的 server 行在 Leader 和跟随者上写得一样，并且其主机名在这些服务器上都解析到同一个地址。`;
       if (cause === "leader-older") return newerEpochFix(sids);
       return "快照很大时，调大 initLimit；检查 Leader 的磁盘、网络和长时间停顿（GC）。如果小包能通过而大包不能（ping -M do -s 1472），请改正 MTU。";
     },
   },
   "follower-returns": {
-    what: ({ sids, follower, count }) => `S${follower} 跟随 Leader S${sids[0]} 共 ${count} 次，每次又离开。`,
-    effect: ({ follower }) => `每次都要等 S${follower} 重新同步，其间少一台服务器。`,
+    what: ({ sids, follower, count }) => `S${follower} 反复与 Leader S${sids[0]} 断开连接，共加入了 ${count} 次。`,
+    effect: ({ follower }) => `每次断开之后，S${follower} 都要重新与 Leader 同步，其间不可用。`,
     fix: ({ sids, follower, reason }) =>
       reason === undefined
         ? `请同时提供 S${follower} 的日志，其中应当有 S${follower} 退出或断开的原因。`
@@ -152,18 +154,19 @@ export const messages: Messages<
       if (mutual)
         return `检查 S${sids[0]} 与${whom}之间的网络：有没有丢包，防火墙或 VPN 会不会断开连接；或调大 syncLimit。`;
       return followers.length + hosts.length > 1
-        ? `先检查${whom}到 S${sids[0]} 的网络：网络策略、防火墙或 NAT 会不会丢弃已建立的连接（是不是每隔同样的时间发生一次）。再看 S${sids[0]} 有没有长时间停顿（GC），以及是不是有人重启了它们。`
+        ? `先检查${whom}到 S${sids[0]} 的网络：网络策略、防火墙或 NAT 会不会丢弃已建立的连接（是不是每隔同样的时间发生一次）。再看 S${sids[0]} 有没有长时间停顿（GC），以及跟随者是否被重启过。`
         : `检查${whom}有没有长时间停顿（GC、进程被暂停）、慢磁盘或网络故障；或调大 syncLimit。`;
     },
   },
   "leader-lost": {
     what: ({ sids, leader, times, together }) =>
       together
-        ? `${allServerNames(sids)}失去 ${leaderName(leader)}，共 ${times} 次，每次都在同一时刻，所以很可能是 Leader 本身出了故障。`
-        : `${allServerNames(sids)}失去 ${leaderName(leader)}，共 ${times} 次。`,
-    effect: () => "每次都要等新的选举结束才有服务。日志中只有警告：此后谁是 Leader，这些日志里没有。",
+        ? `${allServerNames(sids)}与 ${leaderName(leader)} 断开连接，共 ${times} 次，每次都在同一时刻，所以很可能是 Leader 本身出了故障。`
+        : `${allServerNames(sids)}与 ${leaderName(leader)} 断开连接，共 ${times} 次。`,
+    effect: () =>
+      "每次失去 Leader 之后，都要等选出新的 Leader 才能恢复服务。这些日志只记录了警告，看不出新的 Leader 是谁。",
     fix: ({ leader, together }) =>
-      `查明 ${leaderName(leader)} 在那些时刻为什么退出或重新启动；${together ? "请同时提供 Leader 的日志，包括上一个进程的（kubectl logs --previous POD，以及 kubectl describe pod）" : "把日志级别设为 INFO，才能看到选举"}。`,
+      `检查 ${leaderName(leader)} 在那些时刻是否退出或被重启；${together ? "请同时提供 Leader 的日志，包括重启之前的日志（kubectl logs --previous POD，以及 kubectl describe pod）" : "把日志级别设为 INFO，才能看到选举"}。`,
   },
   "leader-silent": {
     what: ({ sids, leader, alone: isAlone }) =>
@@ -179,26 +182,26 @@ export const messages: Messages<
     what: ({ sids, synced, count, deserted, late }) =>
       deserted
         ? `${firstServerName(sids)}当选，但${late.length === 0 ? "没有服务器" : `只有 ${servers(late)} `}跟随它：选举结束时 ${servers(deserted.by)} 改投了 S${deserted.to}。`
-        : `${firstServerName(sids)}当选${count === 1 ? "" : `了 ${count} 次`}，但在 initLimit 个 tick 内没有过半的服务器完成同步${reasonSuffix(syncedText(synced))}。`,
+        : `${firstServerName(sids)}当选${count === 1 ? "" : `了 ${count} 次`}，但在 initLimit 个 tick 内没有过半的服务器完成同步${reasonSuffix(syncedText(synced, sids[0]))}。`,
     effect: (finding) =>
       finding.deserted
         ? `经过 initLimit 个 tick，S${finding.sids[0]} 才会退位，选举重新开始；在此之前没有服务${neededText(finding)}。`
         : `S${finding.sids[0]} 退位，选举重新开始${neededText(finding)}。`,
     fix: ({ sids, deaf, late, deserted }) =>
       deserted
-        ? "下一次选举后会自行恢复。initLimit 不要超过跟随者同步全部数据所需的时间（通常为 10），或使用 3.6 及以后的版本，并设置系统属性 zookeeper.leader.maxTimeToWaitForEpoch=5000（ms）：这样的 Leader 会更早退位。"
+        ? "下一次选举后会自行恢复。想让下一次选举早些开始，可以调小 initLimit，但要给全量同步留足时间，通常 initLimit=10 就够了。从 3.6 起，也可以设置系统属性 zookeeper.leader.maxTimeToWaitForEpoch=5000（单位为毫秒）。"
         : deaf.length > 0
-          ? `先解决 S${sids[0]} 收不到 ${servers(deaf)} 的消息的问题：否则 S${sids[0]} 太晚才知道自己当选。`
+          ? `先查明 S${sids[0]} 为什么收不到 ${servers(deaf)} 的选票。缺少这些选票，S${sids[0]} 就无法及时得知自己已经当选。`
           : late.length > 0
             ? `${servers(late)} 已经连上，但没有及时完成数据同步：检查是否快照太大、磁盘或网络太慢，必要时调大 initLimit。`
-            : "查明跟随者为什么没有来：quorum 端口被阻断、磁盘慢；快照很大时，调大 initLimit。",
+            : "检查 quorum 端口是否被阻断，跟随者的磁盘是否太慢。快照很大时，调大 initLimit。",
   },
   "quorum-lost": {
-    what: ({ sids, synced }) => `Leader S${sids[0]} 失去了过半的跟随者${reasonSuffix(syncedText(synced))}。`,
+    what: ({ sids, synced }) => `Leader S${sids[0]} 失去了过半的跟随者${reasonSuffix(syncedText(synced, sids[0]))}。`,
     effect: (finding) => `S${finding.sids[0]} 不再担任 Leader，在新的选举结束之前没有服务${neededText(finding)}。`,
     fix: ({ late }) =>
       late
         ? "跟随者没有在 syncLimit 个 tick 内确认写入：检查跟随者的磁盘和网络是否太慢。"
-        : "在跟随者的日志中查明它们离开的原因：停机、长时间停顿（GC）、网络，或 syncLimit 太小。",
+        : "在跟随者的日志中查明断开的原因，可能是停机、长时间停顿（GC）、网络，或 syncLimit 太小。",
   },
 };

@@ -9,6 +9,9 @@ import type { Messages } from "../../shared-messages/message-catalog-type.ts";
 
 const usualValues: Readonly<Record<string, number>> = { tickTime: 2000, initLimit: 10, syncLimit: 5 };
 
+/** Returns whether a key that ZooKeeper does not recognize is plain ASCII, so that the user can see the mistake. */
+const isMisspelled = (read: string) => /^[\x21-\x7e]+$/.test(read);
+
 /** Returns the texts for a setting that ZooKeeper rejects: the problem, the fix and, optionally, the effect. */
 function describeRefusal({ problem, key, value, other }: FindingOf<"refused-setting">): [string, string, string?] {
   switch (problem) {
@@ -65,7 +68,7 @@ function describeRefusal({ problem, key, value, other }: FindingOf<"refused-sett
       return [
         "dataDir is not set.",
         "Set dataDir to the folder that contains the server's myid file.",
-        "The server does not start, unless dataDir is set in a part of the configuration that is missing from the input.",
+        "Without dataDir, the server does not start. If you provided only part of the configuration, dataDir may be set in the rest.",
       ];
   }
 }
@@ -129,22 +132,28 @@ export const messages: Messages<
       `Set ${list(keys.map((key) => `${key}=${usualValues[key]}`))} on all servers. A large data set may need a higher initLimit.`,
   },
   "misplaced-line": {
-    what: ({ keys }) => `${list(keys)} ${pluralForm(keys, "is", "are")} in a file that also sets dynamicConfigFile.`,
+    what: ({ keys }) =>
+      `${list(keys)} ${pluralForm(keys, "is", "are")} not allowed in a file that also sets dynamicConfigFile.`,
     effect: () => "The server does not start. With dynamicConfigFile, only the dynamic file may list members.",
     fix: ({ keys }) => `Move ${list(keys)} to the dynamic file, or remove dynamicConfigFile.`,
   },
   "misread-key": {
-    what: ({ key, keys, read }) =>
-      keys.length > 1
+    what: ({ key, keys, read }) => {
+      if (isMisspelled(read))
+        return keys.length > 1
+          ? `The keys ${list(keys)} are misspelled, so ZooKeeper does not recognize them. For example, the file has "${read}" instead of ${key}.`
+          : `The key ${key} is misspelled as "${read}", so ZooKeeper does not recognize it.`;
+      return keys.length > 1
         ? `ZooKeeper does not recognize the keys ${list(keys)} as they are written. For example, ZooKeeper reads ${key} as "${read}".`
-        : `ZooKeeper reads the key ${key} as "${read}", and does not know a setting with that name.`,
+        : `ZooKeeper reads the key ${key} as "${read}", and does not know a setting with that name.`;
+    },
     effect: ({ keys }) =>
       keys.every((key) => /^server\./.test(key))
         ? `The server ignores ${list(keys)}, so it uses an incomplete member list to decide which servers form a quorum.`
         : `The server behaves as if ${list(keys)} were not set.`,
     fix: ({ key, keys, read }) =>
-      /^[\x21-\x7e]+$/.test(read)
-        ? `In zoo.cfg, spell ${list(keys)} exactly as shown here${read.toLowerCase() === key.toLowerCase() ? ". Keys are case-sensitive" : ""}.`
+      isMisspelled(read)
+        ? `In zoo.cfg, change ${keys.length > 1 ? "the misspelled keys" : `"${read}"`} to ${list(keys)}${read.toLowerCase() === key.toLowerCase() ? ". Keys are case-sensitive" : ""}.`
         : `Retype the ${pluralForm(keys, "line", "lines")} of ${list(keys)} to remove the invisible characters. Save the file as UTF-8 without a byte-order mark (BOM).`,
   },
   "misread-value": {
@@ -193,7 +202,7 @@ export const messages: Messages<
     effect: ({ severity, timeoutMs, otherTickMs }) =>
       severity === "error"
         ? `A follower with the shorter tickTime waits only ${timeoutMs} ms for a ping from the leader. A leader with the longer tickTime sends a ping only every ${otherTickMs / 2} ms. The follower therefore keeps disconnecting.`
-        : "Timeouts are multiples of tickTime, so the servers use different timeouts. The default limits for session timeouts also differ between the servers.",
+        : "Because tickTime differs, the servers use different timeouts. Their default limits for session timeouts differ too.",
     fix: ({ otherTickMs }) => `Use the same tickTime on all servers, such as tickTime=${otherTickMs}.`,
   },
   "setting-missing": {

@@ -9,6 +9,9 @@ import { addStepsForExistingData } from "../../shared-messages/zh-CN/data-recove
 
 const usualValues: Readonly<Record<string, number>> = { tickTime: 2000, initLimit: 10, syncLimit: 5 };
 
+/** Returns whether a key that ZooKeeper does not recognize is plain ASCII, so that the user can see the mistake. */
+const isMisspelled = (read: string) => /^[\x21-\x7e]+$/.test(read);
+
 /**
  * Describes a zoo.cfg setting that ZooKeeper rejects, as [problem, fix, effect]. The default effect is that the server
  * does not start.
@@ -65,7 +68,7 @@ function describeRefusal({ problem, key, value, other }: FindingOf<"refused-sett
       return [
         "没有设置 dataDir。",
         "把 dataDir 设为存放该服务器 myid 文件的目录。",
-        "服务器无法启动，除非输入中没有包含的那部分配置设置了 dataDir。",
+        "没有 dataDir，服务器无法启动。如果你只提供了部分配置，dataDir 也可能写在其余部分中。",
       ];
   }
 }
@@ -86,7 +89,7 @@ export const messages: Messages<
   "bad-server-line": {
     what: ({ key, value, keys }) =>
       keys.length > 1
-        ? `ZooKeeper 无法解析 ${list(keys)} 这几行：${key}=${value}。`
+        ? `ZooKeeper 无法解析 ${list(keys)} 这几行，其中第一行是 ${key}=${value}。`
         : `ZooKeeper 无法解析 ${key}=${value} 这一行。`,
     effect: () => "服务器无法启动。",
     fix: ({ value, bare }) =>
@@ -127,22 +130,27 @@ export const messages: Messages<
       `在所有服务器上设置 ${list(keys.map((key) => `${key}=${usualValues[key]}`))}；数据量很大时，可能需要更大的 initLimit。`,
   },
   "misplaced-line": {
-    what: ({ keys }) => `${list(keys)} 与 dynamicConfigFile 写在了同一个文件中。`,
-    effect: () => "服务器无法启动：成员只能写在动态文件里。",
+    what: ({ keys }) => `${list(keys)} 不能与 dynamicConfigFile 写在同一个文件中。`,
+    effect: () => "服务器无法启动。设置了 dynamicConfigFile 时，成员只能写在动态文件里。",
     fix: ({ keys }) => `把 ${list(keys)} 移到动态文件中，或去掉 dynamicConfigFile。`,
   },
   "misread-key": {
-    what: ({ key, keys, read }) =>
-      keys.length > 1
-        ? `ZooKeeper 无法识别 ${list(keys)} 的写法，第一个被读作“${read}”。`
-        : `ZooKeeper 把 ${key} 读作“${read}”，这不是已知的配置项。`,
+    what: ({ key, keys, read }) => {
+      if (isMisspelled(read))
+        return keys.length > 1
+          ? `${list(keys)} 拼写有误，ZooKeeper 无法识别。例如 ${key} 写成了“${read}”。`
+          : `${key} 误写成了“${read}”，ZooKeeper 无法识别。`;
+      return keys.length > 1
+        ? `ZooKeeper 无法识别 ${list(keys)} 的写法，例如 ${key} 被读作“${read}”。`
+        : `ZooKeeper 把 ${key} 读作“${read}”，这不是已知的配置项。`;
+    },
     effect: ({ keys }) =>
       keys.every((key) => /^server\./.test(key))
         ? `服务器会忽略 ${list(keys)}，按不完整的成员列表计算过半。`
         : `相当于没有设置 ${list(keys)}。`,
     fix: ({ key, keys, read }) =>
-      /^[\x21-\x7e]+$/.test(read)
-        ? `写成 ${list(keys)}${read.toLowerCase() === key.toLowerCase() ? "，注意大小写" : ""}。`
+      isMisspelled(read)
+        ? `在 zoo.cfg 中，把${keys.length > 1 ? "写错的配置项" : `“${read}”`}改为 ${list(keys)}${read.toLowerCase() === key.toLowerCase() ? "，注意大小写" : ""}。`
         : `重新输入 ${list(keys)} ${keys.length > 1 ? "这几行" : "那一行"}：其中有看不见的字符。文件要存为不带 BOM 的 UTF-8。`,
   },
   "misread-value": {
@@ -175,7 +183,7 @@ export const messages: Messages<
             : want === "path"
               ? "只写路径：不加引号，单个反斜杠要写成 / 或两个反斜杠。"
               : expandExponent(read)
-                ? `写成完整的数字 ${expandExponent(read)}；Helm 的 values 中，大数字不加引号就会被缩写。`
+                ? `写成完整的数字 ${expandExponent(read)}；Helm 的 values 中，大数字要加引号，否则会被转成科学计数法。`
                 : "只写值：不加单位，不加引号。",
   },
   "refused-setting": {
@@ -189,7 +197,7 @@ export const messages: Messages<
     effect: ({ severity, timeoutMs, otherTickMs }) =>
       severity === "error"
         ? `tick 较短的跟随者只等待 Leader ${timeoutMs} 毫秒，而 tick 较长的 Leader 每 ${otherTickMs / 2} 毫秒才发送一次心跳，因此该跟随者会反复断开连接。`
-        : "各服务器的超时时间不同，会话超时的默认上下限也不同。",
+        : "由于 tickTime 不同，各服务器的超时时间不同，会话超时的默认上下限也不同。",
     fix: ({ otherTickMs }) => `在所有服务器上使用相同的值，例如 tickTime=${otherTickMs}。`,
   },
   "setting-missing": {

@@ -41,7 +41,7 @@ type StandAlone = FindingOf<"stand-alone">;
 function describeChange({ unread, listed, image }: StandAlone): string {
   if (unread?.why === "later") return `Check that ${unread.read} now has the server lines.`;
   if (unread?.why === "elsewhere")
-    return `Write the server lines into ${unread.read}, or make the start command use ${unread.file}.`;
+    return `Copy the server lines from ${unread.file} into the file that ZooKeeper reads now (${unread.read}). Or change the start command, so that ZooKeeper reads ${unread.file} instead.`;
   if (unread)
     return `The image writes ${unread.read} only if that file is missing. Copy the existing file to a safe place. Then remove the original file from the volume or mount.`;
   const hosts = hostsIn(listed);
@@ -59,10 +59,10 @@ const standAlone: Messages["stand-alone"] = {
     const runs = all.length > 1 ? `${who} each run standalone` : `${who} runs standalone`;
     if (listed) return `${runs}, although clients are configured to use ${list(listed)}.`;
     if (unread?.why === "elsewhere")
-      return `${runs}. The configuration in use is ${unread.read}, but the server lines are in ${unread.file}.`;
+      return `${runs}. The server lines are in ${unread.file}, but ZooKeeper reads a different file: ${unread.read}.`;
     if (unread?.why === "later") return `${runs}: ${unread.read} had no server lines at startup.`;
     if (unread)
-      return `${runs}. The configuration in use is ${unread.read}, which does not contain the server list that is set in ${unread.file}.`;
+      return `${runs}. A server list is set in ${unread.file}, but ZooKeeper reads another file (${unread.read}), which does not contain that list.`;
     return `${runs}: there are no server lines in ${all.length > 1 ? "their" : "its"} configuration.`;
   },
   effect: ({ meant, sids, hosts }) => {
@@ -76,8 +76,8 @@ const standAlone: Messages["stand-alone"] = {
     if (!meant) return "No action is needed if you want only one server and no ensemble.";
     const change = describeChange(finding);
     if (sids.length + hosts.length > 1) return joinServers(change);
-    // The user gets two options. A copies the leader's data to this server, and B forms a new ensemble from all
-    // servers. A comes first because the other servers keep running.
+    // Offer two procedures. The first copies the leader's data to this server, while the other servers keep running.
+    // The second stops all servers and forms a new ensemble.
     return `If the other servers are already an ensemble with the data that you want, use procedure A. Otherwise use procedure B.\nA: ${resyncFromLeader(sids, { hosts, change })}\nB: ${joinServers(change)}`;
   },
 };
@@ -99,7 +99,7 @@ const settingFixes: Readonly<Record<SettingProblem, string>> = {
     "Find the jar file that contains the missing Java class, and add it to ZooKeeper's lib folder. The full ZooKeeper release includes that jar. Or, in zoo.cfg, remove the setting that names the class.",
   folder: `Docker creates a folder if the file to be mounted does not exist on the host.${numberSteps([
     "On the host, remove that empty folder (rmdir).",
-    "Write the configuration file at the same path.",
+    "Create the configuration file where that folder was, with the same name.",
     "Create the container again.",
   ])}`,
   unreadable:
@@ -190,9 +190,9 @@ const cannotBind: Messages["cannot-bind"] = {
         ],
       )}`;
     if (why === "foreign" && sids.length > 1)
-      return "In containers or behind NAT, set quorumListenOnAllIPs=true. If the addresses in the server lines are the hosts' real addresses, the myid files contain the wrong ids. On each host, myid must contain the number N of that host's server.N line.";
+      return "In containers or behind NAT, set quorumListenOnAllIPs=true. Otherwise, check the myid files: a server with the wrong id tries to listen on another host's address. On each host, myid must contain the number N of that host's server.N line.";
     if (why === "unresolved")
-      return `A server resolves its own name only at startup. Once the ${verb(sids, "name resolves", "names resolve")}, ${restart(sids)}. To prevent this problem, set quorumListenOnAllIPs=true, or upgrade to 3.8.4, 3.9.2 or later.${isPodHost(address) ? " If the name never resolves, check whether the Kubernetes cluster uses another domain. The search line in /etc/resolv.conf of any pod shows the domain. If the domain differs, set clusterDomain for ZooKeeper too. If ZooKeeper is part of another Helm chart, the setting is zookeeper.clusterDomain." : ""}`;
+      return `A server resolves its own name only at startup. Once the ${verb(sids, "name resolves", "names resolve")}, ${restart(sids)}. To prevent this problem, set quorumListenOnAllIPs=true, or upgrade to 3.8.4, 3.9.2 or later.${isPodHost(address) ? " If the name never resolves, check whether the Kubernetes cluster uses another domain. The search line in /etc/resolv.conf of any pod shows the domain. If the server lines have a different domain, set clusterDomain to the cluster's domain in ZooKeeper's Helm values. If ZooKeeper is part of another Helm chart, the setting is zookeeper.clusterDomain." : ""}`;
     if (why === "family")
       return "Remove -Djava.net.preferIPv4Stack=true from the JVM options, or use IPv4 names or addresses in the server lines.";
     if (why === "denied" && privilegedPortOf(address) !== undefined)
@@ -272,7 +272,7 @@ export const messages: Messages<
       sids.length === 0
         ? "No client port is configured."
         : `${servers(sids)} ${pluralForm(sids, "has", "have")} no client port.`,
-    effect: () => "The server runs, but without a client port, clients cannot connect.",
+    effect: () => "The server runs, but clients have no port to connect to.",
     fix: () =>
       "Set clientPort=2181 in zoo.cfg, or add ;2181 to the end of every server line (in Docker, to each entry of ZOO_SERVERS).",
   },

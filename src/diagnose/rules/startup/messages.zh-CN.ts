@@ -37,7 +37,8 @@ type StandAlone = FindingOf<"stand-alone">;
 /** Returns advice, in Chinese, on the configuration change that turns standalone servers into one ensemble. */
 function describeChange({ unread, listed, image }: StandAlone): string {
   if (unread?.why === "later") return `确认 ${unread.read} 中现在已有 server 行。`;
-  if (unread?.why === "elsewhere") return `把 server 行写进 ${unread.read}，或让启动命令改用 ${unread.file}。`;
+  if (unread?.why === "elsewhere")
+    return `把 ${unread.file} 中的 server 行写进实际读取的 ${unread.read}，或让启动命令改用 ${unread.file}。`;
   if (unread) return `${unread.read} 已存在时，镜像不会重写该文件。先备份旧文件，再从卷或挂载中删除旧文件。`;
   const hosts = hostsIn(listed);
   if (image?.list)
@@ -54,7 +55,7 @@ const standAlone: Messages["stand-alone"] = {
     if (listed) return `${runs}，而客户端配置的地址是 ${list(listed)}。`;
     if (unread?.why === "elsewhere") return `${runs}：实际读取的是 ${unread.read}，server 行却在 ${unread.file} 中。`;
     if (unread?.why === "later") return `${runs}：启动时 ${unread.read} 中还没有 server 行。`;
-    if (unread) return `${runs}：${unread.file} 中设置的服务器不在实际读取的 ${unread.read} 里。`;
+    if (unread) return `${runs}：${unread.file} 中设置了服务器列表，但实际读取的 ${unread.read} 里没有该列表。`;
     return `${runs}：配置中没有 server 行。`;
   },
   effect: ({ meant, sids, hosts }) => {
@@ -68,8 +69,8 @@ const standAlone: Messages["stand-alone"] = {
     if (!meant) return "如果本来就是单机，不必处理。";
     const change = describeChange(finding);
     if (sids.length + hosts.length > 1) return joinServers(change);
-    // The user gets two options. A copies the leader's data to this server, and B forms a new ensemble from all
-    // servers. A comes first because the other servers keep running.
+    // Offer two procedures. The first copies the leader's data to this server, while the other servers keep running.
+    // The second stops all servers and forms a new ensemble.
     return `如果其余服务器已经组成集群，并且有你要保留的数据，按方案 A 处理；否则按方案 B。\nA：${resyncFromLeader(sids, { hosts, change })}\nB：${joinServers(change)}`;
   },
 };
@@ -79,17 +80,17 @@ const settingFixes: Readonly<Record<SettingProblem, string>> = {
   "no-file":
     "在容器中，挂载到 conf 上的目录或旧的卷会遮住镜像自带的文件：去掉该挂载，或把文件放进去。否则写好该文件（可在 conf 目录中执行 cp zoo_sample.cfg zoo.cfg，再修改），或用现有文件的路径启动。",
   template: "模板中的变量没有被替换：查看前面的几行，并改正 zoo.cfg。",
-  port: "删掉那一行中端口号后面的内容。行尾多一个空格也会导致这个错误。",
+  port: "删掉报错那一行中端口号后面的内容。行尾多一个空格也会导致这个错误。",
   line: "每台服务器写一行 server.N=host:2888:3888，所有服务器上都一样。",
   number:
     "找到含有该值的那一行，只留下数字：后面不要有单位、括号或注释。如果该文件由容器的启动脚本根据环境变量生成，就改正那个变量。",
   addresses:
     "每个 server 行只留一个地址，或为所有服务器加上 JVM 选项 -Dzookeeper.multiAddress.enabled=true（都要是 3.6 及以后的版本）。",
   class: "把含有这个类的 jar 放进 lib（完整的发行包里有），或从 zoo.cfg 中去掉这项设置。",
-  folder: `要挂载的文件在宿主机上不存在时，Docker 会建一个同名目录。${numberSteps(["在宿主机上删除这个空目录（rmdir）。", "在同一路径写好配置文件。", "再次创建容器。"])}`,
+  folder: `要挂载的文件在宿主机上不存在时，Docker 会建一个同名目录。${numberSteps(["在宿主机上删除这个空目录（rmdir）。", "在该目录原来的位置创建同名的配置文件。", "再次创建容器。"])}`,
   unreadable: "让运行 ZooKeeper 的用户能读取该文件（chown、chmod；使用 SELinux 时在卷后面加 :z）。",
   "service-link":
-    "Kubernetes 会为每个 Service 设置这样的环境变量，这里正好与一项设置同名：为 Pod 设置 enableServiceLinks: false，或给 Service 改名。",
+    "Kubernetes 会为每个 Service 设置一些环境变量，其中一个正好与 ZooKeeper 的设置同名。请为 Pod 设置 enableServiceLinks: false，或给 Service 改名。",
   dynamic: "把 server 行移到 dynamicConfigFile 所指的文件中，或从 zoo.cfg 中去掉 dynamicConfigFile。",
   voters: "观察者没有投票权：在所有服务器上加入相同的、不带 :observer 的 server 行，最好有三个。",
   nobody:
@@ -100,7 +101,7 @@ const settingFixes: Readonly<Record<SettingProblem, string>> = {
 /** Returns the fix for a start command that looks for ZooKeeper in a folder that the Docker image does not have. */
 const imageMismatchFix = ({ image, path }: { readonly image: string; readonly path: string }) => {
   const since = path.includes("apache-zookeeper") ? "（3.5.5 及以后的镜像才有这个目录）" : "";
-  return `镜像与启动它的 chart 或脚本不配套：镜像${image === "" ? "" : ` ${image} `}中${path === "" ? "脚本查找的位置" : ` ${path} `}没有 ZooKeeper${since}。把镜像标签改成 chart 自带的那一个，或换用与该镜像同期的 chart。还要确认没有存储卷挂载在该目录上。`;
+  return `镜像${image === "" ? "" : ` ${image} `}中${path === "" ? "脚本查找的位置" : ` ${path} `}没有 ZooKeeper${since}。请使用 chart 或启动脚本自带的镜像标签，或换用与该镜像配套的 chart。还要确认没有存储卷挂载在该目录上。`;
 };
 
 export const messages: Messages<
@@ -153,18 +154,18 @@ export const messages: Messages<
     fix: ({ sids, port, address, why, loner, swapped, serves, unset, services, apart }) => {
       if (loner) return replaceStandalone(sids, loner);
       if (services)
-        return `在 ${services.list} 中写服务的名字，同一文件中的容器用它们互相访问：${formatImageServerList(services.id, services.names)}。宿主机的地址不属于任何一个容器。`;
+        return `在 ${services.list} 中写服务名：${formatImageServerList(services.id, services.names)}。同一个 compose 文件中的容器通过服务名互相访问。容器无法监听宿主机的地址。`;
       if (apart)
-        return `在每个容器的 ${apart.list} 中，把它自己的那一项写成 0.0.0.0（0.0.0.0:2888:3888），其他各项不变：宿主机的地址不属于容器。也可以让容器使用宿主机的网络（network_mode: host，--network host）。`;
+        return `在每个容器的 ${apart.list} 中，把它自己的那一项写成 0.0.0.0（0.0.0.0:2888:3888），其他各项不变，因为容器无法监听宿主机的地址。也可以让容器使用宿主机的网络（network_mode: host，--network host）。`;
       if (unset)
         return `没有设置 ${unset}，所以每台的 ID 都是 1。${numberSteps([`为每个容器设置各自的 ID，即对应 server 行的编号（-e ${unset}=N）。`, "重建容器，并保留数据卷。"])}`;
       if (serves) return `需要时，用 zkServer.sh restart 或服务管理器${restart(sids)}。`;
       if (swapped)
         return `如果是磁盘挂到了别的主机上，把磁盘各自换回来。否则：${numberSteps([`在${nameServers(sids)}的主机上，把本机地址所在 server 行的编号写入 myid 文件。`, `重启${nameServers(sids).trimEnd()}。`])}`;
       if (why === "foreign" && sids.length > 1)
-        return "设置 quorumListenOnAllIPs=true（容器中、NAT 之后都需要）。如果这些地址各在一台主机上，就是 myid 文件弄混了：每台的 myid 必须是本机地址所在 server.N 行的编号 N。";
+        return "在容器中或 NAT 之后，设置 quorumListenOnAllIPs=true。否则请检查 myid 文件：ID 写错的服务器会去监听别的主机的地址。每台的 myid 必须是本机地址所在 server.N 行的编号 N。";
       if (why === "unresolved")
-        return `等名字能解析之后，${restart(sids)}：服务器一直沿用启动时的结果。设置 quorumListenOnAllIPs=true，或使用 3.8.4、3.9.2 及以后的版本，可以避免。${isPodHost(address) ? "如果名字一直无法解析，就是这个 Kubernetes 的域名与其中的不同（见任一 Pod 的 /etc/resolv.conf 中的 search）：给 ZooKeeper 也设置 clusterDomain（包含它的 chart 中是 zookeeper.clusterDomain）。" : ""}`;
+        return `服务器只在启动时解析自己的主机名。等主机名能解析之后，${restart(sids)}。设置 quorumListenOnAllIPs=true，或升级到 3.8.4、3.9.2 及以后的版本，可以避免这个问题。${isPodHost(address) ? "如果主机名一直无法解析，检查 Kubernetes 集群的域名（见任一 Pod 的 /etc/resolv.conf 中的 search 行）是否与 server 行中的不同。如果不同，在 ZooKeeper 的 Helm values 中把 clusterDomain 设为集群的域名；ZooKeeper 是子 chart 时，该设置是 zookeeper.clusterDomain。" : ""}`;
       if (why === "family")
         return "从 JVM 的选项中去掉 -Djava.net.preferIPv4Stack=true，或在 server 行中写 IPv4 的名称或地址。";
       if (why === "denied" && privilegedPortOf(address) !== undefined)
@@ -188,8 +189,8 @@ export const messages: Messages<
             `解决冲突后，${restart(sids)}。`,
           ])
         : isPodHost(address)
-          ? `那是另一个 Pod 的地址，或这个 Pod 以前的地址。${numberSteps([`核对${nameServers(sids)}的 myid 与 Pod 的编号（通常 0 号 Pod 的 ID 是 1），不对就改正。`, `如果 myid 没有错，删除${nameServers(sids)}的 Pod（保留 PVC），让新的 Pod 用新地址启动。`])}`
-          : `设置 quorumListenOnAllIPs=true（容器中、NAT 之后都需要），或在 zoo.cfg 的 server.${sids[0] ?? "N"} 中写上那台主机自己的地址；如果那一行本来是另一台主机，就改正${nameServers(sids)}的 myid 文件。`;
+          ? `报错中的地址是另一个 Pod 的地址，或这个 Pod 以前的地址。${numberSteps([`核对${nameServers(sids)}的 myid 与 Pod 的编号（通常 0 号 Pod 的 ID 是 1），不对就改正。`, `如果 myid 没有错，删除${nameServers(sids)}的 Pod（保留 PVC），让新的 Pod 用新地址启动。`])}`
+          : `在容器中或 NAT 之后，设置 quorumListenOnAllIPs=true。否则，把 zoo.cfg 中的 server.${sids[0] ?? "N"} 改成本机的地址。如果那一行本来指的是另一台主机，就改正${nameServers(sids)}的 myid 文件。`;
     },
   },
   "empty-dynamic": {
@@ -213,7 +214,7 @@ export const messages: Messages<
   },
   "no-client-port": {
     what: ({ sids }) => `${sids.length === 0 ? "" : allServerNames(sids)}没有设置客户端端口。`,
-    effect: () => "服务器在运行，但客户端都连不上。",
+    effect: () => "服务器在运行，但没有可供客户端连接的端口。",
     fix: () =>
       "在 zoo.cfg 中设置 clientPort=2181，或在每个 server 行末尾写上 ;2181（Docker 中是 ZOO_SERVERS 里的每台服务器）。",
   },

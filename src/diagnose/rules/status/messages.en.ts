@@ -15,7 +15,7 @@ const roles: Readonly<Record<string, string>> = {
   follower: "is a follower",
   observer: "is an observer",
   standalone: "is standalone",
-  "read-only": "is read-only, because it has no leader",
+  "read-only": "is read-only for lack of a leader",
 };
 
 /** Returns the fix for a server whose own log does not say why it rejects clients. */
@@ -44,12 +44,12 @@ export const messages: Messages<
         .map((answer) => {
           const { mode, zxid, leader, mute } = answer;
           const who = whoOf(answer);
-          if (mute) return `${who} is the leader, and does not serve clients (leaderServes=no)`;
+          if (mute) return `${who} is the leader (it serves no clients, because of leaderServes=no)`;
           return `${who} ${mode === "follower" && leader !== null ? `follows S${leader}` : (roles[mode] ?? mode)}${zxid === null ? "" : ` (zxid ${zxid})`}`;
         });
-      const run = `${list(alive)} ${pluralForm(alive, "is", "are")} running (the reply is "imok"), but that reply does not show whether there is a leader`;
-      const parts = [...(roleTexts.length > 0 ? [list(roleTexts)] : []), ...(alive.length > 0 ? [run] : [])];
-      return `According to the status output, ${parts.join("; ")}.`;
+      const run = `The reply "imok" shows that ${list(alive)} ${pluralForm(alive, "is", "are")} running, but not whether there is a leader.`;
+      const known = `According to the status output, ${list(roleTexts)}.`;
+      return [...(roleTexts.length > 0 ? [known] : []), ...(alive.length > 0 ? [run] : [])].join(" ");
     },
     effect: () => "The status output shows only the state at the moment of the query.",
     fix: () => "To see what happened earlier, provide the logs of all servers.",
@@ -64,7 +64,7 @@ export const messages: Messages<
     fix: ({ commands, variable }) =>
       variable
         ? `Set ${formatWhitelistSetting(variable, commands)} ${variable === helmWhitelistKey ? "in the chart's values, and run helm upgrade" : "in the environment of each server. Then recreate the containers one at a time, keeping their data volumes (docker compose up -d SERVICE, kubectl apply)"}.`
-        : `Add ${list(commands)} to 4lw.commands.whitelist in the zoo.cfg of each server, and restart the servers ${oneAtATime}. Or use the AdminServer.${commands.includes("srvr") ? "" : " You can also use the srvr command, which is always allowed."}`,
+        : `Add ${list(commands)} to 4lw.commands.whitelist in the zoo.cfg of each server, and restart the servers ${oneAtATime}. If you do not want to change the whitelist, use the AdminServer${commands.includes("srvr") ? "" : ", or the srvr command, which is always allowed"}.`,
   },
   "commands-closed": {
     what: ({ allowed }) =>
@@ -140,7 +140,7 @@ export const messages: Messages<
     effect: ({ sids, ports }) =>
       ports.includes("client")
         ? "Each client connection hangs, so a health check on the client port fails until there is a leader."
-        : `The server logs an exception for each connection. Elections and clients are not affected.${ports.includes("quorum") ? ` Only a leader listens on the quorum port, so ${servers(sids)} was the leader at that time.` : ""}`,
+        : `The server logs an exception for each connection. Elections and clients are not affected.${ports.includes("quorum") ? ` Only a leader listens on the quorum port, so ${verb(sids, servers(sids), "a server that logged a connection to that port")} was the leader at that time.` : ""}`,
     fix: ({ ports }) =>
       ports.includes("client")
         ? "This is probably ZOOKEEPER-3988, a bug in ZooKeeper's Netty connection handling. The bug affects versions 3.6.0 to 3.6.3 and 3.7.0. Upgrade to 3.6.4, 3.7.1 or later. If clients do not use TLS, you can instead set serverCnxnFactory=org.apache.zookeeper.server.NIOServerCnxnFactory."

@@ -36,7 +36,7 @@ export const messages: Messages<
         .map((answer) => {
           const { mode, zxid, leader, mute } = answer;
           const who = whoOf(answer);
-          if (mute) return `${padBeforeChinese(who)}是 leader，按 leaderServes=no 不为客户端提供服务`;
+          if (mute) return `${padBeforeChinese(who)}是 leader（因设置了 leaderServes=no，不为客户端提供服务）`;
           return `${padBeforeChinese(who)}${mode === "follower" && leader !== null ? `跟随 S${leader}` : `是 ${mode}`}${zxid === null ? "" : `（zxid ${zxid}）`}`;
         });
       const run = `${padBeforeChinese(list(alive))}在运行（imok），但看不出有没有 Leader`;
@@ -117,7 +117,7 @@ export const messages: Messages<
     effect: ({ sids, ports }) =>
       ports.includes("client")
         ? "这样的连接会挂起：选出 Leader 之前，该端口上的健康检查都会失败。"
-        : `每次都会留下一个异常；选举和客户端不受影响。${ports.includes("quorum") ? `只有 Leader 才监听 quorum 端口：当时 ${servers(sids)} 是 Leader。` : ""}`,
+        : `每次都会留下一个异常；选举和客户端不受影响。${ports.includes("quorum") ? `只有 Leader 才监听 quorum 端口，所以${sids.length > 1 ? "记录了该端口连接的服务器" : ` ${servers(sids)} `}当时是 Leader。` : ""}`,
     fix: ({ ports }) =>
       ports.includes("client")
         ? "这很可能是 ZOOKEEPER-3988：3.6.0 到 3.6.3 以及 3.7.0 中 Netty 服务端的缺陷。请升级到 3.6.4、3.7.1 或更高版本；如果客户端不使用 TLS，也可以设置 serverCnxnFactory=org.apache.zookeeper.server.NIOServerCnxnFactory。"

@@ -56,7 +56,7 @@ const standaloneDatabaseFix = (sids: readonly number[], problem: DatabaseProblem
 };
 
 const trustEmptySnapshotFix = (sids: readonly number[]) =>
-  `If ${nameServers(sids)} ${verb(sids, "was", "were")} upgraded from 3.4, set snapshot.trust.empty=true (available from 3.5.6). Then start ${nameServers(sids)}, and skip the steps below. Keep the setting until the version-2 folder has a snapshot.* file. One start may not be enough: in releases before 3.5.10, 3.6.4 and 3.7.0, a follower does not always write a snapshot at startup.`;
+  `If ${nameServers(sids)} ${verb(sids, "was", "were")} upgraded from 3.4, you only need to set snapshot.trust.empty=true (available from 3.5.6) and start ${nameServers(sids)}. Keep the setting until the version-2 folder has a snapshot.* file. One start may not be enough: in releases before 3.5.10, 3.6.4 and 3.7.0, a follower does not always write a snapshot at startup.\nThe rest of this fix applies only if ${nameServers(sids)} ${verb(sids, "was", "were")} not upgraded from 3.4.`;
 
 const diskProblems: Record<Exclude<DiskProblem, "broken">, string> = {
   full: "its disk is full",
@@ -95,7 +95,7 @@ function diskFix({ sids, problem, reason }: FindingOf<"disk-failed">): string {
         ],
       )}`;
     case "gone":
-      return `Find out what removed the folder. For example, the operating system removes old files from /tmp. ${resyncFromLeader(sids, { change: "Set dataDir (and dataLogDir) to a new, empty folder that is not cleaned up, and write the myid file into dataDir." })}`;
+      return `Find out what removed the folder. For example, the operating system removes old files from /tmp. ${resyncFromLeader(sids, { change: "Set dataDir (and dataLogDir) to a new, empty folder that is not cleaned up, and write the myid file into the new dataDir. The next step applies to the old folders." })}`;
     case "relative":
       return "A relative path depends on the folder from which the server is started. Set dataDir (and dataLogDir) to an absolute path, such as /var/lib/zookeeper. The user that runs ZooKeeper must own that folder.";
     case "broken":
@@ -124,8 +124,7 @@ export const messages: Messages<"database" | "disk-failed" | "disk-full" | "no-d
         if (problem === "mixed-up") return sortDataFiles(sids);
         if (leader !== undefined) return `S${leader} is the leader. ${resyncFromLeader(sids)}`;
         if (alone) return standaloneDatabaseFix(sids, problem);
-        if (problem === "no-snapshot")
-          return `${trustEmptySnapshotFix(sids)} Follow the steps below only if ${name} ${verb(sids, "was", "were")} not upgraded. ${resyncFromLeader(sids)}`;
+        if (problem === "no-snapshot") return `${trustEmptySnapshotFix(sids)} ${resyncFromLeader(sids)}`;
         return problem === "cut-short"
           ? `If a log.* file of ${name} has 0 bytes, use procedure A. Otherwise use procedure B.\nA: ${removeEmptyLogs(sids)}\nB: ${resyncFromLeader(sids)}`
           : resyncFromLeader(sids);

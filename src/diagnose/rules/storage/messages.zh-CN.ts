@@ -27,7 +27,7 @@ import {
 
 const databaseProblems: Record<DatabaseProblem, string> = {
   "current-epoch": "currentEpoch 文件中的 epoch 小于最后一个事务的 epoch",
-  "accepted-epoch": "acceptedEpoch 文件比 currentEpoch 旧",
+  "accepted-epoch": "acceptedEpoch 文件中的 epoch 小于 currentEpoch 文件中的 epoch",
   "no-snapshot": "有事务日志却没有快照",
   "cut-short": "有文件是空的、不完整或已损坏，磁盘写满可能导致这种情况",
   "too-long": "有一个事务超过 jute.maxbuffer",
@@ -54,7 +54,7 @@ const standaloneDatabaseFix = (sids: readonly number[], problem: DatabaseProblem
 };
 
 const trustEmptySnapshotFix = (sids: readonly number[]) =>
-  `如果${nameServers(sids)}是从 3.4 升级来的，设置 snapshot.trust.empty=true（3.5.6 起支持）后启动即可，不必执行下面的步骤。在 version-2 中出现 snapshot.* 文件之前，要一直保留该设置：3.5.10、3.6.4 和 3.7.0 之前的版本中，跟随者启动时不一定会写快照。`;
+  `如果${nameServers(sids)}是从 3.4 升级来的，设置 snapshot.trust.empty=true（3.5.6 起支持）后启动即可。在 version-2 中出现 snapshot.* 文件之前，要一直保留该设置：3.5.10、3.6.4 和 3.7.0 之前的版本中，跟随者启动时不一定会写快照。\n只有${nameServers(sids)}不是从 3.4 升级来的，才按以下方法处理。`;
 
 const diskProblems: Record<Exclude<DiskProblem, "broken">, string> = {
   full: "磁盘已满",
@@ -81,13 +81,12 @@ export const messages: Messages<"database" | "disk-failed" | "disk-full" | "no-d
         const name = nameServers(sids);
         if (empty) return removeEmptyLogs(sids, empty);
         if (problem === "too-long")
-          return `把系统属性 jute.maxbuffer 调到比该长度大（SERVER_JVMFLAGS），再启动${name.trimEnd()}；然后在所有服务器上设成一样。`;
+          return `把系统属性 jute.maxbuffer 调到比报错中的长度大（SERVER_JVMFLAGS），再启动${name.trimEnd()}；然后在所有服务器上设成一样。`;
         if (problem === "newer") return `用写入数据的那个版本启动${name.trimEnd()}：降级之后，旧版本读不了新的事务。`;
         if (problem === "mixed-up") return sortDataFiles(sids);
         if (leader !== undefined) return `S${leader} 是 Leader。${resyncFromLeader(sids)}`;
         if (alone) return standaloneDatabaseFix(sids, problem);
-        if (problem === "no-snapshot")
-          return `${trustEmptySnapshotFix(sids)}如果不是升级来的，${resyncFromLeader(sids)}`;
+        if (problem === "no-snapshot") return `${trustEmptySnapshotFix(sids)}${resyncFromLeader(sids)}`;
         return problem === "cut-short"
           ? `如果${name}有 0 字节的 log.* 文件，按方案 A 处理；否则按方案 B。\nA：${removeEmptyLogs(sids)}\nB：${resyncFromLeader(sids)}`
           : resyncFromLeader(sids);
@@ -113,26 +112,27 @@ export const messages: Messages<"database" | "disk-failed" | "disk-full" | "no-d
             `启动${nameServers(sids).trimEnd()}。`,
           ]),
           sealed:
-            "容器中的 ConfigMap 不可写；设置了 readOnlyRootFilesystem 时，镜像本身也不可写：在那里挂载可写的卷（emptyDir），或去掉要写入的步骤。",
+            "容器中的 ConfigMap 不可写；设置了 readOnlyRootFilesystem 时，容器自己的文件也不可写。请在报错的路径上挂载可写的卷（emptyDir），或去掉启动过程中写入该路径的步骤。",
           denied: /zookeeper\S*\.(?:out|log)\b/.test(reason)
             ? `把 ZOO_LOG_DIR 设为运行 ZooKeeper 的用户可写的目录，再启动${nameServers(sids).trimEnd()}。`
             : /\.cfg\b|\/conf\//.test(reason)
               ? `让运行 ZooKeeper 的用户能写入该文件及其所在目录（chown），或在那里挂载可写的卷，再启动${nameServers(sids).trimEnd()}。`
               : `把 dataDir 和 dataLogDir 的属主设为运行 ZooKeeper 的用户（chown；在 Kubernetes 中用 fsGroup），再启动${nameServers(sids).trimEnd()}。`,
           unreadable: `用 root 启动过一次，就可能留下只有 root 能读的文件。不要删除数据。${numberSteps(["把 dataDir、dataLogDir 及其中所有文件的属主设为运行 ZooKeeper 的用户（chown -R）。", `用该用户启动${nameServers(sids).trimEnd()}。`])}`,
-          gone: `查明目录是被谁删掉的，例如系统会清理 /tmp。然后${resyncFromLeader(sids, { change: "把 dataDir（和 dataLogDir）改到不会被清理的新的空目录，并在 dataDir 中写好 myid 文件。" })}`,
+          gone: `查明目录是被谁删掉的，例如系统会清理 /tmp。然后${resyncFromLeader(sids, { change: "把 dataDir（和 dataLogDir）改到不会被清理的新的空目录，并在新的 dataDir 中写好 myid 文件。下一步针对的是原来的目录。" })}`,
           relative:
             "在 dataDir（和 dataLogDir）中写绝对路径，例如 /var/lib/zookeeper：相对路径取决于启动时所在的目录。该目录的属主要设为运行 ZooKeeper 的用户。",
           broken: `修好磁盘，再启动${nameServers(sids).trimEnd()}。`,
         })[problem],
     },
     "disk-full": {
-      what: ({ sids, hosts, mounts }) => `${serversAndHosts(sids, hosts)}的磁盘 ${list(mounts)} 已满。`,
+      what: ({ sids, hosts, mounts }) => `${serversAndHosts(sids, hosts)}上挂载在 ${list(mounts)} 的磁盘已满。`,
       effect: () => "向已满的磁盘写数据的服务器会退出，而且无法再启动。",
       fix: ({ sids, hosts }) => freeDiskSpace(sids, hosts),
     },
     "no-database": {
-      what: ({ sids }) => `${allServerNames(sids)}不能投票：数据库是空的，而 db.autocreate=false 不允许空数据库。`,
+      what: ({ sids }) =>
+        `${allServerNames(sids)}不能投票：数据库是空的，而 db.autocreate=false 不允许没有数据的服务器投票。`,
       effect: () => "缺少这些选票就选不出 Leader，尽管各台服务器之间可以通信。",
       fix: () =>
         `如果本来有数据，不要初始化：先确认 dataDir 是正确的目录，磁盘已经挂载。只有全新的集群才执行下面的步骤：${initializeEnsemble()}`,

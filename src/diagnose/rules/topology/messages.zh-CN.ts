@@ -24,7 +24,7 @@ export const messages: Messages<
   "even-ensemble": {
     what: ({ participants }) => `集群有偶数台（${participants}）有投票权的服务器。`,
     effect: ({ participants: n }) =>
-      `过半需要 ${n / 2 + 1} 台，所以只能有 ${n / 2 - 1} 台出故障：并不比 ${n - 1} 台时多。`,
+      `${n} 台中需要 ${n / 2 + 1} 台才能过半，所以只能容忍 ${n / 2 - 1} 台故障，与 ${n - 1} 台的集群相同。`,
     fix: ({ participants: n }) => `改用 ${n - 1} 台或 ${n + 1} 台，或把其中一台改为观察者。`,
   },
   groupless: {
@@ -43,13 +43,13 @@ export const messages: Messages<
   },
   "observer-votes": {
     what: ({ sids }) => `${firstServerName(sids)}设置了 peerType=observer，但对应的 server 行没有写 :observer。`,
-    effect: () => "以服务器列表为准：该服务器会参与投票，也计入过半。",
+    effect: () => "server 行优先于 peerType=observer，所以该服务器不是观察者，会参与投票，也计入过半。",
     fix: () => "在所有服务器上，给该 server 行的选举端口后面加上 :observer。",
   },
   "port-collision": {
     what: ({ host, port, uses: all, lines }) =>
       lines
-        ? `${list(lines.map((id) => `server.${id}`))} ${lines.length > 1 ? "各自" : ""}把端口 ${port} 写了两次。集群通信端口和选举端口必须不同。`
+        ? `${list(lines.map((id) => `server.${id}`))} ${lines.length > 1 ? "各自" : ""}把端口 ${port} 写了两次。quorum 端口和选举端口必须不同。`
         : `${host} 的端口 ${port} 重复：${list(all.map(portUseText))}。`,
     effect: ({ lines }) =>
       lines

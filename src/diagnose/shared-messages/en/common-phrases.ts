@@ -1,6 +1,7 @@
 /** English phrases that the messages of several topics share. */
 
 import { formatSupport, list, plural, pluralForm, servers } from "../../../locales/en/grammar.ts";
+import { formatServerRanges } from "../../../locales/message-helpers/format-server-lists.ts";
 import type { Support } from "../../../trace/cluster/count-votes-toward-quorum.ts";
 import type { ForeignProtocol } from "../../model/finding-types/connection-problems.ts";
 import type { FirewallTool } from "../../model/finding-types/host-problems.ts";
@@ -83,10 +84,10 @@ export const countSupport = (support: Support) =>
 function quorumStateText({ without, left, support, elsewhere, leader }: QuorumState): string {
   if (without.length === 0 || support.guessed) return "";
   if (elsewhere.length > 0 && support.have < support.need) {
-    const minority = `${left.length === 0 ? "The other servers are" : `${servers(left)} ${pluralForm(left, "is", "are")}`} not a quorum.`;
+    const minority = `${left.length === 0 ? "There is no" : `${servers(left)} cannot form a`} quorum without ${servers(without)}.`;
     return leader === null
-      ? `${minority} Only the logs of ${servers(elsewhere)} can show whether there is a leader.`
-      : `${minority} ${servers(elsewhere)} ${pluralForm(elsewhere, "keeps", "keep")} serving.`;
+      ? `${minority} However, ${servers(elsewhere)} may still be running and have a leader. Only ${pluralForm(elsewhere, "its log", "their logs")} can show that.`
+      : `${minority} However, ${servers(elsewhere)} ${pluralForm(elsewhere, "has a leader, and keeps", "have a leader, and keep")} serving clients.`;
   }
   const { have, need, of, unit } = support;
   const spare = have - need;
@@ -95,7 +96,9 @@ function quorumStateText({ without, left, support, elsewhere, leader }: QuorumSt
   if (unit === "groups") {
     if (spare < 0)
       return `Without ${servers(without)}, only ${formatSupport(support)} ${have === 1 ? "is" : "are"} available, but a quorum needs ${plural(need, "group")}. The ensemble cannot serve clients.`;
-    return spare === 0 ? `${bareQuorum}.` : `${stillQuorum} of the ${of} groups.`;
+    return spare === 0
+      ? `${bareQuorum}.`
+      : `${stillQuorum}: ${have} of the ${of} server groups (the group.N lines) are available, and a quorum needs ${need}.`;
   }
   if (spare < 0)
     return `${have === 0 ? "No voting server is" : `Only ${servers(left)} ${pluralForm(left, "is", "are")}`} left, but a quorum needs ${need} of the ${of} voting servers. The ensemble cannot serve clients.`;
@@ -106,6 +109,16 @@ function quorumStateText({ without, left, support, elsewhere, leader }: QuorumSt
 /** Appends a sentence to `text` that says whether the remaining servers still form a quorum. */
 export const withQuorumState = (text: string, standing: QuorumState) =>
   `${text}. ${quorumStateText(standing)}`.trimEnd();
+
+/** Returns the servers in `sids` that cannot vote. Leaves out servers that may have a quorum among themselves. */
+export const unableToVote = (sids: readonly number[], { elsewhere, support }: QuorumState) =>
+  support.guessed || support.have >= support.need ? sids : sids.filter((sid) => !elsewhere.includes(sid));
+
+/** Says which of the servers `sids` cannot vote, and whether the remaining servers still form a quorum. */
+export function cannotVoteText(sids: readonly number[], standing: QuorumState): string {
+  const absent = unableToVote(sids, standing);
+  return absent.length === 0 ? quorumStateText(standing) : withQuorumState(`${servers(absent)} cannot vote`, standing);
+}
 
 export const openPortCommands: Readonly<Record<FirewallTool, (ports: readonly number[]) => string>> = {
   firewalld: (ports) =>
@@ -128,7 +141,7 @@ export const openPortsFix = (
 ) =>
   blockedPorts.length > 0 || requiredPorts.length > 1
     ? openPortCommands[by](blockedPorts.length > 0 ? blockedPorts : requiredPorts)
-    : `${openPortCommands[by](requiredPorts)}. Also open the quorum port, which is the first port in the server lines`;
+    : `${openPortCommands[by](requiredPorts)}. That covers only the election port, so repeat it for the quorum port (the first port in the server lines)`;
 
 /** Returns the fix for unreachable servers, depending on whether their hosts answer a ping. */
 export const pingHint = (sids: readonly number[], pinged: "all" | "none", open?: readonly number[]) =>
@@ -151,7 +164,7 @@ export const noRouteHint = (sids: readonly number[], isFirewallOff?: true, open?
 
 /** Lists servers and hosts, as in "S1, S2 and zk3". Returns "a machine" if there are none. */
 export function serversAndHosts(sids: readonly number[], hosts: readonly string[]): string {
-  const all = [...(sids.length > 0 ? [servers(sids)] : []), ...hosts];
+  const all = [...formatServerRanges(sids, " to "), ...hosts];
   return all.length === 0 ? "a machine" : list(all);
 }
 

@@ -8,7 +8,8 @@ import { list, pluralForm, servers } from "../../../locales/en/grammar.ts";
 import { findNewFiles, numberSteps, type Overwritten } from "../language-independent/data-recovery-steps.ts";
 
 /**
- * The phrase for a server's two data folders. Always name both: a server does not start if only one of them has data.
+ * The phrase for a server's two data folders. Always name both, because the snapshots and the transaction logs belong
+ * together. For example, a server does not start if it has transaction logs but no snapshot.
  */
 const folders = "version-2 folders (in dataDir, and in dataLogDir if that is set)";
 
@@ -19,15 +20,16 @@ export function nameServers(sids: readonly number[], hosts: readonly string[] = 
   return list([...(sids.length > 0 ? [servers(sids)] : []), ...hosts]) || "the affected server";
 }
 
-/** A phrase to append to "restart S1 and S2". Restarting one server at a time keeps the quorum. */
-export const oneAtATime = "one at a time (while there is a leader, wait for each server to rejoin)";
+/** Ends a sentence such as "Restart S1 and S2". Restarting one server at a time keeps the quorum. */
+export const oneAtATime =
+  "one at a time. Wait for each server to rejoin before you restart the next, unless there is no leader to join";
 
-/** Returns an instruction such as "restart S1", with advice on how to keep the quorum. */
+/** Returns an instruction such as "restart S1", with advice on how to keep the quorum. A full stop must follow. */
 export function restart(sids: readonly number[]): string {
   const name = nameServers(sids);
   return sids.length > 1
     ? `restart ${name} ${oneAtATime}`
-    : `restart ${name} (if ${name} is serving, first check that the others are a quorum)`;
+    : `restart ${name}. Caution: if ${name} is serving clients, make sure that the other servers form a quorum before you restart`;
 }
 
 /**
@@ -42,7 +44,8 @@ export function resyncFromLeader(
   const isSeveral = sids.length + hosts.length > 1;
   const all = nameServers(sids, hosts);
   const name = isSeveral ? "that server" : all;
-  return `Replace the data of ${all} with the leader's data${isSeveral ? ", one server at a time" : ""}:${numberSteps([
+  const inTurn = isSeveral ? ", one server at a time. Pick one, do all the steps for that server, then repeat" : "";
+  return `Replace the data of ${all} with the leader's data${inTurn}:${numberSteps([
     `Check that the other servers have a leader, and are a quorum without ${name} (${askMode}). If not, do not continue: ${name} may hold the only copy of some writes.`,
     `Stop ${name}.`,
     `On ${name}, copy the ${folders} to a safe place.`,
@@ -156,7 +159,7 @@ export function sortDataFiles(sids: readonly number[]): string {
  * an older ZooKeeper release, which ignores gaps.
  */
 export function loadLogWithGap(sids: readonly number[]): string {
-  return `Releases up to 3.9.3 read such a log to its end and write a new snapshot. The missing transactions stay lost.${changeFiles(sids, `Switch ${nameServers(sids)} to 3.9.3, or to its previous version, for one start.`)}`;
+  return `ZooKeeper 3.9.3 and earlier load a transaction log even if it has a gap, and then write a new snapshot. The missing transactions stay lost. Start the server once with such a version:${changeFiles(sids, `Switch ${nameServers(sids)} to 3.9.3, or to its previous version, for one start.`)}`;
 }
 
 /** Returns the steps to restore a standalone server, which has no peer to copy data from. */

@@ -6,7 +6,7 @@ import type { FirewallTool } from "../../model/finding-types/host-problems.ts";
 import type { Supervisor } from "../../model/finding-types/process-problems.ts";
 import type { QuorumState } from "../../model/finding-types/quorum-state.ts";
 import type { AbortProblem } from "../../model/finding-types/startup-problems.ts";
-import { openPortCommands, usualPorts } from "../en/common-phrases.ts";
+import { openPortCommands, unableToVote, usualPorts } from "../en/common-phrases.ts";
 import { numberSteps } from "../language-independent/data-recovery-steps.ts";
 import { replaceContainer, restart } from "./data-recovery-procedures.ts";
 
@@ -80,16 +80,18 @@ export const timeOf = (at: string) => /\d\d:\d\d:\d\d/.exec(at)?.[0] ?? at;
 function quorumStateText({ without, left, support, elsewhere, leader }: QuorumState): string {
   if (without.length === 0 || support.guessed) return "";
   if (elsewhere.length > 0 && support.have < support.need) {
-    const few = `${left.length === 0 ? "其余服务器" : `${servers(left)} `}没有过半`;
+    const few = `缺少 ${servers(without)}，${left.length === 0 ? "就" : `${servers(left)} `}无法过半`;
     return leader === null
-      ? `${few}；${servers(elsewhere)} 是否有 Leader，要看这些服务器的日志`
-      : `${few}；${servers(elsewhere)} 仍在提供服务`;
+      ? `${few}。不过 ${servers(elsewhere)} 可能仍在运行并且有 Leader，这要看其日志才能确定`
+      : `${few}。不过 ${servers(elsewhere)} 有 Leader，仍在提供服务`;
   }
   const { have, need, of: all, unit } = support;
   const spare = have - need;
   if (unit === "groups") {
     if (spare < 0) return `没有 ${servers(without)}，只能凑成 ${have}/${all} 组，需要 ${need} 组，集群无法提供服务`;
-    return spare === 0 ? `${servers(left)} 刚好过半` : `${servers(left)} 在 ${all} 组中仍然过半`;
+    return spare === 0
+      ? `${servers(left)} 刚好过半`
+      : `${servers(left)} 仍然过半：${all} 个分组（group.N）中有 ${have} 个可用，需要 ${need} 个`;
   }
   if (spare < 0)
     return `${all} 台中${have === 0 ? "一台也不剩" : `只剩 ${servers(left)}`}，需要 ${need} 台，集群无法提供服务`;
@@ -105,6 +107,14 @@ export const withQuorumState = (text: string, standing: QuorumState) => {
   return more === "" ? `${text}。` : `${text}。${more}。`;
 };
 
+/** Says which of the servers `sids` cannot vote, and whether the remaining servers still form a quorum. */
+export function cannotVoteText(sids: readonly number[], standing: QuorumState): string {
+  const absent = unableToVote(sids, standing);
+  return absent.length === 0
+    ? `${quorumStateText(standing)}。`
+    : withQuorumState(`${servers(absent)} 不能投票`, standing);
+}
+
 /** Returns the Chinese instructions for opening ZooKeeper's ports in a firewall. */
 export const openPortsFix = (
   requiredPorts: readonly number[] = usualPorts,
@@ -115,7 +125,7 @@ export const openPortsFix = (
     .replace(", then ", "，再执行 ")
     .replace(", and save the rules", "，并保存规则");
   const isAll = blockedPorts.length > 0 || requiredPorts.length > 1;
-  return isAll ? commands : `${commands}；quorum 端口（server 行中的第一个端口）也同样处理`;
+  return isAll ? commands : `${commands}；这只开放了选举端口，还要同样开放 quorum 端口，即 server 行中的第一个端口`;
 };
 
 /** Returns the fix for unreachable servers, depending on whether their hosts answer a ping. */
@@ -156,18 +166,18 @@ export const abortFixes: Readonly<Record<AbortProblem, string>> = {
   cgroups:
     "Java 版本太旧，不支持主机的 cgroup。换用带有新版 Java 的镜像。在此之前可以设置 JAVA_TOOL_OPTIONS=-XX:-UseContainerSupport。",
   option:
-    "这个版本的 Java 不接受该选项。请改正或去掉该选项（见 SERVER_JVMFLAGS、JVMFLAGS、conf/java.env 或 KAFKA_OPTS）。",
+    "这个版本的 Java 不接受所引行中的 JVM 选项。请改正或去掉该选项（见 SERVER_JVMFLAGS、JVMFLAGS、conf/java.env 或 KAFKA_OPTS）。",
   agent: "改正 JVM 选项中该 agent（-javaagent）的路径，或去掉该选项。",
   "agent-port":
     "JMX 或 agent（-javaagent）的端口已被占用。先检查是否已有服务器在运行；如果没有，换一个端口，或去掉端口设置。",
-  cpu: "使用适合主机 CPU（arm64 或 amd64）的镜像：更新的版本，或 docker pull --platform。",
+  cpu: "使用适合主机 CPU（arm64 或 amd64）的镜像：换用更新的标签，或用 docker pull --platform 指定平台。",
   shell: "直接运行脚本，或用 bash 运行，不要用 sh：该脚本需要 bash。",
-  script: "用 Linux 的换行符（LF，不是 CRLF）保存脚本并重新构建镜像，或改正命令的路径。",
+  script: "用 Linux 的换行符（LF，不是 CRLF）保存启动脚本，并重新构建镜像。如果换行符没有问题，改正启动命令的路径。",
   ordinal: "用 StatefulSet 运行服务器：服务器 ID 取自 Pod 名称末尾的数字。",
   arguments:
     "启动时只给 zoo.cfg 的路径：有多个参数时，ZooKeeper 会把第一个当作端口。在 Windows 上只运行 zkServer.cmd，后面不加任何内容；只有 zkServer.sh 接受 start 参数。",
   running:
-    "查看那个进程是不是 ZooKeeper 服务器（ps -p PID）。如果不是，删除 dataDir 中的 zookeeper_server.pid，再启动。",
+    "查看所引行中的进程是不是 ZooKeeper 服务器（ps -p PID）。如果不是，删除 dataDir 中的 zookeeper_server.pid，再启动。",
   variable: "为该容器设置错误中提到的环境变量：compose 文件用 environment，Pod 用 env，docker run 用 -e NAME=VALUE。",
   netty:
     "在 zoo.cfg 中设置 serverCnxnFactory=org.apache.zookeeper.server.NettyServerCnxnFactory，或去掉 secureClientPort。",
@@ -179,7 +189,7 @@ export const abortFixes: Readonly<Record<AbortProblem, string>> = {
   daemon: "改正 Docker 报错中提到的挂载路径、命令、网络或端口，再启动容器。",
   "name-taken": `启动已有的容器（docker start）。如果要换成新的容器：${replaceContainer()}`,
   supervisor:
-    "改正 systemd 的 unit：用 Type=forking，PIDFile= 与 zkServer.sh start 写的一致（dataDir 中的 zookeeper_server.pid）；或用 Type=simple 和 zkServer.sh start-foreground。",
+    "改正 systemd 的 unit。如果执行的是 zkServer.sh start，就用 Type=forking，并让 PIDFile= 指向 dataDir 中的 zookeeper_server.pid；也可以改用 Type=simple 和 zkServer.sh start-foreground。",
   "own-name": "把本机的主机名和地址写进 /etc/hosts。",
   "large-id":
     "给该服务器换一个更小的 ID：修改其 myid 文件，以及所有服务器上的 server.N。zookeeper.extendedTypesEnabled 会限制 ID 的大小；如果不需要带 TTL 的节点，也可以去掉该设置。",

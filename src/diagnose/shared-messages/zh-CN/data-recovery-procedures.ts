@@ -41,14 +41,16 @@ export function resyncFromLeader(
   const isSeveral = sids.length + hosts.length > 1;
   const all = nameServers(sids, hosts);
   const name = isSeveral ? "该服务器" : all;
-  return `用 Leader 的数据替换${all}的数据${isSeveral ? "，每次只处理一台" : ""}：${numberSteps([
-    `确认其余服务器有 Leader，并且不算${name}也能过半（${askMode}）。否则不要继续：有些写入可能只保存在${name}上。`,
-    `停止${name.trimEnd()}。`,
-    `在${name}上，把 ${folders}备份到安全的位置。`,
-    change,
-    `在${name}上，删除上述 version-2 目录。保留 myid 文件。`,
-    `启动${name.trimEnd()}，等到${name}对 srvr 的应答中出现 Mode 一行。`,
-  ])}`;
+  return `用 Leader 的数据替换${all}的数据${isSeveral ? "，每次只处理一台。做完全部步骤再换下一台" : ""}：${numberSteps(
+    [
+      `确认其余服务器有 Leader，并且不算${name}也能过半（${askMode}）。否则不要继续：有些写入可能只保存在${name}上。`,
+      `停止${name.trimEnd()}。`,
+      `在${name}上，把 ${folders}备份到安全的位置。`,
+      change,
+      `在${name}上，删除上述 version-2 目录。保留 myid 文件。`,
+      `启动${name.trimEnd()}，等到${name}对 srvr 的应答中出现 Mode 一行。`,
+    ],
+  )}`;
 }
 
 /**
@@ -92,7 +94,7 @@ export function addStepsForExistingData(fix: string): string {
 
 /** Returns the steps to restore lost data from a backup, an old disk or another server. */
 export function restoreLostData(): string {
-  return `恢复数据。数据丢失之后的写入将只保留在备份中：${rebuildFrom(
+  return `恢复出的数据不包含丢失之后的写入，这些写入只保留在下面步骤所做的备份中。恢复步骤如下：${rebuildFrom(
     "在其他服务器、旧磁盘或以前的备份中寻找丢失的数据；找不到就不要继续。以数据最新的那台为源服务器；如果使用旧磁盘或以前的备份，任选一台有投票权的服务器作为源服务器。",
     "如果使用旧磁盘或以前的备份，用其中的 version-2 目录替换源服务器的 version-2 目录。",
   )}`;
@@ -114,7 +116,7 @@ export function rescueOverwritten(finding: Overwritten): string {
     "above" in files
       ? ""
       : `\n如果 S${sid} 在那之前没有重启过，可能有一个 log.* 文件同时含有新旧写入。请用 zkTxnLogToolkit.sh 查看该文件的备份。`;
-  return `请立即处理：S${sid} 的旧文件在被自动清理之前还保存着数据。数据丢失之后的写入将只保留在备份中。${steps}${mixed}`;
+  return `请立即处理：S${sid} 的旧文件在被自动清理之前还保存着数据。恢复出的数据不包含丢失之后的写入，这些写入只保留在下面步骤所做的备份中。${steps}${mixed}`;
 }
 
 /**
@@ -149,7 +151,7 @@ export function sortDataFiles(sids: readonly number[]): string {
  * an older ZooKeeper release, which ignores gaps.
  */
 export function loadLogWithGap(sids: readonly number[]): string {
-  return `3.9.3 及以前的版本会把这样的日志读完，并写出新的快照。日志里缺少的事务无法找回。${changeFiles(sids, `把${nameServers(sids)}临时换成 3.9.3 或升级前的版本，用于下一次启动。`)}`;
+  return `即使事务日志中间有缺失，3.9.3 及以前的版本也能加载，并写出新的快照。缺少的事务无法找回。请用这样的版本启动一次：${changeFiles(sids, `把${nameServers(sids)}临时换成 3.9.3 或升级前的版本，用于下一次启动。`)}`;
 }
 
 /** Returns the steps to restore a standalone server, which has no peer to copy data from. */

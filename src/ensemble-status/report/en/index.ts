@@ -27,17 +27,18 @@ const errors: Record<ResponseError["kind"], (detail: string) => string> = {
 };
 
 const doubts: Record<Doubt, string> = {
-  writes: "Writes may be in progress, so the servers may vote with newer zxids.",
+  writes: "Writes may be in progress, so the reported zxids may already be out of date.",
   sids: "The server ids (sids) are not known.",
   members: "The ensemble may have more members than you listed.",
-  "not-asked": "zk-elect did not contact some voters. They may be down or have older data.",
+  "not-asked":
+    "Some voters were not queried, because you did not pass their addresses. They may be down or have older data.",
   "not-serving":
     "Some voters were not seen serving clients. The prediction of the next leader leaves them out, but they may still vote.",
   unsynced: "Not every follower is synchronized with the leader.",
 };
 
 const assumptions = {
-  members: "If there are no other members, ",
+  members: "If you listed all members, ",
   majority: "If a quorum is a simple majority, ",
 };
 
@@ -65,13 +66,13 @@ export const texts = {
 
   quorum: ({ voters, serving, mayFail, assumes }: QuorumStatus): string => {
     if (serving === null) return `There are ${voters} voters. How many of them are serving is not known.`;
-    const count = `${serving} of ${plural(voters, "voter")}`;
+    const count = `${serving} of ${plural(voters, "voter")} ${pluralForm(serving, "is", "are")}`;
     if (mayFail === null)
-      return `${count} ${pluralForm(serving, "is", "are")} known to be serving. zk-elect could not confirm that the ensemble has a quorum.`;
+      return `${count} known to be serving. zk-elect could not confirm that the ensemble has a quorum.`;
     const ensemble = assumes ? `${assumptions[assumes]}the ensemble` : "The ensemble";
     return mayFail === 0
-      ? `${ensemble} cannot tolerate another voter failure (${count} serving).`
-      : `${ensemble} can tolerate ${plural(mayFail, "more voter failure")} (${count} serving).`;
+      ? `${count} serving. ${ensemble} cannot tolerate the failure of a voter now.`
+      : `${count} serving. ${ensemble} can now tolerate the failure of ${plural(mayFail, "voter")}.`;
   },
   elected: (leader: string, next: string, by: "zxid" | "sid", isDoubtful: boolean) =>
     `If ${leader} crashes now, ${next} ${isDoubtful ? "may" : "should"} be elected: ${by === "zxid" ? "it has the highest zxid" : "the zxids are equal, and it has the highest sid"}.`,
@@ -83,7 +84,7 @@ export const texts = {
   doubts,
 
   severalLeadersHint:
-    "An old leader steps down within syncLimit ticks. If several leaders remain after that, check the addresses: they belong to different ensembles, or some point to the same server.",
+    "An old leader steps down within syncLimit ticks. If several leaders remain after that, the addresses that you passed belong to different ensembles, or some of them point to the same server.",
   notInEnsemble: (names: Names) =>
     `${list(names)}: standalone, so not part of an ensemble. Check the server.N lines in zoo.cfg.`,
   otherLeader: (names: Names) =>
@@ -92,11 +93,11 @@ export const texts = {
   membersMismatch:
     "The servers' answers do not match the member list. Check that the addresses and zoo.cfg belong to one ensemble.",
   duplicateSid: (addresses: Names) =>
-    `A sid appears more than once among ${list(addresses)}. Either you listed a server twice, or two servers have the same myid.`,
+    `The servers at ${list(addresses)} ${addresses.length === 2 ? "have the same sid" : "do not all have different sids"}. Either you listed a server twice, or two servers have the same myid.`,
   followersMissing: (synced: number, followers: number) =>
     `The leader counts only ${synced} of its ${plural(followers, "follower")} as synchronized.`,
   leaderNotSeen: (sid: number | null) =>
-    `The servers still report a leader${sid === null ? "" : `, S${sid}`}. You may not have listed the leader's address. If the address is listed, the leader did not answer or has just failed.`,
+    `zk-elect found no leader, although some servers still follow ${sid === null ? "one" : `S${sid}`}. You may not have listed the leader's address. If you did, the leader did not answer or has just failed.`,
   notAsked: (count: number) =>
     `${plural(count, "member was", "members were")} not asked. zk-elect contacts only the addresses that you pass.`,
   noSids: (refused: boolean): string =>
@@ -122,7 +123,7 @@ export const texts = {
     assumedSid: "sid assumed",
     assumedZxid: "zxid assumed",
     impossible:
-      "cannot write a scenario unless there is exactly one leader and the state of each member is known; run status without --format",
+      "cannot write a scenario: that needs exactly one leader and the state of every member. To see what the servers reported, run status without --format",
   },
 };
 

@@ -22,7 +22,7 @@ const errors: Record<ResponseError["kind"], (detail: string) => string> = {
   refused: () => "srvr 不在 4lw.commands.whitelist 中。",
 };
 
-const assumptions = { members: "如果这些就是全部成员，", majority: "按简单过半计算，" };
+const assumptions = { members: "如果给出的就是全部成员，", majority: "按简单过半计算，" };
 
 export const texts: StatusMessages = {
   columns: { sid: "sid", state: "状态", zxid: "zxid", address: "地址" },
@@ -57,16 +57,16 @@ export const texts: StatusMessages = {
   noPrediction: "无法预测下一任 Leader。",
   uncertain: "这个预测不确定。",
   doubts: {
-    writes: "可能正在写入，服务器投票时的 zxid 可能更大。",
+    writes: "可能正在写入，查询到的 zxid 可能已经过时。",
     sids: "不知道各台服务器的 sid。",
     members: "可能还有未给出的成员。",
-    "not-asked": "有的投票成员没有查询，它们可能已宕机或落后。",
-    "not-serving": "没看到在提供服务的投票成员按宕机计算，但它仍可能参与投票。",
+    "not-asked": "有的投票成员未给出地址，因此没有查询；它们可能已宕机或数据落后。",
+    "not-serving": "有的投票成员未见提供服务；预测时没有计入它们，但它们仍可能参与投票。",
     unsynced: "有的 Follower 没有与 Leader 同步。",
   },
 
   severalLeadersHint:
-    "旧 Leader 会在 syncLimit 个 tick 内退位。如果之后仍有多个 Leader，说明这些地址属于不同的集群，或指向同一台服务器。",
+    "旧 Leader 会在 syncLimit 个 tick 内退位。如果之后仍有多个 Leader，说明给出的地址属于不同的集群，或其中几个指向同一台服务器。",
   notInEnsemble: (names) => `${list(names)}：以单机模式运行，不属于任何集群。请检查 zoo.cfg 中的 server.N。`,
   otherLeader: (names) =>
     `${list(names)}：跟随另一个 Leader，或 epoch 更大。可能刚换了 Leader，或者它们属于不同的集群。`,
@@ -76,7 +76,7 @@ export const texts: StatusMessages = {
     `${list(addresses)} 的 sid 有重复。可能是同一台服务器给了两次，或两台服务器的 myid 相同。`,
   followersMissing: (synced, followers) => `据 Leader 统计，${followers} 个 Follower 中只有 ${synced} 个已同步。`,
   leaderNotSeen: (sid) =>
-    `这些服务器仍报告有 Leader${sid === null ? "" : `（S${sid}）`}。可能是没有给出它的地址、它没有应答，或它刚刚宕机。`,
+    `提供服务的服务器仍在跟随 Leader${sid === null ? "" : `（S${sid}）`}，但没有查询到这个 Leader。可能是没有给出它的地址；如果已经给出，则是它没有应答或刚刚宕机。`,
   notAsked: (count) => `有 ${count} 个成员没有查询：只会连接你给出的地址。`,
   noSids: (refused) =>
     refused
@@ -97,7 +97,8 @@ export const texts: StatusMessages = {
     numbered: "不知道 sid，所以按给出的顺序编号。zxid 相同时，真实集群可能选出另一台服务器。",
     assumedSid: "sid 是假定的",
     assumedZxid: "zxid 是假定的",
-    impossible: "无法生成场景：需要唯一的 Leader 和每个成员的状态；请去掉 --format 再运行 status",
+    impossible:
+      "无法生成场景：需要唯一的 Leader 和每个成员的状态；要查看各服务器报告了什么，请去掉 --format 再运行 status",
   },
 };
 

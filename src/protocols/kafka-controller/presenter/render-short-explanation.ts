@@ -32,7 +32,8 @@ function whyNot(trace: KafkaTrace, sid: number, contenders: ReadonlySet<number>)
   if (contenders.has(sid)) return "late";
   const { leaderships, trace: whole } = viewOf(trace);
   const { events } = whole;
-  const crashed = events.some((event) => event.type === "state" && event.sid === sid && event.to === "DOWN");
-  if (crashed) return "back";
+  const election = events.findLastIndex((event) => event.type === "controller" && event.change === "elected");
+  const before = events.findLast((event, at) => at < election && event.type === "state" && event.sid === sid);
+  if (before?.type === "state" && before.to === "DOWN") return "back";
   return leaderships.some((leadership) => leadership.sid === sid) ? "before" : "taken";
 }

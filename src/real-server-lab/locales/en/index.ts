@@ -15,7 +15,7 @@ function describeProblem(problem: LabProblem): string {
     case "network":
       return "the lab cannot delay or drop messages, or cut a link in one direction only; remove these settings, or use zk-elect simulate";
     case "crash-point":
-      return 'the lab cannot crash a server at an exact moment while it synchronizes; remove the field "at"';
+      return 'the lab cannot crash a real server at the exact moment that the field "at" names; remove that field';
     case "other-step":
       return "the lab supports only these steps: start, fail, restart, pause, resume, partition, heal, write, wipe and wait";
     case "election-epoch":
@@ -67,7 +67,10 @@ export const texts = {
   prelude: (servers: number, leader: number) => `Starting ${plural(servers, "server")} with S${leader} as the leader`,
   waiting: (seconds: number) => `waiting for the servers: ${seconds} s`,
   onlyPrelude: "The steps caused no election. The logs show only the election of the initial leader.",
-  sameLeader: (leader: number | null) => `On the real servers ${leads(leader)}, as in the simulation.`,
+  sameLeader: (leader: number | null) =>
+    leader === null
+      ? "The real servers and the simulation agree: there is no leader."
+      : `On the real servers ${leads(leader)}, as in the simulation.`,
   otherLeader: (real: number | null, expected: number | null) =>
     `On the real servers ${leads(real)}, but in the simulation ${simulated(expected)}.`,
   firstDifference: (step: number, real: number | null, expected: number | null) =>

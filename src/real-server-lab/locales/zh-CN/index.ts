@@ -16,7 +16,7 @@ function describeProblem(problem: LabProblem): string {
     case "network":
       return "lab 不能制造延迟、丢包或单向中断；请删除这些设置，或改用 zk-elect simulate";
     case "crash-point":
-      return "lab 不能让服务器恰好在同步的某一步宕机；请删除 at 字段";
+      return "lab 不能让真实的服务器恰好在 at 字段指定的时刻宕机；请删除这个字段";
     case "other-step":
       return "lab 只支持 start、fail、restart、pause、resume、partition、heal、write、wipe 和 wait";
     case "election-epoch":
@@ -28,7 +28,7 @@ function describeProblem(problem: LabProblem): string {
     case "exact-time":
       return `场景要求这一步恰好在 ${problem.ms} ms 后结束，而 lab 的每一步都要等到集群稳定；请删除 for 字段`;
     case "never-settles":
-      return "在模拟中，这一步之后有服务器退出或始终无法加入 Leader，lab 无法判断这一步何时结束；请改用 zk-elect simulate";
+      return "lab 无法运行这一步：在模拟中有服务器退出或始终无法加入 Leader，lab 无法判断这一步何时结束；请改用 zk-elect simulate";
     case "not-a-follower":
       return `S${problem.leader} 担任 Leader 时，lab 无法让 S${problem.sid} 持有这样的数据；请使用 Leader 的 epoch 和 S${problem.sid} 在该 epoch 中可能收到的 zxid，并且不要写 log、snapshot 和 acceptedEpoch`;
     case "leader-without-quorum":
@@ -57,7 +57,8 @@ const leads = (leader: number | null) => (leader === null ? "没有 Leader" : `�
 export const texts: LabMessages = {
   problem: describeProblem,
   step: (number) => `第 ${number} 步`,
-  changedZxids: (zxids) => `提示：真实的 Leader 只在自己的 epoch 中写入，所以 zxid 与场景不同。实际的 zxid 是 ${zxids}`,
+  changedZxids: (zxids) =>
+    `注意：真实的 Leader 会把自己的 epoch 写进每次写入的 zxid，所以 zxid 与场景不同。实际的 zxid 是 ${zxids}`,
   prelude: (servers, leader) => `启动 ${servers} 台服务器，让 S${leader} 担任 Leader`,
   waiting: (seconds) => `正在等待服务器：${seconds} 秒`,
   onlyPrelude: "这些步骤没有引发选举。日志中唯一的一次选举是为了产生初始 Leader。",

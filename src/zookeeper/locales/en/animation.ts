@@ -1,5 +1,6 @@
-import { duration, formatSupport, plural, pluralForm, servers } from "../../../locales/en/grammar.ts";
+import { duration, plural, pluralForm, servers } from "../../../locales/en/grammar.ts";
 import type { CaptionClaim } from "../../short-explanation/animation-caption-types.ts";
+import { candidate, supportText, type VoteText } from "./votes-in-sentences.ts";
 
 type Claim<Kind> = CaptionClaim & { readonly kind: Kind };
 
@@ -20,19 +21,19 @@ export const en = {
   ownVotes: (sids: readonly number[]) => `First, ${withVerb(sids, "votes for itself", "vote for themselves")}.`,
   sent: (sids: readonly number[]) =>
     `${sids.length === 1 ? servers(sids) : "Each voter"} sends its vote to all other voters.`,
-  taken: ({ sids, rule }: Claim<"taken">, vote: string) => {
+  taken: ({ sids, rule }: Claim<"taken">, vote: VoteText) => {
     const why = {
       peerEpoch: "higher epoch",
       zxid: "higher zxid",
       sid: "same zxid, higher sid",
       restart: "votes from an older election no longer count",
     }[rule];
-    return `${withVerb(sids, "changes its vote", "change their votes")} to ${vote}: ${why}.`;
+    return `${withVerb(sids, "changes its vote", "change their votes")} to ${candidate(vote, sids)}: ${why}.`;
   },
   refused: ({ sids, from, rule }: Claim<"refused">) =>
     `${withVerb(sids, "rejects", "reject")} the vote for S${from}. S${from} has a higher sid, but a lower ${rule === "zxid" ? "zxid" : "epoch"}, which matters more.`,
-  majority: ({ sids, support }: Claim<"majority">, vote: string) =>
-    `${withVerb(sids, "votes", "vote")} for ${vote}${support.guessed ? "" : `. That is a quorum (${formatSupport(support)})`}.`,
+  majority: ({ sids, support }: Claim<"majority">, vote: VoteText) =>
+    `${withVerb(sids, "votes", "vote")} for ${candidate(vote, sids)}${support.guessed ? "" : `. That is a quorum (${supportText(support)})`}.`,
   waited: ({ sid, ms, isRestarted }: Claim<"waited">) =>
     isRestarted
       ? `S${sid} waits for a better vote, but none arrives. Each incoming message restarts the timer, so the wait takes ${duration(ms)}.`
@@ -46,7 +47,10 @@ export const en = {
   fields: { epoch: "epoch", zxid: "last write (zxid)", sid: "id (sid)" },
   notCompared: "not compared",
   duration,
-  voteNotation: (withEpoch: boolean) => `A vote shows the proposed leader as (sid, zxid${withEpoch ? ", epoch" : ""}).`,
+  voteNotation: (withEpoch: boolean): string =>
+    withEpoch
+      ? "A vote (sid, zxid, epoch) gives the id, last write and epoch of the proposed leader."
+      : "A vote (sid, zxid) gives the id and last write of the proposed leader.",
   /**
    * The sentence of the animation's legend that explains the zxid notation. `hasEpochStart` adds a note about zxids
    * with counter 0, such as 2:0.

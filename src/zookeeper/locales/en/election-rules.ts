@@ -8,9 +8,9 @@ export const en = {
   /** A summary of the election rules for beginners, shown first on the rules page. */
   first: [
     "Each server first votes for itself: its id (sid) and its last write (zxid).",
-    "It adopts any better vote: higher epoch, then higher zxid, then higher sid.",
+    "Servers adopt any better vote: higher epoch, then higher zxid, then higher id.",
     "A server that gets the votes of more than half of all servers is the leader.",
-    "It stays the leader until it fails or loses its majority.",
+    "That server stays the leader until it fails or loses its majority.",
     "A server that starts later follows the leader, even if it has a better vote.",
   ],
   asked: "Common questions",
@@ -28,12 +28,12 @@ export const en = {
     "split-brain": {
       question: "Can there be two leaders at once?",
       answer:
-        "Briefly, yes: a paused leader may believe that it still leads, or slow messages may get two servers elected. Only the leader with a majority can commit writes.",
+        "Yes, for a short time: a paused leader may think that it still leads, or slow messages may get two elected. Only the leader with a majority can commit writes.",
     },
     service: {
       question: "When is the service available?",
       answer:
-        "While a leader has a majority. If a follower fails, nothing changes. If the leader fails, the others elect a new one. If half or more are down, clients cannot write. So 3 servers survive one failure, and 5 survive two.",
+        "ZooKeeper works while a leader has a majority. A failed leader is replaced, and a failed follower changes nothing. But if half or more of the servers are down, clients cannot write. So 3 servers survive one failure, and 5 survive two.",
     },
     winner: {
       question: "Why this leader, and not another?",
@@ -68,12 +68,12 @@ export const en = {
     disks: {
       question: "Can a confirmed write be lost?",
       answer:
-        "Not in a crash, because the next leader has the write. (Versions before 3.8.5 and 3.9.2 have a rare exception.) A write can be lost if you replace a disk: a server with an empty disk may vote for a server that lacks the write. So replace one disk at a time, with all other servers up, and let that server catch up.",
+        "A crash loses no confirmed write, because the next leader has it. (Versions before 3.8.5 and 3.9.2 have a rare exception.) Replacing a disk can lose one: a server with an empty disk may vote for a server that lacks the write. So replace one disk at a time, with all other servers up, and let that server catch up.",
     },
     "first-start": {
       question: "Does the first election differ from later elections?",
       answer:
-        "The rules are the same. At the first start there are no writes, so the running server with the highest id wins as soon as a majority is up. In later elections the newest write wins, and the id only breaks ties.",
+        "All elections follow the same rules: the server with the newest write wins, and the highest id breaks a tie. At the first start, no server has any writes. So the running server with the highest id wins as soon as a majority is up.",
     },
     "epoch-change": {
       question: "When does the epoch change?",
@@ -83,7 +83,7 @@ export const en = {
     tie: {
       question: "What happens in a tie?",
       answer:
-        "A tie cannot last. No two servers have the same id, so one of any two votes is better, and servers adopt the better vote. If the network is split, only a side with a majority can elect a leader.",
+        "A tie cannot last. If two servers have equally new data, the higher id wins, and ids are unique. Servers then adopt the vote for the winner. If the network is split, only a side with a majority can elect a leader.",
     },
     during: {
       question: "What if a server fails during the election?",
@@ -103,7 +103,7 @@ export const en = {
     consistency: {
       question: "Is ZooKeeper strongly consistent?",
       answer:
-        "For writes, yes: the leader puts them in one order. Reads may be slightly stale, because each server answers from its own data. After a sync(), a read sees everything that the leader had committed.",
+        "Writes are strongly consistent, because the leader puts them in one order. Reads may be slightly stale, because each server answers from its own data. After a sync(), a read sees everything that the leader had committed.",
     },
     "zab-raft": {
       question: "How do Zab and Raft differ?",
@@ -123,7 +123,7 @@ export const en = {
     choose: {
       question: "Can I choose the leader?",
       answer:
-        "No setting names the leader: the newest write wins. The highest id only breaks ties, so you can give it to the server that you prefer. If a server must never lead, make it an observer. If you restart the leader, the others elect a new one.",
+        "No setting names the leader. The server with the newest write wins, and the highest id only breaks a tie. So you can give your preferred server the highest id, but it may still lose. If a server must never lead, make it an observer. If you restart the leader, the others elect a new one.",
     },
     "who-leads": {
       question: "Which server leads now?",
@@ -136,9 +136,9 @@ export const en = {
         "A follower answers reads from its own data. It forwards writes to the leader, and replies once they are committed. An observer does the same.",
     },
     "more-servers": {
-      question: "Do more servers make it faster?",
+      question: "Do more servers make ZooKeeper faster?",
       answer:
-        "For reads, yes: each server answers its own clients, so more reads can run at once. Writes get slower, because more servers must acknowledge each one. Observers add read capacity, and writes do not wait for them.",
+        "More servers can handle more reads at once, because each server answers its own clients. But writes get slower, because more servers must acknowledge each one. Observers add read capacity, and writes do not wait for them.",
     },
     "two-sites": {
       question: "How are servers spread over data centres?",
@@ -151,9 +151,9 @@ export const en = {
         "Add one server at a time. Start the new server with a zoo.cfg that lists all servers, including itself, and let it catch up. Then give the others the same list and restart them one by one, the leader last. If you add several at once, there could be two leaders while some servers still have the old list. Since 3.5, the reconfig command adds servers without restarts if reconfigEnabled=true is set.",
     },
     uneven: {
-      question: "How many are needed with observers, weights or groups?",
+      question: "How many servers must be up if there are observers, weights or groups?",
       answer:
-        "Observers do not vote, so all of them may fail. You need more than half of the voting servers. With weights and groups, you need more than half of the groups. A group counts if servers with more than half of its weight agree.",
+        "More than half of the voting servers must be up. Observers do not vote, so the ensemble works even if all observers are down. With groups, more than half of the groups must be available instead. A group is available if its running servers have more than half of the group's total weight.",
     },
     "same-id": {
       question: "What if two servers have the same id?",
@@ -166,7 +166,7 @@ export const en = {
     kinds: {
       acceptedEpoch: "the newest epoch that a server has accepted from a leader",
       currentEpoch: "the epoch of the leader that the server last synced with",
-      peerEpoch: "in a vote: the currentEpoch of the proposed server",
+      peerEpoch: "the currentEpoch of the server that a vote proposes as leader",
       electionEpoch: "the election number (n.round in logs); does not decide who wins",
     },
   },
@@ -185,15 +185,18 @@ export const en = {
       rules: {
         vote: {
           term: "vote",
-          text: "the proposed server's sid, last zxid and peerEpoch",
+          text: "a proposal for who should lead. It contains the proposed server's id (sid), last write (zxid) and epoch (peerEpoch)",
         },
-        notification: { term: "notification", text: "the sender's vote, electionEpoch and state" },
+        notification: {
+          term: "notification",
+          text: "the message that carries a vote to another server. It also contains the sender's state and election number (electionEpoch)",
+        },
         peerEpoch: {
           term: "peerEpoch",
           text: "the proposed server's currentEpoch; it is compared first, and the higher one wins",
         },
-        zxid: { term: "zxid", text: "if the peerEpochs are equal, the higher zxid wins" },
-        sid: { term: "sid", text: "if the zxids are also equal, the higher sid wins" },
+        zxid: { term: "zxid", text: "if two votes have the same epoch (peerEpoch), the higher zxid wins" },
+        sid: { term: "sid", text: "if two votes have the same epoch and the same zxid, the higher sid wins" },
         weight: { term: "weight", text: "a vote for a server with weight 0 never beats another vote" },
       },
     },
@@ -210,13 +213,16 @@ export const en = {
         },
         "same-election": {
           term: "same",
-          text: "if the received vote is better, the server adopts it and sends it to all voters. Every vote is stored in recvset",
+          text: "if a vote from the same election is better than the server's own, the server adopts it and sends it to all voters. Better or not, the vote is added to the counted votes (recvset)",
         },
         "newer-election": {
           term: "newer",
-          text: "the server joins the newer election and clears its counted votes (recvset). It compares the received vote with its own initial vote, and sends the better one to all voters",
+          text: "if a vote is from a newer election, the server joins that election and clears its counted votes (recvset). It compares the received vote with its own initial vote, and sends the better one to all voters",
         },
-        "older-election": { term: "older", text: "the server ignores the received vote and replies with its own vote" },
+        "older-election": {
+          term: "older",
+          text: "if a vote is from an older election, the server ignores it and replies with its own vote",
+        },
         notTimeout: {
           term: "notTimeout",
           text: "after 200 ms without a notification, the server resends its vote or reconnects. The wait then doubles, up to 60 s",
@@ -228,15 +234,15 @@ export const en = {
       rules: {
         majority: {
           term: "quorum",
-          text: "more than half of the voters have the same vote in the same election. The total includes voters that are down, but not observers",
+          text: "more than half of the voters. To elect a leader, they must have the same vote in the same election. The total includes voters that are down, but not observers",
         },
         groups: {
           term: "with groups",
-          text: "a quorum needs more than half of the groups. A group counts if more than half of its weight agrees",
+          text: "a quorum needs more than half of the groups. A group counts if the servers that agree have more than half of its total weight",
         },
         finalizeWait: {
           term: "finalizeWait",
-          text: "a server that has a quorum does not decide at once, because a better vote may be on its way. The server decides after 200 ms without a notification",
+          text: "the time that a server still waits after it has a quorum, because a better vote may be on its way. The server decides after 200 ms without a notification",
         },
         decided: {
           term: "LEADING",
@@ -265,7 +271,7 @@ export const en = {
         },
         broadcast: {
           term: "broadcast",
-          text: "each zxid has the new epoch in its upper 32 bits and a counter in the lower 32",
+          text: "each write in this phase gets a zxid with the new epoch in its upper 32 bits and a counter in the lower 32",
         },
       },
     },
@@ -276,25 +282,25 @@ export const en = {
     "lowest-znode": {
       claim: "The server with the lowest znode number leads.",
       truth:
-        "Only client applications elect a leader with znodes. ZooKeeper's own servers vote, and the newest write wins.",
+        "Only client applications elect a leader with znodes. ZooKeeper's own servers vote, and they prefer the server with the newest write.",
     },
     "clock-decides": {
       claim: "The logical clock decides who wins.",
       truth: "The logical clock only numbers elections. Epoch, zxid and sid decide who wins.",
     },
     "zxid-and-sid-only": {
-      claim: "Only zxid and sid count.",
+      claim: "Votes are compared only by zxid and server id.",
       truth:
-        "peerEpoch is compared first. It is the proposed server's currentEpoch, which is stored separately from the zxid.",
+        "Votes are first compared by epoch (peerEpoch). That is the proposed server's currentEpoch, which is stored separately from the zxid.",
     },
     "epoch-per-vote": {
       claim: "The epoch rises with each vote.",
       truth:
-        "A new epoch starts only after a leader is elected. When a server changes its vote, its electionEpoch stays the same. The peerEpoch in a vote is simply the epoch of the proposed server.",
+        "A new epoch starts only after a leader is elected. A vote just repeats the epoch that the proposed server already has (peerEpoch). Changing a vote does not raise the election number (electionEpoch) either.",
     },
     "largest-sid": {
-      claim: "The largest sid always wins.",
-      truth: "The sid decides only between votes with equal peerEpochs and equal zxids.",
+      claim: "The largest server id always wins.",
+      truth: "The id only breaks a tie between servers with the same epoch and last write.",
     },
     "late-takeover": {
       claim: "A late server with a larger zxid takes over.",
@@ -303,7 +309,7 @@ export const en = {
     "even-number": {
       claim: "An even number of servers cannot elect a leader.",
       truth:
-        "One of any two votes is always better, so servers that can reach each other never stay tied. Three of four servers can elect a leader, but two cannot. So four servers survive one failure, the same as three.",
+        "An even number of servers can elect a leader, because the server id breaks any tie. But the extra server does not help. Four servers need three votes, so they survive only one failure, the same as three servers.",
     },
   },
 };

@@ -2,7 +2,6 @@ import { en as frame } from "../../../locales/en/explanation-headings.ts";
 import {
   capitalize,
   explainUnknownQuorum,
-  formatSupport,
   list,
   plural,
   pluralForm,
@@ -16,19 +15,31 @@ import { maxOf } from "../../../trace/cluster/stack-safe-min-max.ts";
 import type { Rule, ServerState, StateReason } from "../../../trace/format/events.ts";
 import type { Criterion, Field, Loss, ReportedFact } from "../../explanation-types/explanation.ts";
 import { zab } from "./explain-zab-phases.ts";
+import { candidate, labelledPairs, quorumText, supportText, type VoteText } from "./votes-in-sentences.ts";
 
 /**
  * A vote and the comparison that made it win or lose, formatted for a sentence. `sign` holds the comparison, such as
  * "zxid 8 > 7", or "" if it is unknown.
  */
 export interface ComparedVote {
-  readonly vote: string;
+  readonly vote: VoteText;
   readonly by: Rule | undefined;
   readonly sign: string;
   /**
-   * The winning vote: Y in the sentence "The vote X loses to Y". If omitted, the sentence is just "The vote X loses".
+   * The winning vote: Y in the sentence "The vote for X loses to Y". If omitted, the sentence does not name it.
    */
-  readonly to?: string | undefined;
+  readonly to?: VoteText | undefined;
+}
+
+/** Why servers became LOOKING. */
+export interface LookingCause {
+  readonly reason: StateReason;
+  /** The state that the servers left. */
+  readonly from: ServerState;
+  /** The leader that the servers lost, or null if it is unknown. */
+  readonly lost: number | null;
+  /** The log's own text about the cause, or "". */
+  readonly detail: string;
 }
 
 /** The vote counts that are needed to describe the winner of an election. */
@@ -46,6 +57,8 @@ export interface WinnerNumbers {
   readonly field: Field;
   readonly epoch: number;
   readonly zxid: string;
+  /** True if `zxid` has the form epoch:counter. */
+  readonly isSplit: boolean;
 }
 
 /** The values for the sentence that explains why a server lost the election. */
@@ -70,41 +83,43 @@ export interface LossNumbers {
 
 const pausedText = (paused: number) => (paused === 0 ? "" : ` and ${paused} ${pluralForm(paused, "is", "are")} paused`);
 
-function votes({ have, of: total, unit, guessed }: Support): string {
-  if (guessed) return plural(have, "vote");
-  return unit === "votes" ? `${have} of ${total} votes` : `${have} of ${total} groups`;
+function votes(support: Support): string {
+  return `${supportText(support)}${support.unit === "votes" && !support.guessed ? " votes" : ""}`;
 }
 
-/** Names tied candidates with their support, such as "candidates (2, 0) and (4, 0) each have 2 of 4 votes". */
-function candidatesHave(candidates: readonly string[], support: Support): string {
-  return candidates.length === 1
-    ? `candidate ${list(candidates)} has ${votes(support)}`
-    : `candidates ${list(candidates)} each have ${votes(support)}`;
+/** Names tied candidates with their support, such as "S2 (zxid 0) and S4 (zxid 0) each have 2 of 4 votes". */
+function candidatesHave(tied: readonly VoteText[], support: Support): string {
+  return `${list(tied.map((vote) => candidate(vote)))} ${pluralForm(tied, "has", "each have")} ${votes(support)}`;
 }
+
+/** Explains how a server can act on fewer votes or reports than zk-elect counts as a quorum. */
+const whyNoQuorumIsSeen = "The trace may be incomplete, or the servers may use a different member list than zk-elect.";
 
 /**
  * Describes how close each server group is to a majority, for hierarchical quorums. Returns one sentence per group,
  * each with a leading space.
  *
- * @param holder the subject and verb of each sentence, such as "the running servers have"
+ * @param holder the servers whose weight is counted, such as "the running servers"
  */
 function groupsText(groups: readonly GroupSupport[] | undefined, holder: string): string {
   const texts = groups?.map(
-    ({ group, have, need, of: total }) =>
-      ` In group ${group}, ${holder} weight ${have} out of ${total}, and a majority needs ${need}.`,
+    ({ group, have, need, of: total }, at) =>
+      ` In group ${group}, ${at === 0 ? holder : "they"} have ${have >= need ? "a" : "no"} majority (voting weight ${have} of ${total}${have >= need ? "" : `, ${need} needed`}).`,
   );
   return texts?.join("") ?? "";
 }
 
-const ahead = { zxid: "its higher zxid does not matter", sid: "its higher sid does not matter" };
+const ahead = { zxid: "its higher zxid", sid: "its higher server id" };
 
 function describeLosingVote({ vote, by, sign, to }: ComparedVote): string {
-  const loses = to ? `The vote ${vote} loses to ${to}` : `The vote ${vote} loses`;
+  const loses = `The vote for ${candidate(vote)} loses${to ? ` to ${candidate(to)}` : ""}`;
   if (by === "weight") return `${loses}, because it proposes a server with weight 0`;
   return sign === "" ? loses : `${loses}, because ${sign}`;
 }
 
-function whyBest({ leader, field, epoch, zxid }: WinnerNumbers, by: "peerEpoch" | "zxid" | "sid"): string {
+function whyBest(winner: WinnerNumbers, by: "peerEpoch" | "zxid" | "sid"): string {
+  const { leader, field, epoch } = winner;
+  const zxid = winner.isSplit ? `epoch:counter = ${winner.zxid}` : winner.zxid;
   const { sids, highestEpoch, highestZxid, everybody } = field;
   const up =
     field.unable.length === 0
@@ -112,7 +127,7 @@ function whyBest({ leader, field, epoch, zxid }: WinnerNumbers, by: "peerEpoch" 
       : "among the servers that were up and could be elected";
   const scope = everybody ? up : `among the servers that voted for S${leader}`;
   const epochs = highestEpoch.length < sids.length ? `${servers(highestEpoch)} had the highest epoch (${epoch})` : "";
-  const largest = highestZxid.length === 2 ? "the higher sid" : "the highest sid";
+  const largest = highestZxid.length === 2 ? "the higher server id (sid)" : "the highest server id (sid)";
   switch (by) {
     case "peerEpoch":
       return `${scope}, S${leader} had the highest epoch (${epoch}), so zxid and sid did not matter`;
@@ -127,7 +142,10 @@ function whyBest({ leader, field, epoch, zxid }: WinnerNumbers, by: "peerEpoch" 
   }
 }
 
-/** Describes the winner's voters, such as "S1, S2 and S4 vote for it (3 of 5)" or "it has all five votes". */
+/**
+ * Describes the winner's voters, such as "S1, S2 and S4 vote for it (3 of 5)" or "it has all five votes, and a quorum
+ * is 3".
+ */
 function votedText({ leader, voters, voted, support: { need } }: WinnerNumbers): string {
   const isAlone = voters.length === 1 && voters[0] === leader;
   const who = isAlone ? "it votes for itself" : `${servers(voters)} ${pluralForm(voters, "votes", "vote")} for it`;
@@ -135,10 +153,12 @@ function votedText({ leader, voters, voted, support: { need } }: WinnerNumbers):
   const enough = voted.unit === "votes" && voted.have > need ? `, and a quorum is ${need}` : "";
   if (voted.unit === "votes" && voted.have === voted.of && voted.of > 2)
     return `it has all ${spellOutCount(voted.of)} votes${enough}`;
-  return `${who} (${formatSupport(voted)})${enough}`;
+  return `${who} (${supportText(voted)})${enough}`;
 }
 
-const lookingBecause: Partial<Record<StateReason, (sids: readonly number[], lost: number | null) => string>> = {
+const lookingBecause: Partial<
+  Record<StateReason, (sids: readonly number[], lost: number | null, from: ServerState) => string>
+> = {
   start: (sids) => `${servers(sids)} ${pluralForm(sids, "starts", "start")}`,
   restart: (sids) => `${servers(sids)} ${pluralForm(sids, "restarts", "restart")}`,
   "leader-lost": (sids, lost) =>
@@ -156,7 +176,8 @@ const lookingBecause: Partial<Record<StateReason, (sids: readonly number[], lost
     `${servers(sids)} ${pluralForm(sids, "has", "have")} a newer epoch or newer data than ${lost === null ? "the leader" : `leader S${lost}`}. So ${servers(sids)} cannot follow ${lost === null ? "the leader" : `S${lost}`},`,
   "zxid-rollover": (sids) =>
     `${servers(sids)} ${pluralForm(sids, "is the leader, runs", "are leaders, run")} out of zxids for this epoch,`,
-  left: (sids) => `${servers(sids)} ${pluralForm(sids, "stops", "stop")} following or leading`,
+  left: (sids, _, from) =>
+    `${servers(sids)} ${pluralForm(sids, "stops", "stop")} ${from === "LEADING" ? "leading" : from === "FOLLOWING" || from === "OBSERVING" ? "following the leader" : "following or leading"}`,
   heard: (sids) =>
     `The ${pluralForm(sids, "log", "logs")} of ${servers(sids)} ${pluralForm(sids, "is", "are")} missing. According to another server's log, ${servers(sids)} ${pluralForm(sids, "is", "are")} up`,
 };
@@ -164,13 +185,13 @@ const lookingBecause: Partial<Record<StateReason, (sids: readonly number[], lost
 const cutOff: Record<NonNullable<Loss["how"]>, string> = {
   partition: "a network partition blocked its vote",
   link: "its messages to the leader did not arrive",
-  pause: "it was paused",
+  pause: "it was paused, so the other servers did not hear from it",
   loss: "its vote was lost in the network",
   away: "it was unreachable during the election, and was not LOOKING",
 };
 
 function lossText({ loss, sign, ahead: number, votes: best, since, better }: LossNumbers): string {
-  const aside = number ? `; ${ahead[number]}` : "";
+  const aside = number ? `, which matters more than ${ahead[number]}` : "";
   const texts: Record<Criterion, () => string> = {
     down: () =>
       since === undefined
@@ -178,58 +199,60 @@ function lossText({ loss, sign, ahead: number, votes: best, since, better }: Los
         : since === "unstarted"
           ? "not started"
           : "down during the election; it restarted later",
-    member: () => "not a member: it has no vote and cannot lead",
-    observer: () => "an observer: it has no vote and cannot lead",
-    weight: () => "weight 0: it cannot lead, regardless of its epoch, zxid and sid",
+    member: () => "it is not a member of the ensemble, so it has no vote and cannot lead",
+    observer: () => "it is an observer, so it has no vote and cannot lead",
+    weight: () => "it has weight 0, so it cannot lead, regardless of its epoch, zxid and sid",
     peerEpoch: () => `lower epoch (${sign})${aside}`,
     zxid: () => `lower zxid (${sign})${aside}`,
-    sid: () => `same epoch, same zxid, lower sid (${sign})`,
+    sid: () => `same epoch and zxid, but lower server id (sid ${sign})`,
     late: () =>
       !better
-        ? "too late: the leader was already elected when this server went LOOKING"
+        ? "it went LOOKING too late, when the leader was already elected"
         : loss.leaderBegan === undefined
-          ? `too late: its vote is better than the winner's (${sign}). But ${lateText(loss)}`
-          : `too early: its vote is better than the winner's (${sign}). But the other servers did not count the vote, because they still had a leader when this server voted (at ${loss.began} ms). A server resends its vote only after a timeout`,
+          ? `its vote came too late, although it is better than the winner's (${sign}). ${capitalize(lateText(loss))}`
+          : `its vote came too early, although it is better than the winner's (${sign}). The vote was cast at ${loss.began} ms, before the winner was LOOKING, and only LOOKING servers count votes`,
     "cut-off": () =>
-      `not heard: ${loss.how ? cutOff[loss.how] : "cut off"}${sign ? `. Its vote would have ${better ? "won" : "lost"} (${sign})` : ""}`,
+      `${loss.how ? cutOff[loss.how] : "it was cut off from the other servers"}${sign ? `. Its vote would have ${better ? "won" : "lost"} (${sign})` : ""}`,
     short: () => (best ? shortText(best) : "no server votes for it"),
     "no-election": () => "no new leader was elected: the initial leader still leads",
     unknown: () =>
       loss.own
         ? "the trace does not show how the leader was elected"
-        : "the trace does not show this server's first vote",
+        : "the reason is unknown, because the trace does not show its first vote",
   };
   return texts[loss.criterion]();
 }
 
 function shortText(best: Support): string {
-  if (best.guessed) return `the best candidate, with ${votes(best)} as far as the logs show`;
+  if (best.guessed) return `it is the best candidate, with ${votes(best)} as far as the logs show`;
   return best.have >= best.need
-    ? `the best candidate, with ${votes(best)}, but the wait for a better vote is not over`
-    : `the best candidate, but it has only ${votes(best)}, and a quorum is ${best.need}`;
+    ? `it is the best candidate, with ${votes(best)}, but the wait for a better vote is not over`
+    : `it is the best candidate, but it has only ${votes(best)}, and a quorum is ${quorumText(best)}`;
 }
 
 function lateText({ began = 0, decided, latency }: Loss): string {
-  if (decided === undefined) return "the leader had already decided when this server went LOOKING";
+  if (decided === undefined) return "the leader had already decided when the server went LOOKING";
   if (latency && began < decided) {
     return `the vote took ${formatSpan(latency, " to ")} ms to reach the leader, and the leader had already decided at ${decided} ms`;
   }
   return began >= decided
-    ? `this server went LOOKING only at ${began} ms, when the leader had already decided`
-    : `this server went LOOKING only at ${began} ms. The leader decided at ${decided} ms, before the vote arrived`;
+    ? `the server went LOOKING only at ${began} ms, when the leader had already decided`
+    : `the server went LOOKING only at ${began} ms. The leader decided at ${decided} ms, before the vote arrived`;
 }
 
 /** Describes servers that chose a leader although their logs do not show a quorum for it. */
 function describeDecisionWithoutQuorum(
   sids: readonly number[],
-  vote: string,
+  vote: VoteText,
   support: Support,
   supporters: readonly number[],
 ): string {
-  const decides = `${servers(sids)} ${pluralForm(sids, "decides", "decide")} on candidate ${vote}`;
+  const decides = `${servers(sids)} ${pluralForm(sids, "decides", "decide")} on ${candidate(vote, sids)} as the leader`;
   if (supporters.length === 0) return `${decides}. The trace does not show which servers formed the quorum.`;
-  const treats = `${servers(sids)} ${pluralForm(sids, "counts", "count")} ${votes(support)} for candidate ${vote}, cast by ${servers(supporters)}, and ${pluralForm(sids, "treats", "treat")} this count as a quorum`;
-  return support.guessed ? `${treats}.` : `${treats}. But these votes are too few for a quorum of the known members.`;
+  const treats = `${servers(sids)} ${pluralForm(sids, "counts", "count")} ${votes(support)} for ${candidate(vote, sids)}, from ${servers(supporters)}, and ${pluralForm(sids, "treats", "treat")} that as a quorum`;
+  return support.guessed
+    ? `${treats}.`
+    : `${treats}, although a quorum is ${quorumText(support)}. ${whyNoQuorumIsSeen}`;
 }
 
 /** The messages of the full explanation, in English. */
@@ -254,10 +277,11 @@ export const en = {
     const who = inOffice ? `S${winner.leader} leads` : `S${winner.leader} is elected`;
     if (winner.supporters.length === 0) return `${who}. The trace does not show which servers voted for it.`;
     const count = `${who}: ${votedText(winner)}`;
-    if (winner.support.guessed && (by === null || by === "only")) return `${count}, as far as the logs show.`;
+    if (winner.support.guessed && (by === null || by === "only"))
+      return `${who}. The logs show ${pluralForm(winner.voters, "a vote", "votes")} for it from ${servers(winner.voters)}.`;
     if (winner.support.have < winner.support.need)
-      return `${count}. But these votes are too few for a quorum of the known members.`;
-    if (by === null) return `${count}. Some votes are missing from the trace.`;
+      return `${who}, although the trace shows no quorum for it: ${votedText(winner)}. ${whyNoQuorumIsSeen}`;
+    if (by === null) return `${count}. The trace shows too little of the voting to say why S${winner.leader} won.`;
     return by === "only" ? `${count}. There was no other candidate.` : `${count}. ${capitalize(whyBest(winner, by))}.`;
   },
   leadsAgain: (leader: number, reporters: readonly number[]) =>
@@ -276,18 +300,18 @@ export const en = {
   tooFewUp: (up: readonly number[], support: Support, groups: readonly GroupSupport[] | undefined) =>
     support.unit === "votes"
       ? `There is no leader: only ${support.have} of ${support.of} voting servers ${pluralForm(support.have, "is", "are")} up (${servers(up)}), and ${support.need} are needed.`
-      : `There is no leader: the running servers (${servers(up)}) have a majority in ${formatSupport(support)}, but a quorum needs a majority in ${plural(support.need, "group")}.${groupsText(groups, "the running servers have")}`,
+      : `There is no leader: the running servers (${servers(up)}) have ${supportText(support)}, but a quorum is ${quorumText(support)}.${groupsText(groups, "the running servers")}`,
   /** States that no vote has reached a quorum. `tied` lists the candidates that share first place. */
-  nobodyShort: (tied: readonly string[], support: Support) =>
-    `There is no leader: ${candidatesHave(tied, support)}, but a quorum is ${support.need}.`,
+  nobodyShort: (tied: readonly VoteText[], support: Support) =>
+    `There is no leader: ${candidatesHave(tied, support)}, but a quorum is ${quorumText(support)}.`,
   /**
    * Says that there is no leader, and how many votes the best candidates have. Used if the logs do not show the size of
    * the ensemble.
    */
-  nobodyKnown: (votesFor: readonly string[], support: Support) =>
+  nobodyKnown: (votesFor: readonly VoteText[], support: Support) =>
     `There is no leader: ${candidatesHave(votesFor, support)}. The logs do not show how many votes are needed.`,
-  nobodyYet: (vote: string, support: Support) =>
-    `There is no leader yet. Candidate ${vote} has a quorum (${votes(support)}), but the wait for a better vote is not over.`,
+  nobodyYet: (vote: VoteText, support: Support) =>
+    `There is no leader yet. ${candidate(vote)} has a quorum (${votes(support)}), but the wait for a better vote is not over.`,
   nobody: (looking: readonly number[]) =>
     looking.length === 0
       ? "There is no leader, and no server is LOOKING."
@@ -303,7 +327,7 @@ export const en = {
   unable: (sids: readonly number[]) =>
     `${servers(sids)} ${pluralForm(sids, "does", "do")} not start: ${pluralForm(sids, "its", "their")} currentEpoch is older than the epoch of ${pluralForm(sids, "its", "their")} last zxid. A server in this state exits immediately.`,
   crashedLater: (sids: readonly number[], afterMs: Span) =>
-    `${servers(sids)} ${pluralForm(sids, "fails", "fail")} ${span(afterMs)} ms after the decision.`,
+    `${servers(sids)} ${pluralForm(sids, "fails", "fail")} after a leader has been chosen (${span(afterMs)} ms later).`,
   /** Real logs can show the same election many times in a row. This sentence replaces the repetitions. */
   repeated: (times: number, until: string) =>
     times === 1
@@ -311,28 +335,29 @@ export const en = {
       : `The same election repeats ${times} times, until ${until}.`,
   /** Says that servers become LOOKING, without giving a reason. `epoch` is text such as "election epoch 2". */
   goesLooking: (sids: readonly number[], epoch: string) =>
-    `${servers(sids)} ${pluralForm(sids, "goes", "go")} LOOKING: ${epoch}.`,
-  looking: (
-    sids: readonly number[],
-    reason: StateReason,
-    lost: number | null,
-    epoch: string,
-    afterMs: Span,
-    detail: string,
-  ) => {
-    const goes = `${pluralForm(sids, "goes", "go")} LOOKING${afterMs[1] > 0 ? ` after ${span(afterMs)} ms` : ""}`;
-    const why = lookingBecause[reason]?.(sids, lost);
+    `${servers(sids)} ${pluralForm(sids, "goes", "go")} LOOKING and ${pluralForm(sids, "enters", "enter")} ${epoch}.`,
+  /**
+   * Says why servers become LOOKING.
+   *
+   * @param afterMs the time since the start of the scenario step (if `isStep`), or of this part of the trace
+   */
+  looking: (sids: readonly number[], cause: LookingCause, epoch: string, afterMs: Span, isStep: boolean) => {
+    const { reason, from, lost, detail } = cause;
+    const when = afterMs[1] > 0 ? `, ${span(afterMs)} ms into this ${isStep ? "step" : "part of the trace"}` : "";
+    const goes = `${pluralForm(sids, "goes", "go")} LOOKING`;
+    const enters = `${pluralForm(sids, "It enters", "They enter")} ${epoch}.`;
+    const why = lookingBecause[reason]?.(sids, lost, from);
     return why === undefined
-      ? `${servers(sids)} ${goes} (${reason}): ${epoch}.`
-      : `${why} and ${goes}: ${epoch}.${detail && ` The log says: ${detail}.`}`;
+      ? `${servers(sids)} ${goes} (${reason})${when}. ${enters}`
+      : `${why} and ${goes}${when}. ${enters}${detail && ` The log says: ${detail}.`}`;
   },
-  stillLooking: (sids: readonly number[], vote: string | undefined, epoch: number) =>
-    `${servers(sids)} ${pluralForm(sids, "is", "are")} still LOOKING in election epoch ${epoch}${vote === undefined ? "" : `, with the vote ${vote}`}.`,
+  stillLooking: (sids: readonly number[], vote: VoteText | undefined, epoch: number) =>
+    `${servers(sids)} ${pluralForm(sids, "is", "are")} still LOOKING in election epoch ${epoch}${vote === undefined ? "" : `, and ${pluralForm(sids, "votes", "vote")} for ${candidate(vote, sids)}`}.`,
   /** States the quorum size and how many servers are up. `up` does not include the `paused` servers. */
   needed: ({ need, of: total, unit, guessed }: Support, up: number, paused: number) => {
     if (guessed) return explainUnknownQuorum(total, guessed);
     if (unit === "groups")
-      return `A quorum is ${need} of ${total} groups. A group counts only if servers with more than half of its weight agree.`;
+      return `A quorum is a majority in ${need} of ${plural(total, "server group")}. Within a group, each vote counts with its server's configured weight (1 by default).`;
     const there = up < need ? `only ${up}` : up === need ? `exactly ${up}` : String(up);
     return `There ${pluralForm(total, "is", "are")} ${plural(total, "voting server")}: ${there} ${pluralForm(up, "is", "are")} up${pausedText(paused)}. A quorum (more than half) is ${need}.`;
   },
@@ -344,8 +369,13 @@ export const en = {
 
   ownVoteEach: (sids: readonly number[]) =>
     `${servers(sids)} each ${pluralForm(sids, "votes", "vote")} for ${pluralForm(sids, "itself", "themselves")}.`,
-  ownVotes: (cast: readonly { readonly sids: readonly number[]; readonly vote: string }[]) =>
-    `${cast.map(({ sids, vote }) => `${servers(sids)} ${pluralForm(sids, "casts", "cast")} the vote ${vote}`).join(", ")}.`,
+  /** Lists the first known vote of each server. In real logs, that vote may already be for another server. */
+  ownVotes: (cast: readonly { readonly sid: number; readonly vote: VoteText }[]) => {
+    if (cast.some(({ sid, vote }) => vote.sid !== sid))
+      return cast.map(({ sid, vote }) => `S${sid} votes for ${candidate(vote, [sid])}.`).join(" ");
+    const sids = [...new Set(cast.map(({ sid }) => sid))];
+    return `${servers(sids)} ${pluralForm(sids, "votes for itself", "vote for themselves")}: ${labelledPairs(cast.map(({ vote }) => vote))}.`;
+  },
   noVote: (sids: readonly number[]) =>
     `${servers(sids)} ${pluralForm(sids, "is an observer and has", "are observers and have")} no vote.`,
   changes: (sids: readonly number[], steps: readonly ComparedVote[], behind: "zxid" | "sid" | undefined) => {
@@ -353,38 +383,39 @@ export const en = {
     if (!first) return "";
     const verb = first.sign
       ? `${pluralForm(sids, "changes its vote", "change their votes")} to`
-      : pluralForm(sids, "adopts", "adopt");
+      : `${pluralForm(sids, "adopts", "adopt")} the vote for`;
     const who = `${servers(sids)} ${verb}`;
     const aside = behind
       ? ` ${pluralForm(sids, "Its", "Their")} own ${behind === "zxid" ? "higher zxid" : "higher sid"} does not matter.`
       : "";
     if (rest.length === 0 && first.by === "sid")
-      return `${who} ${first.vote}: epoch and zxid are equal, and ${first.sign}.${aside}`;
-    if (rest.length === 0) return `${who} ${first.vote}${first.sign ? `: ${first.sign}` : ""}.${aside}`;
-    const each = steps.map(({ vote, sign }) => `${vote}${sign ? ` because ${sign}` : ""}`);
-    return `${who} ${each.join(first.sign ? ", then to " : ", then ")}.${aside}`;
+      return `${who} ${candidate(first.vote, sids)}: epoch and zxid are equal, and ${first.sign}.${aside}`;
+    if (rest.length === 0)
+      return `${who} ${candidate(first.vote, sids)}${first.sign ? `: ${first.sign}` : ""}.${aside}`;
+    const each = steps.map(({ vote, sign }) => `${candidate(vote, sids)}${sign ? ` because ${sign}` : ""}`);
+    return `${who} ${each.join(first.sign ? ", then to " : ", then the vote for ")}.${aside}`;
   },
-  keeps: (sids: readonly number[], vote: string, lost: readonly ComparedVote[]) =>
-    `${servers(sids)} ${pluralForm(sids, "keeps", "keep")} the vote ${vote}. ${lost.map(describeLosingVote).join(". ")}.`,
+  keeps: (sids: readonly number[], vote: VoteText, lost: readonly ComparedVote[]) =>
+    `${servers(sids)} ${pluralForm(sids, "keeps its vote", "keep their votes")} for ${candidate(vote, sids)}. ${lost.map(describeLosingVote).join(". ")}.`,
   alsoLost: (lost: readonly ComparedVote[]) => `${lost.map(describeLosingVote).join(". ")}.`,
-  agrees: (sids: readonly number[], from: readonly number[], vote: string) =>
-    `${servers(sids)} ${pluralForm(sids, "hears", "hear")} that ${servers(from)} ${pluralForm(from, "has", "have")} the same vote, ${vote}.`,
+  agrees: (sids: readonly number[], from: readonly number[], vote: VoteText) =>
+    `${servers(sids)} ${pluralForm(sids, "hears", "hear")} that ${servers(from)} also ${pluralForm(from, "votes", "vote")} for ${candidate(vote)}.`,
   electionJoined: (
     sids: readonly number[],
     from: number,
     epoch: number,
     received: ComparedVote,
-    vote: string,
+    vote: VoteText,
     wins: boolean,
   ) => {
     const sign = received.sign ? ` (${received.sign})` : "";
     const joins = `${servers(sids)} ${pluralForm(sids, "joins", "join")} the newer election of S${from} (election epoch ${epoch}). ${pluralForm(sids, "It discards the votes that it has", "They discard the votes that they have")} counted, and ${pluralForm(sids, "resends its vote", "resend their votes")} to all servers.`;
     if (received.by === "equal")
-      return `${joins} ${servers(sids)} ${pluralForm(sids, "casts", "cast")} the vote ${vote}, as before.`;
+      return `${joins} ${servers(sids)} ${pluralForm(sids, "votes", "vote")} for ${candidate(vote, sids)}, as before.`;
     const first = `the initial ${pluralForm(sids, "vote", "votes")} of ${servers(sids)}`;
     return wins
-      ? `${joins} The received vote ${received.vote} beats ${first}${sign}.`
-      : `${joins} The received vote ${received.vote} loses to ${first}${sign}, so ${servers(sids)} ${pluralForm(sids, "casts", "cast")} the vote ${vote}.`;
+      ? `${joins} The received vote for ${candidate(received.vote)} beats ${first}${sign}.`
+      : `${joins} The received vote for ${candidate(received.vote)} loses to ${first}${sign}, so ${servers(sids)} ${pluralForm(sids, "votes", "vote")} for ${candidate(vote, sids)}.`;
   },
   olderElection: (sids: readonly number[], from: readonly number[], epoch: number, answered: boolean) =>
     `${servers(sids)} ${pluralForm(sids, "does", "do")} not count the ${pluralForm(from, "vote", "votes")} that ${servers(from)} sent in an older election (election epoch ${epoch}).${answered ? ` ${servers(sids)} ${pluralForm(sids, "replies with its own vote", "reply with their own votes")}.` : ""}`,
@@ -420,10 +451,10 @@ export const en = {
     if (reason === "quorum") return "No quorum of servers has reported the same leader yet.";
     return reason === "leader" ? "The leader itself has not reported LEADING." : "";
   },
-  reached: (sids: readonly number[], vote: string, support: Support) =>
-    `${servers(sids)} ${pluralForm(sids, "counts", "count")} ${votes(support)} for candidate ${vote}${support.guessed ? "" : ", which is a quorum"}.`,
-  waitBroken: (sids: readonly number[], vote: string, better: string, waited: number) =>
-    `${servers(sids)} had a quorum for candidate ${vote}, but had not decided yet. The better vote ${better} arrived ${waited} ms later. This is why servers wait before they decide.`,
+  reached: (sids: readonly number[], vote: VoteText, support: Support) =>
+    `${servers(sids)} ${pluralForm(sids, "counts", "count")} ${votes(support)} for ${candidate(vote, sids)}${support.guessed ? "" : ", which is a quorum"}.`,
+  waitBroken: (sids: readonly number[], vote: VoteText, better: VoteText, waited: number) =>
+    `${servers(sids)} had a quorum for ${candidate(vote, sids)}, but had not decided yet. A better vote, for ${candidate(better)}, arrived ${waited} ms later. This is why servers wait before they decide.`,
 
   waited: (sids: readonly number[], waits: readonly number[]) => {
     const [first = 0, ...rest] = waits;
@@ -436,17 +467,17 @@ export const en = {
       ? `${once} This repeats, and the wait doubles each time, up to ${longest} ms.`
       : `${once} This happens ${rest.length} more times, with waits of up to ${longest} ms.`;
   },
-  counted: (sids: readonly number[], vote: string, support: Support, supporters: readonly number[]) => {
+  counted: (sids: readonly number[], vote: VoteText, support: Support, supporters: readonly number[]) => {
     if (support.have < support.need || support.guessed)
       return describeDecisionWithoutQuorum(sids, vote, support, supporters);
     const same = sids.length === supporters.length && sids.every((sid, at) => sid === supporters[at]);
     if (same)
-      return `${servers(sids)} ${pluralForm(sids, "has", sids.length === 2 ? "both have" : "all have")} the vote ${vote}. That is a quorum (${formatSupport(support)}).`;
-    return `${servers(sids)} ${pluralForm(sids, "counts", "count")} the ${pluralForm(supporters, "vote", "votes")} of ${servers(supporters)} for candidate ${vote}. That is a quorum (${formatSupport(support)}).`;
+      return `${servers(sids)} ${pluralForm(sids, "votes", sids.length === 2 ? "both vote" : "all vote")} for ${candidate(vote, sids)}. That is a quorum (${supportText(support)}).`;
+    return `${servers(sids)} ${pluralForm(sids, "counts", "count")} the ${pluralForm(supporters, "vote", "votes")} of ${servers(supporters)} for ${candidate(vote, sids)}. That is a quorum (${supportText(support)}).`;
   },
   /** States which servers voted for a candidate, and the total number of those votes. */
-  voted: (voters: readonly number[], vote: string, voted: Support) =>
-    `${servers(voters)} have the vote ${vote}. That is ${votes(voted)}${voted.guessed ? "" : `, and a quorum is ${voted.need}`}.`,
+  voted: (voters: readonly number[], vote: VoteText, voted: Support) =>
+    `${servers(voters)} ${pluralForm(voters, "votes", "vote")} for ${candidate(vote, voters)}. That is ${votes(voted)}${voted.guessed ? "" : `, and a quorum is ${voted.need}`}.`,
   /** Explains that a server stops counting votes once it has a quorum, and lists the votes that each server counted. */
   stopped: (counts: readonly { readonly sids: readonly number[]; readonly supporters: readonly number[] }[]) => {
     if (counts.length === 0) return "";
@@ -456,11 +487,11 @@ export const en = {
     );
     return `A server stops counting once it has a quorum. ${each.join(" ")}`;
   },
-  countedEach: (sids: readonly number[], vote: string, least: Support) =>
-    `${servers(sids)} each count at least ${votes(least)} for candidate ${vote}. That is a quorum.`,
+  countedEach: (sids: readonly number[], vote: VoteText, least: Support) =>
+    `${servers(sids)} each count at least ${votes(least)} for ${candidate(vote, sids)}. That is a quorum.`,
   /** Explains why a LOOKING server may send an older vote to an observer than to the voting servers. */
   toldObserver:
-    "An observer may receive a different vote than the voters do. A LOOKING server sends its latest vote to the voters. It answers an observer with its stored vote (currentVote), which may be older.",
+    "An observer may receive a different vote than the voters do. A LOOKING server sends the voters its latest vote. But it sends an observer the vote that it last saved (currentVote), which may be older.",
   inElection: (epoch: number, text: string) => `Election epoch ${epoch}: ${text}`,
   /** States that servers wait `ms` for a better vote, and none arrives. */
   waitsOut: (sids: readonly number[], ms: Span, isNamed: boolean) =>
@@ -470,19 +501,19 @@ export const en = {
     if (reporters.length === 0)
       return `${joins}. The trace does not show which servers reported S${leader} as the leader.`;
     const because = `${joins}, because ${servers(reporters)} ${pluralForm(reporters, "reports", "report")} that S${leader} is the leader.`;
-    if (!isQuorum) return `${because} But the reports do not come from a quorum of the known members.`;
+    if (!isQuorum) return `${because} The reports do not come from a quorum of the known members. ${whyNoQuorumIsSeen}`;
     return reporters.includes(leader)
       ? `${because} The reports come from a quorum that includes the leader, so there is no new election.`
       : `${because} The reports come from a quorum, so there is no new election.`;
   },
-  wouldHaveWon: (sid: number, vote: string, leader: number, elected: string) =>
-    `S${sid}'s own vote ${vote} is better than ${elected}, the vote that elected S${leader}. But S${sid}'s vote was not counted in time.`,
-  short: (sids: readonly number[], vote: string, support: Support, groups: readonly GroupSupport[] | undefined) =>
-    `Candidate ${vote} has ${votes(support)}, but a quorum is ${support.need}.${groupsText(groups, "the candidate's voters have")} So ${servers(sids)} ${pluralForm(sids, "stays", "stay")} LOOKING.`,
-  pending: (vote: string, support: Support) =>
+  wouldHaveWon: (sid: number, vote: VoteText, elected: VoteText) =>
+    `S${sid}'s vote for ${candidate(vote, [sid])} is better than the winning vote for ${candidate(elected)}. But S${sid}'s vote was not counted in time.`,
+  short: (sids: readonly number[], vote: VoteText, support: Support, groups: readonly GroupSupport[] | undefined) =>
+    `${candidate(vote)} has ${votes(support)}, but a quorum is ${quorumText(support)}.${groupsText(groups, "its voters")} So ${servers(sids)} ${pluralForm(sids, "stays", "stay")} LOOKING.`,
+  pending: (vote: VoteText, support: Support) =>
     support.guessed
-      ? `Candidate ${vote} has ${votes(support)}. The logs do not show how many votes are needed.`
-      : `Candidate ${vote} has a quorum (${votes(support)}), but the wait for a better vote is not over.`,
+      ? `${candidate(vote)} has ${votes(support)}. The logs do not show how many votes are needed.`
+      : `${candidate(vote)} has a quorum (${votes(support)}), but the wait for a better vote is not over.`,
   tooFew: ({ have, need, unit }: Support) =>
     unit === "votes"
       ? `With ${have} voting ${pluralForm(have, "server", "servers")} up, no candidate can get the ${need} votes that it needs.`
@@ -501,8 +532,8 @@ export const en = {
   },
 
   /**
-   * The path of a vote through ZooKeeper's code, from sender to receiver. Each entry is a Java name and what happens
-   * there.
+   * The path of a vote through ZooKeeper's code, from sender to receiver. Each entry is a Java name and the rest of
+   * the sentence that begins with that name.
    */
   way: [
     [
@@ -516,7 +547,7 @@ export const en = {
     ["queueSendMap", "keeps one unsent message for each server. A newer message replaces the unsent one"],
     [
       "QuorumCnxManager.SendWorker",
-      "writes the message to the connection between the two servers. The server with the higher sid opens that connection. If the connection is new and the queue is empty, SendWorker resends the last message (lastMessageSent)",
+      "writes the message to the connection between the two servers. The server with the higher sid opens that connection. If a new connection has no message waiting, the previous message (lastMessageSent) is sent again",
     ],
     [
       "QuorumCnxManager.RecvWorker",
@@ -524,7 +555,7 @@ export const en = {
     ],
     [
       "Messenger.WorkerReceiver",
-      "puts the message into the election's input queue (recvqueue) if the receiving server is LOOKING. WorkerReceiver also replies if the message is from an older election. A server that has already chosen a leader only replies to senders that are LOOKING. A message from an observer gets a reply, but is not queued",
+      "decides what to do with the message. A LOOKING server puts it into the election's input queue (recvqueue), and also replies if it is from an older election. A server that has already chosen a leader queues nothing, and replies if the sender is LOOKING. A message from an observer gets a reply, but is never queued",
     ],
     [
       "FastLeaderElection.lookForLeader",

@@ -4,8 +4,6 @@ import {
   capitalize,
   duration,
   explainUnknownQuorum,
-  formatSupport,
-  list,
   plural,
   pluralForm,
   shortServers,
@@ -18,6 +16,7 @@ import type { Outage } from "../../../trace/trackers/outages.ts";
 import type { StepClaim, VoteRule } from "../../short-explanation/event-list-item-types.ts";
 import type { AnswerClaim } from "../../short-explanation/who-leads-and-why.ts";
 import type { LossStatement } from "../../short-explanation/why-others-lost.ts";
+import { candidate, labelledPairs, quorumText, supportText, type VoteText } from "./votes-in-sentences.ts";
 
 type Claim<Kind> = Extract<StepClaim | AnswerClaim, { kind: Kind }>;
 
@@ -25,9 +24,9 @@ type Claim<Kind> = Extract<StepClaim | AnswerClaim, { kind: Kind }>;
 const withVerb = (sids: readonly number[], one: string, many: string) =>
   `${shortServers(sids)} ${pluralForm(sids, one, many)}`;
 
-/** Formats a vote count: "3 of 5 votes", "2 of 3 groups", or "3 votes" if the number of servers is unknown. */
+/** Formats a vote count: "3 of 5 votes", "a majority in 2 of 3 server groups", or "3 votes" if the total is unknown. */
 const votesOf = (support: Support) =>
-  `${formatSupport(support)}${support.unit === "votes" && !support.guessed ? " votes" : ""}`;
+  `${supportText(support)}${support.unit === "votes" && !support.guessed ? " votes" : ""}`;
 
 /** Returns a sentence that says why servers become LOOKING. */
 function describeLooking({ sids, from, reason, leader }: Claim<"looking">): string {
@@ -68,7 +67,7 @@ function describeLoss(
 ): string {
   const [them, their] = sids.length === 1 ? ["it", "its"] : ["them", "their"];
   const compared = numbers === undefined ? "" : ` (${numbers})`;
-  const aside = ahead ? `; ${their} higher ${ahead} does not matter` : "";
+  const aside = ahead ? `, which matters more than ${their} higher ${ahead === "sid" ? "server id" : ahead}` : "";
   switch (criterion) {
     case "down":
       return "down";
@@ -85,7 +84,7 @@ function describeLoss(
     case "sid":
       return `same zxid, lower sid${compared}`;
     case "late": {
-      if (isEarly) return `voted too early, before the winner was LOOKING, so ${their} vote was not counted`;
+      if (isEarly) return "voted before the winner was LOOKING, and only LOOKING servers count votes";
       if (latency)
         return `had a better vote, but the vote took ${formatSpan(latency, " to ")} ms and arrived after the election`;
       const field = better && { peerEpoch: "higher epoch", zxid: "higher zxid", sid: "same zxid, higher sid" }[better];
@@ -96,6 +95,7 @@ function describeLoss(
     case "partition":
       return `cut off: ${their} votes could not reach the other servers`;
     case "side":
+      if (side?.unit === "groups") return `${their} side of the network has no quorum (${votesOf(side)})`;
       return `${their} side of the network has only ${side ? votesOf(side) : "a minority"}`;
     case "link":
       return `${their} messages to the leader did not arrive`;
@@ -131,18 +131,20 @@ export const en = {
   // The following messages begin the short explanation. They say which server leads and why.
   leads: ({ leader, voters, support, hasQuorum, isContested }: Claim<"leads">) => {
     const who = shortServers(voters);
-    const count = support.guessed ? "" : ` (${formatSupport(support)})`;
+    const count = support.guessed ? "" : ` (${supportText(support)})`;
     if (!hasQuorum)
       return `S${leader} was elected by ${who}${count}, but no quorum follows it, so it does not serve clients.`;
     if (isContested) return `S${leader} was elected by ${who}${count}.`;
     return `S${leader} leads: ${voters.length === 1 ? "it voted for itself" : `${who} voted for it`}${count}.`;
   },
-  wonBy: ({ vote, by, tied, isAllTied }: Claim<"won-by">, zxid: string) => {
+  /** Says why the leader won. `isSplit` is true if `zxidText` has the form epoch:counter. */
+  wonBy: ({ vote, by, tied, isAllTied }: Claim<"won-by">, zxidText: string, isSplit: boolean) => {
+    const zxid = isSplit ? `epoch:counter = ${zxidText}` : zxidText;
     if (by === "peerEpoch") return `Among these servers, S${vote.leader} had the highest epoch (${vote.peerEpoch}).`;
     if (by === "zxid") return `Among these servers, S${vote.leader} had the highest zxid (${zxid}).`;
     if (!isAllTied)
-      return `${shortServers(tied)} ${tied.length === 2 ? "both" : "all"} had the highest zxid (${zxid}), so the ${tied.length === 2 ? "higher" : "highest"} sid won.`;
-    return `${vote.zxid === 0n ? "These servers had no data" : `These servers had the same zxid (${zxid})`}, so the highest sid among them won.`;
+      return `${shortServers(tied)} ${tied.length === 2 ? "both" : "all"} had the highest zxid (${zxid}), so the ${tied.length === 2 ? "higher" : "highest"} server id (sid) won.`;
+    return `${vote.zxid === 0n ? "These servers had no data" : `These servers had the same zxid (${zxid})`}, so the highest server id (sid) among them won.`;
   },
   leadsUnelected: ({ leader, how, hasQuorum }: Claim<"leads-unelected">) => {
     if (!hasQuorum) return `S${leader} is LEADING, but no quorum follows it, so it does not serve clients.`;
@@ -168,19 +170,21 @@ export const en = {
     if (claim.why === "other") return "There is no leader.";
     const { have, need, of: total, unit } = claim.support;
     if (claim.why === "split")
-      return `There is no leader: the best candidate has ${votesOf(claim.support)}, but a quorum is ${need}.`;
+      return `There is no leader: the best candidate has ${votesOf(claim.support)}, but a quorum is ${quorumText(claim.support)}.`;
     if (unit === "groups")
-      return `There is no leader: a quorum needs a majority in ${need} of ${total} groups, but the running servers have a majority in ${have === 0 ? "no group" : `only ${plural(have, "group")}`}.`;
+      return total === 1
+        ? "There is no leader: the running servers do not have a majority in the only server group."
+        : `There is no leader: the running servers have ${votesOf(claim.support)}, but a quorum is ${quorumText(claim.support)}.`;
     if (have === 0)
       return `There is no leader: ${total === 1 ? "the only voting server is" : "all voting servers are"} down.`;
     return `There is no leader: a quorum is ${need} of ${total} votes, and only ${plural(have, "voter is", "voters are")} up.`;
   },
   whyMajority:
     "A minority cannot tell whether the other servers are down or only cut off. If both sides of a network split kept working, they could accept different writes. Only one side can have a majority.",
-  undecided: ({ candidate, support, isOverdue }: Claim<"undecided">) =>
+  undecided: ({ candidate: proposed, support, isOverdue }: Claim<"undecided">) =>
     isOverdue
-      ? `There is no leader: S${candidate} has ${votesOf(support)}, but no server accepts it as the leader. Perhaps the ensemble uses groups or weights, which change the quorum. To check, pass zoo.cfg together with the logs.`
-      : `There is no leader yet: S${candidate} has ${votesOf(support)}, and the logs end during the wait for a better vote.`,
+      ? `There is no leader: S${proposed} has ${votesOf(support)}, but no server accepts it as the leader. Perhaps the ensemble uses groups or weights, which change the quorum. To check, pass zoo.cfg together with the logs.`
+      : `There is no leader yet: S${proposed} has ${votesOf(support)}, and the logs end during the wait for a better vote.`,
   lastSeen: ({ sids, state }: Claim<"last-seen">) =>
     state === "DOWN" ? `${withVerb(sids, "stops", "stop")}.` : `${withVerb(sids, "is", "are")} ${state}.`,
   diagnose: "Run zk-elect diagnose to see what else the logs contain.",
@@ -211,38 +215,38 @@ export const en = {
    * @param sids the voting servers, or undefined if the previous sentence has just named them
    * @param votes the formatted votes, or empty if there are too many to list
    */
-  firstVotes: (sids: readonly number[] | undefined, count: number, votes: readonly string[]) => {
+  firstVotes: (sids: readonly number[] | undefined, count: number, votes: readonly VoteText[]) => {
     const named = sids && withVerb(sids, "votes for itself", "vote for themselves");
-    return `${named ?? `${pluralForm(count, "It", "Each")} votes for itself`}${votes.length > 0 ? `: ${list(votes)}` : ""}.`;
+    return `${named ?? `${pluralForm(count, "It", "Each")} votes for itself`}${votes.length > 0 ? `: ${labelledPairs(votes)}` : ""}.`;
   },
   quorumSize: ({ need, of: total, unit, guessed }: Support) => {
     if (guessed) return explainUnknownQuorum(total, guessed);
-    return total === 1 && unit === "votes"
-      ? "There is only one voter, so one vote is a quorum."
-      : `A quorum is ${need} of ${total} ${unit}.`;
+    if (unit === "groups") return `A quorum is a majority in ${need} of ${plural(total, "server group")}.`;
+    return total === 1 ? "There is only one voter, so one vote is a quorum." : `A quorum is ${need} of ${total} votes.`;
   },
   /** Explains why servers changed their votes. `numbers` is the deciding comparison, such as "8 > 7". */
   voteChanged: (
     { sids, was, rule, newerElection }: Claim<"vote-changed">,
-    vote: string,
+    vote: VoteText,
     numbers: string | undefined,
   ) => {
     const joins =
       newerElection === undefined ? "" : `${pluralForm(sids, "moves", "move")} to election ${newerElection} and `;
     const subject = `${shortServers(sids)} ${joins}`;
-    if (!rule) return `${subject}${pluralForm(sids, "votes", "vote")} ${was.length > 0 ? "again " : ""}for ${vote}.`;
+    if (!rule)
+      return `${subject}${pluralForm(sids, "votes", "vote")} ${was.length > 0 ? "again " : ""}for ${candidate(vote, sids)}.`;
     const why: Record<VoteRule, string> = {
       peerEpoch: "higher epoch",
       zxid: "higher zxid",
       sid: "same zxid, higher sid",
       restart: "votes from an older election no longer count",
     };
-    return `${subject}${pluralForm(sids, "changes its vote", "change their votes")} to ${vote}: ${why[rule]}${numbers ? ` (${numbers})` : ""}.`;
+    return `${subject}${pluralForm(sids, "changes its vote", "change their votes")} to ${candidate(vote, sids)}: ${why[rule]}${numbers ? ` (${numbers})` : ""}.`;
   },
   electionNumber: "The election number (electionEpoch, n.round in logs) does not decide who wins.",
   votesChanged: (sids: readonly number[]) => `${withVerb(sids, "changes its vote", "change their votes")}.`,
-  waitBroken: ({ sid, candidate, ms }: Claim<"wait-broken">) =>
-    `S${sid} counts a quorum for S${candidate}. But ${duration(ms)} later, before S${sid} decides, a better vote arrives.`,
+  waitBroken: ({ sid, candidate: proposed, ms }: Claim<"wait-broken">) =>
+    `S${sid} sees a quorum of votes for S${proposed}. But ${duration(ms)} later, before S${sid} decides, a better vote arrives.`,
   waited: ({ sid, ms }: Claim<"waited">) =>
     `S${sid} has had a quorum for ${duration(ms)}, and no better vote has arrived.`,
   waitedLonger: ({ sid, ms }: Claim<"waited">, finalizeWait: number) =>
@@ -250,14 +254,14 @@ export const en = {
   elected: ({ leader, via, voters, support, outdated, followers }: Claim<"elected">) => {
     const how =
       via === "quorum"
-        ? `S${leader} is elected ${voters.length > 1 ? `by ${shortServers(voters)}` : "by its own vote"}${support.guessed ? "" : ` (${formatSupport(support)})`} and becomes LEADING.`
+        ? `S${leader} is elected ${voters.length > 1 ? `by ${shortServers(voters)}` : "by its own vote"}${support.guessed ? "" : ` (${supportText(support)})`} and becomes LEADING.`
         : `S${leader} learns that a quorum has already chosen it, and becomes LEADING.`;
     const stale =
       outdated.length > 0 ? ` But ${withVerb(outdated, "has", "have")} already stopped supporting S${leader}.` : "";
     return `${how}${stale}${followers.length > 0 ? ` ${withVerb(followers, "is", "are")} FOLLOWING it.` : ""}`;
   },
   follows: ({ sids, leader, leaderState, observes, isCounted }: Claim<"follows">) => {
-    const decides = `${isCounted ? `${withVerb(sids, "counts", "count")} a quorum for` : withVerb(sids, "chooses", "choose")} S${leader} and ${pluralForm(sids, "becomes", "become")} ${observes ? "OBSERVING" : "FOLLOWING"}`;
+    const decides = `${isCounted ? `${withVerb(sids, "sees", "see")} a quorum of votes for` : withVerb(sids, "chooses", "choose")} S${leader} and ${pluralForm(sids, "becomes", "become")} ${observes ? "OBSERVING" : "FOLLOWING"}`;
     if (leaderState === undefined || leaderState === "LEADING") return `${decides}.`;
     return `${decides}, but S${leader} is ${leaderState === "LOOKING" ? "still LOOKING" : leaderState === "DOWN" ? "down" : `itself ${leaderState}`}.`;
   },
@@ -266,10 +270,16 @@ export const en = {
   whyJoins: "A leader with a quorum is not replaced, even by a better vote.",
   serves: ({ leader }: Claim<"serves">) => `S${leader} has synchronized with a quorum and now serves clients.`,
   noServiceBefore: (ms: number) => `No leader served clients for the first ${duration(ms)}.`,
-  outage: (outage: Outage, timeout: SyncTimeout | undefined) => `${capitalize(service.outage(outage, timeout))}.`,
+  outage: (outage: Outage, timeout: SyncTimeout | undefined) => {
+    const { ms, tooFewMs, servingMs, leader, revival } = outage;
+    if (revival || (ms !== tooFewMs && ms !== servingMs)) return `${capitalize(service.outage(outage, timeout))}.`;
+    // The outage had a single phase, so a list of phases would repeat the total.
+    const until = ms === servingMs ? `S${leader} began to serve them` : "enough servers were back";
+    return `${capitalize(service.noService([outage]))}, until ${until}.`;
+  },
   /** Describes an outage without an election: the paused leader resumed before its followers timed out. */
   resumedInTime: (outage: Outage, { syncLimit, tickTime }: SyncTimeout) =>
-    `${capitalize(service.noService([outage]))}. Followers start an election only after ${formatThousands(syncLimit * tickTime)} ms of silence (syncLimit ${syncLimit} × tickTime ${tickTime}).`,
+    `${capitalize(service.noService([outage]))}. No new leader was elected: followers start an election only after ${formatThousands(syncLimit * tickTime)} ms of silence (syncLimit ${syncLimit} × tickTime ${tickTime}).`,
   twoLeaders: ({ sids, ms, isOver }: Claim<"two-leaders">) =>
     `${shortServers(sids)} are now ${sids.length === 2 ? "both" : "all"} LEADING.${isOver ? ` This lasts ${duration(ms)}.` : ""}`,
   /**
@@ -280,8 +290,15 @@ export const en = {
     isLog
       ? "If all servers have the same member list and unique ids, only one leader can have a quorum of followers and commit writes. Run zk-elect diagnose to check."
       : "Only one leader can have a quorum of followers and commit writes. A leader without a quorum gives up after initLimit ticks, or after syncLimit ticks if it was already serving clients.",
-  noQuorum: ({ sids, support }: Claim<"no-quorum">) =>
-    `${withVerb(sids, "stays", "stay")} LOOKING: ${support.guessed ? `the best candidate has only ${votesOf(support)}` : `${votesOf(support)} ${pluralForm(support.have, "is", "are")} not a quorum`}.`,
+  noQuorum: ({ sids, support }: Claim<"no-quorum">) => {
+    const stays = `${withVerb(sids, "stays", "stay")} LOOKING`;
+    if (support.guessed) return `${stays}: the best candidate has only ${votesOf(support)}.`;
+    if (support.unit === "groups")
+      return `${stays}: the best candidate has ${votesOf(support)}, which is not a quorum.`;
+    if (support.have === 0)
+      return `${stays}: no voting member's vote has been counted for ${pluralForm(sids, "its", "their")} candidate.`;
+    return `${stays}: ${votesOf(support)} ${pluralForm(support.have, "is", "are")} not a quorum.`;
+  },
   down: ({ sids, reason, wasLeading }: Claim<"down">) => {
     const verb = reason === "crash" ? withVerb(sids, "goes down", "go down") : withVerb(sids, "exits", "exit");
     return `${wasLeading ? "Leader " : ""}${verb}.`;

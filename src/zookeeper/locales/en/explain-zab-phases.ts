@@ -18,10 +18,10 @@ function zxidsText({ count, zxids }: ZxidListText): string {
   return count <= 2 ? zxids.join(" and ") : `${zxids[0]} to ${zxids.at(-1)}`;
 }
 
-/** Names transactions, such as "transactions 1:9 and 1:10" or "transactions 1:9 to 1:508 (500 in total)". */
+/** Names transactions, such as "the transaction with zxid 1:9" or "the 500 transactions with zxids 1:9 to 1:508". */
 function transactions(txns: ZxidListText): string {
-  const many = txns.count > 2 ? ` (${txns.count} in total)` : "";
-  return `${pluralForm(txns.count, "transaction", "transactions")} ${zxidsText(txns)}${many}`;
+  const many = txns.count > 2 ? `${txns.count} ` : "";
+  return `the ${many}${pluralForm(txns.count, "transaction with zxid", "transactions with zxids")} ${zxidsText(txns)}`;
 }
 
 const Transactions = (txns: ZxidListText) => `T${transactions(txns).slice(1)}`;
@@ -86,7 +86,7 @@ export const zab = {
     `The highest epoch that ${servers(responders)} had accepted was ${highestEpoch}. S${leader} adds 1 and proposes epoch ${epoch}. ${
       accepted.length === 0
         ? "No other server has accepted the new epoch yet."
-        : `${servers(accepted)} ${pluralForm(accepted, "accepts", "accept")} the new epoch, but S${leader} has not yet received acknowledgements from a quorum.`
+        : `${servers(accepted)} ${pluralForm(accepted, "accepts", "accept")} the new epoch. But S${leader} needs acknowledgements from a quorum, and too few have arrived so far.`
     }`,
   refused: (leader: number, from: number, ahead: readonly [string, string] | undefined) =>
     `S${leader} rejects S${from}, because S${from} has a newer epoch or newer data${ahead ? ` (${ahead[0]} > ${ahead[1]})` : ""}. A leader must be at least as up to date as its followers.`,
@@ -101,7 +101,7 @@ export const zab = {
    */
   lacked: ({ sids, leader, received }: SyncDescription) =>
     received
-      ? `${servers(sids)} ${pluralForm(sids, "lacks", "lack")} ${transactions(received)} and ${pluralForm(sids, "gets", "get")} ${it(received)} from S${leader} (DIFF).`
+      ? `${servers(sids)} ${pluralForm(sids, "lacks", "lack")} ${transactions(received)}. Leader S${leader} sends only what is missing (DIFF mode).`
       : "",
   /** Describes a TRUNC, and the transactions that are sent after it, if any. */
   truncated: ({ sids, leader, discarded, inTree, received, to }: SyncDescription) => {
@@ -109,7 +109,7 @@ export const zab = {
     const cuts = `${pluralForm(sids, "truncates its log", "truncate their logs")}${end} (TRUNC)`;
     const gets = received ? `, and ${pluralForm(sids, "gets", "get")} ${transactions(received)} instead` : "";
     const keeps = inTree
-      ? ` But ${pluralForm(sids, "it keeps", "they keep")} ${transactions(inTree)} in ${pluralForm(sids, "its data tree", "their data trees")} permanently. TRUNC shortens only the log. The server then reloads its last snapshot, which still contains ${theTransactions(inTree)} (ZOOKEEPER-1549).`
+      ? ` Even so, clients of ${servers(sids)} keep seeing ${transactions(inTree)} permanently. This is a bug (ZOOKEEPER-1549): after a server truncates its log, it reloads its last snapshot, which still contains ${theTransactions(inTree)}.`
       : "";
     return discarded
       ? `${servers(sids)} ${pluralForm(sids, "has", "have")} ${transactions(discarded)}, which leader S${leader} never had. So ${servers(sids)} ${cuts}${gets}.${keeps}`
@@ -123,13 +123,15 @@ export const zab = {
   snapshot: ({ sids, leader, from, to, discarded, inTree }: SyncDescription, why: string | undefined) => {
     const last = `The last zxid of ${servers(sids)}${from === undefined ? "" : ` (${from})`}`;
     const reasons: Record<string, string> = {
-      "too-far": `${last} is too old. Leader S${leader} can send individual transactions only if they are recent`,
-      "other-epoch": `${last} is not in the log of leader S${leader}. S${leader} has already written in a later epoch and cannot use TRUNC to remove the extra transactions`,
+      "too-far": `${last} is older than any transaction that leader S${leader} can still send one by one`,
+      "other-epoch": `${last} is not in the log of leader S${leader}, and the leader's log continues in a later epoch. In this case, ZooKeeper does not remove extra transactions by truncating a log (TRUNC)`,
       unknown: `Leader S${leader} cannot send the transactions that come after the last zxid of ${servers(sids)}${from === undefined ? "" : ` (${from})`}`,
     };
     const reason = why === undefined ? undefined : reasons[why];
-    const receives = `${pluralForm(sids, "receives", "receive")} leader S${leader}'s snapshot${to === undefined ? "" : `, up to zxid ${to}`} (SNAP)`;
-    const drops = discarded ? ` This discards ${transactions(discarded)}, which leader S${leader} never had.` : "";
+    const receives = `${pluralForm(sids, "receives", "receive")} a full snapshot from leader S${leader} (SNAP mode)${to === undefined ? "" : `, with all data up to zxid ${to}`}`;
+    const drops = discarded
+      ? ` The snapshot replaces the old data, including ${transactions(discarded)}, which leader S${leader} never had.`
+      : "";
     const comes = inTree
       ? ` The snapshot contains ${transactions(inTree)}. Earlier, S${leader} truncated ${it(inTree)} from its log, but kept ${it(inTree)} in its data tree.`
       : "";
@@ -144,7 +146,7 @@ export const zab = {
 
   notEstablished: (leader: number, epoch: number, sids: readonly number[], support: Support) =>
     support.have >= support.need
-      ? `${servers(sids)} ${pluralForm(sids, "has", "have")} written epoch ${epoch} to disk. ${quorum(support)}. But S${leader} has not yet received acknowledgements from a quorum, so the epoch does not begin.`
+      ? `${servers(sids)} ${pluralForm(sids, "has", "have")} written epoch ${epoch} to disk. ${quorum(support)}. But too few of their acknowledgements have reached the elected leader, S${leader}, so the epoch has not begun.`
       : `Only ${servers(sids)} ${pluralForm(sids, "has", "have")} written epoch ${epoch} to disk. ${quorum(support)}. So the epoch does not begin.`,
   establishedLater: (leader: number, epoch: number) =>
     `A quorum has now answered leader S${leader}, so epoch ${epoch} begins.`,
@@ -152,11 +154,11 @@ export const zab = {
   logged: (txns: ZxidListText, leader: number, sids: readonly number[], support: Support) => {
     const enough = support.have >= support.need;
     return enough
-      ? `${Transactions(txns)} ${is(txns)} logged on ${servers(sids)}. ${quorum(support)}. But leader S${leader} does not know about the quorum, and has not committed ${theTransactions(txns)}.`
+      ? `${Transactions(txns)} ${is(txns)} logged on ${servers(sids)}. ${quorum(support)}. But too few of their acknowledgements have reached leader S${leader}, so it has not committed ${theTransactions(txns)}.`
       : `${Transactions(txns)} ${is(txns)} logged only on ${servers(sids)}. ${quorum(support)}. Nothing is committed.`;
   },
   survived: (txns: ZxidListText, electors: HoldersAndVoters) =>
-    `${Transactions(txns)} ${was(txns)} logged on ${servers(electors.sids)}, but not committed. ${votersHad(theTransactions(txns), electors)} The highest zxid wins the election, so S${electors.leader} has ${it(txns)} too. S${electors.leader} commits ${theTransactions(txns)} when it starts to serve clients.`,
+    `${Transactions(txns)} ${was(txns)} logged on ${servers(electors.sids)}, but not committed. ${votersHad(theTransactions(txns), electors)} Within one epoch, a server with ${theTransactions(txns)} never votes for a server that lacks ${it(txns)}. The winner, S${electors.leader}, has ${it(txns)} and commits ${it(txns)} when it starts to serve clients.`,
   /**
    * Explains why the new leader lacks some transactions. If `doubt` is true, the text warns that they may have been
    * committed before the recorded events began.
@@ -168,13 +170,13 @@ export const zab = {
   committedLost: (txns: ZxidListText, leader: number, wiped: readonly number[]) =>
     `${lostWithDisks(txns, wiped)} Leader S${leader} starts without ${theTransactions(txns)}. Committed transactions are safe only as long as a majority of the servers keep their disks.`,
   kept: (zxid: string, electors: HoldersAndVoters) =>
-    `No committed transaction is lost. A quorum (${servers(electors.sids)}) had logged all transactions up to zxid ${zxid}, and any two quorums share a server. ${votersHad("these transactions", electors)} Within one epoch, a server without these transactions has a lower zxid and cannot win.`,
-  undone: (txns: ZxidListText, { leader, sids, voters, both }: HoldersAndVoters) =>
-    `${Transactions(txns)} ${was(txns)} logged by ${servers(sids)} and committed, but ${is(txns)} lost. S${leader} won without ${theTransactions(txns)}, because S${leader} has a newer epoch, and the epoch is compared before the zxid.${both.length === 0 ? "" : ` ${votersHad(theTransactions(txns), { leader, sids, voters, both })}`} This is a known bug in ZooKeeper up to 3.8.4 and 3.9.1 (ZOOKEEPER-4643). A follower saves its new currentEpoch before it saves the leader's transactions. If the follower crashes in between, it has a new epoch but old data. Later releases save the transactions first.`,
+    `No committed transaction is lost. A quorum (${servers(electors.sids)}) had logged all transactions up to zxid ${zxid}. An election also needs a quorum, so at least one of its voters has them. Within one epoch, such a voter never votes for a server that lacks them. ${votersHad("these transactions", electors)}`,
+  undone: (txns: ZxidListText, { leader, sids, both }: HoldersAndVoters) =>
+    `${Transactions(txns)} ${was(txns)} logged by ${servers(sids)} and committed, but ${is(txns)} lost. S${leader} lacked ${theTransactions(txns)} but won, because S${leader} has a newer epoch, which counts more than the zxid.${both.length === 0 ? "" : ` Even ${servers(both)}, which had ${theTransactions(txns)}, voted for S${leader}.`} The cause is a known bug in ZooKeeper up to 3.8.4 and 3.9.1 (ZOOKEEPER-4643). A follower saves its new currentEpoch before it saves the leader's transactions. If the follower crashes in between, it has a new epoch but old data. Later releases save the transactions first.`,
   keptAgain: (zxid: string, { leader, both }: HoldersAndVoters) =>
     `All committed transactions (up to zxid ${zxid}) are kept, because ${servers(both)} had them and voted for S${leader}.`,
   snapshotVotes: (sids: readonly number[], zxid: string, leader: number, epoch: number) =>
-    `${servers(sids)} ${pluralForm(sids, "votes", "vote")} with zxid ${zxid} because ${pluralForm(sids, "it", "they")} received a snapshot from leader S${leader}. This zxid only marks the start of epoch ${epoch}; no transaction has it. A server that gets no snapshot keeps the zxid of its last transaction.`,
+    `${servers(sids)} received a snapshot from leader S${leader}, which set ${pluralForm(sids, "its", "their")} last zxid to ${zxid}. That zxid is not a transaction: it only marks the start of epoch ${epoch}. ${servers(sids)} ${pluralForm(sids, "votes", "vote")} with it anyway. A server that gets no snapshot keeps the zxid of its last transaction.`,
 
   fates: {
     lost: (
@@ -194,9 +196,9 @@ export const zab = {
       const only = doubt
         ? `${logged}, and ${is(txns)} lost. ${pluralForm(txns.count, "It", "They")} may have been committed before the trace begins.`
         : `${logged}, and ${is(txns)} never committed.`;
-      const without = `${only} Leader S${leader} started without ${theTransactions(txns)}.`;
+      const without = `${only} S${leader} did not have ${theTransactions(txns)} when it became the leader.`;
       if (inTree.length > 0)
-        return `${only} ${servers(inTree)} ${pluralForm(inTree, "has", "have")} truncated ${theTransactions(txns)} from the log, but ${pluralForm(inTree, "keeps", "keep")} ${it(txns)} in the data tree.`;
+        return `${only} ${servers(inTree)} ${pluralForm(inTree, "has", "have")} removed ${theTransactions(txns)} from the log, but clients of ${servers(inTree)} keep seeing ${it(txns)}.`;
       if (left.length > 0 && dropped.length === 0) return without;
       if (left.length > 0)
         return `${only} ${servers(dropped)} ${pluralForm(dropped, "has", "have")} dropped ${theTransactions(txns)}, but ${servers(left)} still ${pluralForm(left, "has", "have")} ${it(txns)}.`;
@@ -207,13 +209,13 @@ export const zab = {
     survived: (txns: ZxidListText, leader: number, sids: readonly number[]) =>
       `${Transactions(txns)} ${was(txns)} logged on ${servers(sids)}, but not committed. The new leader, S${leader}, has ${theTransactions(txns)} and commits ${it(txns)}.`,
     undone: (txns: ZxidListText, leader: number, sids: readonly number[]) =>
-      `${Transactions(txns)} ${was(txns)} committed on ${servers(sids)}, but ${is(txns)} lost. Leader S${leader} won with a newer epoch, and started without ${theTransactions(txns)}.`,
+      `${Transactions(txns)} ${was(txns)} committed on ${servers(sids)}, but ${is(txns)} lost. Leader S${leader} lacked ${theTransactions(txns)}, but won because its epoch was newer.`,
     open: (txns: ZxidListText, sids: readonly number[], support: Support) =>
       `${Transactions(txns)} ${is(txns)} logged only on ${servers(sids)}. ${quorum(support)}${support.have >= support.need ? `, but ${theTransactions(txns)} ${is(txns)} not committed yet` : ""}.`,
     committedLost: lostWithDisks,
-    kept: (zxid: string) => `All committed transactions (up to zxid ${zxid}) are kept.`,
+    kept: (zxid: string) => `All committed transactions are kept, up to the one with zxid ${zxid}.`,
     snapshot: (sids: readonly number[], zxid: string) =>
-      `No transaction has zxid ${zxid}. ${servers(sids)} received this zxid with a snapshot when ${pluralForm(sids, "it", "they")} joined.`,
+      `${servers(sids)} got zxid ${zxid} from a snapshot when ${pluralForm(sids, "it", "they")} joined. That zxid marks the start of an epoch, not a transaction.`,
   },
 };
 

@@ -79,17 +79,17 @@ export const en: LessonMessages = {
       ],
     },
     epoch: {
-      title: "two numbers that are easy to confuse",
+      title: "epoch versus election epoch",
       lines: [
-        "Each new leader starts a higher epoch, so its writes count as the newest.",
-        "So votes are compared by epoch (shown as e1, e2), then by zxid, then by id.",
-        "The election epoch (n.round in logs) is different: it only counts elections.",
-        "n.round never decides who wins. A round in the table is one exchange of votes.",
+        "Each new leader starts a higher epoch. The table shows epochs as e1 and e2.",
+        "Votes are compared by epoch first, because a later leader's writes are newer.",
+        "Only if the epochs are equal does the zxid decide, and then the server id.",
+        "The election epoch (n.round in logs) only counts elections. It picks no winner.",
         "Here S3 restarts. Only S3 has the write with zxid 9, but S3 missed epoch 2 (e2):",
       ],
     },
     wait: {
-      title: "waiting 200 ms for a better vote",
+      title: "why servers wait for a better vote",
       lines: [
         "A majority does not end the election at once: a better vote may be on its way.",
         "So a server decides only after it has received nothing new for 200 ms.",
@@ -109,7 +109,7 @@ export const en: LessonMessages = {
       ],
     },
     serving: {
-      title: "from elected to serving",
+      title: "how a new leader starts to serve",
       lines: [
         "An elected leader does not serve at once. First, a majority must follow it.",
         "The leader starts a new epoch: the highest epoch in that majority, plus one.",
@@ -129,7 +129,7 @@ export const en: LessonMessages = {
       ],
     },
     pause: {
-      title: "dead, or only slow?",
+      title: "is the leader dead, or only slow?",
       lines: [
         "No server can tell whether another one is dead, paused, or cut off.",
         "So if the leader is silent for several seconds, its followers elect a new one.",
@@ -151,21 +151,21 @@ export const en: LessonMessages = {
     others: {
       title: "how other systems elect a leader",
       lines: [
-        "Raft: the first server to time out asks for votes. It wins unless it lacks data.",
-        "ZooKeeper's clients each create a numbered znode, and the lowest number leads.",
-        "If all clients watch one znode, a failure wakes them all (the herd effect).",
-        "Kafka with ZooKeeper: the first broker to create a znode becomes the controller.",
+        "Clients of ZooKeeper elect by creating numbered znodes: the lowest number leads.",
+        "If these clients all watch one znode, a failure wakes them all (herd effect).",
+        "In Kafka with ZooKeeper, the first broker to create a znode is the controller.",
+        "In Raft, a server that times out asks for votes. Servers with newer logs refuse.",
         "Here is how Raft handles the failure from lesson 3:",
       ],
     },
     logs: {
-      title: "votes in real logs",
+      title: "how to read votes in real logs",
       lines: [
         "A server logs each vote that it receives: n.leader:2, n.round:0x2, n.zxid:0x8.",
         "That is a vote for S2 (zxid 8) in election 2. n.state is the sender's state.",
         "zk-elect trace logs/ | zk-elect explain shows why your servers chose a leader.",
         "zk-elect diagnose logs/ shows what is wrong with your servers and how to fix it.",
-        "In the election below, S1 receives that vote from S2:",
+        "In the election below, S1 receives the vote (2, 8) for S2:",
       ],
     },
     live: {

@@ -1,15 +1,15 @@
 import type { MythGroup, MythId } from "../../teaching/content/misconceptions.ts";
 
 /**
- * The text of a common misconception (`claim`) and of its correction (`truth`). The first sentence of `truth` is also a
- * quiz answer.
+ * The text of a common misconception (`claim`) and of its correction (`truth`). A quiz question may use the first
+ * sentence of `truth` as its correct answer.
  */
 interface MythText {
   readonly claim: string;
   readonly truth: string;
 }
 
-/** The English texts of the extra misconceptions that only `zk-elect rules --myths` lists. */
+/** The English texts of common misconceptions, for `zk-elect rules --myths`. A few more are in `election-rules.ts`. */
 export const en = {
   title: "Common misconceptions",
   note: "each with a command that demonstrates it",
@@ -23,14 +23,14 @@ export const en = {
 
   myths: {
     "newest-for-speed": {
-      claim: "The newest write wins so that less data must be copied.",
+      claim: "The server with the newest write wins so that less data must be copied.",
       truth:
-        "The newest write wins so that no confirmed write is lost: a server that has the write never votes for a server that lacks it.",
+        "The server with the newest write wins so that no confirmed write is lost. A server that has a confirmed write never votes for a server that lacks it.",
     },
     "second-to-start": {
       claim: "The second server to start usually leads.",
       truth:
-        "Once a majority is up, the running server with the newest write leads. On a tie, the highest id wins. For example, if new servers start in id order, S2 wins in an ensemble of three, but S3 wins in an ensemble of five.",
+        "Once a majority is up, the running server with the newest write leads. On a tie, the highest id among the running servers wins. Suppose that new servers start in id order. In an ensemble of three, S2 wins, because S1 and S2 are already a majority. In an ensemble of five, S3 wins.",
     },
     "half-survives": {
       claim: "ZooKeeper works as long as half of the servers are up.",
@@ -67,7 +67,7 @@ export const en = {
     "result-is-sent": {
       claim: "After the election, the result is sent to all servers.",
       truth:
-        "No server sends a result: each server counts the votes that it receives. After it decides, a server only replies to servers that are still LOOKING.",
+        "No server announces the winner: each server counts the votes that it receives. After a server has chosen a leader, it sends its vote only in reply to servers that are still LOOKING.",
     },
     "late-vote-loses": {
       claim: "A server that starts late is outvoted by the others.",
@@ -85,9 +85,9 @@ export const en = {
         "The election round and the leader's epoch are different numbers. The round increases when a server starts an election. The epoch increases when a leader has gathered its followers.",
     },
     "vote-has-two-rounds": {
-      claim: "A vote contains two election rounds: the sender's and the proposed server's.",
+      claim: "A vote carries two round numbers: the sender's and the proposed server's.",
       truth:
-        "A vote contains only one election round: the sender's. The proposed server's number in the vote is its peerEpoch, which shows how recent its data is.",
+        "A vote carries only one round number, which is the sender's. The field that looks like a second round number is the peerEpoch, which shows how recent the proposed server's data is.",
     },
     "zxid-is-checked": {
       claim: "A vote is valid if its zxid is valid.",
@@ -129,18 +129,18 @@ export const en = {
         "During an election, clients must wait. Servers answer reads only if -Dreadonlymode.enabled=true is set, and only after the election has lasted at least 2 s.",
     },
     "starts-each-time": {
-      claim: "Each election restarts FastLeaderElection.",
+      claim: "Each election restarts the election's threads (FastLeaderElection).",
       truth: "The election's threads start once, when the server starts. An election only calls lookForLeader().",
     },
     "server-leads": {
-      claim: "A leader runs new LeaderZooKeeperServer().lead().",
+      claim: "A server starts to lead by calling new LeaderZooKeeperServer().lead().",
       truth:
         "LeaderZooKeeperServer has no lead() method. makeLeader() wraps the server in a Leader object, and lead() is a method of Leader.",
     },
     "one-election-only": {
-      claim: "lookForLeader compares every vote that it receives.",
+      claim: "The election loop (lookForLeader) compares every vote that it receives.",
       truth:
-        "lookForLeader first checks the vote's election epoch. A vote from an older election is ignored, and a vote from a newer one restarts the election.",
+        "The election loop first checks which election a vote belongs to. It ignores a vote from an older election. A vote from a newer election makes the server start again in that election.",
     },
     "id-in-zoo-cfg": {
       claim: "A server reads its id from zoo.cfg.",
@@ -152,18 +152,18 @@ export const en = {
         "Zab and Raft solve the same problem as Paxos in their own ways: both first elect a leader, which then orders all writes.",
     },
     "fast-paxos": {
-      claim: "ZooKeeper elects with basic Paxos or, by default, with fast Paxos.",
+      claim: "ZooKeeper elects its leader with fast Paxos by default, or with basic Paxos.",
       truth:
-        "ZooKeeper uses neither kind of Paxos. Its only algorithm is FastLeaderElection: servers adopt better votes until more than half have the same vote.",
+        "ZooKeeper uses neither fast Paxos nor basic Paxos. Its only election algorithm is FastLeaderElection: servers adopt better votes until more than half have the same vote.",
     },
     "named-candidates": {
       claim: "In Raft, an administrator chooses the candidates.",
       truth: "Any server becomes a candidate if it has not heard from a leader for a while.",
     },
     "only-candidates": {
-      claim: "In Zab any server can win, but in Raft only candidates can.",
+      claim: "Zab lets any server run for leader, but Raft lets only some run.",
       truth:
-        "Any server can win in both Zab and Raft. In Raft, a server only needs a log that is at least as new as its voters' logs. In Zab, all servers are candidates and the best vote wins.",
+        "Both Zab and Raft let any server run for leader. To win in Raft, a candidate needs a log that is at least as new as its voters' logs. In ZooKeeper's Zab, all servers are candidates and the best vote wins.",
     },
     "kafka-no-herd": {
       claim: "Kafka's controller election has no herd effect.",
@@ -181,7 +181,7 @@ export const en = {
     "all-preferred": {
       claim: "All five of Kafka's leader selectors pick the preferred replica.",
       truth:
-        "Only one of Kafka's leader selectors picks the preferred replica. The others pick a live, in-sync replica, and NoOpLeaderSelector is never called.",
+        "Kafka has five strategies (selectors) for choosing a partition's leader, and only one picks the preferred replica. That is the first assigned replica. Three others pick a live, in-sync replica. The fifth, NoOpLeaderSelector, is never called.",
     },
   } satisfies Record<MythId, MythText>,
 

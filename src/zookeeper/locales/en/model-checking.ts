@@ -6,11 +6,11 @@ const count = (n: number, noun: string) => `${formatThousands(n)} ${noun}${n ===
 
 function describeDelays({ wait, slow }: CheckBounds): string {
   if (slow !== undefined)
-    return `at most ${plural(slow, "slow connection")} (the other connections deliver in a fixed order)`;
+    return `at most ${plural(slow, "connection is", "connections are")} slow, and messages on the others always arrive in the same order`;
   return {
     any: "any message delay",
-    own: "a server's timer expires only after all messages to that server have arrived",
-    all: "timers expire only after all messages to all servers have arrived",
+    own: "a server stops waiting only when no message is on its way to it",
+    all: "a server stops waiting only when no message is on its way to any server",
   }[wait];
 }
 
@@ -35,21 +35,18 @@ export const en = {
       return sids.length === 0
         ? "no winner was found."
         : `${anyServer(sids)} can win. Other servers may also be able to win.`;
-    if (sids.length === 0) return "no server wins in any run that was checked.";
-    return sids.length === 1
-      ? `only S${sids[0]} can win in the runs that were checked.`
-      : `${anyServer(sids)} can win.`;
+    if (sids.length === 0) return "no server can win, under the assumptions below.";
+    return sids.length === 1 ? `only S${sids[0]} can win, under the assumptions below.` : `${anyServer(sids)} can win.`;
   },
-  searched: (states: number) => `Searched all ${count(states, "state")}.`,
+  searched: (states: number) => `Searched all ${count(states, "election state")}.`,
   stopped: (states: number, depth: number) =>
     `Incomplete: the search stopped after ${count(states, "state")}, at a depth of ${count(depth, "step")}.`,
   walked: (walks: number, seed: number) =>
-    `Incomplete: the search tried only ${count(walks, "random walk")} (seed ${seed}).`,
-  bounds: (bounds: CheckBounds) => `Search bounds: ${describeDelays(bounds)}, ${describeFaults(bounds)}.`,
-  ignoresNetwork:
-    "The check ignores the scenario's latency and message loss. It uses its own bounds on delays and faults.",
+    `Incomplete: the search tried only ${count(walks, "random message order")} (seed ${seed}).`,
+  bounds: (bounds: CheckBounds) => `Assumptions: ${describeDelays(bounds)}; ${describeFaults(bounds)}.`,
+  ignoresNetwork: "The check ignores the scenario's latency and message loss. It uses these assumptions instead.",
 
-  verdicts: { violated: "VIOLATED", holds: "holds within the bounds", unknown: "no violation found" },
+  verdicts: { violated: "VIOLATED", holds: "holds under assumptions", unknown: "no violation found" },
   properties: {
     agreement: "all servers choose the same leader",
     "one-leader": "at most one server is LEADING",
@@ -57,21 +54,22 @@ export const en = {
   } satisfies Record<PropertyName, string>,
 
   run: (property: PropertyName, steps: number, isShortest: boolean) =>
-    `${property} fails in ${plural(steps, "step")}${isShortest ? "" : " (shorter runs may exist)"}.`,
+    `How ${property} can fail (${plural(steps, "step")}${isShortest ? "" : "; a shorter example may exist"}):`,
   lost: (from: number, to: number) => `A vote from S${from} to S${to} is lost.`,
-  decidesEarly: (sid: number, better: number) => `S${sid} decides before any vote for S${better} reaches it.`,
+  decidesEarly: (sid: number, better: number) => `S${sid} decides before it gets any vote for S${better}.`,
   costsTime:
     "Clients wait longer, but lose no data. A leader without a quorum of followers never commits a write, and gives up after initLimit ticks.",
   risksData: "Too many servers have newer data than the leader, so the leader may lack committed writes.",
-  traceHint: (property: PropertyName) => `To see how a run ends, add: --counterexample ${property} | zk-elect table`,
+  traceHint: (property: PropertyName) =>
+    `For the full example, rerun with: --counterexample ${property} | zk-elect table`,
   slowHint:
-    "A run with more slow connections may still violate a checked property. To search for such runs, try --walks 100000.",
+    "If more connections are slow than assumed, a property above may still fail. To look for such a case in random message orders, try --walks 100000.",
   incompleteHint: "To search further, raise --states, or try --slow 2 or --walks 100000.",
 
-  noCounterexample: (property: PropertyName) => `no run that violates the property ${property} was found.`,
+  noCounterexample: (property: PropertyName) => `the search found no example in which the ${property} property fails.`,
   searching: (states: number, depth: number, megabytes: number) =>
     `${count(states, "state")}, depth ${depth}, ${megabytes} MB`,
-  walking: (done: number, of: number) => `${formatThousands(done)} of ${count(of, "walk")}`,
+  walking: (done: number, of: number) => `${formatThousands(done)} of ${count(of, "random order")}`,
 };
 
 export type CheckMessages = typeof en;

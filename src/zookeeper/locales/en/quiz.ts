@@ -1,27 +1,29 @@
-import { duration, list, plural, pluralForm, servers } from "../../../locales/en/grammar.ts";
+import { capitalize, duration, list, plural, pluralForm, servers } from "../../../locales/en/grammar.ts";
 import type { Support } from "../../../trace/cluster/count-votes-toward-quorum.ts";
 import { groupBy } from "../../../trace/query/group-array-by-key.ts";
 import type { DecisionTiming, LearnerDataOutcome, Mistake } from "../../teaching/quiz-questions/question-types.ts";
+import { candidate, labelledPairs, labelledVote, type VoteText } from "./votes-in-sentences.ts";
 
 /** A vote that a server receives in a quiz question. */
 interface ReceivedVoteText {
   readonly from: number;
-  readonly vote: string;
+  readonly vote: VoteText;
   readonly election: { readonly epoch: number; readonly isNewer: boolean } | undefined;
 }
 
-const times = (count: number) => ["never", "once", "twice"][count] ?? `${count} times`;
+const describeVoteChanges = (count: number) =>
+  count === 0 ? "not changed its vote" : `changed its vote ${["once", "twice"][count - 1] ?? `${count} times`}`;
 
 /** Lists received votes, grouped by the election that they come from. */
 function listReceivedVotes(heard: readonly ReceivedVoteText[]): string {
   const groups = groupBy(heard, ({ election }) => String(election?.epoch));
   const texts = groups.map((group) => {
     const [{ election }] = group;
-    const votes = list(group.map(({ from, vote }) => `${vote} from S${from}`));
+    const votes = list(group.map(({ from, vote }) => `${labelledVote(vote)} from S${from}`));
     if (!election) return votes;
     return `${votes}, which ${pluralForm(group, "is", "are")} ${election.isNewer ? "already" : "still"} in election ${election.epoch}`;
   });
-  return texts.join("; ");
+  return texts.join(", and ");
 }
 
 /** The quiz messages, in English. */
@@ -32,22 +34,22 @@ export const en = {
 
   vote: (
     sid: number,
-    holds: string,
+    holds: VoteText,
     election: number | undefined,
     hasQuorum: boolean,
     heard: readonly ReceivedVoteText[],
   ) => {
     const where = election === undefined ? "" : `, in election ${election}`;
     const already = hasQuorum ? ` That vote has a majority, and S${sid} is waiting for a better one.` : "";
-    return `S${sid} has the vote ${holds}${where}.${already} Then it receives ${listReceivedVotes(heard)}. What is its vote now?`;
+    return `S${sid} has the vote ${labelledVote(holds)}${where}.${already} Then it receives ${listReceivedVotes(heard)}. What is its vote now?`;
   },
   /**
    * Builds the quiz question "Who leads in the end?". The text first names the current leader (`leads`) and the initial
    * `votes`, unless the caller leaves them out.
    */
-  leader: (leads: number | undefined, votes: readonly string[]) => {
+  leader: (leads: number | undefined, votes: readonly VoteText[]) => {
     const now = leads === undefined ? "" : `S${leads} leads now. `;
-    return `${now}${votes.length === 0 ? "" : `The votes are ${list(votes)}. `}Who leads in the end?`;
+    return `${now}${votes.length === 0 ? "" : `The votes are ${labelledPairs(votes)}. `}Who leads in the end?`;
   },
   needed: (voters: number, up: number) =>
     `${plural(voters, "server")} ${pluralForm(voters, "is", "are")} configured, and ${up} of them ${pluralForm(up, "is", "are")} up. How many votes does a leader need?`,
@@ -61,7 +63,7 @@ export const en = {
     changes: number,
     newer: { readonly sid: number; readonly electionEpoch: number } | undefined,
   ) =>
-    `S${sid} was in election ${was} (n.round in logs) and then became LOOKING. Since then, S${sid} has ${newer ? `received a vote from S${newer.sid}, which is in election ${newer.electionEpoch}` : `changed its vote ${times(changes)}`}. Which election is S${sid} in now?`,
+    `Each election has a number, which ZooKeeper logs as n.round. S${sid} was in election ${was}, and then became LOOKING. Since then, S${sid} has ${newer ? `received a vote from S${newer.sid}, which is in election ${newer.electionEpoch}` : describeVoteChanges(changes)}. Which election is S${sid} in now?`,
   data: (sid: number, leader: number, own: string, leaders: string) =>
     `S${sid} starts following S${leader}. S${sid}'s last write has zxid ${own}, and S${leader}'s has zxid ${leaders}. What happens to S${sid}'s data?`,
   lastWrite: (
@@ -80,10 +82,10 @@ export const en = {
     })[moment],
   fate: (fate: LearnerDataOutcome, sid: number, leader: number) =>
     ({
-      gets: "it gets the writes that it lacks",
-      copies: "it gets a full copy of the data (a snapshot)",
-      drops: `it discards the writes that S${leader} does not have`,
-      keeps: "it stays unchanged, and only new writes are added",
+      gets: `S${sid} gets the writes that it lacks`,
+      copies: `S${sid} gets a full copy of the data (a snapshot)`,
+      drops: `S${sid} discards the writes that S${leader} does not have`,
+      keeps: `S${sid} keeps its data unchanged, and adds only new writes`,
       gives: `S${leader} copies the newer writes from S${sid}`,
     })[fate],
 
@@ -100,18 +102,18 @@ export const en = {
   explainElection: "To explain the election in this question:",
   more: "For more questions: zk-elect quiz --random",
 
-  reasons: (texts: readonly string[]) => texts.join("; "),
-  wins: (winner: string | undefined, over: readonly { readonly vote: string; readonly sign: string }[]) =>
-    `${winner ?? "it"} beats ${over.map(({ vote, sign }) => `${vote} because ${sign}`).join(", and it beats ")}`,
+  reasons: (texts: readonly string[]) => texts.map(capitalize).join(". "),
+  wins: (winner: VoteText, over: readonly { readonly vote: VoteText; readonly sign: string }[]) =>
+    `${candidate(winner)} beats ${list(over.map(({ vote, sign }) => `${candidate(vote)} because ${sign}`))}`,
   older: (sid: number) => `S${sid} ignores votes from older elections, and changes its vote only for a better one`,
-  restarts: (sid: number, election: number, initial: string) =>
-    `Election ${election} is newer, so S${sid} joins that election and starts again with its initial vote, ${initial}`,
+  restarts: (sid: number, election: number, initial: VoteText) =>
+    `Election ${election} is newer, so S${sid} joins that election and starts again with its initial vote ${labelledVote(initial)}`,
   because: {
     stays: (leader: number) =>
       `S${leader} is already the leader, and stays the leader until it fails or loses its majority`,
     noMajority: (need: number, total: number) =>
       `${need} of ${total} votes are needed, and no candidate gets that many`,
-    elected: (winner: string) => `${winner} is the best vote among the LOOKING servers`,
+    elected: (winner: VoteText) => `${candidate(winner)} is the best candidate among the LOOKING servers`,
     enough: (leader: number) => `more than half of the servers end up voting for S${leader}`,
     unheard: (leader: number, sids: readonly number[]) =>
       `S${leader} has enough votes, and the better ${pluralForm(sids, "vote", "votes")} of ${servers(sids)} ${pluralForm(sids, "does", "do")} not arrive in time`,
@@ -124,11 +126,11 @@ export const en = {
       newer
         ? "a server that receives a vote from a newer election joins that election"
         : "the election number increases by one when a server becomes LOOKING, not when it changes its vote",
-    data: (fate: LearnerDataOutcome, leader: number) =>
+    data: (fate: LearnerDataOutcome, sid: number, leader: number) =>
       fate === "drops"
-        ? `a follower must match the log of leader S${leader}, so it discards the writes that S${leader} lacks`
+        ? `a follower's log must match the log of its leader, S${leader}`
         : fate === "copies"
-          ? `S${leader} can no longer send all the missing writes one by one`
+          ? `S${leader} can no longer send S${sid} the missing writes one by one`
           : `S${leader} sends its followers the writes that they lack`,
     lastWrite: "the new leader keeps all writes that are in its own log, and no other writes",
   },
@@ -163,7 +165,7 @@ export const en = {
       "A leader never copies writes from other servers. Writes that only the joining server has are discarded.",
     "all-copied": "The leader sends a snapshot only if it can no longer send the missing writes one by one.",
     "one-by-one":
-      "A leader can send only its latest writes one by one. A server that is further behind gets a snapshot.",
+      "A leader sends missing writes one by one only if they are recent. A server that is further behind gets a snapshot.",
     "newest-write-stays":
       "A write is lost if none of the servers that elect the new leader has it. Such a write was never confirmed to a client.",
     "only-committed-stay": "The new leader cannot tell which writes were confirmed. It simply keeps its whole log.",
@@ -175,13 +177,13 @@ export const en = {
    * @param other another server, used in the example answers
    */
   open: (sid: number, other: number) =>
-    `Your turn: which single change makes S${sid} the leader? For example, type ${other}.zxid=5 to set S${other}'s last write, or ${other}.epoch=2 to set its epoch. You can also type ${other}.up, ${other}.down, or a start order. For example, start=1+2,3 starts S1 and S2 together, then S3.`,
+    `Your turn: which single change makes S${sid} the leader? Type a server's number and the change: ${other}.zxid=5 gives S${other} the zxid 5. You can use ${other}.epoch=2, ${other}.up and ${other}.down in the same way. Or type a start order: start=1+2,3 starts S1 and S2 together, then S3.`,
   openPrompt: "Your change? (Enter: show an answer, q: stop) ",
-  openRight: (sid: number, change: string) => `Right: with the change ${change}, S${sid} leads.`,
+  openRight: (sid: number, change: string) => `Right: your answer "${change}" makes S${sid} the leader.`,
   openWrong: (change: string, leader: number | null) =>
-    `Wrong: with the change ${change}, ${leader === null ? "nobody leads" : `S${leader} leads`}. Try again.`,
+    `Wrong: with your answer "${change}", ${leader === null ? "nobody leads" : `S${leader} leads`}. Try again.`,
   openSeveral: (changes: number) => `You made ${changes} changes, but one is enough. Try again.`,
-  openSmallest: (sid: number, change: string) => `For example, with the change ${change}, S${sid} leads.`,
+  openSmallest: (sid: number, change: string) => `One answer that makes S${sid} the leader is "${change}".`,
 };
 
 /** The quiz messages that each language must provide. */

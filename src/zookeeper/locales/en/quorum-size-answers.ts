@@ -22,7 +22,7 @@ interface QuorumAnswer {
 
 /** English answers to a user's questions about quorum sizes. */
 export const en = {
-  /** Answers a question about quorum sizes, with the reason. Example: "With 5 servers, 3 are needed and 2 may fail". */
+  /** Answers a question about quorum sizes, with the reason. Example: "With 5 servers, 3 must be up and 2 may fail". */
   describe(counts: QuorumCounts): QuorumAnswer {
     const { servers, needed, mayFail, failed, isSought } = counts;
     if (failed !== undefined) return afterFailures(counts, failed);
@@ -41,7 +41,9 @@ export const en = {
       };
     }
     const fewer =
-      servers % 2 === 0 ? ` An ensemble of only ${servers - 1} servers survives just as many failures.` : "";
+      servers % 2 === 0
+        ? ` A smaller ensemble of ${servers - 1} servers also survives ${plural(mayFail, "failure")}.`
+        : "";
     return {
       answer: `With ${servers} servers, ${needed} must be up and ${mayFail} may fail`,
       why: `More than half of the servers must be up and vote for the same leader. Observers do not count.${fewer}`,

@@ -1,6 +1,7 @@
 import { capitalize, list, pluralForm, servers } from "../../../locales/en/grammar.ts";
 import type { ServerState } from "../../../trace/format/events.ts";
-import type { NoChange } from "../../what-if/result-types.ts";
+import type { NoChange, StartOrder } from "../../what-if/result-types.ts";
+import { candidate, labelledPairs, type VoteText } from "./votes-in-sentences.ts";
 
 /** One change to a scenario, with its values formatted for display. */
 export interface ChangeText {
@@ -20,19 +21,21 @@ export interface ChangeText {
 
 /** What a server did at the moment when a `--what-if` run first differs from the original run. */
 export type ActionText =
-  | { readonly kind: "votes"; readonly vote: string }
-  | { readonly kind: "changes"; readonly vote: string; readonly sign: string }
+  | { readonly kind: "votes"; readonly vote: VoteText }
+  | { readonly kind: "changes"; readonly vote: VoteText; readonly sign: string }
   /** The server joined a newer election and cast this vote in it. */
-  | { readonly kind: "election"; readonly epoch: number; readonly vote: string }
+  | { readonly kind: "election"; readonly epoch: number; readonly vote: VoteText }
   | { readonly kind: "decides" | "joins" | "keeps"; readonly leader: number }
-  /** The server did not act in this run: it was `down`, cast no vote (`silent`), or chose no leader (`undecided`). */
+  /**
+   * The server did not act at this moment: it was `down`, cast no vote (`silent`), or chose no leader (`undecided`).
+   */
   | { readonly kind: "down" | "silent" | "undecided" };
 
 /** The moment at which a `--what-if` run first differs from the original run, such as "in round 2 of step 3". */
 export interface FirstDifferenceText {
   /**
    * The number of the scenario step (from 1) in which a `--what-if` run first differs from the original run. Undefined
-   * if the difference is not part of a step.
+   * if the difference is not part of a step, or if the run consists of just one step.
    */
   readonly step: number | undefined;
   readonly afterMs: number | undefined;
@@ -55,9 +58,9 @@ function changeText({ field, other, value, was }: ChangeText): string {
     case "role":
       return `${who} is ${value === "observer" ? "an observer" : "a participant"}`;
     case "start":
-      return `the start order is ${value} instead of ${was}`;
+      return `the start order is "${value}" instead of "${was}"`;
     default:
-      return `${who} has ${names[field]} ${value}${was === null ? "" : ` instead of ${was}`}`;
+      return `${who} has ${names[field]} ${value}${was === null || was === value ? "" : ` instead of ${was}`}`;
   }
 }
 
@@ -65,10 +68,11 @@ function changeText({ field, other, value, was }: ChangeText): string {
  * Describes a change that is too small to make a server win, such as "with zxid 7" if it needs zxid 8. `--why-not` uses
  * this to show that its suggestion is minimal.
  *
+ * @param sid the server that should win
  * @param instead the value that is too small, or null to describe the scenario without the change
  */
-function reducedChangeText({ field, other, was }: ChangeText, instead: string | null): string {
-  const who = other === undefined ? "it" : `S${other}`;
+function reducedChangeText(sid: number, { field, other, was }: ChangeText, instead: string | null): string {
+  const who = `S${other ?? sid}`;
   switch (field) {
     case "up":
       return `if ${who} is not up`;
@@ -79,20 +83,25 @@ function reducedChangeText({ field, other, was }: ChangeText, instead: string | 
     case "role":
       return `if ${who} stays an ${was}`;
     case "start":
-      return instead === null ? "in the original order" : `in the order ${instead}`;
+      return instead === null ? "in the original order" : `in the order "${instead}"`;
     default:
       return instead === null ? `with the original ${names[field]} ${was}` : `with ${names[field]} ${instead}`;
   }
 }
 
-function actionText(action: ActionText): string {
+/** Describes a server's first vote, such as "for itself: (sid, zxid) = (4, 7)". */
+function firstVoteText(sid: number, vote: VoteText): string {
+  return vote.sid === sid ? `for itself: ${labelledPairs([vote])}` : `for ${candidate(vote)}`;
+}
+
+function actionText(sid: number, action: ActionText): string {
   switch (action.kind) {
     case "votes":
-      return `casts the vote ${action.vote}`;
+      return `votes ${firstVoteText(sid, action.vote)}`;
     case "changes":
-      return `changes its vote to ${action.vote}${action.sign === "" ? "" : `, because ${action.sign}`}`;
+      return `changes its vote to ${candidate(action.vote, [sid])}${action.sign === "" ? "" : `, because ${action.sign}`}`;
     case "election":
-      return `joins a newer election (election epoch ${action.epoch}) and casts the vote ${action.vote}`;
+      return `joins a newer election (election epoch ${action.epoch}) and votes for ${candidate(action.vote, [sid])}`;
     case "decides":
       return `decides on S${action.leader}`;
     case "joins":
@@ -116,48 +125,54 @@ function placeText({ step, afterMs, round }: FirstDifferenceText): string {
   return step === undefined ? ` ${of}, in the decision` : ` in the decision of ${of}`;
 }
 
-const noChange: Record<NoChange, string> = {
-  log: "It is unknown which change would make this server win: an election from real logs cannot be rerun.",
-  "no-election": "No change makes this server win: no new leader was elected, so there was no election to win.",
-  "cut-off": "No change makes this server win: the other servers cannot receive its vote, even if it is the best vote.",
-  "no-quorum": "No change makes this server win: even with the best vote, it cannot get a quorum.",
-  limit: "No change makes this server win: the winner's epoch and zxid are already the highest possible.",
-  "not-found":
-    "No change was found that makes this server win. The search tried changing the server's values (such as its zxid), its role, whether it is up, and the start order.",
-};
+function noChangeText(sid: number, reason: NoChange): string {
+  const none = `zk-elect found no change that makes S${sid} win`;
+  return {
+    log: `zk-elect cannot tell which change would make S${sid} win: an election from real logs cannot be rerun.`,
+    "no-election": `${none}: no new leader was elected, so there was no election to win.`,
+    "cut-off": `${none}: the other servers cannot receive its vote, even if it is the best vote.`,
+    "no-quorum": `${none}: even with the best vote, S${sid} cannot get a quorum.`,
+    limit: `${none}: the winner's epoch and zxid are already the highest possible.`,
+    "not-found": `${none}. The search tried changing S${sid}'s values (such as its zxid), its role, whether it is up, and the start order.`,
+  }[reason];
+}
 
 /** The messages of `--what-if` and `--why-not`, in English. */
 export const en = {
-  began: (sid: number, vote: string) => `S${sid} started with the vote ${vote}.`,
-  had: (sid: number, vote: string) => `S${sid} had the vote ${vote}.`,
+  began: (sid: number, vote: VoteText) =>
+    `S${sid} started with zxid ${vote.zxid}${vote.epoch === undefined ? "" : ` and epoch ${vote.epoch}`}.`,
+  had: (sid: number, vote: VoteText) => `S${sid} first voted ${firstVoteText(sid, vote)}.`,
   leads: (sid: number) => `S${sid} did win.`,
-  lostTo: (leader: number, round: number | undefined, loss: string) =>
-    `It lost to S${leader}${round === undefined ? "" : ` in round ${round}`}: ${loss}.`,
-  lost: (loss: string) => `It did not win. ${capitalize(loss)}.`,
-  wasDown: "It was down.",
-  cameBack: (leader: number) =>
-    `It was down when S${leader} was elected. When it came back, S${leader} was already the leader. A leader keeps its role until it fails or loses its majority.`,
+  lostTo: (sid: number, leader: number, round: number | undefined, loss: string) =>
+    `S${sid} lost to S${leader}${round === undefined ? "" : ` in round ${round}`}: ${loss}.`,
+  lost: (sid: number, loss: string) => `S${sid} did not win. ${capitalize(loss)}.`,
+  wasDown: (sid: number) => `S${sid} was down.`,
+  cameBack: (sid: number, leader: number) =>
+    `S${sid} was down when S${leader} was elected. When S${sid} came back, S${leader} was already the leader. A leader keeps its role until it fails or loses its majority.`,
 
   smallest: "Smallest change",
-  changes: (changes: readonly ChangeText[]) => `This server wins if ${list(changes.map(changeText))}.`,
-  moreUp: (count: number) =>
-    `${count} more ${pluralForm(count, "server", "servers")} must be up for this server to win.`,
-  each: "Each of these changes is needed for the server to win.",
-  lesser: (change: ChangeText, instead: string | null, leader: number | null) =>
-    `${capitalize(reducedChangeText(change, instead))}, ${leads(leader)}.`,
-  none: (reason: NoChange) => noChange[reason],
-  tried: (changes: readonly ChangeText[], loss: string) =>
-    `This server does not win even if ${list(changes.map(changeText))}. ${capitalize(loss)}.`,
+  /** Formats a start order: "S1 and S2 together, then S3". */
+  startOrder: (order: StartOrder) =>
+    order.map((sids) => `${servers(sids)}${sids.length > 1 ? " together" : ""}`).join(", then "),
+  changes: (sid: number, changes: readonly ChangeText[]) => `S${sid} wins if ${list(changes.map(changeText))}.`,
+  moreUp: (sid: number, count: number) =>
+    `${count} more ${pluralForm(count, "server", "servers")} must be up for S${sid} to win.`,
+  each: (sid: number) => `Each of these changes is needed for S${sid} to win.`,
+  lesser: (sid: number, change: ChangeText, instead: string | null, leader: number | null) =>
+    `${capitalize(reducedChangeText(sid, change, instead))}, ${leads(leader)}.`,
+  none: noChangeText,
+  tried: (sid: number, changes: readonly ChangeText[], loss: string) =>
+    `S${sid} does not win even if ${list(changes.map(changeText))}. ${capitalize(loss)}.`,
 
   /**
    * Says how a `--what-if` change affects who leads. `before` is the leader of the original run, and `after` is the
-   * leader of the changed run.
+   * leader of the changed run. `changes` is empty if there are too many to list.
    */
-  outcome: (changes: string, before: number | null, after: number | null) => {
+  outcome: (changes: readonly ChangeText[], before: number | null, after: number | null) => {
+    const condition = changes.length === 0 ? "With these changes" : `If ${list(changes.map(changeText))}`;
     if (before === after)
-      return `With ${changes}, ${after === null ? "there is still no leader" : `S${after} still leads`}.`;
-    if (before === null) return `With ${changes}, S${after} leads. Without the change, there is no leader.`;
-    return `With ${changes}, ${leads(after)}${after === null ? `. Without the change, S${before} leads` : ` instead of S${before}`}.`;
+      return `${condition}, ${after === null ? "there is still no leader" : `S${after} still leads`}.`;
+    return `${condition}, ${leads(after)}. In the original run, ${leads(before)}.`;
   },
   /** Used if a `--what-if` change does not affect who leads. These messages list what it does affect. */
   differences: {
@@ -165,6 +180,7 @@ export const en = {
       `What changes: ${texts.map((text, at) => (at === 0 ? text : capitalize(text))).join(". ")}.`,
     votes: (is: string, was: string) =>
       `the votes for the leader are now ${is}. In the original run, the votes were ${was}`,
+    fields: { peerEpoch: "the epoch", zxid: "the last write (zxid)", sid: "the server id (sid)" },
     by: (is: string, was: string) => `the election is decided by ${is} instead of ${was}`,
     state: (sids: readonly number[], is: ServerState, was: ServerState) =>
       `${servers(sids)} ${pluralForm(sids, "ends", "end")} as ${is} instead of ${was}`,
@@ -192,7 +208,7 @@ export const en = {
   },
   by: { only: "no other candidate", office: "initial leader", told: "still followed" },
   parting: (place: FirstDifferenceText, sid: number, original: ActionText, changed: ActionText) =>
-    `The runs first differ${placeText(place)}. In the original run, S${sid} ${actionText(original)}. With the change, S${sid} ${actionText(changed)}.`,
+    `The runs first differ${placeText(place)}. In the original run, S${sid} ${actionText(sid, original)}. With the change, S${sid} ${actionText(sid, changed)}.`,
   otherLeader: (original: number | null, changed: number | null) =>
     `Every server votes and decides the same way in both runs. But ${leads(original)} in the original run, and ${leads(changed)} with the change.`,
   same: "The runs do not differ: with the change, every server votes and decides as before.",

@@ -3,13 +3,19 @@ import { serverCell } from "../../../locales/message-helpers/format-server-lists
 import type { Support } from "../../../trace/cluster/count-votes-toward-quorum.ts";
 
 const transactions = (count: number) => plural(count, "transaction", "transactions");
-const namedTransactions = (zxids: string, count: number) =>
-  `${pluralForm(count, "Transaction", "Transactions")} ${zxids}`;
+const theTransactions = (zxids: string, count: number) =>
+  `the ${pluralForm(count, "transaction with zxid", "transactions with zxids")} ${zxids}`;
+const namedTransactions = (zxids: string, count: number) => capitalize(theTransactions(zxids, count));
+const labelledZxids = ({ zxids, count }: { readonly zxids: string; readonly count: number }) =>
+  `${pluralForm(count, "zxid", "zxids")} ${zxids}`;
+const leftoverCopy = (on: readonly number[]) =>
+  on.length === 0 ? "" : ` A leftover copy remains only on ${servers(on)}.`;
 const groups = ({ unit }: Support) => (unit === "votes" ? "" : " groups");
 const are = (count: number) => pluralForm(count, "is", "are");
 
-/** Formats a number of writes for a narrow table cell. `count` is undefined if the trace does not show it. */
-const writes = (count: number | undefined) => (count === undefined ? "some writes" : plural(count, "write"));
+/** Says in a narrow table cell how many writes the leader lacks. `count` is undefined if the trace does not show it. */
+const hasExtraWrites = (count: number | undefined) =>
+  `has ${count === undefined ? "extra writes" : plural(count, "extra write")}`;
 
 /** The messages for the Zab phases after an election (discovery, synchronization and broadcast), in English. */
 export const en = {
@@ -44,8 +50,8 @@ export const en = {
    */
   newEpoch: (epoch: number, sids: readonly number[], highest: number | undefined) =>
     highest === undefined
-      ? `epoch ${epoch}, because the scenario gives no epoch for the quorum (${serverCell(sids)})`
-      : `new epoch ${epoch}, after epoch ${highest}, the highest accepted by ${serverCell(sids)}`,
+      ? `new epoch ${epoch}, because the scenario gives ${serverCell(sids)} no earlier epoch`
+      : `new epoch ${epoch}, because ${serverCell(sids)} had accepted epochs up to ${highest}`,
   noEpoch: (leader: number) => `leader S${leader}: no quorum accepts a new epoch`,
   inOffice: (leader: number, epoch: number | undefined) =>
     epoch === undefined
@@ -59,25 +65,24 @@ export const en = {
     `leader S${leader}, epoch ${epoch}; a write commits when a quorum acknowledges it`,
 
   refused: (what: "epoch" | "zxid", its: string, leaders: string) => `refused, ${what} ${its} > ${leaders}`,
-  refusedAhead: "refused: newer than the leader",
+  refusedAhead: "refused, epoch or zxid > leader's",
   later: "later",
 
   snapshot: "a snapshot",
   /** The text for a follower that already has all of the leader's data when it synchronizes. */
-  same: "up to date",
+  same: "lacks nothing",
   behind: (lacks: number | undefined) => (lacks === undefined ? "lacks transactions" : `lacks ${transactions(lacks)}`),
   newEpochOnly: (zxid: string, lacks: number | undefined) =>
-    `${zxid} only marks the start of an epoch${lacks === undefined ? "" : `; lacks ${transactions(lacks)}`}`,
-  ahead: (count: number | undefined) => `${writes(count)} the leader lacks`,
-  diverged: (count: number | undefined) => `${writes(count)} in conflict with the leader`,
-  otherEpoch: (count: number | undefined) =>
-    `has ${writes(count)} that the leader lacks, and the leader has written in a later epoch`,
+    `${lacks === undefined ? "" : `lacks ${transactions(lacks)}; `}its zxid${zxid && ` ${zxid}`} marks the start of an epoch`,
+  ahead: hasExtraWrites,
+  diverged: (count: number | undefined) => `${hasExtraWrites(count)}, lacks others`,
+  otherEpoch: (count: number | undefined) => `${hasExtraWrites(count)}; the leader's log continues in a later epoch`,
   tooFar: "too far behind to get transactions one by one",
   /**
    * Explains that a follower gets a full snapshot (SNAP) because the leader has no recent transactions to send. `zxid`
    * is the leader's last zxid.
    */
-  keepsNone: (zxid: string) => `the leader (zxid ${zxid}) has no recent transactions to send`,
+  keepsNone: (zxid: string) => `the leader has no recent transactions to send (its zxid is ${zxid})`,
   unknown: "history unknown",
   mode: (mode: string, why: string) => `${mode}, ${why}`,
 
@@ -87,7 +92,7 @@ export const en = {
    */
   acknowledged: (sids: readonly number[], epoch: number, support: Support | undefined, isQuorum: boolean) => {
     const many = sids.length > 1;
-    const says = `${servers(sids)} ${many ? "write" : "writes"} currentEpoch ${epoch} and ${many ? "acknowledge" : "acknowledges"} NEWLEADER`;
+    const says = `${servers(sids)} ${many ? "save" : "saves"} epoch ${epoch} in the currentEpoch file and ${many ? "acknowledge" : "acknowledges"} the leader's NEWLEADER message`;
     if (!support) return `${says}.`;
     return isQuorum
       ? `${says}. That is a quorum (${formatSupport(support)}).`
@@ -101,29 +106,29 @@ export const en = {
 
   committed: "committed",
   onlyLogged: "only logged",
-  unheard: (leader: number) => `logged by a quorum, but leader S${leader} does not know yet`,
+  unheard: (leader: number) => `a quorum has it, but too few ACKs reached leader S${leader}`,
   lostHere: "lost",
   carriedOn: (zxids: string, count: number, leader: number) =>
     `${namedTransactions(zxids, count)} ${are(count)} committed now, because leader S${leader} has ${pluralForm(count, "it", "them")} in its history.`,
   lost: (zxids: string, count: number, leader: number, on: readonly number[]) =>
-    `${namedTransactions(zxids, count)} ${are(count)} lost: leader S${leader} serves clients without ${pluralForm(count, "it", "them")}${on.length === 0 ? "" : `. Only ${servers(on)} still ${pluralForm(on, "has", "have")} ${pluralForm(count, "it", "them")}`}.`,
+    `${namedTransactions(zxids, count)} ${are(count)} lost: leader S${leader} serves clients without ${pluralForm(count, "it", "them")}.${leftoverCopy(on)}`,
   undone: (zxids: string, count: number, leader: number, on: readonly number[]) =>
-    `${namedTransactions(zxids, count)} ${pluralForm(count, "was", "were")} committed but ${are(count)} lost: leader S${leader} serves clients without ${pluralForm(count, "it", "them")}${on.length === 0 ? "" : `. Only ${servers(on)} still ${pluralForm(on, "has", "have")} ${pluralForm(count, "it", "them")}`}.`,
-  drops: (sids: readonly number[], zxids: string, mode: string | undefined) =>
-    `${servers(sids)} ${pluralForm(sids, "drops", "drop")} ${zxids}${mode === undefined ? "" : ` (${mode})`}.`,
+    `${namedTransactions(zxids, count)} ${pluralForm(count, "was", "were")} committed but ${are(count)} lost: leader S${leader} serves clients without ${pluralForm(count, "it", "them")}.${leftoverCopy(on)}`,
+  drops: (sids: readonly number[], zxids: string, mode: string | undefined, count: number) =>
+    `${servers(sids)} ${pluralForm(sids, "drops", "drop")} ${labelledZxids({ zxids, count })}${mode === undefined ? "" : ` (${mode})`}.`,
   /**
    * Marks a zxid in the "drops" column of a table. "log only" means that the follower drops the transaction only from
    * its log, and still has it in memory.
    */
   logOnly: (zxid: string) => `${zxid}, log only`,
   keepsInTree: (sids: readonly number[], zxids: string, count: number) =>
-    `${servers(sids)} ${pluralForm(sids, "removes", "remove")} ${zxids} from ${pluralForm(sids, "its log", "their logs")} (TRUNC), but ${pluralForm(sids, "keeps", "keep")} ${pluralForm(count, "it", "them")} in ${pluralForm(sids, "its data tree", "their data trees")}, because the last snapshot contains ${pluralForm(count, "it", "them")}.`,
+    `${servers(sids)} ${pluralForm(sids, "removes", "remove")} ${theTransactions(zxids, count)} from ${pluralForm(sids, "its log", "their logs")} (TRUNC). But clients of ${servers(sids)} keep seeing ${pluralForm(count, "it", "them")}, because the last snapshot contains ${pluralForm(count, "it", "them")}.`,
   sendsSnapshot: (leader: number, sids: readonly number[]) =>
     `Leader S${leader} sends its snapshot to ${servers(sids)} (SNAP).`,
   onlyLoggedBy: (count: number, sids: readonly number[], support: Support) =>
     `${capitalize(transactions(count))} ${are(count)} logged only on ${servers(sids)} (${formatSupport(support)}). A quorum is ${support.need}${groups(support)}, so nothing is committed.`,
   unheardBy: (count: number, sids: readonly number[], support: Support, leader: number) =>
-    `${capitalize(transactions(count))} ${are(count)} logged on ${servers(sids)} (${formatSupport(support)}). That is a quorum, but leader S${leader} does not know this yet, so nothing is committed.`,
+    `${capitalize(transactions(count))} ${are(count)} logged on ${servers(sids)} (${formatSupport(support)}). That is a quorum, but too few acknowledgements have reached leader S${leader}, so nothing is committed.`,
   /** Summarizes all proposed transactions: how many were committed, and which were lost or are still uncommitted. */
   fates: (
     proposed: number,
@@ -133,14 +138,17 @@ export const en = {
     undone: { readonly count: number; readonly zxids: string },
   ) => {
     const parts = [
-      `${committed === proposed && proposed > 1 ? "all" : committed} ${are(committed)} committed`,
+      // Omit "0 are committed" if the next clause is "1 was committed but is lost". The two would seem to conflict.
+      ...(committed === 0 && undone.count > 0
+        ? []
+        : [`${committed === proposed && proposed > 1 ? "all" : committed} ${are(committed)} committed`]),
       ...(undone.count > 0
         ? [
-            `${undone.count} ${pluralForm(undone.count, "was", "were")} committed but ${are(undone.count)} lost (${undone.zxids})`,
+            `${undone.count} ${pluralForm(undone.count, "was", "were")} committed but ${are(undone.count)} lost (${labelledZxids(undone)})`,
           ]
         : []),
-      ...(lost.count > 0 ? [`${lost.count} ${are(lost.count)} lost (${lost.zxids})`] : []),
-      ...(open.count > 0 ? [`${open.count} ${are(open.count)} only logged (${open.zxids})`] : []),
+      ...(lost.count > 0 ? [`${lost.count} ${are(lost.count)} lost (${labelledZxids(lost)})`] : []),
+      ...(open.count > 0 ? [`${open.count} ${are(open.count)} only logged (${labelledZxids(open)})`] : []),
     ];
     return `Of ${transactions(proposed)} proposed, ${list(parts)}.`;
   },

@@ -1,5 +1,6 @@
 import { duration, formatSupport, servers } from "../../../locales/zh-CN/grammar.ts";
 import type { AnimationMessages } from "../en/animation.ts";
+import { votedFor } from "./votes-in-sentences.ts";
 
 export const zhCN: AnimationMessages = {
   initial({ leader, behind, ahead, isSame }, zxid) {
@@ -18,12 +19,12 @@ export const zhCN: AnimationMessages = {
       sid: "zxid 相同，sid 更大",
       restart: "新的选举轮次作废了之前的选票",
     }[rule];
-    return `${servers(sids)} 改投 ${vote}：${why}。`;
+    return `${servers(sids)} 改投${votedFor(vote, sids)}：${why}。`;
   },
   refused: ({ sids, from, rule }) =>
     `${servers(sids)} 不改投 S${from}：它的 ${rule === "zxid" ? "zxid" : "epoch"} 较小，sid 再大也不比较。`,
   majority: ({ sids, support }, vote) =>
-    `${servers(sids)} ${sids.length === 1 ? "" : "都"}投 ${vote}${support.guessed ? "" : `：${formatSupport(support)}，已经过半`}。`,
+    `${servers(sids)} ${sids.length === 1 ? "" : "都"}投${votedFor(vote, sids)}${support.guessed ? "" : `：${formatSupport(support)}，已经过半`}。`,
   waited: ({ sid, ms, isRestarted }) =>
     isRestarted
       ? `S${sid} 没有收到更优的选票。每收到一条消息就重新计时，共等了 ${duration(ms)}。`
@@ -33,7 +34,10 @@ export const zhCN: AnimationMessages = {
   fields: { epoch: "epoch", zxid: "最后一次写入（zxid）", sid: "ID（sid）" },
   notCompared: "不比较",
   duration,
-  voteNotation: (withEpoch) => `选票是被推举者的 (sid, zxid${withEpoch ? ", epoch" : ""})。`,
+  voteNotation: (withEpoch) =>
+    withEpoch
+      ? "选票写作 (sid, zxid, epoch)，即被推举者的 ID、最后一次写入和 epoch。"
+      : "选票写作 (sid, zxid)，即被推举者的 ID 和最后一次写入。",
   zxidNotation: (hasEpochStart) =>
     `zxid 写作 epoch:计数器。${hasEpochStart ? "计数器为 0 表示 epoch 刚开始，不是一次写入。" : ""}`,
   changedRun: "改动之后",

@@ -11,13 +11,14 @@ export const zhCN: RulesMessages = {
     "收到更优的选票就改投：依次比较 epoch、zxid 和 sid，大的胜出。",
     "得票过半的服务器成为 Leader；过半按全部服务器计算。",
     "它一直是 Leader，直到宕机，或不再有过半的服务器跟随。",
-    "后启动的服务器跟随它，即使自己的选票更优。",
+    "后启动的服务器跟随现有的 Leader，即使自己的选票更优。",
   ],
   asked: "常见问题",
   questions: {
     majority: {
       question: "为什么要过半？",
-      answer: "剩下的服务器无法知道其他的是宕机还是被隔离。两边都继续，就可能接受不同的写入；只有一边能过半。",
+      answer:
+        "服务器无法知道其他服务器是宕机了，还是只是网络不通。如果网络分区的两边都继续工作，就可能接受互相冲突的写入。而能过半的最多只有一边。",
     },
     odd: {
       question: "为什么用奇数台？",
@@ -31,16 +32,17 @@ export const zhCN: RulesMessages = {
     service: {
       question: "服务什么时候可用？",
       answer:
-        "有过半的服务器跟随 Leader 时。跟随者宕机，服务不受影响；Leader 宕机，其余服务器重新选举；只剩一半或更少时，客户端无法写入。所以 3 台容许宕机 1 台，5 台容许 2 台。",
+        "只要有过半的服务器跟随 Leader，服务就可用。跟随者宕机，服务不受影响；Leader 宕机，其余服务器重新选举；但只剩一半或更少时，客户端无法写入。所以 3 台容许宕机 1 台，5 台容许 2 台。",
     },
     winner: {
       question: "为什么是这台当选，而不是别的？",
       answer:
-        "在参加投票的服务器中，它的写入最新；相同时，它的 ID 最大。后来的服务器跟随它。某一台为什么没有当选，可以问 zk-elect explain --why-not 4。",
+        "在参加投票的服务器中，Leader 的写入最新；写入相同时，ID 最大的当选。后启动的服务器直接跟随 Leader。例如想知道 S4 为什么没有当选，可以运行 zk-elect explain --why-not 4。",
     },
     when: {
       question: "什么时候会选举？",
-      answer: "服务器启动，而且还没有 Leader 时；Leader 宕机，或不再有过半的服务器跟随时。其他宕机不会引起选举。",
+      answer:
+        "服务器启动后还没有 Leader 时，会进行选举。Leader 宕机，或不再有过半的服务器跟随时，也会选举。其他故障不会引起选举。",
     },
     duration: {
       question: "选举要多久？",
@@ -49,7 +51,7 @@ export const zhCN: RulesMessages = {
     },
     "why-leader": {
       question: "为什么要有 Leader？",
-      answer: "它决定全部写入的顺序，各服务器都按这个顺序接收。如果各自决定，数据就会不同。",
+      answer: "Leader 决定全部写入的顺序，各服务器都按这个顺序执行。如果各自决定顺序，数据就会不一致。",
     },
     "epoch-use": {
       question: "epoch 有什么用？",
@@ -57,27 +59,27 @@ export const zhCN: RulesMessages = {
     },
     kept: {
       question: "新 Leader 保留什么？",
-      answer: "自己日志里的全部写入，不论是否已向客户端确认。它把这些写入发给其他服务器；只有其他服务器会删除写入。",
+      answer: "新 Leader 保留自己日志里的全部写入，包括尚未确认的，并把它们发给跟随者。只有跟随者会丢弃写入。",
     },
     disks: {
       question: "已确认的写入会丢失吗？",
       answer:
-        "宕机不会导致丢失：下一个 Leader 一定有这次写入（3.8.5 和 3.9.2 之前的版本，在极少见的时刻宕机会丢）。磁盘损坏则可能丢失：磁盘被清空的服务器会投给任何一台，包括缺少这次写入的。所以磁盘要逐台更换，更换时其他服务器都要在运行；等这一台补齐数据，再换下一台。",
+        "宕机不会丢失已确认的写入，因为下一个 Leader 有这次写入（3.8.5 和 3.9.2 之前的版本有极少见的例外）。更换磁盘则可能丢失：磁盘为空的服务器可能投给缺少这次写入的服务器。所以磁盘要逐台更换，更换时其他服务器都要在运行；等这一台补齐数据，再换下一台。",
     },
     "first-start": {
       question: "第一次启动时的选举，和以后的选举有什么区别？",
       answer:
-        "规则相同。第一次启动时还没有写入，所以启动的服务器一过半，其中 ID 最大的当选。以后先比较谁的写入较新，相同时才比较 ID。",
+        "所有选举的规则都相同：写入最新的服务器当选，写入相同时 ID 最大的当选。第一次启动时还没有任何写入，所以启动的服务器一过半，其中 ID 最大的就当选。",
     },
     "epoch-change": {
       question: "epoch 什么时候改变？",
       answer:
-        "每次有新 Leader 时，在它开始服务之前：它向过半的服务器询问各自最后接受的 epoch，取最大的加一。投票和写入都不改变它。",
+        "每个新 Leader 在开始服务之前，都会更换 epoch：它向过半的服务器询问各自最后接受的 epoch，取最大的加一。投票和写入都不改变 epoch。",
     },
     tie: {
       question: "平票怎么办？",
       answer:
-        "平票不会持续：没有两台服务器的 ID 相同，所以任何两张选票都分得出优劣，服务器会改投更优的。只有网络把它们隔开，而且哪一边都不过半时，才没有 Leader。",
+        "平票不会持续。两台服务器的数据一样新时，ID 大的胜出，而 ID 不会重复。各服务器随后改投胜出的那台。如果网络分区，只有过半的一边能选出 Leader。",
     },
     during: {
       question: "选举过程中有服务器宕机怎么办？",
@@ -105,17 +107,17 @@ export const zhCN: RulesMessages = {
     "zab-paxos": {
       question: "Zab 和 Paxos 有什么区别？",
       answer:
-        "Paxos 让各服务器就一个值达成一致，谁都可以提出。Zab 先选出 Leader，各服务器都按它的顺序接收写入：后面的写入不会先于它所依据的写入。",
+        "Paxos 让各服务器就一个值达成一致，任何一台都可以提出这个值。Zab 先选出 Leader，各服务器都按 Leader 决定的顺序执行写入。所以一次写入不会先于它所依赖的写入执行。",
     },
     older: {
       question: "数据较旧的服务器能当选 Leader 吗？",
       answer:
-        "能，如果数据较新的服务器没有参加投票：它们宕机，或者来得太晚。较新的数据如果是旧 epoch 留下的，也会输。已确认的写入不会因此丢失：过半的服务器都有它，缺了它们就选不出 Leader。",
+        "能，如果数据较新的服务器宕机了，或者启动太晚，没赶上投票。数据较旧的服务器也可能因为 epoch 更大而当选。即使这样，已确认的写入也不会丢失：每次已确认的写入都在过半的服务器上，而 Leader 至少需要其中一台的选票。",
     },
     choose: {
       question: "能指定谁当 Leader 吗？",
       answer:
-        "没有这样的配置：写入最新的当选。只有写入相同时才比较 ID，所以可以把最大的 ID 给希望当选的那台。不该当 Leader 的，可以设为观察者。重启 Leader，其他服务器就会另选一台。",
+        "没有指定 Leader 的配置。写入最新的服务器当选，写入相同时才比较 ID。所以可以把最大的 ID 给希望当选的那台，但它仍可能落选。不该当 Leader 的服务器，可以设为观察者。重启 Leader，其他服务器就会另选一台。",
     },
     "who-leads": {
       question: "怎么查看现在谁是 Leader？",
@@ -139,12 +141,12 @@ export const zhCN: RulesMessages = {
     grow: {
       question: "怎么增加服务器？",
       answer:
-        "一次增加一台。它的 zoo.cfg 列出全部服务器，包括它自己；启动后等它补齐数据，再把同样的列表给其他服务器，逐台重启，Leader 最后。如果一次增加几台，在部分服务器还用旧列表时，可能出现两个 Leader。从 3.5 起，设置 reconfigEnabled=true 后可以用 reconfig 命令增加，不需要重启。",
+        "一次增加一台。新服务器的 zoo.cfg 要列出全部服务器，包括它自己。启动它，等它补齐数据，再把同样的列表给其他服务器，逐台重启，最后重启 Leader。如果一次增加几台，在部分服务器还用旧列表时，可能出现两个 Leader。从 3.5 起，设置 reconfigEnabled=true 后可以用 reconfig 命令增加，不需要重启。",
     },
     uneven: {
       question: "有观察者、权重或分组时，需要几台？",
       answer:
-        "观察者没有投票权，全部宕机也没关系：其余的服务器要过半。有权重和分组时，要有过半的组，每组都有过半的权重。",
+        "有投票权的服务器要有过半在运行。观察者没有投票权，全部宕机也不影响集群工作。有分组时，则要有过半的组可用；一个组里正在运行的服务器，权重之和超过该组总权重的一半，这个组才算可用。",
     },
     "same-id": {
       question: "两台服务器的 ID 相同会怎样？",
@@ -156,7 +158,7 @@ export const zhCN: RulesMessages = {
     title: "四种 epoch",
     kinds: {
       acceptedEpoch: "服务器向 Leader 承诺过的最新 epoch",
-      currentEpoch: "服务器的数据来自哪个 epoch 的 Leader",
+      currentEpoch: "服务器上次与之同步的 Leader 的 epoch",
       peerEpoch: "选票中的字段：被推举服务器的 currentEpoch",
       electionEpoch: "选举轮次（日志里的 n.round）：这是哪次选举；不决定谁胜出",
     },
@@ -171,11 +173,14 @@ export const zhCN: RulesMessages = {
     order: {
       title: "哪张选票胜出",
       rules: {
-        vote: { term: "选票", text: "所推举服务器的 sid、最后的 zxid 和 peerEpoch" },
-        notification: { term: "通知", text: "发送者的选票、electionEpoch 和状态" },
+        vote: { term: "选票", text: "推举某台服务器当 Leader 的提议，包含它的 sid、最后的 zxid 和 peerEpoch" },
+        notification: {
+          term: "通知",
+          text: "把选票发给其他服务器的消息，还包含发送者的状态和选举轮次（electionEpoch）",
+        },
         peerEpoch: { term: "peerEpoch", text: "被推举服务器的 currentEpoch；最先比较，大者胜出" },
         zxid: { term: "zxid", text: "peerEpoch 相同时，zxid 大者胜出" },
-        sid: { term: "sid", text: "zxid 也相同时，sid 大者胜出" },
+        sid: { term: "sid", text: "peerEpoch 和 zxid 都相同时，sid 大者胜出" },
         weight: { term: "权重", text: "投给权重为 0 的服务器的选票，永远不会胜出" },
       },
     },
@@ -184,7 +189,7 @@ export const zhCN: RulesMessages = {
       rules: {
         looking: {
           term: "LOOKING",
-          text: "服务器刚启动，或失去了 Leader，或身为 Leader 失去了过半的支持；有投票权的先投自己，并互相通知",
+          text: "服务器刚启动、失去 Leader，或身为 Leader 失去过半支持时的状态。有投票权的服务器在这个状态下先投自己，并通知所有有投票权的服务器",
         },
         electionEpoch: {
           term: "electionEpoch",
@@ -192,13 +197,13 @@ export const zhCN: RulesMessages = {
         },
         "same-election": {
           term: "同一次选举",
-          text: "选票更优就改投它，并通知各服务器；选票都记入 recvset",
+          text: "收到的选票更优，服务器就改投，并通知所有有投票权的服务器。不论是否更优，这张选票都记入 recvset",
         },
         "newer-election": {
           term: "较新的选举",
-          text: "采用它的选举轮次，清空 recvset，在这张选票和自己最初的选票中取更优的一张，通知各服务器",
+          text: "服务器加入这次较新的选举，并清空已统计的选票（recvset）。它比较收到的选票和自己最初的选票，把更优的一张发给所有有投票权的服务器",
         },
-        "older-election": { term: "较旧的选举", text: "忽略这张选票，并用自己的选票回复" },
+        "older-election": { term: "较旧的选举", text: "服务器忽略来自较旧选举的选票，并用自己的选票回复" },
         notTimeout: {
           term: "notTimeout",
           text: "200 ms 没有通知就重发选票（或重新连接），等待加倍，最长 60 s",
@@ -210,18 +215,18 @@ export const zhCN: RulesMessages = {
       rules: {
         majority: {
           term: "过半",
-          text: "同一次选举中，过半的有投票权的服务器（按配置计，不论是否在线）持同样的选票；观察者没有投票权",
+          text: "超过一半的有投票权的服务器。要选出 Leader，它们必须在同一次选举中持有相同的选票。总数包括宕机的服务器，不包括观察者",
         },
         groups: {
           term: "有分组时",
-          text: "过半的组里，各有过半的权重",
+          text: "需要过半的组同意。组内选票相同的服务器，权重之和超过该组总权重的一半，这个组才算同意",
         },
         finalizeWait: {
           term: "finalizeWait",
-          text: "选票过半之后，还要等到 200 ms 没有通知才选定，因为更优的选票可能还在路上",
+          text: "选票过半之后，服务器继续等待的时间，因为更优的选票可能还在路上。200 ms 内没有收到通知，服务器才选定 Leader",
         },
-        decided: { term: "LEADING", text: "选定自己的服务器；选定别人的是 FOLLOWING" },
-        observing: { term: "OBSERVING", text: "得知谁是 Leader 的观察者；它永远不会当选" },
+        decided: { term: "LEADING", text: "服务器选定自己为 Leader 之后的状态；选定其他服务器的是 FOLLOWING" },
+        observing: { term: "OBSERVING", text: "观察者找到 Leader 之后的状态；观察者永远不会当选" },
         "late-server": {
           term: "晚到的服务器",
           text: "已选定的服务器会回复它；过半的服务器指出同一个 Leader，而且后者自称 LEADING，它就加入",
@@ -234,7 +239,7 @@ export const zhCN: RulesMessages = {
         discovery: { term: "发现", text: "过半的服务器中最大的 acceptedEpoch 加一，就是新的 epoch" },
         synchronization: {
           term: "同步",
-          text: "各服务器改用 Leader 的历史，更新 currentEpoch；过半完成，新的 epoch 就确立",
+          text: "各服务器复制 Leader 的事务历史，并更新 currentEpoch；过半的服务器完成后，新的 epoch 就确立",
         },
         broadcast: { term: "广播", text: "此后的 zxid，高 32 位是新的 epoch，低 32 位是计数" },
       },
@@ -245,7 +250,7 @@ export const zhCN: RulesMessages = {
   misunderstandings: {
     "lowest-znode": {
       claim: "znode 序号最小的服务器当选。",
-      truth: "那是 ZooKeeper 的客户端之间的选举。服务器靠投票，写入最新的优先。",
+      truth: "只有客户端应用才用 znode 选主。ZooKeeper 的服务器靠投票，写入最新的优先。",
     },
     "clock-decides": {
       claim: "逻辑时钟决定谁胜出。",
@@ -257,7 +262,8 @@ export const zhCN: RulesMessages = {
     },
     "epoch-per-vote": {
       claim: "每投一次票，epoch 就加一。",
-      truth: "改票时 electionEpoch 不变，选票的 peerEpoch 是所推举服务器的。选出 Leader 之后，才有新的 epoch。",
+      truth:
+        "选出 Leader 之后，才有新的 epoch。选票里的 peerEpoch 只是被推举服务器已有的 epoch。改投也不会增加选举轮次（electionEpoch）。",
     },
     "largest-sid": {
       claim: "sid 最大的总是当选。",
@@ -265,12 +271,12 @@ export const zhCN: RulesMessages = {
     },
     "late-takeover": {
       claim: "晚到的服务器 zxid 更大，会取而代之。",
-      truth: "它加入过半服务器跟随的 Leader，并丢弃 Leader 没有的事务。",
+      truth: "晚到的服务器会跟随现有的 Leader，并丢弃 Leader 没有的写入。",
     },
     "even-number": {
       claim: "偶数台服务器选不出 Leader。",
       truth:
-        "任何两张选票都分得出优劣，能互相通信的服务器不会一直平局：四台中有三台就能选出。两台不行，所以四台和三台一样，只容许一台宕机。",
+        "偶数台服务器也能选出 Leader，因为平票时由服务器 ID 决定胜负。但多出的一台并没有帮助：四台需要三票，所以和三台一样，只容许一台宕机。",
     },
   },
 };

@@ -3,10 +3,14 @@ import { zhCN as frame } from "../../../locales/zh-CN/explanation-headings.ts";
 import { explainUnknownQuorum, formatSupport, list, servers } from "../../../locales/zh-CN/grammar.ts";
 import type { GroupSupport, Support } from "../../../trace/cluster/count-votes-toward-quorum.ts";
 import { maxOf } from "../../../trace/cluster/stack-safe-min-max.ts";
-import type { StateReason } from "../../../trace/format/events.ts";
+import type { ServerState, StateReason } from "../../../trace/format/events.ts";
 import type { Criterion, Loss } from "../../explanation-types/explanation.ts";
 import type { ComparedVote, ExplainMessages, LossNumbers, WinnerNumbers } from "../en/explain-full.ts";
+import type { VoteText } from "../en/votes-in-sentences.ts";
 import { zab } from "./explain-zab-phases.ts";
+import { candidate, labelledPairs, votedFor } from "./votes-in-sentences.ts";
+
+const whyNoQuorumIsSeen = "可能是 trace 不完整，也可能是服务器使用的成员列表与 zk-elect 所知的不同。";
 
 const unitOf = ({ unit }: Support) => (unit === "votes" ? "票" : "组");
 
@@ -29,12 +33,14 @@ function groupsText(groups: readonly GroupSupport[] | undefined): string {
 }
 
 function judged({ vote, by, sign, to }: ComparedVote): string {
-  const loses = to ? `${vote} 输给 ${to}` : `${vote} 落败`;
-  if (by === "weight") return `${loses}，因为它推举的服务器权重为 0`;
-  return sign === "" ? loses : `${loses}，${sign}`;
+  const loses = to ? `${candidate(vote)}输给 ${candidate(to)}` : `${candidate(vote)}落败`;
+  if (by === "weight") return `${loses}，因为 S${vote.sid} 的权重为 0`;
+  return sign === "" ? loses : `${loses}，因为 ${sign}`;
 }
 
-function whyBest({ leader, field, epoch, zxid }: WinnerNumbers, by: "peerEpoch" | "zxid" | "sid"): string {
+function whyBest(winner: WinnerNumbers, by: "peerEpoch" | "zxid" | "sid"): string {
+  const { leader, field, epoch } = winner;
+  const zxid = winner.isSplit ? `${winner.zxid}，冒号前是 epoch` : winner.zxid;
   const { sids, highestEpoch, highestZxid, everybody } = field;
   const up = field.unable.length === 0 ? "当时在线的服务器中" : "当时在线、可以当选的服务器中";
   const scope = everybody ? up : "投它的服务器中";
@@ -72,7 +78,7 @@ const undecisive = {
 
 const leaderName = (lost: number | null) => (lost === null ? "Leader" : `Leader S${lost}`);
 
-const lookingBecause: Partial<Record<StateReason, (lost: number | null) => string>> = {
+const lookingBecause: Partial<Record<StateReason, (lost: number | null, from: ServerState) => string>> = {
   start: () => "启动",
   restart: () => "重新启动",
   "leader-lost": (lost) => `失去 ${leaderName(lost)}`,
@@ -81,10 +87,15 @@ const lookingBecause: Partial<Record<StateReason, (lost: number | null) => strin
   "quorum-lost": () => "身为 Leader，失去了过半的跟随者",
   "quorum-never": () => "当选之后，在 initLimit 个 tick 内始终没有过半的跟随者",
   "sync-timeout": () => "没有在限定时间内与 Leader 同步",
-  "leader-behind": (lost) => `不能跟随 ${leaderName(lost)}，因为它比自己旧`,
+  "leader-behind": (lost) => `的 epoch 或数据比 ${leaderName(lost)} 新，不能跟随它`,
   "zxid-rollover": () => "身为 Leader，这个 epoch 的 zxid 计数已经用完",
-  left: () => "放弃了原来的 Leader",
-  heard: () => "没有日志，从其他服务器收到的通知可知",
+  left: (_, from) =>
+    from === "LEADING"
+      ? "不再担任 Leader"
+      : from === "FOLLOWING" || from === "OBSERVING"
+        ? "不再跟随 Leader"
+        : "退出原来的角色",
+  heard: () => "的日志缺失；从其他服务器的日志可知其在线",
 };
 
 const cutOff: Record<NonNullable<Loss["how"]>, string> = {
@@ -99,7 +110,7 @@ function lossText({ loss, sign, ahead, votes: best, since, better }: LossNumbers
   const aside = ahead ? `；${undecisive[ahead]}` : "";
   const texts: Record<Criterion, () => string> = {
     down: () => (since === undefined ? "已宕机" : since === "unstarted" ? "未启动" : "选举时已宕机，后来重新启动"),
-    member: () => "不是成员：没有投票权，也不能当选",
+    member: () => "不是集群成员：没有投票权，也不能当选",
     observer: () => "观察者：没有投票权，也不能当选",
     weight: () => "权重为 0：无论如何都不能当选",
     peerEpoch: () => `epoch 更小（${sign}）${aside}`,
@@ -110,12 +121,12 @@ function lossText({ loss, sign, ahead, votes: best, since, better }: LossNumbers
         ? "来得太晚：它开始寻找 Leader 时，Leader 已经选定"
         : loss.leaderBegan === undefined
           ? `来得太晚：它的选票胜过当选的那张（${sign}），但${lateText(loss)}`
-          : `投得太早：它的选票胜过当选的那张（${sign}），但在 ${loss.began} ms 发出时，其他服务器还有 Leader，不统计选票；它要等一段时间才会重发`,
+          : `投得太早：它的选票胜过当选的那张（${sign}），但在 ${loss.began} ms 发出时，当选者还没有进入 LOOKING，而只有 LOOKING 的服务器才统计选票`,
     "cut-off": () =>
       `没有收到它的选票${loss.how ? `：${cutOff[loss.how]}` : ""}${sign ? `（如果收到，它会${better ? "胜出" : "落败"}，${sign}）` : ""}`,
     short: () => (best ? shortText(best) : "没有服务器投它"),
     "no-election": () => "没有选出新的 Leader：开始时的 Leader 一直是 Leader",
-    unknown: () => (loss.own ? "trace 中没有 Leader 当选的经过" : "trace 中没有它最初的选票"),
+    unknown: () => (loss.own ? "trace 中没有 Leader 当选的经过" : "原因不明：trace 中没有它最初的选票"),
   };
   return texts[loss.criterion]();
 }
@@ -140,13 +151,16 @@ function lateText({ began = 0, decided, latency }: Loss): string {
 /** Describes servers that chose a leader although their logs do not show a quorum for it. */
 function describeDecisionWithoutQuorum(
   sids: readonly number[],
-  vote: string,
+  vote: VoteText,
   support: Support,
   supporters: readonly number[],
 ): string {
-  if (supporters.length === 0) return `${servers(sids)} 选定 ${vote}，但 trace 中看不出是谁的选票凑成过半。`;
-  const takes = `${servers(sids)} 把 ${servers(supporters)} 投给 ${vote} 的 ${formatSupport(support)} 当作过半`;
-  return support.guessed ? `${takes}。` : `${takes}；按这里已知的成员，尚未过半。`;
+  if (supporters.length === 0)
+    return `${servers(sids)} 选定${votedFor(vote, sids)}，但 trace 中看不出是谁的选票凑成过半。`;
+  const takes = `${servers(sids)} 把 ${servers(supporters)} 投给 ${candidate(vote)}的 ${support.have} ${unitOf(support)}当作过半`;
+  return support.guessed
+    ? `${takes}。`
+    : `${takes}，但过半需要 ${support.need} ${unitOf(support)}。${whyNoQuorumIsSeen}`;
 }
 
 /** The messages of the full explanation, in simplified Chinese. */
@@ -173,14 +187,14 @@ export const zhCN: ExplainMessages = {
     if (supporters.length === 0) return `${who}；trace 中没有投给它的选票。`;
     const count = `${who}：${votedText(winner)}`;
     if (support.guessed && (by === null || by === "only")) return `${count}（以日志所示为限）。`;
-    if (support.have < support.need) return `${count}；按这里已知的成员，尚未过半。`;
-    if (by === null) return `${count}；trace 中缺少一部分选票。`;
+    if (support.have < support.need) return `${count}，但 trace 中看不出它得票过半。${whyNoQuorumIsSeen}`;
+    if (by === null) return `${count}；trace 中的投票过程不全，看不出它为什么胜出。`;
     return by === "only" ? `${count}；除它之外没有可投的服务器。` : `${count}。${whyBest(winner, by)}。`;
   },
-  leadsAgain: (leader, told) => `S${leader} 仍是 Leader：它恢复之后，${servers(told)} 还在跟随它。`,
+  leadsAgain: (leader, told) => `S${leader} 仍是 Leader：它重启之后，${servers(told)} 还在跟随它。`,
   inOffice: (leader, ofLog) =>
     ofLog
-      ? `S${leader} 在 trace 开始之前就处于 LEADING；trace 中没有选举。`
+      ? `S${leader} 在 trace 开始之前就处于 LEADING；trace 中没有出现新的 Leader。`
       : `S${leader} 是 Leader：开始时就是它，此后没有选出新的 Leader。`,
   noElection: "从这些日志看不出谁是 Leader。",
   unseen: (leader) => `S${leader} 是 Leader；trace 中没有它当选的经过。`,
@@ -193,10 +207,11 @@ export const zhCN: ExplainMessages = {
       ? `没有 Leader：${support.of} 台有投票权的服务器中，只有 ${support.have} 台在线（${servers(up)}），需要 ${support.need} 台。`
       : `没有 Leader：在线的服务器（${servers(up)}）只能凑成 ${formatSupport(support)}，需要 ${support.need} 组${groupsText(groups)}。`,
   nobodyShort: (tied, support) =>
-    `没有 Leader：${list(tied)} ${tied.length === 1 ? "只" : "各"}获得 ${votes(support)}，${missing(support)}。`,
+    `没有 Leader：${list(tied.map(candidate))}${tied.length === 1 ? "只" : "各"}获得 ${votes(support)}，${missing(support)}。`,
   nobodyKnown: (tied, support) =>
-    `没有 Leader：${list(tied)} ${tied.length === 1 ? "" : "各"}获得 ${votes(support)}；需要多少票，日志没有说明。`,
-  nobodyYet: (vote, support) => `尚无 Leader：${vote} 获得 ${votes(support)}，已过半，但等待更优选票的时间还没有过去。`,
+    `没有 Leader：${list(tied.map(candidate))}${tied.length === 1 ? "" : "各"}获得 ${votes(support)}；需要多少票，日志没有说明。`,
+  nobodyYet: (vote, support) =>
+    `尚无 Leader：${candidate(vote)}获得 ${votes(support)}，已过半，但等待更优选票的时间还没有过去。`,
   nobody: (looking) =>
     looking.length === 0 ? "没有 Leader，也没有服务器在找 Leader。" : `没有 Leader：${servers(looking)} 处于 LOOKING。`,
 
@@ -206,19 +221,20 @@ export const zhCN: ExplainMessages = {
   },
   unable: (sids) =>
     `${servers(sids)} 无法启动：它的 currentEpoch 比最后一个 zxid 的 epoch 旧，服务器发现这一点就会立即退出。`,
-  crashedLater: (sids, afterMs) => `选定之后 ${formatSpan(afterMs, " 至 ")} ms，${servers(sids)} 宕机。`,
+  crashedLater: (sids, afterMs) => `选定 Leader 之后 ${formatSpan(afterMs, " 至 ")} ms，${servers(sids)} 宕机。`,
   repeated: (times, until) =>
     times === 1 ? `同样的经过又重复了一次（${until}）。` : `同样的经过又重复了 ${times} 次，直到 ${until}。`,
-  goesLooking: (sids, epoch) => `${servers(sids)} 进入 LOOKING，${epoch}。`,
-  looking: (sids, reason, lost, epoch, afterMs, detail) => {
-    const why = lookingBecause[reason]?.(lost);
-    return `${servers(sids)}${why === undefined ? `（${reason}）` : ` ${why}`}，${afterMs[1] > 0 ? `${formatSpan(afterMs, " 至 ")} ms 之后` : ""}进入 LOOKING，${epoch}。${detail && `日志写道：${detail}。`}`;
+  goesLooking: (sids, epoch) => `${servers(sids)} 进入 LOOKING，当前是${epoch}。`,
+  looking: (sids, { reason, from, lost, detail }, epoch, afterMs, isStep) => {
+    const why = lookingBecause[reason]?.(lost, from);
+    return `${servers(sids)}${why === undefined ? `（${reason}）` : ` ${why}`}，${afterMs[1] > 0 ? `在这一${isStep ? "步" : "段"}开始 ${formatSpan(afterMs, " 至 ")} ms 后` : ""}进入 LOOKING，当前是${epoch}。${detail && `日志写道：${detail}。`}`;
   },
   stillLooking: (sids, vote, epoch) =>
-    `${servers(sids)} 仍在 LOOKING（选举轮次 ${epoch}）${vote === undefined ? "" : `，投 ${vote}`}。`,
+    `${servers(sids)} 仍在 LOOKING（选举轮次 ${epoch}）${vote === undefined ? "" : `，投${votedFor(vote, sids)}`}。`,
   needed: ({ need, of, unit, guessed }, up, paused) => {
     if (guessed) return explainUnknownQuorum(of, guessed);
-    if (unit === "groups") return `共 ${of} 组，过半为 ${need} 组，每组都要有过半的权重。`;
+    if (unit === "groups")
+      return `服务器分为 ${of} 组，需要在其中 ${need} 组内过半。组内按各服务器配置的权重计票（默认为 1）。`;
     const there = up < need ? `只有 ${up} 台` : up === need ? `正好 ${up} 台` : `${up} 台`;
     return `${of} 台服务器有投票权，过半需要 ${need} 票；${there}在线${pausedText(paused)}。`;
   },
@@ -227,32 +243,38 @@ export const zhCN: ExplainMessages = {
   epochNow: (epoch) => `它们的选票现在带有 epoch ${epoch}，即上一任 Leader 的 epoch。`,
 
   ownVoteEach: (sids) => `${servers(sids)} ${sids.length === 1 ? "投" : "各投"}自己。`,
-  ownVotes: (cast) => `${cast.map(({ sids, vote }) => `${servers(sids)} 投 ${vote}`).join("，")}。`,
+  ownVotes: (cast) => {
+    if (cast.some(({ sid, vote }) => vote.sid !== sid))
+      return `${cast.map(({ sid, vote }) => `S${sid} 投${votedFor(vote, [sid])}`).join("，")}。`;
+    const sids = [...new Set(cast.map(({ sid }) => sid))];
+    return `${servers(sids)} ${sids.length === 1 ? "投" : "各投"}自己：${labelledPairs(cast.map(({ vote }) => vote))}。`;
+  },
   noVote: (sids) => `${servers(sids)} 是观察者，没有投票权。`,
   changes: (sids, steps, behind) => {
     const [first, ...rest] = steps;
     if (!first) return "";
     const who = servers(sids);
-    const verb = first.sign ? "改投" : "采纳";
+    const verb = first.sign ? "改投" : "跟着投";
     const aside = behind ? `自己的 ${undecisive[behind]}。` : "";
     if (rest.length === 0) {
       const equal = first.by === "sid" ? "epoch、zxid 都相同，" : "";
-      return `${who} ${verb} ${first.vote}${first.sign ? `：${equal}${first.sign}` : ""}。${aside}`;
+      return `${who} ${verb}${votedFor(first.vote, sids)}${first.sign ? `：${equal}${first.sign}` : ""}。${aside}`;
     }
-    const each = steps.map(({ vote, sign }) => `${vote}${sign ? `，${sign}` : ""}`);
-    const said = each.length === 2 ? `先${verb} ${each.join("；再改投 ")}` : `依次${verb} ${each.join("；")}`;
-    return `${who} ${said}。${aside}`;
+    const each = steps.map(({ vote, sign }) => `${votedFor(vote, sids)}${sign ? `，因为 ${sign}` : ""}`);
+    return `${who} 先${verb}${each.join("；再改投")}。${aside}`;
   },
-  keeps: (sids, vote, lost) => `${servers(sids)} 保持 ${vote}：${lost.map(judged).join("；")}。`,
+  keeps: (sids, vote, lost) => `${servers(sids)} 仍投${votedFor(vote, sids)}：${lost.map(judged).join("；")}。`,
   alsoLost: (lost) => `${lost.map(judged).join("；")}。`,
-  agrees: (sids, from, vote) => `${servers(sids)} 得知 ${servers(from)} 也投 ${vote}。`,
+  agrees: (sids, from, vote) => `${servers(sids)} 得知 ${servers(from)} 也投${votedFor(vote)}。`,
   electionJoined: (sids, from, epoch, received, vote, wins) => {
     const who = servers(sids);
-    const sign = received.sign ? `，${received.sign}` : "";
+    const sign = received.sign ? `（${received.sign}）` : "";
     const joins = `${who} 得知 S${from} 的选举轮次 ${epoch} 比自己的新，于是加入，先前统计的选票作废，并重新向所有服务器发出选票。`;
-    if (received.by === "equal") return `${joins}${who} 仍投 ${vote}。`;
-    const held = `与自己最初的选票相比，${received.vote}`;
-    return wins ? `${joins}${held} 胜出${sign}。` : `${joins}${held} 落败${sign}，所以 ${who} 投 ${vote}。`;
+    if (received.by === "equal") return `${joins}${who} 仍投${votedFor(vote, sids)}。`;
+    const held = `与自己最初的选票相比，投给 ${candidate(received.vote)}的选票`;
+    return wins
+      ? `${joins}${held}胜出${sign}。`
+      : `${joins}${held}落败${sign}，所以 ${who} 投${votedFor(vote, sids)}。`;
   },
   olderElection: (sids, from, epoch, answered) =>
     `${servers(from)} 的选票还属于选举轮次 ${epoch}，${servers(sids)} 不计入${answered ? "，但用自己的选票回复" : ""}。`,
@@ -273,13 +295,13 @@ export const zhCN: ExplainMessages = {
       })
       .join("；")}。`,
   notYet: (reason) => {
-    if (reason === "quorum") return "还没有过半。";
+    if (reason === "quorum") return "报告同一个 Leader 的服务器还没有过半。";
     return reason === "leader" ? "Leader 自己还没有报告 LEADING。" : "";
   },
   reached: (sids, vote, support) =>
-    `${servers(sids)} 统计到 ${vote} 获得 ${votes(support)}${support.guessed ? "" : "，过半"}。`,
+    `${servers(sids)} 统计到 ${candidate(vote)}获得 ${votes(support)}${support.guessed ? "" : "，过半"}。`,
   waitBroken: (sids, vote, better, waited) =>
-    `先前 ${servers(sids)} 统计到 ${vote} 已过半，等到 ${waited} ms 时却收到了更优的 ${better}：等待就是为了应对这种情况。`,
+    `先前 ${servers(sids)} 统计到 ${candidate(vote)}得票过半，但 ${waited} ms 后又收到投给 ${candidate(better)}的更优选票：等待就是为了应对这种情况。`,
 
   waited: (sids, waits) => {
     const [first = 0, second, ...rest] = waits;
@@ -296,38 +318,38 @@ export const zhCN: ExplainMessages = {
       return describeDecisionWithoutQuorum(sids, vote, support, supporters);
     const same = sids.length === supporters.length && sids.every((sid, at) => sid === supporters[at]);
     const all = supporters.length === 1 ? "投" : "都投";
-    const result = `${vote}：${formatSupport(support)}，过半。`;
-    return same
-      ? `${servers(sids)} ${all} ${result}`
-      : `${servers(sids)} 统计到 ${servers(supporters)} ${all} ${result}`;
+    const result = `${all}${votedFor(vote, supporters)}：${formatSupport(support)}，过半。`;
+    return same ? `${servers(sids)} ${result}` : `${servers(sids)} 统计到 ${servers(supporters)} ${result}`;
   },
   voted: (voters, vote, voted) =>
-    `${servers(voters)} 都投 ${vote}：${formatSupport(voted)}${voted.guessed ? "" : `；${voted.need} 票即过半`}。`,
+    `${servers(voters)} 都投${votedFor(vote)}：${formatSupport(voted)}${voted.guessed ? "" : `；${voted.need} 票即过半`}。`,
   stopped: (counts) =>
-    `${counts.map(({ sids, supporters }) => `${servers(sids)} 计到 ${servers(supporters)} 的选票`).join("，")}，就不再计票。`,
-  countedEach: (sids, vote, least) => `${servers(sids)} 各自统计到 ${vote} 至少获得 ${votes(least)}，过半。`,
+    counts.length === 0
+      ? ""
+      : `服务器统计到过半就不再计票：${counts.map(({ sids, supporters }) => `${servers(sids)} 统计了 ${servers(supporters)} 的选票`).join("，")}。`,
+  countedEach: (sids, vote, least) => `${servers(sids)} 各自统计到 ${candidate(vote)}至少获得 ${votes(least)}，过半。`,
   toldObserver:
-    "观察者收到的选票可能与其他服务器收到的不同：LOOKING 的服务器把最新的提议发给有投票权的服务器，回复观察者时却使用 currentVote 中保存的选票。",
+    "观察者收到的选票可能与其他服务器收到的不同：LOOKING 的服务器把最新的提议发给有投票权的服务器，回复观察者时却使用 currentVote 中保存的选票，这张选票可能较旧。",
   inElection: (epoch, text) => `选举轮次 ${epoch}：${text}`,
   waitsOut: (sids, ms, isNamed) =>
     `${isNamed ? `${servers(sids)} ` : ""}${sids.length === 1 ? "再等" : "各等"} ${formatSpan(ms, " 至 ")} ms，以防更优的选票还在路上；没有收到更优的选票。`,
   joins: (sids, leader, told, isQuorum) => {
     if (told.length === 0) return `${servers(sids)} 加入 Leader S${leader}；trace 中看不出是谁答复的。`;
     if (!isQuorum)
-      return `${servers(sids)} 根据 ${servers(told)} 的答复加入 Leader S${leader}；按这里已知的成员，尚未过半。`;
+      return `${servers(sids)} 根据 ${servers(told)} 的答复加入 Leader S${leader}，但按已知的成员计算，这些答复没有过半。${whyNoQuorumIsSeen}`;
     return `${servers(sids)} 根据 ${servers(told)} 的答复加入 Leader S${leader}：答复已过半${told.includes(leader) ? "，Leader 也在其中" : ""}；没有新的选举。`;
   },
-  wouldHaveWon: (sid, vote, leader, elected) =>
-    `S${sid} 自己的 ${vote} 胜过选出 S${leader} 的 ${elected}，但没有及时计入。`,
+  wouldHaveWon: (sid, vote, elected) =>
+    `S${sid} 投给${votedFor(vote, [sid])}的选票胜过当选的 ${candidate(elected)}，但没有及时计入。`,
   short: (sids, vote, support, groups) =>
-    `${vote} 获得 ${votes(support)}${groupsText(groups)}，${missing(support)}：${servers(sids)} 仍在 LOOKING。`,
+    `${candidate(vote)}获得 ${votes(support)}${groupsText(groups)}，${missing(support)}：${servers(sids)} 仍在 LOOKING。`,
   pending: (vote, support) =>
     support.guessed
-      ? `${vote} 获得 ${votes(support)}；需要多少票，日志没有说明。`
-      : `${vote} 获得 ${votes(support)}，已过半；等待更优选票的时间还没有过去。`,
+      ? `${candidate(vote)}获得 ${votes(support)}；需要多少票，日志没有说明。`
+      : `${candidate(vote)}获得 ${votes(support)}，已过半；等待更优选票的时间还没有过去。`,
   tooFew: ({ have, need, unit }) =>
     unit === "votes"
-      ? `有投票权的只有 ${have} 台在线，哪张选票都得不到 ${need} 票。`
+      ? `有投票权的只有 ${have} 台在线，哪个候选者都得不到 ${need} 票。`
       : `在线的服务器只能凑成 ${have} 组，需要 ${need} 组。`,
 
   loss: lossText,
@@ -341,18 +363,24 @@ export const zhCN: ExplainMessages = {
   },
 
   way: [
-    ["FastLeaderElection.sendNotifications", "给每个投票成员各放一个 ToSend 到 sendqueue"],
-    ["Messenger.WorkerSender", "取出来，交给 QuorumCnxManager.toSend；发给自己的消息由它直接放入 recvQueue"],
+    ["FastLeaderElection.sendNotifications", "为每个投票成员生成一条消息（ToSend），放入待发选票的队列 sendqueue"],
+    [
+      "Messenger.WorkerSender",
+      "把消息交给网络层（QuorumCnxManager.toSend）；发给自己的消息直接放入自己的接收队列 recvQueue",
+    ],
     ["queueSendMap", "给每台服务器只留一条未发出的消息，新的取代旧的"],
     [
       "QuorumCnxManager.SendWorker",
-      "写入 socket；连接由 sid 较大的一方建立。新建连接时，如果没有待发的消息，就重发最后一条（lastMessageSent）",
+      "把消息写入两台服务器之间的连接；连接由 sid 较大的一方建立。新建连接时，如果没有待发的消息，就重发最后一条（lastMessageSent）",
     ],
-    ["QuorumCnxManager.RecvWorker", "在接收方读出，放入 recvQueue"],
+    ["QuorumCnxManager.RecvWorker", "在接收方读出消息，放入接收队列 recvQueue"],
     [
       "Messenger.WorkerReceiver",
-      "LOOKING 时放入 recvqueue，如果来自较旧的选举轮次，还会回复；选定之后只回复处于 LOOKING 的发送方；对观察者的通知只回复，不入队",
+      "决定如何处理消息。处于 LOOKING 的服务器把它放入选举的输入队列 recvqueue；如果它来自较旧的选举轮次，还会回复。已选定 Leader 的服务器不入队，只回复处于 LOOKING 的发送方。对观察者的消息只回复，不入队",
     ],
-    ["FastLeaderElection.lookForLeader", "取出来，先由 totalOrderPredicate 比较，再由 quorum verifier 判断是否过半"],
+    [
+      "FastLeaderElection.lookForLeader",
+      "比较收到的选票和自己的选票（totalOrderPredicate），再判断统计到的选票是否过半",
+    ],
   ],
 };

@@ -6,12 +6,12 @@ import {
   duration,
   explainUnknownQuorum,
   formatSupport,
-  list,
   padBeforeChinese,
   servers,
 } from "../../../locales/zh-CN/grammar.ts";
 import type { Support } from "../../../trace/cluster/count-votes-toward-quorum.ts";
 import type { ShortExplanationMessages } from "../en/explain-short.ts";
+import { labelledPairs, votedFor } from "./votes-in-sentences.ts";
 
 const votesOf = (support: Support) =>
   `${formatSupport(support)}${support.unit === "votes" && !support.guessed ? " 票" : ""}`;
@@ -68,7 +68,7 @@ const describeLoss: ShortExplanationMessages["loss"] = (
     case "sid":
       return `zxid 相同，sid 较小${compared}`;
     case "late": {
-      if (isEarly) return "投票时当选者还没有进入 LOOKING，选举结束时没有计入它的选票";
+      if (isEarly) return "投票时当选者还没有进入 LOOKING，而只有 LOOKING 的服务器才统计选票";
       if (latency) return `选票更优，但途中用了 ${formatSpan(latency, " 至 ")} ms，到达时选举已结束`;
       const field = better && { peerEpoch: "epoch 更大", zxid: "zxid 更大", sid: "zxid 相同，sid 更大" }[better];
       return field ? `${field}${compared}，但没有赶上选举` : "没有赶上选举";
@@ -113,11 +113,12 @@ export const zhCN: ShortExplanationMessages = {
   leads: ({ leader, voters, support, hasQuorum, isContested }) => {
     const who = voters.length === 1 ? "它投给自己" : `${servers(voters)} 都投给它`;
     const count = support.guessed ? "" : `（${formatSupport(support)}）`;
-    if (!hasQuorum) return `S${leader} 得票过半：${who}${count}。但跟随它的服务器不过半，所以它不能提供服务。`;
-    if (isContested) return `S${leader} 得票过半：${who}${count}。`;
+    if (!hasQuorum) return `S${leader} 赢得选举：${who}${count}。但跟随它的服务器不过半，所以它不能提供服务。`;
+    if (isContested) return `S${leader} 赢得选举：${who}${count}。`;
     return `S${leader} 当选 Leader：${who}${count}。`;
   },
-  wonBy: ({ vote, by, tied, isAllTied }, zxid) => {
+  wonBy: ({ vote, by, tied, isAllTied }, zxidText, isSplit) => {
+    const zxid = isSplit ? `${zxidText}，冒号前是 epoch` : zxidText;
     if (by === "peerEpoch") return `其中它的 epoch 最大（${vote.peerEpoch}）。`;
     if (by === "zxid") return `其中它的 zxid 最大（${zxid}）。`;
     if (!isAllTied) return `${servers(tied)} 的 zxid 并列最大（${zxid}），所以 sid 大的胜出。`;
@@ -156,7 +157,7 @@ export const zhCN: ShortExplanationMessages = {
     "少数派无法知道其他服务器是宕机了，还是只是网络不通。如果两边都继续服务，就可能各自接受不同的写入；而只有一边能过半。",
   undecided: ({ candidate, support, isOverdue }) =>
     isOverdue
-      ? `没有 Leader：S${candidate} 得到 ${votesOf(support)}，但没有服务器作出决定。票数可能按组或权重计算，请把 zoo.cfg 和日志一起给出。`
+      ? `没有 Leader：S${candidate} 得到 ${votesOf(support)}，但没有服务器认它为 Leader。集群可能配置了分组或权重，过半的算法因此不同。要确认，请把 zoo.cfg 和日志一起传入。`
       : `还没有 Leader：S${candidate} 得到 ${votesOf(support)}，日志结束时还在等待更优的选票。`,
   lastSeen: ({ sids, state }) => (state === "DOWN" ? `${servers(sids)} 已退出。` : `${servers(sids)} 处于 ${state}。`),
   diagnose: "运行 zk-elect diagnose 可查看日志中的其他信息。",
@@ -178,27 +179,27 @@ export const zhCN: ShortExplanationMessages = {
   looking: describeLooking,
   silent: (sids) => `${servers(sids)} 停顿了，或网络不通。`,
   firstVotes: (sids, count, votes) =>
-    `${sids ? `${servers(sids)} ` : ""}${count === 1 ? "" : "各自"}先投自己${votes.length > 0 ? `：${list(votes)}` : ""}。`,
+    `${sids ? `${servers(sids)} ` : ""}${count === 1 ? "" : "各自"}先投自己${votes.length > 0 ? `：${labelledPairs(votes)}` : ""}。`,
   quorumSize: ({ need, of, unit, guessed }) => {
     if (guessed) return explainUnknownQuorum(of, guessed);
     if (unit === "groups") return `共 ${of} 组，过半需要 ${need} 组。`;
-    return of === 1 ? "它自己的一票就已过半。" : `共 ${of} 票，过半需要 ${need} 票。`;
+    return of === 1 ? "只有一台服务器有投票权，一票即过半。" : `共 ${of} 票，过半需要 ${need} 票。`;
   },
   voteChanged: ({ sids, was, rule, newerElection }, vote, numbers) => {
     const subject = `${servers(sids)} ${newerElection === undefined ? "" : `进入选举轮次 ${newerElection}，`}`;
-    if (!rule) return `${subject}${was.length > 0 ? "仍投" : "投给"} ${vote}。`;
+    if (!rule) return `${subject}${was.length > 0 ? "仍投" : "投给"}${votedFor(vote, sids)}。`;
     const why = {
       peerEpoch: "epoch 更大",
       zxid: "zxid 更大",
       sid: "zxid 相同，sid 更大",
       restart: "新的选举轮次作废了之前的选票",
     }[rule];
-    return `${subject}改投 ${vote}：${why}${numbers ? `（${numbers}）` : ""}。`;
+    return `${subject}改投${votedFor(vote, sids)}：${why}${numbers ? `（${numbers}）` : ""}。`;
   },
   electionNumber: "选举轮次（electionEpoch，日志中的 n.round）不决定谁胜出。",
-  votesChanged: (sids) => `${servers(sids)} 改投其他选票。`,
+  votesChanged: (sids) => `${servers(sids)} 改投其他服务器。`,
   waitBroken: ({ sid, candidate, ms }) =>
-    `S${sid} 统计到 S${candidate} 过半，但在作出决定前，等了 ${padBeforeChinese(duration(ms))}就收到更优的选票。`,
+    `S${sid} 统计到 S${candidate} 得票过半。但 ${padBeforeChinese(duration(ms))}后，S${sid} 还没有作出决定，就收到了更优的选票。`,
   waited: ({ sid, ms }) => `S${sid} 得票过半，再等 ${duration(ms)}，没有收到更优的选票。`,
   waitedLonger: ({ sid, ms }, finalizeWait) =>
     `S${sid} 得票过半，没有收到更优的选票。每收到一条消息，${padBeforeChinese(duration(finalizeWait))}的等待就重新计时，所以共等了 ${duration(ms)}。`,
@@ -211,7 +212,7 @@ export const zhCN: ShortExplanationMessages = {
     return `${how}${stale}${followers.length > 0 ? `${servers(followers)} 跟随它（FOLLOWING）。` : ""}`;
   },
   follows: ({ sids, leader, leaderState, observes, isCounted }) => {
-    const decides = `${servers(sids)} ${isCounted ? `统计到 S${leader} 过半` : `选定 S${leader}`}，进入 ${observes ? "OBSERVING" : "FOLLOWING"}`;
+    const decides = `${servers(sids)} ${isCounted ? `统计到 S${leader} 得票过半` : `选定 S${leader}`}，进入 ${observes ? "OBSERVING" : "FOLLOWING"}`;
     if (leaderState === undefined || leaderState === "LEADING") return `${decides}。`;
     return `${decides}，但 S${leader} ${leaderState === "DOWN" ? "已宕机" : `此时处于 ${leaderState}`}。`;
   },
@@ -220,9 +221,13 @@ export const zhCN: ShortExplanationMessages = {
   whyJoins: "已有过半支持的 Leader 不会被更优的选票取代。",
   serves: ({ leader }) => `S${leader} 与过半服务器完成同步，开始提供服务。`,
   noServiceBefore: (ms) => `最初的 ${padBeforeChinese(duration(ms))}内没有 Leader 提供服务。`,
-  outage: (outage, timeout) => `${service.outage(outage, timeout)}。`,
+  outage: (outage, timeout) => {
+    const { ms, tooFewMs, servingMs, leader, revival } = outage;
+    if (revival || (ms !== tooFewMs && ms !== servingMs)) return `${service.outage(outage, timeout)}。`;
+    return `${service.noService([outage])}，直到${ms === servingMs ? ` S${leader} 开始服务` : "足够多的服务器恢复"}。`;
+  },
   resumedInTime: (outage, { syncLimit, tickTime }) =>
-    `${service.noService([outage])}。跟随者要 ${formatThousands(syncLimit * tickTime)} ms 收不到消息才会发起选举（syncLimit ${syncLimit} × tickTime ${tickTime}）。`,
+    `${service.noService([outage])}。其间没有选出新的 Leader：跟随者要 ${formatThousands(syncLimit * tickTime)} ms 收不到消息才会发起选举（syncLimit ${syncLimit} × tickTime ${tickTime}）。`,
   twoLeaders: ({ sids, ms, isOver }) =>
     `此时 ${servers(sids)} 同时处于 LEADING${isOver ? `，持续 ${duration(ms)}` : ""}。`,
   whyTwoLeaders: (isLog) =>
@@ -233,7 +238,7 @@ export const zhCN: ShortExplanationMessages = {
     `${servers(sids)} 仍处于 LOOKING：${support.guessed ? `得票最多的只有 ${votesOf(support)}` : `${votesOf(support)}不过半`}。`,
   down: ({ sids, reason, wasLeading }) =>
     `${wasLeading ? "Leader " : ""}${servers(sids)} ${reason === "crash" ? "宕机" : "退出"}。`,
-  seen: ({ sids, state }) => `${servers(sids)} 处于 ${state}；日志中没有此前的经过。`,
+  seen: ({ sids, state }) => `${servers(sids)} 处于 ${state}；日志中没有进入这个状态的经过。`,
   members: (sids) => `成员变为 ${servers(sids)}。`,
   takesOver: (leader) => `S${leader} 接任 Leader，没有经过选举。`,
   repeats: (ms) => `如果不干预，这个过程每 ${padBeforeChinese(duration(ms))}重复一次，永不结束。`,

@@ -28,7 +28,7 @@ function spaced(what: ZxidListText): string {
  */
 export const zab: ExplainPhasesMessages = {
   epochSkipped: (epoch, highest, most) =>
-    `新的 epoch 是 ${epoch}：${servers(highest)} 已经接受过 epoch ${most}，而同一个 epoch 不会提出两次。`,
+    `新的 epoch 是 ${epoch}：${servers(highest)} 已经接受过 epoch ${most}，新的 epoch 必须比它大。`,
   epochRaised: (epoch, heard, most) => `${servers(heard)} 接受过的 epoch 最大是 ${most}，所以新的 epoch 是 ${epoch}。`,
   proposesEpoch: (leader, epoch, heard, most, accepted) =>
     `S${leader} 提出 epoch ${epoch}，因为 ${servers(heard)} 接受过的 epoch 最大是 ${most}。${
@@ -37,7 +37,7 @@ export const zab: ExplainPhasesMessages = {
         : `${servers(accepted)} 已接受，但 S${leader} 还没有收到过半的回应。`
     }`,
   refused: (leader, from, ahead) =>
-    `S${leader} 拒绝 S${from}，因为 S${from} 比它新${ahead ? `（${ahead[0]} > ${ahead[1]}）` : ""}：Leader 必须拥有跟随者的全部数据。`,
+    `S${leader} 拒绝 S${from}，因为 S${from} 比它新${ahead ? `（${ahead[0]} > ${ahead[1]}）` : ""}：Leader 不能比跟随者旧。`,
   acceptedAhead: (sids, leader) =>
     `${servers(sids)} 接受过的 epoch（acceptedEpoch）比 Leader S${leader} 的大，所以只要 S${leader} 还是 Leader，就会一再被拒绝。`,
   epochSign: (epoch) => `epoch ${epoch}`,
@@ -59,7 +59,7 @@ export const zab: ExplainPhasesMessages = {
     const ends = from === undefined ? "" : ` 是 ${from}`;
     const reasons: Record<string, string> = {
       "too-far": `${servers(sids)} 的最后一个 zxid${ends}，早于 Leader S${leader} 能逐个补发的最早事务`,
-      "other-epoch": `${servers(sids)} 的最后一个 zxid${ends}，Leader S${leader} 没有，而且已在较新的 epoch 中写入，这时不发 TRUNC`,
+      "other-epoch": `${servers(sids)} 的最后一个 zxid${ends}，不在 Leader S${leader} 的日志里，而 Leader 的日志已进入更新的 epoch。这种情况下 ZooKeeper 不截断日志（TRUNC）`,
       unknown: `${servers(sids)} 的最后一个 zxid${ends}，Leader S${leader} 无法从这里开始补发`,
     };
     const reason = why === undefined ? undefined : reasons[why];
@@ -83,32 +83,33 @@ export const zab: ExplainPhasesMessages = {
 
   logged: (what, leader, sids, support) => {
     return support.have >= support.need
-      ? `${spaced(what)}写入了 ${servers(sids)} 的日志（${quorum(support)}），但 Leader S${leader} 还不知道，没有提交。`
+      ? `${spaced(what)}写入了 ${servers(sids)} 的日志（${quorum(support)}），但 Leader S${leader} 收到的确认还不够，所以没有提交。`
       : `${spaced(what)}只写入了 ${servers(sids)} 的日志（${quorum(support)}），什么也没有提交。`;
   },
   survived: (what, { leader, sids, voters, both }) =>
-    `${spaced(what)}没有提交，但 ${servers(sids)} 的日志里有，其中 ${servers(both)} 参与选出了 S${leader}（${servers(voters)} 投票）。zxid 最大者胜出，所以 S${leader} 也有，并在开始服务时提交。`,
+    `${spaced(what)}没有提交，但 ${servers(sids)} 的日志里有，其中 ${servers(both)} 参与选出了 S${leader}（${servers(voters)} 投票）。epoch 相同时，有${it(what)}的服务器不会投给缺少${it(what)}的服务器。当选的 S${leader} 有${it(what)}，并在开始服务时提交。`,
   lost: (what, { leader, sids, voters, both }, doubt) =>
     both.length === 0
-      ? `${spaced(what)}只在 ${servers(sids)} 上，选出 S${leader} 的 ${servers(voters)} 都没有。${doubt ? `但在此之前，${it(what)}可能已经提交。` : `${it(what)}从未提交，所以已提交的事务没有丢失。`}`
+      ? `${spaced(what)}只在 ${servers(sids)} 上，选出 S${leader} 的 ${servers(voters)} 都没有。${doubt ? `但${it(what)}可能在 trace 开始之前就已提交。` : `${it(what)}从未提交，所以已提交的事务没有丢失。`}`
       : `${spaced(what)}在 ${servers(sids)} 上，但 ${servers(both)} 的选票还是落败了：先比 epoch，再比 zxid。S${leader} 没有${it(what)}。`,
   committedLost: (what, leader, wiped) =>
     `${spaced(what)}已经提交，却丢失了：${servers(wiped)} 的日志里有，但磁盘换成了空的，S${leader} 开始服务时没有${it(what)}。只有过半的服务器保住磁盘，已提交的事务才不会丢失。`,
   kept: (zxid, { leader, sids, voters, both }) =>
-    `已提交的事务没有丢失：到 ${zxid} 为止的全部事务已写入 ${servers(sids)}，已过半，而任何两个过半的集合必有交集。投票选出 S${leader} 的服务器（${servers(voters)}）中，${both.length === voters.length ? "每台都" : `${servers(both)} `}有这些事务；缺少它们的选票，epoch 相同时 zxid 更小，不可能胜出。`,
+    `已提交的事务没有丢失：到 ${zxid} 为止的全部事务已写入 ${servers(sids)}，已过半，而任何两个过半的集合必有交集。投票选出 S${leader} 的服务器（${servers(voters)}）中，${both.length === voters.length ? "每台都" : `${servers(both)} `}有这些事务；epoch 相同时，缺少这些事务的服务器 zxid 更小，不可能胜出。`,
   undone: (what, { leader, sids, voters, both }) =>
     `${spaced(what)}已提交，写入了 ${servers(sids)} 的日志，却还是丢失了：S${leader} 没有${it(what)}，但它的 epoch 较新，而 epoch 先于 zxid 比较${both.length === 0 ? "" : `；投票的 ${servers(voters)} 中，${servers(both)} 有${it(what)}`}。服务器若在写入 currentEpoch 之后、写入该 epoch 的 Leader 发来的事务之前崩溃，就会显得比实际更新。3.8.4、3.9.1 及以前的版本按这个顺序写，之后的版本先写事务（ZOOKEEPER-4643）。`,
   keptAgain: (zxid, { leader, both }) =>
-    `已提交的事务（到 ${zxid} 为止）在选出 S${leader} 的 ${servers(both)} 上，全部保留。`,
+    `已提交的事务（到 ${zxid} 为止）全部保留，因为 ${servers(both)} 有这些事务，并且投给了 S${leader}。`,
   snapshotVotes: (sids, zxid, leader, epoch) =>
-    `${servers(sids)} 以 ${zxid} 投票，因为取得过 Leader S${leader} 的快照：它是 epoch ${epoch} 的起点，不是事务。以 DIFF 同步的服务器，仍使用最后一个事务的 zxid。`,
+    `${servers(sids)} 以 ${zxid} 投票，因为取得过 Leader S${leader} 的快照。这个 zxid 只是 epoch ${epoch} 的起点，不是事务。以 DIFF 同步的服务器，仍使用最后一个事务的 zxid。`,
 
   fates: {
     lost: (what, leader, sids, dropped, left, inTree, doubt) => {
-      const only = `${spaced(what)}只有 ${servers(sids)} 写入过日志，${doubt ? "此前可能已经提交，却丢失了" : "没有提交"}`;
+      const only = `${spaced(what)}只有 ${servers(sids)} 写入过日志，${doubt ? "可能在 trace 开始之前就已提交，却丢失了" : "没有提交"}`;
       if (inTree.length > 0) return `${only}：${servers(inTree)} 已从日志中截掉，但数据树里还留着。`;
       if (left.length > 0 && dropped.length === 0) return `${only}：Leader S${leader} 没有${it(what)}。`;
       if (left.length > 0) return `${only}：${servers(dropped)} 已丢弃，${servers(left)} 上还留着。`;
+      if (doubt) return `${only}：Leader S${leader} 没有${it(what)}。`;
       return `${only}，跟随新 Leader 时被丢弃。`;
     },
     survived: (what, leader, sids) =>

@@ -20,7 +20,7 @@ export const zhCN: LessonMessages = {
       lines: [
         "几台服务器保存同样的数据，一台宕机，数据也不会丢失。",
         "其中一台是 Leader，由它决定写入的顺序，其他的跟随它。",
-        "它宕机时，其他服务器选出新的 Leader。每台有一票。",
+        "Leader 宕机时，其他服务器选出新的 Leader。每台有一票。",
         "Leader 需要过半服务器的支持，所以同一时刻只有一个 Leader 能提交写入。",
         "这里五台中只有两台在运行，没有过半，所以没有 Leader：",
       ],
@@ -38,7 +38,7 @@ export const zhCN: LessonMessages = {
     rounds: {
       title: "一轮一轮地看选举",
       lines: [
-        "从上往下读：一列是一台服务器，一行是各台当时的情况。",
+        "表中每一列是一台服务器，每一行是一个事件或一轮选票交换。",
         "Leader S3 宕机，S5 也宕机。第 1 轮交换：其余三台进入 LOOKING，先投自己。",
         "第 2 轮交换：它们已收到彼此的选票，S1 和 S4 改投（*）。",
         "现在 S2 有五票中的三票，过半；200 ms 内没有更优的选票，它就当选。",
@@ -56,7 +56,7 @@ export const zhCN: LessonMessages = {
       ],
     },
     epoch: {
-      title: "两个容易混淆的数",
+      title: "epoch 与选举轮次的区别",
       lines: [
         "每个新 Leader 开始一个新的 epoch，它的写入比以前的都新。",
         "所以选票先比较 epoch（e1、e2），再比较 zxid，最后比较 ID。",
@@ -106,7 +106,7 @@ export const zhCN: LessonMessages = {
       ],
     },
     pause: {
-      title: "宕机了，还是只是慢？",
+      title: "Leader 是宕机了，还是只是慢？",
       lines: [
         "服务器无法知道另一台是宕机、暂停，还是被隔离。",
         "所以跟随者几秒收不到 Leader 的消息，就发起新的选举。",
@@ -121,7 +121,7 @@ export const zhCN: LessonMessages = {
         "FastLeaderElection.lookForLeader 是一个循环：取下一张选票，比较。",
         "totalOrderPredicate 判断哪张更优：依次比较 epoch、zxid 和 ID。",
         "更优的就改投（updateProposal），再发给大家（sendNotifications）。",
-        "选票都记入 recvset。某张选票的票数够了，就开始 finalizeWait。",
+        "选票都记入 recvset。过半的选票一致时，再等 200 ms（finalizeWait）。",
         "在这次选举中，S1、S2、S4 各自执行了这个循环：",
       ],
     },
@@ -130,7 +130,7 @@ export const zhCN: LessonMessages = {
       lines: [
         "Raft：最先发现没有 Leader 的服务器去拉票，日志不落后就能当选。",
         "ZooKeeper 的客户端用 znode 选举：序号最小的当选。",
-        "如果都监听同一个 znode，一次故障会唤醒全部：羊群效应。",
+        "如果客户端都监听同一个 znode，一次故障会唤醒所有客户端（羊群效应）。",
         "Kafka 使用 ZooKeeper 时，最先创建某个 znode 的 broker 成为控制器。",
         "下面是 Raft 处理第 3 课那次故障的过程：",
       ],
@@ -139,10 +139,10 @@ export const zhCN: LessonMessages = {
       title: "真实日志里的选票",
       lines: [
         "日志记录收到的每张选票：n.leader:2, n.round:0x2, n.zxid:0x8 等等。",
-        "这一张是选举轮次 2 中的 (2, 8)。n.state 说明发送者是否已选定。",
+        "这一张是选举轮次 2 中的 (2, 8)。n.state 是发送者的状态。",
         "zk-elect trace logs/ | zk-elect explain 说明你的服务器为什么这样选，",
         "zk-elect diagnose logs/ 说明哪里有问题，以及怎样解决。",
-        "在下面的选举中，S1 从 S2 收到这张选票：",
+        "在下面的选举中，S1 收到投给 S2 的选票 (2, 8)：",
       ],
     },
     live: {

@@ -16,20 +16,21 @@ export const zhCN: MythMessages = {
   myths: {
     "newest-for-speed": {
       claim: "写入最新的胜出，是为了少复制数据。",
-      truth: "是为了不丢失已确认的写入：有这次写入的服务器，不会投给缺少它的服务器。",
+      truth: "写入最新的服务器胜出，是为了不丢失已确认的写入。有这次写入的服务器，不会投给缺少它的服务器。",
     },
     "second-to-start": {
       claim: "通常是第二台启动的服务器当选。",
       truth:
-        "过半的服务器启动后，其中写入最新的当选；相同时，ID 最大的当选。按 ID 顺序启动时，是三台中的第二台，五台中的第三台。",
+        "过半的服务器启动后，其中写入最新的当选。写入相同时，其中 ID 最大的当选。例如新集群按 ID 顺序启动：三台时 S2 当选，因为 S1 和 S2 已经过半；五台时 S3 当选。",
     },
     "half-survives": {
       claim: "只要有一半的服务器在运行，就能工作。",
-      truth: "要超过一半。四台中的两台选不出 Leader。",
+      truth: "ZooKeeper 需要超过一半的服务器。四台中的两台选不出 Leader。",
     },
     "two-at-least": {
       claim: "集群至少需要两台服务器。",
-      truth: "一台就够：它选出自己，默认则不经选举直接工作。两台并不比一台安全：两台都在运行才能过半。",
+      truth:
+        "一台服务器就够了。默认情况下，它以单机模式运行，不进行选举；关闭单机模式后，它会选出自己。两台并不比一台安全，因为两台都在运行才能过半。",
     },
     "last-one-goes-on": {
       claim: "其他服务器都宕机时，剩下的一台继续服务。",
@@ -53,7 +54,8 @@ export const zhCN: MythMessages = {
     },
     "result-is-sent": {
       claim: "选举结束后，把结果通知所有服务器。",
-      truth: "没有服务器发送结果：每台自己统计收到的选票。之后它只回复还在寻找 Leader 的服务器。",
+      truth:
+        "没有服务器宣布结果：每台服务器各自统计收到的选票。选定 Leader 之后，服务器只在回复仍处于 LOOKING 的服务器时才发送选票。",
     },
     "late-vote-loses": {
       claim: "晚启动的服务器是因为票数不够才落败的。",
@@ -74,15 +76,15 @@ export const zhCN: MythMessages = {
     },
     "zxid-is-checked": {
       claim: "zxid 有效，选票就有效。",
-      truth: "发送者和被推举者都有投票权，选票才有效。zxid 只排除 -1。",
+      truth: "发送者和被推举者都有投票权，选票就有效。zxid 只要不是 -1 就可以。",
     },
     "minority-writes-go": {
       claim: "新 Leader 会丢弃只有少数服务器记录的写入。",
-      truth: "新 Leader 保留自己日志里的全部写入。它把这些发给其他服务器，只有其他服务器会丢弃写入。",
+      truth: "新 Leader 保留自己日志里的全部写入，并把它们发给跟随者。只有跟随者会丢弃写入。",
     },
     "logs-stay-apart": {
       claim: "旧 Leader 回来后，日志就一直不同。",
-      truth: "它丢弃只有自己才有的写入，并接收新 Leader 的写入。",
+      truth: "旧 Leader 会丢弃只有自己才有的写入，并复制新 Leader 的写入。",
     },
     "both-leaders-commit": {
       claim: "两台服务器都处于 LEADING 时，它们都能提交写入。",
@@ -96,11 +98,11 @@ export const zhCN: MythMessages = {
     },
     "client-port": {
       claim: "cnxnFactory.start() 打开选举用的网络。",
-      truth: "那是客户端端口。选票有自己的连接（QuorumCnxManager）。",
+      truth: "cnxnFactory.start() 打开的是客户端端口。选票使用单独的连接，由 QuorumCnxManager 类管理。",
     },
     "votes-by-nio": {
       claim: "服务器之间用 NIO 发送选票。",
-      truth: "用阻塞的 socket，每条连接两个线程。NIO 用于客户端。",
+      truth: "服务器用阻塞的 socket 发送选票，每条连接两个线程。NIO 用于客户端连接。",
     },
     "read-only": {
       claim: "选举期间，服务器提供只读服务。",
@@ -108,7 +110,7 @@ export const zhCN: MythMessages = {
     },
     "starts-each-time": {
       claim: "每次选举都重新启动 FastLeaderElection。",
-      truth: "它的线程随服务器启动一次。选举只是调用 lookForLeader()。",
+      truth: "选举用的线程只在服务器启动时启动一次。每次选举只是调用 lookForLeader()。",
     },
     "server-leads": {
       claim: "Leader 执行 new LeaderZooKeeperServer().lead()。",
@@ -116,7 +118,8 @@ export const zhCN: MythMessages = {
     },
     "one-election-only": {
       claim: "lookForLeader 比较收到的每一张选票。",
-      truth: "它先看选票属于哪次选举：较旧的忽略，较新的使选举重新开始。",
+      truth:
+        "lookForLeader 先看选票属于哪次选举。来自较旧选举的选票会被忽略；来自较新选举的选票会让服务器加入那次选举，重新开始。",
     },
     "id-in-zoo-cfg": {
       claim: "服务器从 zoo.cfg 读取自己的 ID。",
@@ -128,20 +131,22 @@ export const zhCN: MythMessages = {
     },
     "fast-paxos": {
       claim: "ZooKeeper 的选举算法有 basic paxos 和 fast paxos 两种，默认 fast paxos。",
-      truth: "两种都没有。它只有 FastLeaderElection：收到更优的选票就改投，直到过半的选票相同。",
+      truth:
+        "ZooKeeper 既不用 basic Paxos，也不用 fast Paxos。它唯一的选举算法是 FastLeaderElection：收到更优的选票就改投，直到过半的选票相同。",
     },
     "named-candidates": {
       claim: "Raft 的候选者由管理员指定。",
       truth: "任何服务器一段时间没有 Leader 的消息，就成为候选者。",
     },
     "only-candidates": {
-      claim: "Zab 中任何服务器都能当选，Raft 中只有候选者能。",
-      truth: "Zab 和 Raft 中，任何服务器都可能当选。Raft 中日志不落后就行；Zab 中全都参选，只有最优的选票胜出。",
+      claim: "Zab 中任何服务器都能参选，Raft 中只有部分服务器能参选。",
+      truth:
+        "Zab 和 Raft 中，任何服务器都能参选。在 Raft 中，候选者的日志不比投票者的旧，才能当选。在 Zab 中，所有服务器都参选，最优的选票胜出。",
     },
     "kafka-no-herd": {
       claim: "Kafka 选控制器没有羊群效应。",
       truth:
-        "使用 ZooKeeper 时，所有 broker 都监听 /controller，它一消失就都去抢。不过这样的 znode 只有一个，不是每个分区一个。KRaft 没有它。",
+        "使用 ZooKeeper 时，所有 broker 都监听 /controller，它一被删除就都去抢着创建。所以有羊群效应，只是影响很小：broker 争抢的只有一个 znode，而不是每个分区一个。KRaft 不使用 znode。",
     },
     "kafka-no-split-brain": {
       claim: "Kafka 不会有两个控制器。",
@@ -153,7 +158,8 @@ export const zhCN: MythMessages = {
     },
     "all-preferred": {
       claim: "Kafka 的五种选择器都选首选副本。",
-      truth: "只有一种是。其他的选存活且同步的副本，而 NoOpLeaderSelector 从未被调用。",
+      truth:
+        "Kafka 选择分区 Leader 的五种选择器中，只有一种选首选副本（分配的第一个）。另外三种选存活且同步的副本。第五种 NoOpLeaderSelector 从未被调用。",
     },
   },
 };

@@ -34,7 +34,7 @@ export const zhCN: CheckMessages = {
   stopped: (states, depth) => `搜索不完整：在 ${formatThousands(states)} 个状态、深度 ${depth} 处停止。`,
   walked: (walks, seed) => `搜索不完整：随机运行 ${formatThousands(walks)} 次，种子为 ${seed}。`,
   bounds: (bounds) => `检查范围：${describeDelays(bounds)}，${describeFaults(bounds)}。`,
-  ignoresNetwork: "场景中的延迟和丢包率不适用于这次选举。",
+  ignoresNetwork: "检查不使用场景中的延迟和丢包率，只以上述范围为准。",
 
   verdicts: { violated: "不成立", holds: "在检查范围内成立", unknown: "没有找到反例" },
   properties: {
@@ -48,7 +48,7 @@ export const zhCN: CheckMessages = {
   decidesEarly: (sid, better) => `S${sid} 还没收到投给 S${better} 的选票就做出了决定。`,
   costsTime:
     "客户端会多等一段时间，但不会因此丢数据：没有过半服务器跟随的 Leader 无法提交事务，超过 initLimit 就会放弃。",
-  risksData: "Leader 的数据比过半的服务器旧，可能缺少已提交的事务。",
+  risksData: "数据比 Leader 新的服务器太多，Leader 可能缺少已提交的事务。",
   traceHint: (property) => `要看反例的后续，请加上：--counterexample ${property} | zk-elect table`,
   slowHint: "慢连接更多时，这些性质可能不成立。可以试试 --walks 100000。",
   incompleteHint: "要继续检查，请调大 --states，或改用 --slow 2、--walks 100000。",

@@ -1,5 +1,6 @@
 import { duration, list, padBeforeChinese, servers } from "../../../locales/zh-CN/grammar.ts";
 import type { QuizMessages } from "../en/quiz.ts";
+import { candidate, labelledPairs, labelledVote } from "./votes-in-sentences.ts";
 
 /** The quiz messages, in simplified Chinese. */
 export const zhCN: QuizMessages = {
@@ -7,28 +8,28 @@ export const zhCN: QuizMessages = {
     `第 ${number} 题${of === undefined ? "" : `（共 ${of} 题）`}${right === undefined ? "" : `，已答对 ${right} 题`}`,
 
   vote: (sid, holds, election, hasQuorum, heard) => {
-    const where = election === undefined ? "" : `（选举轮次 ${election}）`;
+    const where = election === undefined ? "" : `处于选举轮次 ${election}，`;
     const already = hasQuorum ? "，这张选票已过半，它还在等待更优的选票" : "";
     const texts = heard.map(({ from, vote, election: other }) => {
       const place = other === undefined ? "" : `（${other.isNewer ? "已在" : "仍在"}选举轮次 ${other.epoch}）`;
-      return `${padBeforeChinese(`S${from}${place}`)}的 ${vote}`;
+      return `${padBeforeChinese(`S${from}${place}`)}的选票${labelledVote(vote)}`;
     });
-    return `S${sid} 持有 ${holds}${where}${already}。随后它${texts.length > 1 ? "依次" : ""}收到 ${list(texts)}。现在 S${sid} 投谁？`;
+    return `S${sid} ${where}当前的选票是${labelledVote(holds)}${already}。随后它${texts.length > 1 ? "依次" : ""}收到 ${list(texts)}。现在 S${sid} 的选票是什么？`;
   },
   leader: (leads, votes) => {
     const now = leads === undefined ? "" : `现在 S${leads} 是 Leader。`;
-    return `${now}${votes.length === 0 ? "" : `选票是 ${list(votes)}。`}最后谁是 Leader？`;
+    return `${now}${votes.length === 0 ? "" : `选票是 ${labelledPairs(votes)}。`}最后谁是 Leader？`;
   },
   needed: (voters, up) => `集群配置了 ${voters} 台服务器，其中 ${up} 台在运行。当选 Leader 需要几票？`,
   decision: (sid, { have, of, unit }) =>
     `S${sid} 统计到 ${have}/${of} ${unit === "votes" ? "票" : "组"}投给自己。它什么时候成为 Leader？`,
   epoch: (leader, accepted) => `S${leader} 当选。它和跟随者知道的最新 epoch 是 ${accepted}。现在开始的是哪个 epoch？`,
   clock: (sid, was, changes, newer) =>
-    `S${sid} 原来的选举轮次（日志里的 n.round）是 ${was}，之后它开始寻找 Leader，${newer ? `并收到 S${newer.sid} 的选票，那是选举轮次 ${newer.electionEpoch}` : `改投了 ${changes} 次`}。现在 S${sid} 的选举轮次是几？`,
+    `S${sid} 原来的选举轮次（日志里的 n.round）是 ${was}，之后它进入 LOOKING，${newer ? `并收到 S${newer.sid} 的选票，S${newer.sid} 的选举轮次是 ${newer.electionEpoch}` : changes === 0 ? "没有改投过" : `改投了 ${changes} 次`}。现在 S${sid} 的选举轮次是几？`,
   data: (sid, leader, own, leaders) =>
-    `S${sid} 开始跟随 S${leader}。S${sid} 最后的写入是 ${own}，S${leader} 是 ${leaders}。S${sid} 的数据会怎样？`,
+    `S${sid} 开始跟随 S${leader}。S${sid} 最后一次写入的 zxid 是 ${own}，S${leader} 的是 ${leaders}。S${sid} 的数据会怎样？`,
   lastWrite: (failed, leader, writes) =>
-    `Leader S${failed} 宕机时，最后的写入是：${writes.map(({ sids, zxid }) => `${servers(sids)} 为 ${zxid}`).join("，")}。S${leader} 成为 Leader 之后，最后的写入是哪一个？`,
+    `Leader S${failed} 宕机时，各服务器最后一次写入的 zxid 是：${writes.map(({ sids, zxid }) => `${servers(sids)} 为 ${zxid}`).join("，")}。S${leader} 成为 Leader 之后，最后的写入是哪一个？`,
 
   nobody: "没有 Leader",
   moment: (moment, of, waitMs) =>
@@ -58,26 +59,28 @@ export const zhCN: QuizMessages = {
   explainElection: "查看本题这次选举的解释：",
   more: "更多题目，每次不同：zk-elect quiz --random",
 
-  reasons: (texts) => texts.join("；"),
+  reasons: (texts) => texts.join("。"),
   wins: (winner, over) =>
-    `${padBeforeChinese(winner ?? "它")}胜过 ${list(over.map(({ vote, sign }) => `${vote}（${sign}）`))}`,
+    `${candidate(winner)}${over.map(({ vote, sign }) => `胜过 ${candidate(vote)}，因为 ${sign}`).join("；也")}`,
   older: (sid) => `S${sid} 忽略较旧选举的选票，只在收到更优的选票时才改投`,
-  restarts: (sid, election, initial) => `选举轮次 ${election} 较新，S${sid} 从自己最初的选票 ${initial} 重新开始`,
+  restarts: (sid, election, initial) =>
+    `选举轮次 ${election} 较新，S${sid} 加入这次选举，从自己最初的选票${labelledVote(initial)}重新开始`,
   because: {
     stays: (leader) => `S${leader} 已经是 Leader，直到宕机或失去过半的支持`,
     noMajority: (need, of) => `需要 ${of} 票中的 ${need} 票，没有哪台服务器得到这么多票`,
-    elected: (winner) => `在寻找 Leader 的服务器中，${winner} 是最优的选票`,
+    elected: (winner) => `在处于 LOOKING 的服务器中，${candidate(winner)}是最优的候选者`,
     enough: (leader) => `过半的服务器最后投给 S${leader}`,
     unheard: (leader, sids) => `S${leader} 的票数已够；${servers(sids)} 的选票更优，但没有及时送到`,
-    needed: (_, of) => `过半按配置的全部 ${of} 台计算，与几台在运行无关`,
+    needed: (need, of) => `${of} 台的过半是 ${need} 台，与几台在运行无关`,
     decision: (waitMs) => `票数已够，但还要等 ${duration(waitMs)}，因为更优的选票可能还在路上`,
     epoch: (accepted) => `它们已知的最新 epoch 是 ${accepted}，新的再加一`,
-    clock: (newer) => (newer ? "收到较新选举的选票，就加入那次选举" : "开始寻找 Leader 时加一，改票时不变"),
-    data: (fate, leader) =>
+    clock: (newer) =>
+      newer ? "收到较新选举的选票，就加入那次选举" : "选举轮次在服务器进入 LOOKING 时加一，改票时不变",
+    data: (fate, sid, leader) =>
       fate === "drops"
         ? `以 Leader S${leader} 的日志为准，跟随者截掉只有自己才有的写入`
         : fate === "copies"
-          ? `S${leader} 已经不能逐个补发这些写入`
+          ? `S${leader} 已经不能逐个补发 S${sid} 缺少的写入`
           : `S${leader} 把缺少的写入发给跟随者`,
     lastWrite: "新 Leader 保留自己日志里的全部写入，也只保留这些",
   },
@@ -96,10 +99,10 @@ export const zhCN: QuizMessages = {
     takeover: "更优的选票不能取代现任 Leader。后来的服务器跟随已有的 Leader。",
     "old-leader-stays": "失去过半支持的 Leader 还会运行一会儿，但不能确认任何写入，最终必须退位。",
     "epoch-stays": "每个新 Leader 都开始新的 epoch，它的写入因此比以前的都新。",
-    "epoch-is-clock": "那是选举轮次（日志里的 n.round），和 epoch 是两个数。",
-    "epoch-per-vote": "它不随改票增加，只在服务器开始寻找 Leader 时加一。",
-    "clock-stays": "开始寻找 Leader 就是开始另一次选举，选举轮次加一。",
-    "clock-counts-up": "开始时确实加一，之后它加入已知最新的那次选举。",
+    "epoch-is-clock": "你选的是选举轮次（日志里的 n.round），它只是选举的计数。题目问的是 Leader 的 epoch。",
+    "epoch-per-vote": "选举轮次不随改票增加，只在服务器进入 LOOKING 时加一。",
+    "clock-stays": "进入 LOOKING 就是开始一次新的选举，选举轮次加一。",
+    "clock-counts-up": "服务器进入 LOOKING 时，选举轮次确实加一。但它随后得知有更新的选举，就改用那次选举的轮次。",
     "learner-keeps": "所有日志都会与 Leader 一致，所以服务器之间不会有分歧。",
     "learner-gives": "Leader 从不接收别人的写入。只有新来者才有的写入会被丢弃。",
     "all-copied": "只有 Leader 不能再逐个补发时，才发送全部数据的副本。",
@@ -109,11 +112,11 @@ export const zhCN: QuizMessages = {
   },
 
   open: (sid, other) =>
-    `最后由你来改：只改一处，让 S${sid} 成为 Leader。改什么？（最后的写入写作 ${other}.zxid=5，epoch 写作 ${other}.epoch=2；${other}.up 或 ${other}.down；启动顺序写作 start=1+2,3）`,
-  openPrompt: "你的改动？（回车：显示一种，q：结束）",
-  openRight: (sid, change) => `对：${change} 时，S${sid} 当选。`,
+    `最后由你来改：只改一处，让 S${sid} 成为 Leader。输入服务器编号和改动：${other}.zxid=5 表示把 S${other} 的 zxid 改为 5，${other}.epoch=2、${other}.up、${other}.down 同理。也可以输入启动顺序：start=1+2,3 表示 S1、S2 同时启动，然后启动 S3。`,
+  openPrompt: "你的改动？（回车：显示一个答案，q：结束）",
+  openRight: (sid, change) => `对：改为 ${change} 后，S${sid} 当选。`,
   openWrong: (change, leader) =>
-    `不对：${change} 时，${leader === null ? "没有 Leader" : `S${leader} 当选`}。再试一次。`,
+    `不对：改为 ${change} 后，${leader === null ? "没有 Leader" : `S${leader} 当选`}。再试一次。`,
   openSeveral: (changes) => `这是 ${changes} 处改动，一处就够了。再试一次。`,
-  openSmallest: (sid, change) => `例如 ${change}：S${sid} 当选。`,
+  openSmallest: (sid, change) => `例如，改为 ${change} 就能让 S${sid} 当选。`,
 };

@@ -15,12 +15,12 @@ export const zhCN: QuorumAnswerMessages = {
     if (servers === 2) {
       return {
         answer: "两台服务器可以工作，但一台也不能宕机",
-        why: "两台的过半是两台，所以并不比一台安全；三台才容许宕机一台。",
+        why: "两台都在才算过半，所以并不比一台安全；三台才容许宕机一台。",
       };
     }
-    const fewer = servers % 2 === 0 ? `${servers - 1} 台也容许宕机这么多。` : "";
+    const fewer = servers % 2 === 0 ? `只用 ${servers - 1} 台，同样容许宕机 ${mayFail} 台。` : "";
     return {
-      answer: `${servers} 台服务器需要 ${needed} 台，最多容许宕机 ${mayFail} 台`,
+      answer: `${servers} 台服务器中须有 ${needed} 台在运行，最多容许宕机 ${mayFail} 台`,
       why: `要有过半的服务器在运行，并投给同一个 Leader；观察者不算。${fewer}`,
     };
   },

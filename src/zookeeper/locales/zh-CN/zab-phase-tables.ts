@@ -53,7 +53,7 @@ export const zhCN: PhaseMessages = {
   diverged: (count) => `有${some(count)}事务与 Leader 的不同`,
   otherEpoch: (count) => `有 Leader 从未有过的${number(count)}事务；Leader 已在较新的 epoch 中写入`,
   tooFar: "落后太多，Leader 无法逐个补发",
-  keepsNone: (zxid) => `Leader 在 ${zxid}，未保留任何事务`,
+  keepsNone: (zxid) => `Leader（zxid ${zxid}）没有可补发的近期事务`,
   unknown: "历史不明",
   mode: (mode, why) => `${mode}，${why}`,
 
@@ -67,13 +67,13 @@ export const zhCN: PhaseMessages = {
 
   committed: "已提交",
   onlyLogged: "只写入日志",
-  unheard: (leader) => `过半已写入日志，但 Leader S${leader} 尚未得知`,
+  unheard: (leader) => `过半已写入日志，但 Leader S${leader} 未收够 ACK`,
   lostHere: "丢失",
-  carriedOn: (zxids, count, leader) => `${zxids} 由此提交：${it(count)}在 Leader S${leader} 的历史中。`,
+  carriedOn: (zxids, count, leader) => `事务 ${zxids} 此时提交，因为 Leader S${leader} 的日志里有${it(count)}。`,
   lost: (zxids, count, leader, on) =>
-    `${zxids} 丢失：Leader S${leader} 没有${it(count)}就开始服务${on.length === 0 ? "" : `；只有 ${servers(on)} 还留着${it(count)}`}。`,
+    `事务 ${zxids} 丢失：Leader S${leader} 没有${it(count)}就开始服务${on.length === 0 ? "" : `；只有 ${servers(on)} 还留着${it(count)}`}。`,
   undone: (zxids, count, leader, on) =>
-    `${zxids} 已提交却丢失：Leader S${leader} 没有${it(count)}就开始服务${on.length === 0 ? "" : `；只有 ${servers(on)} 还留着${it(count)}`}。`,
+    `事务 ${zxids} 已提交却丢失：Leader S${leader} 没有${it(count)}就开始服务${on.length === 0 ? "" : `；只有 ${servers(on)} 还留着${it(count)}`}。`,
   drops: (sids, zxids, mode) => `${servers(sids)} 丢弃 ${zxids}${mode === undefined ? "" : `（${mode}）`}。`,
   logOnly: (zxid) => `${zxid}，仅日志`,
   keepsInTree: (sids, zxids, count) =>
@@ -82,7 +82,7 @@ export const zhCN: PhaseMessages = {
   onlyLoggedBy: (count, sids, support) =>
     `${count} 个事务只写入了 ${servers(sids)} 的日志：${formatSupport(support)}，${needed(support)}；什么也没有提交。`,
   unheardBy: (count, sids, support, leader) =>
-    `${count} 个事务已写入过半 ${servers(sids)} 的日志（${formatSupport(support)}），但 Leader S${leader} 尚未得知；什么也没有提交。`,
+    `${count} 个事务已写入 ${servers(sids)} 的日志（${formatSupport(support)}，已过半），但 Leader S${leader} 收到的确认还不够，所以没有提交。`,
   fates: (proposed, committed, lost, open, undone) => {
     const parts = [
       `${committed} 个已提交`,

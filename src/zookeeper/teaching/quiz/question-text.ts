@@ -13,6 +13,7 @@ import {
   type ElectionTableNotation,
   formatElectionTableVote,
   formatElectionTableZxid,
+  toElectionTableVoteText,
 } from "../../views/common/vote-and-zxid-notation.ts";
 import { type Mistake, type Question, refutingScenarios, type VoteQuestion } from "../quiz-questions/question-types.ts";
 import { chooseQuizNotation, renderElectionTableBefore } from "./election-table-for-question.ts";
@@ -99,8 +100,8 @@ interface Texts {
   readonly choices: readonly string[];
   readonly because: string;
   /**
-   * One explanation per quiz choice, such as "zxid 8 > 7". It says why the vote in that choice loses to the right
-   * answer. An entry is undefined if there is no simple reason.
+   * One explanation per quiz choice, which says why the vote in that choice loses to the right answer. Example: "S2
+   * (zxid 8) beats S4 (zxid 7) because zxid 8 > 7". An entry is undefined if there is no simple reason.
    */
   readonly against?: readonly (string | undefined)[];
 }
@@ -117,7 +118,7 @@ function textsOf(question: Question, view: ZooKeeperView, notation: ElectionTabl
       // With many servers, votes that include an epoch do not fit in the table. The quiz then lists them in the
       // sentence that asks who wins.
       const isWide = notation.withEpoch && view.trace.header.cluster.servers.length > maxServersWithEpochs;
-      const rendered = isWide ? votes.map((vote) => formatElectionTableVote(vote, notation)) : [];
+      const rendered = isWide ? votes.map((vote) => toElectionTableVoteText(vote, notation)) : [];
       return {
         text: words.leader(leads, rendered),
         choices: choices.map(({ value }) => (value === null ? words.nobody : `S${value}`)),
@@ -159,7 +160,7 @@ function textsOf(question: Question, view: ZooKeeperView, notation: ElectionTabl
       return {
         text: words.data(sid, leader, zxid(question.zxid), zxid(question.leaderZxid)),
         choices: choices.map(({ value }) => words.fate(value, sid, leader)),
-        because: because.data(right, leader),
+        because: because.data(right, sid, leader),
       };
     }
     case "last-write": {
@@ -177,7 +178,7 @@ function textsOf(question: Question, view: ZooKeeperView, notation: ElectionTabl
 
 function voteTexts(question: VoteQuestion, notation: ElectionTableNotation, words: QuizMessages): Texts {
   const { sid, holds, electionEpoch, hasQuorum, heard, choices, initial } = question;
-  const write = (vote: Vote) => formatElectionTableVote(vote, notation);
+  const write = (vote: Vote) => toElectionTableVoteText(vote, notation);
   const isOneElection = heard.every((one) => one.electionEpoch === electionEpoch);
   const rendered = heard.map(({ from, vote, electionEpoch: epoch }) => ({
     ...{ from, vote: write(vote) },
@@ -189,12 +190,12 @@ function voteTexts(question: VoteQuestion, notation: ElectionTableNotation, word
   const explainWinOver = (votes: readonly Vote[]) => {
     const worse = distinct(votes).filter((vote) => isBetterVote(right, vote));
     const texts = worse.map((vote) => ({ vote: write(vote), sign: formatComparison(right, vote, notation) }));
-    return worse.length === 0 ? undefined : words.wins(restarts.length > 0 ? write(right) : undefined, texts);
+    return worse.length === 0 ? undefined : words.wins(write(right), texts);
   };
   const wins = explainWinOver([holds, ...heard.map(({ vote }) => vote)]) ?? words.older(sid);
   return {
     text: words.vote(sid, write(holds), isOneElection ? undefined : electionEpoch, hasQuorum, rendered),
-    choices: choices.map(({ value }) => write(value)),
+    choices: choices.map(({ value }) => formatElectionTableVote(value, notation)),
     because: words.reasons([...restarts, wins]),
     against: choices.map(({ value }) => (isOneElection ? explainWinOver([value]) : undefined)),
   };
@@ -231,5 +232,5 @@ function explainLeaderAnswer(
     .ofType("decide", { from: before, to: view.trace.events.length })
     .map(({ event }) => event)
     .find(({ sid, leader }) => sid === right && leader === right);
-  return decision ? because.elected(formatElectionTableVote(decision.vote, notation)) : because.stays(right);
+  return decision ? because.elected(toElectionTableVoteText(decision.vote, notation)) : because.stays(right);
 }

@@ -3,8 +3,8 @@ import type { AnimationMessages } from "../../locales/en/animation.ts";
 import type { CaptionStatement } from "../../short-explanation/animation-caption-types.ts";
 import {
   type ElectionTableNotation,
-  formatElectionTableVote,
   formatElectionTableZxid,
+  toElectionTableVoteText,
 } from "../common/vote-and-zxid-notation.ts";
 import type { PlannedScene } from "./build-one-scene.ts";
 
@@ -34,11 +34,11 @@ function renderStatement(statement: CaptionStatement, { messages, notation }: Co
     case "sent":
       return messages.sent(statement.sids);
     case "taken":
-      return messages.taken(statement, formatElectionTableVote(statement.vote, notation));
+      return messages.taken(statement, toElectionTableVoteText(statement.vote, notation));
     case "refused":
       return messages.refused(statement);
     case "majority":
-      return messages.majority(statement, formatElectionTableVote(statement.vote, notation));
+      return messages.majority(statement, toElectionTableVoteText(statement.vote, notation));
     case "waited":
       return messages.waited(statement);
     case "leading":

@@ -2,6 +2,7 @@ import type { TableMessages } from "../../../locales/index.ts";
 import type { Vote } from "../../../trace/format/events.ts";
 import type { ZooKeeperView } from "../../../trace/query/zookeeper-trace-type.ts";
 import { counterOf, epochOf, pairZxid } from "../../../zxid.ts";
+import type { VoteText } from "../../locales/en/votes-in-sentences.ts";
 import { rangeOf, toValidRanges } from "../../rounds/set-of-transaction-ids.ts";
 import type { Section } from "../../rounds/voting-round-types.ts";
 
@@ -38,6 +39,22 @@ export function formatElectionTableVote(vote: Vote, notation: ElectionTableNotat
 /** Formats a vote as `(sid, zxid)` for the round-by-round tables. An observer's empty vote is written as `noVote`. */
 export function formatRoundVote(vote: Vote, notation: RoundNotation, noVote: string): string {
   return vote.leader === null ? noVote : formatVote(vote, formatRoundZxid(vote.zxid, notation), notation);
+}
+
+/** Prepares a vote for a sentence, such as "S1 votes for S2 (zxid 8)". The zxid is written as in the election table. */
+export function toElectionTableVoteText(vote: Vote, notation: ElectionTableNotation): VoteText {
+  return toVoteText(vote, formatElectionTableZxid(vote.zxid, notation), notation);
+}
+
+/** Prepares a vote for a sentence. The zxid is written as in the round-by-round tables. Null is an empty vote. */
+export function toRoundVoteText(vote: Vote | null, notation: RoundNotation): VoteText {
+  const cast = vote ?? { leader: null, zxid: 0n, peerEpoch: 0 };
+  return toVoteText(cast, formatRoundZxid(cast.zxid, notation), notation);
+}
+
+function toVoteText(vote: Vote, zxid: string, notation: Notation): VoteText {
+  const epoch = notation.withEpoch ? vote.peerEpoch : undefined;
+  return { sid: vote.leader, zxid, epoch, pair: formatVote(vote, zxid, notation) };
 }
 
 /**
@@ -136,7 +153,10 @@ export function chooseVoteNotation(votes: readonly (Vote | null)[]): RoundNotati
   };
 }
 
-/** Builds the legend that explains how votes are written, such as "Votes are (sid, zxid); every epoch is 1." */
+/**
+ * Builds the legend that explains how votes are written, such as "A vote is written as (server id, zxid). All votes
+ * have epoch 1."
+ */
 export function describeNotation(notation: RoundNotation, messages: TableMessages): string {
   const parts = [messages.notation.votes(notation.withEpoch)];
   if (notation.epoch !== undefined) parts.push(messages.notation.everyEpoch(notation.epoch));

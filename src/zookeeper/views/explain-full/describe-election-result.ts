@@ -4,25 +4,21 @@ import { sortUnique } from "../../../trace/cluster/sort-server-ids.ts";
 import { condenseThreshold } from "../../../trace/query/max-cluster-size-for-detailed-output.ts";
 import type { Answer, Comparison, Explanation, Loss, Part } from "../../explanation-types/explanation.ts";
 import type { ExplainMessages } from "../../locales/en/explain-full.ts";
-import { chooseVoteNotation, formatRoundVote, formatRoundZxid } from "../common/vote-and-zxid-notation.ts";
+import { chooseVoteNotation, formatRoundZxid, toRoundVoteText } from "../common/vote-and-zxid-notation.ts";
 import { factsOfKind, findUncomparedField, formatComparedNumbers, formatComparison } from "./rendering-options.ts";
 
 /**
- * Describes in one or two sentences which server leads and why, or why none does.
+ * Describes in a few sentences which server leads and why, or why none does.
  *
  * @param parts the explanation's sections; needed only to list tied votes if there is no leader
  */
-export function describeAnswer(
-  answer: Answer,
-  messages: TableMessages,
-  words: ExplainMessages,
-  parts: readonly Part[] = [],
-): string {
+export function describeAnswer(answer: Answer, words: ExplainMessages, parts: readonly Part[] = []): string {
   switch (answer.kind) {
     case "elected": {
       const { leader, support, supporters, field, vote, by, inOffice } = answer;
-      const zxid = formatRoundZxid(vote.zxid, chooseVoteNotation([vote]));
-      const winner = { leader, support, supporters, ...findWinnerSupporters(answer), field, zxid };
+      const { split } = chooseVoteNotation([vote]);
+      const zxid = formatRoundZxid(vote.zxid, { split });
+      const winner = { leader, support, supporters, ...findWinnerSupporters(answer), field, zxid, isSplit: split };
       return words.leads({ ...winner, epoch: vote.peerEpoch }, by, inOffice);
     }
     case "reported":
@@ -32,11 +28,14 @@ export function describeAnswer(
     case "unseen":
       return answer.tookOver ? words.tookOver(answer.leader) : words.unseen(answer.leader);
     case "none":
-      return describeNoLeader(answer, parts, messages, words);
+      return describeNoLeader(answer, parts, words);
   }
 }
 
-/** Returns all servers that voted for the winner, even those whose votes were not needed for its quorum. */
+/**
+ * Returns the servers that voted for the winner, even those whose votes were not needed for its quorum. With server
+ * groups (hierarchical quorums), returns only the servers whose votes the winner counted.
+ */
 export function findWinnerSupporters({ support, supporters, field }: Extract<Answer, { kind: "elected" }>): {
   voters: number[];
   voted: Support;
@@ -51,7 +50,6 @@ export function findWinnerSupporters({ support, supporters, field }: Extract<Ans
 function describeNoLeader(
   answer: Extract<Answer, { kind: "none" }>,
   parts: readonly Part[],
-  messages: TableMessages,
   words: ExplainMessages,
 ): string {
   const { up, support, groups, best, looking, unseen } = answer;
@@ -63,10 +61,13 @@ function describeNoLeader(
     have === best.support.have ? [vote] : [],
   );
   const votes = tied.length > 1 ? tied : [best.vote];
-  const texts = votes.map((vote) => formatRoundVote(vote, chooseVoteNotation(votes), messages.noVote));
+  const notation = chooseVoteNotation(votes);
+  const texts = votes.map((vote) => toRoundVoteText(vote, notation));
   if (support.guessed) return words.nobodyKnown(texts, best.support);
   const pending = best.support.have >= best.support.need;
-  return pending ? words.nobodyYet(texts[0] ?? "", best.support) : words.nobodyShort(texts, best.support);
+  return pending
+    ? words.nobodyYet(toRoundVoteText(votes[0] ?? best.vote, notation), best.support)
+    : words.nobodyShort(texts, best.support);
 }
 
 /** Describes why one server did not win. */

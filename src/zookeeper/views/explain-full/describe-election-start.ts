@@ -33,7 +33,7 @@ export function describePartStart(
     const isFirst = !before.some(({ facts: others }) => others.some(({ kind }) => kind === "looking"));
     const paused = voters.filter(({ sid }) => !part.down.includes(sid) && isPaused(sid, [...before, part])).length;
     const upCountText = (isFirst ? words.needed : words.up)(explanation.quorum, running - paused, paused);
-    // Add the sentence that says how many servers are up, if there is one.
+    // `upCountText` says how many servers are up. It can be empty, for example if the quorum size is unknown.
     texts.push(...(upCountText === "" ? [] : [upCountText]), ...epochTexts(part, before, context));
   }
   return texts;
@@ -61,17 +61,18 @@ function lookingTexts(
   // Servers that become LOOKING at the same time share one sentence. Times in real logs never match exactly, so ignore
   // the time for logs.
   const time = (t: number) => (part.at === undefined ? t : "");
-  const groupKey = ({ t, reason, lost, electionEpoch, detail }: LookingFact) =>
-    `${time(t)} ${reason} ${lost} ${electionEpoch} ${detail}`;
+  const groupKey = ({ t, from, reason, lost, electionEpoch, detail }: LookingFact) =>
+    `${time(t)} ${reason} ${reason === "left" ? from : ""} ${lost} ${electionEpoch} ${detail}`;
   return groupBy(looking, groupKey).map((group) => {
-    const [{ reason, lost, electionEpoch, detail = "" }] = group;
+    const [{ from, reason, lost, electionEpoch, detail = "" }] = group;
     const epoch = messages.election(electionEpoch, synonyms);
     synonyms = "";
     // Omit the reason for LOOKING if the scenario step's heading already says that these servers start or restart.
     const isReasonInHeading = part.step && explanation.parts.length > 1 && (reason === "start" || reason === "restart");
     if (isReasonInHeading) return words.goesLooking(sidsOf(group), epoch);
     const after = spanOf(group.map(({ t }) => t - part.start));
-    return words.looking(sidsOf(group), sanitize(reason) as StateReason, lost, epoch, after, sanitize(detail));
+    const cause = { reason: sanitize(reason) as StateReason, from, lost, detail: sanitize(detail) };
+    return words.looking(sidsOf(group), cause, epoch, after, part.step !== null);
   });
 }
 

@@ -29,7 +29,7 @@ export function renderFullExplanation(
   const unknown = unknownBlocks(explanation.unknown, words);
   if (selection.round !== undefined) return isCut(explanation) ? [...sectionBlocks, ...unknown] : sectionBlocks;
   return [
-    { kind: "line", text: renderHeadline(explanation, messages, words), tone: "strong" },
+    { kind: "line", text: renderHeadline(explanation, words), tone: "strong" },
     ...fateBlocks(explanation, words),
     ...expectedBlocks(explanation, messages),
     ...sectionBlocks,
@@ -51,15 +51,14 @@ function dropRepeatedNotes(blocks: readonly Block[]): Block[] {
   });
 }
 
-/** Renders the explanation's first sentence: which server leads and why, or that the trace ends without a leader. */
+/** Renders the explanation's opening lines: which server leads and why, or that the trace ends without a leader. */
 export function renderHeadline(
   { answer, unknown, parts }: Pick<Explanation, "answer" | "unknown"> & Partial<Pick<Explanation, "parts">>,
-  messages: TableMessages,
   words: ExplainMessages,
 ): string {
-  if (answer.kind !== "none") return describeAnswer(answer, messages, words, parts);
+  if (answer.kind !== "none") return describeAnswer(answer, words, parts);
   if (isCut({ unknown })) return words.nobodyAtCut;
-  return answer.open ? words.open : describeAnswer(answer, messages, words, parts);
+  return answer.open ? words.open : describeAnswer(answer, words, parts);
 }
 
 function isCut({ unknown }: Pick<Explanation, "unknown">): boolean {
@@ -157,9 +156,9 @@ export function describeUnknown(what: Unknown, { unknown }: ExplainMessages): st
   }
 }
 
-function notificationPathBlocks({ headings, way }: ExplainMessages): Block[] {
+function notificationPathBlocks({ headings, way, sentence }: ExplainMessages): Block[] {
   const entries = way.map(([name, text], at): Block => {
-    return { kind: "entry", label: String(at + 1), text: `${name}: ${text}` };
+    return { kind: "entry", label: String(at + 1), text: sentence(`${name} ${text}`) };
   });
   return [{ kind: "heading", text: headings.way }, ...entries];
 }

@@ -17,7 +17,7 @@ import { describeSnapshotVotes, describeTransactions } from "./describe-kept-and
 import { describePhases } from "./describe-zab-phases.ts";
 import type { ExplanationEntry } from "./paragraph-type.ts";
 import { hasOnlyJoins, renderRounds } from "./render-voting-rounds.ts";
-import { type ExplainContext, factsOfKind, formatVote } from "./rendering-options.ts";
+import { type ExplainContext, factsOfKind, formatVote, voteKeyOf } from "./rendering-options.ts";
 import { formatJavaReferences } from "./zookeeper-source-references.ts";
 
 /** Renders the explanation of one scenario step or election: its cause, its voting rounds and their result. */
@@ -80,8 +80,8 @@ function entries(items: readonly ExplanationEntry[], part: Part, { selection, ex
 }
 
 /**
- * Returns the legend of the previous election, such as "Votes are (sid, zxid)". The caller prints a new legend only if
- * it differs from this one.
+ * Returns the legend of the previous election, such as "A vote is written as (server id, zxid)." The caller prints a
+ * new legend only if it differs from this one.
  */
 function legendOf(before: readonly Part[], messages: ExplainContext["messages"]): string | undefined {
   const last = before.findLast(({ facts }) => votesOf(facts).length > 0);
@@ -150,8 +150,8 @@ function decisionSentences(decided: readonly DecidedFact[], part: Part, context:
   const { words, messages, explanation } = context;
   const waited = groupBy(
     decided.filter((fact) => fact.waited !== undefined),
-    // Servers wait briefly for a better vote before they decide. Those with the same waiting time share one sentence.
-    // Times in real logs never match exactly, so there all servers share one sentence.
+    // Group the servers by how long they waited for a better vote. Each group gets one sentence about its wait. Times
+    // in real logs rarely match exactly, so for logs all servers form one group.
     (fact) => (part.at === undefined ? String(fact.waited) : ""),
   );
   const withActiveLeader = decided.filter(({ leaderState }) => leaderState === "LEADING");
@@ -198,7 +198,7 @@ function countedTexts(decided: readonly DecidedFact[], context: ExplainContext):
   const { words, explanation } = context;
   const observers = explanation.servers.filter(({ role }) => role === "observer").map(({ sid }) => sid);
   const ofLog = explanation.source === "log";
-  return groupBy(decided, ({ vote }) => formatVote(vote, context)).flatMap((facts) => {
+  return groupBy(decided, ({ vote }) => voteKeyOf(vote, context)).flatMap((facts) => {
     const groups = groupBy(facts, ({ supporters }) => supporters.join(" "));
     const vote = formatVote(facts[0].vote, context);
     const voters = sidsOf(facts).filter((sid) => !observers.includes(sid));
@@ -229,7 +229,7 @@ function describeJoins(joined: readonly JoinedFact[], context: ExplainContext): 
     const isQuorum = have >= need;
     const better = group.flatMap(({ sid, own, elected, wouldHaveWon }) =>
       own && elected && wouldHaveWon
-        ? [words.wouldHaveWon(sid, formatVote(own, context), leader, formatVote(elected, context))]
+        ? [words.wouldHaveWon(sid, formatVote(own, context), formatVote(elected, context))]
         : [],
     );
     return {
@@ -240,8 +240,7 @@ function describeJoins(joined: readonly JoinedFact[], context: ExplainContext): 
 }
 
 /**
- * Returns a sentence such as "S3 fails 40 ms after the decision", for servers that crashed after the leader was chosen.
- * Used only for real logs.
+ * Describes the servers that crashed after the leader was chosen, and how much later. Used only for real logs.
  */
 function crashesAfter(part: Part, facts: readonly Fact[], { words }: ExplainContext): ExplanationEntry[] {
   const crashes = findCrashesAfterDecision(part).filter((fact) => facts.includes(fact));

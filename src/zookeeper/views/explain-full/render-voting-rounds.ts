@@ -20,6 +20,7 @@ import {
   findUncomparedField,
   formatVote,
   toComparedVote,
+  voteKeyOf,
 } from "./rendering-options.ts";
 import { formatJavaReferences } from "./zookeeper-source-references.ts";
 
@@ -58,7 +59,7 @@ export function renderRounds(
 
 /**
  * Builds the heading for a voting round in the `explain --full` output. The heading gives the round's number while
- * servers are still casting votes. Other headings are "The votes are counted" and "Answers and older votes".
+ * servers are still casting votes. Other headings are "The votes are counted" and "The other servers answer".
  */
 function heading(round: number, facts: readonly Fact[], part: Part, { messages, words }: ExplainContext): Block {
   const isOwn = facts.every((fact) => fact.kind === "initial-vote" && isForItself(fact));
@@ -92,12 +93,12 @@ interface Entry {
   readonly kinds: readonly Fact["kind"][];
 }
 
-/** Describes all initial votes in one sentence, such as "S1 votes (1, 8), S2 votes (2, 8)." */
+/** Describes all initial votes together, such as "S1 and S2 vote for themselves: (sid, zxid) = (1, 8) and (2, 8)." */
 function ownVotes(facts: readonly Fact[], context: ExplainContext): Entry[] {
   const cast = factsOfKind(facts, "initial-vote");
   const votes = cast.filter(({ vote }) => vote.leader !== null);
   const observers = cast.filter(({ vote }) => vote.leader === null);
-  const texts = votes.map(({ sid, vote }) => ({ sids: [sid], vote: formatVote(vote, context) }));
+  const texts = votes.map(({ sid, vote }) => ({ sid, vote: formatVote(vote, context) })).sort((a, b) => a.sid - b.sid);
   const { words } = context;
   const sentence = votes.length > condenseThreshold ? words.ownVoteEach(sidsOf(votes)) : words.ownVotes(texts);
   return [
@@ -163,7 +164,7 @@ function describeActionsInOneElection(
   // The remaining details are printed only with `--server` or `--round`. They say who voted the same way as this
   // server, and when it had a quorum.
   if (selection.server === undefined && selection.round === undefined) return texts;
-  const agreed = groupBy(factsOfKind(facts, "agreed"), ({ vote }) => formatVote(vote, context)).map((group) =>
+  const agreed = groupBy(factsOfKind(facts, "agreed"), ({ vote }) => voteKeyOf(vote, context)).map((group) =>
     words.agrees(sids, sendersOf(group), formatVote(group[0].vote, context)),
   );
   const reached = factsOfKind(facts, "quorum-reached").map(({ vote, support }) =>
@@ -175,13 +176,12 @@ function describeActionsInOneElection(
 function joinedElections(sids: readonly number[], facts: readonly Fact[], context: ExplainContext): string[] {
   return factsOfKind(facts, "election-joined").map(({ from, electionEpoch, received, vote, comparison }) => {
     const wins = vote !== null && vote.leader === received.leader;
-    const cast = vote === null ? context.messages.noVote : formatVote(vote, context);
     return context.words.electionJoined(
       sids,
       from,
       electionEpoch,
       toComparedVote(received, comparison, context),
-      cast,
+      formatVote(vote, context),
       wins,
     );
   });
@@ -199,7 +199,7 @@ function describeVoteChanges(sids: readonly number[], facts: readonly Fact[], co
     formatLostVote(fact, held, context),
   );
   if (changed.length > 0) {
-    // Skip a "change" to the same vote, which happens when a server restarts the election.
+    // Skip a "change" to the same vote. A server may cast the same vote again when it joins a newer election.
     const realChanges = changed.filter(
       ({ vote, was }, at) => !sameVote(vote, at === 0 ? was : (changed[at - 1]?.vote ?? null)),
     );
@@ -215,8 +215,8 @@ function describeVoteChanges(sids: readonly number[], facts: readonly Fact[], co
 }
 
 /**
- * Formats a vote that a server received and rejected. The server may have changed its own vote later in the round. In
- * that case, the result also names the vote that the server used for the comparison.
+ * Formats a vote that a server received and rejected. If the server changed its own vote in this round, the result also
+ * names the vote that the server used for the comparison.
  */
 function formatLostVote(
   { vote, against, comparison }: VoteLostFact,
@@ -224,13 +224,15 @@ function formatLostVote(
   context: ExplainContext,
 ): ComparedVote {
   const judged = toComparedVote(vote, comparison, context);
-  if (!against || !held || sameVote(against, held)) return judged;
+  if (!against || !held) return judged;
   return { ...judged, to: formatVote(against, context) };
 }
 
 /**
- * A server can give up its vote for itself despite a higher sid or zxid. For example, a higher zxid beats a higher sid.
- * Returns the field that was higher but did not help, or undefined.
+ * Returns the field ("zxid" or "sid") in which a server's vote for itself was higher than the vote that it adopted. For
+ * example, S4 may adopt the vote for S1 because S1 has a higher zxid. The result is then "sid", because 4 > 1.
+ *
+ * Returns undefined if there is no such field.
  */
 function findIgnoredAdvantage(changed: readonly VoteChangedFact[]): "zxid" | "sid" | undefined {
   const [first] = changed;

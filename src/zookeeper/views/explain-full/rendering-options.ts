@@ -4,11 +4,17 @@ import type { Vote } from "../../../trace/format/events.ts";
 import type { FactFilter } from "../../explain/filter-explanation.ts";
 import type { Comparison, Explanation, Fact } from "../../explanation-types/explanation.ts";
 import type { ComparedVote, ExplainMessages } from "../../locales/en/explain-full.ts";
-import { formatRoundVote, formatRoundZxid, type RoundNotation } from "../common/vote-and-zxid-notation.ts";
+import type { VoteText } from "../../locales/en/votes-in-sentences.ts";
+import {
+  formatRoundVote,
+  formatRoundZxid,
+  type RoundNotation,
+  toRoundVoteText,
+} from "../common/vote-and-zxid-notation.ts";
 
 export interface ExplanationSelection extends FactFilter {
   /**
-   * True if the user passed `--source`. Each paragraph of the explanation then names the ZooKeeper Java methods that it
+   * True if the user passed `--source`. The explanation then names the ZooKeeper Java methods behind the events that it
    * describes.
    */
   readonly source: boolean;
@@ -23,11 +29,16 @@ export interface ExplainContext {
   readonly signs: Symbols;
 }
 
-export function formatVote(vote: Vote, { notation, messages }: Pick<ExplainContext, "notation" | "messages">): string {
+export function formatVote(vote: Vote | null, { notation }: Pick<ExplainContext, "notation">): VoteText {
+  return toRoundVoteText(vote, notation);
+}
+
+/** Returns a grouping key that is equal for votes that look the same in the output. */
+export function voteKeyOf(vote: Vote, { notation, messages }: Pick<ExplainContext, "notation" | "messages">): string {
   return formatRoundVote(vote, notation, messages.noVote);
 }
 
-/** Formats the comparison that decided between two votes, such as "zxid 8 > 7". The received vote is on the left. */
+/** Formats the comparison that decided between two votes, such as "zxid 8 > 7". */
 export function formatComparison(
   comparison: Comparison | undefined,
   context: Pick<ExplainContext, "notation" | "messages">,

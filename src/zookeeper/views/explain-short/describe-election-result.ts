@@ -8,7 +8,7 @@ export function renderAnswerStatement(statement: AnswerStatement, { words, notat
     case "leads":
       return words.leads(statement);
     case "won-by":
-      return words.wonBy(statement, formatElectionTableZxid(statement.vote.zxid, notation));
+      return words.wonBy(statement, formatElectionTableZxid(statement.vote.zxid, notation), notation.split);
     case "leads-unelected":
       return words.leadsUnelected(statement);
     case "two-leaders":

@@ -4,7 +4,7 @@ import type { StepAction } from "../../../trace/format/events.ts";
 import { parseSidList } from "../../../trace/trackers/leadership-tracker.ts";
 import type { StepStatement } from "../../short-explanation/event-list-item-types.ts";
 import { findDetectionTimeout, isRestartedWait, timingOf } from "../common/timeouts-that-explain-outage.ts";
-import { formatElectionTableVote } from "../common/vote-and-zxid-notation.ts";
+import { toElectionTableVoteText } from "../common/vote-and-zxid-notation.ts";
 import { timeOfDay } from "../election-table/render-rows.ts";
 import { formatFieldComparison, type SentenceContext } from "./rendering-options.ts";
 
@@ -24,8 +24,8 @@ const maxListedVotes = 5;
 const slowStartMs = 1000;
 
 /**
- * The "What happened" list labels an event from real logs with its time of day. Events in the following ms, up to this
- * limit, get a relative label such as "+20 ms" instead.
+ * How long after a printed time of day the "What happened" list uses offsets such as "+20 ms", in ms. An event that
+ * happens later than that is labelled with its own time of day. Applies only to real logs.
  */
 const maxRelativeMs = 5000;
 
@@ -70,7 +70,7 @@ function continues(statement: StepStatement, before: StepStatement): boolean {
 
 /**
  * Checks whether these servers became LOOKING because the scenario step in `before` started them. The output then omits
- * "They become LOOKING", which would add nothing.
+ * a sentence such as "S1 starts and becomes LOOKING", which would add nothing.
  */
 function isStartedByStep({ sids, from, t }: Statement<"looking">, before: StepStatement | undefined): boolean {
   if (before?.kind !== "step" || from !== "DOWN" || t !== before.t) return false;
@@ -196,7 +196,7 @@ class StepRenderer {
     const { words, notation } = this.#context;
     if (votes.length === 0) return [];
     const voters = votes.length === sids.length ? undefined : votes.flatMap(({ leader }) => leader ?? []);
-    const listed = votes.length > maxListedVotes ? [] : votes.map((vote) => formatElectionTableVote(vote, notation));
+    const listed = votes.length > maxListedVotes ? [] : votes.map((vote) => toElectionTableVoteText(vote, notation));
     return [words.firstVotes(voters, votes.length, listed)];
   }
 
@@ -205,6 +205,6 @@ class StepRenderer {
     const { vote, was, rule, newerElection } = statement;
     const numbers = rule && rule !== "restart" ? formatFieldComparison(rule, [vote], ">", was, notation) : undefined;
     const note = newerElection === undefined ? [] : this.#once("election", words.electionNumber);
-    return [words.voteChanged(statement, formatElectionTableVote(vote, notation), numbers), ...note];
+    return [words.voteChanged(statement, toElectionTableVoteText(vote, notation), numbers), ...note];
   }
 }

@@ -1,6 +1,6 @@
 import { epochOf } from "../../../zxid.ts";
-import type { ChangeText } from "../../locales/en/what-if.ts";
-import type { ChangeFact, StartOrder } from "../../what-if/result-types.ts";
+import type { ChangeText, WhatIfMessages } from "../../locales/en/what-if.ts";
+import type { ChangeFact } from "../../what-if/result-types.ts";
 import { formatRoundZxid } from "../common/vote-and-zxid-notation.ts";
 
 /**
@@ -8,15 +8,15 @@ import { formatRoundZxid } from "../common/vote-and-zxid-notation.ts";
  *
  * @param sid the server that the sentence is about; its name is not repeated
  */
-export function describeChange(change: ChangeFact, sid: number | undefined): ChangeText {
+export function describeChange(change: ChangeFact, sid: number | undefined, words: WhatIfMessages): ChangeText {
   const other = change.field === "start" || change.sid === sid ? undefined : change.sid;
-  return { field: change.field, other, value: formatChangedValue(change), was: wasText(change) };
+  return { field: change.field, other, value: formatChangedValue(change, words), was: wasText(change, words) };
 }
 
-export function formatChangedValue(change: ChangeFact): string {
+export function formatChangedValue(change: ChangeFact, words: WhatIfMessages): string {
   switch (change.field) {
     case "start":
-      return orderText(change.value);
+      return words.startOrder(change.value);
     case "up":
     case "down":
       return "";
@@ -28,10 +28,10 @@ export function formatChangedValue(change: ChangeFact): string {
 }
 
 /** Formats the value that a `--what-if` change replaces. Returns null if there was none. */
-function wasText(change: ChangeFact): string | null {
+function wasText(change: ChangeFact, words: WhatIfMessages): string | null {
   switch (change.field) {
     case "start":
-      return orderText(change.was);
+      return words.startOrder(change.was);
     case "up":
     case "down":
       return null;
@@ -44,9 +44,4 @@ function wasText(change: ChangeFact): string | null {
 
 function splitOf({ value, was }: Extract<ChangeFact, { field: "zxid" }>): { split: boolean } {
   return { split: epochOf(value) > 0 || epochOf(was) > 0 };
-}
-
-/** Formats a start order such as "1, 2, 3+5, 4", in which servers joined by "+" start together. */
-function orderText(order: StartOrder): string {
-  return order.map((sids) => sids.join("+")).join(", ");
 }

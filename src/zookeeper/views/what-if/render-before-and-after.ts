@@ -9,10 +9,11 @@ import { finalLeaderOf } from "../../explain/first-difference-between-runs.ts";
 import type { Explanation } from "../../explanation-types/explanation.ts";
 import type { ActionText, FirstDifferenceText } from "../../locales/en/what-if.ts";
 import type { ExplainedRun, WhatIf } from "../../what-if/result-types.ts";
-import { chooseVoteNotation, formatRoundVote, type RoundNotation } from "../common/vote-and-zxid-notation.ts";
+import { chooseVoteNotation, type RoundNotation, toRoundVoteText } from "../common/vote-and-zxid-notation.ts";
 import { findWinnerSupporters } from "../explain-full/describe-election-result.ts";
 import { describeTransactionFates } from "../explain-full/describe-kept-and-lost-writes.ts";
 import { formatComparison } from "../explain-full/rendering-options.ts";
+import { describeChange } from "./describe-changes.ts";
 import type { WhyNotMessages } from "./why-server-did-not-win.ts";
 
 /** Renders `--what-if`: the original and the changed run side by side, and the point where they first differ. */
@@ -20,6 +21,7 @@ export function renderWhatIf(whatIf: WhatIf, words: WhyNotMessages): Block[] {
   const { before, after, text, parting } = whatIf;
   const { outcome, columns } = words.whatIf;
   const { asItIs, changed, long } = columns;
+  const changes = whatIf.changes.map((change) => describeChange(change, undefined, words.whatIf));
   const fits = text.length <= maxHeadingLength;
   const originalColumn = columnOf(before, words);
   const changedColumn = columnOf(after, words);
@@ -28,7 +30,11 @@ export function renderWhatIf(whatIf: WhatIf, words: WhyNotMessages): Block[] {
   return [
     {
       kind: "line",
-      text: outcome(text, finalLeaderOf(before.explanation), finalLeaderOf(after.explanation)),
+      text: outcome(
+        changes.length > maxDescribedChanges ? [] : changes,
+        finalLeaderOf(before.explanation),
+        finalLeaderOf(after.explanation),
+      ),
       tone: "strong",
     },
     ...sameLeaderTexts(before, after, words).map((text): Block => ({ kind: "line", text })),
@@ -47,8 +53,9 @@ function sameLeaderTexts(before: ExplainedRun, after: ExplainedRun, words: WhyNo
     const [was = none, is = none] = [originalColumn.get(name), changedColumn.get(name)];
     return was === is ? [] : [formatDifference(is, was)];
   };
+  const [wasBy, isBy] = [before, after].map(({ explanation }) => byText(explanation, words, differences.fields));
   const parts = [
-    ...changed(rows.by, differences.by),
+    ...changed(rows.by, () => differences.by(isBy ?? none, wasBy ?? none)),
     ...changed(rows.votes, differences.votes),
     ...stateChanges(before, after).map(({ sids, is, was }) => differences.state(sids, is, was)),
     ...changed(rows.rounds, differences.rounds),
@@ -83,6 +90,8 @@ function stateChanges({ result: before }: ExplainedRun, { result: after }: Expla
 }
 
 const none = "-";
+/** Maximum number of changes that the first sentence spells out. With more, it says "With these changes". */
+const maxDescribedChanges = 3;
 /** Maximum length of the `--what-if` text in a column heading, so that the table fits in 80 columns. */
 const maxHeadingLength = 30;
 
@@ -101,7 +110,7 @@ function columnOf({ explanation, result }: ExplainedRun, words: WhyNotMessages):
   const leader = finalLeaderOf(explanation);
   return new Map([
     [rows.leader, leader === null ? none : `S${leader}`],
-    [rows.by, byText(explanation, words)],
+    [rows.by, byText(explanation, words, words.tables.rule)],
     [rows.votes, votesText(answer, words)],
     [rows.rounds, answer.kind === "in-office" ? none : String(result.rounds)],
     [rows.ms, msText(explanation)],
@@ -109,11 +118,16 @@ function columnOf({ explanation, result }: ExplainedRun, words: WhyNotMessages):
   ]);
 }
 
-function byText({ answer }: Explanation, { tables, whatIf }: WhyNotMessages): string {
+/** Names what decided who leads. `fields` has the names of the fields of a vote. */
+function byText(
+  { answer }: Explanation,
+  { whatIf }: WhyNotMessages,
+  fields: Readonly<Record<"peerEpoch" | "zxid" | "sid", string>>,
+): string {
   switch (answer.kind) {
     case "elected":
       if (answer.by === null) return none;
-      return answer.by === "only" ? whatIf.by.only : tables.rule[answer.by];
+      return answer.by === "only" ? whatIf.by.only : fields[answer.by];
     case "in-office":
       return whatIf.by.office;
     case "reported":
@@ -199,7 +213,7 @@ function actionText(
   const { fact } = action;
   if (fact.kind === "decided") return { kind: "decides", leader: fact.leader };
   if (fact.kind === "joined") return { kind: "joins", leader: fact.leader };
-  const vote = fact.vote ? formatRoundVote(fact.vote, notation, tables.noVote) : tables.noVote;
+  const vote = toRoundVoteText(fact.vote, notation);
   if (fact.kind === "initial-vote") return { kind: "votes", vote };
   if (fact.kind === "election-joined") return { kind: "election", epoch: fact.electionEpoch, vote };
   return { kind: "changes", vote, sign: formatComparison(fact.comparison, { notation, messages: tables }) };

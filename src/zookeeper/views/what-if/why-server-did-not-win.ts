@@ -5,7 +5,7 @@ import type { Explanation, Loss } from "../../explanation-types/explanation.ts";
 import type { ExplainMessages } from "../../locales/en/explain-full.ts";
 import type { ChangeText, WhatIfMessages } from "../../locales/en/what-if.ts";
 import type { Attempt, ChangeFact, SmallestChange, WhyNot } from "../../what-if/result-types.ts";
-import { chooseVoteNotation, formatRoundVote } from "../common/vote-and-zxid-notation.ts";
+import { chooseVoteNotation, toRoundVoteText } from "../common/vote-and-zxid-notation.ts";
 import { describeAnswer, describeLoss } from "../explain-full/describe-election-result.ts";
 import { describeChange, formatChangedValue } from "./describe-changes.ts";
 
@@ -24,15 +24,15 @@ export function renderWhyNot(whyNot: WhyNot, command: (changes: string) => strin
   const { sid, before, loss, smallest } = whyNot;
   if (!loss || !smallest) {
     return [
-      { kind: "line", text: describeAnswer(before.answer, words.tables, words.explain), tone: "strong" },
+      { kind: "line", text: describeAnswer(before.answer, words.explain), tone: "strong" },
       { kind: "line", text: words.whatIf.leads(sid) },
     ];
   }
   const voted = loss.own?.leader == null ? undefined : loss.own;
   const own = voted ?? configuredVote(before, sid);
   const { had, began } = words.whatIf;
-  const vote = own && formatRoundVote(own, chooseVoteNotation([own, loss.winner]), words.tables.noVote);
-  const nobody = before.answer.kind === "none" ? [describeAnswer(before.answer, words.tables, words.explain)] : [];
+  const vote = own && toRoundVoteText(own, chooseVoteNotation([own, loss.winner]));
+  const nobody = before.answer.kind === "none" ? [describeAnswer(before.answer, words.explain)] : [];
   return [
     ...nobody.map((text): Block => ({ kind: "line", text, tone: "strong" })),
     ...(vote === undefined
@@ -52,15 +52,16 @@ function configuredVote({ servers }: Explanation, sid: number): Vote | undefined
   return { leader: sid, zxid: server?.zxid ?? 0n, peerEpoch: server?.epoch ?? 0 };
 }
 
-function lostText({ before, isBack, gaveUp }: WhyNot, loss: Loss, { tables, explain, whatIf }: WhyNotMessages): string {
+function lostText(whyNot: WhyNot, loss: Loss, { tables, explain, whatIf }: WhyNotMessages): string {
+  const { sid, before, isBack, gaveUp } = whyNot;
   const { leader } = loss.winner ?? {};
-  if (isBack && leader != null) return whatIf.cameBack(leader);
-  if (loss.criterion === "down") return whatIf.wasDown;
+  if (isBack && leader != null) return whatIf.cameBack(sid, leader);
+  if (loss.criterion === "down") return whatIf.wasDown(sid);
   const text = describeLoss(loss, before, tables, explain);
   const byNumber = loss.criterion === "peerEpoch" || loss.criterion === "zxid" || loss.criterion === "sid";
   return byNumber && loss.winner?.leader != null
-    ? whatIf.lostTo(loss.winner.leader, gaveUp?.round, text)
-    : whatIf.lost(text);
+    ? whatIf.lostTo(sid, loss.winner.leader, gaveUp?.round, text)
+    : whatIf.lost(sid, text);
 }
 
 function smallestTexts(
@@ -70,29 +71,30 @@ function smallestTexts(
 ): string[] {
   const { sid } = whyNot;
   const textOf = (change: ChangeFact): ChangeText => {
-    const text = describeChange(change, sid);
+    const text = describeChange(change, sid, whatIf);
     return whyNot.isBack && text.field === "up" && text.other === undefined ? { ...text, field: "stays" } : text;
   };
   const changes = smallest.changes.map(textOf);
   if (smallest.kind === "none") {
     const { reason, after } = smallest;
-    if (!after || changes.length === 0) return [whatIf.none(reason)];
-    return [whatIf.none(reason), whatIf.tried(changes, describeLoss(after.loss, after, tables, explain))];
+    if (!after || changes.length === 0) return [whatIf.none(sid, reason)];
+    return [whatIf.none(sid, reason), whatIf.tried(sid, changes, describeLoss(after.loss, after, tables, explain))];
   }
   const others = smallest.changes.filter((change) => change.field === "up" && change.sid !== sid).length;
   return [
-    whatIf.changes(changes),
-    ...(others > 0 ? [whatIf.moreUp(others)] : []),
-    describeAnswer(smallest.after.explanation.answer, tables, explain),
-    ...(changes.length > 1 ? [whatIf.each] : []),
-    ...smallest.attempts.map((attempt) => attemptText(attempt, textOf, whatIf)),
+    whatIf.changes(sid, changes),
+    ...(others > 0 ? [whatIf.moreUp(sid, others)] : []),
+    describeAnswer(smallest.after.explanation.answer, explain),
+    ...(changes.length > 1 ? [whatIf.each(sid)] : []),
+    ...smallest.attempts.map((attempt) => attemptText(sid, attempt, textOf, whatIf)),
   ];
 }
 
 function attemptText(
+  sid: number,
   { change, instead, leader }: Attempt,
   textOf: (change: ChangeFact) => ChangeText,
   whatIf: WhatIfMessages,
 ): string {
-  return whatIf.lesser(textOf(change), instead && formatChangedValue(instead), leader);
+  return whatIf.lesser(sid, textOf(change), instead && formatChangedValue(instead, whatIf), leader);
 }

@@ -69,7 +69,8 @@ export function describeSynchronization({ phases }: Section, context: SectionCon
   return [
     ...groupBy(dropping, ({ detail }) => `${detail.mode} ${toValidRanges(detail.discarded)}`).map((same) => {
       const { discarded, mode } = same[0].detail;
-      return zab.drops(sidsOf(same), formatZxidRanges(toValidRanges(discarded), context), mode);
+      const ranges = toValidRanges(discarded);
+      return zab.drops(sidsOf(same), formatZxidRanges(ranges, context), mode, countTransactions(ranges));
     }),
     ...groupBy(keeping, ({ detail }) => `${toValidRanges(detail.inTree)}`).map((same) => {
       const ranges = toValidRanges(same[0].detail.inTree);

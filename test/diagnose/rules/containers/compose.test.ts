@@ -341,5 +341,5 @@ test("containers without a name that share an id are identified by their lines",
     (id) => `docker run --network host -e ZOO_MY_ID=${id} -e "ZOO_SERVERS=${list}" zookeeper:3.8\n`,
   );
   const { out } = await run(["diagnose", "run.sh"], { files: { "run.sh": commands.join("") } });
-  expect(out).toContain("The id 1 is used twice: run.sh:1 and run.sh:2.");
+  expect(out).toContain("The id 1 is used twice. It is set in run.sh:1 and run.sh:2.");
 });

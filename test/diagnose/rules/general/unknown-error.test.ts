@@ -158,7 +158,7 @@ test("an observer that never reaches its leader's quorum port is found in a few 
   ];
   expect((await summariseFindings(...lines))[1]).toEqual(["cannot-follow Connection timed out :3"]);
   const { out } = await run(["diagnose", "zk.log"], { files: { "zk.log": `${lines.join("\n")}\n` } });
-  expect(out).toContain("Observers have no vote");
+  expect(out).toContain("S1 is an observer and does not vote");
 });
 
 test("a server that writes no log is not mistaken for one with a short log", async () => {

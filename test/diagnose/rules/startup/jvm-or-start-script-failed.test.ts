@@ -220,7 +220,7 @@ test("several servers that cannot bind to other hosts' addresses are one finding
   );
   const { out } = await run(["diagnose", ...Object.keys(files)], { files });
   expect(out).toContain("1 problem found");
-  expect(out).toMatch(/myid\s+files\s+contain\s+the\s+wrong\s+ids/);
+  expect(out).toMatch(/check\s+the\s+myid\s+files:\s+a\s+server\s+with\s+the\s+wrong\s+id/);
 });
 
 test.each([

@@ -76,7 +76,7 @@ export const en: CuratorShortMessages = {
   why: (why) => {
     switch (why) {
       case "behind":
-        return "further back in the queue";
+        return "in the queue of candidates, but not first";
       case "back":
         return "led until its session ended, then went to the back of the queue";
       case "waits":
@@ -84,7 +84,7 @@ export const en: CuratorShortMessages = {
       case "gone":
         return "left the queue";
       case "outside":
-        return "not in the queue";
+        return "not in the queue of candidates";
       default:
         return sessions.away(why);
     }
@@ -93,5 +93,5 @@ export const en: CuratorShortMessages = {
 
 function closes(command: unknown): string | undefined {
   const { close } = (command ?? {}) as { readonly close?: readonly number[] };
-  return close && `${servers(close)} ${pluralForm(close, "closes its latch", "close their latches")}`;
+  return close && `${servers(close)} ${pluralForm(close, "leaves", "leave")} the election`;
 }

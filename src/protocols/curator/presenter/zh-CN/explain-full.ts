@@ -12,8 +12,8 @@ export const zhCN: CuratorFullMessages = {
     nobody: ({ down, empty }) => {
       if (down) return "没有 Leader：所有服务器都已宕机。";
       return empty
-        ? "没有 Leader：队列里已经没有服务器。"
-        : "没有 Leader：队首的服务器不可用，或者不认为自己是 Leader。";
+        ? "没有 Leader：候选队列是空的。"
+        : "没有 Leader：只有候选队列中排第一的服务器能当 Leader，而它不可用，或者不认为自己是 Leader。";
     },
     line: ({ sids }) =>
       `开始时的队列：${serversInOrder(sids)}。${sids.length === 1 ? "它不 watch 任何 znode。" : "排在第一的是 Leader，其余的各自只 watch 前面那一个。"}`,
@@ -26,7 +26,7 @@ export const zhCN: CuratorFullMessages = {
       `S${sid} 读取队列，发现自己的 ${znode} 序号最小，在本步开始后 ${since} ms 成为 Leader。`,
     behind: ({ sid, behind }) => `S${sid} 读取队列，在排在它前面的 S${behind} 的 znode 上设置 watch。`,
     stopped: ({ sid, since, silence }) =>
-      `本步开始后 ${since} ms，S${sid} 主动放弃 Leader 身份：它已有 ${silence} ms（会话超时的三分之二）没有收到 ZooKeeper 的任何消息（SUSPENDED）。`,
+      `本步开始后 ${since} ms，S${sid} 的连接变为 SUSPENDED，于是放弃 Leader 身份。连续 ${silence} ms（会话超时的三分之二）收不到 ZooKeeper 的消息，Curator 就会挂起连接。${since < silence ? `S${sid} 最后一次收到消息是在本步开始之前。` : ""}`,
     "led-on": ({ sid, ms }) =>
       `暂停结束后，S${sid} 又当了 ${ms} ms 的 Leader：它自己的线程先恢复运行，Curator 的线程随后才通知它连接已断开（SUSPENDED）。${ms} ms 是模拟的取值，实际多长取决于机器（Curator 的 Tech Note 10）。`,
     closed: ({ sid, led }) =>
@@ -34,7 +34,8 @@ export const zhCN: CuratorFullMessages = {
         ? `S${sid} 关闭了 latch：它的 znode 立即被删除，它也不再是 Leader，此后不再参选（OBSERVING）。`
         : `S${sid} 退出选举，离开了队列，此后不再参选（OBSERVING）。`,
     turns({ order, ms, holds, inTurns }) {
-      const last = holds === null ? "" : `在模拟中，最后一任（S${holds}）持续到下一个事件为止。`;
+      const last =
+        holds === null ? "" : `模拟不会无限轮换下去，所以此后由 S${holds} 担任 Leader，直到场景中的下一个事件。`;
       return `轮流担任 Leader，每任 ${ms} ms：${serversInOrder(order)}。每一任结束后让位给下一个，自己${inTurns === "again" ? "重新排到队尾" : "不再排队"}。${last}`;
     },
     keeps: () =>
@@ -46,13 +47,13 @@ export const zhCN: CuratorFullMessages = {
     timeout: ({ ms }) =>
       `这里的会话超时是 ${ms} ms。Curator 默认请求 60000 ms，而 ZooKeeper 只允许 tickTime 的 2 到 20 倍：tickTime 为 2000 时，就是 4000 到 40000 ms。超时越短，宕机发现得越早，但也越容易把暂停误当成宕机。`,
     names: ({ znode }) =>
-      `真实的名字更长：_c_<uuid>-${znode}。只有末尾的序号决定谁排第一；按名字排序（例如 ls 的输出）得到的是另一种顺序。`,
+      `真实的 znode 名称更长：_c_<uuid>-${znode}。只有末尾的序号决定谁排第一；按名字排序（例如 ls 的输出）得到的是另一种顺序。`,
     container: () =>
       "Curator 5 需要 ZooKeeper 3.5 或更高版本；这些 znode 的父节点是 container znode，变空之后由 ZooKeeper 删除。",
     rounds: ({ inTurns }) =>
       inTurns === "again"
         ? "autoRequeue 打开时（这里默认打开，Curator 默认关闭），LeaderSelector 每一任都在队尾新建 znode。每台服务器在一步中都当过一任之后，模拟就不再轮换；真实的 LeaderSelector 会一直轮下去。"
-        : "autoRequeue 关闭时，每台服务器只当一任，此后不再参选（OBSERVING）。Curator 默认关闭；这里不设置的话是打开的。",
+        : "autoRequeue 关闭时，每台服务器只当一任，此后不再参选（OBSERVING）。autoRequeue 在模拟中默认打开，在 Curator 中默认关闭。",
   },
   above: (inTurns) => [
     `每台服务器在 ZooKeeper 里有一个 znode，按先来后到排队。队首是 Leader${inTurns ? "，任期结束后（若打开 autoRequeue）重新排到队尾" : ""}；其余的各自只 watch 前面那一台。`,

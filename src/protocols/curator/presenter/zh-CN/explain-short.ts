@@ -30,8 +30,8 @@ export const zhCN: CuratorShortMessages = {
       led ? `S${sid} 的 znode 立即删除，不必等会话过期。` : `S${sid} 的 znode 立即删除，它离开队列。`,
     turns: ({ order, ms, inTurns }, isNew) =>
       isNew("turns")
-        ? `每任 ${formatThousands(ms)} ms，依次是 ${serversInOrder(order)}；任期结束后${inTurns === "again" ? "重新排到队尾" : "离开队列"}。`
-        : `依次是 ${serversInOrder(order)}。`,
+        ? `${serversInOrder(order)} 依次担任 Leader，每任 ${formatThousands(ms)} ms；任期结束后${inTurns === "again" ? "重新排到队尾" : "离开队列"}。`
+        : `${serversInOrder(order)} 依次担任 Leader。`,
     keeps: () => undefined,
     policy: () => undefined,
     listener: ({ interrupted }) =>
@@ -46,15 +46,15 @@ export const zhCN: CuratorShortMessages = {
   why: (why) => {
     switch (why) {
       case "behind":
-        return "排在后面";
+        return "在候选队列里，但不是第一个";
       case "back":
         return "曾是 Leader；会话过期后重新排到队尾";
       case "waits":
-        return "排队等下一任";
+        return "在队列里等待再次轮到自己";
       case "gone":
         return "已离开队列";
       case "outside":
-        return "不在队列里";
+        return "不在候选队列里";
       default:
         return sessions.away(why);
     }
@@ -63,5 +63,5 @@ export const zhCN: CuratorShortMessages = {
 
 function closes(command: unknown): string | undefined {
   const { close } = (command ?? {}) as { readonly close?: readonly number[] };
-  return close && `${servers(close)} 关闭 latch`;
+  return close && `${servers(close)} 退出选举`;
 }

@@ -52,7 +52,13 @@ export const en = {
     round({ sids, sees: visibleNodes, versions, chosen, why, need }, isNew) {
       if (why === "too-few") {
         if (!isNew("too few")) return undefined;
-        return `${shortServers(sids)} cannot elect a master: ${pluralForm(sids, "it sees", "they see")} ${plural(visibleNodes.length, "master-eligible node")}, but ${pluralForm(sids, "needs", "need")} ${need}.`;
+        // A master-eligible node always sees itself, so the nodes that are missing from the list are not eligible.
+        const dataOnly = sids.filter((sid) => !visibleNodes.includes(sid));
+        const notCounted =
+          dataOnly.length === 0
+            ? ""
+            : ` ${shortServers(dataOnly)} ${pluralForm(dataOnly, "is", "are")} not master-eligible.`;
+        return `${shortServers(sids)} cannot elect a master: ${pluralForm(sids, "it sees", "they see")} ${plural(visibleNodes.length, "master-eligible node")}, but ${pluralForm(sids, "needs", "need")} ${need}.${notCounted}`;
       }
       if (chosen === null || why === "unreachable" || !isNew(`${why} ${chosen}`)) return undefined;
       if (why === "named")

@@ -67,9 +67,9 @@ const facts: FactMessages<ZenFact> = {
   lost: ({ sids, master, why, afterMs, tries: count }) =>
     `${shortServers(sids)} ${pluralForm(sids, "stops", "stop")} following master S${master} ${after(afterMs)}: ${lost[why](count, sids)}.`,
   removed: ({ master, nodes: gone, why, afterMs, tries: count }) =>
-    `Master S${master} removes ${shortServers(gone)} from its cluster ${after(afterMs)}: ${
+    `Master S${master} removes ${shortServers(gone)} from the cluster ${after(afterMs)}, because ${
       why === "crashed"
-        ? `${pluralForm(gone, "its connection", "their connections")} broke`
+        ? `the ${pluralForm(gone, "connection", "connections")} to ${shortServers(gone)} broke`
         : `${tries(count)} went unanswered`
     }.`,
   "stepped-down": ({ sid, why, have, need }) => `S${sid} is no longer master: ${steppedDown[why](have, need)}.`,
@@ -124,7 +124,7 @@ const facts: FactMessages<ZenFact> = {
         : "One master had not yet noticed that the other nodes no longer followed it. Without enough nodes, a master cannot change the cluster state."
     }`,
 
-  others: () => "Why not the others",
+  others: () => "Why the other nodes are not master",
   not: ({ why, than: master }) => {
     switch (why) {
       case "down":
@@ -138,7 +138,7 @@ const facts: FactMessages<ZenFact> = {
       case "older-state":
         return `has an older cluster state than S${master} (ids matter only if the cluster states are equally new)`;
       case "late":
-        return `S${master} did not see this node during the election, and no new election is held while S${master} is master`;
+        return `not seen by S${master} during the election, and there is no new election while S${master} is master`;
       case "unseen":
         return `not seen by S${master}`;
     }
@@ -149,7 +149,7 @@ const facts: FactMessages<ZenFact> = {
   default: () =>
     "By default, Elasticsearch did not set discovery.zen.minimum_master_nodes. One node was then enough to elect a master, so each side of a network partition could have its own master. The simulation defaults to the recommended value: more than half of the master-eligible nodes. The ranking of candidates changed over time. Up to version 1.3, the node with the lowest id won (to simulate this, add --set elasticsearch.order=id). Versions 1.4 to 2.4 preferred nodes that had been in the cluster before. Versions 5.0 and later prefer the node with the newest cluster state.",
   "left-out": () =>
-    "The simulation leaves out shards and their replicas, which store the data. Real nodes refuse writes while there is no master (discovery.zen.no_master_block). In the simulation, an election begins as soon as the master crashes, as if the master had shut down cleanly and notified its nodes. The simulation uses server ids (sids) as node ids, but real node ids are random strings. In the simulation, only the master sends regular pings, but real nodes also ping the master. When two simulated masters discover each other, the master with the older cluster state steps down. Real Elasticsearch behaved differently from version 1.4 until a fix in May 2018. The master that received the other master's pings always stayed master, even with an older cluster state.",
+    "The simulation differs from real Elasticsearch. (1) It has no shards, so it stores no data. Real nodes refuse writes while there is no master (discovery.zen.no_master_block). (2) It starts an election as soon as the master crashes, as if the master had shut down cleanly. (3) It uses server ids (sids) as node ids, not random strings. (4) It sends regular pings only from the master to the nodes, not in both directions. (5) If two masters discover each other, it keeps the master with the newer cluster state. From version 1.4 until a fix in May 2018, real Elasticsearch always kept the master that received the pings, even if its cluster state was older.",
 };
 
 /** Short texts for table cells that say why a node failed to join a master or to become master. */

@@ -41,8 +41,10 @@ export const zhCN: ZenElectionTableMessages = {
     },
     round({ sids, sees, versions, chosen, why, need }, isNew) {
       if (why === "too-few" && !isNew("too few")) return undefined;
-      if (why === "too-few")
-        return `${servers(sids)} 只看到 ${sees.length} 个有 master 资格的节点，需要 ${need} 个：选不出 master。`;
+      if (why === "too-few") {
+        const dataOnly = sids.filter((sid) => !sees.includes(sid));
+        return `${servers(sids)} 只看到 ${sees.length} 个有 master 资格的节点，需要 ${need} 个：选不出 master。${dataOnly.length === 0 ? "" : `${servers(dataOnly)} 没有 master 资格。`}`;
+      }
       if (chosen === null || why === "unreachable" || !isNew(`${why} ${chosen}`)) return undefined;
       if (why === "named") return `${servers(sids)} 得知 master 是 S${chosen}，于是加入。`;
       if (sees.length === 1) return `S${chosen} 看不到其他有 master 资格的节点，于是选自己：1 个节点就够。`;

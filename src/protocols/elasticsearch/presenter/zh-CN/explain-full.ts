@@ -33,7 +33,7 @@ const steppedDown: Record<Extract<ZenFact, { kind: "stepped-down" }>["why"], (ha
   "not-enough-nodes": (have, need) => `有 master 资格的节点只剩 ${have} 个，需要 ${need} 个`,
   "failed-to-publish": (have, need) => `只有 ${have} 个节点确认了它的集群状态，需要 ${need} 个`,
   "older-state": () => "另一个 master 的集群状态较新",
-  "told-to": () => "另一个 master 要求它重新加入",
+  "told-to": () => "另一个 master 要求它退位并重新加入集群",
 };
 
 const facts: FactMessages<ZenFact> = {
@@ -44,8 +44,9 @@ const facts: FactMessages<ZenFact> = {
       sees.length === 1
         ? "它看不到其他有 master 资格的节点"
         : `在它看到的有 master 资格的节点（${servers(sees)}）中，${rule}`;
-    const votes = have === 1 ? "只有它自己就够了" : `连它自己共 ${have} 票；节点向候选者发送加入请求，就是投票给它`;
-    return `S${sid} 是 master：${which}。这样的节点共 ${eligible} 个，需要 ${need} 个；${votes}。`;
+    const votes =
+      have === 1 ? "它自己的一票就够了" : `它连自己在内得到 ${have} 票；节点向候选者发送加入请求，就是投票给它`;
+    return `S${sid} 是 master：${which}。当选需要 ${eligible} 个有 master 资格的节点中的 ${need} 票；${votes}。`;
   },
   stays: ({ sid, nodes: its }) =>
     `S${sid} 仍是 master，与第一步之前一样，集群里有 ${servers(its)}；有 master 时不会选举。`,
@@ -72,20 +73,20 @@ const facts: FactMessages<ZenFact> = {
           ? `${who}：其他节点说 master 是 S${chosen}，于是加入它。`
           : `${who}：其他节点说的 master 有 ${servers(masters)}，其中 S${chosen} 的 id 最小，于是加入它。`;
       case "unreachable":
-        return `${who}：其他节点说 master 是 S${chosen}，但它没有应答，只好再 ping。`;
+        return `${who}：其他节点说 master 是 S${chosen}，但它没有应答，于是重新 ping。`;
       case "first":
         return `${who}，${seen}。排在最前的是 S${chosen}，于是选${sids.length === 1 && sids[0] === chosen ? "自己" : ` S${chosen}`}。`;
       case "too-few":
-        return `${who}，${seen}，不够。谁也不选，再 ping。`;
+        return `${who}，${seen}，因此选不出 master，重新 ping。`;
     }
   },
   again: ({ sids, chosen, why }) => `${servers(sids)} 再次 ping：${again[why](chosen)}。`,
   elected: ({ sid, have, need, afterMs }) =>
-    `S${sid}${after(afterMs)}成为 master：连它自己共 ${have} 个选它，需要 ${need} 个，确认其集群状态的节点也达到了这个数。`,
+    `S${sid}${after(afterMs)}成为 master：需要 ${need} 票，它连自己在内得到 ${have} 票；它发布的新集群状态也已得到足够多节点的确认。`,
   joined: ({ sids, master }) => `${servers(sids)} 跟随 master S${master}。`,
   "another-master": ({ sid, other, version, otherVersion, yields }) =>
     `master S${sid} 被另一个 master（S${other}）ping 了三次。两者的集群状态版本为 ${version} 和 ${otherVersion}：${
-      version === otherVersion ? `版本相同，由对方 S${yields} 让位` : `S${yields} 的较旧，由它让位`
+      version === otherVersion ? `版本相同，由发出 ping 的 S${yields} 让位` : `S${yields} 的较旧，由它让位`
     }。`,
   sides: ({ sides }) => {
     if (sides.length === 0) return "没有 master。";
@@ -134,7 +135,7 @@ const facts: FactMessages<ZenFact> = {
   default: () =>
     "Elasticsearch 默认不限制最少节点数：不设置 discovery.zen.minimum_master_nodes 的话，一个节点就够了，网络分区的每一边都可能有自己的 master。这里的默认值是官方推荐的：有 master 资格的节点的过半数。谁优先，各版本不同：1.3 及更早只看 id，最小的优先（模拟方法：--set elasticsearch.order=id）；1.4 到 2.4，曾经加入过集群的节点优先；从 5.0 起，集群状态最新的优先。",
   "left-out": () =>
-    "没有模拟的：分片及其副本（数据实际写在那里）；没有 master 时，节点会拒绝写入（discovery.zen.no_master_block）。正常停止的 master 会通知其他节点，选举立即开始，与这里的宕机相同。两个 master 相遇时，从 1.4 到 2018 年 5 月的修正为止，留任的总是被 ping 的那个，不管它的集群状态多旧。简化之处：id 用的是 sid（真实的节点 id 是随机字符串）；master 对节点的 ping 也代替了节点对 master 的 ping。",
+    "模拟与真实的 Elasticsearch 有以下不同：（1）没有分片，也就不保存数据。真实的节点在没有 master 时会拒绝写入（discovery.zen.no_master_block）。（2）master 一宕机就开始选举，如同 master 正常关闭一样。（3）节点 id 用的是 sid，而不是随机字符串。（4）只有 master 定期 ping 各节点，真实的节点还会反过来 ping master。（5）两个 master 发现对方时，集群状态较新的留任。真实的 Elasticsearch 从 1.4 起，直到 2018 年 5 月修正之前，留任的总是被 ping 的那个，即使它的集群状态较旧。",
 };
 
 const failures: Record<Extract<ZenFact, { kind: "again" }>["why"], (chosen: number) => string> = {

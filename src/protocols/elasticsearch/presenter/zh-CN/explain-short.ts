@@ -30,7 +30,7 @@ export const zhCN: ShortFactMessages<ZenFact> = {
     have === 1 ? `S${sid} 成为 master。` : `连它自己共 ${have} 个节点加入 S${sid}，它成为 master。`,
   joined: () => undefined,
   sides: () => undefined,
-  today: () => "Elasticsearch 7 取代了这种做法：每个 term 投一票，master 须获得过半选票。",
+  today: () => "Elasticsearch 7 起改用另一种算法：每个节点在一个 term 里只投一票，master 须获得过半选票。",
   default: () => undefined,
   "left-out": () => undefined,
 };

@@ -18,22 +18,27 @@ export const selectorClassNames: Record<Selector, string> = {
   "no-op": "NoOpLeaderSelector",
 };
 
+/** Returns a sentence that reports how many committed records were lost in the whole run, and why. */
+export function describeLostTotal(lost: number): string {
+  return `During the run, ${plural(lost, "committed record")} ${pluralForm(lost, "was", "were")} lost, because a new partition leader did not have ${pluralForm(lost, "it", "them")}.`;
+}
+
 /** Returns sentences that report how many partitions have a leader at the end, and how many records were lost. */
 function describeFinalTotals({ partitions: all, offline, lost }: ReplicaState): string {
   const led =
     offline === 0
       ? all === 1
-        ? "The partition has a leader."
+        ? "The cluster's only partition has a leader."
         : `All ${all} partitions have a leader.`
       : `${offline} of ${plural(all, "partition")} ${pluralForm(offline, "has", "have")} no leader.`;
-  return lost === 0 ? led : `${led} ${plural(lost, "committed record")} ${pluralForm(lost, "is", "are")} lost.`;
+  return lost === 0 ? led : `${led} ${describeLostTotal(lost)}`;
 }
 
 type Changed = Extract<KafkaFact, { kind: "changed" }>;
 
-/** Returns a sentence with the in-sync replicas before and after a change, or "" if they are unchanged. */
+/** Returns a sentence with the in-sync replicas before and after a change, or "" if they are the same brokers. */
 function replicasText({ isr, isrWas }: Changed): string {
-  if (isr.length === 0 || String(isr) === String(isrWas)) return "";
+  if (isr.length === 0 || (isr.length === isrWas.length && isr.every((sid) => isrWas.includes(sid)))) return "";
   return ` The in-sync replicas were ${serversInOrder(isrWas)}, and are now ${serversInOrder(isr)}.`;
 }
 
@@ -42,24 +47,24 @@ function changedText(fact: Changed): string {
   const replicaList = replicas === null ? "the replica list" : `the replica list (${serversInOrder(replicas)})`;
   const epochs = epoch === null ? "" : ` (leader epoch ${epoch})`;
   const prefix = which.count > 1 ? `${partitions(which)}: ` : "";
-  const before = `${prefix}ZooKeeper still lists ${who(was)} as the leader. This entry was stored before the scenario began.`;
+  const before = `${prefix}Before the scenario began, ZooKeeper already listed ${who(was)} as the leader.`;
   const now = leader === null ? "Now there is no leader." : `Now S${leader} leads${epochs}.`;
   const change = fromBefore
     ? `${before} ${now}`
     : `${prefix}${was === null ? "There was no leader." : `S${was} was the leader.`} ${now}`;
   const chosen = capitalize(who(leader));
   const stays = fromBefore
-    ? `${before} ${chosen} is live and leads${epochs}.`
-    : `${prefix}${chosen} remains the leader${epochs}.`;
-  const by = selector === null || selector === "no-op" ? "" : ` (Kafka's rule: ${selectorClassNames[selector]})`;
+    ? `${before} ${chosen} is live and keeps this role${epochs}.`
+    : `${prefix}${leader === null ? "There is still no leader" : `${chosen} remains the leader`}${epochs}.`;
+  const by = selector === null || selector === "no-op" ? "" : ` (see Kafka's class ${selectorClassNames[selector]})`;
   const rules: Record<Changed["reason"], string> = {
     "in-sync": `${change} ${chosen} is the first broker in ${replicaList} that is live and in sync${by}.`,
     unclean: `${change} No in-sync replica is live, but unclean election is allowed${by}. So the first live broker in ${replicaList} leads, although it is out of sync. The partition keeps only the records that the new leader has.`,
-    "no-isr-live": `${change} No in-sync replica is live, and out-of-sync replicas are not allowed to lead${by}. Kafka keeps the last in-sync replica in the in-sync list. The partition is offline until this replica returns.`,
+    "no-isr-live": `${change} No in-sync replica is live, and out-of-sync replicas are not allowed to lead${by}. The partition stays offline until the last replica that was in sync returns.`,
     "no-replica-live": `${change} No broker in ${replicaList} is live${by}.`,
-    "replica-gone": `${stays} A replica has failed, and is removed from the in-sync list.`,
+    "replica-gone": `${stays} The controller removes each failed replica from the in-sync list.`,
     preferred: `${change} ${chosen} is the preferred replica, the first in ${replicaList}. It is live and in sync${by}.`,
-    reassigning: `${stays} Until the new replicas are in sync, the partition is stored on both the old and the new replicas${replicas === null ? "" : ` (${serversInOrder(replicas)})`}.`,
+    reassigning: `${stays} The partition is being reassigned to a new list of brokers. Until the new replicas are in sync, the partition is stored on both the old and the new replicas${replicas === null ? "" : ` (${serversInOrder(replicas)})`}.`,
     reassigned:
       was === leader
         ? `${stays} All new replicas are in sync, and the leader is one of them${by}. The old replicas are removed.`
@@ -70,7 +75,7 @@ function changedText(fact: Changed): string {
         : `${change} ${chosen} is the first broker in ${replicaList} that is live, in sync and not shutting down${by}.`,
   };
   const still = fact.leaderStill
-    ? ` ${capitalize(who(leader))} is not running, but its session has not expired yet, so it still counts as live.`
+    ? ` Although ${who(leader)} is not running, the controller counts it as live, because ${who(leader)}'s session has not expired yet.`
     : "";
   const { missing } = fact;
   const waits =
@@ -93,17 +98,24 @@ function keptText({ partitions: which, offline, selector, reason }: Extract<Kafk
     "no-target-in-sync": "no new replica is live and in sync",
     "no-other-in-sync": "no other replica is live and in sync",
   };
-  return `${partitions(which)} ${stays}: ${why[reason]}${reason === "leader-live" ? "" : ` (Kafka's rule: ${selectorClassNames[selector]})`}.`;
+  const label = which.count <= which.names.length ? pluralForm(which.count, "Partition ", "Partitions ") : "";
+  return `${label}${partitions(which)} ${stays}: ${why[reason]}${reason === "leader-live" ? "" : ` (see Kafka's class ${selectorClassNames[selector]})`}.`;
 }
 
 function describeSentRpcs(fact: Extract<KafkaFact, { kind: "told" }>): string {
   const { by, epoch, leaderAndIsr, updateMetadata, stopReplica, underway } = fact;
   const parts = [
-    ...(leaderAndIsr.length > 0 ? [`It sends LeaderAndIsr requests to ${serversInOrder(leaderAndIsr)}.`] : []),
-    ...(updateMetadata.length > 0 ? [`It sends UpdateMetadata requests to ${serversInOrder(updateMetadata)}.`] : []),
-    ...(stopReplica.length > 0 ? [`It sends StopReplica requests to ${serversInOrder(stopReplica)}.`] : []),
+    ...(leaderAndIsr.length > 0
+      ? [`A LeaderAndIsr request tells ${servers(leaderAndIsr)} which partitions to lead or follow.`]
+      : []),
+    ...(updateMetadata.length > 0
+      ? [`An UpdateMetadata request tells ${servers(updateMetadata)} the state of the cluster.`]
+      : []),
+    ...(stopReplica.length > 0
+      ? [`A StopReplica request tells ${servers(stopReplica)} which partitions to stop replicating.`]
+      : []),
   ];
-  return `Controller S${by} sends RPCs with controller epoch ${epoch}. ${parts.join(" ")}${underway ? " The RPCs are still in transit when the step ends." : ""}`;
+  return `Controller S${by} sends requests (RPCs) with controller epoch ${epoch}. ${parts.join(" ")}${underway ? " The RPCs are still in transit when the step ends." : ""}`;
 }
 
 function inSyncText({ partitions: which, by, joined, fell, isr }: Extract<KafkaFact, { kind: "inSync" }>): string {
@@ -146,8 +158,8 @@ export const words: FactMessages<KafkaFact> = {
   ended: ({ sid, how, ms, controller }) =>
     `${
       how === "expired"
-        ? `S${sid}'s session expires after ${ms} ms, because ZooKeeper has not heard from S${sid} within the session timeout.`
-        : `S${sid} closes its session after ${ms} ms.`
+        ? `S${sid}'s session expires ${ms} ms into this step, because ZooKeeper has not heard from S${sid} within the session timeout.`
+        : `S${sid} closes its session ${ms} ms into this step.`
     } ZooKeeper deletes /brokers/ids/${sid}${controller ? " and /controller" : ""}.`,
   woken: ({ woken, again, partitions: count, followers }) => {
     const notified = `ZooKeeper notifies the ${plural(woken, "broker")} watching /controller.`;
@@ -155,19 +167,15 @@ export const words: FactMessages<KafkaFact> = {
       again > 0
         ? ` A watch fires only once, so the brokers set their watches again. When /controller is created again, ${plural(again, "watch fires", "watches fire")}.`
         : "";
-    const comparison = ` The number of watches does not grow with the number of partitions. In a design without a controller, every follower would watch its partition's leader. Then ${count === 1 ? "this partition" : `these ${count} partitions`} would need ${plural(followers, "watch", "watches")}.`;
+    const comparison = ` More partitions would not add any watches. If Kafka had no controller, every follower would have to watch its partition's leader. That would take ${plural(followers, "watch", "watches")} for this cluster's ${count === 1 ? "only partition" : `${count} partitions`}`;
     const atScale =
-      count === 0 || count === 1000
-        ? ""
-        : ` A similar cluster with 1000 partitions would need ${Math.round((followers / count) * 1000)} watches.`;
-    const controllerWatches =
-      " The simulated controller also watches /brokers/ids. In addition, a real controller watches /admin, /brokers/topics, each topic and (since Kafka 1.1) each broker.";
-    return notified + setAgain + comparison + atScale + controllerWatches;
+      count === 0 || count === 1000 ? "." : `, or ${Math.round((followers / count) * 1000)} for 1000 such partitions.`;
+    return notified + setAgain + comparison + atScale;
   },
   race: ({ tried, winner, epoch, ms }) =>
-    `${servers(tried)} try to create /controller. S${winner}'s request arrives first. Every other broker finds that the znode exists, and watches it. After ${ms} ms, S${winner} raises /controller_epoch to ${epoch} and becomes the controller.`,
+    `${servers(tried)} try to create /controller. S${winner}'s request arrives first. Every other broker finds that the znode exists, and watches it. At ${ms} ms into this step, S${winner} raises /controller_epoch to ${epoch} and becomes the controller.`,
   unopposed: ({ sid, epoch, ms }) =>
-    `S${sid} creates /controller before any other broker tries. After ${ms} ms, S${sid} raises /controller_epoch to ${epoch} and becomes the controller.`,
+    `S${sid} creates /controller before any other broker tries. At ${ms} ms into this step, S${sid} raises /controller_epoch to ${epoch} and becomes the controller.`,
   vacant: ({ ms }) => `There was no controller for ${ms} ms.`,
   stale: ({ sid, epoch, ms, step }) =>
     `S${sid} does not know that it has been replaced. It still considers itself the controller (epoch ${epoch}) ${ms !== null ? `for ${ms} ms` : step !== null ? `until step ${step}` : "until the run ends"}.`,
@@ -182,7 +190,7 @@ export const words: FactMessages<KafkaFact> = {
   fenced: ({ from, by, rpcs, epoch, current }) =>
     `${plural(rpcs, "RPC")} from S${from} ${pluralForm(rpcs, "arrives", "arrive")} with the old controller epoch ${epoch}. ${servers(by)} ${pluralForm(by, "has", "have")} already seen epoch ${current}, and ${pluralForm(by, "refuses", "refuse")} the ${pluralForm(rpcs, "RPC", "RPCs")} with the error StaleControllerEpoch. Nothing changes.`,
   inSync: inSyncText,
-  notWritten: () => "Client writes are not accepted: no partition has a running leader.",
+  notWritten: () => "Client writes are not accepted: none of Kafka's topic partitions has a running leader.",
   written: ({ records, committed, partitions: count, twoLeaders, later = 0 }) => {
     const two =
       twoLeaders === 0
@@ -233,11 +241,11 @@ export const words: FactMessages<KafkaFact> = {
   defaults: () =>
     "As in Kafka 2.5 and later, the default session timeout is 18000 ms, and the default replica.lag.time.max.ms is 30000. Before 2.5, these defaults were 6000 and 10000, so a failed broker was detected sooner. Since Kafka 0.11, electing an out-of-sync replica (unclean election) is off by default.",
   rebalance: () =>
-    "The simulation gives leadership back to preferred replicas only on request. Since 0.8.2, real Kafka checks every 300 s (auto.leader.rebalance.enable). It holds an election if a broker has lost more than 10 % of the partitions for which it is the preferred (first) replica.",
+    "A partition's first replica is its preferred leader. The simulation gives leadership back to this replica only on request, but Kafka 0.8.2 and later also do so automatically (auto.leader.rebalance.enable). Every 300 s, Kafka checks the partitions that each broker should lead. If more than 10 % of them have another leader, Kafka holds an election.",
   epochs: () =>
-    "Leader epochs are simplified. The simulation adds 1 to the epoch per change. Real Kafka makes some changes in several stages, and adds 1 at each stage. For example, since Kafka 2.3, a new controller first removes a failed leader from the in-sync list, and then elects a new leader. In a reassignment, real Kafka adds 1 per removed replica, and does not reorder the in-sync list.",
+    "The simulation adds 1 to a partition's leader epoch whenever the controller updates the partition. Real Kafka may add more, because it makes some updates in several stages. For example, since Kafka 2.3, a new controller first removes a failed leader from the in-sync list, and then elects a new leader. In a reassignment, real Kafka adds 1 per removed replica, and does not reorder the in-sync list.",
   model: () =>
-    "The simulation combines several Kafka versions. As in Kafka 2.0 and earlier, a broker first creates /controller, and then raises /controller_epoch. This write fails if another broker raised the epoch first. As in 0.11 and later, leader epochs decide where a log is truncated. As in 2.3 and later, a new controller removes failed replicas from the in-sync list. Before 2.3, each partition's leader removed the failed replicas after replica.lag.time.max.ms. In the simulation, a slow follower is out of sync after replica.lag.time.max.ms. Real Kafka can take up to 50 % longer, because it checks only twice in that time. Four rules, called selectors, pick a partition's leader. Their class names come from Kafka 0.8 to 1.0. Since 1.1, the selectors are functions in PartitionLeaderElectionAlgorithms. A fifth class, NoOpLeaderSelector, is a default that no election uses. A controller can write a partition's state to ZooKeeper only while its session owns /controller. The write fails if the state has changed since the controller read it. The simulation leaves out transactions, quotas and what clients do after a failed write. It also leaves out min.insync.replicas, which makes a leader refuse acks=all writes if too few replicas are in sync.",
+    "The simulation takes its rules from several Kafka versions. (1) As in 2.0 and earlier, a broker first creates /controller, and then raises /controller_epoch. (2) As in 0.11 and later, leader epochs decide where a log is truncated. (3) As in 2.3 and later, a new controller removes failed replicas from the in-sync list. (4) The classes that pick a partition's leader have their names from 0.8 to 1.0. Kafka 1.1 replaced them with functions in PartitionLeaderElectionAlgorithms. The simulation is also simpler than real Kafka. (5) A slow follower is out of sync after exactly replica.lag.time.max.ms, but real Kafka can take up to 50 % longer. (6) The controller watches /brokers/ids, but a real controller also watches /admin, /brokers/topics, each topic and (since 1.1) each broker. (7) Transactions, quotas and what clients do after a failed write are left out. So is the setting min.insync.replicas, which makes a leader refuse acks=all writes if too few replicas are in sync.",
 };
 
 export const tableWords: KafkaTableMessages = {
@@ -251,7 +259,7 @@ export const tableWords: KafkaTableMessages = {
   nobody: "none",
   why: {
     "in-sync": "first live in-sync replica",
-    unclean: "first live replica (unclean)",
+    unclean: "first live, but out of sync",
     "no-isr-live": "no in-sync replica is live",
     "no-replica-live": "no replica is live",
     "replica-gone": "replica gone",

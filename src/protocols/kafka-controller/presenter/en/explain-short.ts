@@ -6,14 +6,14 @@ import type { ShortFactMessages } from "../../../api/protocol-output-interface.t
 import type { Absence as Away } from "../../../zookeeper-clients/explain/why-participant-missed-election.ts";
 import { en as sessions } from "../../../zookeeper-clients/presenter/en/explain-short.ts";
 import type { Alike, KafkaFact, ReplicaState } from "../../explain/explanation-types.ts";
-import { describeDataLoss, words } from "./explain-full.ts";
+import { describeDataLoss, describeLostTotal, words } from "./explain-full.ts";
 
 /**
  * Why a broker is not the controller:
  * - `late`: it lost the race to create /controller
  * - `taken`: /controller already existed
  * - `before`: it is a former controller
- * - `back`: it was down during the election
+ * - `back`: it was down during the last election, and restarted later
  */
 export type LossReason = Away | "late" | "taken" | "before" | "back";
 
@@ -47,9 +47,9 @@ function describeFinalTotals({ partitions: all, offline, lost }: ReplicaState): 
     offline > 0
       ? ` ${offline} of ${plural(all, "partition")} ${pluralForm(offline, "has", "have")} no leader.`
       : all === 1
-        ? " The partition has a leader."
+        ? " The cluster's only partition has a leader."
         : ` ${all === 2 ? "Both" : `All ${all}`} partitions have a leader.`;
-  return lost === 0 ? led : `${led} ${plural(lost, "committed record")} ${pluralForm(lost, "is", "are")} lost.`;
+  return lost === 0 ? led : `${led} ${describeLostTotal(lost)}`;
 }
 
 type Changed = Extract<KafkaFact, { kind: "changed" }>;

@@ -15,9 +15,9 @@ function describeFinalTotals({ partitions: all, offline, lost }: ReplicaState): 
     offline > 0
       ? `${all} 个分区中有 ${offline} 个没有 Leader。`
       : all === 1
-        ? "这个分区有 Leader。"
+        ? "集群中唯一的分区有 Leader。"
         : `${all} 个分区都有 Leader。`;
-  return lost === 0 ? led : `${led}丢失了 ${lost} 条已提交的记录。`;
+  return lost === 0 ? led : `${led}运行期间丢失了 ${lost} 条已提交的记录，因为分区的新 Leader 没有这些记录。`;
 }
 
 type Changed = Extract<KafkaFact, { kind: "changed" }>;
@@ -40,7 +40,7 @@ function changedText(fact: Changed, isNew: (rule: string) => boolean): string {
     "no-replica-live": `：${of}没有一个在线`,
     "replica-gone": "；已离线的副本退出 ISR",
     preferred: `，即首选副本：${of}中的第一个`,
-    reassigning: "，直到新副本全部进入 ISR",
+    reassigning: "；要等新副本全部进入 ISR，迁移才能完成",
     reassigned: "；新副本已进入 ISR，旧副本退出",
     "shutting-down": was === leader ? "；正在关闭的 broker 退出 ISR" : `，它是${of}中第一个在 ISR 里且不关闭的`,
   };
@@ -85,7 +85,7 @@ export const zhCN: KafkaShortMessages = {
       const gone = controller ? "，/controller 随之消失" : "";
       if (how === "closed") return `S${sid} 关闭会话${gone}。`;
       return isNew("session")
-        ? `ZooKeeper 无法立即发现宕机：${formatThousands(ms)} ms 后 S${sid} 的会话才过期${gone}。`
+        ? `ZooKeeper 无法立即发现故障：${formatThousands(ms)} ms 后 S${sid} 的会话才过期${gone}。`
         : `${formatThousands(ms)} ms 后 S${sid} 的会话过期${gone}。`;
     },
     woken: ({ woken, followers, partitions: count }, isNew) =>
@@ -97,7 +97,7 @@ export const zhCN: KafkaShortMessages = {
     unopposed: ({ sid, epoch }) => `S${sid} 创建 /controller，成为 epoch ${epoch} 的控制器。`,
     vacant: ({ ms }) => `有 ${formatThousands(ms)} ms 没有控制器。`,
     stale: ({ sid, ms, step }) =>
-      `S${sid} 并不知道，仍自认为是控制器，${ms !== null ? `持续 ${formatThousands(ms)} ms` : step !== null ? `直到第 ${step} 步` : "直到最后"}。`,
+      `S${sid} 不知道自己已被取代，仍自认为是控制器，${ms !== null ? `持续 ${formatThousands(ms)} ms` : step !== null ? `直到第 ${step} 步` : "直到最后"}。`,
     resigned: ({ sid, reason }) =>
       reason === "session-expired"
         ? `S${sid} 得知会话已过期，不再是控制器。`
@@ -122,7 +122,7 @@ export const zhCN: KafkaShortMessages = {
         ? `${fact.records} 条记录已提交：ISR 里的副本都有。`
         : words.written(fact),
     dataLoss: ({ partitions: which, sid, committedLost, lost }) =>
-      `${partitions(which)}：S${sid} ${which.count > 1 ? "每个分区" : ""}缺 ${committedLost} 条已提交的记录${lost > 0 ? `和 ${lost} 条未提交的记录` : ""}。这些记录早已向客户端确认过，却丢失了。`,
+      `${partitions(which)}：S${sid} ${which.count > 1 ? "每个分区" : ""}缺 ${committedLost} 条已提交的记录${lost > 0 ? `和 ${lost} 条未提交的记录` : ""}。已提交的记录早已向客户端确认过，却丢失了。`,
     truncated: ({ sid, records }) => `S${sid} 删除新 Leader 没有的 ${records} 条记录。`,
     registered: () => undefined,
     "not-started": ({ sid }) =>
@@ -149,7 +149,7 @@ export const zhCN: KafkaShortMessages = {
       case "before":
         return "曾是控制器，直到会话过期";
       case "back":
-        return "/controller 空缺时已宕机；此后恢复";
+        return "选举时已宕机，之后才重启";
       default:
         return sessions.away(why);
     }

@@ -44,8 +44,8 @@ export const en = {
     candidacy({ sid, term, pre, encouraged, ms, no, votes, need, won, first, rivals, silent, of }, isNew) {
       if (pre) {
         const [alive] = no.filter(({ why }) => why === "leader-alive");
-        if (alive && isNew(`alive ${sid}`))
-          return `S${sid} loses the pre-vote and starts no new term, because S${alive.leader} still leads.`;
+        if (alive && votes < need && isNew(`alive ${sid}`))
+          return `S${sid} loses its trial election (pre-vote), because S${alive.leader} still leads. So S${sid} starts no new term.`;
         return silent.length > of - need && isNew(`alone ${sid}`)
           ? `S${sid} cannot reach a majority, so it starts no new term. When S${sid} reconnects, it has no new term that would force a leader to step down.`
           : undefined;
@@ -84,7 +84,7 @@ export const en = {
       const why =
         on.length < need
           ? `only ${serversHaveEntries}`
-          : `${serversHaveEntries}, but too few acknowledgements reach S${leader}`;
+          : `${serversHaveEntries}, but S${leader} does not know this, because too few acknowledgements reach it`;
       return later === undefined
         ? `${entriesAre} not committed: ${why}.`
         : `${entriesAre} not committed until step ${later}. At first, ${why}.`;

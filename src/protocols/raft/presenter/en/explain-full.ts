@@ -18,63 +18,67 @@ function describeUncommitted(count: number, later: number | undefined): string {
 }
 
 /**
- * Describes one answer to a Raft vote request, naming all voters that gave it. Examples: "S1 agrees" and "S2 has
- * already voted for S3".
+ * Describes one answer to a Raft vote request, naming all voters that gave it. Examples: "S1 agrees" and "S2 refuses
+ * because it has already voted for S3".
  */
-function refusal({ sids, why, end, term, votedFor, leader, candidate }: Answer): string {
+function refusal({ sids, why, end, term, votedFor, leader }: Answer): string {
   const isPlural = sids.length > 1;
   const [sid] = sids;
+  const refuseBecause = `${shortServers(sids)} ${isPlural ? "refuse because they" : "refuses because it"}`;
+  const have = isPlural ? "have" : "has";
   switch (why) {
     case "granted":
       return `${shortServers(sids)} ${pluralForm(sids, "agrees", "agree")}`;
     case "log-behind":
-      return `${shortServers(sids)} ${isPlural ? "refuse because they have newer logs. Their logs end" : "refuses because it has a newer log. Its log ends"} at (term ${end.term}, index ${end.index}), but the candidate's log ${logEnd(candidate)}`;
+      return `${refuseBecause} ${have} a newer log, which ${logEnd(end)}`;
     case "already-voted":
-      if (votedFor === sid)
-        return `${shortServers(sids)} ${isPlural ? "have already voted for themselves" : "has already voted for itself"}`;
-      return `${shortServers(sids)} ${isPlural ? "have" : "has"} already voted for S${votedFor}`;
+      if (votedFor === sid) return `${refuseBecause} ${have} already voted for ${isPlural ? "themselves" : "itself"}`;
+      return `${refuseBecause} ${have} already voted for S${votedFor}`;
     case "older-term":
-      return `${shortServers(sids)} ${isPlural ? "are" : "is"} already in term ${term}`;
+      return `${refuseBecause} ${have} already moved on to term ${term}`;
     case "leader-alive":
       return leader === sid
         ? `S${sid} refuses because it is the leader`
-        : `${shortServers(sids)} ${isPlural ? "refuse because they still hear" : "refuses because it still hears"} from leader S${leader}`;
+        : `${refuseBecause} still ${isPlural ? "hear" : "hears"} from leader S${leader}`;
   }
 }
 
 /** Returns one sentence per group of voters that refused a candidate. Each sentence starts with a space. */
 const refusals = (answers: readonly Answer[]) => answers.map((answer) => ` ${refusal(answer)}.`).join("");
 
-/** Describes where a log ends, such as "ends at (term 2, index 5)". */
-const logEnd = (end: End) => (end.index === 0 ? "is empty" : `ends at (term ${end.term}, index ${end.index})`);
+/** Describes where a log ends, such as "ends with entry 5 (written in term 2)". */
+const logEnd = (end: End) =>
+  end.index === 0 ? "is empty" : `ends with entry ${end.index} (written in term ${end.term})`;
 
 /** Returns a sentence that compares the winner's log with the logs of the servers that voted for it. */
-function logComparison(leader: number, end: End, votes: readonly number[]): string {
+function logComparison(leader: number, votes: readonly number[]): string {
   const others = votes.filter((sid) => sid !== leader);
   if (others.length === 0) return `S${leader} is the only voter.`;
-  return `S${leader}'s log ${logEnd(end)}, and ${shortServers(others)} ${pluralForm(others, "does", "do")} not have a newer log.`;
+  return `${shortServers(others)} could vote for S${leader}, because S${leader}'s log was at least as new as ${pluralForm(others, `S${others[0]}'s`, "theirs")}.`;
 }
 
 /** The English messages of Raft's full explanation. */
 export const words: FactMessages<RaftFact> = {
-  leads: ({ leader, term, votes, of: total, ms, end, first, behind, split }) => {
-    const timeout = `S${leader} ${first ? "was the first server to time out," : "timed out"} ${ms} ms into the step.`;
+  leads: ({ leader, term, votes, of: total, ms, first, behind, split }) => {
+    const timeout = `S${leader} ${first ? "was the first server to ask for votes. It did so" : "asked for votes"} when its election timeout expired, ${ms} ms into the step.`;
     const before =
       behind.length > 0
         ? ` ${shortServers(behind)} asked for votes earlier, but had ${pluralForm(behind, "an older log", "older logs")}.`
         : "";
     const splitVotes =
-      split > 0 ? ` ${split === 1 ? "An earlier term" : `${split} earlier terms`} ended in a split vote.` : "";
-    return `S${leader} leads in term ${term} with ${votes.length} of ${total} votes (${shortServers(votes)}). ${timeout} ${logComparison(leader, end, votes)}${before}${splitVotes}`;
+      split > 0
+        ? ` In ${split === 1 ? "one earlier term" : `${split} earlier terms`}, the votes were split and no candidate won.`
+        : "";
+    return `S${leader} leads in term ${term} with ${votes.length} of ${total} votes (${shortServers(votes)}). ${timeout} ${logComparison(leader, votes)}${before}${splitVotes}`;
   },
-  "leads-late": ({ leader, term, votes, of: total, end }) =>
-    `S${leader} leads in term ${term} with ${votes.length} of ${total} votes (${shortServers(votes)}). S${leader} had requested these votes in an earlier scenario step. ${logComparison(leader, end, votes)}`,
+  "leads-late": ({ leader, term, votes, of: total }) =>
+    `S${leader} leads in term ${term} with ${votes.length} of ${total} votes (${shortServers(votes)}). S${leader} had requested these votes in an earlier scenario step. ${logComparison(leader, votes)}`,
   "still-leads": ({ leader, term }) =>
     `S${leader} leads in term ${term}, as it did from the beginning: no other server won an election.`,
   "too-few": ({ up, of: total, need, terms }) =>
     `There is no leader: a leader needs ${need} of ${total} votes, but ${up === 0 ? "no voter is up" : `only ${plural(up, "voter is", "voters are")} up`}.${terms > 0 ? ` Every election fails.` : ""}`,
   "cut-off": ({ leader, term, need, of: total }) =>
-    `No leader is followed by a majority. S${leader} considers itself the leader of term ${term}, but cannot reach a majority. A majority is ${need} of ${total} voters.`,
+    `There is no working leader. S${leader} considers itself the leader of term ${term}, but cannot reach a majority (${need} of ${total} voters).`,
   "no-winner": ({ terms, won, split, slow }) => {
     const begun =
       terms === 0
@@ -88,10 +92,10 @@ export const words: FactMessages<RaftFact> = {
     }
     return `${begun} ${split ? "Every term ended in a split vote" : "No candidate got a majority of the votes"}.${why}`;
   },
-  unknown: () => "There is no leader yet: no server's election timeout has expired.",
+  unknown: () => "There is no working leader, and no server has started a new election.",
 
   step: ({ number, of: total, action }) => steps.step(number, total, action),
-  "why-not": () => "Why not the others",
+  "why-not": () => "Why the other servers do not lead",
   "beside-zookeeper": () => "Compared with ZooKeeper",
 
   "leader-gone": ({ leader, term, alone }) =>
@@ -108,34 +112,36 @@ export const words: FactMessages<RaftFact> = {
     const verb = pre ? "would vote" : pluralForm(yes, "votes", "vote");
     const agree = yes.length > 0 ? ` ${shortServers(yes)} ${verb} for S${sid}.` : "";
     const quiet = silent.length > 0 ? ` ${shortServers(silent)} ${pluralForm(silent, "does", "do")} not answer.` : "";
-    const competition = rivals.length > 0 ? ` ${shortServers(rivals)} also asked for votes in this term.` : "";
+    const competition = rivals.length > 0 ? ` ${shortServers(rivals)} also asked for votes in term ${term}.` : "";
     const result = won
       ? ` S${sid} becomes the leader with ${votes} of ${total} votes.`
       : votes >= need
         ? pre
           ? ` S${sid} would get a majority: ${votes} of ${total} votes.`
-          : ` ${votes} of ${total} servers voted for S${sid}, but a later term began before their votes arrived.`
+          : ` Although ${votes} of ${total} servers voted for S${sid}, it does not win: a later term began before enough votes reached S${sid}.`
         : pre
           ? ` S${sid} would get only ${votes} of ${total} votes, so it starts no new term.`
           : ` S${sid} has ${votes} of ${total} votes, but needs ${need}.${competition}`;
-    return `${pre ? `Before term ${term}` : `Term ${term}`}: ${when}${asks} Its log ${logEnd(end)}.${agree}${refusals(no)}${quiet}${result}`;
+    return `${pre ? `Before term ${term}` : `Term ${term}`}: ${when}${asks} S${sid}'s log ${logEnd(end)}.${agree}${refusals(no)}${quiet}${result}`;
   },
   likewise: ({ pre, first, last, candidates, unanswered, need }) => {
     const keep = `${shortServers(candidates)} ${pluralForm(candidates, "keeps", "keep")}`;
     const attempts = pre
-      ? `Before term ${first}: ${keep} repeating the pre-vote`
+      ? `${keep} holding trial elections (pre-votes) for ${first === last ? `term ${first}` : `terms ${first} to ${last}`}`
       : `Terms ${first} to ${last}: ${keep} asking for votes`;
     return `${attempts}, but ${unanswered ? `cannot reach the ${need} servers needed for a majority` : "no candidate gets a majority"}.`;
   },
   late: ({ candidate, pre, first, last, yes, no }) => {
-    const when = pre ? `before term ${last}` : first === last ? `in term ${last}` : `in terms ${first} to ${last}`;
+    if (pre) {
+      const saysYes = yes.length === 0 ? "" : ` ${shortServers(yes)} ${pluralForm(yes, "says", "say")} yes.`;
+      return `S${candidate} had asked whether the other servers would vote for it in term ${last} (a pre-vote). These requests were delayed, and arrive only now.${saysYes}${refusals(no)}`;
+    }
+    const when = first === last ? `in term ${last}` : `in terms ${first} to ${last}`;
     const agree =
       yes.length === 0
         ? ""
-        : pre
-          ? ` ${shortServers(yes)} would vote for S${candidate}.`
-          : ` ${shortServers(yes)} ${pluralForm(yes, "votes", "vote")} for S${candidate} in term ${last}.`;
-    return `The ${pre ? "pre-vote" : "vote"} requests that S${candidate} sent ${when} were delayed, and arrive now.${agree}${pre ? refusals(no) : ""}`;
+        : ` ${shortServers(yes)} ${pluralForm(yes, "votes", "vote")} for S${candidate} in term ${last}.`;
+    return `The vote requests that S${candidate} sent ${when} were delayed, and arrive now.${agree}`;
   },
   "won-late": ({ sid, term, votes, of: total }) =>
     `S${sid} now has ${votes.length} of ${total} votes in term ${term} (${shortServers(votes)}), and becomes the leader.`,
@@ -150,7 +156,7 @@ export const words: FactMessages<RaftFact> = {
     if (committed) return `${appends} ${have}, so ${pluralForm(count, "it is", "they are")} committed.`;
     return on.length < need
       ? `${appends} Only ${have}, but a commit needs ${need} servers. ${describeUncommitted(count, later)}`
-      : `${appends} ${have}, but too few acknowledgements reach S${leader}. ${describeUncommitted(count, later)}`;
+      : `${appends} ${have}. That would be enough for a commit, but S${leader} does not know this, because too few acknowledgements reach it. ${describeUncommitted(count, later)}`;
   },
   "not-written": () => "Client writes are not accepted: there is no leader.",
   "caught-up": ({ sids, last }) =>
@@ -174,7 +180,7 @@ export const words: FactMessages<RaftFact> = {
   down: () => "down",
   "not-up": ({ leader }) => `was not up when S${leader} was elected`,
   "heard-another": ({ leader, other }) =>
-    `did not get S${leader}'s vote request: it was on leader S${other}'s side of the network split, and kept following S${other}`,
+    `was on the same side of the network split as leader S${other}, kept following S${other}, and did not get S${leader}'s vote request`,
   "out-of-reach": ({ leader }) => `did not get S${leader}'s vote request, and did not hear from the other voters`,
   deposed: ({ term, now }) => `led in term ${term}, until it learned of term ${now}`,
   observer: () => "is an observer: it receives log entries, but never votes or becomes a candidate",
@@ -206,16 +212,16 @@ export const tables = {
   timeout: (sid: number, ms: number) => `S${sid} times out after ${ms} ms`,
   encouraged: (sid: number) => `a majority would vote for S${sid}`,
   legend:
-    "A log is shown as the (term, index) of its last entry. The log with the higher term is newer. If the terms are equal, the longer log is newer.",
-  columns: { candidate: "candidate", log: "log", answers: "answers", votes: "votes" },
+    "A log is shown as the (term, index) of its last entry; (0, 0) is an empty log. The log with the higher term is newer. If the terms are equal, the longer log is newer.",
+  columns: { candidate: "candidate", log: "log", answers: "voters' answers", votes: "votes won" },
   /** Formats voters and their answer to a Raft vote request, such as "S1,S2: yes". */
   said: (sids: string, answer: string) => `${sids}: ${answer}`,
   yes: (pre: boolean): string => (pre ? "would vote" : "yes"),
   logBehind: (own: string, its: string, many: boolean) =>
-    many ? `no, their logs ${own} are newer than ${its}` : `no, its log ${own} is newer than ${its}`,
+    many ? `no, voters' logs ${own} are newer than ${its}` : `no, voter's log ${own} is newer than ${its}`,
   votedItself: (many: boolean): string => (many ? "no, voted for themselves" : "no, voted for itself"),
   votedFor: (whom: number) => `no, voted for S${whom}`,
-  olderTerm: (term: number, many: boolean) => `no, ${many ? "they are" : "it is"} already in term ${term}`,
+  olderTerm: (term: number, many: boolean) => `no, ${many ? "voters are" : "voter is"} already in term ${term}`,
   leadsItself: (many: boolean): string => (many ? "no, they are leaders" : "no, it is the leader"),
   leaderAlive: (leader: number, many: boolean) =>
     `no, ${many ? "they still hear from" : "it still hears from"} leader S${leader}`,

@@ -30,14 +30,15 @@ export const zhCN: RaftElectionTableMessages = {
 
   needed: (voters, need, term) =>
     `${voters} 台服务器，需要 ${need} 票。LEADER t${term} 表示它是 term ${term} 的 Leader。`,
-  rule: "在随机的选举超时内没有收到 Leader 的消息，就在下一个 term 竞选。每个 term 每台只投一票，投给最先来拉票的，除非对方的日志比自己的旧。",
-  preVote: "竞选之前，先问谁愿意投给它（pre-vote）。",
+  rule: "服务器在随机的选举超时内没有收到 Leader 的消息，就在新的 term 竞选。每个 term 每台只投一票，投给最先来拉票的，除非对方的日志比自己的旧。",
+  preVote: "预投票（pre-vote）：服务器在竞选之前，先问其他服务器是否愿意投给自己。",
 
   reasons: {
     candidacy({ sid, term, pre, encouraged, ms, no, votes, need, won, first, rivals, silent, of }, isNew) {
       if (pre) {
         const [alive] = no.filter(({ why }) => why === "leader-alive");
-        if (alive && isNew(`alive ${sid}`)) return `S${sid} 没有开始新的 term：S${alive.leader} 仍是 Leader。`;
+        if (alive && votes < need && isNew(`alive ${sid}`))
+          return `S${alive.leader} 仍是 Leader，所以 S${sid} 没有通过预投票（pre-vote），不开始新的 term。`;
         return silent.length > of - need && isNew(`alone ${sid}`)
           ? `S${sid} 联系不到过半的服务器，所以不开始新的 term，重新连上时也就不会干扰其他服务器。`
           : undefined;
@@ -78,8 +79,8 @@ export const zhCN: RaftElectionTableMessages = {
     discards: ({ sids, entries: lost, leader, wiped }, isNew) => {
       if (!isNew(`log ${sids}`)) return undefined;
       return wiped
-        ? `${servers(sids)} 删除${entries(lost)}，无论是否提交过：${servers(wiped)} 换上了空磁盘，Leader S${leader} 在相同位置上是别的条目。`
-        : `${servers(sids)} 删除从未提交的${entries(lost)}：Leader S${leader} 在相同位置上是别的条目。`;
+        ? `${servers(sids)} 删除${entries(lost)}，以便与 Leader S${leader} 的日志一致。${servers(wiped)} 的磁盘被清空过，所以已提交的条目也可能丢失。`
+        : `${servers(sids)} 删除从未提交的${entries(lost)}，以便与 Leader S${leader} 的日志一致。`;
     },
     "caught-up": ({ sids }, isNew) => (!isNew(`log ${sids}`) ? undefined : `${servers(sids)} 补齐了缺少的条目。`),
   },

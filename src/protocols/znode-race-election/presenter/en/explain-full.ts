@@ -55,7 +55,7 @@ export const en: RaceFullMessages = {
     herd({ fired, partitions, woken, before, after }) {
       const perServer =
         partitions > 1 && fired === partitions * woken.length
-          ? ` Each woken server had one watch on each of the ${partitions} partitions.`
+          ? ` ${pluralForm(woken, "This server", "Each of these servers")} was watching all ${partitions} leader znodes, one per partition.`
           : "";
       const held =
         before === after
@@ -65,7 +65,7 @@ export const en: RaceFullMessages = {
     },
     race({ order, winner }) {
       if (order.length === 1)
-        return `Only ${serversInOrder(order)} tried to create /partition-1/leader${winner === null ? ", and failed" : ", and succeeded"}.`;
+        return `${serversInOrder(order)} ${winner === null ? "tried to create /partition-1/leader, but the znode already existed" : "created /partition-1/leader"}. No other server tried to create it.`;
       const won =
         winner === null
           ? "The znode already existed, so every request failed with NodeExists."
@@ -86,7 +86,7 @@ export const en: RaceFullMessages = {
       return `For ${ms} ms, the servers disagreed about who the leader was. S${first} already knew that it had won, but S${last} had not yet read the leader znode.${most}`;
     },
     load: ({ messages, held, replicas, partitions }) =>
-      `The race to become leader took ${messages} messages between the servers and ZooKeeper. ZooKeeper now holds ${watches(held)}. ${partitions === 1 ? "Each replica has one watch" : `Each of the ${partitions} partitions has ${plural(replicas, "replica")}, and each replica has one watch`}.`,
+      `The race to become leader took ${messages} messages between the servers and ZooKeeper. ZooKeeper now holds ${watches(held)} on the leader ${partitions === 1 ? "znode" : `znodes of the ${partitions} partitions${held === replicas * partitions ? ` (${replicas} per partition)` : ""}`}.`,
     choice: () =>
       "ZooKeeper's own recipe for leader election avoids the herd effect. The clients form a queue of znodes, and each client watches only the znode just before its own. Curator's LeaderLatch uses this recipe (--protocol curator).",
     kafka: () =>
@@ -117,11 +117,11 @@ export const en: RaceFullMessages = {
         case "first":
           return "creates the znode";
         case "late":
-          return row.leader === null ? "too late (NodeExists)" : `too late (NodeExists): S${row.leader} owns the znode`;
+          return `cannot create the znode${row.leader === null ? "" : `: S${row.leader} owns it`} (NodeExists)`;
         case "leads":
           return "leads";
         case "reads":
-          return row.leader === null ? "reads that there is no leader" : `reads that S${row.leader} leads`;
+          return `reads the znode: ${row.leader === null ? "no leader" : `S${row.leader} leads`}`;
         case "learns":
           return "learns that its session has expired";
         case "watches":

@@ -32,7 +32,7 @@ export const en: RaceShortMessages = {
     herd({ fired, partitions, woken }, isNew) {
       const perServer =
         partitions > 1 && fired === partitions * woken.length
-          ? ` Each woken server had one watch on each of the ${partitions} partitions.`
+          ? ` ${pluralForm(woken, "This server", "Each of these servers")} was watching all ${formatThousands(partitions)} leader znodes, one per partition.`
           : "";
       const name = isNew("herd") && fired > 1 ? " Waking all waiting servers at once is called the herd effect." : "";
       return `${fired === 1 ? "1 watch fires" : `${formatThousands(fired)} watches fire at once`} and ${pluralForm(fired, "wakes", "wake")} ${servers(woken)}.${perServer}${name}`;

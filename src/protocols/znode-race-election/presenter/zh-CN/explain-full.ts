@@ -12,19 +12,21 @@ export const zhCN: RaceFullMessages = {
       return `S${leader} ${what}：${tried} 台服务器争抢创建 znode，它的请求最先到达 ZooKeeper。到达顺序是随机的，换一个 --seed，当选的可能是另一台。`;
     },
     nobody: ({ down }) =>
-      down ? "没有 Leader：所有服务器都已宕机。" : "没有 Leader：在线且连得上 ZooKeeper 的服务器都没有抢到 znode。",
+      down
+        ? "没有 Leader：所有服务器都已宕机。"
+        : "没有 Leader：Leader 的 znode 不属于任何一台在线且连得上 ZooKeeper 的服务器。",
     herd({ fired, partitions, woken, before, after }) {
       const product =
         partitions === 1 || fired !== partitions * woken.length
           ? ""
-          : `（${partitions} 个分区 × ${woken.length} 个副本）`;
+          : `（${partitions} 个分区 × ${woken.length} 台服务器）`;
       const again =
         before === after ? `；最后 ZooKeeper 又持有 ${after} 个` : `；原有 ${before} 个 watch，最后有 ${after} 个`;
       return `羊群效应：${fired} 个 watch 触发${product}，唤醒了 ${servers(woken)}${again}。`;
     },
     race({ order, winner }) {
       if (order.length === 1)
-        return `只有 ${serversInOrder(order)} 尝试创建 /partition-1/leader，${winner === null ? "没有成功" : "并且成功"}。`;
+        return `只有 ${serversInOrder(order)} 尝试创建 /partition-1/leader，${winner === null ? "但这个 znode 已经存在" : "创建成功"}。`;
       const won =
         winner === null
           ? "znode 已经存在，全部得到 NodeExists"
@@ -43,8 +45,8 @@ export const zhCN: RaceFullMessages = {
     },
     load({ messages, held, replicas, partitions }) {
       const each =
-        partitions === 1 ? `${replicas} 个副本各一个` : `${partitions} 个分区各有 ${replicas} 个副本，每个副本一个`;
-      return `代价：${messages} 条消息；ZooKeeper 持有 ${held} 个 watch，${each}。`;
+        partitions > 1 && held === replicas * partitions ? `（${partitions} 个分区，每个分区 ${replicas} 个）` : "";
+      return `这次争抢中，各服务器与 ZooKeeper 之间共有 ${messages} 条消息。现在 Leader 的 znode 上共有 ${held} 个 watch${each}。`;
     },
     choice: () =>
       "ZooKeeper 官方的选主方案可以避免羊群效应：每个客户端只 watch 排在自己前面的那个 znode。Curator 的 LeaderLatch 就是这样做的（--protocol curator）。",
@@ -52,7 +54,7 @@ export const zhCN: RaceFullMessages = {
       "Kafka 副本机制的早期设计曾让每个分区的副本这样争抢；正式发布的版本由一个控制器为所有分区选出 Leader（--protocol kafka-controller），如今则是不用 ZooKeeper 的 KRaft。",
   },
   above: (partitions) => [
-    "谁在 ZooKeeper 里创建 znode，谁就是 Leader，直到会话结束；其余的都 watch 它。",
+    "谁在 ZooKeeper 里创建 znode，谁就是 Leader，直到会话结束；其余服务器都 watch 这个 znode。",
     ...(partitions === 1 ? [] : [`${partitions} 个分区各有一个这样的 znode；这里显示第一个。`]),
   ],
   decides: "最先创建 znode 的服务器",
@@ -73,11 +75,11 @@ export const zhCN: RaceFullMessages = {
         case "first":
           return "创建了 znode";
         case "late":
-          return row.leader === null ? "晚了：NodeExists" : `晚了：NodeExists，已属于 S${row.leader}`;
+          return row.leader === null ? "创建失败（NodeExists）" : `创建失败（NodeExists）：znode 属于 S${row.leader}`;
         case "leads":
           return "成为 Leader";
         case "reads":
-          return row.leader === null ? "读到没有 Leader" : `读到 Leader 是 S${row.leader}`;
+          return row.leader === null ? "读取 znode：没有 Leader" : `读取 znode：Leader 是 S${row.leader}`;
         case "learns":
           return "得知自己的会话已过期";
         case "watches":
@@ -94,8 +96,8 @@ export const zhCN: RaceFullMessages = {
       tried: "尝试创建",
       refused: "其中 NodeExists",
       messages: "消息",
-      won: "各服务器抢到",
-      views: "视图不一致最长",
+      won: "抢到的分区",
+      views: "所见 Leader 不一致的最长时间",
     },
   },
 };

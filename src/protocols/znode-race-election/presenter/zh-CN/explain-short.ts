@@ -35,7 +35,7 @@ export const zhCN: RaceShortMessages = {
     load: ({ messages, replicas, partitions }) =>
       partitions === 1
         ? undefined
-        : `为此共有 ${formatThousands(messages)} 条消息，并重新设置 ${formatThousands(partitions * replicas)} 个 watch。`,
+        : `这次争抢共产生 ${formatThousands(messages)} 条消息，各服务器重新设置了 ${formatThousands(partitions * replicas)} 个 watch。`,
     choice: () => "如何避免羊群效应：各自只 watch 排在前面的那一台，Curator 就是这样（--protocol curator）。",
     kafka: () => undefined,
   },

@@ -11,14 +11,21 @@ export const en: FactMessages<SessionFact> = {
   expired({ sid, crashed, since, timeout, znodes }) {
     const gone =
       znodes === 0 ? "" : ` Only then did ZooKeeper delete S${sid}'s ${znodes === 1 ? "znode" : `${znodes} znodes`}.`;
+    const rule = `ZooKeeper ends a session ${timeout} ms after the last heartbeat that it received.`;
+    const moment = crashed ? "the crash" : "this step began";
+    const expired = `session expired ${since} ms ${crashed ? "after the crash" : "into this step"}.`;
+    const when =
+      since < timeout
+        ? `S${sid}'s last heartbeat arrived ${timeout - since} ms before ${moment}, so its ${expired}`
+        : `S${sid}'s ${expired}`;
     return crashed
-      ? `ZooKeeper did not notice that S${sid} crashed, and waited ${timeout} ms for a heartbeat. S${sid}'s session expired ${since} ms after the crash.${gone}`
-      : `ZooKeeper got no heartbeat from S${sid} for ${timeout} ms. S${sid}'s session expired ${since} ms into this step.${gone} S${sid} was not notified.`;
+      ? `ZooKeeper did not notice that S${sid} crashed. ${rule} ${when}${gone}`
+      : `${rule} ${when}${gone} S${sid} was not notified.`;
   },
   learned: ({ sid, since, led }) =>
     led
-      ? `S${sid} learned ${since} ms into this step that its session had expired. Until then, S${sid} still considered itself the leader.`
-      : `S${sid} learned ${since} ms into this step that its session had expired, and opened a new session.`,
+      ? `At ${since} ms into this step, S${sid} learned that its session had expired. Until then, S${sid} still considered itself the leader.`
+      : `At ${since} ms into this step, S${sid} learned that its session had expired. S${sid} then opened a new session.`,
   two({ one, other, ms, cut, until }) {
     if (ms === null) {
       return `Split brain: S${one} and S${other} both consider themselves the leader until the ${cut ? "trace" : "run"} ends.`;

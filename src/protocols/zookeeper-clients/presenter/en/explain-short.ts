@@ -41,7 +41,7 @@ export const en: SessionShortMessages = {
         ? `${formatThousands(since)} ms after the crash`
         : `${formatThousands(since)} ms into the step`;
       if (!isNew("session")) return `S${sid}'s session expires ${when}${andZnodesDeleted}.`;
-      return `ZooKeeper ${crashed ? "does not notice a crash at once. It " : ""}waits ${formatThousands(timeout)} ms for a heartbeat. S${sid}'s session expires ${when}${andZnodesDeleted}.`;
+      return `${crashed ? "ZooKeeper does not notice a crash at once. " : ""}S${sid}'s session expires ${when} (${formatThousands(timeout)} ms after ZooKeeper last heard from S${sid})${andZnodesDeleted}.`;
     },
     learned: ({ sid, since, led }) =>
       led

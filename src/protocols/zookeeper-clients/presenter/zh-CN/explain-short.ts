@@ -11,7 +11,7 @@ export const zhCN: SessionShortMessages = {
       const gone = znodes === 0 ? "" : `，它的${znodes === 1 ? "" : ` ${formatThousands(znodes)} 个`} znode 随之删除`;
       const when = crashed ? `宕机后 ${formatThousands(since)} ms` : `本步开始后 ${formatThousands(since)} ms`;
       if (!isNew("session")) return `${when}，S${sid} 的会话过期${gone}。`;
-      return `ZooKeeper ${crashed ? "无法立即发现宕机" : "会先等待"}：连续 ${formatThousands(timeout)} ms 没有收到消息，S${sid} 的会话才过期（${when}）${gone}。`;
+      return `${crashed ? "ZooKeeper 无法立即发现宕机。" : ""}${when}，S${sid} 的会话过期（距 ZooKeeper 上次收到它的消息已有 ${formatThousands(timeout)} ms）${gone}。`;
     },
     learned: ({ sid, since, led }) =>
       led

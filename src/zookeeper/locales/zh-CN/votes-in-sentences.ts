@@ -1,0 +1,30 @@
+/** Formats votes for Chinese sentences. Tables use the shorter notation `(2, 8)` instead. */
+import { list } from "../../../locales/zh-CN/grammar.ts";
+import type { VoteText } from "../en/votes-in-sentences.ts";
+
+const labelData = ({ zxid, epoch }: VoteText) => `zxid ${zxid}${epoch === undefined ? "" : `，epoch ${epoch}`}`;
+
+/** Names the server that a vote proposes: 「S2（zxid 8）」 or 「S2（zxid 8，epoch 1）」. */
+export function candidate(vote: VoteText): string {
+  return vote.sid === null ? "空票" : `S${vote.sid}（${labelData(vote)}）`;
+}
+
+/**
+ * Names a candidate after a Chinese verb such as 「投」, with a leading space if one is needed.
+ *
+ * @param voters the subject of the sentence. If that is only the candidate, the result is 「自己（zxid 8）」.
+ */
+export function votedFor(vote: VoteText, voters: readonly number[] = []): string {
+  if (vote.sid === null) return candidate(vote);
+  return voters.length === 1 && voters[0] === vote.sid ? `自己（${labelData(vote)}）` : ` ${candidate(vote)}`;
+}
+
+/** Formats a vote in the order of a table cell, with each number labelled: 「（sid 2，zxid 8）」. */
+export function labelledVote(vote: VoteText): string {
+  return `（sid ${vote.sid}，${labelData(vote)}）`;
+}
+
+/** Lists votes in table notation, with one label for all of them: 「(sid, zxid) = (1, 8)、(2, 8)」. */
+export function labelledPairs(votes: readonly VoteText[]): string {
+  return `(sid, zxid${votes[0]?.epoch === undefined ? "" : ", epoch"}) = ${list(votes.map(({ pair }) => pair))}`;
+}
