@@ -135,8 +135,8 @@ export class Archive {
     const bytes = decompressWithLimit(bytesOf(file), displayPath, ["unpacksToMore", this.command]);
     try {
       for await (const chunk of withMinFirstChunk(bytes, 512)) {
-        // This file is itself an archive, or has a compression other than gzip, so it cannot be read as text. Tell the
-        // user to unpack the archive that contains it.
+        // An archive inside an archive is not supported, and neither is a compression other than gzip. Ask the user to
+        // unpack the outer archive first.
         if (isFirst && detectCompression(chunk))
           throw new InputError([{ file: displayPath, fault: ["innerArchive", this.command] }]);
         isFirst = false;

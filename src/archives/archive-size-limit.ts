@@ -23,8 +23,8 @@ const inputBlockBytes = 16 << 10;
  */
 const maxHeldBytes = 16 << 20;
 /**
- * The check for decompression bombs delays unpacked data only during this many compressed bytes (about 1 MB). After
- * that, data goes straight to the caller. The size limit still applies.
+ * How much of a compressed file is read before deciding that it is not a decompression bomb (about 1 MB). Until then,
+ * suspicious output is held back from the caller. The limit on the unpacked size still applies afterwards.
  */
 const bombDetectionBytes = alwaysAllowedBytes / maxRatio;
 

@@ -42,8 +42,8 @@ export async function* readTarMembers<Taken>(
   try {
     let extended: ExtendedHeader = {};
     /**
-     * The size given in the previous tar header, if that entry has no contents, such as a link or a directory.
-     * Otherwise 0. Depending on the tar program, such a header is followed by that many bytes or by none.
+     * The number of bytes that may need to be skipped before the next tar header, usually 0. The header of a link or a
+     * directory can declare a size. Some tar programs then write that many bytes, and others write none.
      */
     let optionalDataBytes = 0;
     for (;;) {

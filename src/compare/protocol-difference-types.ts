@@ -49,12 +49,16 @@ export type Difference =
       readonly elsewhere: readonly string[];
     }
   /**
-   * Some of the compared protocols could elect a leader only after the ZooKeeper session of a crashed or paused server
-   * expired. These three fields each have protocol names and their range of times without a leader, in ms:
+   * A `compare` result: some protocols could not elect a leader until a ZooKeeper session expired. The session belonged
+   * to a crashed or paused server.
    *
-   * - `waiting`: the protocols that waited for a session to expire.
-   * - `shorter`: other protocols that were faster than every protocol in `waiting`.
-   * - `longer`: all remaining protocols that ended with a leader.
+   * The protocols that ended with a leader are split into three groups:
+   *
+   * - `waiting`: these waited for a session to expire.
+   * - `shorter`: these did not wait, and were faster than every protocol in `waiting`.
+   * - `longer`: the rest.
+   *
+   * Each group gives its shortest and longest time without a leader, in ms.
    */
   | {
       readonly kind: "sessions";
@@ -94,8 +98,8 @@ export type Difference =
        */
       readonly refused: readonly string[];
       /**
-       * The protocols that had two leaders until a later scenario step or the end of the run, and whose quorum size is
-       * a setting. If that setting is less than a majority, both leaders can keep working (split brain).
+       * The protocols at risk of split brain, in which two leaders both keep working. Each has a quorum size that can
+       * be set to less than a majority. Each also kept two leaders until a later scenario step or the end of the run.
        */
       readonly both: readonly string[];
     }

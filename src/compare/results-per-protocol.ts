@@ -33,8 +33,11 @@ export interface Run extends Summary {
   /** How long there were two or more leaders at once, in virtual ms. Null if `twoLeadersUntil` is set. */
   readonly twoLeadersMs: number | null;
   /**
-   * When a period with two leaders ended: the number of a scenario step, or `end` for the end of the run. Null if there
-   * were never two leaders, or only within a single step. `twoLeadersMs` then has the duration.
+   * Says how long the simulated cluster kept two leaders at once.
+   *
+   * - A number: until the scenario step with that number.
+   * - `end`: until the run ended.
+   * - Null: the cluster never had two leaders, or had them only within one step. See `twoLeadersMs` for that duration.
    */
   readonly twoLeadersUntil: TwoLeadersUntil;
   /** Whether the protocol uses an external ZooKeeper service. */
@@ -59,8 +62,8 @@ export interface Numbers {
    * The number of the scenario step that ended an outage, for example by restarting a server. Null if no step was
    * needed or the outage never ended.
    *
-   * The value comes from the run with the median outage, or with the longest one. An outage that needed a step ranks as
-   * longer than any outage that ended by itself.
+   * `median` takes this value from the run with the median outage. `worst` takes it from the run with the longest
+   * outage. An outage that needed a step ranks as longer than any outage that ended by itself.
    */
   readonly withoutServiceUntil: number | null;
   readonly messages: number;

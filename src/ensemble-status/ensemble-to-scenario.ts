@@ -51,8 +51,8 @@ function matchMembers({
   notAsked,
   unmatched = [],
 }: EnsembleView): ServerWithoutZxid[] | undefined {
-  // `unmatched` holds the members whose sid is in no report. If some of them were queried and others were not, we
-  // cannot tell which ones are down.
+  // A server that is down does not reveal its sid, so it looks the same as a member that was never queried. If the
+  // ensemble has both kinds, we cannot tell which members are down.
   if (notAsked > 0 && notAsked < unmatched.length) return undefined;
   const members = membership?.members ?? [];
   const unlistedObservers = reports.flatMap(({ sid, state }): Member[] =>

@@ -16,8 +16,10 @@ export interface EnsembleView {
    */
   readonly membership: Membership | undefined;
   /**
-   * The members whose sid is in no report. They were not queried, or are not serving and so did not reveal their sid.
-   * Undefined if the member list or a serving server's sid is unknown.
+   * The ensemble members whose sid did not appear in any answer to the status query. Each one either was not queried,
+   * or is not serving clients.
+   *
+   * Undefined if the member list is unknown, or if a serving server did not reveal its sid.
    */
   readonly unmatched: readonly Member[] | undefined;
   /**

@@ -61,8 +61,10 @@ function simulateCrash(snapshot: Snapshot): number | null | undefined {
 function findDoubts(view: EnsembleView): Doubt[] {
   const { reports, leader, followers, voters, votersNotAsked } = view;
   const notServing = voters - 1 - followers.length - votersNotAsked;
-  // True if the voters that serve no clients can be assumed to be down, and so cannot vote. No queried server may be
-  // running without serving, and the leader must count no followers besides those that answered.
+  // A voter that serves no clients may still be running, and could then vote. We assume that such voters are down if
+  // both of these hold:
+  // - The leader's count of synced followers equals the number of followers that answered our query.
+  // - No server answered with NOT_SERVING or READ_ONLY.
   const areConfirmedDown =
     leader?.synced === followers.length &&
     !reports.some(({ state }) => state === "NOT_SERVING" || state === "READ_ONLY");

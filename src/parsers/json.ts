@@ -19,8 +19,8 @@ class ValueOffsets {
   readonly #offsets: number[] = [];
   readonly #keyOffsets: (number | undefined)[] = [];
   /**
-   * Each JSON value has an index in these arrays, and the values nested in it follow directly. This array holds, for
-   * each value, the first index that is no longer nested in it.
+   * For each JSON value, the index just past its last nested value. Values are numbered in text order. For example, in
+   * `[[7, 8], 9]` the inner list has index 1 and ends at index 4, which is the `9`.
    */
   readonly #ends: number[] = [];
 

@@ -65,8 +65,9 @@ export function planPrelude(cluster: Cluster, leader: Server): { prelude: Prelud
   const running = findRunningServers(cluster);
   // An elected leader's epoch is at least 1.
   const epoch = Math.max(leader.epoch, 1);
-  // A zxid with counter 0 cannot be set up reliably. Without any write, a real follower's zxid depends on when it
-  // synchronized with the leader. So if a server needs counter 0, send one extra write to all servers.
+  // The lab cannot reliably give real servers a zxid with counter 0. Until the first write, a follower's zxid depends
+  // on when it synchronized with the leader. So if the scenario asks for counter 0, deviate from it: one extra write
+  // raises the counter of every running server by 1.
   const extraWrites = running.some(({ zxid }) => counterOf(zxid) === 0) ? 1 : 0;
   const counterFor = (server: Server) => {
     const catchesUp = running.includes(server) && !isCutOffByFirstStep(cluster, server.sid, leader.sid);

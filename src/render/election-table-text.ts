@@ -106,8 +106,8 @@ function withGapVariants(electionTable: ElectionTable, legend?: string): TableLa
   const widths = columnWidths({ electionTable, gap: margin });
   const hasRoom = electionTable.rows.every(({ cells }) =>
     cells.every(({ text, tight, changed }, at) => {
-      // A changed vote has a `*` in front. If columns are only one space apart, the `*` replaces that space. It would
-      // then touch the text on its left, unless that text is narrower than its column.
+      // A changed vote is printed with a `*` in the gap before its column. With a one-space gap, the `*` needs spare
+      // room in the cell to its left, or the two cells would run together.
       const isApart = at === 0 || !changed || widthOf(cells[at - 1]?.text ?? "") < (widths[at - 1] ?? 0);
       return isApart && (tight !== undefined || !text.includes(" "));
     }),

@@ -178,8 +178,8 @@ function isSameState({ text, shape }: ElectionTableCell, above: ElectionTableCel
 }
 
 /**
- * The cell shapes for a crashed server, a server that has not started, and a vote. A sequence diagram shows changes to
- * such cells above the arrows, because these changes cause the messages.
+ * The server states that a sequence diagram treats as causes of messages: crashed, not started, and voting. When a
+ * server enters one of these states, the diagram notes it above the message arrows. Other states appear below.
  */
 const causeShapes: readonly ElectionTableCell["shape"][] = ["down", "off", "vote"];
 

@@ -330,9 +330,10 @@ class PeriodCheck {
   }
 
   /**
-   * Checks the last line of the logs against `--since` and `--until`, because `add` may not have received that line.
+   * Records whether the last line of the logs falls between `--since` and `--until`.
    *
-   * @param ms the line's timestamp, in ms since 1970
+   * @param ms the line's timestamp, in ms since 1970. It can be later than every record passed to `add`, because the
+   *   end of each log is also read separately.
    */
   end(ms: number): void {
     this.#hasLineInPeriod ||= Number.isFinite(ms) && this.#isInPeriod(ms);

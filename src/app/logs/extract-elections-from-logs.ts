@@ -68,11 +68,12 @@ export interface TracedElections {
 /**
  * Converts the elections in server logs to a single trace.
  *
- * @param wanted `all`, a function that selects elections, or null for the last successful election and any later ones
+ * @param wanted `all`, a function that selects elections, or null for the last successful election and any later ones.
+ *   With `all`, the trace is streamed: it is emitted while the logs are still being read.
  * @param line receives each line of the trace
  * @param check can reject the selection by throwing, before any output. Not called if the trace is streamed.
- * @param onIdle called when a streamed trace waits for more input, as with `tail -f`. A trace is streamed if `wanted`
- *   is `all`, or if `wanted` is null and this callback is given.
+ * @param onIdle called when a streamed trace waits for more input, as with `tail -f`. Passing it also turns on
+ *   streaming for `wanted === null`.
  */
 export async function traceElections(
   logs: OpenLogs,

@@ -126,8 +126,8 @@ async function printRun(plan: Plan, labRun: LabRun, options: LabOptions, context
   const intro = hasOnlySetupElection && verdict.kind === "agreement" ? `${messages.onlyPrelude}\n` : "";
   const report = intro + formatVerdict(verdict, formatDivergences(tally, language, undefined), messages);
   const isTable = options.format === "table";
-  // `report` says whether the real servers matched the simulation. Unless the output is a table, it goes to standard
-  // error, so that standard output has only the trace. `--quiet` can hide it only if they matched.
+  // Print whether the real servers matched the simulation. In formats other than the table, standard output is reserved
+  // for the trace, so use standard error. `--quiet` hides only the report of a match.
   if (!isTable) (verdict.kind === "agreement" ? io.notes : io.stderr).write(report);
   // The real servers behaved differently from the simulation. The table's last lines say so, but the user may miss them
   // with `| head` or `--output`. So warn on standard error too.

@@ -13,9 +13,10 @@ export function isCutOffFromHealthyServers(
   facts: Facts,
   reported: readonly Finding[],
 ): boolean {
-  // True if an ongoing election cannot be the reason why the client failed. Servers still accept TCP connections during
-  // an election, so a wrong port or a connect timeout has another cause. So does any failure while the servers are
-  // working.
+  // True if the client's failure cannot be blamed on an election. Any one of these is enough:
+  // - The client used the wrong port.
+  // - The connection timed out. Servers still accept TCP connections during an election.
+  // - The servers have a leader, or run standalone.
   const shouldConnect =
     findCorrectClientPorts(client, loggedClientPorts(facts)).length > 0 ||
     client.trouble === "unreached" ||

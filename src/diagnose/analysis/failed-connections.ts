@@ -155,8 +155,8 @@ function isWorthReporting(
   const isChosenExcerpt = mayBeRefused(cause)
     ? facts.logs.every((one) => isFragment(one) && !Number.isFinite(one.leaderFoundMs))
     : isFragment(log);
-  // True if the log is a short excerpt in which one failed connection is enough to report. This is false if the input
-  // also has the peer's log, unless both logs are excerpts that show a network error.
+  // True if a single failed connection is enough to report, because the user supplied only a short log excerpt. If the
+  // user also supplied the peer's log, both logs must be excerpts that show a network error.
   const trustsExcerpt =
     isChosenExcerpt && !facts.logs.some((one) => one.sid === peer && !(networkCauses.has(cause) && isBlocked(one)));
   // Report an unresolved host name if one of these is true:
@@ -242,9 +242,8 @@ function toConnectionFinding(group: readonly [FailedConnection, ...FailedConnect
   const { have, need, guessed } = standing.support;
   const isShortRefusal = ({ log, seen }: FailedConnection) =>
     mayBeRefused(cause) && !log.roles.quorumLost && log.until - (seen.first.ms ?? 0) < graceMs;
-  // Report an error if the peer is running and still cannot be reached, or if there is no quorum without it. Otherwise
-  // report a warning. A peer that refused connections for only a few seconds may still be starting, so it is not
-  // counted as a lost quorum.
+  // An unreachable peer is an error if the peer is running, or if the ensemble has no quorum without it. In the second
+  // case, a few seconds of refused connections are only a warning, because the peer may still be starting.
   const severity = (have < need && !guessed && !group.every(isShortRefusal)) || runs ? "error" : "warning";
   const moved = findChangedAddress(peer, address, facts);
   const detail = {

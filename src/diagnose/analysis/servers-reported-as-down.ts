@@ -5,8 +5,9 @@ import type { Finding } from "../model/finding.ts";
 import { ofKind } from "../model/read-finding-fields.ts";
 
 /**
- * Returns the servers that earlier findings say are gone or unreachable. Skips some findings that come from command
- * output or a manifest instead of a log.
+ * Returns the ids of the servers that the diagnosis has already reported as down or unreachable.
+ *
+ * Ignores findings such as a blocked port in firewall rules, because those rules may be older or newer than the logs.
  */
 export function findServersReportedAbsent({ all, absent }: EarlierFindings): Set<number> {
   const [elections, others] = [ofKind("no-quorum", all), all.filter(({ kind }) => kind !== "no-quorum")];

@@ -259,8 +259,9 @@ function whyMissing(sid: number, looking: readonly ServerLog[], logs: readonly S
 }
 
 /**
- * Returns true if server `sid` receives votes from one of the `looking` servers, but its replies seem to get lost. The
- * sign is that the sender stayed LOOKING for at least `graceMs` after its vote arrived.
+ * Returns true if votes seem to reach server `sid`, but its replies get lost.
+ *
+ * For example, `sid` logs a vote from server 2, but server 2 is still LOOKING `graceMs` later.
  */
 function hearsLookingServers(sid: number, looking: readonly ServerLog[], logs: readonly ServerLog[]): boolean {
   const own = logs.find((log) => log.sid === sid);

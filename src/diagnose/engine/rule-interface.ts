@@ -127,13 +127,17 @@ export interface CauseCondition<Effect, By> {
    */
   readonly when?: (effect: Effect, cause: By, context: CauseContext) => boolean;
   /**
-   * Returns the servers that the finding `effect` is about, such as two unreachable peers. The report hides `effect` as
-   * a symptom only if other findings explain the problem of every one of these servers.
+   * Returns the servers that each need an explanation before the report can hide `effect` as a mere symptom.
+   *
+   * For example, `effect` says that servers 2 and 3 are unreachable. If other findings explain only server 2, `effect`
+   * stays in the report.
    */
   readonly forAll?: (effect: Effect) => readonly number[];
   /**
-   * Returns the servers whose problem the finding `cause` explains. Default: `cause.sids`. Used only if `forAll` is
-   * set.
+   * Returns the servers for which `cause` explains the symptom `effect`. Default: `cause.sids`.
+   *
+   * For example, `effect` says that servers 2 and 3 are unreachable. If `cause` explains this only for server 2, the
+   * result is [2]. Ignored unless the `forAll` callback is also set.
    */
   readonly covers?: (effect: Effect, cause: By, context: CauseContext) => readonly number[];
 }
@@ -185,8 +189,9 @@ export interface Rule<K extends Kind = Kind, F = FindingOf<K>> {
    */
   readonly rank?: PerFinding<F, Rank>;
   /**
-   * Breaks ties in the order of the report. Tied findings are normally ordered by rule. If their rules have the same
-   * `fileGroup`, they are ordered by configuration file first.
+   * Keeps findings about the same configuration file together in the diagnose report. Rules with the same value here
+   * have their findings sorted by file, then by rule. This order only breaks ties, after criteria such as severity and
+   * time.
    */
   readonly fileGroup?: "values" | "ensemble";
   readonly tags?: readonly Tag[];
@@ -202,8 +207,10 @@ export interface Rule<K extends Kind = Kind, F = FindingOf<K>> {
      */
     readonly cutOff?: (finding: F) => readonly number[];
     /**
-     * Returns the servers that must be leader or follower at the end of the logs for the problem to count as over. Used
-     * only if the rule's `recovery` list has "serving-at-end". Default: the finding's `sids`.
+     * Returns the servers to check when deciding whether the problem is over. Each of them must be a leader or a
+     * follower when the logs end. Default: `finding.sids`.
+     *
+     * Used only by rules that set `recovery: ["serving-at-end"]`.
      */
     readonly recovered?: (finding: F, facts: Facts) => readonly number[];
   };
@@ -232,8 +239,9 @@ export interface Rule<K extends Kind = Kind, F = FindingOf<K>> {
   /** Returns true if `finding` must never be treated as a symptom of the finding `other`. */
   readonly ignoresAsCause?: (finding: F, other: Finding) => boolean;
   /**
-   * Adds details to a finding from its symptoms. The report leaves out every finding that is only a symptom of another,
-   * and `explained` holds all of those.
+   * Returns `finding` with extra details taken from its symptoms.
+   *
+   * @param explained all findings that the diagnose report hides because another finding is their cause
    */
   readonly absorb?: (finding: F, explained: readonly Finding[], facts: Facts) => F;
   /**

@@ -23,8 +23,8 @@ export function reportOrder(findings: readonly Finding[], rules: RuleSet): (a: F
     const rank = finding.severity === "error" ? rules.rank(finding) : undefined;
     return rank === "first" ? 0 : rank === "urgent" ? 1 : 2;
   };
-  // True if a finding says that a server is missing from the member list. A refused `reconfig` command may be the
-  // cause, so the report then sorts that refusal as if it were an error.
+  // True if a server is missing from the ensemble's member list. A refused `reconfig` command may be the reason. The
+  // "reconfig-refused" finding then moves up in the report, to be listed among the errors.
   const hasOutsider = findings.some(({ kind }) => kind === "not-in-list" || kind === "members-disagree");
   const weight = ({ kind, severity }: Finding) =>
     severityOrder.indexOf(hasOutsider && kind === "reconfig-refused" ? "error" : severity);

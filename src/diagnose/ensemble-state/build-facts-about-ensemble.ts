@@ -76,8 +76,10 @@ export interface Facts extends Observations {
 }
 
 /**
- * Returns whether the input has no logs, status responses, configurations or data files. It may still have other
- * command output, such as `netstat`, or server logs without election messages.
+ * Returns true if the user's input has none of these: server or client logs, status responses, configurations,
+ * manifests and data files.
+ *
+ * A server log without election messages may be ignored here. Output of commands such as `netstat` is always ignored.
  */
 export function hasNoServerEvidence({
   logs,

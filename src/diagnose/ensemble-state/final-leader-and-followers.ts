@@ -247,10 +247,10 @@ function isJoining({ sid, state, roles, leaderFoundMs }: ServerLog, facts: Facts
 }
 
 /**
- * Returns true if a follower's log is too old to prove that it follows the current leader. There are two cases:
- * - The current leader logged this follower's disconnection after the follower's log ended.
- * - The follower's log names another leader, and ends before the current leader took over. The current leader's log
- *   also lists its followers, and this server is not among them.
+ * Returns true if a follower's log is too old to prove that it follows the current leader (`leading`).
+ *
+ * This is the case if the leader logged the follower's disconnection after the follower's log ended. It is also the
+ * case if the log ends under a previous leader, and the current leader's list of followers omits this server.
  */
 function endsUnderEarlierLeader({ sid, roles, until }: ServerLog, leading: ServerLog): boolean {
   const { connectedFollowers, terms, departed } = leading.roles;

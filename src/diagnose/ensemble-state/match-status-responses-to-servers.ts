@@ -86,9 +86,10 @@ export function mergeHostAliases(
       const [answer] = server;
       const twin = [...unmatched].find((one) => {
         if (one.mode !== answer.mode || !isSameEpoch(one, answer)) return false;
-        // The user may have queried each server twice: once by name, and once by IP address. If it is unknown whether
-        // two responses come from the same host, guess. Assume that they do if both say "leader". Also assume it if the
-        // queries by name and the queries by address returned the same list of modes.
+        // The user may have queried each server twice, by name and by IP address. If the hosts cannot be compared,
+        // treat two responses as one server in either of these cases:
+        // - Both responses say "leader".
+        // - Both sets of queries found the same roles, such as one leader and two followers.
         return isSame(one, answer) ?? (hasSameModes || answer.mode === "leader");
       });
       if (!twin) continue;

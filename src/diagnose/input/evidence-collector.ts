@@ -213,8 +213,9 @@ export class Collector {
    * Runs the diagnosis rules on all logs and other input collected so far.
    *
    * @param elections the elections in the logs, needed to report repeated elections
-   * @param isWanted returns false to leave a finding out of the report. The symptoms of that finding stay hidden. The
-   *   callback's `isOngoing` argument checks whether an affected server is still down when the logs end.
+   * @param isWanted filters the finished list of findings: return false to leave one out. Its `isOngoing` argument
+   *   checks whether an affected server is still down when the logs end. Leaving out a cause does not bring back the
+   *   findings that were hidden as its symptoms.
    */
   diagnose(
     elections: readonly ElectionSummary[],
@@ -290,8 +291,8 @@ export class Collector {
     const variables = envVariablesBySetting(facts);
     // The exceptions that servers threw at startup.
     const starts = observations.thrown.filter(({ from }) => from === "start");
-    // The input files that show IP addresses or startup exceptions. The report counts these files as examined only if
-    // the input has nothing else about the servers.
+    // The input files that show IP addresses or startup exceptions. The report says how many files it examined. These
+    // files are added to that number only if there is no other information about the servers.
     const addressOnlyFiles = new Set([...observations.ownNames, ...facts.machines.addresses, ...starts].map(fileOf));
     return {
       verdict: ensembles

@@ -51,8 +51,8 @@ export type Basis = "observed" | "inferred";
 export interface Common {
   readonly severity: Severity;
   /**
-   * Whether the finding is observed or inferred. Every finding in a finished diagnosis has this field, except in JSON
-   * output from earlier zk-elect releases.
+   * How certain the finding is: `observed` if the quoted lines prove the fault, or `inferred` if zk-elect deduced it.
+   * Always present in a finished diagnosis, except in JSON output from earlier zk-elect releases.
    */
   readonly basis?: Basis;
   /** The ids of the servers that show the problem. Empty if the input does not identify them. */

@@ -40,8 +40,10 @@ export interface RevivedOutages {
 }
 
 /**
- * Splits outages into two parts. `revived` summarizes those that ended when the scenario brought servers back or
- * repaired the network. `timed` lists all others, including any outage that contains a `wait` step.
+ * Splits outages into two groups, which are reported differently:
+ * - `revived`: one summary of the outages that have a `revival`, which is a scenario step that ended the outage by
+ *   bringing servers back or repairing the network.
+ * - `timed`: a list of all other outages.
  */
 export function splitOutages(outages: readonly Outage[]) {
   return { timed: outages.filter(({ revival }) => !revival), revived: summarizeRevivedOutages(outages) };

@@ -67,7 +67,10 @@ interface PrefixGroup {
   readonly pod: boolean;
   readonly servers: LoggingServer[];
   current: LoggingServer;
-  /** The servers whose log seems to begin in the middle of the file, and whose id is not known yet. */
+  /**
+   * One file can contain the logs of several servers, one after another. Wherever a new log seems to start, an entry is
+   * added here. It is removed when a line reveals the server's id.
+   */
   serversWithoutSid: LoggingServer[];
 }
 
@@ -208,8 +211,8 @@ export class ServerAttribution {
   private mergeServers(group: PrefixGroup, server: LoggingServer, known: LoggingServer): void {
     server.duplicateOf = known;
     known.last = server.last;
-    // Normally keep the later of the two times. But if `server` directly continues the log of `known`, keep the time of
-    // `server`. It can be earlier if the clock was set back.
+    // `server` and `known` are the same server, and each has a latest timestamp. Normally, keep the higher one. But if
+    // the lines of `server` directly follow those of `known`, trust `server`: the clock may have been set back.
     known.latestMs = known === server.previousServer ? server.latestMs : Math.max(known.latestMs, server.latestMs);
     known.duplicateUntilMs = Math.max(known.duplicateUntilMs, server.duplicateUntilMs);
     if (group.current === server) group.current = known;

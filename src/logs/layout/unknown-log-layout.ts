@@ -11,7 +11,10 @@ import { parseSid } from "./known-log-layouts.ts";
 
 /** How many characters before and after a log message are searched for its time, thread and server. */
 const maxContextLength = 2000;
-/** This many characters before a log message are checked for the end of a header, such as a class or thread name. */
+/**
+ * The log parser checks whether the text before a message ends with a header field, such as a class or thread name. It
+ * looks back at most this many characters.
+ */
 const maxNameLength = 200;
 /** If a line's layout is unknown, the parser guesses where the message starts. It tries at most this many positions. */
 const maxStarts = 16;

@@ -35,8 +35,11 @@ export class ContactedPeerTracker {
   }
 
   /**
-   * Returns false if this server has not contacted the peer `sid` since a reconfiguration closed its election
-   * connections. Such a server cannot notice when that peer stops. A failed attempt to connect also counts as contact.
+   * Returns whether this server is assumed to have an election connection to the peer `sid`. Without that connection,
+   * the server cannot notice when the peer stops.
+   *
+   * A reconfiguration closes all election connections. After that, a peer counts as connected only once the log shows
+   * contact with it, even a failed attempt.
    */
   isConnectedTo(sid: number): boolean {
     return this.#contacted?.has(sid) ?? true;

@@ -23,8 +23,8 @@ export const maxLookaheadLines = 16;
 const newline = 10;
 const carriageReturn = 13;
 /**
- * How many bytes of two log lines are compared, after any container name. These bytes normally hold the date. If they
- * are equal, the later line is a new log message and not part of a stack trace.
+ * Number of bytes at the start of a log line that normally hold the date, after any container name. The search for a
+ * stack trace below a log line stops at the next line that starts with the same bytes.
  */
 const sharedPrefixBytes = 12;
 

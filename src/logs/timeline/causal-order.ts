@@ -33,8 +33,9 @@ export class CausalOrder {
   readonly #cast = new Map<number, Set<string>>();
   readonly #progress = new Map<number, Progress>();
   /**
-   * Helps to order several elections that share one timestamp. The key is the sid of a server that is about to become
-   * LOOKING. The value is how many of those elections end before that happens.
+   * For each server (by sid) that is about to become LOOKING, the number of elections already finished at that
+   * timestamp. A log with whole-second timestamps can have several elections in one second, and this count puts them in
+   * order.
    */
   readonly #electionsBeforeLooking = new Map<number, number>();
 

@@ -141,16 +141,16 @@ function largestCluster(numbers: readonly number[]): readonly number[] {
 }
 
 /**
- * Measures how long votes took from one server to another. Only votes that appear in both servers' logs are counted.
+ * Measures how long votes took from a sender to a receiver. Only votes that appear in both servers' logs are counted.
  *
- * @param heard when the receiver logged each vote
- * @param castTimes when the sender logged each vote
+ * @param heard when the receiver logged the arrival of each vote
+ * @param castTimes when the sender logged casting each vote
  * @returns an object with these fields:
  * - `all`: the delays, in ms
- * - `cast`: how many votes the sender logged
- * - `answered`: how many of the sender's votes arrived promptly
- * - `heard`: how many votes the receiver logged
- * - `possible`: how many of the receiver's votes have a plausible arrival time
+ * - `cast`: how many times the sender cast a vote
+ * - `answered`: how many of the `cast` votes arrived promptly
+ * - `heard`: how many times a vote arrived at the receiver
+ * - `possible`: how many of the `heard` arrivals have a plausible time, allowing for votes that were resent much later
  */
 function measureVoteDelays(
   heard: Sightings | undefined,

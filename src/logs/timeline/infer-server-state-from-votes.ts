@@ -56,8 +56,8 @@ export class StateInference {
   readonly #held: LogRecord[] = [];
   readonly #voters = new Set<number>();
   /**
-   * A quorum needs more votes than this. For example, if the server kept waiting although a candidate had 2 votes, this
-   * becomes 2.
+   * The highest vote count that is known to be too small for a quorum. For example, if a candidate has 2 votes and the
+   * log shows the server still waiting for more, then 2 is too small.
    */
   #maxMinorityCount = 1;
 
@@ -104,8 +104,10 @@ export class StateInference {
     }
     const inferred = this.#inferBefore(record);
     if (inferred.length > 0 || this.#held.length > 0) {
-      // Keep the records in time order. If an election ended without a log line, `inferred` starts with its result,
-      // such as FOLLOWING. The votes that were put aside in `#held` arrived after that result, so they follow it.
+      // Output the records in time order:
+      // 1. The result of the previous election, such as FOLLOWING, if the log omits it and it had to be guessed.
+      // 2. The received votes that were waiting in `#held`.
+      // 3. Any other events that the log omits, such as a restart.
       const decided = inferred.splice(0, inferred[0]?.entry.kind === "state" ? 1 : 0);
       all.push(...decided, ...this.#held.splice(0), ...inferred);
     }

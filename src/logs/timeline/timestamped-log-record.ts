@@ -5,17 +5,21 @@ export interface TimedRecord {
   readonly record: LogRecord;
   /** The time of the log record in ms since 1970 (UTC), corrected for differences between the servers' clocks. */
   readonly ms: number;
-  /** Normally 0. It is 1 or higher if a second process that uses the same sid at the same time wrote the record. */
+  /**
+   * Identifies the process that wrote the log record. Normally 0. If two logs with the same sid overlap in time, they
+   * come from different processes, and the extra process gets 1 or higher.
+   */
   readonly processNumber: number;
   /** The sids of the servers that this log record shows to be dead, for example by a refused connection. */
   readonly died?: readonly number[];
 }
 
 /**
- * Returns the least time that can have passed between two log records of one server, in ms.
+ * Returns the shortest time that can have passed between two log records of one server, in ms.
  *
- * A busy server writes some lines out of timestamp order. The merged timeline moves such lines forward, which can make
- * a gap look longer than it was. So the timestamps in the lines are compared too.
+ * Each record has two times: `record.ms` from its log line, and `ms` in the merged timeline of all servers. The
+ * timeline delays lines that were logged out of order, which can exaggerate a gap. So the smaller of the two gaps is
+ * used.
  */
 export function minElapsedMs(earlier: TimedRecord, later: TimedRecord): number {
   return Math.min(later.ms - earlier.ms, later.record.ms - earlier.record.ms);

@@ -39,8 +39,9 @@ export function buildStepRows<E extends OwnEvent>(
   const drafts: PlannedRow[] = [
     ...protocolRows,
     ...changes.map(({ index: began, electedAt, elected, formerLeaders }) => {
-      // A table row, such as a round of Raft votes, may describe the time after the old leader stopped and before the
-      // new one won. The row that announces the new leader must then come after that row.
+      // A leader change normally gets its table row at the point where the change began. But other rows, such as a
+      // round of Raft votes, can fall between that point and the new leader's win. In that case, put the row at the
+      // win, so that the votes come before their result.
       const isBetween = protocolRows.some((row) => row.index >= began && row.index < electedAt);
       const index = isBetween ? electedAt : began;
       return {

@@ -1,7 +1,7 @@
 import { sanitize } from "../../text/strip-control-characters.ts";
 import { formatCsvLine } from "../csv.ts";
 
-/** The CSV columns that all protocols share, except ZooKeeper's own election. */
+/** The columns that every non-ZooKeeper protocol, such as Raft, has in its CSV output. */
 const shared = `t type index sid from to reason term kind leader repeats
   action.start action.fail action.restart action.wipe action.pause action.resume action.partition action.cut action.heal
   action.write action.write.n action.write.reach action.wait action.for action.at`;

@@ -97,10 +97,10 @@ function findLastingCuts({ rows }: ElectionTable): readonly CutLink[] {
 }
 
 /**
- * Builds the legend of an SVG picture, such as "Solid blue: the leader at the end."
+ * Builds a legend that says what the solid shapes in an SVG picture mean, such as "Solid blue: the leader at the end."
  *
- * Shapes are either solid or outlined. The legend explains the difference if one colour appears in both styles.
- * Otherwise it is "".
+ * A colour is explained only if the picture has both solid and outlined shapes in that colour. Returns "" if no colour
+ * needs explaining.
  */
 function describeFills({ rows }: ElectionTable, language: Language): string {
   const { filled, sentences } = electionTableMessagesOf(language);

@@ -99,9 +99,10 @@ function inferServerCount({ zxid = [], epoch = [], steps = [] }: FlagValues): nu
 }
 
 /**
- * Recomputes how a scenario from a Kubernetes manifest begins, because flags may have changed its servers. Removes the
- * old leader and steps from `data`. Then, depending on the pods' start order, sets a new initial leader or returns new
- * `start` steps.
+ * Rebuilds the start of a scenario that was imported from Kubernetes, because flags may have changed its servers.
+ *
+ * Clears `data.leader` and `data.steps` first. The pods' start order then gives either an initial leader, which is
+ * stored in `data`, or `start` steps, which are returned.
  */
 function resetToPodOrder(data: Data, pods: PodOrder | undefined, off: readonly unknown[] = []): unknown {
   delete data.leader;
@@ -249,8 +250,8 @@ function adaptSetupSteps({ leader, servers }: Data, setupSteps: unknown, hadLead
   const steps = Array.isArray(setupSteps) ? setupSteps.filter(isMapping) : [];
   const start = steps.find((step) => Array.isArray(step.start))?.start;
   if (typeof leader !== "number" || !Array.isArray(start)) return steps;
-  // The input file already had a leader, so the setup steps need only one change. Remove `leader` from the `start`
-  // step, because an initial leader is already running.
+  // The input file already had a leader, so its steps already assume that servers are running by default. Just take
+  // `leader` out of the `start` step: an initial leader is running from the beginning.
   if (hadLeader) {
     const others = start.filter((sid) => sid !== leader);
     return steps.flatMap((step) => (step.start !== start ? [step] : others.length > 0 ? [{ start: others }] : []));

@@ -59,8 +59,8 @@ export type CrashPoint = (typeof crashPoints)[number];
 export type Action =
   | { kind: "start" | "restart" | "wipe" | "pause" | "resume"; sids: number[] }
   /**
-   * Crashes the servers in `sids`. Set `at` to crash a server while the leader and its followers are syncing. The
-   * previous step then runs only until the server reaches that point.
+   * Crashes the servers in `sids`. Normally, the previous scenario step finishes first. If `at` is set, the crash
+   * interrupts that step, at the given point of the synchronization between leader and followers.
    */
   | { kind: "fail"; sids: number[]; at?: CrashPoint }
   | { kind: "partition"; groups: number[][] }

@@ -16,7 +16,8 @@ const releaseRanges: readonly (readonly [upTo: readonly [eight: number, nine: nu
  * Returns the release that zk-elect simulates for a ZooKeeper version. For example, "3.8.4" gives "3.8.0". Versions 3.0
  * to 3.7 also give "3.8.0", and 3.10 or later gives "3.9.3".
  *
- * A version without a match, such as "3.8.7" or the incomplete "3.9", is returned unchanged.
+ * zk-elect knows the 3.8 series only up to 3.8.6. A later 3.8.x version is returned unchanged, and so is an incomplete
+ * version such as "3.9".
  */
 export function findEquivalentRelease(version: unknown): unknown {
   const numbers = typeof version === "string" ? /^3\.(\d+)\.(\d+)$/.exec(version.trim()) : null;

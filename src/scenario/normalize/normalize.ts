@@ -115,8 +115,8 @@ export function normalizeForAnyProtocol(description: Description, extensions: Pr
 export const maxReportedErrors = 100;
 
 function throwIfInvalid(description: Description, findings: readonly ValidationIssue[]): void {
-  // Some scenario fields, such as `steps`, may be generated from the user's input. A mistake in the input can make them
-  // invalid too. So prefer the errors in the fields that the user wrote.
+  // An importer can add scenario fields that the user never wrote, such as `steps`. An error in such a field may be
+  // only a side effect of a mistake elsewhere. So prefer the errors in the fields that the user did write.
   const written = findings.filter(({ path }) => !description.implied?.some((field) => field === path[0]));
   const relevant = written.length > 0 ? written : findings;
   const reported = relevant.slice(0, maxReportedErrors).map((finding) => locateIssue(finding, description));

@@ -82,8 +82,8 @@ export function serversToDescription(
   const [down, up] = [sids(true), sids(false)];
   const voters = parsed.filter(({ status }) => status.role !== "observer");
   const looking = voters.filter(({ status }) => status.isLooking && !status.isDown);
-  // A LOOKING server is simulated by starting it late, so that it joins the existing leader. Do this only if fewer than
-  // half of the voters are LOOKING.
+  // The input may list a leader and also some LOOKING servers. To simulate this, the LOOKING servers start later and
+  // join that leader. This works only if the other voters form a majority, which the leader needs in the meantime.
   const hasLeader = hasLeaderElsewhere || leader !== undefined;
   const canJoinLater = hasLeader && (voters.length - looking.length) * 2 > voters.length;
   const steps = [

@@ -65,8 +65,8 @@ export function detectTupleOrder(
     return at !== -1 && new Set(votes.map((vote) => vote[at])).size === votes.length;
   });
   const [first, second] = fitting;
-  // Use the first order that fits, such as (sid, zxid), if no other order fits. Also use it if `sids` is given, because
-  // the filter above has then checked the order against those sids.
+  // `fitting` lists the possible meanings of the numbers in a vote, such as (sid, zxid). If there is only one, use it.
+  // If the sids are known, every candidate already agrees with them, so take the first.
   if (sids || !second) return first;
   if (first?.length !== 2 || first[0] !== "sid") return undefined;
   // The votes could be (sid, zxid) or (zxid, sid). Prefer the order that gives the sids 1, 2, 3 and so on.

@@ -13,10 +13,12 @@ export function findFailWithoutLeader({ data, place }: Description, cluster: Clu
   const writtenStepCount = isMapping(data) && Array.isArray(data["steps"]) ? data["steps"].length : 0;
   const [start, fail] = cluster.steps.map(({ action }) => action);
   if (cluster.steps.length === writtenStepCount || start?.kind !== "start" || fail?.kind !== "fail") return undefined;
-  // Do not warn unless the crash comes from the `--fail` flag. Do not warn with `until: elected` either: the servers
-  // then keep the user's zxids, because the simulation skips synchronization.
+  // The warning about a forgotten `--leader` applies only to a crash that comes from the `--fail` flag. It also does
+  // not apply with `until: elected`. In that mode, followers never copy the leader's data, so the user's zxids still
+  // matter after the crash.
   if (place(["steps", 0]).path !== "--fail" || cluster.until === "elected") return undefined;
-  // Do not warn if some servers are down from the start. The user evidently knows that `--fail` means a later crash.
+  // The user started only some of the servers, and then crashes one with `--fail`. Assume that this order of events is
+  // deliberate, and skip the warning about a forgotten `--leader`.
   if (start.sids.length < cluster.servers.length) return undefined;
   return new Set(cluster.servers.map(({ zxid }) => zxid)).size > 1 ? fail.sids : undefined;
 }

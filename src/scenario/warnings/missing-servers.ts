@@ -26,7 +26,7 @@ export function findMissingServers(
   if (!isTable || leader !== null || !startsAllServers || sids.length < 2) return undefined;
   const [lowestSid = 0, highestSid = 0] = [sids[0], sids.at(-1)];
   const of = highestSid % 2 === 0 ? highestSid + 1 : highestSid;
-  // Report missing servers only if the guessed total (`of`) is plausible. The user must have listed more than half of
-  // that many servers, and the sids must not start at 0.
+  // `of` is the ensemble size, guessed from the highest sid. The guess assumes that sids start at 1, so it is not used
+  // if there is a sid 0. It is also trusted only if the listed servers are a majority, such as 3 of 5.
   return lowestSid > 0 && of > sids.length && sids.length * 2 > of ? { sids, of } : undefined;
 }

@@ -4,8 +4,8 @@ import { isMapping } from "../../parsers/object-type-guards.ts";
 /** Data for the warning that zxids such as `1:8, 2:9, 3:9` were probably meant as sid:zxid, not epoch:counter. */
 export interface SidsAsEpochs {
   /**
-   * The first server's zxid, to show as an example. If the user wrote "1:8", `sid` is "1" and `counter` is "8". The 1
-   * is parsed as an epoch, but the user probably meant the sid.
+   * The first server's zxid, split the way the user probably meant it. For the text "1:8", `sid` is "1" and `counter`
+   * is "8". The warning shows this as an example.
    */
   readonly first: { readonly text: string; readonly sid: string; readonly counter: string };
   /** The counter of each server's zxid, such as "8" in `1:8`. */

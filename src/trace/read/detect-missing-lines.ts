@@ -50,8 +50,8 @@ export class GapFinder {
       this.#states = initialServerStates(line.cluster);
       this.#isSimulation = line.source === "simulation";
       this.#isZooKeeper = line.protocol === "zookeeper";
-      // An observer is assumed to begin as OBSERVING, but a protocol other than ZooKeeper may run it as an ordinary
-      // server. Treat its initial state as unknown, so that its first state change is not reported as a gap.
+      // Protocols other than ZooKeeper may run an observer as an ordinary server, so its initial state is unknown. If
+      // we assumed OBSERVING, its first state change could wrongly suggest that trace lines are missing.
       for (const { sid, role } of line.cluster.servers)
         if (!this.#isZooKeeper && role === "observer") this.#states.delete(sid);
     } else if (isResult(line)) {

@@ -48,7 +48,8 @@ export interface Outage {
   /**
    * The first phase of the outage: the ms until some server noticed the failure and started an election.
    *
-   * If `revival` is set, this phase and the later ones count only the time after the scenario step in `revival`.
+   * Some outages end only after a scenario step such as a restart (see `revival`). For those, all phases are measured
+   * from that step, not from the failure.
    */
   readonly noticedMs: number;
   /** The reason for the first change to LOOKING in this outage, such as "leader-lost". */

@@ -10,8 +10,10 @@ export interface ReportRules {
    */
   readonly outofelection: VoteEquality;
   /**
-   * Before a server joins an existing leader, it needs a LEADING notification from that leader (checkLeader). This
-   * field names the set of received votes that it searches if the quorum comes from its current election.
+   * The set of received votes in which a server looks for the leader's own LEADING notification (checkLeader). The
+   * server needs that notification before it can join an existing leader.
+   *
+   * This setting applies only to notifications with the same electionEpoch as the server.
    */
   readonly leaderIn: "recvset" | "outofelection";
 }

@@ -34,8 +34,8 @@ export class ConclusionTracker {
       // Real logs can show two processes running with the same sid. Ignore the notifications that the duplicate process
       // received.
       if (event.claimed) return;
-      // Remember that the trace has a vote from one server to another. If the trace has no `send` events at all, the
-      // explanation warns that lost votes cannot be detected.
+      // A trace may show votes arriving from other servers, but never show a vote being sent. The explanation then
+      // warns that lost votes cannot be detected. This flag records the arrivals.
       if (event.from !== event.sid) this.#hasReceives = true;
       if (this.seen.size < this.#header.cluster.servers.length) this.#heardFrom.add(event.from);
     } else if (event.type === "send") {

@@ -78,7 +78,8 @@ function buildReceivedVoteFact(
     };
   }
   if (by === "equal") return { kind: "agreed", ...common, vote, events };
-  // `comparisonOf` accepts only a rule for comparing votes. For any other value of `by`, it works out the rule itself.
+  // If `by` names the field that decided between the two votes, pass it on. Otherwise, `comparisonOf` uses the first
+  // field in which the votes differ.
   const rule = by === "peerEpoch" || by === "zxid" || by === "sid" || by === "weight" ? by : undefined;
   const comparison = comparisonOf(vote, against, rule);
   if (outcome === "adopted")

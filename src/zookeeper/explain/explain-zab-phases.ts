@@ -61,8 +61,8 @@ function buildSynchronizedFact(
   const epochWrite = epochs.find(
     (other) => isCurrentEpochOf(other, leader) && other.sid === sid && eventIndex.lineOf(other) > line,
   );
-  // TRUNC removes writes from a learner's log, but they stay in memory if its snapshot contains them. A trace from real
-  // logs lists such writes (`inTree`) in the learner's later `broadcast` event, so find that event.
+  // After a TRUNC, a learner can reload the dropped transactions from its snapshot. `inTree` lists these transactions.
+  // In a trace made from real logs, `inTree` appears only in the learner's later `broadcast` event, so find that event.
   const broadcastEvent = phases.find(
     (other) =>
       other.sid === sid && other.phase === "broadcast" && eventIndex.lineOf(other) > line && other.detail.inTree,

@@ -52,8 +52,9 @@ export function buildAnswer(elections: ElectionTracker): Answer {
     vote: event.vote,
     supporters: event.supporters,
     support: supportOf(won.cluster, event.supporters),
-    // Every electable server first votes for itself. So if such a server later supported the winner, the winner was not
-    // the "only" candidate. Report the reason for the win as unknown (null) in that case.
+    // `by` is the reason for the win, and "only" means that the winner had no rival. But every electable server starts
+    // by voting for itself, so any other electable supporter was once a rival. In that case, the reason is unknown
+    // (null).
     by: by === "only" && candidates.some((sid) => sid !== leader) ? null : by,
     field,
     inOffice: result?.event.leader === leader || isFollowedByQuorum(elections, leader),

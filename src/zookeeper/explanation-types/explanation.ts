@@ -140,8 +140,8 @@ export type Criterion =
   /** The server's vote did not get through, for example because of a partition, a pause or lost messages. */
   | "cut-off"
   /**
-   * No server won the election. As far as is known, this server's vote was not worse than the vote with the most
-   * supporters.
+   * No leader was elected, and no other reason applies to this server. For example, the server has the best vote, but
+   * its supporters fall short of a quorum.
    */
   | "short"
   /** The leader did not need an election. It led from the start of the trace, or took over in a reconfiguration. */

@@ -65,8 +65,8 @@ export class InferredServers {
   }
 
   /**
-   * A LOOKING server stops resending its vote when it finds the leader. If a server's log is missing, that silence is
-   * the only evidence. This marks each such server as FOLLOWING if it seems to have gone silent by `now`.
+   * Guesses which servers without a log have joined the leader by `now`, and marks them as FOLLOWING. The only evidence
+   * is that their votes stop arriving: a server stops resending its vote when it finds the leader.
    */
   emitCompletedJoins(now: number): void {
     this.#joins.emitCompletedJoins(now);

@@ -264,8 +264,9 @@ export class Replay {
     const ballot = ballotOf(entry);
     const { casts, verifier } = this.#context;
     if (entry.state === "LOOKING") {
-      // Normally, the sender's own log must show this vote first. A reply to an observer is an exception: it can still
-      // name the sender's previous leader (FastLeaderElection.WorkerReceiver.run).
+      // Replay a received vote only after the sender's log has shown the sender casting it. An observer need not wait
+      // if the vote names a leader that the sender chose earlier. ZooKeeper can put that old leader in its replies to
+      // observers (FastLeaderElection.WorkerReceiver.run).
       const answer = verifier.indexOf(sid) === undefined && casts.hasDecidedOn(entry.from, ballot.vote.leader);
       return answer || casts.hasCast(entry.from, ballot);
     }

@@ -29,8 +29,8 @@ export class LiveElections implements ElectionListener {
   }
 
   /**
-   * The number of elections included in the trace. Once the trace is being streamed, this also counts the earlier
-   * elections that were left out.
+   * The number of elections to report as shown to the user. While the trace is streamed from growing logs, all
+   * elections count as shown, even skipped ones.
    */
   get shown(): number {
     return this.#stream ? this.elections : this.#latestElections.shown;

@@ -28,10 +28,10 @@ export interface CheckSettings {
    */
   readonly wait?: WaitRule | undefined;
   /**
-   * The maximum number of connections on which the model checker may delay messages. By default there is no limit.
+   * The maximum number of connections on which the model checker may delay messages.
    *
-   * With five or more voters, the default is 2, to keep the search small. Setting `wait` or `walks` turns that default
-   * off.
+   * Default: 2 for five or more voters, to keep the search small, and unlimited for fewer voters. If `wait` or `walks`
+   * is set, the default is always unlimited.
    */
   readonly slow?: number | undefined;
   /** The maximum number of lost messages, resend timeouts and crashes in one run. Each defaults to 0. */

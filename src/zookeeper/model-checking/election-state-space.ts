@@ -20,8 +20,8 @@ interface Budget {
   readonly faults: CheckBounds["faults"];
   readonly slow: readonly number[];
   /**
-   * Each distinct `Budget` has a numeric id. This caches the id of the `Budget` that is left after one more fault or
-   * delay. The key is the kind of fault, or the index of the delayed connection.
+   * A cache for the model checker's `#spend` method, which uses up one allowed fault or message delay. The key is the
+   * kind of fault, or the index of the connection that delays a message. The value is the method's result.
    */
   readonly next: Map<FaultKind | number, number>;
 }
@@ -147,14 +147,15 @@ export class ElectionModel implements Model {
   }
 
   /**
-   * Enforces `--slow`, the limit on how many connections may delay messages.
+   * Marks connections as slow when the model checker skips their waiting messages. `--slow` limits the number of slow
+   * connections.
    *
-   * Without delays, connections deliver in index order, and timers expire last. A connection becomes slow if its
-   * waiting message is overtaken by a timer, or by a connection that is not slow.
+   * The normal order is to deliver messages by connection index, and then to fire timers. Going out of that order skips
+   * the earlier connections. A delivery on a connection that is already slow marks nothing.
    *
-   * @param budget the id of the `Budget` object that lists the slow connections so far
+   * @param budget the id of the record that lists the slow connections so far
    * @param connection the connection that delivers now, or -1 if a timer expires
-   * @returns the id of the updated `Budget`, or `exceeded` if too many connections are slow
+   * @returns the id of the updated record, or `exceeded` if too many connections are slow
    */
   #markSkippedAsSlow(state: Uint16Array, budget: number, connection: number): number {
     if (this.#bounds.slow === undefined || budget === exceeded) return budget;

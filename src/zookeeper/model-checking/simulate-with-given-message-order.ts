@@ -47,8 +47,8 @@ export function runWithManualElection<Value>(
     values.push(schedule(election));
     election.deliverRemaining();
   };
-  // The scenario is cut off after this election, except for its `start` steps. If a scenario has an initial leader, a
-  // server without a `start` step would be running from the beginning.
+  // Drop the scenario steps after this election, but do not let that start any server too early. In a scenario with an
+  // initial leader, a server runs from the beginning unless it has a `start` step. So keep those steps.
   const lateStarts = cluster.steps
     .slice(position.step + 1)
     .flatMap(({ action }) => (action.kind === "start" && cluster.leader !== null ? [{ action }] : []));

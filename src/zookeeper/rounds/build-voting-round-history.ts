@@ -168,8 +168,8 @@ export class RoundLogBuilder {
   }
 
   /**
-   * The output has one section per scenario step or election. If `leader` won in a later section than its follower
-   * `sid` decided, the follower's next events go into that later section.
+   * Moves a follower's next events forward to the output section that shows its leader. This is needed because a
+   * follower can choose its leader in one scenario step, while the leader wins only in a later step.
    */
   #follow(sid: number, leader: number): void {
     const [own, leaderSection] = [this.#homes.get(sid), this.#homes.get(leader)];

@@ -87,8 +87,8 @@ export class ServerProgress {
   }
 
   /**
-   * Returns false if a received notification repeats the sender's previous one, and the receiver only kept its vote.
-   * Returns true for any other notification.
+   * Checks whether a received notification is worth showing in the table of voting rounds. It is not if it repeats the
+   * sender's previous notification and has no effect on the receiver.
    */
   isNews(event: ReceiveEvent): boolean {
     const before = this.#last.get(event.from);

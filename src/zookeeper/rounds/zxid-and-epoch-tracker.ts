@@ -178,8 +178,9 @@ export class HistoryTracker {
 
   #wroteEpoch({ sid, file, epoch }: EpochEvent): void {
     this.#note(sid, { [file]: epoch });
-    // A follower writes currentEpoch at the end of synchronization (Learner.syncWithLeader, NEWLEADER). So treat the
-    // leader's data as saved. If the follower crashes before saving all of it, `#cancelSync` removes the rest.
+    // Writing currentEpoch means that a follower is finishing its synchronization (Learner.syncWithLeader, NEWLEADER).
+    // From now on, assume that the leader's data is on the follower's disk. `#cancelSync` corrects this if the follower
+    // crashes with only part of the data saved.
     if (file === "currentEpoch") this.#completeSync(sid);
   }
 
@@ -272,8 +273,8 @@ export class HistoryTracker {
   }
 
   /**
-   * Commits everything in a new leader's log. If the leader lacks committed transactions, this may record them in
-   * `committedLosses`.
+   * Marks every transaction in a new leader's log as committed. Also detects the loss of transactions that were
+   * committed earlier but are missing from that log.
    */
   #moveCommitPoint(event: PhaseEvent, disk: ZxidSet): void {
     const last = this.#committedUpTo;

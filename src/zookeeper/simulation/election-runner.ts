@@ -49,8 +49,8 @@ export class ElectionRunner {
    */
   #changes = 0;
   /**
-   * For each server, how many state changes the whole cluster had made when the server's timer last expired. If there
-   * have been none since, resending its vote had no effect.
+   * The value of the `#changes` counter at each server's last timeout. If the counter still has that value, resending
+   * the server's vote had no effect.
    */
   readonly #changesAtLastTimeout: number[];
   /** The last notification that each server received from each sender. Recorded only on a lossy network. */
@@ -176,8 +176,9 @@ export class ElectionRunner {
   /**
    * Checks whether the interval at which a server resends its vote has grown to the maximum.
    *
-   * The timer must then fire before a message that arrives in the same ms. Every message restarts the timer, so a
-   * sender with the same interval could otherwise postpone it forever.
+   * The caller uses this to break a tie between the resend timer and a message that arrives in the same ms. Every
+   * message restarts the timer. So if messages won the tie, a sender with the same interval could keep the timer from
+   * ever firing.
    */
   #hasMaxTimeout({ fle }: Node): boolean {
     return fle !== null && !fle.finalizing && fle.notTimeout === fle.self.maxNotificationInterval;

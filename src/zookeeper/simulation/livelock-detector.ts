@@ -24,8 +24,8 @@ interface ClusterSample {
 
 interface EpochCounter {
   /**
-   * Two epoch values are compared only if this string is equal. It names the kind of epoch and the side of the network
-   * partition, as in "election 0".
+   * Epochs are compared only within one group. The group name is the kind of epoch plus the number of the network
+   * partition. For example, "election 0" holds the electionEpochs of the servers in partition 0.
    */
   readonly group: string;
   readonly value: number;
@@ -34,7 +34,10 @@ interface EpochCounter {
 interface Sighting {
   readonly clocks: readonly EpochCounter[];
   readonly t: number;
-  /** When the current series of repetitions began, in virtual ms. */
+  /**
+   * When the cluster first reached the state that it now keeps returning to, in virtual ms. Reset if the pattern
+   * breaks.
+   */
   readonly first: number;
   readonly times: number;
   readonly interval: number;

@@ -19,8 +19,8 @@ import { Network } from "./network-for-election-messages.ts";
 import { type Node, newNode, reportedVote, startProcess } from "./simulated-server.ts";
 
 /**
- * In a livelock, servers keep choosing and leaving a leader. The simulation looks for one only after the average server
- * has left its leader more than this many times in one scenario step.
+ * Delays the check for a livelock (endlessly repeated elections), because it is normal for a server to leave its leader
+ * once. The check starts when a scenario step has more than this many such departures per server.
  */
 const abandonedLeadersBeforeCheck = 1;
 
@@ -253,8 +253,8 @@ export class Simulation {
   }
 
   #start(node: Node, reason: "start" | "restart"): void {
-    // The server may still be running. A scenario for Kafka can stop it with a `shut-down` step, but this file
-    // simulates ZooKeeper and ignores such steps.
+    // If the server is still running, stop it before starting it again. This can happen after a `shut-down` step, which
+    // is meant for Kafka and does nothing in this ZooKeeper simulation.
     if (node.fle) this.#crash(node);
     const { zxid, currentEpoch } = node.history;
     if (this.#cluster.until === "established" && epochOf(zxid) > currentEpoch) {
@@ -275,8 +275,8 @@ export class Simulation {
   }
 
   #wipe(node: Node): void {
-    // The server may still be running. A scenario for Kafka can stop it with a `shut-down` step, but this file
-    // simulates ZooKeeper and ignores such steps.
+    // If the server is still running, stop it before wiping its data. This can happen after a `shut-down` step, which
+    // is meant for Kafka and does nothing in this ZooKeeper simulation.
     if (node.fle) this.#crash(node);
     node.history = emptyHistory(this.#cluster.commitLogCount);
     node.decided = null;

@@ -197,8 +197,8 @@ export class ElectionTracker {
   #leadsSince(leader: number, electionEpoch: number): boolean {
     const { state, changed } = this.#standing(leader);
     if (state !== "LEADING" || this.header.source === "simulation") return state === "LEADING";
-    // In real logs, the winner can be LEADING before a follower has finished the same election. So also check that the
-    // leader's electionEpoch differs from the follower's.
+    // In real logs, LEADING does not prove that the leader won an earlier election. It may simply have finished this
+    // election before its follower did. Compare the electionEpochs to tell the two cases apart.
     const server = this.header.cluster.servers.find(({ sid }) => sid === leader);
     return (changed?.event.electionEpoch ?? server?.electionEpoch) !== electionEpoch;
   }

@@ -13,7 +13,10 @@ export interface UnknownStretch {
   readonly reason: "no-events" | "before-log" | "gap";
   /** The index of a trace event. The server's state is unknown from the moment just before that event. */
   readonly from: number;
-  /** The index of the trace event that shows the server's state again, or the number of events if none does. */
+  /**
+   * The index of the trace event that ends the period in which the server's state is unknown. Equals the number of
+   * events if the period never ends.
+   */
   readonly to: number;
   /**
    * The trace line that next shows this server's state, as an array with one line number. The array is empty if no
@@ -38,9 +41,9 @@ export function findUnknownStretches(view: ZooKeeperView): UnknownStretch[] {
       if (before === undefined && wasAlreadyRunning(event)) {
         stretches.push({ ...end, reason: "before-log", from: 0 });
       } else if (before !== undefined && before !== event.from) {
-        // The log has skipped a state change, so the server's state is unknown for a while. `from` means "just before
-        // the event with this index". Adding 1 would mean right after the server's last event, when its state is still
-        // known. So add 2.
+        // The log has skipped a state change, so the server's state is unknown for a while. A period of unknown state
+        // begins just before the event at index `from`. The state is still known right after the server's last event,
+        // so `from` is that event's index plus 2, not plus 1.
         const from = (lastSeen.get(sid) ?? 0) + 2;
         if (from <= index) stretches.push({ ...end, reason: "gap", from });
       }

@@ -113,7 +113,7 @@ function roleAfter(
       if (event.to === "LOOKING") return { leader: null, serves: false, lookingSince: index };
       if (event.reason !== "heard") return role;
       // The logs do not show how the server got into this state. Assume that a LEADING server already serves clients.
-      // Keep the stored leader only if the server has just left LOOKING, because an older one may be outdated.
+      // The server may also have changed leaders unseen, so forget its leader unless it has just left LOOKING.
       return { ...role, serves: event.to === "LEADING", leader: event.from === "LOOKING" ? role.leader : null };
     case "decide":
       return { ...role, leader: event.leader };

@@ -6,9 +6,8 @@ import type { Trials } from "./rerun-with-changes.ts";
 import type { ExplainedRun, StartOrder } from "./result-types.ts";
 
 /**
- * A copy of a list of scenario changes, in which one entry is partly or fully undone. `changes` is the copy, and
- * `change` is the original entry. `instead` replaces that entry, such as "zxid 9" for "zxid 10". It is null if the
- * entry was removed.
+ * A list of scenario changes after one entry was made smaller or removed. For example, "set the zxid to 10" (`change`)
+ * became "set the zxid to 9" (`instead`). `instead` is null if the entry was removed.
  */
 interface ReducedChanges {
   readonly change: Change;
@@ -17,8 +16,8 @@ interface ReducedChanges {
 }
 
 /**
- * A simulation in which a server no longer wins the election, because one change to the scenario was partly or fully
- * undone. Example: the server wins with zxid 10, and this run gave it zxid 9.
+ * A simulation which shows that a smaller change to the scenario is not enough to make a server win. For example, the
+ * server wins with zxid 10, but lost in this run with zxid 9.
  */
 interface FailedReduction extends ReducedChanges {
   readonly run: ExplainedRun;
@@ -105,8 +104,8 @@ function reduceChange({ cluster, sid }: Trials, change: Change): Change | null {
 }
 
 /**
- * Partly undoes a change that starts server `sid` earlier than the original scenario does. The server moves one step
- * later in `order`. Returns null if it would then be at its original position.
+ * Moves server `sid` one step later in the start order, back towards its place in `originalOrder`. Returns the new
+ * order as a scenario change, or null if the server would reach its original place.
  */
 function laterStart(order: StartOrder, originalOrder: StartOrder, sid: number): Change | null {
   const place = (sids: StartOrder) => sids.findIndex((step) => step.includes(sid));
@@ -115,11 +114,11 @@ function laterStart(order: StartOrder, originalOrder: StartOrder, sid: number): 
 }
 
 /**
- * Finds the lowest zxid or epoch with which server `trials.sid` still wins the election, by binary search. Returns
- * `changes` with that value filled in. For any other kind of change, returns `smaller.changes`.
+ * Finds the lowest zxid or epoch with which server `trials.sid` still wins the election, by binary search. Returns the
+ * list of scenario changes, updated with that value.
  *
- * @param smaller a variant of `changes` in which one value is already lower, and the server still wins. The search
- *   continues downwards from that value.
+ * @param smaller a reduced version of the list that is already known to win. The search continues downwards from its
+ *   value. If it did not lower a zxid or epoch, its list is returned as it is.
  */
 function findLowestValue(trials: Trials, changes: readonly Change[], smaller: ReducedChanges): readonly Change[] {
   const { change } = smaller;

@@ -35,15 +35,15 @@ export type ChangeFact = {
 export type StartOrder = readonly (readonly number[])[];
 
 /**
- * One of the simulations with which `--why-not` checks its answer. `--why-not` proposes scenario changes that make a
- * server win. This simulation partly or fully undoes one of them, and the server then loses.
+ * A simulation which shows that a change suggested by `--why-not` is needed in full. For example, `--why-not` says that
+ * S4 would win with zxid 10, and this simulation shows that S4 loses with zxid 9.
  */
 export interface Attempt {
   /** The scenario change that this run tests, as `--why-not` proposes it. Example: set the zxid of S4 to 10. */
   readonly change: ChangeFact;
   /**
-   * The change that this simulation used in place of `change`. Example: zxid 9, if `change` sets zxid 10. Null if the
-   * simulation left `change` out.
+   * A smaller version of the suggested change, which this simulation tried and found insufficient. Example: zxid 9, if
+   * `--why-not` suggests zxid 10. Null if the simulation left the change out entirely.
    */
   readonly instead: ChangeFact | null;
   /** All changes of this run, in `--what-if` syntax. Empty for the unchanged scenario. */

@@ -47,7 +47,8 @@ export function initialLeader(
   for (const [follower, view] of followers) {
     const has = view.zxid < zxid ? view.zxid : zxid;
     // A follower can start with a higher zxid than its leader. New proposals would overwrite that follower's extra
-    // transactions. To prevent this, mark all zxids as already sent to it.
+    // transactions. The leader only sends proposals above `sent`, so setting it to `maxZxid` stops all proposals to
+    // that follower.
     const sent = view.zxid > zxid ? maxZxid : has;
     learners.set(follower, { votes: view.votes, stage: "ready", zxid: view.zxid, sent, acked: has });
   }

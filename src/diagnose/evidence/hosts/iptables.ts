@@ -102,8 +102,9 @@ function evaluateChain(port: number, chains: ReadonlyMap<string, Chain>, name: s
   if (!chain || depth > maxChainDepth) return /^(?:f2b|fail2ban)/i.test(name) ? undefined : "unsure";
   for (const [at, { target, ports, isPartial, isInterfaceHidden }] of chain.rules.entries()) {
     if (ports && !ports.some(([from, to]) => from <= port && port <= to)) continue;
-    // Without `-v`, `iptables -L` prints a rule for the loopback interface as if it accepted everything. Assume that this
-    // is such a rule if more rules follow it.
+    // Without `-v`, `iptables -L` hides the interface, so a loopback-only ACCEPT rule seems to accept everything. A
+    // real accept-all rule would make all later rules useless. So if more rules follow, assume that this one is
+    // loopback-only.
     const seemsLoopback = isInterfaceHidden && !ports && !isPartial && at + 1 < chain.rules.length;
     if (target === "ACCEPT" && seemsLoopback) continue;
     if (target === "ACCEPT") return isPartial ? "unsure" : "open";

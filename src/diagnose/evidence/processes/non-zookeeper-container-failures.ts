@@ -18,10 +18,7 @@ export interface NeighbourFailure {
 /** The line prefixes of Docker Compose and `kubectl logs --prefix`. */
 const prefix = /^(?:([\w.@-]+) +\| ?|\[pod\/([\w.-]+)\/[\w.-]+\] ?)(?=\S)/;
 const zooKeeperName = /zoo|zk/i;
-/**
- * The kinds of failure that are a container's own problem. For example, ZooKeeper is not to blame if Kafka runs out of
- * memory.
- */
+/** Failures that ZooKeeper cannot have caused in another container, such as Kafka running out of memory. */
 const localFailures: ReadonlySet<string> = new Set([
   ...["no-jvm", "jvm-crashed", "script-failed", "out-of-memory", "disk-error", "thread-died"],
 ]);

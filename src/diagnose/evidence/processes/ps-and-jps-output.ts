@@ -46,8 +46,8 @@ function readRunningContainers(document: Document): HostProcesses[] {
 /**
  * Translates a line of `ps | grep zookeeper` to the name that `jps` would print, such as "QuorumPeerMain".
  *
- * Returns "Jps" for the `grep` process. `jps` always lists itself, so the caller takes the name "Jps" as a sign that no
- * lines were left out.
+ * `grep` finds its own process, just as `jps` lists itself as "Jps". So the `grep` line becomes "Jps", which tells the
+ * caller that the process list is complete.
  */
 function parsePsProgram(line: string): string | undefined {
   const running = /^\s*\S+\s+\d+\s.*?\s[\d-]{0,4}\d{1,4}:\d\d(?::\d\d)?\s+(?!\?|pts|tty)(\S.*)$/.exec(line)?.[1];

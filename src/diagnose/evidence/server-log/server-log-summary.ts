@@ -436,8 +436,8 @@ export class ServerLog {
         break;
       case "broken":
         if (entry.to === this.sid || (this.broken.size >= maxPeers && !this.broken.has(entry.to))) break;
-        // Count the peer as a member only if its id is lower than this server's id. A higher id proves nothing, because
-        // any program can connect and claim such an id (QuorumCnxManager.handleConnection).
+        // This server opens the election connections to lower ids itself, so a lower id is a real member. A higher id
+        // comes from an incoming connection, where any program can claim any id (QuorumCnxManager.handleConnection).
         if (entry.to >= 0 && entry.to < this.sid) this.#registerPeer(entry.to);
         // "Socket closed" is not a failure. The server closed the connection itself, to reconnect or to reconfigure.
         if (/Socket (?:is )?closed/.test(cause)) break;

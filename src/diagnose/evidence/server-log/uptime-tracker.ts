@@ -22,8 +22,8 @@ export class UptimeTracker {
   add({ entry, ms }: LogRecord): void {
     const pause = { from: this.#lastMs, to: ms };
     if (entry.kind === "start") {
-      // The log may lack the startup line, so that the restart was only inferred. A server logs "LOOKING" soon after it
-      // starts. So assume that the server was down just before its last "LOOKING" line.
+      // With `isInferred`, the server restarted, but its log has no startup line. A server logs "LOOKING" soon after it
+      // starts, so use the gap before the last "LOOKING" line as the downtime.
       const downtime = entry.isInferred ? (this.#pauseBeforeLooking ?? pause) : pause;
       if (downtime.to > downtime.from && this.#downtimes.length < maxDowntimes) this.#downtimes.push(downtime);
     }

@@ -89,8 +89,11 @@ export type ConnectionFinding =
       readonly kind: "server-down";
       readonly since: string | null;
       /**
-       * The time at which a peer last failed to connect to the stopped server. Null unless the server may be running
-       * again. That is the case if its peers log only warnings, and their failures stop before the logs end.
+       * The time of the last failed connection to the stopped server. Set only if the server may be running again, and
+       * null otherwise.
+       *
+       * Peers that log at level WARN write nothing when a server comes back. The only sign is that their connection
+       * errors stop well before the logs end.
        */
       readonly until: string | null;
       readonly standing: QuorumState;

@@ -4,10 +4,10 @@ import type { ForeignProtocol } from "./connection-problems.ts";
 export type ListenerOrAuthFinding =
   /**
    * A server listens for elections on an address that other hosts cannot reach, usually a loopback address.
-   * - `reached`: the addresses that the server should listen on instead. Present only if it listens on a wrong address
-   *   that is not a loopback address.
-   * - `unlisted`: present if the input shows only that a host's name resolves to a loopback address. It is then unknown
-   *   whether a server listens on that name.
+   * - `reached`: the addresses that the server should listen on instead. Absent if the wrong address is a loopback
+   *   address.
+   * - `unlisted`: the problem is only suspected. A host's name resolves to a loopback address, but the input does not
+   *   show whether any server uses that name.
    */
   | {
       readonly kind: "loopback";

@@ -10,6 +10,9 @@ export interface QuorumState {
    * The missing servers that may still be running with a leader of their own. Empty if they are too few for a quorum.
    */
   readonly elsewhere: readonly number[];
-  /** The id of the leader that the missing servers have among themselves. Null if the input shows no such leader. */
+  /**
+   * Servers that are cut off from the others may have a leader of their own. This is that leader's id, or null if the
+   * input shows no such leader.
+   */
   readonly leader: number | null;
 }

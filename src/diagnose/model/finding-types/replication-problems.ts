@@ -67,8 +67,9 @@ export type ReplicationFinding =
       readonly kind: "cannot-follow";
       readonly leader: number | null;
       /**
-       * The leader's quorum address if it is unreachable, or the leader's host name if that does not resolve. It is ""
-       * for other causes, or if the log does not name the address.
+       * The leader's address that a follower failed to reach: `host:port` after a failed connection, or only the host
+       * after a failed DNS lookup. Empty if the follower failed in another way, or if the log does not show the
+       * address.
        */
       readonly address: string;
       /** Present if the leader's host name resolves to different IP addresses on different servers. */

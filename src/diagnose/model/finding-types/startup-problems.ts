@@ -48,8 +48,10 @@ export type StartupFinding =
       readonly how: "logs" | "files" | "connection";
       readonly files: readonly string[];
       /**
-       * The ids from 1 to N that are in none of the N myid files. Empty unless the input has three or more myid files,
-       * all with ids in that range. An id that a server list lacks is left out.
+       * The server ids that no myid file uses. For example, three files with the ids 1, 1 and 3 give [2].
+       *
+       * Filled only if there are N myid files (at least three), and all their ids are between 1 and N. An id must also
+       * be in every server list to appear here.
        */
       readonly free: readonly number[];
       readonly setup?: Setup;

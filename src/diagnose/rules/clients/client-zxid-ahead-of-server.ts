@@ -39,8 +39,9 @@ function areBothInEpochZero(text: string): boolean {
 function findClientsAhead({ tallies, logs }: Facts): FindingOf<"client-ahead">[] {
   const all = tallies.of("client-ahead");
   const reported = all.filter(({ sid, first, last }) => {
-    // A client can briefly have a newer zxid than a lagging server, so this is normally reported only if it lasts. A
-    // short log excerpt cannot show how long it lasted. Report it there if the two zxids are in different epochs.
+    // A client is often briefly ahead of a lagging server, so the problem normally has to last for `maxLagMs`. A short
+    // log excerpt cannot show that duration. In an excerpt, it is enough that the client's and the server's zxids have
+    // different epochs.
     const isEpochGapInExcerpt = logs.some((log) => log.sid === sid && isFragment(log)) && isOtherEpoch(first.text);
     return (
       isEpochGapInExcerpt ||

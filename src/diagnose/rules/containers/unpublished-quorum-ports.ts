@@ -62,7 +62,7 @@ function findInDeploymentFiles({ configs, myids }: Facts): FindingOf<"unpublishe
     if (!published || !own || !arePeersRemote) return [];
     const ports = own.endpoints.flatMap(({ quorumPort, electionPort }) => [quorumPort, electionPort]);
     // Checks whether Docker publishes a port. With the mapping `22888:2888`, the `server.N` line may wrongly use the
-    // Docker host's address and port 22888. Count that port as published, because another rule reports the mistake.
+    // Docker host's address and port 22888. Treat 22888 as published, because another rule reports that mistake.
     const isOpen = (port: number) =>
       published.includes(port) || (bindsHostAddress(own.id) && config.forwarded?.has(port));
     const missing = sortUnique(new Set(ports.filter((port) => !isOpen(port))));

@@ -38,8 +38,10 @@ function findOverwrittenData({ data, logs }: Facts): FindingOf<"overwritten">[] 
 }
 
 /**
- * Returns whether the new leader started an epoch that is no newer than the epoch of the overwritten data. This
- * suggests that the servers that elected the leader had lost that data, or never had it.
+ * Returns true if a new leader started an epoch number that the ensemble had already reached.
+ *
+ * For example, a server lost writes from epoch 5, and the new leader started epoch 1. This suggests that the servers
+ * that elected the leader did not have those writes.
  */
 function reusesEpoch({ lostZxid, leader, leaderZxid }: OverwrittenData, logs: readonly ServerLog[]): boolean {
   const terms = logs.flatMap(({ sid, roles }) => (sid === leader ? roles.terms : []));

@@ -26,8 +26,8 @@ export const noQuorumRule: Rule<"no-quorum"> = {
   check: (facts) => findingsOf("no-quorum", findStalledElections, facts),
   servers: { absent: missingSids },
   enrich: (finding, facts) => ({ ...finding, ...firewallHints(missingSids(finding), facts) }),
-  // This rule already reports peers whose votes do not arrive. A `one-way` finding about the same peers adds nothing,
-  // so it does not count as the cause.
+  // A "no-quorum" finding can already say that votes from certain peers do not arrive. A separate finding about the
+  // same lost votes adds nothing, so it must not replace "no-quorum" in the report.
   ignoresAsCause: (finding, other) => isReportedWithElection(other, finding),
   causedBy: [
     {

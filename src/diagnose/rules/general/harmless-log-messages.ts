@@ -75,7 +75,7 @@ function findHarmlessLines(
     const [{ what, evidence: first }] = group;
     const finding = findingFromFiles("note", sids, [first], { kind: "harmless", what });
     // `early` is the message "Cannot open channel to N". It is harmless during startup, but can also mean that a peer
-    // has stopped. So it is called harmless only in a short excerpt.
+    // has stopped. So, unlike the other messages, it gets no "harmless" note just for being repeated in a long log.
     const shouldReport = isShortExcerpt || what === "admin" || (what !== "early" && group.length >= minRepeats);
     const isShown = group.some(({ evidence: { file, line } }) => shown.has(`${file}:${line}`));
     return !shouldReport || isShown ? [] : [{ ...finding, count: group.length }];

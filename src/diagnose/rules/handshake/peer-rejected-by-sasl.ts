@@ -30,8 +30,9 @@ function findSaslRefusals(facts: Facts): FindingOf<"sasl-refused">[] {
   const hosts = [...new Set(addresses.map(ipOf))];
   const refusing = sidsOf(refused);
   const misconfigured = findMisconfiguredServer(facts);
-  // If only the misconfigured server rejects logins, its peers are not at fault. Report nothing here if that server's
-  // own logins fail too, because the `sasl-failed` rule reports those.
+  // A server with wrong SASL settings can fail in both directions: it cannot log in to its peers, and it rejects their
+  // logins. The `sasl-failed` rule already reports that server. So report nothing here if no other server rejects
+  // logins.
   const failed = tallies.of("sasl-failed").filter((one) => isSaslError(one) && one.sid === misconfigured);
   if (failed.length > 1 && refusing.every((sid) => sid === misconfigured)) return [];
   // Guess which server's SASL login was rejected. A rejected server cannot join the ensemble, so look for one that is

@@ -14,8 +14,10 @@ const refusals = {
 };
 
 /**
- * Returns whether a server has been removed from its own server list. `stranger` is an id that is missing from a list,
- * and `sids` are the servers that complain about it.
+ * Returns true if a server complains that its own id is missing from its server list, and no other server complains.
+ *
+ * @param sids the servers that complain about a missing id
+ * @param stranger the missing id
  */
 const isRemoved = (sids: readonly number[], stranger: number) => sids.length === 1 && sids[0] === stranger;
 

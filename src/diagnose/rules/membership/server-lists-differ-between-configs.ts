@@ -55,8 +55,11 @@ export const membersDifferRule: Rule<"members-differ"> = {
 };
 
 /**
- * Adds to a "server lists differ" finding whether a quorum is still possible. A server can be cut off because it
- * listens on one address while its peers connect to another. The quorum is counted without such servers.
+ * Works out whether a quorum is still possible when the servers' lists of members differ, and adds the answer to
+ * `finding`.
+ *
+ * A server can be cut off because it listens on one address while its peers connect to another. The quorum is counted
+ * without such servers.
  */
 function addQuorumState(
   finding: FindingOf<"members-differ">,

@@ -57,8 +57,10 @@ function undefinedHosts(findings: readonly Finding[]): string[] {
 }
 
 /**
- * Returns whether a host is a pod that has no DNS name because a pod of its StatefulSet is not running. The stopped pod
- * may be the host itself, or an earlier pod that the host waits for.
+ * Returns true if a stopped Kubernetes pod explains why the name `host` does not resolve.
+ *
+ * For example, `zk-2` has no DNS name while that pod is down. A StatefulSet starts its pods in order, so a stopped
+ * `zk-0` or `zk-1` also explains it.
  */
 function waitsForPod(host: string, findings: readonly Finding[]): boolean {
   const parsePodName = (name: string) => /^(.+)-(\d{1,4})(?=[. ]|$)/.exec(name.split(".")[0] ?? "") ?? [];

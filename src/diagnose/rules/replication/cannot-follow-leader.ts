@@ -290,8 +290,10 @@ function findOngoingAttempts(log: ServerLog, logs: readonly ServerLog[]) {
   const triedMs = (failedLeaderConnections.last.ms ?? 0) - (failedLeaderConnections.first.ms ?? 0);
   const isTrying =
     (log.state === "FOLLOWING" || log.state === "OBSERVING") && !isSynchronised && triedMs >= maxPortOpeningMs;
-  // Connections can fail for up to `maxPortOpeningMs` while a new leader opens its port. In a short log excerpt, report
-  // failures that last at least that long. Report shorter ones too if all logs are excerpts and none ends in LEADING.
+  // A new leader needs up to `maxPortOpeningMs` to open its port, so a follower's connections may fail briefly. Report
+  // the failures in a short log excerpt in either of these cases:
+  // - They last at least that long.
+  // - The user supplied only excerpts, and no server ends up LEADING in them.
   const isReportedFromExcerpt =
     isFragment(log) && (triedMs >= maxPortOpeningMs || logs.every((one) => isFragment(one) && one.state !== "LEADING"));
   if (!isReportedFromExcerpt && !(isTrying && log.until - (failedLeaderConnections.last.ms ?? 0) < partitionWindowMs))

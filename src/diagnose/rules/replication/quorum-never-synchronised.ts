@@ -66,8 +66,8 @@ function checkLeader(
 /**
  * Returns the servers whose votes do not reach server `sid`, according to one finding about lost votes.
  *
- * @param sids the finding's servers. The first gets no votes from `peer`. If votes are lost in both directions, the
- *   list also contains `peer`.
+ * For example, if server 1 gets no votes from server 2, the finding has `sids` [1] and `peer` 2. If votes are lost in
+ * both directions, `sids` is [1, 2].
  */
 function unheardPeers(sid: number, sids: readonly number[], peer: number): number[] {
   if (sids[0] === sid) return [peer];

@@ -91,8 +91,9 @@ function findStandaloneByLogs(facts: Facts): FindingOf<"stand-alone">[] {
   const unseen = [read?.evidence ?? [], [...(given?.servers.values() ?? [])][0]?.evidence ?? []].flat();
   const lines = "unread" in unread ? unseen : configsWithoutServers.map(({ firstSetting }) => firstSetting);
   const seen = [...standalone, ...[...lines, ...(isKnown ? [] : others)].map(singleOccurrence)];
-  // A standalone server never logs its id, so zk-elect guesses the id, for example from the file name. The guess is
-  // probably wrong if an ensemble member with that id had already started.
+  // A standalone server never logs its id, so zk-elect guesses it, for example from the file name. Distrust the guess
+  // if another log shows an ensemble member that had already started with that id. The id probably belongs to that
+  // member.
   const isIdOfOtherProcess = ({ sid, last }: FailureCount) =>
     logs.some((log) => log.sid === sid && log.logsState && (log.start?.ms ?? 0) <= (last.ms ?? 0));
   const named = sidsOf(standalone.filter((one) => !isIdOfOtherProcess(one))).filter(isKnownSid);

@@ -33,9 +33,8 @@ function findProbes({ tallies, logs }: Facts): FindingOf<"probed">[] {
   const hangsUp = ({ cause }: { readonly cause: string }) => /EOFException|Connection reset/.test(cause);
   const elections = tallies.of("challenge").filter(hangsUp);
   const clients = tallies.of("netty-exception").filter(({ cause }) => /NullPointerException/.test(cause));
-  // A connection to the quorum port that closes without sending a server id is probably a health check.
-  // A log at level WARN does not show whether an id was sent. For such a log, require `areSure`: the stack trace shows
-  // that the leader was still waiting for the first packet.
+  // A connection to the quorum port that closes without sending a server id is probably a health check. A log at level
+  // WARN does not record received ids. Use such a log only if its stack traces prove that no id arrived (`areSure`).
   const quorums = logs.flatMap(({ sid, roles: { unidentifiedConnections }, logsState }) =>
     unidentifiedConnections && (logsState || unidentifiedConnections.areSure)
       ? [{ ...unidentifiedConnections, sid }]

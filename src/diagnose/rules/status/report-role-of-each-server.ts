@@ -49,8 +49,8 @@ function summarizeResponses(facts: Facts): FindingOf<"answer">[] {
 /** Returns whether responses to commands such as `srvr` add anything to what the logs show about the leader. */
 function addsToLogs(facts: Facts): boolean {
   if (facts.logs.length === 0) return true;
-  // The user may have passed only the log of a stuck server, plus `srvr` responses from its working peers. The finding
-  // about the stuck election already quotes those responses, so do not count them.
+  // Ignore responses that the report already quotes elsewhere. This happens if the user passes the log of a stuck
+  // server plus `srvr` output from its working peers: the finding about the stuck election quotes that output.
   return (
     currentResponses(facts).length > responsesOfServingPeers(facts).length &&
     !determineLeadership({ ...facts, answers: [] }).isSeen

@@ -49,8 +49,10 @@ function mergeEmptyLogs(
 }
 
 /**
- * A database error in a log and one found in the data files are normally merged into one finding. The errors in this
- * set are merged only with an error of the same kind.
+ * Database errors that must not be merged with an error of a different kind.
+ *
+ * The diagnosis can find one error in a server's log and another in its data files. It normally treats the two as the
+ * same fault, even if their kinds differ.
  */
 const unmergedProblems: ReadonlySet<DatabaseProblem> = new Set([
   "current-epoch",

@@ -95,8 +95,8 @@ function findRepeatedPorts(config: ConfigFile, owner: number | undefined): Findi
 }
 
 /**
- * Returns a key such as "1 quorum,1 election". It identifies the mistake of one server using the same port for both
- * purposes, as in `host:2888:2888`.
+ * Returns the key for a server whose quorum port is also its election port, as in `server.3=host:2888:2888`. For server
+ * 3, the key is "3 quorum,3 election".
  */
 function peerPortsKey(use: AssignedPort | undefined): string {
   return `${use?.id} quorum,${use?.id} election`;

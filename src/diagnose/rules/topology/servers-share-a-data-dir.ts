@@ -38,8 +38,8 @@ function findSharedDataDirs(facts: Facts): FindingOf<"shared-folder">[] {
     (group): FindingOf<"shared-folder">[] => {
       const owners = sortUnique(group.flatMap(({ owner }) => owner ?? []));
       const evidence = group.map((one) => one.evidence);
-      // It is not always known which server a zoo.cfg belongs to. Such a file counts as another server only if its
-      // client port is different, because it could be a copy.
+      // A zoo.cfg whose server is unknown may be just a copy of another file. Use `clientPort` to tell such files
+      // apart: files with the same port count as one server.
       const portOf = ({ settings }: ConfigFile) => settings.get("clientPort")?.value;
       const known = new Set(group.flatMap(({ owner, config }) => (owner === undefined ? [] : portOf(config))));
       const others = group.filter(({ owner, config }) => owner === undefined && !known.has(portOf(config)));

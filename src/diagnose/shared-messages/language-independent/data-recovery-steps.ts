@@ -16,11 +16,11 @@ export function numberSteps(steps: readonly string[]): string {
 }
 
 /**
- * Returns a way to tell new data files from old ones, after a leader has overwritten a server's data. The user must
- * move the new files away to recover the old data.
+ * Returns a way to recognize the data files that a server wrote after a leader overwrote its data. The user must remove
+ * these new files to recover the old data.
  *
- * - `above`: new files have a higher zxid than this in their name. Used only if the server ran standalone before,
- *   because only then are all old zxids certainly lower.
+ * - `above`: the zxid in a new file's name is higher than this (hexadecimal). Used if the old data has epoch 0, as on a
+ *   standalone server. A leader's epoch is at least 1, so its zxids are certain to be higher.
  * - `since`: new files were modified at or after this time. Null if the log has no timestamps.
  */
 export function findNewFiles({ had, last }: Overwritten): { above: string } | { since: string | null } {

@@ -19,8 +19,8 @@ export function quietMs({ options }: Ensemble<ZenOptions>): number {
  * - `masters` lists all running masters.
  * - `leader` is the master that can reach the most followers. On a tie, the lowest id wins. A master counts only if it
  *   can reach a quorum (minimumMasterNodes, including itself).
- * - `eligible` lists the nodes that would be correct leaders. These are all masters that can reach a quorum. If a group
- *   of connected nodes has a quorum but no such master, its best candidate is listed.
+ * - `eligible` lists the nodes that would be correct as `leader`. Every master with a quorum is listed. So is any node
+ *   that would win if its side of the partition, lacking such a master, held an election now.
  */
 export function outcome({ states, running, reachable }: ClusterView<Node>): Outcome {
   const up = [...states.values()].filter(({ sid }) => running(sid));

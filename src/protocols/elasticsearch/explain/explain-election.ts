@@ -29,7 +29,8 @@ export function countEligibleNodes({ header }: ZenTrace): number {
 export function minimumMasterNodesOf(trace: ZenTrace): number {
   const { event } = listZenEvents(trace).findLast(({ event: { type } }) => type === "pinged") ?? {};
   if (event?.type === "pinged") return event.need;
-  // No node searched for a master, so only the scenario in the trace's header can show the setting.
+  // A node records minimumMasterNodes in a "pinged" event. This trace has no such event, so read the value from the
+  // scenario in the trace's header.
   const options = trace.header.cluster["elasticsearch"];
   const given = typeof options === "object" && options && "minimumMasterNodes" in options && options.minimumMasterNodes;
   return typeof given === "number" ? given : majority(countEligibleNodes(trace));

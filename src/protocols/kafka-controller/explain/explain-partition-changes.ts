@@ -26,8 +26,8 @@ export function leaderSelectionFacts(trace: KafkaTrace, from: number, to: number
 }
 
 /**
- * Returns the trace line numbers at which Kafka's controller changes a partition for the first time after the cluster
- * starts. Partitions that the controller first left unchanged are omitted.
+ * Finds the Kafka controller's first decision about each partition after the cluster starts. Returns the trace line
+ * numbers of those decisions that changed the partition.
  *
  * The result is empty if the scenario begins with a running controller.
  */

@@ -59,8 +59,8 @@ export type KafkaFact =
    * Counts the ZooKeeper watches that fired when Kafka's controller changed.
    * - `woken`: how many watches fired when the znode /controller was deleted.
    * - `again`: how many watches fired when that znode was created again.
-   * - `followers`: the number of follower replicas in all partitions. It is shown for comparison: a design without a
-   *   controller would need one watch for each of them.
+   * - `followers`: the number of follower replicas in all partitions, shown for comparison. If Kafka had no controller,
+   *   every follower would have to watch its partition's leader.
    */
   | {
       readonly kind: "woken";

@@ -3,8 +3,10 @@ import { lineOf } from "../../../trace/query/trace-indexed-by-step-and-type.ts";
 import type { AnyEvent, IndexedEvent } from "./trace-types.ts";
 
 /**
- * A change of a partition's leader, with its effect on the partition's records. A write to a leader that has already
- * been replaced also gets an entry, which counts its records as `lost`.
+ * Describes how many records were kept or lost when a Kafka partition changed its leader.
+ *
+ * This type is also used when an old leader accepts a write after it has been replaced. The records of that write count
+ * as `lost`.
  */
 export interface PartitionLeaderChange {
   readonly partition: string;

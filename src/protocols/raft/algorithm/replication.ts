@@ -116,10 +116,10 @@ export function onAppendEntriesResult(collector: EffectCollector, from: number, 
   if (collector.server.role !== "leader" || result.term < collector.server.currentTerm) return;
   const { match, next, probing } = progressOf(collector, from);
   if (!result.success) {
-    // Ignore an outdated rejection. Normally, a rejection is outdated if the follower has already confirmed that log
-    // index (`match`).
-    // A restarted follower may have lost confirmed entries, so `probing` uses another rule: only the reply to the
-    // latest request counts.
+    // The Raft follower rejected an AppendEntries request. Ignore the rejection if it answers an old request:
+    // - While the leader searches for the last entry that both logs share (`probing`), only the reply to the latest
+    //   request counts. `match` is no guide here, because a restarted follower may have lost entries.
+    // - Otherwise, the request is old if the follower has already confirmed entries up to `result.index`.
     const stale = probing ? result.index !== next - 1 : result.index <= match;
     if (stale || result.retry === undefined) return;
     const retry = Math.max(1, Math.min(result.retry, result.index));

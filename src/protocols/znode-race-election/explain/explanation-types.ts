@@ -70,7 +70,10 @@ export type RaceFact =
  * servers compete to create a leader znode.
  */
 export interface StepStatistics {
-  /** Number of znode watches in ZooKeeper when the scenario step begins, without those of servers that it crashes. */
+  /**
+   * Number of znode watches in ZooKeeper when the scenario step begins. If the step crashes a server, that server's
+   * watches are not counted.
+   */
   readonly before: number;
   /** Number of znode watches registered in ZooKeeper when the scenario step ends. */
   readonly after: number;

@@ -31,8 +31,10 @@ export function remainingIntervalRange(durationMs: number, timeoutMs: number): r
 }
 
 /**
- * Returns a key that links the timers of one ZooKeeper session. Every ping restarts all of these timers. So when a
- * scenario begins, the simulator must give them the same random start time.
+ * Returns a key that keeps the timers of one ZooKeeper session in step with each other.
+ *
+ * All of these timers count from the session's last ping. When a scenario begins, the simulator picks the time of that
+ * ping at random. Timers with the same key get the same pick.
  */
 export function pingTimerKey(session: number): string {
   return `ping of session ${session}`;

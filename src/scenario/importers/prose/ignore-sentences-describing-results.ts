@@ -11,8 +11,8 @@ interface WithParseResult {
 }
 
 /**
- * The kinds of statement that are kept when results such as "S2 leads" are dropped from a text. Statements that start a
- * server are checked separately.
+ * The kinds of statement to keep from a textbook-style walkthrough of an election, such as crashes and zxids. Claims
+ * such as "S2 leads" are not kept, because the simulation computes the winner itself.
  */
 const keptFactKinds: ReadonlySet<Fact["says"]> = new Set([
   "event",
@@ -52,8 +52,9 @@ export function dropOutcomes<Sentence extends WithParseResult>(sentences: readon
   return sentences.map((sentence, at) => {
     const { parsed } = sentence;
     if (!isNarration(sentence, at)) return sentence;
-    // A count such as "2 servers" usually says how many are up so far. A count above every sid may be the size of the
-    // ensemble instead, so it must not be dropped silently.
+    // In a walkthrough of an election, a phrase such as "2 servers" usually counts the servers started so far, and can
+    // be ignored. But "5 servers" may be the ensemble size if the text starts only S1 to S3. Mark such a number as not
+    // understood.
     const hasUnknownNumbers =
       !hasServerCount && parsed.facts.some((fact) => fact.says === "count" && fact.count > highestSid);
     const facts = parsed.facts.filter((fact) =>

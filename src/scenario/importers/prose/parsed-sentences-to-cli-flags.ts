@@ -180,8 +180,8 @@ class FlagBuilder {
       const fails = (other: Fact) =>
         other.says === "event" && other.event === "fail" && other.who.sids.includes(fact.sid);
       if (fact.isOutcome && !this.facts.slice(at).some(fails)) {
-        // Reject a text that names a winner and then describes another event, such as "S3 wins. Then S1 crashes." The
-        // simulation may elect a different server. The text is accepted if the scenario has an initial leader.
+        // In "S3 wins. Then S1 crashes.", the user expects S3 to lead when S1 crashes. Without an initial leader, the
+        // simulation runs its own election, which S3 might lose. So reject such a text.
         if (this.leader === undefined && this.facts.slice(at).some(isStep)) this.markUnused(fact);
         continue;
       }

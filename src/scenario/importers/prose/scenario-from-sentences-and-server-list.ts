@@ -224,9 +224,10 @@ function addMentionedServers(list: Description, facts: readonly Fact[]): Descrip
   const failing = facts.flatMap((fact) => (fact.says === "event" && fact.event === "fail" ? fact.who.sids : []));
   const leads = facts.flatMap((fact) => (fact.says === "leader" ? [fact.sid] : []));
   if (others.length === 0 || others.length > maxProseServers) return list;
-  // The user may mention a server that is missing from the server list. Assume that such a server is down from the
-  // start, unless it is the leader.
-  // Also keep it running if the user says that it crashes. This applies only to a scenario that has a leader.
+  // `others` are the servers that the user's sentences mention but the server list omits. They are assumed to be down
+  // from the start (`off`), with two exceptions:
+  // - a server that the user names as the leader
+  // - a server that the user says crashes, if the scenario has a leader
   const hasLeader = leader !== undefined || leads.length > 0;
   const off = others.filter((sid) => !leads.includes(sid) && !(hasLeader && failing.includes(sid)));
   const added = others.map((sid) => ({ sid, ...(!off.includes(sid) && { zxid: unknownZxid }) }));

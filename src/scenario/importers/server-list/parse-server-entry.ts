@@ -99,8 +99,8 @@ export function parseServerEntry(text: string): ServerEntry | undefined {
   }
   const all = markFormerLeaderDown(states.filter((state) => state !== "").join(", "));
   if (all !== "") values.set("state", all);
-  // A part of a server's status may be valid only together with the rest. For example, "former leader" is invalid, but
-  // "former leader, down" is valid. So report an unknown part only if the whole status is invalid too.
+  // A server's status can have several parts, and one part may not parse by itself. For example, "former leader" is
+  // accepted only together with "down". So report the `unknown` part only if the combined status also fails to parse.
   return { values, numbers, ...(unknown && !parseStatusWords(all) && { unknown }) };
 }
 

@@ -53,8 +53,8 @@ export class EventIndex {
   readonly #states: Map<number, ServerState>;
   readonly #leaderStates = new WeakMap<object, ServerState>();
   /**
-   * Maps each sid to a vote event whose trace line number is no longer needed, because the explanation omits the
-   * notification that caused the vote. Only the latest such vote of each server is stored.
+   * The votes whose trace line numbers the `discard` method may delete to save memory, at most one per sid. A vote is
+   * added when the explanation omits the notification that caused it.
    */
   readonly #uncited = new Map<number, VoteEvent>();
   readonly #condensed: boolean;

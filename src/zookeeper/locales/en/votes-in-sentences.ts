@@ -2,7 +2,7 @@
 import { formatSupport, list, plural } from "../../../locales/en/grammar.ts";
 import type { Support } from "../../../trace/cluster/count-votes-toward-quorum.ts";
 
-/** The parts of a vote, formatted so that a sentence can label them. */
+/** The values needed to describe a vote in a sentence, as in "S2 (zxid 8, epoch 1)". */
 export interface VoteText {
   /** The sid of the proposed leader. Null for an observer's empty vote. */
   readonly sid: number | null;
@@ -18,14 +18,15 @@ const labelData = ({ zxid, epoch }: VoteText) => `zxid ${zxid}${epoch === undefi
 /**
  * Names the server that a vote proposes: "S2 (zxid 8)" or "S2 (zxid 8, epoch 1)".
  *
- * @param voters the subject of the sentence. If that is only the candidate, the result is "itself (zxid 8)".
+ * @param voters the sids of the servers that cast the vote. For a single server voting for itself, the result is
+ *   "itself (zxid 8)".
  */
 export function candidate(vote: VoteText, voters: readonly number[] = []): string {
   if (vote.sid === null) return "no server";
   return `${voters.length === 1 && voters[0] === vote.sid ? "itself" : `S${vote.sid}`} (${labelData(vote)})`;
 }
 
-/** Formats a vote in the order of a table cell, with each number labelled: "(sid 2, zxid 8)". */
+/** Formats a vote with a label before each number: "(sid 2, zxid 8)". */
 export function labelledVote(vote: VoteText): string {
   return `(sid ${vote.sid}, ${labelData(vote)})`;
 }

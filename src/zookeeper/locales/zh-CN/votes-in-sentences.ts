@@ -12,14 +12,15 @@ export function candidate(vote: VoteText): string {
 /**
  * Names a candidate after a Chinese verb such as 「投」, with a leading space if one is needed.
  *
- * @param voters the subject of the sentence. If that is only the candidate, the result is 「自己（zxid 8）」.
+ * @param voters the sids of the servers that cast the vote. For a single server voting for itself, the result is
+ *   「自己（zxid 8）」.
  */
 export function votedFor(vote: VoteText, voters: readonly number[] = []): string {
   if (vote.sid === null) return candidate(vote);
   return voters.length === 1 && voters[0] === vote.sid ? `自己（${labelData(vote)}）` : ` ${candidate(vote)}`;
 }
 
-/** Formats a vote in the order of a table cell, with each number labelled: 「（sid 2，zxid 8）」. */
+/** Formats a vote with a label before each number: 「（sid 2，zxid 8）」. */
 export function labelledVote(vote: VoteText): string {
   return `（sid ${vote.sid}，${labelData(vote)}）`;
 }

@@ -9,8 +9,8 @@ const maxElectionBatchSize = 50_000;
 const sameLeaderLossMs = 1000;
 
 /**
- * A log record with one extra field, `inferredLooking`. The field is set if a server that already has a leader receives
- * a vote from a LOOKING server whose log is missing.
+ * A log record that may reveal that another server is LOOKING, although that server's own log is missing. The evidence
+ * is a vote that arrives after the receiver already has a leader. `inferredLooking` is set only on such votes.
  */
 export interface AnnotatedRecord extends TimedRecord {
   readonly inferredLooking?: InferredLooking;
@@ -50,8 +50,8 @@ export class Segmenter {
     const inferredLooking = this.#lookingTracker.classifyRecord(timed);
     const opens = this.#startsElection(timed);
     if (!this.#isElectionOpen && (opens || inferredLooking === "first")) {
-      // A server whose log is missing may have begun voting a moment ago. If so, the log line in `timed` probably
-      // belongs to the same election.
+      // Avoid splitting one election in two. A vote from a server whose log is missing may have just marked the start
+      // of an election. If this log line comes soon after that vote, treat both as one election.
       const isSame = timed.ms - this.#inferredStartMs <= sameLeaderLossMs;
       if (!isSame) {
         this.#flush();

@@ -19,9 +19,9 @@ export function endsFinalizeWait({ finalizing, proposal, self }: ServerState, vo
 }
 
 /**
- * ZooKeeper can move a received vote (`requeued`) to the back of its receive queue. This works out how many
- * notifications were ahead of that vote. It tries 0, 1, 2 and so on, until the election algorithm casts the same votes
- * as the log shows. Returns 0 if no number fits.
+ * Estimates how many notifications a server handled before `requeued`, a vote that ZooKeeper moved to the back of the
+ * receive queue. Simulates the election with the vote at each queue position, and returns the first position that
+ * reproduces the server's logged votes. Returns 0 if none does.
  *
  * @param later the notifications logged after `requeued` in the same election, including the server's own votes
  */

@@ -422,8 +422,9 @@ export class Replica {
     if (!this.fle || !this.#looking || this.#pendingJoin) return;
     const { ms } = timed;
     const quietMs = this.#lastNotification ? minElapsedMs(this.#lastNotification, timed) : Number.POSITIVE_INFINITY;
-    // A server that has a quorum should choose its leader instead of logging a timeout. But the timeout may be from
-    // before the quorum, and just logged late. `isLate` is true if the timestamps suggest this.
+    // A timeout can appear in the log late, after the votes that gave the server a quorum. Detect this from the
+    // timestamps. Otherwise it would be reported as a mismatch, because a server with a quorum should choose its leader
+    // when its wait ends.
     const isLate = this.fle.finalizing && (this.#isTimeoutOverdue || quietMs < this.self.finalizeWait);
     this.#waitingSinceMs = ms;
     this.#isTimeoutOverdue = false;

@@ -17,8 +17,8 @@ export class ExpectedVotes {
   }
 
   /**
-   * Allows all votes predicted so far to be absent from the server's log. Called when a new election begins, because
-   * the server may then never send them.
+   * Stops requiring the server's log to show the votes that the election algorithm has cast so far. Called when a new
+   * election begins, because the server may never send its remaining votes from the old one.
    */
   makeAllOptional(): void {
     for (const each of this.#expected) each.optional = true;

@@ -371,7 +371,10 @@ export function extractCandidateNames(phrase: string): string[] {
   return [...new Set(all.map((name) => name.trim()))].filter((name) => name !== "");
 }
 
-/** The longest sequence of words or Chinese characters that is cut out of a phrase and tried as a term's name. */
+/**
+ * The glossary lookup also searches for parts of the user's query. This is the maximum length of such a part, in words
+ * or Chinese characters.
+ */
 const maxNameLength = 8;
 
 /** Returns all slices of 2 to `maxNameLength` items, longest first. Example: a, b, c gives abc, ab and bc. */

@@ -161,8 +161,8 @@ function isSpecific(parts: Pattern): boolean {
  */
 const maxTerms = 3;
 /**
- * Word categories of which a phrase needs at least one to be treated as a question. `filler` covers common words such
- * as "is" and "the".
+ * The kinds of words that suggest that the user's input is a question. One such word is enough. `filler` covers common
+ * words such as "is" and "the".
  */
 const questionMeanings: readonly WordCategory[] = [
   "why",

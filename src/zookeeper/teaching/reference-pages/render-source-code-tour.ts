@@ -29,8 +29,8 @@ function branchBlock(branch: JavaBranch, texts: SourceTourMessages, who?: string
 }
 
 /**
- * Renders one part of the tour through ZooKeeper's source, under the name of its Java method. The part is one step, one
- * branch of the loop in lookForLeader, or that whole loop.
+ * Renders one entry of the guided tour through ZooKeeper's source code. If `place` is "loop", renders every branch of
+ * the election loop in lookForLeader.
  */
 export function renderTourStop(place: TourStop, texts: SourceTourMessages): Block[] {
   if (place === "loop" || "branch" in place) {

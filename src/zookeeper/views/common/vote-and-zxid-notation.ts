@@ -46,7 +46,10 @@ export function toElectionTableVoteText(vote: Vote, notation: ElectionTableNotat
   return toVoteText(vote, formatElectionTableZxid(vote.zxid, notation), notation);
 }
 
-/** Prepares a vote for a sentence. The zxid is written as in the round-by-round tables. Null is an empty vote. */
+/**
+ * Converts a vote to the values that a sentence prints, as in "S2 (zxid 8)". The zxid is formatted with
+ * `formatRoundZxid`. A null vote becomes a vote for no server.
+ */
 export function toRoundVoteText(vote: Vote | null, notation: RoundNotation): VoteText {
   const cast = vote ?? { leader: null, zxid: 0n, peerEpoch: 0 };
   return toVoteText(cast, formatRoundZxid(cast.zxid, notation), notation);

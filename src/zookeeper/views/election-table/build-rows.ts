@@ -233,8 +233,9 @@ class FrameBuilder {
     const isAtOnce = next !== undefined && next.first.t - start <= maxReactionMs;
     if (stepCause && !(isAtOnce && (next.kind === "begin" || isJoin(next)))) {
       const frame = this.#snapshot(stepCause, next?.from ?? to);
-      // A scenario step, such as healing a partition, can make LOOKING servers change their votes. The step's table row
-      // then shows the votes before the change as round 1, so that the reader can see what changed.
+      // A scenario step, such as healing a partition, can make LOOKING servers change their votes. In that case, label
+      // the step's table row as round 1. That row holds the old votes, so the reader can see what changes in the next
+      // row.
       frames.push(next?.kind === "change" ? this.#asFirstRound({ ...frame, ...electionOf(next) }) : frame);
       stepCause = undefined;
     }

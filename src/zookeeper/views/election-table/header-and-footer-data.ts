@@ -167,8 +167,8 @@ function findUnsuccessfulVotes(timeline: Timeline, chapters: readonly Chapter[])
   const passedOver: FooterStatement[] = found ? [{ kind: "passed-over", ...found }] : [];
   const late = findLateVotes(timeline, chapters);
   if (!late) return passedOver;
-  // The note about late votes and the "Why not S5?" note can both explain why the same server lost to the same leader.
-  // If they do not overlap like that, show both.
+  // The table's footer has two possible notes here: "these servers voted too late" and "Why not S5?". Show only one if
+  // both explain why the same server lost to the same leader.
   if (!found || !late.sids.includes(found.sid) || found.leader !== late.leader) return [late, ...passedOver];
   return found.why.kind === "late" && found.by === "sid" && late.sids.length > 1 ? [late] : passedOver;
 }

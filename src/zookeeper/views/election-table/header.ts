@@ -176,8 +176,8 @@ function exampleIn(frames: readonly Frame[]): Vote | undefined {
   const won = cause?.kind === "elected" && votesIn(frames.slice(0, end)).find(({ leader }) => leader === cause.leader);
   if (won) return won;
   const votes = votesIn(frames);
-  // The table's legend needs one vote as an example. Prefer a vote that several servers share. A vote that only its own
-  // candidate holds may be displayed as the word "itself".
+  // The table's legend needs one vote as an example. Prefer a vote that several servers share, because the table may
+  // print a server's vote for itself as just the word "itself".
   const sharedVotes = votes.filter((vote) => votes.filter(({ leader }) => leader === vote.leader).length > 1);
   return (sharedVotes.length > 0 ? sharedVotes : votes).reduce<Vote | undefined>(
     (best, vote) => (!best || isBetterVote(vote, best) ? vote : best),

@@ -109,8 +109,8 @@ function withoutWrites(chapters: readonly Chapter[]): Chapter[] {
 }
 
 /**
- * Adds rows to the election table that show each server's last zxid. A scenario step gets such a row if it changes
- * zxids and no votes show them, as after a write.
+ * Adds rows to the election table that show each server's last zxid. This makes the effect of a write visible. A
+ * scenario step that shows votes needs no such row, because votes contain zxids.
  */
 function withLastWrites(chapters: readonly Chapter[], view: ZooKeeperView): Chapter[] {
   // Real logs do not record each write, so a server's last known zxid may be outdated. For logs, add no zxid rows to

@@ -23,8 +23,8 @@ export interface VoteChangeReason {
   readonly rule: "peerEpoch" | "zxid" | "sid" | "restart";
   readonly sids: readonly number[];
   /**
-   * The sid that the servers in `sids` now vote for. Undefined if they chose different candidates. Also undefined if
-   * there were too many vote changes to list, so that this note summarizes them.
+   * The sid of the candidate that the servers switched their votes to. Undefined if they chose different candidates, or
+   * if the output has too many vote changes to list individually.
    */
   readonly to: number | undefined;
   /**

@@ -229,10 +229,10 @@ function formatLostVote(
 }
 
 /**
- * Returns the field ("zxid" or "sid") in which a server's vote for itself was higher than the vote that it adopted. For
- * example, S4 may adopt the vote for S1 because S1 has a higher zxid. The result is then "sid", because 4 > 1.
+ * Finds an advantage that did not help a server when it gave up its vote for itself. For example, S4 switches to S1,
+ * which has a higher zxid. The result is "sid", because S4's higher sid did not count.
  *
- * Returns undefined if there is no such field.
+ * Returns undefined if the server had no such advantage.
  */
 function findIgnoredAdvantage(changed: readonly VoteChangedFact[]): "zxid" | "sid" | undefined {
   const [first] = changed;

@@ -24,8 +24,8 @@ const maxListedVotes = 5;
 const slowStartMs = 1000;
 
 /**
- * How long after a printed time of day the "What happened" list uses offsets such as "+20 ms", in ms. An event that
- * happens later than that is labelled with its own time of day. Applies only to real logs.
+ * The largest relative time, such as "+20 ms", that the "What happened" list prints for real logs, in ms. Beyond this,
+ * the list prints a time of day and counts from there.
  */
 const maxRelativeMs = 5000;
 

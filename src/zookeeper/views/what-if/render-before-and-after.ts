@@ -118,7 +118,10 @@ function columnOf({ explanation, result }: ExplainedRun, words: WhyNotMessages):
   ]);
 }
 
-/** Names what decided who leads. `fields` has the names of the fields of a vote. */
+/**
+ * Returns a short reason why the leader won, such as the label for "zxid". `fields` has the display labels for
+ * peerEpoch, zxid and sid.
+ */
 function byText(
   { answer }: Explanation,
   { whatIf }: WhyNotMessages,

@@ -49,9 +49,9 @@ export function describeSettledWrites({ batches, serving }: Section, context: Za
   }
 
   /**
-   * Checks whether it is known if these writes were committed. It is known if they were proposed during the trace. For
-   * earlier writes, the scenario must give the last committed zxid. An initial leader is also enough, because the
-   * writes that a quorum has then count as committed.
+   * Returns true if the commit status of these writes is known. It is always known for writes proposed during the
+   * trace. For earlier writes, the scenario must specify either the last committed zxid or an initial leader. With an
+   * initial leader, a write counts as committed if a quorum has it.
    */
   function isCommitStatusKnown({ proposed }: Batch): boolean {
     const { leader, committed } = context.cluster;

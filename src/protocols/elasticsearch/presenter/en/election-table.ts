@@ -52,7 +52,8 @@ export const en = {
     round({ sids, sees: visibleNodes, versions, chosen, why, need }, isNew) {
       if (why === "too-few") {
         if (!isNew("too few")) return undefined;
-        // A master-eligible node always sees itself, so the nodes that are missing from the list are not eligible.
+        // `visibleNodes` lists the master-eligible nodes that the nodes in `sids` can see. An eligible node always sees
+        // itself. So a node that is missing from `visibleNodes` is a data-only node.
         const dataOnly = sids.filter((sid) => !visibleNodes.includes(sid));
         const notCounted =
           dataOnly.length === 0

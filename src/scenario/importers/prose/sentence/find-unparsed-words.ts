@@ -25,8 +25,8 @@ export interface WordUsage {
 export interface UnparsedWord {
   readonly word: Token;
   /**
-   * True if the word's clause seems to be only a remark, because it mentions no event such as a crash. An example is
-   * "S1 does not change its vote".
+   * True if this unparsed word seems to be part of a mere remark, such as "S1 does not change its vote". A clause
+   * counts as a remark if it mentions no event such as a crash.
    */
   readonly isRemark: boolean;
 }

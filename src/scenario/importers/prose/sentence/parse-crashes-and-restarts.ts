@@ -82,8 +82,8 @@ export function readLoss(state: ParserState): void {
   while (state.words[state.at]?.kind === "it") state.at++;
   const isLeader = state.words.slice(state.at, state.at + 3).some(({ kind }) => kind === "leader");
   if (!parseServerReference(state.words, state.at) && !isLeader) {
-    // No server follows the word "loses". Reject a sentence such as "S3 loses its rack", because the effect on S3 is
-    // unknown.
+    // The thing that is lost is not a server, as in "S3 loses its rack". The parser cannot tell what that does to S3,
+    // so it rejects the sentence.
     if (isNamed(state.subject)) state.refuse();
     return;
   }

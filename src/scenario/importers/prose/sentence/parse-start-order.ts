@@ -42,8 +42,8 @@ export function readStart(state: ParserState): void {
           ? "first"
           : undefined;
     const following = subject && subject.any === undefined ? undefined : parseServerReference(state.words, state.at);
-    // The servers may be named after the verb, as in `3 servers: start S1, then S2`. Record the count ("3 servers")
-    // first, because S1 now becomes the subject.
+    // In `3 servers: start S1, then S2`, the sentence's subject changes here from "3 servers" to S1. Finish the old
+    // subject first, so that "3 servers" is recorded as the ensemble size.
     if (following) finishSubject(state);
     const who = following?.found ?? subject;
     state.at = following?.next ?? state.at;

@@ -185,8 +185,8 @@ export function finishSubject(state: ParserState): void {
     !state.facts.some((fact) => fact.end > state.subjectOffset)
   )
     state.addAboutSubject({ says: "up", who: subject });
-  // Keep the position of an unknown word if no server has been named yet. In `a fire destroys S3`, the unknown words
-  // come before S3, and the sentence must still be rejected.
+  // Unknown words belong to the subject that ends here, so forget them. But if there was no subject yet, they belong to
+  // the next one. In `a fire destroys S3`, the parser must remember that it did not understand what happens to S3.
   if (subject !== undefined) state.unknownWordOffset = undefined;
   state.subject = undefined;
   state.subjectWords = [];
