@@ -55,7 +55,7 @@ describe("the built program", () => {
   });
 
   test.each(["simulate", "table"])("%s refuses a directory", async (command) => {
-    const refused = { code: 2, out: "", err: "zk-elect: .: is a directory; expected a file\n" };
+    const refused = { code: 2, out: "", err: "zk-elect: .: this path is a directory; expected a file\n" };
     expect(await runProgram([command, "."])).toEqual(refused);
   });
 

@@ -49,15 +49,17 @@ describe("the reported differences", () => {
   test("name the protocols that lack a majority and those that do not need one", () => {
     const none = { leader: null, up: [1, 2] };
     expect(describeDifferences(row("zookeeper", none), row("raft", none))).toEqual([
-      "zookeeper and raft have no leader: 2 of 5 servers are up, and 3 are needed.",
+      "The zookeeper and raft protocols have no leader: 2 of 5 servers are up, and 3 are needed.",
     ]);
     expect(
       describeDifferences(row("zookeeper", none), row("curator", { leader: 1, up: [1, 2], service: true })),
     ).toEqual([
-      "zookeeper has no leader: 2 of 5 servers are up, and 3 are needed. curator does have a leader, because it needs no majority: its servers are clients of a separate ZooKeeper ensemble.",
+      "The zookeeper protocol has no leader: 2 of 5 servers are up, and 3 are needed. The curator protocol still has a leader. Its servers need no majority, because they are clients of a separate ZooKeeper ensemble.",
     ]);
     // Enough servers are up, so the server counts do not explain the missing leader.
-    expect(describeDifferences(row("zookeeper"), row("raft", { leader: null }))).toEqual(["raft has no leader."]);
+    expect(describeDifferences(row("zookeeper"), row("raft", { leader: null }))).toEqual([
+      "The raft protocol has no leader.",
+    ]);
   });
 
   test("name the protocols that wait for a session to expire", () => {
@@ -68,10 +70,10 @@ describe("the reported differences", () => {
       row("curator", { ...waiting, withoutLeaderMs: 6001 }),
     ];
     expect(describeDifferences(...rows)).toEqual([
-      "curator waits for the failed server's ZooKeeper session to expire (see the sessionTimeout setting).",
+      "The curator protocol waits for the failed server's ZooKeeper session to expire (see the sessionTimeout setting).",
     ]);
     expect(describeDifferences(...rows, row("znode-race", { ...waiting, withoutLeaderMs: 6003 }))[0]).toMatch(
-      /^curator and znode-race wait /,
+      /^The curator and znode-race protocols wait /,
     );
     expect(findDifferences(rows, cluster)[1]).toEqual({
       kind: "sessions",
@@ -94,7 +96,7 @@ describe("the reported differences", () => {
     const split = found()[1];
     expect(split).toMatchObject({ kind: "nobody", split: true, believing: [{ protocols: ["raft"], is: [5] }] });
     expect(split && formatDifference(split, compareMessagesOf("en"))).toBe(
-      "zookeeper and raft have no leader: no side of the split network has a majority.",
+      "The zookeeper and raft protocols have no leader: no side of the split network has a majority.",
     );
     expect(found()[2]).toMatchObject({ kind: "times", shortest: { is: 4 }, longest: { is: 12 }, all: false });
     expect(found({ heal: true })[1]).toMatchObject({ kind: "nobody", split: false });
@@ -131,7 +133,7 @@ describe("the reported differences", () => {
         lasting("kafka-controller", 2),
       ),
     ).toEqual([
-      "With raft and kafka-controller, the other servers reject the old leader. With znode-race, an old leader can still write to other systems, so those systems must reject its writes (fencing). With elasticsearch, the old and the new master both keep working if the minimum_master_nodes setting is less than a majority of the nodes.",
+      "In the raft and kafka-controller protocols, the other servers reject the old leader. In the znode-race protocol, an old leader can still write to other systems, so those systems must reject its writes (fencing). In the elasticsearch protocol, the old and the new master both keep working if the minimum_master_nodes setting is less than a majority of the nodes.",
     ]);
     // The overlap is brief, because the old master steps down regardless of minimum_master_nodes.
     expect(describeDifferences(row("zookeeper"), row("elasticsearch", { twoLeadersMs: 4 }))).toEqual([]);
@@ -175,7 +177,7 @@ describe("the reported differences", () => {
       { leader: null, runs: 1 },
     ];
     expect(describeDifferences(row("zookeeper"), row("raft", { runs: { ...runs, leaders } }))).toEqual([
-      "The leader varies from run to run with raft: the counts below show how often each server won.",
+      "In the raft protocol, the leader varies from run to run. The counts below show how often each server won.",
     ]);
     // The leader varies, so the differences must not claim that only S2 was eligible.
     const several = row("znode-race", { eligible: [1, 2] });

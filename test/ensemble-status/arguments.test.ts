@@ -41,8 +41,8 @@ test.each([
 
 test.each([
   [["--key", "store.jks"], "--key needs --cert"],
-  [["--ca", "store.jks"], "store.jks: has no CERTIFICATE block"],
-  [["--cert", "cert.pem"], "cert.pem: has no PRIVATE KEY block"],
+  [["--ca", "store.jks"], "store.jks: this file has no CERTIFICATE block"],
+  [["--cert", "cert.pem"], "cert.pem: this file has no PRIVATE KEY block"],
 ])("the TLS options %j are rejected", async (args, message) => {
   const world = { network: fakeNetwork({}), files: { "store.jks": "x", "cert.pem": "-----BEGIN CERTIFICATE-----" } };
   expect(await runAndGetErrors(["status", "zk1", ...args], world)).toEqual([expect.stringContaining(message)]);

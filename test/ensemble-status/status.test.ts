@@ -94,9 +94,9 @@ describe("a healthy ensemble", () => {
       This is uncertain. The server ids (sids) are not known. The ensemble may have
       more members than you listed.
 
-      To see the server ids, add conf to 4lw.commands.whitelist, or give a zoo.cfg or
-      the AdminServer URLs.
-      A network partition takes about syncLimit ticks to show in this report.
+      To see the server ids, run status with a zoo.cfg or the AdminServer URLs. Or
+      allow the conf command in the servers' 4lw.commands.whitelist.
+      A network partition takes about one syncLimit timeout to show in this report.
       "
     `);
   });
@@ -349,7 +349,7 @@ describe("--format yaml", () => {
   test("writes nothing without a leader", async () => {
     expect(await yaml({ zk1, zk2 })).toMatchObject({
       out: "",
-      err: expect.stringContaining("cannot write a scenario"),
+      err: expect.stringContaining("cannot export the ensemble as a scenario"),
       code: 4,
     });
   });

@@ -57,7 +57,7 @@ const cases: [about: string, scenario: string[], en: string, zhCN: string, zhTW:
   [
     "a leader that is cut off by a partition",
     [...leader3, "steps: [{ partition: [[1, 2], [3]] }]"],
-    "S3  a network partition blocked its vote. Its vote would have won (zxid 9 > 8)",
+    "S3  a network partition blocked its vote. Its vote would have won, because zxid 9 > 8",
     "S3  没有收到它的选票：网络分区把它隔开了（如果收到，它会胜出，zxid 9 > 8）",
     "S3  沒有收到它的選票：網路分割把它隔開了（如果收到，它會勝出，zxid 9 > 8）",
   ],
@@ -71,7 +71,7 @@ const cases: [about: string, scenario: string[], en: string, zhCN: string, zhTW:
   [
     "a paused leader",
     [...leader3, "steps: [{ pause: [3] }]"],
-    "S1 and S2 hear nothing from leader S3 for syncLimit ticks and go LOOKING, 10000 ms into this step. They enter election epoch 2 (n.round in logs; 选举轮次).",
+    "S1 and S2 hear nothing from leader S3 until the syncLimit timeout expires, and go LOOKING, 10000 ms after this step begins. They enter election epoch 2 (n.round in logs; 选举轮次).",
     "S1、S2 在 syncLimit 个 tick 内没有收到 Leader S3 的消息，在这一步开始 10000 ms 后进入 LOOKING，当前是选举轮次 2（electionEpoch，日志中的 n.round）。",
     "S1、S2 在 syncLimit 個 tick 內沒有收到 Leader S3 的訊息，在這一步開始 10000 ms 後進入 LOOKING，目前是選舉輪次 2（electionEpoch，日誌中的 n.round）。",
   ],
@@ -92,7 +92,7 @@ const cases: [about: string, scenario: string[], en: string, zhCN: string, zhTW:
   [
     "groups without a quorum",
     groups,
-    "There is no leader: the running servers (S1 and S2) have a majority in 1 of 3 server groups, but a quorum is 2 groups. In group 1, the running servers have a majority (voting weight 1 of 1). In group 2, they have no majority (voting weight 1 of 2, 2 needed). In group 3, they have no majority (voting weight 0 of 1, 1 needed).",
+    "There is no leader: the running servers (S1 and S2) have a majority in only 1 of the 3 server groups, and a quorum needs 2. The voting weight of the running servers is 1 of 1 in group 1 (a majority), 1 of 2 in group 2 (2 needed) and 0 of 1 in group 3 (1 needed).",
     "没有 Leader：在线的服务器（S1、S2）只能凑成 1/3 组，需要 2 组（组 1 的权重为 1/1，需要 1；组 2 的权重为 1/2，需要 2；组 3 的权重为 0/1，需要 1）。",
     "沒有 Leader：在線的伺服器（S1、S2）只能湊成 1/3 組，需要 2 組（組 1 的權重為 1/1，需要 1；組 2 的權重為 1/2，需要 2；組 3 的權重為 0/1，需要 1）。",
   ],

@@ -21,7 +21,7 @@ test.each([
     "servers: 5\ntitle: Why: the votes\n",
     "2:8: the line has a second colon; put quotes around a value that contains a colon",
   ],
-  ["servers:\n- sid: 1\n zxid: 8\n", "3:1: not indented like the lines around it"],
+  ["servers:\n- sid: 1\n zxid: 8\n", "3:1: this line is not indented like the lines around it"],
   ["servers:\n-{ sid: 1 }\n-{ sid: 2 }\n", '2:1: no space after the dash; expected "- "'],
   ["servers: 5\nleader: {{ leader }}\n", '2:10: not valid YAML: "{" is not expected here'],
   ["servers: 5\nsteps: [{ fail: [3] }]]\n", '2:23: not valid YAML: "]" is not expected here'],

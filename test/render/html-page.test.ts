@@ -117,5 +117,5 @@ test("explain adds its explanation to the same page, for both a scenario and its
     expect(why?.["zh-CN"]).toMatch(/^S2 当选 Leader/);
   }
   const { code, err } = await run(["explain", "--what-if", "4.zxid=9", "-f", "html"]);
-  expect([code, err]).toEqual([2, "zk-elect: --what-if: cannot be used with --format html\n"]);
+  expect([code, err]).toEqual([2, "zk-elect: --what-if: this cannot be used with --format html\n"]);
 });

@@ -41,5 +41,5 @@ test("if a server with a higher zxid loses, the slide gives the reason and omits
   const svg = await slideOf("partition");
   expect(svg).toContain("Why not S2, whose zxid is higher? It was cut off");
   expect(svg).not.toContain("then the higher zxid");
-  expect(svg).toContain("Solid blue: the leader at the end. Solid orange: the smallest gap in epoch, zxid or sid.");
+  expect(svg).toContain("Solid blue: the leader at the end. Solid orange: the closest comparison that a vote won.");
 });

@@ -165,7 +165,7 @@ describe("discovery", () => {
 
 describe("synchronization", () => {
   test("shows how and why each follower is synchronized, and which have acknowledged and are serving", () => {
-    expect(linesBetween(textOf(deposed(), { selection: phases }), "Synchronization", "leftover copy")).toEqual([
+    expect(linesBetween(textOf(deposed(), { selection: phases }), "Synchronization", "copy that remains")).toEqual([
       "Synchronization  leader S2 has all transactions up to zxid 1:8",
       "┌──────────┬─────┬────────────────────────────┬─────────┬─────┬─────┐",
       "│ server   │ had │ mode, why                  │ gets    │ has │ ACK │",
@@ -179,7 +179,7 @@ describe("synchronization", () => {
       "S1, S2 and S4 save epoch 2 in the currentEpoch file and acknowledge the leader's",
       "NEWLEADER message. That is a quorum (3 of 5). They serve clients in epoch 2.",
       "The transactions with zxids 1:9–1:10 are lost: leader S2 serves clients without",
-      "them. A leftover copy remains only on S3.",
+      "them. The leader ignores the copy that remains on S3.",
     ]);
   });
 
@@ -219,7 +219,7 @@ describe("synchronization", () => {
     ],
     [
       { mode: "TRUNC", why: "diverged", discarded: ["1:9"], received: ["2:1"] },
-      "TRUNC, has 1 extra write, lacks others",
+      "TRUNC, has 1 extra write, lacks newer ones",
     ],
     [
       { mode: "SNAP", why: "too-far", zxid: "2:0", received: ["1:1"] },
@@ -227,7 +227,7 @@ describe("synchronization", () => {
     ],
     [
       { mode: "SNAP", why: "too-far", zxid: "1:0", from: "0:0" },
-      "SNAP, the leader has no recent transactions to send (its zxid is 1:0)",
+      "SNAP, the leader (zxid 1:0) has no recent transactions to send",
     ],
     [{ mode: "SNAP", why: "too-far" }, "SNAP, too far behind to get transactions one by one"],
     [{ mode: "SNAP", why: "unknown" }, "SNAP, history unknown"],
@@ -289,7 +289,7 @@ describe("broadcast", () => {
         "",
       ].join("\n"),
     );
-    expect(text).toContain("S3 drops zxids 1:9–1:10 (TRUNC).\n");
+    expect(text).toContain("S3 drops the transactions with zxids 1:9–1:10 (TRUNC).\n");
     expect(text).not.toContain("Discovery");
   });
 
@@ -301,7 +301,9 @@ describe("broadcast", () => {
       ...elected.map((event) => (event.type === "vote" && event.sid === 2 ? initial(1, 2, "1:9", 1) : event)),
     ];
     const text = textOf(roundLogFromEvents(head, states, ...carried), { selection: phases });
-    expect(text).toContain("The transaction with zxid 1:9 is committed now, because leader S2 has it in its\nhistory.");
+    expect(text).toContain(
+      "Leader S2 now commits the transaction with zxid 1:9, because a new leader\ncommits everything in its log.",
+    );
     expect(text).toContain("Step 1 of 2: 1 transaction is written, but only S2");
   });
 });

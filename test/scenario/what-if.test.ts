@@ -62,7 +62,7 @@ test.each([
   ["4.color=9", '--what-if: unknown field "color"; known: zxid, epoch, electionEpoch, weight, group, role, up, down'],
   ["4.zxid", "--what-if: 4.zxid: no value was given for this field; expected a value"],
   ["4.role=", "--what-if: 4.role: no value was given for this field; expected a value"],
-  ["4.up=1", '--what-if: 4.up: this change takes no value, found "1"'],
+  ["4.up=1", '--what-if: 4.up: the changes up and down take no value, found "1"'],
   ["4.zxid=-1", '--what-if: 4.zxid: expected a zxid (an integer, "0x…" or "epoch:counter"), found "-1"'],
   [
     "4.zxid=18446744073709551616",
@@ -74,8 +74,8 @@ test.each([
     "start=",
     '--what-if: start: expected a start order such as 1,2,3 (one after another) or 1+2,3 (S1 and S2 together, then S3), found ""',
   ],
-  ["4.zxid=9 4.zxid=8", "--what-if: more than one of your changes sets 4.zxid; keep only one of them"],
-  ["4.up 4.down", "--what-if: more than one of your changes sets 4.up/.down; keep only one of them"],
+  ["4.zxid=9 4.zxid=8", "--what-if: 4.zxid is changed more than once; keep only one of these changes"],
+  ["4.up 4.down", "--what-if: 4.up/.down is changed more than once; keep only one of these changes"],
   [
     "4.\u001b[31m=9",
     '--what-if: unknown field "\\u001b[31m"; known: zxid, epoch, electionEpoch, weight, group, role, up, down',
@@ -101,7 +101,7 @@ test.each([
   [
     "five-server-restart",
     "start=1,2,3",
-    "--what-if: start: the start order cannot be changed, because the scenario has no start step. Server 3 is already the leader when the scenario begins. Mark a server as up or down instead",
+    "--what-if: start: the scenario has no start order to change, because server 3 is the leader from the beginning. You can still change which servers are up or down",
   ],
   ["no-quorum", "1.down 2.down", "--what-if: no server is left to start"],
 ])("%s cannot be changed by %j", async (name, text, problem) => {

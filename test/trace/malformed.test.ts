@@ -58,10 +58,10 @@ describe("input that is not a trace", () => {
     ["empty input", "", /^1:: the trace is empty/],
     ["blank lines", "\n \n", /^1:: the trace is empty/],
     ["an empty array", "[]", /^1:: the trace is empty/],
-    ["JSON of another kind", '{"servers":[{"sid":1}]}\n', /^1:: not a trace/],
-    ["an array of other objects", '[{"a":1},{"b":2}]', /^1:: not a trace/],
-    ["an array of numbers", "[1,2]", /^1:: not a trace/],
-    ["YAML", "servers: 5\n", /^1:: not a trace/],
+    ["JSON of another kind", '{"servers":[{"sid":1}]}\n', /^1:: this input is not a trace/],
+    ["an array of other objects", '[{"a":1},{"b":2}]', /^1:: this input is not a trace/],
+    ["an array of numbers", "[1,2]", /^1:: this input is not a trace/],
+    ["YAML", "servers: 5\n", /^1:: this input is not a trace/],
     ["an event without a header", `${textLines[1]}\n`, /^1:: the trace is missing its header line/],
   ])("is rejected: %s", async (_, input, expected) => {
     expect(await readTraceError(input)).toMatch(expected);
@@ -81,7 +81,7 @@ describe("input that is not a trace", () => {
 
   test("anything after the result is rejected", async () => {
     expect(await readTraceError(`${text}${textLines[1]}\n`)).toMatch(
-      new RegExp(`^${count + 1}:: found more text after the line of type "result"`),
+      new RegExp(`^${count + 1}:: the trace continues after its "result" line`),
     );
     expect(await readTraceError(`${text}what?\n`)).toMatch(new RegExp(`^${count + 1}:: this line is not JSON`));
     expect(await readTraceError(`[${textLines.join(",")}] more`)).toMatch(/^1:: this line is not JSON/);

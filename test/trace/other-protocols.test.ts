@@ -97,7 +97,7 @@ describe("a trace of another protocol", () => {
     [
       "an event after the result",
       `${text}${receivedLine}`,
-      '8:: found more text after the line of type "result", which must be the last line of a trace',
+      '8:: the trace continues after its "result" line, which must be the last line',
     ],
     ["a missing protocol-specific field", text.replace(',"text":"hi"', ""), "5:text: this field is missing"],
     ["an invalid protocol-specific field", text.replace('"zookeeper","text"', '"dog","text"'), /^5:from: expected /],

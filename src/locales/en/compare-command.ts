@@ -22,34 +22,38 @@ function formatProtocolGroups<T>(groups: readonly Group<T>[], text: (is: T) => s
   return groups.map(({ protocols, is }) => `${list(protocols)} ${text(is)}`).join("; ");
 }
 
+/** Returns a phrase such as "raft protocol" or "zookeeper and raft protocols". */
+const nameProtocols = (protocols: readonly string[]) =>
+  `${list(protocols)} ${pluralForm(protocols, "protocol", "protocols")}`;
+
 function shortText({ unit, have, need, of: total }: Support): string {
   return unit === "groups"
-    ? `enough servers are up in ${have} of ${plural(total, "server group")}, but a quorum needs ${plural(need, "group")}`
+    ? `a quorum needs ${need} of ${plural(total, "server group")}, but enough servers are up in ${have === 0 ? "none" : `only ${have}`} of them`
     : `${have} of ${total} servers are up, and ${need} are needed`;
 }
 
 const difference: DifferenceMessages = {
   nobody: ({ without, short, split, elsewhere }) => {
     const why = short ? shortText(short) : split && "no side of the split network has a majority";
-    const text = `${list(without)} ${pluralForm(without, "has", "have")} no leader${why ? `: ${why}` : ""}.`;
+    const text = `The ${nameProtocols(without)} ${pluralForm(without, "has", "have")} no leader${why ? `: ${why}` : ""}.`;
     if (!short || elsewhere.length === 0) return text;
     return elsewhere.length === 1
-      ? `${text} ${list(elsewhere)} does have a leader, because it needs no majority: its servers are clients of a separate ZooKeeper ensemble.`
-      : `${text} ${list(elsewhere)} do have a leader, because they need no majority: their servers are clients of a separate ZooKeeper ensemble.`;
+      ? `${text} The ${nameProtocols(elsewhere)} still has a leader. Its servers need no majority, because they are clients of a separate ZooKeeper ensemble.`
+      : `${text} The ${nameProtocols(elsewhere)} still have a leader. Their servers need no majority, because they are clients of a separate ZooKeeper ensemble.`;
   },
   sessions: ({ waiting: { protocols } }) =>
-    `${list(protocols)} ${protocols.length === 1 ? "waits" : "wait"} for the failed server's ZooKeeper session to expire (see the sessionTimeout setting).`,
+    `The ${nameProtocols(protocols)} ${protocols.length === 1 ? "waits" : "wait"} for the failed server's ZooKeeper session to expire (see the sessionTimeout setting).`,
   two: ({ unguarded, refused, both }) =>
     [
-      ...(refused.length > 0 ? [`With ${list(refused)}, the other servers reject the old leader.`] : []),
+      ...(refused.length > 0 ? [`In the ${nameProtocols(refused)}, the other servers reject the old leader.`] : []),
       ...(unguarded.length > 0
         ? [
-            `With ${list(unguarded)}, an old leader can still write to other systems, so those systems must reject its writes (fencing).`,
+            `In the ${nameProtocols(unguarded)}, an old leader can still write to other systems, so those systems must reject its writes (fencing).`,
           ]
         : []),
       ...(both.length > 0
         ? [
-            `With ${list(both)}, the old and the new master both keep working if the minimum_master_nodes setting is less than a majority of the nodes.`,
+            `In the ${nameProtocols(both)}, the old and the new master both keep working if the minimum_master_nodes setting is less than a majority of the nodes.`,
           ]
         : []),
     ].join(" "),
@@ -65,7 +69,7 @@ const difference: DifferenceMessages = {
     ].join(" ");
   },
   chance: ({ protocols }) =>
-    `The leader varies from run to run with ${list(protocols.map(({ protocol }) => protocol))}: the counts below show how often each server won.`,
+    `In the ${nameProtocols(protocols.map(({ protocol }) => protocol))}, the leader varies from run to run. The counts below show how often each server won.`,
   watches: ({ groups }) => {
     const [herding, queueing] = groupByWatchPattern(groups);
     return `With ${list(herding)}, all servers watch one znode, and all wake up when it is deleted (herd effect). With ${list(queueing)}, each server watches only the znode of the server before it in the queue.`;
@@ -94,8 +98,8 @@ export const en = {
     without: "time in which no server believed it was the leader",
     service: "time after a failure in which no leader could do its work",
     two: "time in which more than one server believed it was the leader",
-    eligible: 'who could have been elected; "-" if the leader was not replaced',
-    write: "writes that were not committed when the leader failed",
+    eligible: 'servers that could have won; "-" if the leader was not replaced',
+    write: "the result for writes that were not committed when the leader failed",
     writes: {
       none: '"-" means that there were no such writes',
       outside: '"elsewhere" means that the protocol only elects a leader, and the application stores the data',
@@ -147,9 +151,9 @@ export const en = {
 
   runs: (count: number, first: number, last: number) =>
     count === 1 ? `1 run, seed ${first}` : `${count} runs, seeds ${first} to ${last}`,
-  medianAndWorst: "median / worst, times in ms",
+  medianAndWorst: "cells show median / worst, times in ms",
   single: (protocols: readonly string[]) =>
-    `This scenario involves no randomness for ${list(protocols)}, so one run is enough.`,
+    `This scenario involves no randomness for the ${nameProtocols(protocols)}, so one run is enough.`,
   /**
    * Says that the random seed made no difference for these protocols: `compare --runs` got the same result with every
    * seed.
@@ -167,7 +171,7 @@ export const en = {
 
   running: (protocol: string, done: number, total: number) => `${protocol}: ${done} of ${total} runs`,
   leftOut: (protocol: string, why: string) =>
-    `note: ${protocol} is skipped, because it cannot run this scenario (${why})`,
+    `note: ${protocol} is skipped, because it cannot run this scenario: ${why}`,
 };
 
 /** The `compare` messages that every language must provide. */

@@ -12,7 +12,9 @@ import {
   capitalize,
   duration,
   explainUnknownQuorum,
+  formatNeededGroups,
   formatSupport,
+  formatTooFewGroups,
   list,
   plural,
   pluralForm,
@@ -66,9 +68,9 @@ function passedOverText(sid: number, leader: number, why: PassedOverReason): str
     case "led":
       return `It came back after S${leader} was elected, so its own vote changes nothing. ${staysLeader}`;
     case "early":
-      return `The vote of S${sid} reached S${leader} too early, while S${leader} was still FOLLOWING. S${leader} was later elected without counting that vote.`;
+      return `S${sid} voted too early: S${leader} was still FOLLOWING, and only LOOKING servers count votes. S${leader} was later elected without that vote.`;
     case "leading":
-      return `S${sid} already considered itself the leader and was waiting for followers, so it was not voting when S${leader} was elected.`;
+      return `S${sid} believed that it had won, so it had stopped voting. It was waiting for followers when S${leader} was elected.`;
     case "uncounted":
       return `S${leader} already had a majority, and decided without counting the vote of S${sid}.`;
     case "weightless":
@@ -76,7 +78,7 @@ function passedOverText(sid: number, leader: number, why: PassedOverReason): str
     case "slow":
       return `The vote of S${sid} takes ${formatSpan(why.latency, " to ")} ms to reach S${leader}, and S${leader} decided without it.`;
     case "cut-off":
-      return `It was cut off: its side of the network has only ${formatSupport(why.side)}${why.side.unit === "votes" ? " votes" : ""}.`;
+      return `It was cut off: its side of the network has ${why.side.unit === "votes" ? `only ${formatSupport(why.side)} votes` : formatTooFewGroups(why.side)}.`;
   }
 }
 
@@ -102,11 +104,11 @@ function doubtText({ why, empty, isOddStart }: PossiblyConfirmedWrites, count: n
   const they = pluralForm(count, "it", "they");
   switch (why) {
     case "observer":
-      return `Clients were told that ${theWrites} succeeded: an observer had ${them(count)}, and observers get a write only after it is committed. A real ensemble cannot reach this scenario's initial state.`;
+      return `An observer had ${theWrites}, and observers get only committed writes. So clients were told that ${they} succeeded. Note that the scenario starts in a state that a real ensemble cannot reach.`;
     case "quorum":
-      return `A quorum had ${theWrites}, so clients may have been told that ${they} succeeded.${isOddStart ? " A real ensemble can reach this scenario's initial state only through a bug such as ZOOKEEPER-4643." : ""}`;
+      return `A quorum had ${theWrites}, so clients may have been told that ${they} succeeded.${isOddStart ? " Note that the scenario starts in a state that a real ensemble can reach only through a bug such as ZOOKEEPER-4643." : ""}`;
     case "members":
-      return `Clients may have been told that ${theWrites} succeeded. ${shortServers(empty)} had no data and may be new to the ensemble, and a quorum of the other servers had ${them(count)}.`;
+      return `Clients may have been told that ${theWrites} succeeded. ${shortServers(empty)} had no data, and may have joined the ensemble later. Among the other servers, a quorum had ${theWrites}.`;
   }
 }
 
@@ -151,8 +153,7 @@ function stepText(action: StepAction, leader: number | undefined): string {
   if (restart) return act(restart, "is back", "are back");
   if (pause) return act(pause, "pauses", "pause");
   if (resume) return act(resume, "continues", "continue");
-  if (wipe)
-    return `${shortServers(extractNumbers(wipe))} ${pluralForm(extractNumbers(wipe), "gets an empty disk", "get empty disks")}`;
+  if (wipe) return act(wipe, "loses its data", "lose their data");
   if (cut) return `messages ${formatLinks(parseLinkNames(cut))} stop`;
   if (heal) return "the network heals";
   if (wait !== undefined) return `${Number(wait)} ms pass`;
@@ -210,7 +211,7 @@ export const en = {
   /** The legend of the election picture: what a solid blue and a solid orange shape mean. */
   filled: {
     leader: "Solid blue: the leader at the end.",
-    comparison: "Solid orange: the smallest gap in epoch, zxid or sid.",
+    comparison: "Solid orange: the closest comparison that a vote won.",
   },
 
   // Labels for the rows of the election table.
@@ -268,7 +269,7 @@ export const en = {
   shortCells: (parts: readonly string[]) => `In the cells below, ${parts.join("; ")}.`,
   shortVote: (leader: number) => `"S${leader}" means a vote for S${leader}`,
   shortFollower: (arrow: string, leader: number) => `"${arrow}S${leader}" means FOLLOWING S${leader}`,
-  shortStates: "other states are abbreviated",
+  shortStates: "long state names are abbreviated",
   sides: (sides: readonly (readonly number[])[]) =>
     `the network splits: ${sides.map((side) => serverLabel(side)).join(" | ")}`,
 
@@ -294,7 +295,7 @@ export const en = {
     stays: (leader: number) => `S${leader} stays the leader`,
     is: (leader: number) => `S${leader} is the leader`,
     becomes: (leader: number) => `S${leader} becomes the leader`,
-    "becomes-again": (leader: number) => `a new election chooses S${leader} again`,
+    "becomes-again": (leader: number) => `S${leader} is later elected again`,
     "becomes-and-stays": (leader: number) => `S${leader} becomes and stays the leader`,
     last: (leader: number) => `S${leader} leads in the end`,
     "without-majority": (leader: number) => `S${leader} is LEADING, but no majority follows it`,
@@ -324,9 +325,10 @@ export const en = {
   needed: (
     voters: number,
     { observers, weightless }: { readonly observers: number; readonly weightless: readonly number[] },
-    { need, unit, of: total, guessed }: Support,
+    support: Support,
     groups: readonly (readonly number[])[],
   ) => {
+    const { need, unit, of: total, guessed } = support;
     const who = plural(voters, observers + weightless.length > 0 ? "voting server" : "server");
     if (guessed) return explainUnknownQuorum(voters, guessed);
     const aside = [
@@ -339,7 +341,7 @@ export const en = {
     ].join("");
     if (unit === "groups") {
       const which = groups.map((sids) => serverLabel(sids)).join(" | ");
-      return `${who} in ${plural(total, "group")} (${which}). A leader needs a majority of the votes, by weight, in ${pluralForm(need, "this group", `each of ${need} groups`)}.${aside}`;
+      return `${who} in ${plural(total, "group")} (${which}). A leader needs a weighted majority in ${total === 1 ? "this group" : formatNeededGroups(support)}.${aside}`;
     }
     return `${who}, so ${need} vote${pluralForm(need, " is", "s are")} needed.${aside}`;
   },
@@ -386,7 +388,7 @@ export const en = {
     ({
       peerEpoch: "Votes always changed to a server with a higher epoch",
       zxid: "Votes always changed to a server with a higher zxid",
-      sid: `Votes always changed to a higher sid, because the zxids were ${held === "nothing" ? "all 0" : "equal"}`,
+      sid: `Votes always changed to a higher server id, because the zxids were ${held === "nothing" ? "all 0" : "equal"}`,
       restart: "Votes changed only because a newer election had begun",
     })[rule],
   overlap: (sids: readonly number[], ms: number, isOver: boolean) =>
@@ -395,7 +397,7 @@ export const en = {
       : `${shortServers(sids)} are LEADING at the same time.`,
   /** Explains that two servers in state LEADING are not a split brain, because only one can have a majority. */
   overlapMeaning: (isLog: boolean) =>
-    `${isLog ? "If their server lists are the same, only" : "Only"} one of them can have a majority and commit writes. A leader without a majority gives up after initLimit or syncLimit.`,
+    `${isLog ? "If all servers have the same member list, only" : "Only"} one leader can have a majority and commit writes. A leader without a majority gives up after initLimit or syncLimit.`,
   lateVotes: (sids: readonly number[], leader: number, isPast: boolean) =>
     `The ${pluralForm(sids, "vote", "votes")} of ${shortServers(sids)} ${isPast ? "changed" : pluralForm(sids, "changes", "change")} nothing, because S${leader} ${isPast ? "was" : "is"} already the leader.`,
   passedOver: (sid: number, leader: number, by: BetterBy | undefined, why: PassedOverReason) => {
@@ -428,7 +430,7 @@ export const en = {
    * so the highest sid would win.
    */
   afterAnyWrite: (epoch: number, wins: number, isSame: boolean) =>
-    `If all voters had received a write in epoch ${epoch}, their zxids would be equal. The highest sid would then decide, so S${wins} would ${isSame ? "still " : ""}win.`,
+    `S${wins} would ${isSame ? "also win" : "win instead"} if all voters had received a write in epoch ${epoch}. Their zxids would then be equal, so the highest server id would decide.`,
   deleted: (written: WriteList, sids: readonly number[], doubt: PossiblyConfirmedWrites | undefined) => {
     const deletes = `${shortServers(sids)} ${pluralForm(sids, "deletes", "delete")} ${write(written)}`;
     return doubt

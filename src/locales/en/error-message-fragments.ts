@@ -82,7 +82,7 @@ export const phrases: MessagePartCatalog = {
    */
   system: (text) => text,
   ENOENT: "no such file or directory",
-  EISDIR: "is a directory; expected a file",
+  EISDIR: "this path is a directory; expected a file",
   EACCES: "permission denied",
   EPERM: "not permitted",
   ENOSPC: "no space left on device",

@@ -62,8 +62,8 @@ export const en: ErrorMessages = {
   noBlankBehindColon: (field) => `no space after "${field}:"; expected "${field}: "`,
   noBlankBehindDash: 'no space after the dash; expected "- "',
   equalsSign: (field) => `found "=" after ${field}; expected YAML syntax, "${field}: "`,
-  yamlTab: "indented with a tab; expected spaces",
-  yamlIndent: "not indented like the lines around it",
+  yamlTab: "this line is indented with a tab; expected spaces",
+  yamlIndent: "this line is not indented like the lines around it",
   yamlColon: "the line has a second colon; put quotes around a value that contains a colon",
   yamlQuote: "a quoted string has no closing quote",
   yamlBracket: (bracket) => `a closing ${bracket} is missing before this position`,
@@ -73,10 +73,10 @@ export const en: ErrorMessages = {
   yamlComma: "a comma is missing before this position",
   aliasesForTooMuch: "not valid YAML: too many nested aliases",
   aliasInItself: "not valid YAML: an alias refers to the node that contains it",
-  deepYaml: (max) => `more than ${max} levels deep`,
+  deepYaml: (max) => `this input is nested more than ${max} levels deep`,
   commentOrServer: (row) =>
     `the row ${row} could be a server or a comment. If it is a server, remove the "#". If it is a comment, add a space after the "#"`,
-  secondTable: "found a second table; expected only one per file",
+  secondTable: "found a second table of servers; expected only one per file",
   secondDocument: "found a second YAML document; expected only one scenario per file",
   givenTwice: (field) => `field ${field} is given twice`,
   maybeZxids: (column) =>
@@ -85,7 +85,7 @@ export const en: ErrorMessages = {
   // Errors in a scenario's fields and values.
   unknown: (kind, word) => `unknown ${kind} ${word}`,
   unknownOf: (kind, word, known) => `unknown ${kind} ${word}; known: ${known.join(", ")}`,
-  fieldOf: (field, owner) => `unknown field ${field}; it belongs in ${owner}`,
+  fieldOf: (field, owner) => `the field ${field} is not allowed at the top level; it belongs inside ${owner}`,
   unknownNear: (kind, word, words) => `unknown ${kind} ${word}; ${didYouMean(words)}`,
   electsBy: (system, protocol) =>
     `unknown protocol ${system}; its election is based on ${protocol}, so use ${protocol} instead`,
@@ -123,7 +123,7 @@ export const en: ErrorMessages = {
     `${list(containers)} have server lists that differ for ${servers(sids)}; use the same list everywhere`,
   podsUnlisted: (replicas, listed) =>
     `the replicas field asks for ${replicas} pods, but the server list names only ${listed} of them; make the two numbers match`,
-  sidTaken: (sid, by) => `sid ${sid} is already used by ${formatPart(by)}`,
+  sidTaken: (sid, by) => `server id ${sid} is already used by ${formatPart(by)}`,
   onlyObservers: "every server is an observer; expected at least one participant",
   observerWith: (sid, field) => `server ${sid} is an observer; only participants have a ${field}`,
   groupless: (sids) =>
@@ -140,7 +140,8 @@ export const en: ErrorMessages = {
     `expected zxid ${expected} as the first transaction of epoch ${epoch}, found zxid ${zxid}`,
   otherThanLog: (zxid, last) =>
     `the zxid field is ${zxid}, but the server's transaction log ends at zxid ${last}; set the field to ${last}, or remove it`,
-  snapshotAhead: (snapshot, zxid) => `the snapshot goes up to zxid ${snapshot}, but the server's last zxid is ${zxid}`,
+  snapshotAhead: (snapshot, zxid) =>
+    `the snapshot (zxid ${snapshot}) must not be newer than the server's last write (zxid ${zxid})`,
   snapshotGap: (expected, first, snapshot) =>
     `the snapshot ends at zxid ${snapshot}, but the log begins at ${first}, which leaves a gap; the snapshot must reach at least ${expected}`,
   committedNowhere: (zxid) => `zxid ${zxid} is marked as committed, but no server has it`,
@@ -169,7 +170,7 @@ export const en: ErrorMessages = {
   serversElsewhere: (file) => `the servers are listed in another file, ${file}; pass that file instead`,
   sidAfterDot: (max) => `expected a server id from 0 to ${max} after "server."`,
   groupAfterDot: (max) => `expected a group number from 0 to ${max} after "group."`,
-  sidOnLine: (sid, line) => `sid ${sid} is already used by line ${line}`,
+  sidOnLine: (sid, line) => `server id ${sid} is already used on line ${line}`,
   groupAgain: (group) => `group ${group} is already defined`,
   twiceInGroup: (sid) => `server ${sid} is in this group twice`,
   inOtherGroup: (sid, group) => `server ${sid} is already in group ${group}`,
@@ -179,13 +180,13 @@ export const en: ErrorMessages = {
   // limits of the simulation.
   listedTwice: (sid) => `server ${sid} is in this list twice`,
   startUnclear: (found) =>
-    `${formatPart(found)} is ambiguous; write start: [1, 2] to start servers together, or one start step per server to start them in turn`,
+    `${formatPart(found)} is ambiguous. To start the servers together, write start: [1, 2]. To start them in turn, use one step per server`,
   alreadyUp: (sid) => `server ${sid} is already up`,
   alreadyDown: (sid) => `server ${sid} is already down`,
   alreadyPaused: (sid) => `server ${sid} is already paused`,
   notStarted: (sid) => `server ${sid} has not started`,
   isDown: (sid) => `server ${sid} is down`,
-  isUp: (sid) => `server ${sid} has not crashed; it is up`,
+  isUp: (sid) => `server ${sid} must be down for this step, but it has not crashed`,
   isNotPaused: (sid) => `server ${sid} is not paused`,
   startInstead: (sid, word = "start") => `server ${sid} has not started yet; to start it, use ${word}`,
   resumeInstead: (sid, word = "resume") =>
@@ -206,9 +207,10 @@ export const en: ErrorMessages = {
   leaderStarts: (sid, by) =>
     `server ${sid} is the initial leader, so it is already up and ${formatPart(by)} cannot start it; remove either ${formatPart(by)} or the initial leader`,
   unclearSentence: (found) =>
-    `${found} is not understood; reword it, or use flags, as in this unrelated example: ${flagExample}`,
+    `${found} is not understood; reword it, or use flags. A command with flags looks like this: ${flagExample}`,
   whichUnsaid: (found) => `${found} does not say which servers are meant; name them by their ids`,
-  tooMuchSaid: (max) => `the text has more than ${max} statements about the servers; shorten it, or write it as steps`,
+  tooMuchSaid: (max) =>
+    `the text has more than ${max} statements about the servers; shorten it, or write a YAML scenario instead`,
   tooWordy: (max) =>
     `this input has more than ${max} characters, too many for a scenario written in sentences; shorten it`,
   leaderUnsaid: "the text does not name the leader; add, for example: S3 is the leader.",
@@ -224,7 +226,7 @@ export const en: ErrorMessages = {
 
   // Errors in command-line arguments, and in the logs and archives that the arguments name.
   noServers: "no servers given; pass --servers, a file, or the name of a built-in scenario",
-  flagTwice: (first, second) => `is given twice, as ${first} and as ${second}; give it only once`,
+  flagTwice: (first, second) => `this option is given twice, as ${first} and as ${second}; give it only once`,
   valueCount: (values, servers, sids) =>
     `${values} values for ${servers} servers (${sidsText(sids)}); expected one value for all, or one per server`,
   noScenario: (name) => `no scenario or file ${name}; zk-elect scenarios lists the built-in ones`,
@@ -239,13 +241,13 @@ export const en: ErrorMessages = {
   otherThanTrace: (kind, command) =>
     `this input is ${kind === "log" ? "a server log, not a trace; to see its elections" : "a scenario, not a trace; to run it"}: ${command}`,
   scenarioAsTrace: (name, command) => `${name} is a built-in scenario, not a trace; to run it: ${command}`,
-  wholeTrace: (format) => `--rounds and --server apply only to tables; a trace cannot be filtered (--format ${format})`,
-  onlyScenario: "applies only to a scenario, but the input is a trace or a log",
-  notIn: (protocol) => `is not supported for protocol ${protocol}; it works only for ZooKeeper's own election`,
-  changedTwice: (target) => `more than one of your changes sets ${target}; keep only one of them`,
-  takesNoValue: (found) => `this change takes no value, found ${found}`,
+  wholeTrace: (format) => `--rounds and --server apply only to tables, so they cannot be used with --format ${format}`,
+  onlyScenario: "this option applies only to a scenario, but the input is a trace or a log",
+  notIn: (protocol) => `this feature works only for ZooKeeper's own election, not for protocol ${protocol}`,
+  changedTwice: (target) => `${target} is changed more than once; keep only one of these changes`,
+  takesNoValue: (found) => `the changes up and down take no value, found ${found}`,
   nobodyStarts: (leader) =>
-    `the start order cannot be changed, because the scenario has no start step. Server ${leader} is already the leader when the scenario begins. Mark a server as up or down instead`,
+    `the scenario has no start order to change, because server ${leader} is the leader from the beginning. You can still change which servers are up or down`,
   nobodyToStart: "no server is left to start",
   severalEnsembles: (commands) =>
     `these logs come from ${commands.length} ensembles; pass one ensemble at a time: ${commands.join(", or ")}`,
@@ -261,7 +263,8 @@ export const en: ErrorMessages = {
     `this input unpacks to more than 250 times its size, which is unusual for logs; if you trust it, unpack it yourself: ${command}`,
   longPipe: (megabytes) =>
     `this archive is too large to read from a pipe (over ${megabytes} MB); save it to a file and pass the file name`,
-  noLogFiles: "contains no logs: no file has a log name (*.log, *.out, optionally .gz) or begins with log lines",
+  noLogFiles:
+    "this input contains no logs: no file has a log name (*.log, *.out, optionally .gz) or begins with log lines",
   notServerLog: "this input is not a ZooKeeper server log, or contains nothing about elections",
   noFileNear: (meant) => `no such file or directory; ${didYouMean([meant])}`,
   noLogs: "no logs given; expected files, directories or patterns, or logs on standard input",
@@ -270,22 +273,22 @@ export const en: ErrorMessages = {
   noElection: (number, total) =>
     `election ${number} is not in these logs; they have ${countElections(total)} (see --list)`,
   counterexampleRerun:
-    "this trace cannot be simulated again, because the simulator cannot repeat the message delays that zk-elect check chose for it",
+    "this trace comes from the command zk-elect check, and cannot be simulated again: the simulator cannot repeat its message delays",
   nothingToCheck:
-    "the scenario has no election to check; add a step that causes one, such as --fail with the leader's sid",
+    "the scenario has no election to check; add a step that causes one, such as --fail with the leader's server id",
   tooManyVoters: (found, max) => `check handles at most ${max} voting servers, but the scenario has ${found}`,
   onlySimulated:
     "an election from real logs cannot be simulated again; expected a scenario, or the trace of a simulation",
   pixels: (ending) => `cannot write ${ending} images; use .svg, or use .html and click "Save as PNG" on the page`,
   otherFormat: (ending, format) => `the file name ends in ${ending}, but the format is ${format}`,
   outputIsInput: "the output would overwrite this file, which is also an input; nothing was written",
-  goesNotWith: (option) => `cannot be used with ${option}`,
-  goesOnlyWith: (option) => `can be used only with ${option}`,
+  goesNotWith: (option) => `this cannot be used with ${option}`,
+  goesOnlyWith: (option) => `this option can be used only with ${option}`,
   questionAsCommand: (text, command) => `unknown command ${text}; to look it up, run: ${command}`,
   inputAsCommand: (name, command) => `unknown command ${name}; to use it as input, run: ${command}`,
   fileBehindOption: (command) => `pass the file as an argument, without an option: ${command}`,
   isAddress: (command) =>
-    `is a network address, but only files can be read; save its content to a file first: ${command}`,
+    `this input is a network address, but only files can be read; save its content to a file first: ${command}`,
   commandFirst: (command) => `put options after the command: ${command}`,
   flagWithValue: (option, value) => `option ${option} takes no value, found ${value}`,
   valuesApart: (option) => `write the values of an option without spaces between them: ${option}`,
@@ -293,7 +296,7 @@ export const en: ErrorMessages = {
   formatAsFile: (name, format) =>
     `${name} is a format, not a file; use --format ${format}. If you do mean a file, write ./${name}`,
   noCommand: (name) => `unknown command ${name}; zk-elect help lists the commands`,
-  noArgument: (name) => `the command needs the argument ${name}`,
+  noArgument: (name) => `the required argument ${name} is missing`,
   noOptionArgument: (option) => `option ${option} needs a value`,
   tooManyArguments: (command, expected, found) =>
     `too many arguments for ${command}; expected ${plural(expected, "argument")} but got ${found}`,
@@ -304,7 +307,7 @@ export const en: ErrorMessages = {
   tooManyAddresses: (found, max) => `${found} addresses were given; expected at most ${max}`,
   notWithWatch: (option) =>
     `--watch cannot be combined with ${option}; --watch only prints text or JSON to standard output`,
-  notPem: (label) => `has no ${label} block; expected a PEM file, not a JKS or PKCS #12 store`,
+  notPem: (label) => `this file has no ${label} block; expected a PEM file, not a JKS or PKCS #12 store`,
   keyWithoutCert: "--key needs --cert",
   unusableKey: (code) => `cannot use --cert with this key (${code}); expected a matching key without a passphrase`,
 
@@ -314,13 +317,13 @@ export const en: ErrorMessages = {
   otherDocument: (type) =>
     `this input is JSON of type ${type}, not a trace; to create a trace, run zk-elect simulate --json`,
   notTrace: (header) =>
-    `not a trace; a trace begins with the header ${header}, like the output of zk-elect simulate --json`,
-  emptyTrace: "the trace is empty; expected its header as the first line",
+    `this input is not a trace; a trace begins with the header ${header}, like the output of zk-elect simulate --json`,
+  emptyTrace: "the trace is empty; a trace must begin with a header line",
   cutTrace: 'the trace is cut short after this line; a complete trace ends with a line of type "result"',
   cutLine: "this line is not JSON, or is cut short; expected one JSON object per line",
   noType: "expected an object with a type field",
   secondHeader: "a second trace begins on this line; expected only one trace",
-  afterResult: 'found more text after the line of type "result", which must be the last line of a trace',
+  afterResult: 'the trace continues after its "result" line, which must be the last line',
 
   internalError: (text) => `internal error: ${text} (set ZK_ELECT_DEBUG=1 to see the stack trace)`,
 };

@@ -69,6 +69,21 @@ export function formatNeededSupport(support: Support): string {
   return formatSupport({ ...support, have: support.need });
 }
 
+/** Says in which groups a hierarchical quorum needs a majority: "any 2 of the 3 server groups". */
+export function formatNeededGroups({ need, of: total }: Support): string {
+  if (total === 1) return "the only server group";
+  return need < total ? `any ${need} of the ${total} server groups` : "every server group";
+}
+
+/**
+ * Describes support that is less than a hierarchical quorum. The result follows "has" or "have": "a majority in only 1
+ * of the 3 server groups, and a quorum needs 2".
+ */
+export function formatTooFewGroups({ have, need, of: total }: Support): string {
+  if (have === 0) return "no majority in any server group";
+  return `a majority in only ${have} of the ${total} server groups, and a quorum needs ${need}`;
+}
+
 /** Formats a range of numbers: "200", "200 to 208". */
 export function span(numbers: Span): string {
   return formatSpan(numbers, " to ");

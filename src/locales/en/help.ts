@@ -69,7 +69,7 @@ export const en = {
     json: "print JSON (the same as --format json)",
     tz: "time zone of the logs, such as Asia/Shanghai or +08:00 (default: UTC)",
 
-    servers: "number of servers, or their sids: 5, or 1,2,4",
+    servers: "number of servers (5), or their server ids (1,2,4)",
     zxid: "last zxid of each server (8,8,7), or one zxid for all. Write a zxid as 8, 0x100000008 or 1:8 (epoch:counter). Write - for an unknown zxid",
     epoch: "currentEpoch of each server, or one for all",
     observers: "servers that do not vote: 4,5",
@@ -110,7 +110,7 @@ export const en = {
         ["zk-elect simulate", "five servers, of which two fail"],
         [
           "zk-elect simulate --servers 5 --zxid 8,8,8,7,7 --epoch 1 --leader 3 --fail 3,5",
-          "the same run, written with flags",
+          "the same run, using options",
         ],
         ["zk-elect simulate --servers 5 --start 1,2,3,4,5", "start servers in turn"],
         ["zk-elect simulate zoo.cfg --zxid 9,8,8", "your own ensemble"],
@@ -222,7 +222,7 @@ export const en = {
       },
       examples: [
         ["zk-elect lab five-server-restart", ""],
-        ["zk-elect lab partition --keep run", "keep the logs, then: zk-elect explain run"],
+        ["zk-elect lab partition --keep run", 'keep the logs in the folder "run"'],
         ["zk-elect lab --servers 3 --stay", "three servers to experiment with"],
       ],
     },
@@ -247,14 +247,14 @@ export const en = {
       arguments: { scenario: `${scenario} (default: three servers without data)` },
       options: {
         wait: "when a server may stop waiting for votes: at any time (any), only when no message is on its way to that server (own), or only when no message is on its way to any server (all)",
-        slow: "shorten the search: at most k connections may delay messages, and the others deliver promptly, in a fixed order (default: 2 for five or more voters, unless you pass --wait or --walks)",
+        slow: "try fewer message orders, to save time: at most k connections may delay messages (default: 2 for five or more voters, unless you pass --wait or --walks)",
         faults: "maximum number of each kind of fault in a run, such as loss=1,timeout=1,crash=1",
         property: "check only these properties: agreement, one-leader, best-vote",
         states:
           "stop the search after n states, with exit code 4 (default: 8000000, or fewer if they would need more than 500 MB)",
         walks: "try n random message orders instead of all orders",
         counterexample: "print the shortest run that violates this property, as a trace",
-        seed: "seed for the random message orders of --walks. Without --walks, it is the seed for random latency and loss in the steps before the checked election",
+        seed: "seed for --walks, or else for random latency and loss before the election",
       },
       examples: [
         ["zk-elect check", "check 3 servers; votes may be late"],
@@ -284,7 +284,7 @@ export const en = {
         questions: "maximum number of questions",
         answers: "grade these answers, such as a,c,b (- skips a question); exit 1 unless all are right",
         json: "print questions and answers as one JSON document (the same as --format json)",
-        seed: "seed for the elections of --random; without --random, the seed for latency and loss",
+        seed: "seed for --random, or else for random latency and loss",
       },
       examples: [
         ["zk-elect quiz five-server-restart", ""],
@@ -381,9 +381,9 @@ event, with its time t in ms. zxids are strings such as "0x100000008".
   zk-elect simulate --json | zk-elect explain              explain a trace
   zk-elect schema trace                                    every field
 
-All other commands print one JSON document. In a new script, prefer
---format document, which always includes the fields type and version.
---json omits them for some commands, to stay compatible with zk-elect 0.1.
+All other commands print one JSON document. With --json, some of them omit the
+fields type and version, to stay compatible with zk-elect 0.1. In a new script,
+use --format document instead, which always includes both fields.
 
   zk-elect schema                                          list the formats
 `,

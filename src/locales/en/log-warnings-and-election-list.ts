@@ -47,12 +47,12 @@ const warnings: Record<LogWarning["kind"], (...args: readonly (string | number)[
   "no-time": () => "the lines have no timestamps; they are read in file order",
   repeated: () => "from here on, the log repeats earlier lines; the repeats are ignored",
   excerpt: () => "this log looks filtered, for example by grep; events that are not in the log may still have happened",
-  nothing: () => "contains nothing about elections",
+  nothing: () => "this input contains nothing about elections",
   "broken-archive": () => "the compressed file is damaged or truncated; only the intact part was read",
   "older-config": (count) =>
     Number(count) > 1
-      ? `skipped ${count} configurations in this archive, because the configurations outside the archive are probably newer. To read the skipped files, pass the archive itself as an argument`
-      : "skipped the configuration in this archive, because the configuration outside the archive is probably newer. To read the skipped file, pass the archive itself as an argument",
+      ? `skipped ${count} configurations in this archive, because the configurations outside the archive are probably newer. To read the skipped files, name the archive directly on the command line`
+      : "skipped the configuration in this archive, because the configuration outside the archive is probably newer. To read the skipped file, name the archive directly on the command line",
 };
 
 /** English messages for reading logs, listing elections and `trace --replay`. */
@@ -93,7 +93,7 @@ export const en = {
   },
   noElection: "note: these logs contain no votes, so there is no election to show",
   diverged: (count: number) =>
-    `note: ${plural(count, "line")} ${pluralForm(count, "disagrees", "disagree")} with the election algorithm; use --replay for details`,
+    `note: the logs disagree with the election algorithm in ${plural(count, "place")}; use --replay for details`,
   picked: (shown: number, total: number) =>
     `note: showing ${shown} of ${plural(total, "election")}; use --list to list them, or --all to show them all`,
   /** Tells the user that the logs contain several elections, and that `explain` shows only the last one. */
@@ -120,9 +120,9 @@ export const en = {
   agrees: (elections: number, notifications: number, votes: number, decisions: number) =>
     `The logs agree with the election algorithm: ${plural(elections, "election")}, ${plural(notifications, "notification")} received, ${plural(votes, "vote")} cast and ${plural(decisions, "decision")}, all as expected.`,
   disagrees: (count: number) =>
-    `The logs disagree with the election algorithm in ${plural(count, "place")}. Votes are written as (sid, zxid, peer epoch).`,
+    `The logs disagree with the election algorithm in ${plural(count, "place")}. A vote shows the candidate's server id, zxid and epoch, in that order.`,
   unknown: (count: number) =>
-    `${plural(count, "logged vote or decision", "logged votes or decisions")} cannot be checked. Either the logs lack the votes that the server received, or they do not show which members the server knew after a membership change.`,
+    `${plural(count, "logged vote or decision", "logged votes or decisions")} cannot be checked. The logs lack either the votes that the server received, or its member list after a membership change.`,
   divergence: (sid: number, expected: FormattedAction, found: FormattedAction) =>
     `S${sid} ${formatAction(found, "does")}; the election algorithm ${expected.kind === "none" ? `expects no ${found.kind === "vote" ? "new vote" : "decision"} at this point` : `expects it to ${formatAction(expected, "to")}`}`,
 };

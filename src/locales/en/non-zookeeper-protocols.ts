@@ -1,6 +1,6 @@
 import { formatThousands } from "../message-helpers/format-numbers.ts";
 import { formatPartitionSide } from "../message-helpers/format-server-lists.ts";
-import { capitalize, list, plural, pluralForm, servers, shortServers, spellOutCount } from "./grammar.ts";
+import { capitalize, list, plural, pluralForm, servers, shortServers } from "./grammar.ts";
 import type { ServersByState } from "./vote-tables.ts";
 
 const considersItselfText = (sids: readonly number[], office: string) =>
@@ -65,7 +65,7 @@ export const protocolElectionTable = {
   isInTheEnd: (office: string, sid: number) => `S${sid} is the ${office} in the end`,
   nobody: (office: string) => `there is no ${office}`,
   several: (office: string, sids: readonly number[]) =>
-    `there are ${spellOutCount(sids.length)} ${office}s at once, ${shortServers(sids)}`,
+    `${shortServers(sids)} are ${sids.length === 2 ? "both" : "all"} ${office}s in the end`,
 
   /**
    * Reports that several servers were leaders at once. `ms` is the duration, or undefined if the overlap lasts until

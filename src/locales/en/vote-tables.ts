@@ -33,6 +33,16 @@ export type StateTransitions = readonly {
   readonly leader?: number;
 }[];
 
+/** A vote that a sentence mentions. */
+export interface NamedVote {
+  /** The vote as a table shows it, such as "(2, 8)". */
+  readonly pair: string;
+  /** The sid of the proposed leader. Null for an empty vote. */
+  readonly sid: number | null;
+}
+
+const nameVote = ({ pair, sid }: NamedVote) => (sid === null ? "the empty vote" : `the vote ${pair} for S${sid}`);
+
 const are = (sids: readonly number[], verb: string) => `${servers(sids)} ${pluralForm(sids, "is", "are")} ${verb}`;
 
 /** Builds a clause with the right verb form: "S3 fails", "S1 and S2 fail". */
@@ -98,7 +108,7 @@ const stateReasons: Record<StateReason, string> = {
   "quorum-lost": "lost its quorum",
   "quorum-never": "never had a quorum",
   "sync-timeout": "not synchronized in time",
-  "leader-behind": "leader out of date",
+  "leader-behind": "ahead of the leader",
   "epoch-behind": "currentEpoch file out of date",
   "zxid-rollover": "zxid counter overflowed",
   elected: "elected",
@@ -160,7 +170,7 @@ export const en = {
   notation: {
     votes: (epochShown: boolean): string =>
       epochShown
-        ? "A vote is written as (server id, zxid, epoch), where e2 means epoch 2"
+        ? "A vote is written as (server id, zxid, epoch). Epoch 2 is written as e2"
         : "A vote is written as (server id, zxid)",
     everyEpoch: (epoch: number) => `all votes have epoch ${epoch}`,
     splitZxid: "a zxid such as 1:9 means epoch 1, transaction 9",
@@ -178,7 +188,7 @@ export const en = {
    */
   answers: "The other servers answer",
   noChange: "no server changes its vote",
-  noChangeLate: "no server changes its vote; a server stops counting once it has a quorum",
+  noChangeLate: "no server changes its vote; a server with a quorum counts no more votes",
 
   wins: (sign: string) => `wins, ${sign}`,
   loses: (sign: string) => `loses, ${sign}`,
@@ -196,7 +206,7 @@ export const en = {
   weightless: "loses, weight 0",
   rule: { peerEpoch: "epoch", zxid: "zxid", sid: "sid" },
   newerElection: (epoch: number, comparison: string) => `from later election ${epoch}; ${comparison}`,
-  olderElection: (epoch: number) => `from earlier election ${epoch}, answered`,
+  olderElection: (epoch: number) => `ignored, from earlier election ${epoch}`,
   ignored: {
     observer: "ignored",
     member: "ignored, not a voting member",
@@ -205,7 +215,7 @@ export const en = {
   reports: (state: ServerState, leader: number | null, otherEpoch: number | undefined) =>
     `${state}${state === "LEADING" ? "" : ` ${leader === null ? "nobody" : `S${leader}`}`}${otherEpoch === undefined ? "" : `, epoch ${otherEpoch}`}`,
   observer: "observer, answered",
-  first: "wins, no vote to beat",
+  first: "wins over empty vote",
   noVote: "none",
   /**
    * Shown in place of a server's vote count if the server has counted no votes. The server has instead received replies
@@ -232,7 +242,7 @@ export const en = {
   nothingCommitted: "There is no active leader, so nothing is written.",
   nothingHappens: "No server starts an election.",
   decideOn: (sids: readonly number[], leader: number, state: ServerState) =>
-    `${servers(sids)} ${pluralForm(sids, "decides", "decide")} on S${leader} as the leader, but S${leader} is ${state === "DOWN" ? "down" : state}.`,
+    `${servers(sids)} ${pluralForm(sids, "decides", "decide")} on S${leader} as the leader, but S${leader} is ${state === "DOWN" ? "down" : state === "LEADING" ? state : `${state}, not LEADING`}.`,
   /** The summary sentence of an election with a winner: who leads, with how many votes, and how long it took. */
   leads: (
     leader: number,
@@ -247,10 +257,10 @@ export const en = {
   },
   follows: (sids: readonly number[], leader: number, reporters: readonly number[]) =>
     `${servers(sids)} ${pluralForm(sids, "joins", "join")} leader S${leader}, based on the ${pluralForm(reporters, "answer", "answers")} of ${servers(reporters)}. There is no new election.`,
-  undecided: (sids: readonly number[] | undefined, vote: string, support: Support, ms: number) =>
-    `${sids ? `${servers(sids)} ${pluralForm(sids, "finds", "find")} no leader` : `No leader after ${ms} ms`}: the vote ${vote} has the support of ${formatSupport(support)}${support.unit === "votes" && !support.guessed ? " servers" : ""}, but a quorum is ${formatNeededSupport(support)}.`,
-  pending: (vote: string, support: Support, ms: number, waitMs: number) =>
-    `No decision yet after ${ms} ms. The vote ${vote} has a quorum (${formatSupport(support)}), but the ${waitMs} ms wait for a better vote is not over.`,
+  undecided: (sids: readonly number[] | undefined, vote: NamedVote, support: Support, ms: number) =>
+    `${sids ? `${servers(sids)} ${pluralForm(sids, "finds", "find")} no leader` : `No leader after ${ms} ms`}: ${nameVote(vote)} has the support of ${formatSupport(support)}${support.unit === "votes" && !support.guessed ? " servers" : ""}, but a quorum is ${formatNeededSupport(support)}.`,
+  pending: (vote: NamedVote, support: Support, ms: number, waitMs: number) =>
+    `No decision yet after ${ms} ms. ${capitalize(nameVote(vote))} has a quorum (${formatSupport(support)}), but the ${waitMs} ms wait for a better vote is not over.`,
   noLeader: (sids: readonly number[]) => `No leader: ${servers(sids)} ${pluralForm(sids, "is", "are")} LOOKING.`,
   turnedAway: (sid: number, accepted: number, leader: number, epoch: number) =>
     `S${sid} has already accepted epoch ${accepted}, but leader S${leader} is in the older epoch ${epoch}. S${leader} will therefore keep rejecting S${sid}.`,

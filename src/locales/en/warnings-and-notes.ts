@@ -18,7 +18,7 @@ export const en = {
         ? "why there is no leader"
         : `why S${leader}${rival === undefined ? "" : `, and why not S${rival}`}`,
     messages: (votes: boolean) => `every ${votes ? "vote" : "message"} that was sent`,
-    fromFlags: "this run, written with flags",
+    fromFlags: "the same run, using options",
     whyNot: (sid: number) => `what would make S${sid} win`,
     whatIf: (sid: number) => `the result if S${sid} were up`,
     full: "every comparison",
@@ -26,7 +26,7 @@ export const en = {
     picture: "show the votes as a table",
   },
   /** The prompt of `simulate --play`, below the rows that are shown so far. */
-  play: (row: number, total: number) => `Row ${row} of ${total} (Enter: next, number: go to that row, q: stop) `,
+  play: (row: number, total: number) => `Row ${row} of ${total} (Enter: next row; a number: go to that row; q: stop) `,
   /** The prompt after each full screen of output. */
   continue: "(Enter: continue, q: stop) ",
   afterTrace: `
@@ -35,14 +35,15 @@ export const en = {
   zk-elect diagnose …      find problems and their fixes
   zk-elect trace … --json  print the trace for other programs
 `,
-  /** Lists the scenario fields that the given protocols ignore. */
+  /** Lists the scenario fields or `--set` options that the given protocols ignore. */
   ignored: (protocols: readonly string[], what: readonly string[]) =>
-    `note: ${list(protocols)} ${pluralForm(protocols, "ignores", "ignore")} ${what.join(", ")}`,
+    `note: ${list(protocols)} ${pluralForm(protocols, "ignores", "ignore")} ${list(what)} in your input`,
   /** Tells the user that some zoo.cfg settings are ignored, because the simulator does not support those features. */
   unsimulated: (settings: readonly string[]) =>
     `note: ${list(settings)} ${pluralForm(settings, "is", "are")} ignored: ${pluralForm(settings, "this feature is", "these features are")} not simulated`,
   /** Lists the table columns or server fields that were ignored. The names are already quoted. */
-  unread: (columns: readonly string[]) => `note: ${list(columns)} ${pluralForm(columns, "is", "are")} ignored`,
+  unread: (columns: readonly string[]) =>
+    `note: the ${pluralForm(columns, "column or field", "columns or fields")} ${list(columns)} ${pluralForm(columns, "is", "are")} ignored`,
   /** Shows how a scenario written in sentences was understood, as the equivalent command or flags. */
   readAs: (command: string) => `note: your text was understood as: ${command}`,
   /**
@@ -50,10 +51,10 @@ export const en = {
    * number to be.
    */
   votesAs: (vote: string, order: string) =>
-    `note: the vote ${vote} is read as ${order}. If that is wrong, add a line above the votes that has these names in the right order, in parentheses`,
+    `note: the vote ${vote} is read as ${order}. If that is wrong, copy ${order} to a new line above the votes, and correct the order`,
   /** Reports the sids that were assigned to servers named by letters: A is S1, B is S2, and so on. */
   lettered: (names: readonly string[], sids: readonly string[]) =>
-    `note: ${list(names)} ${pluralForm(names, "is", "are")} called ${list(sids.map((sid) => `S${sid}`))} here; if votes tie, the server with the highest number (sid) wins`,
+    `note: your ${pluralForm(names, "server", "servers")} ${list(names)} ${pluralForm(names, "is", "are")} called ${list(sids.map((sid) => `S${sid}`))} here; if votes tie, the server with the highest number (sid) wins`,
   /** The heading above the scenarios for beginners in `zk-elect scenarios`. */
   beginWith: "Start here:",
   /** Says which zxid was assumed for the servers whose zxid the user wrote as "-" (unknown). */
@@ -117,7 +118,7 @@ export const en = {
    * have meant it as a server id.
    */
   sidsAsEpochs: ({ text, sid, counter }: ZxidPair, counters: readonly string[]) =>
-    `note: ${text} is read as write ${counter} of epoch ${sid}. If you meant that S${sid} has zxid ${counter}, list only the zxids, in the order of the servers: --zxid ${counters.join(",")}`,
+    `note: the zxid ${text} is read as epoch ${sid}, counter ${counter}. If you meant that S${sid} has zxid ${counter}, leave out the server ids, and list the zxids in server order: --zxid ${counters.join(",")}`,
   /** Warns that lines were removed from a trace, for example by grep. */
   gap: (sid: number, line: number) =>
     `note: lines are missing from the trace before line ${line}, including a change on S${sid}; the output may be wrong`,

@@ -90,7 +90,7 @@ export const zhCN: ErrorMessages = {
 
   unknown: (kind, word) => `${unknown[kind]} ${word}`,
   unknownOf: (kind, word, known) => `${unknown[kind]} ${word}；可用：${list(known)}`,
-  fieldOf: (field, owner) => `${unknown.field} ${field}；应写在 ${owner} 里`,
+  fieldOf: (field, owner) => `字段 ${field} 不能写在顶层；应写在 ${owner} 里`,
   unknownNear: (kind, word, words) => `${unknown[kind]} ${word}；${didYouMean(words)}`,
   electsBy: (system, protocol) => `没有协议 ${system}；它的选举基于 ${protocol}，请改用 ${protocol}`,
   missing: "缺少该字段",
@@ -137,7 +137,7 @@ export const zhCN: ErrorMessages = {
   epochBegins: (epoch, what, zxid) => `epoch ${epoch} 的第一个事务应为 zxid ${what}，实际是 ${zxid}`,
   otherThanLog: (zxid, last) =>
     `zxid 字段是 ${zxid}，但事务日志的最后一个 zxid 是 ${last}；请把该字段改为 ${last}，或将其删除`,
-  snapshotAhead: (snapshot, zxid) => `快照截至 zxid ${snapshot}，但该服务器最后的 zxid 是 ${zxid}`,
+  snapshotAhead: (snapshot, zxid) => `快照（zxid ${snapshot}）不能比该服务器最后一次写入（zxid ${zxid}）更新`,
   snapshotGap: (what, first, snapshot) =>
     `快照截至 zxid ${snapshot}，而事务日志从 ${first} 开始，中间有缺口；快照至少应包含到 ${what}`,
   committedNowhere: (zxid) => `zxid ${zxid} 标记为已提交，但没有一台服务器有这个事务`,
@@ -171,7 +171,7 @@ export const zhCN: ErrorMessages = {
   alreadyPaused: (sid) => `服务器 ${sid} 已经暂停`,
   notStarted: (sid) => `服务器 ${sid} 尚未启动`,
   isDown: (sid) => `服务器 ${sid} 已宕机`,
-  isUp: (sid) => `服务器 ${sid} 没有宕机，正在运行`,
+  isUp: (sid) => `这一步要求服务器 ${sid} 已经宕机，但它没有宕机`,
   isNotPaused: (sid) => `服务器 ${sid} 没有暂停`,
   startInstead: (sid, word = "start") => `服务器 ${sid} 尚未启动；要启动它，请用 ${word}`,
   resumeInstead: (sid, word = "resume") => `服务器 ${sid} 只是暂停，没有宕机；要让它恢复运行，请用 ${word}`,
@@ -190,7 +190,7 @@ export const zhCN: ErrorMessages = {
   unclearSentence: (found) =>
     `没有读懂${found}；请换一种说法，或改用选项。选项的写法示例（与本题无关）：${flagExample}`,
   whichUnsaid: (found) => `${found}没有说明是哪几台服务器；请写明它们的编号`,
-  tooMuchSaid: (max) => `到这里为止，文字对服务器的说明已超过 ${max} 条；请删去无关的句子，或改写成 steps`,
+  tooMuchSaid: (max) => `到这里为止，文字对服务器的说明已超过 ${max} 条；请删去无关的句子，或改写成 YAML 场景`,
   tooWordy: (max) => `超过 ${max} 个字符，作为文字描述太长；请删去无关的句子`,
   leaderUnsaid: "没有说明谁是 Leader；请补充，例如：S3 是 Leader。",
   leaderDown: (sid) => `服务器 ${sid} 在最后一个步骤之后没有运行，不能作为预期的 Leader`,

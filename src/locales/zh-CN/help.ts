@@ -200,7 +200,7 @@ export const zhCN: HelpMessages = {
       },
       examples: [
         ["zk-elect lab five-server-restart", ""],
-        ["zk-elect lab partition --keep run", "保留日志，之后可运行 zk-elect explain run"],
+        ["zk-elect lab partition --keep run", "把日志保留在目录 run 中"],
         ["zk-elect lab --servers 3 --stay", "启动三台服务器，自己动手试"],
       ],
     },

@@ -1,6 +1,6 @@
 import type { Support } from "../../trace/cluster/count-votes-toward-quorum.ts";
 import type { ServerState, StateReason, StepAction } from "../../trace/format/events.ts";
-import type { TableCatalog } from "../en/vote-tables.ts";
+import type { NamedVote, TableCatalog } from "../en/vote-tables.ts";
 import {
   extractNumbers,
   formatCrashPoint,
@@ -17,6 +17,8 @@ function votedText(voted: Support, { need }: Support): string {
   const who = voted.have === voted.of && voted.of > 2 ? `${voted.of} 台都` : `${voted.of} 台中有 ${voted.have} 台`;
   return `${who}投给它${voted.have > need ? `，${need} 票即过半` : ""}`;
 }
+
+const nameVote = ({ pair, sid }: NamedVote) => (sid === null ? "空选票" : `投给 S${sid} 的选票 ${pair} `);
 
 const crashPointMessages = {
   "epoch-accepted": "写入 acceptedEpoch 后立即",
@@ -137,7 +139,7 @@ export const zhCN: TableCatalog = {
   weightless: "落败，权重为 0",
   rule: { peerEpoch: "epoch", zxid: "zxid", sid: "sid" },
   newerElection: (epoch, comparison) => `选举轮次 ${epoch} 较新；${comparison}`,
-  olderElection: (epoch) => `旧的选举轮次 ${epoch}，已回复`,
+  olderElection: (epoch) => `旧的选举轮次 ${epoch}，不计入`,
   ignored: {
     observer: "忽略",
     member: "忽略，不是投票成员",
@@ -175,9 +177,9 @@ export const zhCN: TableCatalog = {
   follows: (sids, leader, told) =>
     `${servers(sids)} 根据 ${servers(told)} 的答复，加入 Leader S${leader}；没有新的选举。`,
   undecided: (sids, vote, support, ms) =>
-    `${sids ? `${servers(sids)} 找不到 Leader` : `${ms} ms 后仍无 Leader`}：${vote} 得到 ${formatSupport(support)}，需要 ${formatNeededSupport(support)}。`,
+    `${sids ? `${servers(sids)} 找不到 Leader` : `${ms} ms 后仍无 Leader`}：${nameVote(vote)}得到 ${formatSupport(support)}，需要 ${formatNeededSupport(support)}。`,
   pending: (vote, support, ms, waitMs) =>
-    `${ms} ms 后尚未决定：${vote} 得到 ${formatSupport(support)}，已经过半，但等待更优选票的 ${waitMs} ms 还没有过去。`,
+    `${ms} ms 后尚未决定：${nameVote(vote)}得到 ${formatSupport(support)}，已经过半，但等待更优选票的 ${waitMs} ms 还没有过去。`,
   turnedAway: (sid, accepted, leader, epoch) =>
     `S${sid} 已接受 epoch ${accepted}，而 Leader S${leader} 在 epoch ${epoch} 中服务，这个 epoch 更旧，所以 S${sid} 会一再被拒绝。`,
   noLeader: (sids) => `没有 Leader：${servers(sids)} 仍在 LOOKING。`,

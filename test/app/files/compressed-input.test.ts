@@ -50,7 +50,7 @@ test("commands that do not read logs ask the user to unpack an archive", async (
     );
     expect((await runIn(folder, [command, "cluster.tgz"])).err).toContain("unpack it first: tar xf cluster.tgz\n");
   }
-  expect((await runIn(folder, ["explain", "cluster.zip"])).err).toContain("cluster.zip: contains no logs");
+  expect((await runIn(folder, ["explain", "cluster.zip"])).err).toContain("cluster.zip: this input contains no logs");
 });
 
 test("gzip is read, from a file and from standard input", async () => {

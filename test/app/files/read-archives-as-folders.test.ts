@@ -181,7 +181,7 @@ describe("an archive is read like a directory", () => {
       "skipped the configuration in this archive, because the configuration outside the archive is probably newer";
     const { out, err } = await runIn(cwd, ["diagnose", "."]);
     expect(err).toContain(
-      `zk-elect: ./backup-2025.tgz: note: ${note}. To read the skipped file, pass the archive itself as an argument\n`,
+      `zk-elect: ./backup-2025.tgz: note: ${note}. To read the skipped file, name the archive directly on the command line\n`,
     );
     expect(out).toContain("1 log of 1 server and 1 configuration");
     expect((await runIn(cwd, ["diagnose", ".", "backup-2025.tgz"])).out).toContain("server.1=old-host-1");

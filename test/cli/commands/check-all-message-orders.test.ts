@@ -17,11 +17,11 @@ test.each(["en", "zh-CN", "zh-TW"])("the default output in %s fits 80 by 24 with
 });
 
 test.each([
-  ["--wait own", 0, "Assumptions: a server stops waiting only when no message is on its way to it; no faults."],
+  ["--wait own", 0, "Assumptions: a server keeps waiting for votes while a message is on its way to it; no faults."],
   [
     "--slow 1",
     0,
-    "Assumptions: at most 1 connection is slow, and messages on the others always arrive in the same order; no faults.",
+    "Assumptions: at most 1 connection is slow, and the others deliver promptly, in a fixed order; no faults.",
   ],
   ["--property best-vote", 0, "holds under assumptions"],
   ["--wait all --faults loss=1,timeout", 0, "at most 1 lost message and 1 timeout."],
@@ -39,7 +39,7 @@ test.each([
   ["--states 50", 4, "Incomplete: the search stopped after 50 states"],
   ["--states 1000", 1, "Incomplete: the search stopped after 1,000 states"],
   ["--walks 50 --wait own --seed 7", 4, "Incomplete: the search tried only 50 random message orders (seed 7)."],
-  ["--walks 200", 1, "; a shorter example may exist)"],
+  ["--walks 200", 1, " (a shorter example may exist):"],
 ])("check %s exits with %i and says %j", async (flags, expectedCode, text) => {
   const { code, out } = await runCheck(flags);
   expect(code).toBe(expectedCode);
@@ -94,7 +94,7 @@ describe("--counterexample", async () => {
 
   test("is not simulated again, because that would give another run", async () => {
     expect(await runAndGetErrors(["explain", "--why-not", "2"], { stdin })).toEqual([
-      expect.stringContaining("this trace cannot be simulated again"),
+      expect.stringContaining("this trace comes from the command zk-elect check, and cannot be simulated again"),
     ]);
     const hasScenario = async (trace: string) =>
       (await run(["table", "-f", "html"], { stdin: trace })).out.includes('"description":{');
@@ -123,18 +123,18 @@ describe("--counterexample", async () => {
 test.each([
   ["--wait some", '--wait: expected any, own or all, found "some"'],
   ["--slow x", '--slow: expected an integer from 0 to 210, found "x"'],
-  ["--slow 1 --wait own", "--slow: cannot be used with --wait"],
+  ["--slow 1 --wait own", "--slow: this cannot be used with --wait"],
   ["--faults drop=1", '--faults: expected loss, timeout or crash, found "drop"'],
   ["--faults loss=-1", '--faults: expected an integer from 0 to 9, found "-1"'],
   ["--property leader", '--property: expected agreement, one-leader or best-vote, found "leader"'],
-  ["--property agreement --counterexample agreement", "--property: cannot be used with --counterexample"],
+  ["--property agreement --counterexample agreement", "--property: this cannot be used with --counterexample"],
   ["--states 0", '--states: expected an integer from 1 to 200000000, found "0"'],
   ["--servers 5 --states 100000000", '--states: expected an integer from 1 to 64935064, found "100000000"'],
-  ["--walks 5 --states 5", "--states: cannot be used with --walks"],
-  ["-f svg", "--format svg: can be used only with --counterexample"],
+  ["--walks 5 --states 5", "--states: this cannot be used with --walks"],
+  ["-f svg", "--format svg: this option can be used only with --counterexample"],
   ["--servers 16", "check handles at most 15 voting servers, but the scenario has 16"],
   ["--servers 3 --leader 3 --fail 1", expect.stringContaining("the scenario has no election to check")],
-  ["raft-no-quorum", expect.stringContaining("is not supported for protocol raft")],
+  ["raft-no-quorum", expect.stringContaining("works only for ZooKeeper's own election, not for protocol raft")],
 ])("check %s is refused", async (flags, problem) => {
   expect(await runAndGetErrors(["check", ...flags.split(" ")])).toEqual([problem]);
 });

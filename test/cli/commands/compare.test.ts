@@ -7,8 +7,8 @@ import { runProgram } from "../run-program.ts";
 const knownProtocols = ["zookeeper", ...Object.keys(protocols)].join(", ");
 
 /** The notes about the fields of the classic example that some protocols ignore. */
-const notes = `zk-elect: note: elasticsearch and kafka-controller ignore epoch
-zk-elect: note: curator and znode-race ignore zxid, epoch
+const notes = `zk-elect: note: elasticsearch and kafka-controller ignore epoch in your input
+zk-elect: note: curator and znode-race ignore zxid and epoch in your input
 `;
 
 describe("zk-elect compare", () => {
@@ -120,14 +120,23 @@ describe("a note about ignored fields", () => {
       const ignored = new Map<string, string[]>();
       for (const protocol of ["zookeeper", ...Object.keys(protocols)]) {
         const lines = errorLinesOf(await run(["simulate", scenario, "--protocol", protocol]));
-        const [, what = ""] = /^zk-elect: note: \S+ ignores (.*)$/.exec(lines[0] ?? "") ?? [];
+        const [, what = ""] = /^zk-elect: note: \S+ ignores (.*) in your input$/.exec(lines[0] ?? "") ?? [];
         if (lines.length === 0) continue;
-        const key = what.split(", ").sort().join();
+        const key = what
+          .split(/, | and /)
+          .sort()
+          .join();
         ignored.set(key, [...(ignored.get(key) ?? []), protocol]);
       }
       const reported = compared.map((line) => {
-        const [, who = "", what = ""] = /^zk-elect: note: (.*) ignores? (.*)$/.exec(line) ?? [];
-        return [what.split(", ").sort().join(), who.split(/, | and /)];
+        const [, who = "", what = ""] = /^zk-elect: note: (.*) ignores? (.*) in your input$/.exec(line) ?? [];
+        return [
+          what
+            .split(/, | and /)
+            .sort()
+            .join(),
+          who.split(/, | and /),
+        ];
       });
       expect(reported, scenario).toEqual([...ignored]);
     }
@@ -136,11 +145,11 @@ describe("a note about ignored fields", () => {
   test("names the --set options that the compared protocols do not use", async () => {
     const set = ["--set", "curator.turnMs=5", "--set", "timing.tickTime=500"];
     expect(errorLinesOf(await run(["compare", "no-quorum", "--protocols", "zookeeper,curator", ...set]))).toEqual([
-      "zk-elect: note: curator ignores tickTime",
+      "zk-elect: note: curator ignores tickTime in your input",
     ]);
     expect(errorLinesOf(await run(["compare", "no-quorum", "--protocols", "zookeeper,raft", ...set]))).toEqual([
-      "zk-elect: note: raft ignores tickTime",
-      "zk-elect: note: zookeeper and raft ignore curator.turnMs",
+      "zk-elect: note: raft ignores tickTime in your input",
+      "zk-elect: note: zookeeper and raft ignore curator.turnMs in your input",
     ]);
   });
 });
@@ -194,7 +203,7 @@ describe("a protocol that cannot run the scenario", () => {
         .map((line) => line.split(",")[0]),
     ).toEqual(others);
     expect(err).toBe(
-      `zk-elect: note: kafka-controller is skipped, because it cannot run this scenario (${why(`${file}:${place}`)})\n`,
+      `zk-elect: note: kafka-controller is skipped, because it cannot run this scenario: ${why(`${file}:${place}`)}\n`,
     );
   });
 

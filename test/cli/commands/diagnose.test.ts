@@ -16,15 +16,14 @@ duplicate-myid/zookeeper-2.log and duplicate-myid/zookeeper-3.log.
   duplicate-myid/zookeeper-2.log:10  Starting quorum peer, myid=2
   duplicate-myid/zookeeper-3.log:10  Starting quorum peer, myid=2
   duplicate-myid/zookeeper-3.log:84  Exception while listening to address /127.0.0.1:23802: java.net.BindException: Address already in use
-  Error, first 09:57:27, last 09:57:30, 5 times
+  Error, 5 times from 09:57:27 to 09:57:30
   Effect: If several servers have the same id, only one of them can take part in
   elections.
   Fix:
     1. Correct the myid files (ZOO_MY_ID in containers), so that each id is used
        once.
-    2. Restart the servers that had a wrong id, one at a time. Wait for each
-       server to rejoin before you restart the next, unless there is no leader
-       to join.
+    2. Restart the servers that had a wrong id, one at a time. If the ensemble
+       has a leader, wait for each server to rejoin before you restart the next.
 
 1 problem found in 3 logs of 2 servers and 3 configurations (1 election). These
 logs do not show a leader with a quorum. There is no log of S3.
@@ -48,7 +47,7 @@ since 09:53:45.
     const { code, out } = await runIn(folder, ["diagnose", "3.5.8-seq3-leader-killed", "no-quorum"]);
     expect(code).toBe(1);
     expect(out).toMatch(
-      /^The input covers 2 ensembles, which are diagnosed separately:\n3\.5\.8-seq3-leader-killed and no-quorum\./,
+      /^The input covers 2 ensembles, which are diagnosed separately:\n"3\.5\.8-seq3-leader-killed" and "no-quorum"\./,
     );
     const alone = await Promise.all(
       ["3.5.8-seq3-leader-killed", "no-quorum"].map(async (name) => {

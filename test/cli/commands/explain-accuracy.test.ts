@@ -131,7 +131,7 @@ steps: [{ write: 2 }, { fail: [3] }, { restart: [3] }, { write: { n: 1, reach: [
     );
     const late = await runAndJoinLines(["explain", "deposed-leader-late", "--full"]);
     expect(late).toContain(
-      "the leader's log continues in a later epoch. In this case, ZooKeeper does not remove extra transactions by truncating a log (TRUNC)",
+      "ZooKeeper does not truncate the extra transactions (TRUNC), because the leader's next transaction is from a later epoch",
     );
     expect(late).not.toContain("across epochs");
   });

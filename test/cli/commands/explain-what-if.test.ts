@@ -108,11 +108,11 @@ test.each([
   [["--why-not", "9"], "--why-not: no server 9; servers are 1 to 5"],
   [["--what-if", "9.up"], "--what-if: 9.up: no server 9; servers are 1 to 5"],
   [["--what-if", "4.zxd=9"], '--what-if: unknown field "zxd"; did you mean zxid?'],
-  [["--why-not", "4", "--what-if", "5.up"], "--what-if: cannot be used with --why-not"],
-  [["--why-not", "4", "--brief"], "--brief: cannot be used with --why-not"],
-  [["--what-if", "5.up", "--server", "4"], "--server: cannot be used with --what-if"],
-  [["--what-if", "5.up", "--round", "2"], "--round: cannot be used with --what-if"],
-  [["--what-if", "5.up", "--source"], "--source: cannot be used with --what-if"],
+  [["--why-not", "4", "--what-if", "5.up"], "--what-if: this cannot be used with --why-not"],
+  [["--why-not", "4", "--brief"], "--brief: this cannot be used with --why-not"],
+  [["--what-if", "5.up", "--server", "4"], "--server: this cannot be used with --what-if"],
+  [["--what-if", "5.up", "--round", "2"], "--round: this cannot be used with --what-if"],
+  [["--what-if", "5.up", "--source"], "--source: this cannot be used with --what-if"],
 ])("%j is refused", async (options, problem) => {
   expect(await runAndGetErrors(["explain", "five-server-restart", ...options])).toEqual([problem]);
 });

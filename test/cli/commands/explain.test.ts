@@ -294,7 +294,7 @@ test("overlapping elections are explained one after another", async () => {
   });
   const { out } = await run(["explain", "--full"], { stdin: lines.join("\n") });
   expect(out.replace(/\s+/g, " ")).toMatch(
-    /Election epoch 9: S1 counts the votes of S1 and S2 .*? \(2 of 3\).*Election epoch 1: S2 counts the votes of S1 and S2 .*? \(2 of 3\)/,
+    /Election epoch 9: S1 sees that S1 and S2 vote for .*? \(2 of 3\).*Election epoch 1: S2 sees that S1 and S2 vote for .*? \(2 of 3\)/,
   );
 });
 

@@ -16,7 +16,7 @@ afterAll(() => rmSync(home, { recursive: true }));
 test("a scenario that the lab cannot run is refused before the search for Java, with one line per problem", async () => {
   expect(await runAndGetErrors(["lab", "promised-too-early", "--loss", "0.1"])).toEqual([
     expect.stringMatching(/^network: the lab cannot delay or drop messages/),
-    'step 5: the lab cannot crash a real server at the exact moment that the field "at" names; remove that field',
+    'step 5: the lab cannot crash a real server at an exact moment; remove the field "at"',
   ]);
 });
 

@@ -110,7 +110,7 @@ describe("random questions", () => {
 
   test("cannot be combined with a scenario", async () => {
     expect(await runAndGetErrors(["quiz", "late-joiner", "--random"])).toEqual([
-      "late-joiner: cannot be used with --random",
+      "late-joiner: this cannot be used with --random",
     ]);
     expect(await runAndGetErrors(["quiz", "--random", "--seed", "x"])).toHaveLength(1);
   });

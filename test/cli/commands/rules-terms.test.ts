@@ -426,6 +426,8 @@ test("a term given as a scenario name gets a pointer to rules", async () => {
 });
 
 test("a term, --myths and --source cannot be combined", async () => {
-  expect(await runAndGetErrors(["rules", "epoch", "--myths"])).toEqual(["--myths: cannot be used with epoch"]);
-  expect(await runAndGetErrors(["rules", "--source", "--myths"])).toEqual(["--source: cannot be used with --myths"]);
+  expect(await runAndGetErrors(["rules", "epoch", "--myths"])).toEqual(["--myths: this cannot be used with epoch"]);
+  expect(await runAndGetErrors(["rules", "--source", "--myths"])).toEqual([
+    "--source: this cannot be used with --myths",
+  ]);
 });

@@ -47,12 +47,12 @@ test("wipe erases the log in protocols that keep one, and other protocols ignore
     "kafka-controller": "committed-lost",
   });
   expect(err).toContain("elasticsearch ignores wipe");
-  expect(err).toContain("curator and znode-race ignore zxid, wipe");
+  expect(err).toContain("curator and znode-race ignore zxid and wipe");
 });
 
 test("only a server that is down can be wiped", async () => {
   const text = JSON.stringify({ servers: 3, steps: [{ start: [1, 2] }, { wipe: [3] }, { wipe: [1] }] });
   expect(await runAndGetErrors(["simulate", "c.json"], { files: { "c.json": text } })).toEqual([
-    expect.stringContaining("steps[2].wipe[0]: server 1 has not crashed; it is up"),
+    expect.stringContaining("steps[2].wipe[0]: server 1 must be down for this step, but it has not crashed"),
   ]);
 });

@@ -176,7 +176,7 @@ describe("trace --replay", () => {
     const { code, out } = await run(["trace", "-", "--replay"], { stdin: input });
     expect(code).toBe(0);
     expect(out).toContain(
-      "0 decisions, all as expected.\n1 logged vote or decision cannot be checked. Either the logs lack the votes that the server received",
+      "0 decisions, all as expected.\n1 logged vote or decision cannot be checked. The logs lack either the votes that the server received",
     );
   });
 
@@ -213,10 +213,10 @@ describe("an error is reported in one line", () => {
       '--tz: expected a time zone such as Asia/Shanghai or +08:00, found "+99:00"\n',
     ],
     [["leader-crash", "--election", "0"], '--election: expected an election number (1 or higher), found "0"\n'],
-    [["leader-crash", "--list", "--replay"], "--replay: cannot be used with --list\n"],
-    [["leader-crash", "--list", "--format", "svg"], "--format: cannot be used with --list\n"],
-    [["leader-crash", "--format", "document"], "--format document: can be used only with --list\n"],
-    [["leader-crash", "--all", "--election", "1"], "--election: cannot be used with --all\n"],
+    [["leader-crash", "--list", "--replay"], "--replay: this cannot be used with --list\n"],
+    [["leader-crash", "--list", "--format", "svg"], "--format: this cannot be used with --list\n"],
+    [["leader-crash", "--format", "document"], "--format document: this option can be used only with --list\n"],
+    [["leader-crash", "--all", "--election", "1"], "--election: this cannot be used with --all\n"],
   ])("for the arguments %j", async (argv, message) => {
     const { code, out, err } = await trace(...argv);
     expect({ code, out }).toEqual({ code: 2, out: "" });
@@ -333,7 +333,11 @@ describe("a part of a log, which may not name all servers", () => {
 
   test.each([
     ["receives only its own vote", log(note(1, 1)), /The logs end before/],
-    ["leads", log(note(1, 1), "LEADING"), /S1 leads(?:: it voted for itself|\. The logs show a vote for it from S1)\./],
+    [
+      "leads",
+      log(note(1, 1), "LEADING"),
+      /S1 leads\. (?:At the moment of its election, the trace shows|In this election, the logs show) only its own vote for\s+it\./,
+    ],
     ["follows", log(note(1, 1), note(2, 2), note(1, 2), "FOLLOWING"), /S2 leads: S1 and S2 voted? for it/],
     [
       "times out while waiting for votes",

@@ -168,7 +168,7 @@ describe("a scenario of another protocol", () => {
 describe("--protocol and --set", () => {
   test("run a ZooKeeper scenario under another protocol, and drop its expectation", async () => {
     const { code, out, err } = await run(["simulate", "five-server-restart", "--protocol", "fakeProtocol"]);
-    expect({ code, err }).toEqual({ code: 0, err: "zk-elect: note: fakeProtocol ignores epoch\n" });
+    expect({ code, err }).toEqual({ code: 0, err: "zk-elect: note: fakeProtocol ignores epoch in your input\n" });
     expect(out).toContain("fakeProtocol · 5 servers · S3 is the leader at the start");
     expect(out).not.toContain("xpected");
     expect((await run(["explain", "five-server-restart", "--protocol", "fakeProtocol", "--brief"])).out).toBe(
@@ -178,7 +178,7 @@ describe("--protocol and --set", () => {
 
   test("run another protocol's scenario under ZooKeeper", async () => {
     const { code, out, err } = await run(["simulate", "talk.yaml", "--protocol", "zookeeper"], { files });
-    expect({ code, err }).toEqual({ code: 0, err: "zk-elect: note: zookeeper ignores say, lead\n" });
+    expect({ code, err }).toEqual({ code: 0, err: "zk-elect: note: zookeeper ignores say and lead in your input\n" });
     expect(out).toContain("S2 becomes and stays the leader");
   });
 
@@ -187,7 +187,7 @@ describe("--protocol and --set", () => {
     const { code, out, err } = await run(["simulate", "talk.yaml", ...set], { files });
     expect({ code, err }).toEqual({
       code: 0,
-      err: "zk-elect: note: fakeProtocol ignores raft.preVote, raft.heartbeat\n",
+      err: "zk-elect: note: fakeProtocol ignores raft.preVote and raft.heartbeat in your input\n",
     });
     expect(out).toBe((await run(["simulate", "talk.yaml"], { files })).out);
     // A scenario file may have settings for protocols that are not run. They cause no warning.
@@ -237,12 +237,12 @@ describe("--protocol and --set", () => {
     ],
     [
       ["--rounds", "1"],
-      "--rounds: is not supported for protocol fakeProtocol; it works only for ZooKeeper's own election",
+      "--rounds: this feature works only for ZooKeeper's own election, not for protocol fakeProtocol",
     ],
-    [["--phases"], "--phases: is not supported for protocol fakeProtocol; it works only for ZooKeeper's own election"],
+    [["--phases"], "--phases: this feature works only for ZooKeeper's own election, not for protocol fakeProtocol"],
     [
       ["--server", "1"],
-      "--server: is not supported for protocol fakeProtocol; it works only for ZooKeeper's own election",
+      "--server: this feature works only for ZooKeeper's own election, not for protocol fakeProtocol",
     ],
   ])("%s is refused", async (options, expected) => {
     const reported = await runAndGetErrors(["simulate", "talk.yaml", ...options], { files });
@@ -253,7 +253,7 @@ describe("--protocol and --set", () => {
     const reported = await runAndGetErrors(["explain", "talk.yaml", option], { files });
     const [name] = option.split("=");
     expect(reported).toEqual([
-      `${name}: is not supported for protocol fakeProtocol; it works only for ZooKeeper's own election`,
+      `${name}: this feature works only for ZooKeeper's own election, not for protocol fakeProtocol`,
     ]);
   });
 
@@ -262,8 +262,8 @@ describe("--protocol and --set", () => {
     expect(
       await runAndGetErrors(["explain", "--protocol", "zookeeper", "--set", "fakeProtocol.quiet=1"], { stdin }),
     ).toEqual([
-      "--protocol: applies only to a scenario, but the input is a trace or a log",
-      "--set: applies only to a scenario, but the input is a trace or a log",
+      "--protocol: this option applies only to a scenario, but the input is a trace or a log",
+      "--set: this option applies only to a scenario, but the input is a trace or a log",
     ]);
   });
 });

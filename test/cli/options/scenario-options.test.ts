@@ -30,7 +30,7 @@ test("explain takes the flags of simulate, alone and on top of a scenario or a p
 
 test("scenario flags are rejected for a trace", async () => {
   const stdin = (await run(["simulate", "no-quorum", "--json"])).out;
-  const onlyScenario = "applies only to a scenario, but the input is a trace or a log";
+  const onlyScenario = "this option applies only to a scenario, but the input is a trace or a log";
   expect(await runAndGetErrors(["explain", "--zxid", "8", "--fail", "1", "--fail", "2"], { stdin })).toEqual([
     `--zxid: ${onlyScenario}`,
     `--fail: ${onlyScenario}`,
@@ -45,9 +45,9 @@ test("a repeated --fail adds one scenario step each time", async () => {
 test.each(["simulate", "explain", "compare"])("%s rejects a repeated single-use flag", async (command) => {
   const twice = ["--leader", "3", "--leader", "4", "--start", "1", "--start", "2", "--loss", "0", "--loss", "0"];
   expect(await runAndGetErrors([command, "--servers", "5", ...twice])).toEqual([
-    '--leader: is given twice, as "3" and as "4"; give it only once',
-    '--start: is given twice, as "1" and as "2"; give it only once',
-    '--loss: is given twice, as "0" and as "0"; give it only once',
+    '--leader: this option is given twice, as "3" and as "4"; give it only once',
+    '--start: this option is given twice, as "1" and as "2"; give it only once',
+    '--loss: this option is given twice, as "0" and as "0"; give it only once',
   ]);
   expect(await runAndGetErrors([command, "--servers", "5", "--servers", "3", "--lang", "zh"])).toEqual([
     '--servers: 给了两次（"5" 和 "3"），只应给一次',
@@ -84,7 +84,7 @@ test("zxids written as sid:zxid are read as epoch:counter, and a note shows the 
   const { err, leader } = await simulateAndParse("--servers", "3,4,5", "--zxid", "3:9,4:8,5:8");
   expect(leader).toBe(5);
   expect(err).toBe(
-    "zk-elect: note: 3:9 is read as write 9 of epoch 3. If you meant that S3 has zxid 9, list only the zxids, in the order of the servers: --zxid 9,8,8\n",
+    "zk-elect: note: the zxid 3:9 is read as epoch 3, counter 9. If you meant that S3 has zxid 9, leave out the server ids, and list the zxids in server order: --zxid 9,8,8\n",
   );
   expect(await simulateAndParse("--servers", "3,4,5", "--zxid", "9,8,8")).toMatchObject({ err: "", leader: 3 });
   expect((await simulateAndParse("--servers", "2", "--zxid", "1:9,1:9")).err).toBe("");

@@ -104,7 +104,7 @@ describe("-o", () => {
     ["nowhere/new", "no such file or directory"],
     ["file/new", "a part of the path is not a directory"],
     ["loop", "too many symbolic links"],
-    [".", "is a directory; expected a file"],
+    [".", "this path is a directory; expected a file"],
     ["x".repeat(300), "the name is too long"],
   ])("rejects the path %s: %s", async (name, message) => {
     writeFileSync(join(folder, "file"), "");
@@ -155,5 +155,5 @@ test("a bad output extension lists the formats, and table on a scenario suggests
     "zk-elect: e.md: this input is a scenario, not a trace; to run it: zk-elect simulate e.md\n",
   );
   expect(await table("a.log")).toContain("a server log, not a trace; to see its elections: zk-elect trace a.log");
-  expect(await table("a.txt")).toContain("a.txt:1: not a trace; a trace begins with the header");
+  expect(await table("a.txt")).toContain("a.txt:1: this input is not a trace; a trace begins with the header");
 });

@@ -41,7 +41,7 @@ test("the suggested commands depend on the election's result", async () => {
   expect(await notes("simulate")).toEqual([
     "why S2, and why not S4",
     "every vote that was sent",
-    "this run, written with flags",
+    "the same run, using options",
   ]);
   expect(await notes("explain")).toEqual(["what would make S4 win", "the result if S5 were up", "every comparison"]);
   expect(await notes("simulate late-joiner")).toContain("why S4, and why not S5");

@@ -10,7 +10,7 @@ async function problemsOf(command: "simulate" | "table", file: string, text: str
 }
 
 const notATrace =
-  '1: not a trace; a trace begins with the header {"type":"trace","version":1,…}, like the output of zk-elect simulate --json';
+  '1: this input is not a trace; a trace begins with the header {"type":"trace","version":1,…}, like the output of zk-elect simulate --json';
 const hexOrPair = 'expected a zxid (an integer, "0x…" or "epoch:counter")';
 const tooLarge = "does not fit in 64 bits (0x0 to 0xffffffffffffffff)";
 
@@ -18,7 +18,7 @@ describe("an invalid YAML scenario", () => {
   test.each<[string, string, string[]]>([
     ["is empty", "", [" this input is empty; expected a scenario (JSON, YAML or zoo.cfg)"]],
     ["has only whitespace", "\n \n", [" this input is empty; expected a scenario (JSON, YAML or zoo.cfg)"]],
-    ["is indented with a tab", "servers:\n\t- 1\n", ["2:1: indented with a tab; expected spaces"]],
+    ["is indented with a tab", "servers:\n\t- 1\n", ["2:1: this line is indented with a tab; expected spaces"]],
     [
       "has unknown fields",
       "servers: 3\nfoo: 1\nserverz: 2\n",
@@ -27,7 +27,7 @@ describe("an invalid YAML scenario", () => {
     [
       "has the same sid twice",
       "servers:\n  - { sid: 1 }\n  - { sid: 1 }\n",
-      ["3:12: servers[1].sid: sid 1 is already used by servers[0]"],
+      ["3:12: servers[1].sid: server id 1 is already used by servers[0]"],
     ],
     [
       "refers to unknown sids",
@@ -109,8 +109,8 @@ describe("an invalid trace", async () => {
   const [header = "", second = ""] = lines;
 
   test.each<[string, string, string]>([
-    ["is empty", "", "1: the trace is empty; expected its header as the first line"],
-    ["has only whitespace", "\n\n", "1: the trace is empty; expected its header as the first line"],
+    ["is empty", "", "1: the trace is empty; a trace must begin with a header line"],
+    ["has only whitespace", "\n\n", "1: the trace is empty; a trace must begin with a header line"],
     [
       "is truncated between lines",
       `${header}\n${second}\n`,
@@ -141,7 +141,7 @@ describe("an invalid trace", async () => {
     [
       "has lines after its result",
       [...lines, second].join("\n"),
-      `${lines.length + 1}: found more text after the line of type "result", which must be the last line of a trace`,
+      `${lines.length + 1}: the trace continues after its "result" line, which must be the last line`,
     ],
   ])("is rejected if it %s", async (_, text, expected) => {
     expect(await problemsOf("table", "trace.ndjson", text)).toEqual([expected]);
@@ -187,7 +187,7 @@ describe("an input file", () => {
 
   test.each(["simulate", "table"])("that is a directory is rejected by %s", async (command) => {
     expect(await runAndGetErrors([command, "here"], { directories: ["here"] })).toEqual([
-      "here: is a directory; expected a file",
+      "here: this path is a directory; expected a file",
     ]);
   });
 

@@ -134,16 +134,16 @@ describe("wrong usage", () => {
     ["simulate Late_Joiner", 'no scenario or file "Late_Joiner"; did you mean late-joiner?'],
     [
       "simulate 三台服务器依次启动，网络中断，谁是Leader？",
-      '"三台服务器依次启动,网络中断,谁是Leader?" is not understood; reword it, or use flags, as in this unrelated example: zk-elect simulate --servers 5 --zxid 8,8,8,7,7 --leader 3 --fail 3,5',
+      '"三台服务器依次启动,网络中断,谁是Leader?" is not understood; reword it, or use flags. A command with flags looks like this: zk-elect simulate --servers 5 --zxid 8,8,8,7,7 --leader 3 --fail 3,5',
     ],
     ["explain --step 9", "--step: no step 9; the last one is 1"],
     [
       "simulate http://localhost/a.yaml",
-      "http://localhost/a.yaml: is a network address, but only files can be read; save its content to a file first: curl -O http://localhost/a.yaml",
+      "http://localhost/a.yaml: this input is a network address, but only files can be read; save its content to a file first: curl -O http://localhost/a.yaml",
     ],
     [
       "diagnose localhost:2181",
-      "localhost:2181: is a network address, but only files can be read; save its content to a file first: echo srvr | nc localhost 2181 > srvr.txt",
+      "localhost:2181: this input is a network address, but only files can be read; save its content to a file first: echo srvr | nc localhost 2181 > srvr.txt",
     ],
     ["simulate -x", 'unknown option "-x"'],
     ["simulate --it's", `unknown option "--it's"`],
@@ -214,11 +214,11 @@ describe("wrong usage", () => {
     ["simulate -f csv --server 6", "--server: no server 6; servers are 1 to 5"],
     [
       "simulate --json --rounds 1",
-      "--rounds and --server apply only to tables; a trace cannot be filtered (--format ndjson)",
+      "--rounds and --server apply only to tables, so they cannot be used with --format ndjson",
     ],
     [
       "simulate -f json --server 1",
-      "--rounds and --server apply only to tables; a trace cannot be filtered (--format json)",
+      "--rounds and --server apply only to tables, so they cannot be used with --format json",
     ],
     ["simulate --zxid 8", "no servers given; pass --servers, a file, or the name of a built-in scenario"],
     ["simulate --servers 2001", "--servers: expected a number of servers from 1 to 2000, found 2001"],

@@ -205,7 +205,7 @@ test("different ports in one configuration explain two leaders", async () => {
   expect(await kindsOf(files)).toEqual(["two-leaders"]);
   const output = await diagnosisOf(files);
   expect(output).toContain("The reason is that the ports in the server lines of h3/zoo.cfg differ");
-  expect(output).toContain("Stop S3 now, without waiting for step 2, so that clients write no more data to S3.");
+  expect(output).toContain("Stop S3 now, so that clients write no more data to S3. Step 2 below is then already done.");
   // With only two configurations that disagree, the program cannot know which one is right.
   const even = { "h2/zoo.cfg": files["h2/zoo.cfg"] ?? "", "h3/zoo.cfg": files["h3/zoo.cfg"] };
   const logs = { "h2/zk.log": files["h2/zk.log"], "h3/zk.log": files["h3/zk.log"] };
@@ -388,7 +388,7 @@ test("each out-of-memory episode of the same process is counted", async () => {
   const files = {
     "zk3.log": logOf(3, [0, "LEADING"], died(60), died(60.5), [61, "LOOKING"], [62, "LEADING"], died(400)),
   };
-  expect(await diagnosisOf(files)).toMatch(/ran out of memory 2 times.* first 10:01:00, last 10:06:40/);
+  expect(await diagnosisOf(files)).toMatch(/ran out of memory 2 times.* from 10:01:00 to 10:06:40/);
 });
 
 test("a read-only disk is not reported as a permission problem at the next start", async () => {

@@ -52,7 +52,7 @@ async function followTeacher(session, page) {
   for (let presses = 0; presses < 9 && !(await readScene(page)).caption.includes("change their votes"); presses++) {
     await page.keyboard.press("PageDown");
   }
-  const favourite = Number(/votes to \((\d)/.exec((await readScene(page)).caption)[1]);
+  const favourite = Number(/votes to S(\d)/.exec((await readScene(page)).caption)[1]);
   await clickServer(page, favourite);
   await clickAction(page, "fail");
   await page.keyboard.press("End");

@@ -128,8 +128,8 @@ test("each batch of RPCs is reported when it is sent, with whether it was still 
     text?.includes("RPC"),
   );
   expect(reported).toEqual([
-    "Controller S1 sends requests (RPCs) with controller epoch 1. A LeaderAndIsr request tells S1, S2 and S3 which partitions to lead or follow. An UpdateMetadata request tells S1, S2 and S3 the state of the cluster.",
-    "Controller S1 sends requests (RPCs) with controller epoch 1. A LeaderAndIsr request tells S3 which partitions to lead or follow. An UpdateMetadata request tells S1, S2 and S3 the state of the cluster. A StopReplica request tells S1 and S2 which partitions to stop replicating.",
+    "Controller S1 sends requests (RPCs) with controller epoch 1. A LeaderAndIsr request tells S1, S2 and S3 which partitions to lead or follow. An UpdateMetadata request reports the state of the cluster to S1, S2 and S3.",
+    "Controller S1 sends requests (RPCs) with controller epoch 1. A LeaderAndIsr request tells S3 which partitions to lead or follow. An UpdateMetadata request reports the state of the cluster to S1, S2 and S3. A StopReplica request tells S1 and S2 which partitions to stop replicating.",
   ]);
   const cut = [
     scenarioStep({ kind: "command", name: "reassign", argument: { a: [3] } }, 4),
@@ -143,7 +143,7 @@ test("each batch of RPCs is reported when it is sent, with whether it was still 
 test("a broker that is down but has a session can be chosen as leader, and a reassignment to it does not finish", () => {
   const cluster = clusterOf([9, 9, 9], [scenarioStep({ kind: "fail", sids: [1, 2] })]);
   expect(explainSteps(traceOf(cluster))[0]?.join()).toContain(
-    "Although S2 is not running, the controller counts it as live, because S2's session has not expired yet.",
+    "In fact, S2 is not running. A broker counts as live until its session expires.",
   );
   const steps = [
     scenarioStep({ kind: "fail", sids: [3] }),

@@ -98,7 +98,7 @@ test("letters as server names map to sids in alphabetical order, with a note", a
   const files = { "a.csv": "node,zxid\nA,8\nB,8\nC,8\n", "b.yaml": "servers: [A, B, C]\nleader: B\n" };
   for (const words of [["a.csv"], ["b.yaml"], ["--servers", "A,B,C", "--leader", "B", "--fail", "A"]]) {
     expect((await run(["simulate", ...words], { files })).err).toBe(
-      "zk-elect: note: A, B and C are called S1, S2 and S3 here; if votes tie, the server with the highest number (sid) wins\n",
+      "zk-elect: note: your servers A, B and C are called S1, S2 and S3 here; if votes tie, the server with the highest number (sid) wins\n",
     );
   }
 });
@@ -149,7 +149,9 @@ test("a counter next to a zxid, and a leader's sid on a server, are unknown fiel
 
 test("host names and comments on servers are ignored, with a note", async () => {
   const files = { "a.yaml": "servers: [{ host: a, sid: 1 }, { host: b, sid: 2, comment: new }]" };
-  expect((await run(["simulate", "a.yaml"], { files })).err).toBe('zk-elect: note: "host" and "comment" are ignored\n');
+  expect((await run(["simulate", "a.yaml"], { files })).err).toBe(
+    'zk-elect: note: the columns or fields "host" and "comment" are ignored\n',
+  );
   expect(await problemsOf("servers: [{ sid: 1, id: 2 }]", "f")).toEqual([
     'f:1:21: servers[0]: unknown field "id"; did you mean sid?',
   ]);
@@ -195,7 +197,7 @@ test("a single step needs no list, and start: '1,2' is rejected as ambiguous", a
   const alone = "servers: 5\nleader: 3\nsteps:\n  fail: [3]\n";
   expect(await read(alone)).toEqual(await read("servers: 5\nleader: 3\nsteps: [{ fail: [3] }]"));
   expect(await problemsOf("servers: 3\nsteps: [{ start: '1,2' }]", "f")).toEqual([
-    'f:2:18: steps[0].start: "1,2" is ambiguous; write start: [1, 2] to start servers together, or one start step per server to start them in turn',
+    'f:2:18: steps[0].start: "1,2" is ambiguous. To start the servers together, write start: [1, 2]. To start them in turn, use one step per server',
   ]);
 });
 
@@ -219,7 +221,7 @@ test("errors in shorthand forms point to the position that the user wrote", asyn
     'f:3:8: servers.2: unknown field "zxidd"; did you mean zxid?',
   ]);
   expect(await problemsOf("- { sid: 1 }\n- { sid: 1 }\n", "f")).toEqual([
-    "f:2:10: [1].sid: sid 1 is already used by [0]",
+    "f:2:10: [1].sid: server id 1 is already used by [0]",
   ]);
 });
 

@@ -48,7 +48,7 @@ steps: [{ start: [1, 2, 3] }, { write: "2" }, { wait: "100" }]
 
 test("a tab in a compose file is reported at its line", async () => {
   const text = "services:\n  zoo1:\n\timage: zookeeper:3.8\n    hostname: zoo1\n";
-  expect(await problemsOf(text, "a.yml")).toEqual(["a.yml:3:1: indented with a tab; expected spaces"]);
+  expect(await problemsOf(text, "a.yml")).toEqual(["a.yml:3:1: this line is indented with a tab; expected spaces"]);
 });
 
 test("a list of servers may mix sids and objects", async () => {

@@ -41,7 +41,9 @@ test("numbers in brackets are rejected if their order is ambiguous", async () =>
 });
 
 test("errors have a line number, and unparsed text is rejected", async () => {
-  expect(await problemsOf("sid=1 zxid=8\nsid=1 zxid=9\n", "f")).toEqual(["f:2:1: sid 1 is already used by line 1"]);
+  expect(await problemsOf("sid=1 zxid=8\nsid=1 zxid=9\n", "f")).toEqual([
+    "f:2:1: server id 1 is already used by line 1",
+  ]);
   expect(await problemsOf("sid=1 zxid=8\nsid=2 zxid=9 maybe\n", "f")).toHaveLength(1);
   expect(await problemsOf("sid=1 zxid=8\nand then?\nsid=2 zxid=9\n", "f")).toHaveLength(1);
 });
@@ -77,7 +79,7 @@ test("a short YAML scenario is not mistaken for a server list", async () => {
 });
 
 test("a duplicate sid is reported at its position", async () => {
-  expect(await problemsOf("S1 (1, 8)\nS1 (1, 9)\n", "f")).toEqual(["f:2:1: sid 1 is already used by line 1"]);
+  expect(await problemsOf("S1 (1, 8)\nS1 (1, 9)\n", "f")).toEqual(["f:2:1: server id 1 is already used by line 1"]);
 });
 
 test("any servers with any separator keep their sids and zxids", async () => {

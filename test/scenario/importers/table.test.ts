@@ -87,7 +87,7 @@ test("unrelated columns are ignored, with a note", async () => {
   const files = { "a.csv": "sid,host,zxid,Remarks\n1,a,8,old\n2,b,7,\n3,c,7,\n", "b.csv": "sid,zxid\n1,8\n2,7\n3,7\n" };
   const { out, err } = await run(["simulate", "a.csv"], { files });
   expect(out).toBe((await run(["simulate", "b.csv"], { files })).out);
-  expect(err).toBe('zk-elect: note: "host" and "Remarks" are ignored\n');
+  expect(err).toBe('zk-elect: note: the columns or fields "host" and "Remarks" are ignored\n');
 });
 
 test("a server with the state leader becomes the initial leader", async () => {
@@ -147,8 +147,10 @@ test("errors point to the cell that causes them", async () => {
     'f:3:4: zxid: expected a zxid (an integer, "0x…" or "epoch:counter"), found "x"',
     'f:4:6: expected a table row with as many cells as the header row, found "9"',
   ]);
-  expect(await problemsOf("sid,zxid\n1-3,8\n3,7\n", "f")).toEqual(["f:3:1: sid 3 is already used by line 2"]);
-  expect(await problemsOf("sid\tzxid\nzk-1\t8\nzk-1\t8\n", "f")).toEqual(["f:3:1: sid 1 is already used by line 2"]);
+  expect(await problemsOf("sid,zxid\n1-3,8\n3,7\n", "f")).toEqual(["f:3:1: server id 3 is already used by line 2"]);
+  expect(await problemsOf("sid\tzxid\nzk-1\t8\nzk-1\t8\n", "f")).toEqual([
+    "f:3:1: server id 1 is already used by line 2",
+  ]);
   expect(await problemsOf("sid,zxid,role\n1,8,leader\n2,8,leader\n", "f")).toEqual([
     'f:3:5: role: expected participant or observer, found "leader"',
   ]);
@@ -156,7 +158,7 @@ test("errors point to the cell that causes them", async () => {
     'f:4:1: expected a table row with as many cells as the header row, found "quorum: 1"',
   ]);
   expect(await problemsOf("|sid|zxid|\n|1|8|\n\nLater:\n|sid|zxid|\n|1|9|\n", "f")).toEqual([
-    "f:5:2: found a second table; expected only one per file",
+    "f:5:2: found a second table of servers; expected only one per file",
   ]);
   expect(await problemsOf(",S1,S2\nzxid,8,x\n", "f")).toEqual([
     'f:2:8: zxid: expected a zxid (an integer, "0x…" or "epoch:counter"), found "x"',
@@ -268,6 +270,6 @@ test("names that do not match the id column get a note", async () => {
   const files = { "a.md": "| 服务器 | myid | zxid |\n|--|--|--|\n| A | 3 | 5 |\n| B | 1 | 5 |\n| zk2 | 2 | 7 |\n" };
   const { err } = await run(["simulate", "a.md"], { files });
   expect(err).toBe(
-    "zk-elect: note: A and B are called S3 and S1 here; if votes tie, the server with the highest number (sid) wins\n",
+    "zk-elect: note: your servers A and B are called S3 and S1 here; if votes tie, the server with the highest number (sid) wins\n",
   );
 });

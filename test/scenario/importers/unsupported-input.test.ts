@@ -69,7 +69,7 @@ describe("one error per mistake", () => {
 
   test("deeply indented YAML gets a depth error instead of a parser failure", async () => {
     const text = Array.from({ length: 2000 }, (_, depth) => `${" ".repeat(depth)}a:`).join("\n");
-    expect(await problemsOf(text, "f")).toEqual(["f:65:65: more than 64 levels deep"]);
+    expect(await problemsOf(text, "f")).toEqual(["f:65:65: this input is nested more than 64 levels deep"]);
   });
 });
 

@@ -70,7 +70,7 @@ syncLimit=0
 `;
     expect(await problemsOf(text, "zoo.cfg")).toEqual([
       'zoo.cfg:1:1: tickTime: expected a time in milliseconds (an integer from 1 to 2147483647), found "abc"',
-      "zoo.cfg:3:1: server.1: sid 1 is already used by line 2",
+      "zoo.cfg:3:1: server.1: server id 1 is already used on line 2",
       'zoo.cfg:4:1: server.x: expected a server id from 0 to 9007199254740991 after "server."',
       'zoo.cfg:5:1: server.2: expected host:port:port[:participant|observer][;[address:]clientPort], found "c:2888"',
       "zoo.cfg:6:1: group.1: no server 9; servers are 1, 2",

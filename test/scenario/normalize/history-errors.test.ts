@@ -59,8 +59,8 @@ const cases: { [what: string]: { text: string; problems: string[] } } = {
   "snapshots beyond the last zxid": {
     text: 'servers:\n- { sid: 1, zxid: "1:8", snapshot: "1:9" }\n- { sid: 2, log: ["1:8"], snapshot: "2:0" }',
     problems: [
-      "2:36: servers[0].snapshot: the snapshot goes up to zxid 1:9, but the server's last zxid is 1:8",
-      "3:37: servers[1].snapshot: the snapshot goes up to zxid 2:0, but the server's last zxid is 1:8",
+      "2:36: servers[0].snapshot: the snapshot (zxid 1:9) must not be newer than the server's last write (zxid 1:8)",
+      "3:37: servers[1].snapshot: the snapshot (zxid 2:0) must not be newer than the server's last write (zxid 1:8)",
     ],
   },
   "a snapshot that ends before the log begins": {

@@ -55,11 +55,11 @@ const cases: { [what: string]: { text: string; problems: string[] } } = {
   "nested fields at the top level": {
     text: "servers: 5\nzxid: [8, 8, 8, 7, 7]\nfail: [3]\nheal: true\nlatency: 5\ntickTime: 500\n",
     problems: [
-      '2:1: unknown field "zxid"; it belongs in servers',
-      '3:1: unknown field "fail"; it belongs in steps',
-      '4:1: unknown field "heal"; it belongs in steps',
-      '5:1: unknown field "latency"; it belongs in network',
-      '6:1: unknown field "tickTime"; it belongs in timing',
+      '2:1: the field "zxid" is not allowed at the top level; it belongs inside servers',
+      '3:1: the field "fail" is not allowed at the top level; it belongs inside steps',
+      '4:1: the field "heal" is not allowed at the top level; it belongs inside steps',
+      '5:1: the field "latency" is not allowed at the top level; it belongs inside network',
+      '6:1: the field "tickTime" is not allowed at the top level; it belongs inside timing',
     ],
   },
   "bad zxids": {
@@ -107,7 +107,7 @@ const cases: { [what: string]: { text: string; problems: string[] } } = {
   },
   "a duplicate sid": {
     text: "servers:\n- { sid: 7 }\n- { sid: 2 }\n- { sid: 7 }",
-    problems: ["4:10: servers[2].sid: sid 7 is already used by servers[0]"],
+    problems: ["4:10: servers[2].sid: server id 7 is already used by servers[0]"],
   },
   "a weight without groups, and an observer in a group": {
     text: "servers:\n- { sid: 2, weight: 3 }\n- { sid: 3, role: observer, group: 1 }",
@@ -204,7 +204,7 @@ const cases: { [what: string]: { text: string; problems: string[] } } = {
   },
   "broken YAML": {
     text: "servers:\n\t- sid: 1\n",
-    problems: ["2:1: indented with a tab; expected spaces"],
+    problems: ["2:1: this line is indented with a tab; expected spaces"],
   },
   "an alias without an anchor": {
     text: "servers: *all",
@@ -220,8 +220,11 @@ const cases: { [what: string]: { text: string; problems: string[] } } = {
       .join("\n"),
     problems: ["1:1: not valid YAML: too many nested aliases"],
   },
-  "deeply nested brackets": { text: `servers: ${"[".repeat(5000)}`, problems: ["1:74: more than 64 levels deep"] },
-  "deeply nested lists": { text: "- ".repeat(5000), problems: ["1:1: more than 64 levels deep"] },
+  "deeply nested brackets": {
+    text: `servers: ${"[".repeat(5000)}`,
+    problems: ["1:74: this input is nested more than 64 levels deep"],
+  },
+  "deeply nested lists": { text: "- ".repeat(5000), problems: ["1:1: this input is nested more than 64 levels deep"] },
 };
 
 describe("problems in YAML", () => {
@@ -239,7 +242,7 @@ describe("problems in YAML", () => {
     const text = "servers:\n- { sid: 1, zxidd: 8 }\n- { sid: 1 }\nsteps: [{ fail: [9] }, { fail: 1.5 }]";
     expect(await problemsOf(text, "c.yaml")).toEqual([
       'c.yaml:2:13: servers[0]: unknown field "zxidd"; did you mean zxid?',
-      "c.yaml:3:10: servers[1].sid: sid 1 is already used by servers[0]",
+      "c.yaml:3:10: servers[1].sid: server id 1 is already used by servers[0]",
       "c.yaml:4:32: steps[1].fail: expected a list of server ids such as [3], found 1.5",
     ]);
   });

@@ -97,7 +97,7 @@ test("the referee catches this fault: a wait that restarted is given as one long
   // The fault uses the program's own sentence, so this test fails if the referee no longer recognizes that sentence.
   const longWait = { kind: "waited", sid: 5, ms: 541 } as Parameters<typeof en.waited>[0];
   const faults = judge(await slow(1), ({ text }) => ({
-    text: text.replace(/S\d has a quorum and waits .*? so the wait takes 541 ms\./, en.waited(longWait)),
+    text: text.replace(/S\d has a quorum and gets no better vote\. .*? so it waits 541 ms\./, en.waited(longWait)),
   }));
   expect(faults).toContain("not true that a wait is about as long as finalizeWait");
 });

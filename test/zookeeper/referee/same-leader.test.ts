@@ -18,7 +18,7 @@ function readVerdict(text: string): Verdict {
   const named =
     /S(\d+) (?:(?:already )?leads|(?:was|is already) the leader|(?:is|becomes|stays) (?:and stays )?the leader)/.exec(
       line,
-    ) ?? /a new election chooses S(\d+) again/i.exec(line);
+    ) ?? /S(\d+) is later elected again/.exec(line);
   if (named) return Number(named[1]);
   if (/unknown|do not show|logs end before|at the same time/i.test(line)) return "unknown";
   throw new Error(`no verdict in: ${line}`);

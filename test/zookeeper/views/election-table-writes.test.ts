@@ -32,7 +32,7 @@ test("a lost write that a quorum had is described as possibly confirmed", async 
 test("the election table notes that a lost write may have been committed before the ensemble grew", async () => {
   const text = await runSimulate("--servers 5 --zxid 1:3,1:3,1:2,0,0 --start 3,4,5,1,2");
   expect(text).toContain(
-    "Clients may have been told that the write succeeded. S4 and S5 had no data and may be new to the ensemble, and a quorum of the other servers had it.",
+    "Clients may have been told that the write succeeded. S4 and S5 had no data, and may have joined the ensemble later. Among the other servers, a quorum had the write.",
   );
 });
 
@@ -40,7 +40,7 @@ test("a write that an observer has is described as committed", async () => {
   const servers =
     "[{ sid: 1, zxid: 8 }, { sid: 2, zxid: 8 }, { sid: 3, zxid: 7 }, { sid: 4, zxid: 9, role: observer }]";
   const text = await runSimulate("my.yaml", { "my.yaml": `{ servers: ${servers} }` });
-  expect(text).toContain("observers get a write only after it is committed");
+  expect(text).toContain("observers get only committed writes");
 });
 
 test("a server that has deleted a lost write is listed among those that had it", async () => {

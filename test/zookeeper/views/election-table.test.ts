@@ -123,7 +123,7 @@ test("if nothing was written, no write is called newer, and the output says whic
     const text = (await runCommand(`${command} --servers 5 --start 5,4,3,2,1 --fail 5`)).replace(/\s+/g, " ");
     expect(text).not.toMatch(/newest|: newer|newer (write|data)/);
     expect(text).toContain(
-      "If all voters had received a write in epoch 1, their zxids would be equal. The highest sid would then decide, so S4 would win.",
+      "S4 would win instead if all voters had received a write in epoch 1. Their zxids would then be equal, so the highest server id would decide.",
     );
   }
 });
@@ -155,7 +155,7 @@ test("no leader is said to have served in epoch 0", async () => {
   expect(text).not.toContain("epoch 0");
   expect(await runCommand(`${led} --write 2 --lang zh`)).not.toContain("epoch 0");
   expect(await runCommand(`${led} --phases`)).toContain(
-    "epoch 1, because the scenario gives S1,S2,S5 no earlier epoch",
+    "epoch 1, because S1,S2,S5 have no earlier epoch in the scenario",
   );
   // Servers that have never had a leader have acceptedEpoch 0, so here the 0 is shown.
   expect(await runCommand("simulate --servers 3 --phases")).toContain("because S1,S3 had accepted epochs up to 0");

@@ -28,7 +28,7 @@ test.each([
   [
     "deposed-leader",
     "Leader S3 falls silent: S2 becomes the leader.",
-    "S1 and S2 hear nothing from S3",
+    "S1 and S2 time out waiting for S3 (syncLimit)",
     "S3 silent: the other servers",
   ],
   ["leader-crash", "Leader S3 goes down: S5 becomes the leader.", "Leader S3 goes down.", "S3 down"],

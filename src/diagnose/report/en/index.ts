@@ -84,9 +84,9 @@ export const texts = {
       ? weight
       : `${weight}; ${servers(others)} ${pluralForm(others, "reports", "report")} the same problem`;
   },
-  /** Says when and how often a message was logged, such as "first 10:00:01, last 10:05:30, 12 times". */
+  /** Says when and how often a message was logged, such as "12 times from 10:00:01 to 10:05:30". */
   seen: (from: string, to: string, count: number) =>
-    count === 1 ? `at ${from}` : `first ${from}, last ${to}, ${count} times`,
+    count === 1 ? `at ${from}` : `${count} times from ${from} to ${to}`,
   /**
    * Returns the summary line: what was read, and how many problems were found. `problems` is null if the diagnosis is
    * inconclusive.
@@ -107,7 +107,7 @@ export const texts = {
   },
   /** The first line of a report about several ensembles. */
   ensembles: (names: readonly string[]) =>
-    `The input covers ${names.length} ensembles, which are diagnosed separately: ${list(names)}.`,
+    `The input covers ${names.length} ensembles, which are diagnosed separately: ${list(names.map((name) => `"${name}"`))}.`,
   ensemble: (name: string) => `Ensemble ${name}`,
   undecided: (why: string) => `Inconclusive: ${why}`,
   /** The separator between two sentences. */

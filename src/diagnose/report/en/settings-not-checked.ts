@@ -5,7 +5,8 @@ import { groupBy } from "../../../trace/query/group-array-by-key.ts";
 const phrases: Record<Unevaluated["kind"], (names: readonly string[]) => string> = {
   variable: (names) => `the ${pluralForm(names, "value", "values")} of ${list(names)}`,
   file: (names) => `the ${pluralForm(names, "file", "files")} ${list(names)}`,
-  config: (names) => `the configuration that is mounted into ${list(names)}`,
+  config: (names) =>
+    `the configuration mounted into the ${pluralForm(names, "container", "containers")} ${list(names)}`,
   image: (names) => `the unknown ${pluralForm(names, "image", "images")} ${list(names)}`,
   script: (names) => `the container setup of ${list(names)} (such as a custom start command)`,
 };

@@ -88,7 +88,7 @@ export const messages: Messages<
       if (begun)
         return `${Servers(sids)} ${verb(sids, "rejects", "reject")} clients, because the clients have already seen a zxid from a newer leader. ${zxids}`;
       return alone
-        ? `${servers(sids)} runs standalone. Its clients were previously connected to another server that has different data. ${zxids}`
+        ? `${servers(sids)} ${verb(sids, "runs standalone. Its", "each run standalone. Their")} clients were previously connected to another server that has different data. ${zxids}`
         : `Clients have seen data that is newer than the data on ${servers(sids)}. ${zxids}`;
     },
     effect: ({ sids, begun, alone, fresh }) =>

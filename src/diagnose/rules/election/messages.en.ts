@@ -27,8 +27,8 @@ const missingCauses: Record<MissingCause, string> = {
   tls: "TLS fails",
   exited: "process exited",
   silent: "no votes received",
-  local: "no connection at 127.0.0.1",
-  mute: "reachable, but does not open its own connection to send votes",
+  local: "not reachable at 127.0.0.1",
+  mute: "reachable, but fails to connect back and send its votes",
   unheard: "running and receiving votes, but its own votes do not arrive",
 };
 
@@ -132,7 +132,7 @@ export const messages: Messages<"left-out" | "no-quorum" | "repeated-elections" 
         return `No quorum: ${servers(looking)} ${look}, but ${pluralForm(looking, "is only an observer", "are only observers")}. A quorum needs ${support.need} of the ${support.of} voting servers${away}.`;
       const shortfall =
         support.unit === "groups"
-          ? `Only ${support.have} of ${plural(support.of, "server group")} (the group.N settings) ${pluralForm(support.have, "has", "have")} enough servers present, but a quorum needs ${plural(support.need, "such group")}`
+          ? `A quorum needs ${support.need} of ${plural(support.of, "server group")} (the group.N lines), but too few servers are present in ${support.of - support.have} of them`
           : `Only ${countSupport(support)} ${pluralForm(support.have, "is", "are")} present, but a quorum needs ${support.need}`;
       return `No quorum: ${servers(looking)} ${look}. ${shortfall}${away}.${more}`;
     },
@@ -208,7 +208,7 @@ export const messages: Messages<"left-out" | "no-quorum" | "repeated-elections" 
       const [odd, ...others] = lists?.sids ?? [];
       const right = leaders.filter((sid) => sid !== odd);
       return lists && odd !== undefined && others.length === 0
-        ? `Stop S${odd} now, without waiting for step 2, so that clients write no more data to S${odd}. In the steps below, "the leader" is ${right.length === 0 ? "the other leader" : servers(right)}, whose data is kept. ${resyncFromLeader([odd], { change: `Replace the server lines in ${list(lists.files)} with the server lines that the other servers use.` })}`
+        ? `Stop S${odd} now, so that clients write no more data to S${odd}. Step 2 below is then already done. In the steps below, "the leader" is ${right.length === 0 ? "the other leader" : servers(right)}, whose data is kept. ${resyncFromLeader([odd], { change: `Replace the server lines in ${list(lists.files)} with the server lines that the other servers use.` })}`
         : joinServers("Make the server lines identical on all servers, including the ports.");
     },
   },

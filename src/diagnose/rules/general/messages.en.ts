@@ -39,7 +39,7 @@ const mishaps: Readonly<Record<RecoverableError, MishapMessage>> = {
     effect:
       "A server that restarted with old configuration files uses an outdated member list to decide which servers form a quorum.",
     fix: (sids) =>
-      `Compare the zoo.cfg.dynamic files of all servers. The newest file has the highest number at the end of its name. On ${nameServers(sids)}, back up the old file, and then replace the old file with the newest file. Then ${restart(sids)}.`,
+      `Look on all servers for the newest zoo.cfg.dynamic file: its name ends in the highest number. On ${nameServers(sids)}, back up the old file, and then replace the old file with the newest file. Then ${restart(sids)}.`,
   },
   "epoch-unwritten": {
     what: (who, about) => `${who} cannot save its epoch number to disk${about === "" ? "" : ` (${about})`}`,
@@ -134,13 +134,13 @@ const mishaps: Readonly<Record<RecoverableError, MishapMessage>> = {
     effect:
       "Transaction logs were lost or moved, or the server was killed while it was writing a log. The server's data may differ from the data of the other servers.",
     fix: (sids) =>
-      `First check whether dataLogDir of ${nameServers(sids)} is still the same folder as before. Then follow the steps below in either case. ${resyncFromLeader(sids)}`,
+      `To find the cause, first check whether dataLogDir of ${nameServers(sids)} is still the same folder as before. The repair is the same in either case. ${resyncFromLeader(sids)}`,
   },
   "proposal-missed": {
     what: (who) => `${who} never received a transaction that the leader committed`,
     effect: "The server's data may differ from the data of the other servers, and its clients may read old values.",
     fix: (sids) =>
-      `${resyncFromLeader(sids)}\nBefore ZooKeeper 3.9.4, a server keeps running after it misses a transaction. Upgrade all servers, one at a time.`,
+      `${resyncFromLeader(sids)}\nAfterwards, upgrade all servers to 3.9.4 or later, one at a time. Older releases do not stop when they miss a transaction.`,
   },
   "snapshots-skipped": {
     what: (who) => `${who} is still writing a snapshot when the next snapshot is due`,

@@ -120,7 +120,8 @@ const mishaps: Readonly<Record<RecoverableError, MishapMessage>> = {
   "proposal-missed": {
     what: (who) => `${who}缺少一个 Leader 已提交的事务`,
     effect: "该服务器的数据可能与其他服务器不同，其客户端可能读到旧值。",
-    fix: (sids) => `${resyncFromLeader(sids)}\n3.9.4 之前的版本漏掉事务后会继续运行：请逐台升级所有服务器。`,
+    fix: (sids) =>
+      `${resyncFromLeader(sids)}\n之后，请逐台把所有服务器升级到 3.9.4 或更高版本。更早的版本漏掉事务后会继续运行。`,
   },
   "snapshots-skipped": {
     what: (who) => `该写下一个快照时，${who}还没有写完上一个`,

@@ -86,14 +86,14 @@ export const messages: Messages<
     effect: ({ sids, file, how }) =>
       how === "unknown"
         ? `Either the myid file belongs to another server, or the file was changed and the server still runs as S${sids[0]}.`
-        : `The server uses the address of S${sids[0]} and votes as S${sids[0]}. No server runs as S${file}, the id in the myid file.`,
+        : `The server uses the address of S${sids[0]} and votes as S${sids[0]} instead of S${file}. No server runs as S${file}.`,
     fix: ({ sids, host, how }) => {
       const where = host === "" ? "" : ` on ${host},`;
       if (how === "changed")
-        return `A server reads myid only at startup, so${where} ${restart(sids)}. You do not need to change the file.`;
+        return `Keep the myid file as it is. The server reads the new id only at startup, so${where} ${restart(sids)}.`;
       return how === "elsewhere"
         ? "Find the zoo.cfg that the server was started with (ps shows its path). Correct the myid file in the dataDir of that zoo.cfg."
-        : `Check whether the myid file belongs to the server that runs as S${sids[0]}, and has the id that you want. If so, the server still uses its old id, because it reads myid only at startup. To apply the new id, ${restart(sids)}.`;
+        : `Check whether the myid file and the log come from the same server. If so, the server still uses its old id, because it reads myid only at startup. If the server should use the id from the myid file, ${restart(sids)}.`;
     },
   },
   "ids-moved": {

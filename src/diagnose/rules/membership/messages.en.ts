@@ -10,12 +10,14 @@ const refusals = {
   auth: "the client does not have permission",
   few: "too few voting members would be left",
   groups: "single members cannot be added or removed if the ensemble uses groups or weights",
-  quorum: "too few of the new members are connected and up to date",
+  quorum: "too few servers in the new member list are connected and up to date",
 };
 
 /**
- * Returns whether a server has been removed from its own server list. `stranger` is an id that is missing from a list,
- * and `sids` are the servers that complain about it.
+ * Returns true if a server complains that its own id is missing from its server list, and no other server complains.
+ *
+ * @param sids the servers that complain about a missing id
+ * @param stranger the missing id
  */
 const isRemoved = (sids: readonly number[], stranger: number) => sids.length === 1 && sids[0] === stranger;
 
@@ -93,7 +95,7 @@ export const messages: Messages<
   },
   "no-vote": {
     what: ({ sids, leader, observes }) =>
-      `${first(sids)} ${observes ? "observes" : "follows"} S${leader} but has no vote, because S${sids[0]} is not in the leader's member list.`,
+      `${first(sids)} ${observes ? "observes" : "follows"} S${leader} but is not allowed to vote, because S${sids[0]} is not in the leader's member list.`,
     effect: ({ sids }) => `S${sids[0]} serves clients, but does not count in elections or towards a quorum.`,
     fix: ({ sids, isStatic }) =>
       isStatic
@@ -115,7 +117,7 @@ export const messages: Messages<
     effect: ({ sids, strangers, isLed }) =>
       isLed
         ? `${servers(strangers)} still ${pluralForm(strangers, "counts", "count")} as ${pluralForm(strangers, "a member that is", "members that are")} down, so the ensemble tolerates fewer failures.`
-        : `${servers(sids)} ${pluralForm(sids, "counts", "count")} ${servers(strangers)} as ${pluralForm(strangers, "a member that is", "members that are")} down. A quorum may therefore need more running servers than it would with the member list in zoo.cfg. Votes from new members are ignored.`,
+        : `With the old member list, ${servers(sids)} ${pluralForm(sids, "counts", "count")} ${servers(strangers)} as ${pluralForm(strangers, "a member that is", "members that are")} down. A quorum may therefore be harder to reach. Votes from new members are ignored.`,
     fix: ({ sids, strangers, how }) =>
       how === "unread"
         ? `To load the new zoo.cfg, ${restart(sids)}. Do not change any data.`
@@ -134,7 +136,7 @@ export const messages: Messages<
         : `The member list is unchanged${why === "few" ? "" : ". If the reconfiguration was meant to add a server, that server has no vote"}.`,
     fix: ({ why, joins }) =>
       joins && why === "quorum"
-        ? "Keep all data. Start the missing servers with their old data and the old member list. The ensemble then has a quorum again, with no change to its members. If the refused request to join comes from a Kubernetes operator, another solution is to update that operator. In future, delete one pod at a time, and wait until the new pod is ready."
+        ? "Keep all data. Start the missing servers with their old data and the old member list. The ensemble then has a quorum again, with no change to its members. If a Kubernetes operator sent the request to join, you can update that operator instead. In future, delete one pod at a time, and wait until the new pod is ready."
         : {
             off: `Set reconfigEnabled=true on all servers, or change the server lines on all servers. Then restart the servers ${oneAtATime}.`,
             few: "Keep at least two voting members. With standaloneEnabled=false, one voting member is enough.",

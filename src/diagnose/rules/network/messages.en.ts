@@ -97,7 +97,7 @@ export const messages: Messages<
           : `${sids.length === 0 ? "A server" : servers(sids)} ${verb(sids, "listens", "listen")} for elections only on the loopback interface: ${list(addresses)}.`,
     effect: ({ unlisted }) =>
       unlisted
-        ? "A server listens on the address of the host name in its server line. If that line has the name shown above, other hosts probably cannot connect, so the server receives no votes."
+        ? "If the server line of that host uses this name, the server listens only on that local address. Other hosts then probably cannot connect, so the server receives no votes."
         : "The other servers cannot connect to the address on which the server listens, so their votes do not arrive.",
     fix: ({ sids, reached }) =>
       reached

@@ -236,11 +236,11 @@ export const messages: Messages<
   "server-down": {
     what: ({ sids, since, until, standing: { support } }) => {
       if (until !== null) {
-        return `${servers(sids)} was probably down from ${timeOf(since ?? until)} to at least ${timeOf(until)}. These logs contain only warnings, so they do not show whether ${servers(sids)} came back.`;
+        return `${servers(sids)} ${pluralForm(sids, "was", "were")} probably down from ${timeOf(since ?? until)} to at least ${timeOf(until)}. These logs contain only warnings, so they do not show whether ${servers(sids)} came back.`;
       }
       const down =
         since === null
-          ? `${pluralForm(sids, "was", "were")} never reached in these logs, and ${pluralForm(sids, "is", "are")} probably down`
+          ? `${pluralForm(sids, "is", "are")} probably down: in these logs, no other server has reached ${pluralForm(sids, "it", "them")}`
           : `${pluralForm(sids, "has", "have")} probably been down since ${timeOf(since)}`;
       const left = support.guessed
         ? ""
@@ -248,10 +248,12 @@ export const messages: Messages<
       return `${servers(sids)} ${down}${left}.`;
     },
     effect: ({ sids, until, standing }) =>
-      until !== null ? `${servers(sids)} cannot vote while it is down.` : cannotVoteText(sids, standing),
+      until !== null
+        ? `${servers(sids)} cannot vote while ${pluralForm(sids, "it is", "they are")} down.`
+        : cannotVoteText(sids, standing),
     fix: ({ sids, until }) =>
       until !== null
-        ? `Check whether ${servers(sids)} is up now: echo srvr | nc HOST 2181.`
+        ? `Check whether ${servers(sids)} ${pluralForm(sids, "is", "are")} up now: echo srvr | nc HOST 2181.`
         : `Start ${servers(sids)}, or check ${pluralForm(sids, "its log", "their logs")} to see why the process exited.`,
   },
   "stopped-outside": {

@@ -162,9 +162,9 @@ export const messages: Messages<
       if (loading)
         return `Raise initLimit in zoo.cfg on all servers. Synchronization takes longer with a large snapshot, a slow network or a slow disk. Beginning with S${sids[0]}, restart the servers ${oneAtATime}.`;
       if (mutual)
-        return `Check the network between S${sids[0]} and ${whom}, in both directions. Look for packet loss, and for a firewall or VPN that drops connections. You can also raise syncLimit.`;
+        return `Check the network that connects leader S${sids[0]} to ${whom}, in both directions. Look for packet loss, and for a firewall or VPN that drops connections. You can also raise syncLimit.`;
       return followers.length + hosts.length > 1
-        ? `First check the network between S${sids[0]} and ${whom}. Disconnections at regular intervals suggest that a network policy, firewall or NAT drops open connections. Then check whether S${sids[0]} had GC pauses, or the followers were restarted.`
+        ? `First check the network that connects leader S${sids[0]} to ${whom}. Disconnections at regular intervals suggest that a network policy, firewall or NAT drops open connections. Then check whether S${sids[0]} had GC pauses, or the followers were restarted.`
         : `Check ${whom} for long pauses (GC, a stopped process), a slow disk or network problems. You can also raise syncLimit.`;
     },
   },

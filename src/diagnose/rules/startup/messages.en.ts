@@ -99,7 +99,7 @@ const settingFixes: Readonly<Record<SettingProblem, string>> = {
     "Find the jar file that contains the missing Java class, and add it to ZooKeeper's lib folder. The full ZooKeeper release includes that jar. Or, in zoo.cfg, remove the setting that names the class.",
   folder: `Docker creates a folder if the file to be mounted does not exist on the host.${numberSteps([
     "On the host, remove that empty folder (rmdir).",
-    "Create the configuration file where that folder was, with the same name.",
+    "Create the configuration file at the same path.",
     "Create the container again.",
   ])}`,
   unreadable:
@@ -192,7 +192,7 @@ const cannotBind: Messages["cannot-bind"] = {
     if (why === "foreign" && sids.length > 1)
       return "In containers or behind NAT, set quorumListenOnAllIPs=true. Otherwise, check the myid files: a server with the wrong id tries to listen on another host's address. On each host, myid must contain the number N of that host's server.N line.";
     if (why === "unresolved")
-      return `A server resolves its own name only at startup. Once the ${verb(sids, "name resolves", "names resolve")}, ${restart(sids)}. To prevent this problem, set quorumListenOnAllIPs=true, or upgrade to 3.8.4, 3.9.2 or later.${isPodHost(address) ? " If the name never resolves, check whether the Kubernetes cluster uses another domain. The search line in /etc/resolv.conf of any pod shows the domain. If the server lines have a different domain, set clusterDomain to the cluster's domain in ZooKeeper's Helm values. If ZooKeeper is part of another Helm chart, the setting is zookeeper.clusterDomain." : ""}`;
+      return `A server resolves its own name only at startup. Once the ${verb(sids, "name resolves", "names resolve")}, ${restart(sids)}. To prevent this problem, set quorumListenOnAllIPs=true, or upgrade to 3.8.4, 3.9.2 or later.${isPodHost(address) ? "\nIf the name never resolves, check whether the Kubernetes cluster uses another domain. The search line in /etc/resolv.conf of any pod shows the domain. If the server lines have a different domain, set clusterDomain to the cluster's domain in ZooKeeper's Helm values. If ZooKeeper is part of another Helm chart, the setting is zookeeper.clusterDomain." : ""}`;
     if (why === "family")
       return "Remove -Djava.net.preferIPv4Stack=true from the JVM options, or use IPv4 names or addresses in the server lines.";
     if (why === "denied" && privilegedPortOf(address) !== undefined)

@@ -15,7 +15,7 @@ const roles: Readonly<Record<string, string>> = {
   follower: "is a follower",
   observer: "is an observer",
   standalone: "is standalone",
-  "read-only": "is read-only for lack of a leader",
+  "read-only": "is read-only because it has no leader",
 };
 
 /** Returns the fix for a server whose own log does not say why it rejects clients. */

@@ -95,7 +95,7 @@ function diskFix({ sids, problem, reason }: FindingOf<"disk-failed">): string {
         ],
       )}`;
     case "gone":
-      return `Find out what removed the folder. For example, the operating system removes old files from /tmp. ${resyncFromLeader(sids, { change: "Set dataDir (and dataLogDir) to a new, empty folder that is not cleaned up, and write the myid file into the new dataDir. The next step applies to the old folders." })}`;
+      return `Find out what removed the folder. For example, the operating system removes old files from /tmp. ${resyncFromLeader(sids, { change: 'Set dataDir (and dataLogDir) to a new, empty folder that is not cleaned up, and write the myid file into the new dataDir. In the next step, "those version-2 folders" are the old ones.' })}`;
     case "relative":
       return "A relative path depends on the folder from which the server is started. Set dataDir (and dataLogDir) to an absolute path, such as /var/lib/zookeeper. The user that runs ZooKeeper must own that folder.";
     case "broken":

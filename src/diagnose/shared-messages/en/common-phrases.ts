@@ -1,6 +1,6 @@
 /** English phrases that the messages of several topics share. */
 
-import { formatSupport, list, plural, pluralForm, servers } from "../../../locales/en/grammar.ts";
+import { list, plural, pluralForm, servers } from "../../../locales/en/grammar.ts";
 import { formatServerRanges } from "../../../locales/message-helpers/format-server-lists.ts";
 import type { Support } from "../../../trace/cluster/count-votes-toward-quorum.ts";
 import type { ForeignProtocol } from "../../model/finding-types/connection-problems.ts";
@@ -74,9 +74,9 @@ export function duration(ms: number): string {
 /** Returns the time of day in a timestamp. */
 export const timeOf = (at: string) => /\d\d:\d\d:\d\d/.exec(at)?.[0] ?? at;
 
-/** Formats how many servers or groups are available, with the unit: "2 of 3 voting servers", "1 of 3 groups". */
+/** Formats how many servers or groups are available, with the unit: "2 of 3 voting servers", "1 of 3 server groups". */
 export const countSupport = (support: Support) =>
-  support.unit === "votes" ? `${support.have} of ${plural(support.of, "voting server")}` : formatSupport(support);
+  `${support.have} of ${plural(support.of, support.unit === "votes" ? "voting server" : "server group")}`;
 
 /**
  * Says whether the remaining servers are still a quorum. Returns "" if no server is absent, or the quorum is unknown.
@@ -95,7 +95,7 @@ function quorumStateText({ without, left, support, elsewhere, leader }: QuorumSt
   const stillQuorum = `${servers(left)} still ${pluralForm(left, "has", "have")} a quorum`;
   if (unit === "groups") {
     if (spare < 0)
-      return `Without ${servers(without)}, only ${formatSupport(support)} ${have === 1 ? "is" : "are"} available, but a quorum needs ${plural(need, "group")}. The ensemble cannot serve clients.`;
+      return `Without ${servers(without)}, only ${countSupport(support)} (the group.N lines) ${have === 1 ? "is" : "are"} available, but a quorum needs ${need}. The ensemble cannot serve clients.`;
     return spare === 0
       ? `${bareQuorum}.`
       : `${stillQuorum}: ${have} of the ${of} server groups (the group.N lines) are available, and a quorum needs ${need}.`;
@@ -110,7 +110,12 @@ function quorumStateText({ without, left, support, elsewhere, leader }: QuorumSt
 export const withQuorumState = (text: string, standing: QuorumState) =>
   `${text}. ${quorumStateText(standing)}`.trimEnd();
 
-/** Returns the servers in `sids` that cannot vote. Leaves out servers that may have a quorum among themselves. */
+/**
+ * Picks the servers from `sids` that the diagnose report describes as unable to vote.
+ *
+ * If the remaining servers have no quorum, some of `sids` may have formed a quorum of their own (`elsewhere`). Those
+ * may still be voting, so they are left out.
+ */
 export const unableToVote = (sids: readonly number[], { elsewhere, support }: QuorumState) =>
   support.guessed || support.have >= support.need ? sids : sids.filter((sid) => !elsewhere.includes(sid));
 
@@ -141,7 +146,7 @@ export const openPortsFix = (
 ) =>
   blockedPorts.length > 0 || requiredPorts.length > 1
     ? openPortCommands[by](blockedPorts.length > 0 ? blockedPorts : requiredPorts)
-    : `${openPortCommands[by](requiredPorts)}. That covers only the election port, so repeat it for the quorum port (the first port in the server lines)`;
+    : `for the election port, run ${openPortCommands[by](requiredPorts)}. Then do the same for the quorum port (the first port in the server lines)`;
 
 /** Returns the fix for unreachable servers, depending on whether their hosts answer a ping. */
 export const pingHint = (sids: readonly number[], pinged: "all" | "none", open?: readonly number[]) =>

@@ -5,6 +5,7 @@
  */
 
 import { list, pluralForm, servers } from "../../../locales/en/grammar.ts";
+import { formatServerRanges } from "../../../locales/message-helpers/format-server-lists.ts";
 import { findNewFiles, numberSteps, type Overwritten } from "../language-independent/data-recovery-steps.ts";
 
 /**
@@ -15,16 +16,22 @@ const folders = "version-2 folders (in dataDir, and in dataLogDir if that is set
 
 const askMode = "echo srvr | nc HOST 2181";
 
+const newerWritesWarning =
+  "Restoring the old data undoes all writes made since the loss. Only the safety copies that you make below will still have those writes.";
+
 /** Names the servers of a finding: "S1", "S1 and zk3", or "the affected server" if the input does not identify any. */
 export function nameServers(sids: readonly number[], hosts: readonly string[] = []): string {
-  return list([...(sids.length > 0 ? [servers(sids)] : []), ...hosts]) || "the affected server";
+  return list([...formatServerRanges(sids, " to "), ...hosts]) || "the affected server";
 }
 
 /** Ends a sentence such as "Restart S1 and S2". Restarting one server at a time keeps the quorum. */
 export const oneAtATime =
-  "one at a time. Wait for each server to rejoin before you restart the next, unless there is no leader to join";
+  "one at a time. If the ensemble has a leader, wait for each server to rejoin before you restart the next";
 
-/** Returns an instruction such as "restart S1", with advice on how to keep the quorum. A full stop must follow. */
+/**
+ * Returns an instruction such as "restart S1", with advice on how to keep the quorum. The caller must add the final
+ * ".".
+ */
 export function restart(sids: readonly number[]): string {
   const name = nameServers(sids);
   return sids.length > 1
@@ -98,12 +105,12 @@ export function joinServers(change: string): string {
  * Also appends the steps for rebuilding the ensemble from one server's data.
  */
 export function addStepsForExistingData(fix: string): string {
-  return `${fix}\nIf the servers already hold data, do not just restart with that change. ${joinServers("Change the configuration as described above.")}`;
+  return `${fix}\nIf the servers already hold data, do not simply change the configuration and restart. ${joinServers("Change the configuration as described above.")}`;
 }
 
 /** Returns the steps to restore lost data from a backup, an old disk or another server. */
 export function restoreLostData(): string {
-  return `Writes made since the loss will not be in the restored data, only in the safety copies that you make below. Restore the data as follows:${rebuildFrom(
+  return `${newerWritesWarning} Restore the data as follows:${rebuildFrom(
     "Look for the lost data on another server, on an old disk or in a backup. If there is no such copy, do not continue. The source server is the server with the newest copy, or any voting server if you use a disk or backup.",
     "If you use a disk or backup, replace the version-2 folders of the source server with the folders from there.",
   )}`;
@@ -124,8 +131,8 @@ export function rescueOverwritten(finding: Overwritten): string {
   const mixed =
     "above" in files
       ? ""
-      : `\nIf S${sid} was not restarted before that time, one log.* file may hold both old and new writes. Read the copy of that file with zkTxnLogToolkit.sh.`;
-  return `Act now: the older files of S${sid} hold the data until they are purged. Writes made since the loss will not be in the restored data, only in the safety copies that you make below.${steps}${mixed}`;
+      : `\nIf S${sid} was not restarted before that time, one log.* file may hold both old and new writes. To see the writes in that file, run zkTxnLogToolkit.sh on its safety copy.`;
+  return `Act now: the older files of S${sid} hold the data until they are purged. ${newerWritesWarning}${steps}${mixed}`;
 }
 
 /**

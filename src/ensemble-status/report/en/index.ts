@@ -84,7 +84,7 @@ export const texts = {
   doubts,
 
   severalLeadersHint:
-    "An old leader steps down within syncLimit ticks. If several leaders remain after that, the addresses that you passed belong to different ensembles, or some of them point to the same server.",
+    "An old leader steps down within the syncLimit timeout. If there are still several leaders after that, you listed servers of different ensembles, or listed one server twice.",
   notInEnsemble: (names: Names) =>
     `${list(names)}: standalone, so not part of an ensemble. Check the server.N lines in zoo.cfg.`,
   otherLeader: (names: Names) =>
@@ -93,7 +93,7 @@ export const texts = {
   membersMismatch:
     "The servers' answers do not match the member list. Check that the addresses and zoo.cfg belong to one ensemble.",
   duplicateSid: (addresses: Names) =>
-    `The servers at ${list(addresses)} ${addresses.length === 2 ? "have the same sid" : "do not all have different sids"}. Either you listed a server twice, or two servers have the same myid.`,
+    `The servers at ${list(addresses)} ${addresses.length === 2 ? "have the same id" : "do not all have different ids"}. Either you listed a server twice, or two myid files contain the same id.`,
   followersMissing: (synced: number, followers: number) =>
     `The leader counts only ${synced} of its ${plural(followers, "follower")} as synchronized.`,
   leaderNotSeen: (sid: number | null) =>
@@ -102,12 +102,12 @@ export const texts = {
     `${plural(count, "member was", "members were")} not asked. zk-elect contacts only the addresses that you pass.`,
   noSids: (refused: boolean): string =>
     refused
-      ? "To see the server ids, add conf to 4lw.commands.whitelist, or give a zoo.cfg or the AdminServer URLs."
-      : "Some servers did not report their sid. To see the sids, give a zoo.cfg.",
+      ? "To see the server ids, run status with a zoo.cfg or the AdminServer URLs. Or allow the conf command in the servers' 4lw.commands.whitelist."
+      : "Some servers did not report their sid. To see the sids, run status with a zoo.cfg.",
   newEpoch:
     "Nothing has been written in this epoch yet, so a lower zxid does not mean that a server is missing writes.",
   partitionDelay: (ms: number | null) =>
-    `A network partition takes about ${ms === null ? "syncLimit ticks" : `${duration(ms)} (syncLimit)`} to show in this report.`,
+    `A network partition takes about ${ms === null ? "one syncLimit timeout" : `${duration(ms)} (syncLimit)`} to show in this report.`,
   maybeTls: "The port may require TLS. If so, use --tls or an https URL.",
 
   watching: (intervalMs: number) => `Checking every ${duration(intervalMs)}. Press Ctrl-C to stop.`,
@@ -123,7 +123,7 @@ export const texts = {
     assumedSid: "sid assumed",
     assumedZxid: "zxid assumed",
     impossible:
-      "cannot write a scenario: that needs exactly one leader and the state of every member. To see what the servers reported, run status without --format",
+      "cannot export the ensemble as a scenario: there must be exactly one leader, and the state of every member must be known. To see what the servers reported, run status without --format",
   },
 };
 

@@ -15,7 +15,7 @@ function describeProblem(problem: LabProblem): string {
     case "network":
       return "the lab cannot delay or drop messages, or cut a link in one direction only; remove these settings, or use zk-elect simulate";
     case "crash-point":
-      return 'the lab cannot crash a real server at the exact moment that the field "at" names; remove that field';
+      return 'the lab cannot crash a real server at an exact moment; remove the field "at"';
     case "other-step":
       return "the lab supports only these steps: start, fail, restart, pause, resume, partition, heal, write, wipe and wait";
     case "election-epoch":
@@ -84,7 +84,7 @@ export const texts = {
    * leader.
    */
   unfinished: (step: number) =>
-    `The servers did not settle ${step === 0 ? "during the election of the initial leader" : `after step ${step}`}, so the result is unknown. The machine may be too busy.`,
+    `The servers did not reach a stable state ${step === 0 ? "during the election of the initial leader" : `after step ${step}`}, so the result is unknown. The machine may be too busy.`,
   kept: (folder: string) => `configurations, data and logs are in ${folder}`,
   staying: (connectString: string) => `the servers keep running until you press Ctrl-C; connect to ${connectString}`,
 };

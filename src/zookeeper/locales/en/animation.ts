@@ -23,12 +23,12 @@ export const en = {
     `${sids.length === 1 ? servers(sids) : "Each voter"} sends its vote to all other voters.`,
   taken: ({ sids, rule }: Claim<"taken">, vote: VoteText) => {
     const why = {
-      peerEpoch: "higher epoch",
-      zxid: "higher zxid",
-      sid: "same zxid, higher sid",
-      restart: "votes from an older election no longer count",
+      peerEpoch: ", which has a higher epoch",
+      zxid: ", which has a higher zxid",
+      sid: ", which has the same zxid but a higher sid",
+      restart: ": votes from an older election no longer count",
     }[rule];
-    return `${withVerb(sids, "changes its vote", "change their votes")} to ${candidate(vote, sids)}: ${why}.`;
+    return `${withVerb(sids, "changes its vote", "change their votes")} to ${candidate(vote, sids)}${why}.`;
   },
   refused: ({ sids, from, rule }: Claim<"refused">) =>
     `${withVerb(sids, "rejects", "reject")} the vote for S${from}. S${from} has a higher sid, but a lower ${rule === "zxid" ? "zxid" : "epoch"}, which matters more.`,
@@ -36,7 +36,7 @@ export const en = {
     `${withVerb(sids, "votes", "vote")} for ${candidate(vote, sids)}${support.guessed ? "" : `. That is a quorum (${supportText(support)})`}.`,
   waited: ({ sid, ms, isRestarted }: Claim<"waited">) =>
     isRestarted
-      ? `S${sid} waits for a better vote, but none arrives. Each incoming message restarts the timer, so the wait takes ${duration(ms)}.`
+      ? `S${sid} waits for a better vote, but none arrives. Other messages restart the timer, so the wait takes ${duration(ms)}.`
       : `S${sid} waits ${duration(ms)} for a better vote. None arrives.`,
   leading: ({ leader, followers, rivals }: Claim<"leading">) =>
     [

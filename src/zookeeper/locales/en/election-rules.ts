@@ -28,7 +28,7 @@ export const en = {
     "split-brain": {
       question: "Can there be two leaders at once?",
       answer:
-        "Yes, for a short time: a paused leader may think that it still leads, or slow messages may get two elected. Only the leader with a majority can commit writes.",
+        "Yes, briefly: a paused leader may think that it still leads, or slow messages may let two servers win. Only the leader with a majority can commit writes.",
     },
     service: {
       question: "When is the service available?",
@@ -196,7 +196,7 @@ export const en = {
           text: "the proposed server's currentEpoch; it is compared first, and the higher one wins",
         },
         zxid: { term: "zxid", text: "if two votes have the same epoch (peerEpoch), the higher zxid wins" },
-        sid: { term: "sid", text: "if two votes have the same epoch and the same zxid, the higher sid wins" },
+        sid: { term: "sid", text: "if two votes have the same epoch and the same zxid, the higher server id wins" },
         weight: { term: "weight", text: "a vote for a server with weight 0 never beats another vote" },
       },
     },
@@ -213,7 +213,7 @@ export const en = {
         },
         "same-election": {
           term: "same",
-          text: "if a vote from the same election is better than the server's own, the server adopts it and sends it to all voters. Better or not, the vote is added to the counted votes (recvset)",
+          text: "if a server receives a better vote from the same election, it adopts that vote and sends it to all voters. The received vote is counted (recvset) even if it is not better",
         },
         "newer-election": {
           term: "newer",
@@ -234,7 +234,7 @@ export const en = {
       rules: {
         majority: {
           term: "quorum",
-          text: "more than half of the voters. To elect a leader, they must have the same vote in the same election. The total includes voters that are down, but not observers",
+          text: "any set of more than half of the voters. The total includes voters that are down, but not observers. To elect a leader, a quorum must have the same vote in the same election",
         },
         groups: {
           term: "with groups",
@@ -286,7 +286,7 @@ export const en = {
     },
     "clock-decides": {
       claim: "The logical clock decides who wins.",
-      truth: "The logical clock only numbers elections. Epoch, zxid and sid decide who wins.",
+      truth: "The logical clock only counts elections. Epoch, zxid and id decide who wins.",
     },
     "zxid-and-sid-only": {
       claim: "Votes are compared only by zxid and server id.",
@@ -296,14 +296,14 @@ export const en = {
     "epoch-per-vote": {
       claim: "The epoch rises with each vote.",
       truth:
-        "A new epoch starts only after a leader is elected. A vote just repeats the epoch that the proposed server already has (peerEpoch). Changing a vote does not raise the election number (electionEpoch) either.",
+        "A new epoch starts only after a leader is elected. A vote just repeats the epoch that the proposed server already has. Changing a vote starts neither a new epoch nor a new election.",
     },
     "largest-sid": {
       claim: "The largest server id always wins.",
       truth: "The id only breaks a tie between servers with the same epoch and last write.",
     },
     "late-takeover": {
-      claim: "A late server with a larger zxid takes over.",
+      claim: "A late starter with newer data becomes leader.",
       truth: "The late server follows the leader, and discards writes that the leader lacks.",
     },
     "even-number": {

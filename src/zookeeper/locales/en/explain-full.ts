@@ -2,6 +2,8 @@ import { en as frame } from "../../../locales/en/explanation-headings.ts";
 import {
   capitalize,
   explainUnknownQuorum,
+  formatNeededGroups,
+  formatTooFewGroups,
   list,
   plural,
   pluralForm,
@@ -92,21 +94,22 @@ function candidatesHave(tied: readonly VoteText[], support: Support): string {
   return `${list(tied.map((vote) => candidate(vote)))} ${pluralForm(tied, "has", "each have")} ${votes(support)}`;
 }
 
-/** Explains how a server can act on fewer votes or reports than zk-elect counts as a quorum. */
+/** The hint shown when a server chose a leader, but zk-elect finds no quorum for that leader. */
 const whyNoQuorumIsSeen = "The trace may be incomplete, or the servers may use a different member list than zk-elect.";
 
 /**
- * Describes how close each server group is to a majority, for hierarchical quorums. Returns one sentence per group,
- * each with a leading space.
+ * Describes how close each server group is to a majority, for hierarchical quorums. Returns a sentence with a leading
+ * space, or "" if there are no groups.
  *
  * @param holder the servers whose weight is counted, such as "the running servers"
  */
 function groupsText(groups: readonly GroupSupport[] | undefined, holder: string): string {
-  const texts = groups?.map(
-    ({ group, have, need, of: total }, at) =>
-      ` In group ${group}, ${at === 0 ? holder : "they"} have ${have >= need ? "a" : "no"} majority (voting weight ${have} of ${total}${have >= need ? "" : `, ${need} needed`}).`,
+  if (!groups?.length) return "";
+  const texts = groups.map(
+    ({ group, have, need, of: total }) =>
+      `${have} of ${total} in group ${group} (${have >= need ? "a majority" : `${need} needed`})`,
   );
-  return texts?.join("") ?? "";
+  return ` The voting weight of ${holder} is ${list(texts)}.`;
 }
 
 const ahead = { zxid: "its higher zxid", sid: "its higher server id" };
@@ -164,7 +167,7 @@ const lookingBecause: Partial<
   "leader-lost": (sids, lost) =>
     `${servers(sids)} ${pluralForm(sids, "loses", "lose")} ${lost === null ? pluralForm(sids, "its leader", "their leader") : `leader S${lost}`}`,
   "leader-silent": (sids, lost) =>
-    `${servers(sids)} ${pluralForm(sids, "hears", "hear")} nothing from ${lost === null ? "the leader" : `leader S${lost}`} for syncLimit ticks`,
+    `${servers(sids)} ${pluralForm(sids, "hears", "hear")} nothing from ${lost === null ? "the leader" : `leader S${lost}`} until the syncLimit timeout expires,`,
   "leader-unreachable": (sids, lost) =>
     `${servers(sids)} cannot connect to ${lost === null ? "the leader" : `leader S${lost}`}`,
   "quorum-lost": (sids) => `${servers(sids)} ${pluralForm(sids, "loses its", "lose their")} quorum of followers`,
@@ -209,10 +212,10 @@ function lossText({ loss, sign, ahead: number, votes: best, since, better }: Los
       !better
         ? "it went LOOKING too late, when the leader was already elected"
         : loss.leaderBegan === undefined
-          ? `its vote came too late, although it is better than the winner's (${sign}). ${capitalize(lateText(loss))}`
-          : `its vote came too early, although it is better than the winner's (${sign}). The vote was cast at ${loss.began} ms, before the winner was LOOKING, and only LOOKING servers count votes`,
+          ? `its vote was better than the winner's (${sign}), but came too late. ${capitalize(lateText(loss))}`
+          : `its vote was better than the winner's (${sign}), but the winner missed it. S${loss.sid} voted at ${loss.began} ms, when the winner was not yet LOOKING`,
     "cut-off": () =>
-      `${loss.how ? cutOff[loss.how] : "it was cut off from the other servers"}${sign ? `. Its vote would have ${better ? "won" : "lost"} (${sign})` : ""}`,
+      `${loss.how ? cutOff[loss.how] : "it was cut off from the other servers"}${sign ? `. Its vote would have ${better ? "won" : "lost anyway"}, because ${sign}` : ""}`,
     short: () => (best ? shortText(best) : "no server votes for it"),
     "no-election": () => "no new leader was elected: the initial leader still leads",
     unknown: () =>
@@ -225,19 +228,21 @@ function lossText({ loss, sign, ahead: number, votes: best, since, better }: Los
 
 function shortText(best: Support): string {
   if (best.guessed) return `it is the best candidate, with ${votes(best)} as far as the logs show`;
-  return best.have >= best.need
-    ? `it is the best candidate, with ${votes(best)}, but the wait for a better vote is not over`
+  if (best.have >= best.need)
+    return `it is the best candidate, with ${votes(best)}, but the wait for a better vote is not over`;
+  return best.unit === "groups"
+    ? `it is the best candidate, but it has ${formatTooFewGroups(best)}`
     : `it is the best candidate, but it has only ${votes(best)}, and a quorum is ${quorumText(best)}`;
 }
 
-function lateText({ began = 0, decided, latency }: Loss): string {
-  if (decided === undefined) return "the leader had already decided when the server went LOOKING";
+function lateText({ sid, began = 0, decided, latency }: Loss): string {
+  if (decided === undefined) return `the leader had already decided when S${sid} went LOOKING`;
   if (latency && began < decided) {
     return `the vote took ${formatSpan(latency, " to ")} ms to reach the leader, and the leader had already decided at ${decided} ms`;
   }
   return began >= decided
-    ? `the server went LOOKING only at ${began} ms, when the leader had already decided`
-    : `the server went LOOKING only at ${began} ms. The leader decided at ${decided} ms, before the vote arrived`;
+    ? `S${sid} went LOOKING only at ${began} ms, when the leader had already decided`
+    : `S${sid} went LOOKING only at ${began} ms. The leader decided at ${decided} ms, before the vote arrived`;
 }
 
 /** Describes servers that chose a leader although their logs do not show a quorum for it. */
@@ -249,10 +254,21 @@ function describeDecisionWithoutQuorum(
 ): string {
   const decides = `${servers(sids)} ${pluralForm(sids, "decides", "decide")} on ${candidate(vote, sids)} as the leader`;
   if (supporters.length === 0) return `${decides}. The trace does not show which servers formed the quorum.`;
-  const treats = `${servers(sids)} ${pluralForm(sids, "counts", "count")} ${votes(support)} for ${candidate(vote, sids)}, from ${servers(supporters)}, and ${pluralForm(sids, "treats", "treat")} that as a quorum`;
+  const treats = `${servers(sids)} ${pluralForm(sids, "treats", "treat")} ${votes(support)} for ${candidate(vote, sids)} as a quorum`;
+  const isOwn = sids.length === 1 && supporters.length === 1 && sids[0] === supporters[0];
+  const source = isOwn
+    ? "That vote is its own."
+    : `${pluralForm(supporters, "The vote is", "The votes are")} from ${servers(supporters)}.`;
   return support.guessed
-    ? `${treats}.`
-    : `${treats}, although a quorum is ${quorumText(support)}. ${whyNoQuorumIsSeen}`;
+    ? `${treats}. ${source}`
+    : `${treats}, although a quorum is ${quorumText(support)}. ${source} ${whyNoQuorumIsSeen}`;
+}
+
+/** Says when servers became LOOKING, as a phrase to append to a clause. Returns "" if they did so at once. */
+function describeDelay(afterMs: Span, isStep: boolean): string {
+  const part = isStep ? "this step" : "this part of the trace";
+  if (afterMs[1] <= 0) return "";
+  return afterMs[0] === 0 ? ` in the first ${afterMs[1]} ms of ${part}` : `, ${span(afterMs)} ms after ${part} begins`;
 }
 
 /** The messages of the full explanation, in English. */
@@ -278,7 +294,9 @@ export const en = {
     if (winner.supporters.length === 0) return `${who}. The trace does not show which servers voted for it.`;
     const count = `${who}: ${votedText(winner)}`;
     if (winner.support.guessed && (by === null || by === "only"))
-      return `${who}. The logs show ${pluralForm(winner.voters, "a vote", "votes")} for it from ${servers(winner.voters)}.`;
+      return winner.voters.length === 1 && winner.voters[0] === winner.leader
+        ? `${who}. In this election, the logs show only its own vote for it.`
+        : `${who}. The logs show ${pluralForm(winner.voters, "a vote", "votes")} for it from ${servers(winner.voters)}.`;
     if (winner.support.have < winner.support.need)
       return `${who}, although the trace shows no quorum for it: ${votedText(winner)}. ${whyNoQuorumIsSeen}`;
     if (by === null) return `${count}. The trace shows too little of the voting to say why S${winner.leader} won.`;
@@ -300,7 +318,7 @@ export const en = {
   tooFewUp: (up: readonly number[], support: Support, groups: readonly GroupSupport[] | undefined) =>
     support.unit === "votes"
       ? `There is no leader: only ${support.have} of ${support.of} voting servers ${pluralForm(support.have, "is", "are")} up (${servers(up)}), and ${support.need} are needed.`
-      : `There is no leader: the running servers (${servers(up)}) have ${supportText(support)}, but a quorum is ${quorumText(support)}.${groupsText(groups, "the running servers")}`,
+      : `There is no leader: the running servers (${servers(up)}) have ${formatTooFewGroups(support)}.${groupsText(groups, "the running servers")}`,
   /** States that no vote has reached a quorum. `tied` lists the candidates that share first place. */
   nobodyShort: (tied: readonly VoteText[], support: Support) =>
     `There is no leader: ${candidatesHave(tied, support)}, but a quorum is ${quorumText(support)}.`,
@@ -343,7 +361,7 @@ export const en = {
    */
   looking: (sids: readonly number[], cause: LookingCause, epoch: string, afterMs: Span, isStep: boolean) => {
     const { reason, from, lost, detail } = cause;
-    const when = afterMs[1] > 0 ? `, ${span(afterMs)} ms into this ${isStep ? "step" : "part of the trace"}` : "";
+    const when = describeDelay(afterMs, isStep);
     const goes = `${pluralForm(sids, "goes", "go")} LOOKING`;
     const enters = `${pluralForm(sids, "It enters", "They enter")} ${epoch}.`;
     const why = lookingBecause[reason]?.(sids, lost, from);
@@ -354,10 +372,11 @@ export const en = {
   stillLooking: (sids: readonly number[], vote: VoteText | undefined, epoch: number) =>
     `${servers(sids)} ${pluralForm(sids, "is", "are")} still LOOKING in election epoch ${epoch}${vote === undefined ? "" : `, and ${pluralForm(sids, "votes", "vote")} for ${candidate(vote, sids)}`}.`,
   /** States the quorum size and how many servers are up. `up` does not include the `paused` servers. */
-  needed: ({ need, of: total, unit, guessed }: Support, up: number, paused: number) => {
+  needed: (support: Support, up: number, paused: number) => {
+    const { need, of: total, unit, guessed } = support;
     if (guessed) return explainUnknownQuorum(total, guessed);
     if (unit === "groups")
-      return `A quorum is a majority in ${need} of ${plural(total, "server group")}. Within a group, each vote counts with its server's configured weight (1 by default).`;
+      return `A quorum needs a majority in ${formatNeededGroups(support)}. Within a group, each vote counts with its server's configured weight (1 by default).`;
     const there = up < need ? `only ${up}` : up === need ? `exactly ${up}` : String(up);
     return `There ${pluralForm(total, "is", "are")} ${plural(total, "voting server")}: ${there} ${pluralForm(up, "is", "are")} up${pausedText(paused)}. A quorum (more than half) is ${need}.`;
   },
@@ -473,7 +492,7 @@ export const en = {
     const same = sids.length === supporters.length && sids.every((sid, at) => sid === supporters[at]);
     if (same)
       return `${servers(sids)} ${pluralForm(sids, "votes", sids.length === 2 ? "both vote" : "all vote")} for ${candidate(vote, sids)}. That is a quorum (${supportText(support)}).`;
-    return `${servers(sids)} ${pluralForm(sids, "counts", "count")} the ${pluralForm(supporters, "vote", "votes")} of ${servers(supporters)} for ${candidate(vote, sids)}. That is a quorum (${supportText(support)}).`;
+    return `${servers(sids)} ${pluralForm(sids, "sees", "see")} that ${servers(supporters)} ${pluralForm(supporters, "votes", "vote")} for ${candidate(vote, supporters)}. That is a quorum (${supportText(support)}).`;
   },
   /** States which servers voted for a candidate, and the total number of those votes. */
   voted: (voters: readonly number[], vote: VoteText, voted: Support) =>
@@ -506,10 +525,13 @@ export const en = {
       ? `${because} The reports come from a quorum that includes the leader, so there is no new election.`
       : `${because} The reports come from a quorum, so there is no new election.`;
   },
-  wouldHaveWon: (sid: number, vote: VoteText, elected: VoteText) =>
-    `S${sid}'s vote for ${candidate(vote, [sid])} is better than the winning vote for ${candidate(elected)}. But S${sid}'s vote was not counted in time.`,
+  wouldHaveWon: (sid: number, vote: VoteText, elected: VoteText) => {
+    // If both votes show the same zxid and epoch, the reader cannot see why one of them is better.
+    const isTie = vote.zxid === elected.zxid && vote.epoch !== undefined && vote.epoch === elected.epoch;
+    return `S${sid}'s vote for ${candidate(vote, [sid])} is better than the winning vote for ${candidate(elected)}${isTie ? ", because the higher server id wins a tie" : ""}. But S${sid}'s vote was not counted in time.`;
+  },
   short: (sids: readonly number[], vote: VoteText, support: Support, groups: readonly GroupSupport[] | undefined) =>
-    `${candidate(vote)} has ${votes(support)}, but a quorum is ${quorumText(support)}.${groupsText(groups, "its voters")} So ${servers(sids)} ${pluralForm(sids, "stays", "stay")} LOOKING.`,
+    `${candidate(vote)} has ${support.unit === "groups" ? formatTooFewGroups(support) : `${votes(support)}, but a quorum is ${quorumText(support)}`}.${groupsText(groups, "its voters")} So ${servers(sids)} ${pluralForm(sids, "stays", "stay")} LOOKING.`,
   pending: (vote: VoteText, support: Support) =>
     support.guessed
       ? `${candidate(vote)} has ${votes(support)}. The logs do not show how many votes are needed.`
@@ -532,8 +554,8 @@ export const en = {
   },
 
   /**
-   * The path of a vote through ZooKeeper's code, from sender to receiver. Each entry is a Java name and the rest of
-   * the sentence that begins with that name.
+   * The steps that a vote takes through ZooKeeper's code, from sender to receiver. Each step is a pair: the name of a
+   * Java class or method, and what it does. The two are read as one sentence.
    */
   way: [
     [
@@ -555,7 +577,7 @@ export const en = {
     ],
     [
       "Messenger.WorkerReceiver",
-      "decides what to do with the message. A LOOKING server puts it into the election's input queue (recvqueue), and also replies if it is from an older election. A server that has already chosen a leader queues nothing, and replies if the sender is LOOKING. A message from an observer gets a reply, but is never queued",
+      "handles the message. If the receiver is LOOKING, the message goes into the election's input queue (recvqueue), and a sender in an older election gets a reply. If the receiver has already chosen a leader, nothing is queued, and a LOOKING sender gets a reply. An observer gets a reply, but its message is never queued",
     ],
     [
       "FastLeaderElection.lookForLeader",

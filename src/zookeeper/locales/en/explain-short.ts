@@ -4,6 +4,8 @@ import {
   capitalize,
   duration,
   explainUnknownQuorum,
+  formatNeededGroups,
+  formatTooFewGroups,
   plural,
   pluralForm,
   shortServers,
@@ -28,6 +30,12 @@ const withVerb = (sids: readonly number[], one: string, many: string) =>
 const votesOf = (support: Support) =>
   `${supportText(support)}${support.unit === "votes" && !support.guessed ? " votes" : ""}`;
 
+/** Formats a winner's support, such as " (3 of 5)". Returns "" if the total is unknown, or is a single group. */
+function supportInBrackets(support: Support): string {
+  const isOnlyGroup = support.unit === "groups" && support.of === 1 && support.have === 1;
+  return support.guessed || isOnlyGroup ? "" : ` (${supportText(support)})`;
+}
+
 /** Returns a sentence that says why servers become LOOKING. */
 function describeLooking({ sids, from, reason, leader }: Claim<"looking">): string {
   const whom = leader === undefined ? pluralForm(sids, "its leader", "their leader") : `S${leader}`;
@@ -40,7 +48,7 @@ function describeLooking({ sids, from, reason, leader }: Claim<"looking">): stri
     case "leader-lost":
       return `${withVerb(sids, "loses", "lose")} the connection to ${whom} and ${become}.`;
     case "leader-silent":
-      return `${withVerb(sids, "hears", "hear")} nothing from ${whom} for syncLimit ticks and ${become}.`;
+      return `${withVerb(sids, "times", "time")} out waiting for ${whom} (syncLimit) and ${become}.`;
     case "leader-unreachable":
       return `${shortServers(sids)} cannot connect to ${pluralForm(sids, "its", "their")} chosen leader${leader === undefined ? "" : `, S${leader},`} and ${become} again.`;
     case "quorum-lost":
@@ -84,7 +92,7 @@ function describeLoss(
     case "sid":
       return `same zxid, lower sid${compared}`;
     case "late": {
-      if (isEarly) return "voted before the winner was LOOKING, and only LOOKING servers count votes";
+      if (isEarly) return "voted too early: the winner was not LOOKING yet, so it missed the vote";
       if (latency)
         return `had a better vote, but the vote took ${formatSpan(latency, " to ")} ms and arrived after the election`;
       const field = better && { peerEpoch: "higher epoch", zxid: "higher zxid", sid: "same zxid, higher sid" }[better];
@@ -95,7 +103,7 @@ function describeLoss(
     case "partition":
       return `cut off: ${their} votes could not reach the other servers`;
     case "side":
-      if (side?.unit === "groups") return `${their} side of the network has no quorum (${votesOf(side)})`;
+      if (side?.unit === "groups") return `${their} side of the network has ${formatTooFewGroups(side)}`;
       return `${their} side of the network has only ${side ? votesOf(side) : "a minority"}`;
     case "link":
       return `${their} messages to the leader did not arrive`;
@@ -131,11 +139,14 @@ export const en = {
   // The following messages begin the short explanation. They say which server leads and why.
   leads: ({ leader, voters, support, hasQuorum, isContested }: Claim<"leads">) => {
     const who = shortServers(voters);
-    const count = support.guessed ? "" : ` (${supportText(support)})`;
+    const count = supportInBrackets(support);
     if (!hasQuorum)
       return `S${leader} was elected by ${who}${count}, but no quorum follows it, so it does not serve clients.`;
     if (isContested) return `S${leader} was elected by ${who}${count}.`;
-    return `S${leader} leads: ${voters.length === 1 ? "it voted for itself" : `${who} voted for it`}${count}.`;
+    if (voters.length !== 1) return `S${leader} leads: ${who} voted for it${count}.`;
+    return !support.guessed && support.have >= support.need
+      ? `S${leader} leads: its own vote is a quorum${count}.`
+      : `S${leader} leads. At the moment of its election, the trace shows only its own vote for it${count}.`;
   },
   /** Says why the leader won. `isSplit` is true if `zxidText` has the form epoch:counter. */
   wonBy: ({ vote, by, tied, isAllTied }: Claim<"won-by">, zxidText: string, isSplit: boolean) => {
@@ -170,11 +181,13 @@ export const en = {
     if (claim.why === "other") return "There is no leader.";
     const { have, need, of: total, unit } = claim.support;
     if (claim.why === "split")
-      return `There is no leader: the best candidate has ${votesOf(claim.support)}, but a quorum is ${quorumText(claim.support)}.`;
+      return unit === "groups"
+        ? `There is no leader: the best candidate has ${formatTooFewGroups(claim.support)}.`
+        : `There is no leader: the best candidate has ${votesOf(claim.support)}, but a quorum is ${quorumText(claim.support)}.`;
     if (unit === "groups")
       return total === 1
-        ? "There is no leader: the running servers do not have a majority in the only server group."
-        : `There is no leader: the running servers have ${votesOf(claim.support)}, but a quorum is ${quorumText(claim.support)}.`;
+        ? "There is no leader: the running servers do not have more than half of the voting weight."
+        : `There is no leader: the running servers have ${formatTooFewGroups(claim.support)}.`;
     if (have === 0)
       return `There is no leader: ${total === 1 ? "the only voting server is" : "all voting servers are"} down.`;
     return `There is no leader: a quorum is ${need} of ${total} votes, and only ${plural(have, "voter is", "voters are")} up.`;
@@ -219,9 +232,10 @@ export const en = {
     const named = sids && withVerb(sids, "votes for itself", "vote for themselves");
     return `${named ?? `${pluralForm(count, "It", "Each")} votes for itself`}${votes.length > 0 ? `: ${labelledPairs(votes)}` : ""}.`;
   },
-  quorumSize: ({ need, of: total, unit, guessed }: Support) => {
+  quorumSize: (support: Support) => {
+    const { need, of: total, unit, guessed } = support;
     if (guessed) return explainUnknownQuorum(total, guessed);
-    if (unit === "groups") return `A quorum is a majority in ${need} of ${plural(total, "server group")}.`;
+    if (unit === "groups") return `A quorum needs a majority in ${formatNeededGroups(support)}.`;
     return total === 1 ? "There is only one voter, so one vote is a quorum." : `A quorum is ${need} of ${total} votes.`;
   },
   /** Explains why servers changed their votes. `numbers` is the deciding comparison, such as "8 > 7". */
@@ -250,11 +264,11 @@ export const en = {
   waited: ({ sid, ms }: Claim<"waited">) =>
     `S${sid} has had a quorum for ${duration(ms)}, and no better vote has arrived.`,
   waitedLonger: ({ sid, ms }: Claim<"waited">, finalizeWait: number) =>
-    `S${sid} has a quorum and waits for a better vote, but none arrives. Each incoming message restarts the ${duration(finalizeWait)} timer, so the wait takes ${duration(ms)}.`,
+    `S${sid} has a quorum and gets no better vote. Other messages restart its ${duration(finalizeWait)} timer, so it waits ${duration(ms)}.`,
   elected: ({ leader, via, voters, support, outdated, followers }: Claim<"elected">) => {
     const how =
       via === "quorum"
-        ? `S${leader} is elected ${voters.length > 1 ? `by ${shortServers(voters)}` : "by its own vote"}${support.guessed ? "" : ` (${supportText(support)})`} and becomes LEADING.`
+        ? `S${leader} is elected ${voters.length > 1 ? `by ${shortServers(voters)}` : "by its own vote"}${supportInBrackets(support)} and becomes LEADING.`
         : `S${leader} learns that a quorum has already chosen it, and becomes LEADING.`;
     const stale =
       outdated.length > 0 ? ` But ${withVerb(outdated, "has", "have")} already stopped supporting S${leader}.` : "";
@@ -293,10 +307,9 @@ export const en = {
   noQuorum: ({ sids, support }: Claim<"no-quorum">) => {
     const stays = `${withVerb(sids, "stays", "stay")} LOOKING`;
     if (support.guessed) return `${stays}: the best candidate has only ${votesOf(support)}.`;
-    if (support.unit === "groups")
-      return `${stays}: the best candidate has ${votesOf(support)}, which is not a quorum.`;
+    if (support.unit === "groups") return `${stays}: the best candidate has ${formatTooFewGroups(support)}.`;
     if (support.have === 0)
-      return `${stays}: no voting member's vote has been counted for ${pluralForm(sids, "its", "their")} candidate.`;
+      return `${stays}: ${pluralForm(sids, "it has", "they have")} counted 0 of the ${plural(support.need, "vote")} that a leader needs.`;
     return `${stays}: ${votesOf(support)} ${pluralForm(support.have, "is", "are")} not a quorum.`;
   },
   down: ({ sids, reason, wasLeading }: Claim<"down">) => {

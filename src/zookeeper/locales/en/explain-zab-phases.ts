@@ -86,7 +86,7 @@ export const zab = {
     `The highest epoch that ${servers(responders)} had accepted was ${highestEpoch}. S${leader} adds 1 and proposes epoch ${epoch}. ${
       accepted.length === 0
         ? "No other server has accepted the new epoch yet."
-        : `${servers(accepted)} ${pluralForm(accepted, "accepts", "accept")} the new epoch. But S${leader} needs acknowledgements from a quorum, and too few have arrived so far.`
+        : `${servers(accepted)} ${pluralForm(accepted, "accepts", "accept")} the new epoch. S${leader} is still waiting for acknowledgements from a quorum to arrive.`
     }`,
   refused: (leader: number, from: number, ahead: readonly [string, string] | undefined) =>
     `S${leader} rejects S${from}, because S${from} has a newer epoch or newer data${ahead ? ` (${ahead[0]} > ${ahead[1]})` : ""}. A leader must be at least as up to date as its followers.`,
@@ -123,14 +123,14 @@ export const zab = {
   snapshot: ({ sids, leader, from, to, discarded, inTree }: SyncDescription, why: string | undefined) => {
     const last = `The last zxid of ${servers(sids)}${from === undefined ? "" : ` (${from})`}`;
     const reasons: Record<string, string> = {
-      "too-far": `${last} is older than any transaction that leader S${leader} can still send one by one`,
-      "other-epoch": `${last} is not in the log of leader S${leader}, and the leader's log continues in a later epoch. In this case, ZooKeeper does not remove extra transactions by truncating a log (TRUNC)`,
+      "too-far": `Leader S${leader} can send only recent transactions one by one. ${last} is too old for that`,
+      "other-epoch": `${last} is not in the log of leader S${leader}. ZooKeeper does not truncate the extra transactions (TRUNC), because the leader's next transaction is from a later epoch`,
       unknown: `Leader S${leader} cannot send the transactions that come after the last zxid of ${servers(sids)}${from === undefined ? "" : ` (${from})`}`,
     };
     const reason = why === undefined ? undefined : reasons[why];
     const receives = `${pluralForm(sids, "receives", "receive")} a full snapshot from leader S${leader} (SNAP mode)${to === undefined ? "" : `, with all data up to zxid ${to}`}`;
     const drops = discarded
-      ? ` The snapshot replaces the old data, including ${transactions(discarded)}, which leader S${leader} never had.`
+      ? ` ${servers(sids)} ${pluralForm(sids, "loses", "lose")} ${transactions(discarded)}, because the leader never had ${it(discarded)}.`
       : "";
     const comes = inTree
       ? ` The snapshot contains ${transactions(inTree)}. Earlier, S${leader} truncated ${it(inTree)} from its log, but kept ${it(inTree)} in its data tree.`
@@ -158,25 +158,25 @@ export const zab = {
       : `${Transactions(txns)} ${is(txns)} logged only on ${servers(sids)}. ${quorum(support)}. Nothing is committed.`;
   },
   survived: (txns: ZxidListText, electors: HoldersAndVoters) =>
-    `${Transactions(txns)} ${was(txns)} logged on ${servers(electors.sids)}, but not committed. ${votersHad(theTransactions(txns), electors)} Within one epoch, a server with ${theTransactions(txns)} never votes for a server that lacks ${it(txns)}. The winner, S${electors.leader}, has ${it(txns)} and commits ${it(txns)} when it starts to serve clients.`,
+    `${Transactions(txns)} ${was(txns)} logged on ${servers(electors.sids)}, but not committed. ${votersHad(theTransactions(txns), electors)} Within one epoch, a voter never votes for older data, so the winner has ${it(txns)} too. S${electors.leader} commits ${theTransactions(txns)} when it starts to serve clients.`,
   /**
    * Explains why the new leader lacks some transactions. If `doubt` is true, the text warns that they may have been
    * committed before the recorded events began.
    */
   lost: (txns: ZxidListText, { leader, sids, voters, both }: HoldersAndVoters, doubt: boolean) =>
     both.length === 0
-      ? `${Transactions(txns)} ${was(txns)} only on ${servers(sids)}, not on any server that elected S${leader} (${servers(voters)}). ${doubt ? `${pluralForm(txns.count, "It", "They")} may still have been committed before the trace begins.` : `${pluralForm(txns.count, "It was", "They were")} not committed, so no committed transaction is lost.`}`
+      ? `${Transactions(txns)} ${was(txns)} only on ${servers(sids)}. S${leader} was elected by ${servers(voters)}, which did not have ${it(txns)}. ${pluralForm(txns.count, "The transaction", "The transactions")} ${doubt ? "may still have been committed before the trace begins." : `${was(txns)} not committed, so no committed transaction is lost.`}`
       : `${Transactions(txns)} ${was(txns)} on ${servers(sids)}. But ${servers(both)} lost the election anyway, because the epoch is compared before the zxid. Leader S${leader} starts without ${theTransactions(txns)}.`,
   committedLost: (txns: ZxidListText, leader: number, wiped: readonly number[]) =>
     `${lostWithDisks(txns, wiped)} Leader S${leader} starts without ${theTransactions(txns)}. Committed transactions are safe only as long as a majority of the servers keep their disks.`,
   kept: (zxid: string, electors: HoldersAndVoters) =>
-    `No committed transaction is lost. A quorum (${servers(electors.sids)}) had logged all transactions up to zxid ${zxid}. An election also needs a quorum, so at least one of its voters has them. Within one epoch, such a voter never votes for a server that lacks them. ${votersHad("these transactions", electors)}`,
+    `No committed transaction is lost. A quorum (${servers(electors.sids)}) had logged all transactions up to zxid ${zxid}. Any two quorums share a server, so at least one voter in the election had these transactions. Within one epoch, a voter never votes for older data. ${votersHad("these transactions", electors)}`,
   undone: (txns: ZxidListText, { leader, sids, both }: HoldersAndVoters) =>
     `${Transactions(txns)} ${was(txns)} logged by ${servers(sids)} and committed, but ${is(txns)} lost. S${leader} lacked ${theTransactions(txns)} but won, because S${leader} has a newer epoch, which counts more than the zxid.${both.length === 0 ? "" : ` Even ${servers(both)}, which had ${theTransactions(txns)}, voted for S${leader}.`} The cause is a known bug in ZooKeeper up to 3.8.4 and 3.9.1 (ZOOKEEPER-4643). A follower saves its new currentEpoch before it saves the leader's transactions. If the follower crashes in between, it has a new epoch but old data. Later releases save the transactions first.`,
   keptAgain: (zxid: string, { leader, both }: HoldersAndVoters) =>
     `All committed transactions (up to zxid ${zxid}) are kept, because ${servers(both)} had them and voted for S${leader}.`,
   snapshotVotes: (sids: readonly number[], zxid: string, leader: number, epoch: number) =>
-    `${servers(sids)} received a snapshot from leader S${leader}, which set ${pluralForm(sids, "its", "their")} last zxid to ${zxid}. That zxid is not a transaction: it only marks the start of epoch ${epoch}. ${servers(sids)} ${pluralForm(sids, "votes", "vote")} with it anyway. A server that gets no snapshot keeps the zxid of its last transaction.`,
+    `${servers(sids)} ${pluralForm(sids, "votes", "vote")} with zxid ${zxid}, which marks the start of epoch ${epoch} and is not a transaction. This zxid came with a snapshot from leader S${leader}. A server that gets no snapshot keeps the zxid of its last transaction.`,
 
   fates: {
     lost: (
@@ -198,7 +198,7 @@ export const zab = {
         : `${logged}, and ${is(txns)} never committed.`;
       const without = `${only} S${leader} did not have ${theTransactions(txns)} when it became the leader.`;
       if (inTree.length > 0)
-        return `${only} ${servers(inTree)} ${pluralForm(inTree, "has", "have")} removed ${theTransactions(txns)} from the log, but clients of ${servers(inTree)} keep seeing ${it(txns)}.`;
+        return `${only} ${servers(inTree)} ${pluralForm(inTree, "has", "have")} removed ${theTransactions(txns)} from the log, but not from memory. So clients of ${servers(inTree)} keep seeing ${it(txns)}.`;
       if (left.length > 0 && dropped.length === 0) return without;
       if (left.length > 0)
         return `${only} ${servers(dropped)} ${pluralForm(dropped, "has", "have")} dropped ${theTransactions(txns)}, but ${servers(left)} still ${pluralForm(left, "has", "have")} ${it(txns)}.`;

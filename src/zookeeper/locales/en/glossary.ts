@@ -10,7 +10,10 @@ interface TermText {
   readonly names?: readonly string[];
   /** Search keywords that find this term but are not shown as synonyms. */
   readonly found?: readonly string[];
-  /** The definition, as a noun phrase that follows the term. If absent, the term's election rule is used. */
+  /**
+   * The definition of the glossary term, as a noun phrase. Defaults to the text that `zk-elect rules` prints for the
+   * term.
+   */
   readonly what?: string;
   /** One or two full sentences that name the term and correct a misunderstanding. Printed after the label "caution". */
   readonly not?: string;
@@ -83,7 +86,7 @@ export const en: GlossaryMessages = {
 
     state: {
       what: "what a server is currently doing: LOOKING (for a leader), FOLLOWING or LEADING. An observer that has found the leader is OBSERVING",
-      not: "A server sends its state with each vote, but the state is not part of the vote. The state only shows whether the sender has already chosen a leader.",
+      not: "The sender's state does not make a vote better or worse. It only shows whether the sender has already chosen a leader.",
     },
     looking: {
       not: "LOOKING is not an error. A LOOKING server is waiting for other servers, and serves no clients in the meantime.",
@@ -112,16 +115,16 @@ export const en: GlossaryMessages = {
     "internal-vote": {
       label: "internal vote",
       what: "a server's own current vote, which is the last one that it sent",
-      not: "The internal vote is not always a vote for the server itself. A server starts by voting for itself, but then adopts any better vote.",
+      not: "A server's internal vote can be for another server. A server starts by voting for itself, but then adopts any better vote.",
     },
     pk: {
       label: "PK",
       what: "the comparison of two votes; Chinese articles use PK to mean a duel. The higher epoch wins, then the newer last write (zxid), then the higher server id",
-      not: "A server checks which election a vote belongs to before any PK. It ignores a vote from an older election, and restarts its own election on a vote from a newer one.",
+      not: "Before a server compares two votes (PK), it checks the election number. It ignores a vote from an older election. A vote from a newer election makes the server start again in that election.",
     },
     round: {
       what: "one exchange of votes within an election. The initial votes are round 1, and the changes that they cause are round 2",
-      not: "The n.round in ZooKeeper's logs is a different number. It counts whole elections (electionEpoch), not the rounds within one election.",
+      not: "Despite its name, the n.round field in ZooKeeper's logs does not count these rounds. It counts whole elections (electionEpoch).",
     },
     "same-election": {
       label: "same election",
@@ -130,7 +133,7 @@ export const en: GlossaryMessages = {
     "newer-election": {
       label: "newer election",
       what: "an election with a higher number (electionEpoch) than the one that a server is in",
-      not: "A vote does not win just because it comes from a newer election. It must still be better than the receiving server's vote for itself.",
+      not: "A vote does not win just because it comes from a newer election. The receiver adopts the vote only if the proposed server is a better candidate than the receiver.",
     },
     "older-election": {
       label: "older election",
@@ -142,7 +145,7 @@ export const en: GlossaryMessages = {
       not: "The zxid is not one continuous counter. The count of writes restarts in each new epoch.",
     },
     electionEpoch: {
-      not: "The electionEpoch never decides who wins. Do not confuse it with the epoch in a zxid, or with a round of votes within one election.",
+      not: "The electionEpoch only counts elections, and never decides who wins. Despite its name, it is not the leader's epoch.",
     },
     peerEpoch: {
       what: "the field of a vote that shows how recent the proposed server's data is",
@@ -157,18 +160,18 @@ export const en: GlossaryMessages = {
 
     recvset: {
       what: "the votes that a server has counted in this election: the latest one from each sender",
-      not: "The recvset does not hold every vote that arrives. During the final 200 ms wait, the server drops votes that are not better than its own.",
+      not: "Not every vote that arrives is counted in the recvset. During the final 200 ms wait, the server drops votes that are not better than its own.",
     },
     outofelection: {
       what: "the notifications from servers that have already decided; a late server uses them to find the leader",
-      not: "A late server does not compare the votes in outofelection with its own vote. It follows the leader even if its own vote is better.",
+      not: "A late server does not compare these notifications with its own vote. It follows the leader even if its own vote is better.",
     },
     majority: {
       not: "More than half of the running servers is not always a quorum. Five voters need three votes, even while two of them are down.",
     },
     tally: {
       what: "the number of counted votes that match the server's own vote",
-      not: "The tally can differ from server to server. Each server counts by itself, and stops when it has a quorum.",
+      not: "Two servers can have different tallies. Each server counts the votes by itself, and stops when it has a quorum.",
     },
     validity: {
       what: "the condition for counting a vote: both the sender and the proposed server must be voters in this ensemble. An invalid vote is ignored",
@@ -179,7 +182,7 @@ export const en: GlossaryMessages = {
     },
     notTimeout: {
       what: "the notification timeout: how long a server waits for the next vote",
-      not: "When notTimeout expires, the election continues. An election has no time limit.",
+      not: "The election continues when the notification timeout expires. An election has no time limit.",
     },
     "late-server": {
       what: "a server that starts when there is already a leader",
@@ -196,7 +199,7 @@ export const en: GlossaryMessages = {
     },
     queueSendMap: {
       what: "the queues of outgoing votes, one for each other server. Each queue holds one unsent message, and a newer message replaces it",
-      not: "A vote in queueSendMap is never sent if a newer vote replaces it first. The last vote waits there until its receiver starts, so a late server first receives an old vote.",
+      not: "A queued vote is never sent if a newer vote replaces it. The last vote stays queued until its receiver starts. So a server that starts late first gets a vote from before its start.",
     },
     recvQueue: {
       what: "the queue of incoming messages that the WorkerReceiver thread reads. When a server sends a vote to itself, the vote goes straight into this queue",
@@ -204,7 +207,7 @@ export const en: GlossaryMessages = {
     },
     QuorumCnxManager: {
       what: "the class that manages the connections for votes, one per pair of servers. The server with the higher id opens the connection (port 3888)",
-      not: "QuorumCnxManager uses blocking sockets with two threads each, not non-blocking I/O (NIO). It has nothing to do with the client port 2181, which cnxnFactory handles.",
+      not: "QuorumCnxManager does not handle clients (port 2181), and does not use non-blocking I/O (NIO). Each connection for votes is a blocking socket with two threads.",
     },
 
     ports: {
@@ -238,7 +241,7 @@ export const en: GlossaryMessages = {
     },
     TRUNC: {
       what: "a way to synchronize a follower: the follower truncates its log to remove the writes that the leader does not have",
-      not: "TRUNC does not lose confirmed writes. The removed writes never reached a majority.",
+      not: "Truncating a log with TRUNC does not lose confirmed writes. The removed writes never reached a majority.",
     },
     SNAP: {
       what: "a way to synchronize a follower that is too far behind to get the writes one by one: the leader sends a full snapshot",
@@ -246,11 +249,11 @@ export const en: GlossaryMessages = {
     },
     NEWLEADER: {
       what: "the packet that asks a follower to confirm its synchronization. The leader sends it after the data (DIFF, TRUNC or SNAP). The follower stores the new epoch as its currentEpoch, and acknowledges. Once a majority has acknowledged, the leader starts serving",
-      not: "NEWLEADER does not announce the result of the election. Each server has already counted the votes itself.",
+      not: "The NEWLEADER packet does not announce the result of the election. Each server has already counted the votes itself.",
     },
     UPTODATE: {
       what: "the packet that ends a follower's synchronization. The leader sends it once a majority has acknowledged NEWLEADER, and the follower then starts serving clients",
-      not: "UPTODATE does not guarantee that later reads return the newest data. A follower can still lag behind the leader.",
+      not: "The UPTODATE packet does not guarantee that later reads return the newest data. A follower can still lag behind the leader.",
     },
     commit: {
       what: "the step that makes a write final. The leader commits a write once a majority has logged it, and the client is then told that it succeeded",
@@ -282,7 +285,7 @@ export const en: GlossaryMessages = {
     },
     fencing: {
       what: "a way to stop an old leader from writing to an external system. Each leader gets a higher number than the previous leader, and includes it in its writes. The external system rejects writes that carry an older leader's number",
-      not: "ZooKeeper does not do the fencing for its clients. A lock by itself does not stop a paused client from writing when it resumes.",
+      not: "Applications must implement fencing themselves. A ZooKeeper lock by itself does not stop a paused client from writing when it resumes.",
     },
     "herd-effect": {
       label: "herd effect",
@@ -315,7 +318,7 @@ export const en: GlossaryMessages = {
     },
     ISR: {
       what: "the in-sync replicas of a Kafka partition: its leader and the replicas that keep up with that leader. If the leader fails, the controller picks the first of the partition's assigned replicas that is live and in the ISR. The ISR is stored in ZooKeeper or, with KRaft, in the controllers' own log",
-      not: "The ISR does not have to be a majority of the replicas. It can shrink to a single replica.",
+      not: "The in-sync replicas do not have to be a majority of all replicas. The ISR can shrink to a single replica.",
     },
     KRaft: {
       what: "the mode in which Kafka runs without ZooKeeper. A few servers are controllers, and they elect one active controller with Raft. The active controller chooses the partition leaders. KRaft has been production-ready since Kafka 3.3, and the only mode since 4.0",
@@ -323,7 +326,7 @@ export const en: GlossaryMessages = {
     },
     PartitionLeaderSelector: {
       what: "the strategy with which Kafka's controller chose a partition's leader, up to Kafka 1.0. The Offline selector picks the first live, in-sync replica. The Reassigned selector picks the first live, in-sync replica among the newly assigned replicas. The PreferredReplica selector picks the first assigned replica. The ControlledShutdown selector picks a replica that is not shutting down",
-      not: "Only one PartitionLeaderSelector, PreferredReplica, always picks the preferred (first assigned) replica. A fifth selector, NoOp, picks no leader and was never called.",
+      not: "Only the PreferredReplica selector always picks the first assigned replica. Kafka also had a NoOp selector, which picked no leader and was never called.",
     },
     candidate: {
       what: "in Raft, a server that asks for votes. A follower becomes a candidate and starts a new term when it stops hearing from its leader. Each server votes for the first candidate whose log is not behind its own, and a majority makes it the leader. The leader accepts and replicates all writes; followers only respond",
@@ -331,7 +334,7 @@ export const en: GlossaryMessages = {
     },
     "pre-vote": {
       what: "a trial vote in Raft: a candidate asks whether it could win before it starts a new term. So a server that reconnects cannot force a working leader to step down",
-      not: "ZooKeeper's election has no pre-vote. A ZooKeeper server that returns learns who leads, and follows that leader.",
+      not: "ZooKeeper has no such trial vote. When a ZooKeeper server reconnects, it learns who leads and follows that leader.",
     },
     "zen-discovery": {
       label: "Zen discovery",

@@ -84,7 +84,7 @@ export const en: LessonMessages = {
         "Each new leader starts a higher epoch. The table shows epochs as e1 and e2.",
         "Votes are compared by epoch first, because a later leader's writes are newer.",
         "Only if the epochs are equal does the zxid decide, and then the server id.",
-        "The election epoch (n.round in logs) only counts elections. It picks no winner.",
+        "The election epoch (n.round in logs) is different: it only counts elections.",
         "Here S3 restarts. Only S3 has the write with zxid 9, but S3 missed epoch 2 (e2):",
       ],
     },
@@ -163,9 +163,9 @@ export const en: LessonMessages = {
       lines: [
         "A server logs each vote that it receives: n.leader:2, n.round:0x2, n.zxid:0x8.",
         "That is a vote for S2 (zxid 8) in election 2. n.state is the sender's state.",
-        "zk-elect trace logs/ | zk-elect explain shows why your servers chose a leader.",
-        "zk-elect diagnose logs/ shows what is wrong with your servers and how to fix it.",
-        "In the election below, S1 receives the vote (2, 8) for S2:",
+        "To see why your servers chose a leader: zk-elect trace logs/ | zk-elect explain",
+        "To see what is wrong with them, and how to fix it: zk-elect diagnose logs/",
+        "The table below writes the logged vote for S2 as (2, 8):",
       ],
     },
     live: {

@@ -85,12 +85,12 @@ export const en = {
         "The election round and the leader's epoch are different numbers. The round increases when a server starts an election. The epoch increases when a leader has gathered its followers.",
     },
     "vote-has-two-rounds": {
-      claim: "A vote carries two round numbers: the sender's and the proposed server's.",
+      claim: "A vote carries two election numbers: the sender's and the proposed server's.",
       truth:
-        "A vote carries only one round number, which is the sender's. The field that looks like a second round number is the peerEpoch, which shows how recent the proposed server's data is.",
+        "A vote carries only the sender's election number. The peerEpoch field is not an election number: it shows how recent the proposed server's data is.",
     },
     "zxid-is-checked": {
-      claim: "A vote is valid if its zxid is valid.",
+      claim: "A vote's zxid decides whether the vote is valid.",
       truth:
         "A vote is valid if both the sender and the proposed server are voters. The zxid can have any value except -1.",
     },
@@ -119,9 +119,8 @@ export const en = {
         "cnxnFactory.start() opens the client port. Votes use separate connections, which the class QuorumCnxManager manages.",
     },
     "votes-by-nio": {
-      claim: "Servers send votes to each other with NIO.",
-      truth:
-        "Servers send votes over blocking sockets, with two threads per connection. Non-blocking I/O (NIO) is used for clients.",
+      claim: "Servers send votes with non-blocking I/O (NIO).",
+      truth: "Servers send votes over blocking sockets, with two threads per connection. NIO is used for clients.",
     },
     "read-only": {
       claim: "During an election, servers answer reads.",
@@ -152,7 +151,7 @@ export const en = {
         "Zab and Raft solve the same problem as Paxos in their own ways: both first elect a leader, which then orders all writes.",
     },
     "fast-paxos": {
-      claim: "ZooKeeper elects its leader with fast Paxos by default, or with basic Paxos.",
+      claim: "ZooKeeper elects its leader with a Paxos algorithm (fast Paxos by default).",
       truth:
         "ZooKeeper uses neither fast Paxos nor basic Paxos. Its only election algorithm is FastLeaderElection: servers adopt better votes until more than half have the same vote.",
     },
@@ -179,9 +178,9 @@ export const en = {
       truth: "When a partition loses its leader, the first replica that is live and in sync takes over.",
     },
     "all-preferred": {
-      claim: "All five of Kafka's leader selectors pick the preferred replica.",
+      claim: "All five of Kafka's leader selectors pick a partition's first replica.",
       truth:
-        "Kafka has five strategies (selectors) for choosing a partition's leader, and only one picks the preferred replica. That is the first assigned replica. Three others pick a live, in-sync replica. The fifth, NoOpLeaderSelector, is never called.",
+        "Kafka has five strategies (selectors) for choosing a partition's leader, and only one always picks the first assigned (preferred) replica. Three others pick a live, in-sync replica. The fifth, NoOpLeaderSelector, is never called.",
     },
   } satisfies Record<MythId, MythText>,
 

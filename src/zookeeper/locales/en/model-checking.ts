@@ -6,11 +6,11 @@ const count = (n: number, noun: string) => `${formatThousands(n)} ${noun}${n ===
 
 function describeDelays({ wait, slow }: CheckBounds): string {
   if (slow !== undefined)
-    return `at most ${plural(slow, "connection is", "connections are")} slow, and messages on the others always arrive in the same order`;
+    return `at most ${plural(slow, "connection is", "connections are")} slow, and the others deliver promptly, in a fixed order`;
   return {
     any: "any message delay",
-    own: "a server stops waiting only when no message is on its way to it",
-    all: "a server stops waiting only when no message is on its way to any server",
+    own: "a server keeps waiting for votes while a message is on its way to it",
+    all: "all servers keep waiting for votes while any message is on its way",
   }[wait];
 }
 
@@ -54,7 +54,7 @@ export const en = {
   } satisfies Record<PropertyName, string>,
 
   run: (property: PropertyName, steps: number, isShortest: boolean) =>
-    `How ${property} can fail (${plural(steps, "step")}${isShortest ? "" : "; a shorter example may exist"}):`,
+    `This ${steps}-step run violates ${property}${isShortest ? "" : " (a shorter example may exist)"}:`,
   lost: (from: number, to: number) => `A vote from S${from} to S${to} is lost.`,
   decidesEarly: (sid: number, better: number) => `S${sid} decides before it gets any vote for S${better}.`,
   costsTime:
@@ -63,10 +63,10 @@ export const en = {
   traceHint: (property: PropertyName) =>
     `For the full example, rerun with: --counterexample ${property} | zk-elect table`,
   slowHint:
-    "If more connections are slow than assumed, a property above may still fail. To look for such a case in random message orders, try --walks 100000.",
+    "A property may still fail with more slow connections. To look for such a case in random message orders, try --walks 100000.",
   incompleteHint: "To search further, raise --states, or try --slow 2 or --walks 100000.",
 
-  noCounterexample: (property: PropertyName) => `the search found no example in which the ${property} property fails.`,
+  noCounterexample: (property: PropertyName) => `the search found no violation of the ${property} property.`,
   searching: (states: number, depth: number, megabytes: number) =>
     `${count(states, "state")}, depth ${depth}, ${megabytes} MB`,
   walking: (done: number, of: number) => `${formatThousands(done)} of ${count(of, "random order")}`,

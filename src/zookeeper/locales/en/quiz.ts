@@ -97,14 +97,19 @@ export const en = {
   score: (right: number, total: number) => `${right} of ${total} right.`,
   key: "Answers",
   nothing:
-    "This run has no election for the quiz to ask about. To cause an election, add --fail with the leader's sid.",
+    "This run has no election for the quiz to ask about. To cause an election, add --fail with the leader's server id.",
   see: (command: string) => `See it happen: ${command}`,
   explainElection: "To explain the election in this question:",
   more: "For more questions: zk-elect quiz --random",
 
   reasons: (texts: readonly string[]) => texts.map(capitalize).join(". "),
   wins: (winner: VoteText, over: readonly { readonly vote: VoteText; readonly sign: string }[]) =>
-    `${candidate(winner)} beats ${list(over.map(({ vote, sign }) => `${candidate(vote)} because ${sign}`))}`,
+    over
+      .map(
+        ({ vote, sign }, at) =>
+          `${at === 0 ? candidate(winner) : `S${winner.sid} also`} beats ${candidate(vote)}, because ${sign}`,
+      )
+      .join(". "),
   older: (sid: number) => `S${sid} ignores votes from older elections, and changes its vote only for a better one`,
   restarts: (sid: number, election: number, initial: VoteText) =>
     `Election ${election} is newer, so S${sid} joins that election and starts again with its initial vote ${labelledVote(initial)}`,
@@ -159,7 +164,7 @@ export const en = {
     "epoch-per-vote": "The election number increases only when a server becomes LOOKING, not with each vote.",
     "clock-stays": "A server that becomes LOOKING starts a new election, so the election number increases.",
     "clock-counts-up":
-      "A server that becomes LOOKING adds one to its election number. But this server then learns of a newer election, and takes that election's number.",
+      "A server does add one to its election number when it becomes LOOKING. But this server then learned of a newer election, and took that election's number.",
     "learner-keeps": "Every follower changes its log to match the leader's log, so that servers never disagree.",
     "learner-gives":
       "A leader never copies writes from other servers. Writes that only the joining server has are discarded.",
@@ -178,7 +183,7 @@ export const en = {
    */
   open: (sid: number, other: number) =>
     `Your turn: which single change makes S${sid} the leader? Type a server's number and the change: ${other}.zxid=5 gives S${other} the zxid 5. You can use ${other}.epoch=2, ${other}.up and ${other}.down in the same way. Or type a start order: start=1+2,3 starts S1 and S2 together, then S3.`,
-  openPrompt: "Your change? (Enter: show an answer, q: stop) ",
+  openPrompt: "Your answer? (Enter: show an answer, q: stop) ",
   openRight: (sid: number, change: string) => `Right: your answer "${change}" makes S${sid} the leader.`,
   openWrong: (change: string, leader: number | null) =>
     `Wrong: with your answer "${change}", ${leader === null ? "nobody leads" : `S${leader} leads`}. Try again.`,

@@ -42,7 +42,7 @@ export const en = {
     }
     const fewer =
       servers % 2 === 0
-        ? ` A smaller ensemble of ${servers - 1} servers also survives ${plural(mayFail, "failure")}.`
+        ? ` An even number adds no fault tolerance: ${servers - 1} servers also survive ${plural(mayFail, "failure")}.`
         : "";
     return {
       answer: `With ${servers} servers, ${needed} must be up and ${mayFail} may fail`,

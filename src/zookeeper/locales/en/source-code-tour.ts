@@ -4,7 +4,7 @@ import type { TourStepId } from "../../teaching/content/source-code-tour.ts";
 /** The messages of the tour through ZooKeeper's source code, in English. */
 export const en = {
   title: "From startup to election in ZooKeeper's source",
-  version: "version 3.8.0, in the order in which the code runs",
+  version: "The methods of version 3.8.0 are listed in the order in which they run.",
   loop: "FastLeaderElection.lookForLeader",
   loopNote: "line numbers in FastLeaderElection.java",
   after:
@@ -26,7 +26,7 @@ export const en = {
       "runs once at startup, not at each election. It opens the election port (QuorumCnxManager.Listener). It also starts the two Messenger threads: WorkerSender sends votes, and WorkerReceiver receives them",
     superStart: "starts the QuorumPeer thread, which calls run()",
     looking:
-      "the server gets its election algorithm (makeLEStrategy), runs the election (lookForLeader) and stores the winning vote (setCurrentVote). With -Dreadonlymode.enabled=true, a ReadOnlyZooKeeperServer serves reads once the election has lasted at least 2 s",
+      "the server runs the election with makeLEStrategy().lookForLeader(), and stores the winning vote (setCurrentVote). If the election lasts at least 2 s and -Dreadonlymode.enabled=true is set, a ReadOnlyZooKeeperServer serves reads",
     following: "the server creates a Follower object (makeFollower), and runs followLeader() until it loses its leader",
     leading:
       "the server creates a Leader object (makeLeader), which wraps a LeaderZooKeeperServer. It runs Leader.lead() until too few servers follow, and then gives up the role with setLeader(null)",
@@ -42,7 +42,7 @@ export const en = {
       "if no vote arrives in time (notTimeout), the server resends its vote and doubles the wait. If its earlier messages were not delivered (haveDelivered), the server reconnects instead of resending",
     invalid: "the server ignores a vote unless both the sender and the proposed leader are voters (validVoter)",
     newer:
-      "a vote from a newer election: the server joins that election and clears its counted votes (recvset). It compares the vote with its own initial vote, and sends the better one",
+      "a vote from a newer election: the server joins that election and clears its counted votes (recvset). It then votes for the proposed server or for itself, whichever is better",
     older: "a vote from an older election: the server ignores it, and the WorkerReceiver thread replies to the sender",
     better: "a better vote (totalOrderPredicate): the server adopts it and notifies every voter",
     count:
@@ -51,7 +51,7 @@ export const en = {
     decide:
       "if no better vote arrived, the server decides (setPeerState). It becomes LEADING if it votes for itself, and FOLLOWING otherwise",
     report:
-      "a notification from a server that has already chosen a leader: the receiver stores it (recvset or outofelection). The receiver joins that leader once a majority names it and the leader itself reports LEADING (checkLeader)",
+      "the sender has already chosen a leader: the server stores the sender's vote (recvset or outofelection). The server joins that leader once a majority has chosen it and the leader reports LEADING (checkLeader)",
   } satisfies Record<JavaBranch, string>,
 };
 

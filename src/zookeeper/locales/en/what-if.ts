@@ -172,7 +172,7 @@ export const en = {
     const condition = changes.length === 0 ? "With these changes" : `If ${list(changes.map(changeText))}`;
     if (before === after)
       return `${condition}, ${after === null ? "there is still no leader" : `S${after} still leads`}.`;
-    return `${condition}, ${leads(after)}. In the original run, ${leads(before)}.`;
+    return `${condition}, ${leads(after)}. Without ${pluralForm(changes, "this change", "these changes")}, ${leads(before)}.`;
   },
   /** Used if a `--what-if` change does not affect who leads. These messages list what it does affect. */
   differences: {
@@ -208,9 +208,9 @@ export const en = {
   },
   by: { only: "no other candidate", office: "initial leader", told: "still followed" },
   parting: (place: FirstDifferenceText, sid: number, original: ActionText, changed: ActionText) =>
-    `The runs first differ${placeText(place)}. In the original run, S${sid} ${actionText(sid, original)}. With the change, S${sid} ${actionText(sid, changed)}.`,
+    `The runs first differ${placeText(place)}. In the original run, S${sid} ${actionText(sid, original)}. In the what-if run, S${sid} ${actionText(sid, changed)}.`,
   otherLeader: (original: number | null, changed: number | null) =>
-    `Every server votes and decides the same way in both runs. But ${leads(original)} in the original run, and ${leads(changed)} with the change.`,
+    `Every server votes and decides the same way in both runs. But ${leads(original)} in the original run, and ${leads(changed)} in the what-if run.`,
   same: "The runs do not differ: with the change, every server votes and decides as before.",
 };
 

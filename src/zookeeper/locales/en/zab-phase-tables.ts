@@ -9,7 +9,7 @@ const namedTransactions = (zxids: string, count: number) => capitalize(theTransa
 const labelledZxids = ({ zxids, count }: { readonly zxids: string; readonly count: number }) =>
   `${pluralForm(count, "zxid", "zxids")} ${zxids}`;
 const leftoverCopy = (on: readonly number[]) =>
-  on.length === 0 ? "" : ` A leftover copy remains only on ${servers(on)}.`;
+  on.length === 0 ? "" : ` The leader ignores the copy that remains on ${servers(on)}.`;
 const groups = ({ unit }: Support) => (unit === "votes" ? "" : " groups");
 const are = (count: number) => pluralForm(count, "is", "are");
 
@@ -50,7 +50,7 @@ export const en = {
    */
   newEpoch: (epoch: number, sids: readonly number[], highest: number | undefined) =>
     highest === undefined
-      ? `new epoch ${epoch}, because the scenario gives ${serverCell(sids)} no earlier epoch`
+      ? `new epoch ${epoch}, because ${serverCell(sids)} ${pluralForm(sids, "has", "have")} no earlier epoch in the scenario`
       : `new epoch ${epoch}, because ${serverCell(sids)} had accepted epochs up to ${highest}`,
   noEpoch: (leader: number) => `leader S${leader}: no quorum accepts a new epoch`,
   inOffice: (leader: number, epoch: number | undefined) =>
@@ -65,7 +65,7 @@ export const en = {
     `leader S${leader}, epoch ${epoch}; a write commits when a quorum acknowledges it`,
 
   refused: (what: "epoch" | "zxid", its: string, leaders: string) => `refused, ${what} ${its} > ${leaders}`,
-  refusedAhead: "refused, epoch or zxid > leader's",
+  refusedAhead: "refused, ahead of the leader",
   later: "later",
 
   snapshot: "a snapshot",
@@ -75,14 +75,14 @@ export const en = {
   newEpochOnly: (zxid: string, lacks: number | undefined) =>
     `${lacks === undefined ? "" : `lacks ${transactions(lacks)}; `}its zxid${zxid && ` ${zxid}`} marks the start of an epoch`,
   ahead: hasExtraWrites,
-  diverged: (count: number | undefined) => `${hasExtraWrites(count)}, lacks others`,
-  otherEpoch: (count: number | undefined) => `${hasExtraWrites(count)}; the leader's log continues in a later epoch`,
+  diverged: (count: number | undefined) => `${hasExtraWrites(count)}, lacks newer ones`,
+  otherEpoch: (count: number | undefined) => `${hasExtraWrites(count)} from an older epoch`,
   tooFar: "too far behind to get transactions one by one",
   /**
    * Explains that a follower gets a full snapshot (SNAP) because the leader has no recent transactions to send. `zxid`
    * is the leader's last zxid.
    */
-  keepsNone: (zxid: string) => `the leader has no recent transactions to send (its zxid is ${zxid})`,
+  keepsNone: (zxid: string) => `the leader (zxid ${zxid}) has no recent transactions to send`,
   unknown: "history unknown",
   mode: (mode: string, why: string) => `${mode}, ${why}`,
 
@@ -94,8 +94,10 @@ export const en = {
     const many = sids.length > 1;
     const says = `${servers(sids)} ${many ? "save" : "saves"} epoch ${epoch} in the currentEpoch file and ${many ? "acknowledge" : "acknowledges"} the leader's NEWLEADER message`;
     if (!support) return `${says}.`;
+    const majority = support.unit === "groups" ? "a majority in " : "";
+    const needed = support.have > support.need ? `, ${support.need} needed` : "";
     return isQuorum
-      ? `${says}. That is a quorum (${formatSupport(support)}).`
+      ? `${says}. That is a quorum (${majority}${formatSupport(support)}${needed}).`
       : `${says}. That is ${formatSupport(support)}, but a quorum is ${support.need}${groups(support)}.`;
   },
   /** States that servers begin to serve clients. */
@@ -106,23 +108,23 @@ export const en = {
 
   committed: "committed",
   onlyLogged: "only logged",
-  unheard: (leader: number) => `a quorum has it, but too few ACKs reached leader S${leader}`,
+  unheard: (leader: number) => `logged by a quorum, but too few ACKs reached leader S${leader}`,
   lostHere: "lost",
   carriedOn: (zxids: string, count: number, leader: number) =>
-    `${namedTransactions(zxids, count)} ${are(count)} committed now, because leader S${leader} has ${pluralForm(count, "it", "them")} in its history.`,
+    `Leader S${leader} now commits ${theTransactions(zxids, count)}, because a new leader commits everything in its log.`,
   lost: (zxids: string, count: number, leader: number, on: readonly number[]) =>
     `${namedTransactions(zxids, count)} ${are(count)} lost: leader S${leader} serves clients without ${pluralForm(count, "it", "them")}.${leftoverCopy(on)}`,
   undone: (zxids: string, count: number, leader: number, on: readonly number[]) =>
     `${namedTransactions(zxids, count)} ${pluralForm(count, "was", "were")} committed but ${are(count)} lost: leader S${leader} serves clients without ${pluralForm(count, "it", "them")}.${leftoverCopy(on)}`,
   drops: (sids: readonly number[], zxids: string, mode: string | undefined, count: number) =>
-    `${servers(sids)} ${pluralForm(sids, "drops", "drop")} ${labelledZxids({ zxids, count })}${mode === undefined ? "" : ` (${mode})`}.`,
+    `${servers(sids)} ${pluralForm(sids, "drops", "drop")} ${theTransactions(zxids, count)}${mode === undefined ? "" : ` (${mode})`}.`,
   /**
    * Marks a zxid in the "drops" column of a table. "log only" means that the follower drops the transaction only from
    * its log, and still has it in memory.
    */
   logOnly: (zxid: string) => `${zxid}, log only`,
   keepsInTree: (sids: readonly number[], zxids: string, count: number) =>
-    `${servers(sids)} ${pluralForm(sids, "removes", "remove")} ${theTransactions(zxids, count)} from ${pluralForm(sids, "its log", "their logs")} (TRUNC). But clients of ${servers(sids)} keep seeing ${pluralForm(count, "it", "them")}, because the last snapshot contains ${pluralForm(count, "it", "them")}.`,
+    `${servers(sids)} ${pluralForm(sids, "removes", "remove")} ${theTransactions(zxids, count)} from ${pluralForm(sids, "its log", "their logs")} (TRUNC). But the last snapshot still contains ${pluralForm(count, "the transaction", "the transactions")}, so clients of ${servers(sids)} can still read ${pluralForm(count, "it", "them")}.`,
   sendsSnapshot: (leader: number, sids: readonly number[]) =>
     `Leader S${leader} sends its snapshot to ${servers(sids)} (SNAP).`,
   onlyLoggedBy: (count: number, sids: readonly number[], support: Support) =>
@@ -137,6 +139,14 @@ export const en = {
     open: { readonly count: number; readonly zxids: string },
     undone: { readonly count: number; readonly zxids: string },
   ) => {
+    if (proposed === 1 && committed + undone.count + lost.count + open.count === 1) {
+      const only = "The only proposed transaction";
+      if (undone.count > 0) return `${only} (${labelledZxids(undone)}) was committed, but is lost.`;
+      if (lost.count > 0) return `${only} (${labelledZxids(lost)}) is lost.`;
+      return open.count > 0
+        ? `${only} (${labelledZxids(open)}) is logged, but not committed.`
+        : `${only} is committed.`;
+    }
     const parts = [
       // Omit "0 are committed" if the next clause is "1 was committed but is lost". The two would seem to conflict.
       ...(committed === 0 && undone.count > 0

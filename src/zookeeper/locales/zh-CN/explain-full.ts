@@ -339,8 +339,10 @@ export const zhCN: ExplainMessages = {
       return `${servers(sids)} 根据 ${servers(told)} 的答复加入 Leader S${leader}，但按已知的成员计算，这些答复没有过半。${whyNoQuorumIsSeen}`;
     return `${servers(sids)} 根据 ${servers(told)} 的答复加入 Leader S${leader}：答复已过半${told.includes(leader) ? "，Leader 也在其中" : ""}；没有新的选举。`;
   },
-  wouldHaveWon: (sid, vote, elected) =>
-    `S${sid} 投给${votedFor(vote, [sid])}的选票胜过当选的 ${candidate(elected)}，但没有及时计入。`,
+  wouldHaveWon: (sid, vote, elected) => {
+    const isTie = vote.zxid === elected.zxid && vote.epoch !== undefined && vote.epoch === elected.epoch;
+    return `S${sid} 投给${votedFor(vote, [sid])}的选票${isTie ? "因 sid 更大而" : ""}胜过当选的 ${candidate(elected)}，但没有及时计入。`;
+  },
   short: (sids, vote, support, groups) =>
     `${candidate(vote)}获得 ${votes(support)}${groupsText(groups)}，${missing(support)}：${servers(sids)} 仍在 LOOKING。`,
   pending: (vote, support) =>

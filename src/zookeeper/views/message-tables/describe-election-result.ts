@@ -187,7 +187,8 @@ function undecidedText(
 ): string {
   const size = ({ tally }: Proposal) => tally?.supporters.length ?? 0;
   const best = group.reduce((most, other) => (size(other) > size(most) ? other : most));
-  const vote = best.vote ? formatRoundVote(best.vote, notation, messages.noVote) : messages.noVote;
+  const pair = best.vote ? formatRoundVote(best.vote, notation, messages.noVote) : messages.noVote;
+  const vote = { pair, sid: best.vote?.leader ?? null };
   const support = supportOf(cluster, best.tally?.supporters ?? []);
   const ms = section.end - lookingSince(section);
   if (best.tally?.quorum) return messages.pending(vote, support, ms, finalizeWait(header));

@@ -56,7 +56,7 @@ export const en: CuratorFullMessages = {
     behind: ({ sid, behind }) =>
       `S${sid} read the queue and found that S${behind} is just before it. S${sid} set a watch on S${behind}'s znode.`,
     stopped: ({ sid, since, silence }) =>
-      `S${sid} gave up its leadership ${since} ms into this step, when its connection became SUSPENDED. Curator suspends a connection after ${silence} ms without a message from ZooKeeper (two thirds of the session timeout).${since < silence ? ` S${sid} got its last message before this step began.` : ""}`,
+      `S${sid} gave up its leadership ${since} ms into this step, when its connection became SUSPENDED. Curator suspends a connection after ${silence} ms without a message from ZooKeeper (two thirds of the session timeout).${since < silence ? " Part of that time had already passed before this step." : ""}`,
     "led-on": ({ sid, ms }) =>
       `After its pause, S${sid} acted as the leader for another ${ms} ms. The application resumed before Curator reported the connection as SUSPENDED. The simulation assumes that this report comes ${ms} ms late. The real delay depends on the machine (see Curator's Tech Note 10).`,
     closed: ({ sid, led }) =>
@@ -67,7 +67,7 @@ export const en: CuratorFullMessages = {
       const last =
         lastLeader === null
           ? ""
-          : ` The simulation does not repeat the turns forever, so S${lastLeader} then stays the leader until the next event in the scenario.`;
+          : ` The simulation stops this rotation when S${lastLeader} leads again. S${lastLeader} stays the leader until the next event in the scenario.`;
       return `The servers take turns as leader, in the order ${serversInOrder(order)}. Each turn lasts ${ms} ms. After its turn, a server ${inTurns === "again" ? "goes to the back of the queue" : "does not rejoin the queue"}.${last}`;
     },
     keeps: () =>

@@ -75,7 +75,7 @@ function changedText(fact: Changed): string {
         : `${change} ${chosen} is the first broker in ${replicaList} that is live, in sync and not shutting down${by}.`,
   };
   const still = fact.leaderStill
-    ? ` Although ${who(leader)} is not running, the controller counts it as live, because ${who(leader)}'s session has not expired yet.`
+    ? ` In fact, ${who(leader)} is not running. A broker counts as live until its session expires.`
     : "";
   const { missing } = fact;
   const waits =
@@ -109,7 +109,7 @@ function describeSentRpcs(fact: Extract<KafkaFact, { kind: "told" }>): string {
       ? [`A LeaderAndIsr request tells ${servers(leaderAndIsr)} which partitions to lead or follow.`]
       : []),
     ...(updateMetadata.length > 0
-      ? [`An UpdateMetadata request tells ${servers(updateMetadata)} the state of the cluster.`]
+      ? [`An UpdateMetadata request reports the state of the cluster to ${servers(updateMetadata)}.`]
       : []),
     ...(stopReplica.length > 0
       ? [`A StopReplica request tells ${servers(stopReplica)} which partitions to stop replicating.`]
@@ -167,7 +167,7 @@ export const words: FactMessages<KafkaFact> = {
       again > 0
         ? ` A watch fires only once, so the brokers set their watches again. When /controller is created again, ${plural(again, "watch fires", "watches fire")}.`
         : "";
-    const comparison = ` More partitions would not add any watches. If Kafka had no controller, every follower would have to watch its partition's leader. That would take ${plural(followers, "watch", "watches")} for this cluster's ${count === 1 ? "only partition" : `${count} partitions`}`;
+    const comparison = ` More partitions would not add any watches. For comparison, a design without a controller would need one watch for each follower of each partition. That is ${plural(followers, "watch", "watches")} for this cluster's ${count === 1 ? "only partition" : `${count} partitions`}`;
     const atScale =
       count === 0 || count === 1000 ? "." : `, or ${Math.round((followers / count) * 1000)} for 1000 such partitions.`;
     return notified + setAgain + comparison + atScale;
@@ -245,7 +245,7 @@ export const words: FactMessages<KafkaFact> = {
   epochs: () =>
     "The simulation adds 1 to a partition's leader epoch whenever the controller updates the partition. Real Kafka may add more, because it makes some updates in several stages. For example, since Kafka 2.3, a new controller first removes a failed leader from the in-sync list, and then elects a new leader. In a reassignment, real Kafka adds 1 per removed replica, and does not reorder the in-sync list.",
   model: () =>
-    "The simulation takes its rules from several Kafka versions. (1) As in 2.0 and earlier, a broker first creates /controller, and then raises /controller_epoch. (2) As in 0.11 and later, leader epochs decide where a log is truncated. (3) As in 2.3 and later, a new controller removes failed replicas from the in-sync list. (4) The classes that pick a partition's leader have their names from 0.8 to 1.0. Kafka 1.1 replaced them with functions in PartitionLeaderElectionAlgorithms. The simulation is also simpler than real Kafka. (5) A slow follower is out of sync after exactly replica.lag.time.max.ms, but real Kafka can take up to 50 % longer. (6) The controller watches /brokers/ids, but a real controller also watches /admin, /brokers/topics, each topic and (since 1.1) each broker. (7) Transactions, quotas and what clients do after a failed write are left out. So is the setting min.insync.replicas, which makes a leader refuse acks=all writes if too few replicas are in sync.",
+    "The simulation leaves out transactions, quotas, the min.insync.replicas setting, and what clients do after a failed write. Real Kafka can take up to 50 % longer to notice a slow follower. A real controller also watches /admin, /brokers/topics, each topic and (since 1.1) each broker. The simulated rules come from several Kafka versions. A broker creates /controller before it raises /controller_epoch (up to 2.0). Leader epochs decide where a log is truncated (since 0.11). A new controller removes failed replicas from the in-sync list (since 2.3). The selector classes are those of 0.8 to 1.0, which PartitionLeaderElectionAlgorithms replaced in 1.1.",
 };
 
 export const tableWords: KafkaTableMessages = {
@@ -259,13 +259,13 @@ export const tableWords: KafkaTableMessages = {
   nobody: "none",
   why: {
     "in-sync": "first live in-sync replica",
-    unclean: "first live, but out of sync",
+    unclean: "out-of-sync replica leads",
     "no-isr-live": "no in-sync replica is live",
     "no-replica-live": "no replica is live",
     "replica-gone": "replica gone",
     preferred: "first replica",
     reassigning: "new replicas join",
-    reassigned: "new replicas in sync",
+    reassigned: "move finished",
     "shutting-down": "broker shuts down",
   },
   selectors: {
@@ -297,5 +297,5 @@ export const tableWords: KafkaTableMessages = {
 
 /** A one-line summary of how Kafka chooses its leaders. The `compare` command prints it. */
 export const decides =
-  "the first broker to create /controller; this broker picks the first live in-sync replica as each partition's leader (Kafka 0.8 to 3.9 with ZooKeeper)";
+  "the first broker to create /controller wins. It then picks each partition's leader: the first live in-sync replica (Kafka 0.8 to 3.9 with ZooKeeper)";
 export const office = "controller";

@@ -177,13 +177,13 @@ export const tableWords: KafkaTableMessages = {
   nobody: "无",
   why: {
     "in-sync": "ISR 中第一个在线的",
-    unclean: "unclean，第一个在线的",
+    unclean: "ISR 之外的副本当选",
     "no-isr-live": "ISR 无副本在线",
     "no-replica-live": "没有副本在线",
     "replica-gone": "副本已离线",
     preferred: "首选副本",
     reassigning: "新副本加入",
-    reassigned: "新副本已进入 ISR",
+    reassigned: "迁移完成",
     "shutting-down": "broker 关闭",
   },
   selectors: {

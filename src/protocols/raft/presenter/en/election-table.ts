@@ -84,7 +84,7 @@ export const en = {
       const why =
         on.length < need
           ? `only ${serversHaveEntries}`
-          : `${serversHaveEntries}, but S${leader} does not know this, because too few acknowledgements reach it`;
+          : `too few acknowledgements reach S${leader}, although ${serversHaveEntries}`;
       return later === undefined
         ? `${entriesAre} not committed: ${why}.`
         : `${entriesAre} not committed until step ${later}. At first, ${why}.`;

@@ -78,7 +78,7 @@ export const words: FactMessages<RaftFact> = {
   "too-few": ({ up, of: total, need, terms }) =>
     `There is no leader: a leader needs ${need} of ${total} votes, but ${up === 0 ? "no voter is up" : `only ${plural(up, "voter is", "voters are")} up`}.${terms > 0 ? ` Every election fails.` : ""}`,
   "cut-off": ({ leader, term, need, of: total }) =>
-    `There is no working leader. S${leader} considers itself the leader of term ${term}, but cannot reach a majority (${need} of ${total} voters).`,
+    `There is no working leader. S${leader} considers itself the leader of term ${term}, but cannot reach enough voters. A leader needs ${need} of ${total}.`,
   "no-winner": ({ terms, won, split, slow }) => {
     const begun =
       terms === 0
@@ -118,7 +118,7 @@ export const words: FactMessages<RaftFact> = {
       : votes >= need
         ? pre
           ? ` S${sid} would get a majority: ${votes} of ${total} votes.`
-          : ` Although ${votes} of ${total} servers voted for S${sid}, it does not win: a later term began before enough votes reached S${sid}.`
+          : ` But S${sid} does not win: too few of its ${votes} votes arrived before a later term began.`
         : pre
           ? ` S${sid} would get only ${votes} of ${total} votes, so it starts no new term.`
           : ` S${sid} has ${votes} of ${total} votes, but needs ${need}.${competition}`;
@@ -148,7 +148,7 @@ export const words: FactMessages<RaftFact> = {
   "steps-down": ({ sid, was, term, from }) =>
     `S${sid} led in term ${was}. Now it learns of term ${term} from S${from}, and steps down, as a leader must when it sees a higher term (Raft paper, §5.1).`,
   "no-op": ({ leader, term, index, commits, later, on, of: total }) =>
-    `S${leader} begins term ${term} by appending an empty entry to its log, as entry ${index} (Raft paper, §8). A leader cannot commit entries from earlier terms directly. They are committed together with the first entry of the leader's own term (§5.4.2). The empty entry reaches ${shortServers(on)} (${on.length} of ${total} servers). ${commits === undefined ? describeUncommitted(1, later) : `So all entries up to entry ${commits} are committed.`}`,
+    `S${leader} begins term ${term} by appending an empty entry to its log, as entry ${index} (Raft paper, §8).${index === 1 ? "" : " A leader can commit entries from earlier terms only together with an entry of its own term (§5.4.2)."} ${on.length === 1 && total > 1 ? "Only " : ""}${shortServers(on)} (${on.length} of ${total} servers) ${pluralForm(on, "has", "have")} the empty entry. ${commits === undefined ? describeUncommitted(1, later) : commits === 1 ? "So the entry is committed." : `So all entries up to entry ${commits} are committed.`}`,
   written({ leader, term, entries, on, of: total, need, committed, later }) {
     const count = entries.last - entries.first + 1;
     const appends = `Leader S${leader} appends ${range(entries)} in term ${term}.`;
@@ -214,18 +214,18 @@ export const tables = {
   legend:
     "A log is shown as the (term, index) of its last entry; (0, 0) is an empty log. The log with the higher term is newer. If the terms are equal, the longer log is newer.",
   columns: { candidate: "candidate", log: "log", answers: "voters' answers", votes: "votes won" },
-  /** Formats voters and their answer to a Raft vote request, such as "S1,S2: yes". */
-  said: (sids: string, answer: string) => `${sids}: ${answer}`,
-  yes: (pre: boolean): string => (pre ? "would vote" : "yes"),
-  logBehind: (own: string, its: string, many: boolean) =>
-    many ? `no, voters' logs ${own} are newer than ${its}` : `no, voter's log ${own} is newer than ${its}`,
-  votedItself: (many: boolean): string => (many ? "no, voted for themselves" : "no, voted for itself"),
-  votedFor: (whom: number) => `no, voted for S${whom}`,
-  olderTerm: (term: number, many: boolean) => `no, ${many ? "voters are" : "voter is"} already in term ${term}`,
-  leadsItself: (many: boolean): string => (many ? "no, they are leaders" : "no, it is the leader"),
+  /** Formats voters and their answer to a Raft vote request, such as "S1,S2 voted yes". */
+  said: (sids: string, answer: string) => `${sids} ${answer}`,
+  yes: (pre: boolean): string => (pre ? "would vote yes" : "voted yes"),
+  logBehind: (own: string, _candidateLog: string, many: boolean) =>
+    many ? `refused: their logs ${own} are newer` : `refused: its log ${own} is newer`,
+  votedItself: (many: boolean): string => (many ? "already voted for themselves" : "already voted for itself"),
+  votedFor: (whom: number) => `already voted for S${whom}`,
+  olderTerm: (term: number, many: boolean) => `refused: ${many ? "they are" : "it is"} already in term ${term}`,
+  leadsItself: (many: boolean): string => (many ? "refused: they are leaders" : "refused: it is the leader"),
   leaderAlive: (leader: number, many: boolean) =>
-    `no, ${many ? "they still hear from" : "it still hears from"} leader S${leader}`,
-  silent: "no answer",
+    `refused: ${many ? "they still hear from" : "it still hears from"} leader S${leader}`,
+  silent: "did not answer",
   amount: (have: number, total: number) => `${have} of ${total}`,
   leads: "leads",
   majority: "majority",

@@ -65,7 +65,7 @@ export const en: RaceFullMessages = {
     },
     race({ order, winner }) {
       if (order.length === 1)
-        return `${serversInOrder(order)} ${winner === null ? "tried to create /partition-1/leader, but the znode already existed" : "created /partition-1/leader"}. No other server tried to create it.`;
+        return `${serversInOrder(order)} ${winner === null ? "tried to create /partition-1/leader, but the znode already existed" : "created /partition-1/leader. No other server tried to create it"}.`;
       const won =
         winner === null
           ? "The znode already existed, so every request failed with NodeExists."
@@ -121,7 +121,7 @@ export const en: RaceFullMessages = {
         case "leads":
           return "leads";
         case "reads":
-          return `reads the znode: ${row.leader === null ? "no leader" : `S${row.leader} leads`}`;
+          return `reads the leader znode: ${row.leader === null ? "no leader" : `S${row.leader} leads`}`;
         case "learns":
           return "learns that its session has expired";
         case "watches":

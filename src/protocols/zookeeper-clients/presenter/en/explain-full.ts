@@ -37,5 +37,5 @@ export const en: FactMessages<SessionFact> = {
   gap: ({ ms, next }) => `There was no leader for ${ms} ms, until S${next} took over.`,
   nothing: () => "Nothing changed.",
   simulated: () =>
-    "ZooKeeper's own ensemble is not simulated. The simulation treats ZooKeeper as a single service that is always up. If the network splits, only the larger side can reach ZooKeeper. A real ZooKeeper rounds a session's expiry time up to a multiple of tickTime, but the simulation does not.",
+    "In this run, the simulated servers are clients of ZooKeeper. ZooKeeper itself is treated as a single service that is always up. If the network splits, only the larger side can reach ZooKeeper. A real ZooKeeper rounds a session's expiry time up to a multiple of tickTime, but the simulation does not.",
 };
