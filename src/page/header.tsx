@@ -7,7 +7,7 @@ interface Props {
   readonly language: string;
   readonly messages: PageMessages;
   readonly title: string;
-  /** What the page shows: a scenario's name, or a lesson's number (starting at 1). */
+  /** The name of the scenario that the page shows, or the number of the lesson (starting at 1). */
   readonly show: string | undefined;
   readonly steps: readonly StepEntry[];
   /** The index of the current scene. */

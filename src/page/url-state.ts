@@ -1,7 +1,7 @@
 /** The state of the page, which lives in the URL fragment: `#show=partition&changes=fail-5@2&scene=5&lang=zh-CN`. */
 
 export interface Address {
-  /** What the HTML page displays: the name of a scenario, or the number of a lesson (starting at 1). */
+  /** The name of the scenario that the HTML page shows, or the number of the lesson (starting at 1). */
   readonly show?: string | undefined;
   /**
    * The user's edits to the scenario, encoded by `formatChanges`. For example, `fail-5@2` means that server 5 crashes

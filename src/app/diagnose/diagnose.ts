@@ -217,7 +217,7 @@ async function diagnoseFiles(
       unusableFileErrors: [...unusableFileErrors, ...dataFileErrors],
       faults,
     };
-  // If there was nothing to diagnose, the user must be told why. Unless an error already explains it, report each input
+  // If there was nothing to diagnose, the output must say why. Unless an error already explains it, report each input
   // file as unusable.
   const filesThatNeedLogs =
     unusableFileErrors.length === 0 && hasNoDiagnosableInput(diagnosis)

@@ -81,7 +81,7 @@ export function findServerAbsence(
     !others.some(({ hasInfoLines }) => hasInfoLines) && endMs - (lastFailureLine?.ms ?? 0) >= minSurvivalMs;
   const [first] = inOrder;
   // Pick the log line that marks the start of the outage. Normally this is a peer's first failed connection. If the
-  // server's own log goes on after that line, the server was not down yet, so use the peer's last failure.
+  // server's own log continues after that line, the server was not down yet, so use the peer's last failure.
   const outageStart = first && (first.first.ms ?? 0) < lastMs ? first.last : first?.first;
   const since = last || heard || mayBeBack ? outageStart : undefined;
   return { since, until: mayBeBack ? lastFailureLine : undefined, seen: inOrder };

@@ -45,7 +45,7 @@ export class Members {
   }
 }
 
-/** What the logs show about the members of the ensemble. */
+/** The members of the ensemble, as far as the logs show them. */
 interface LoggedMembership {
   /** The members in the `server.N` lines that servers print in their logs, by id. */
   readonly echoed: ReadonlyMap<number, Member>;

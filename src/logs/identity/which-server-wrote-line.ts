@@ -19,7 +19,7 @@ export interface LineTime {
   readonly tickMs: number;
 }
 
-/** What is known about one server that wrote lines in a log file. */
+/** The known facts about one server that wrote lines in a log file. */
 export interface LoggingServer {
   /**
    * A number that marks all log records of this server. Undefined while it is unclear whether this is a new server, or

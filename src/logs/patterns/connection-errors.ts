@@ -55,7 +55,7 @@ export const connectionErrorPatterns: readonly Pattern[] = [
     /^Couldn't find the leader with id ?= ?(?<leader>-?\d+)/,
   ),
   // A peer's TLS certificate does not match its host name (ZKTrustManager.performHostVerification). Only the server
-  // that checks the certificate logs this; the peer is not told the reason.
+  // that checks the certificate logs this; the peer does not learn the reason.
   defineFailure("host-unverified", ["Failed to verify host"], /^Failed to verify host(?:name| address): (?<host>\S+)$/),
   // The first read or write on an election connection failed, because of TLS or because the peer disconnected
   // (QuorumCnxManager.handleConnection, startConnection).

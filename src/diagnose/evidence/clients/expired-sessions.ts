@@ -1,6 +1,6 @@
 /**
- * Finds expired sessions in server logs, and matches them with the sessions that clients lost. Only the end of a long
- * log is kept in memory, so long logs are not searched.
+ * Finds expired sessions in server logs, and matches them with the sessions that clients lost. Long logs are not
+ * searched, because only their last lines are kept in memory.
  */
 import type { Evidence } from "../../model/finding.ts";
 import { evidenceAt } from "../../model/repeated-log-message.ts";

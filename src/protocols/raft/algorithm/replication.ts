@@ -118,7 +118,7 @@ export function onAppendEntriesResult(collector: EffectCollector, from: number, 
   if (!result.success) {
     // The Raft follower rejected an AppendEntries request. Ignore the rejection if it answers an old request:
     // - While the leader searches for the last entry that both logs share (`probing`), only the reply to the latest
-    //   request counts. `match` is no guide here, because a restarted follower may have lost entries.
+    //   request counts. `match` cannot be used here, because a restarted follower may have lost entries.
     // - Otherwise, the request is old if the follower has already confirmed entries up to `result.index`.
     const stale = probing ? result.index !== next - 1 : result.index <= match;
     if (stale || result.retry === undefined) return;

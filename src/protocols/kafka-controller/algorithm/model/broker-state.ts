@@ -105,7 +105,7 @@ export interface Controller {
   readonly work: ActiveTask | null;
 }
 
-/** Who wrote a partition's state: the controller, or the partition's leader (identified by its leader epoch). */
+/** The writer of a partition's state: the controller, or the partition's leader (identified by its leader epoch). */
 export type Writer = "controller" | number;
 
 export interface ShutdownState {
