@@ -17,8 +17,8 @@ export function findFailWithoutLeader({ data, place }: Description, cluster: Clu
   // not apply with `until: elected`. In that mode, followers never copy the leader's data, so the user's zxids still
   // matter after the crash.
   if (place(["steps", 0]).path !== "--fail" || cluster.until === "elected") return undefined;
-  // The user started only some of the servers, and then crashes one with `--fail`. Assume that this order of events is
-  // deliberate, and skip the warning about a forgotten `--leader`.
+  // Some servers are down from the beginning, and `--fail` crashes another one later. Assume that this order of events
+  // is deliberate, and skip the warning about a forgotten `--leader`.
   if (start.sids.length < cluster.servers.length) return undefined;
   return new Set(cluster.servers.map(({ zxid }) => zxid)).size > 1 ? fail.sids : undefined;
 }

@@ -30,8 +30,8 @@ export interface CheckSettings {
   /**
    * The maximum number of connections on which the model checker may delay messages.
    *
-   * Default: 2 for five or more voters, to keep the search small, and unlimited for fewer voters. If `wait` or `walks`
-   * is set, the default is always unlimited.
+   * Default: 2 if five or more voters are running, to keep the search small, and unlimited otherwise. If `wait` or
+   * `walks` is set, the default is always unlimited.
    */
   readonly slow?: number | undefined;
   /** The maximum number of lost messages, resend timeouts and crashes in one run. Each defaults to 0. */

@@ -273,8 +273,10 @@ export class HistoryTracker {
   }
 
   /**
-   * Marks every transaction in a new leader's log as committed. Also detects the loss of transactions that were
-   * committed earlier but are missing from that log.
+   * Marks every transaction in a new leader's log as committed.
+   *
+   * That log may lack transactions that were committed earlier. They are recorded as lost if a disk was wiped, or if
+   * they were committed before the trace began.
    */
   #moveCommitPoint(event: PhaseEvent, disk: ZxidSet): void {
     const last = this.#committedUpTo;

@@ -180,7 +180,7 @@ function isCausedByCertificate(one: Finding, other: FindingOf<"tls">): boolean {
     return !one.certificate && one.problem === "other" && (areExcluded(one.sids) || areExcluded(one.peers));
   if (one.kind === "cannot-follow") return one.cause === "tls" || (one.cause === "closed" && areExcluded(one.sids));
   // The logs may show which servers rejected a certificate (`by`), but not who owns it (`of` is empty). In that case,
-  // assume that any finding about only the rejecting servers is a symptom of the TLS failure.
+  // treat `one` as a symptom of the TLS failure if it is only about the rejecting servers.
   const { of, by } = other.certificate;
   if (of.length === 0 && one.sids.length > 0 && one.sids.every((sid) => by.includes(sid))) return true;
   return areExcluded(one.sids) || ("peers" in one && areExcluded(one.peers));

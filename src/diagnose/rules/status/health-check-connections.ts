@@ -34,7 +34,7 @@ function findProbes({ tallies, logs }: Facts): FindingOf<"probed">[] {
   const elections = tallies.of("challenge").filter(hangsUp);
   const clients = tallies.of("netty-exception").filter(({ cause }) => /NullPointerException/.test(cause));
   // A connection to the quorum port that closes without sending a server id is probably a health check. A log at level
-  // WARN does not record received ids. Use such a log only if its stack traces prove that no id arrived (`areSure`).
+  // WARN does not record received ids. Use such a log only if its stack traces indicate that no id arrived (`areSure`).
   const quorums = logs.flatMap(({ sid, roles: { unidentifiedConnections }, logsState }) =>
     unidentifiedConnections && (logsState || unidentifiedConnections.areSure)
       ? [{ ...unidentifiedConnections, sid }]

@@ -12,7 +12,8 @@ interface WithParseResult {
 
 /**
  * The kinds of statement to keep from a textbook-style walkthrough of an election, such as crashes and zxids. Claims
- * such as "S2 leads" are not kept, because the simulation computes the winner itself.
+ * such as "S2 leads" are not kept, because the simulation computes the winner itself. Statements that start a server
+ * are checked separately.
  */
 const keptFactKinds: ReadonlySet<Fact["says"]> = new Set([
   "event",

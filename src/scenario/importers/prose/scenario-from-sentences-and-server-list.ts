@@ -224,8 +224,8 @@ function addMentionedServers(list: Description, facts: readonly Fact[]): Descrip
   const failing = facts.flatMap((fact) => (fact.says === "event" && fact.event === "fail" ? fact.who.sids : []));
   const leads = facts.flatMap((fact) => (fact.says === "leader" ? [fact.sid] : []));
   if (others.length === 0 || others.length > maxProseServers) return list;
-  // `others` are the servers that the user's sentences mention but the server list omits. They are assumed to be down
-  // from the start (`off`), with two exceptions:
+  // `others` are the servers that the server list omits, but that the user's sentences name or imply, as in "5
+  // servers". They are assumed to be down from the start (`off`), with two exceptions:
   // - a server that the user names as the leader
   // - a server that the user says crashes, if the scenario has a leader
   const hasLeader = leader !== undefined || leads.length > 0;

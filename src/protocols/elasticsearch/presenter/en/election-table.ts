@@ -53,7 +53,7 @@ export const en = {
       if (why === "too-few") {
         if (!isNew("too few")) return undefined;
         // `visibleNodes` lists the master-eligible nodes that the nodes in `sids` can see. An eligible node always sees
-        // itself. So a node that is missing from `visibleNodes` is a data-only node.
+        // itself. So if a node in `sids` is missing from `visibleNodes`, it is a data-only node.
         const dataOnly = sids.filter((sid) => !visibleNodes.includes(sid));
         const notCounted =
           dataOnly.length === 0
