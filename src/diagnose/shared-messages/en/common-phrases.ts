@@ -116,12 +116,12 @@ export const withQuorumState = (text: string, standing: QuorumState) =>
  * If the remaining servers have no quorum, some of `sids` may have formed a quorum of their own (`elsewhere`). Those
  * may still be voting, so they are left out.
  */
-export const unableToVote = (sids: readonly number[], { elsewhere, support }: QuorumState) =>
+export const findUnableToVote = (sids: readonly number[], { elsewhere, support }: QuorumState) =>
   support.guessed || support.have >= support.need ? sids : sids.filter((sid) => !elsewhere.includes(sid));
 
 /** Says which of the servers `sids` cannot vote, and whether the remaining servers still form a quorum. */
 export function cannotVoteText(sids: readonly number[], standing: QuorumState): string {
-  const absent = unableToVote(sids, standing);
+  const absent = findUnableToVote(sids, standing);
   return absent.length === 0 ? quorumStateText(standing) : withQuorumState(`${servers(absent)} cannot vote`, standing);
 }
 

@@ -6,7 +6,7 @@ import type { FirewallTool } from "../../model/finding-types/host-problems.ts";
 import type { Supervisor } from "../../model/finding-types/process-problems.ts";
 import type { QuorumState } from "../../model/finding-types/quorum-state.ts";
 import type { AbortProblem } from "../../model/finding-types/startup-problems.ts";
-import { openPortCommands, unableToVote, usualPorts } from "../en/common-phrases.ts";
+import { findUnableToVote, openPortCommands, usualPorts } from "../en/common-phrases.ts";
 import { numberSteps } from "../language-independent/data-recovery-steps.ts";
 import { replaceContainer, restart } from "./data-recovery-procedures.ts";
 
@@ -109,7 +109,7 @@ export const withQuorumState = (text: string, standing: QuorumState) => {
 
 /** Says which of the servers `sids` cannot vote, and whether the remaining servers still form a quorum. */
 export function cannotVoteText(sids: readonly number[], standing: QuorumState): string {
-  const absent = unableToVote(sids, standing);
+  const absent = findUnableToVote(sids, standing);
   return absent.length === 0
     ? `${quorumStateText(standing)}。`
     : withQuorumState(`${servers(absent)} 不能投票`, standing);

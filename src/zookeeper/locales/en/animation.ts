@@ -1,6 +1,6 @@
 import { duration, plural, pluralForm, servers } from "../../../locales/en/grammar.ts";
 import type { CaptionClaim } from "../../short-explanation/animation-caption-types.ts";
-import { candidate, supportText, type VoteText } from "./votes-in-sentences.ts";
+import { formatCandidate, supportText, type VoteText } from "./votes-in-sentences.ts";
 
 type Claim<Kind> = CaptionClaim & { readonly kind: Kind };
 
@@ -28,12 +28,12 @@ export const en = {
       sid: ", which has the same zxid but a higher sid",
       restart: ": votes from an older election no longer count",
     }[rule];
-    return `${withVerb(sids, "changes its vote", "change their votes")} to ${candidate(vote, sids)}${why}.`;
+    return `${withVerb(sids, "changes its vote", "change their votes")} to ${formatCandidate(vote, sids)}${why}.`;
   },
   refused: ({ sids, from, rule }: Claim<"refused">) =>
     `${withVerb(sids, "rejects", "reject")} the vote for S${from}. S${from} has a higher sid, but a lower ${rule === "zxid" ? "zxid" : "epoch"}, which matters more.`,
   majority: ({ sids, support }: Claim<"majority">, vote: VoteText) =>
-    `${withVerb(sids, "votes", "vote")} for ${candidate(vote, sids)}${support.guessed ? "" : `. That is a quorum (${supportText(support)})`}.`,
+    `${withVerb(sids, "votes", "vote")} for ${formatCandidate(vote, sids)}${support.guessed ? "" : `. That is a quorum (${supportText(support)})`}.`,
   waited: ({ sid, ms, isRestarted }: Claim<"waited">) =>
     isRestarted
       ? `S${sid} waits for a better vote, but none arrives. Other messages restart the timer, so the wait takes ${duration(ms)}.`

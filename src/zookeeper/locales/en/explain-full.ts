@@ -17,7 +17,7 @@ import { maxOf } from "../../../trace/cluster/stack-safe-min-max.ts";
 import type { Rule, ServerState, StateReason } from "../../../trace/format/events.ts";
 import type { Criterion, Field, Loss, ReportedFact } from "../../explanation-types/explanation.ts";
 import { zab } from "./explain-zab-phases.ts";
-import { candidate, labelledPairs, quorumText, supportText, type VoteText } from "./votes-in-sentences.ts";
+import { formatCandidate, formatLabelledPairs, quorumText, supportText, type VoteText } from "./votes-in-sentences.ts";
 
 /**
  * A vote and the comparison that made it win or lose, formatted for a sentence. `sign` holds the comparison, such as
@@ -91,7 +91,7 @@ function votes(support: Support): string {
 
 /** Names tied candidates with their support, such as "S2 (zxid 0) and S4 (zxid 0) each have 2 of 4 votes". */
 function candidatesHave(tied: readonly VoteText[], support: Support): string {
-  return `${list(tied.map((vote) => candidate(vote)))} ${pluralForm(tied, "has", "each have")} ${votes(support)}`;
+  return `${list(tied.map((vote) => formatCandidate(vote)))} ${pluralForm(tied, "has", "each have")} ${votes(support)}`;
 }
 
 /** The hint shown when a server chose a leader, but zk-elect finds no quorum for that leader. */
@@ -115,7 +115,7 @@ function groupsText(groups: readonly GroupSupport[] | undefined, holder: string)
 const ahead = { zxid: "its higher zxid", sid: "its higher server id" };
 
 function describeLosingVote({ vote, by, sign, to }: ComparedVote): string {
-  const loses = `The vote for ${candidate(vote)} loses${to ? ` to ${candidate(to)}` : ""}`;
+  const loses = `The vote for ${formatCandidate(vote)} loses${to ? ` to ${formatCandidate(to)}` : ""}`;
   if (by === "weight") return `${loses}, because it proposes a server with weight 0`;
   return sign === "" ? loses : `${loses}, because ${sign}`;
 }
@@ -252,9 +252,9 @@ function describeDecisionWithoutQuorum(
   support: Support,
   supporters: readonly number[],
 ): string {
-  const decides = `${servers(sids)} ${pluralForm(sids, "decides", "decide")} on ${candidate(vote, sids)} as the leader`;
+  const decides = `${servers(sids)} ${pluralForm(sids, "decides", "decide")} on ${formatCandidate(vote, sids)} as the leader`;
   if (supporters.length === 0) return `${decides}. The trace does not show which servers formed the quorum.`;
-  const treats = `${servers(sids)} ${pluralForm(sids, "treats", "treat")} ${votes(support)} for ${candidate(vote, sids)} as a quorum`;
+  const treats = `${servers(sids)} ${pluralForm(sids, "treats", "treat")} ${votes(support)} for ${formatCandidate(vote, sids)} as a quorum`;
   const isOwn = sids.length === 1 && supporters.length === 1 && sids[0] === supporters[0];
   const source = isOwn
     ? "That vote is its own."
@@ -329,7 +329,7 @@ export const en = {
   nobodyKnown: (votesFor: readonly VoteText[], support: Support) =>
     `There is no leader: ${candidatesHave(votesFor, support)}. The logs do not show how many votes are needed.`,
   nobodyYet: (vote: VoteText, support: Support) =>
-    `There is no leader yet. ${candidate(vote)} has a quorum (${votes(support)}), but the wait for a better vote is not over.`,
+    `There is no leader yet. ${formatCandidate(vote)} has a quorum (${votes(support)}), but the wait for a better vote is not over.`,
   nobody: (looking: readonly number[]) =>
     looking.length === 0
       ? "There is no leader, and no server is LOOKING."
@@ -370,7 +370,7 @@ export const en = {
       : `${why} and ${goes}${when}. ${enters}${detail && ` The log says: ${detail}.`}`;
   },
   stillLooking: (sids: readonly number[], vote: VoteText | undefined, epoch: number) =>
-    `${servers(sids)} ${pluralForm(sids, "is", "are")} still LOOKING in election epoch ${epoch}${vote === undefined ? "" : `, and ${pluralForm(sids, "votes", "vote")} for ${candidate(vote, sids)}`}.`,
+    `${servers(sids)} ${pluralForm(sids, "is", "are")} still LOOKING in election epoch ${epoch}${vote === undefined ? "" : `, and ${pluralForm(sids, "votes", "vote")} for ${formatCandidate(vote, sids)}`}.`,
   /** States the quorum size and how many servers are up. `up` does not include the `paused` servers. */
   needed: (support: Support, up: number, paused: number) => {
     const { need, of: total, unit, guessed } = support;
@@ -391,9 +391,9 @@ export const en = {
   /** Lists the first known vote of each server. In real logs, that vote may already be for another server. */
   ownVotes: (cast: readonly { readonly sid: number; readonly vote: VoteText }[]) => {
     if (cast.some(({ sid, vote }) => vote.sid !== sid))
-      return cast.map(({ sid, vote }) => `S${sid} votes for ${candidate(vote, [sid])}.`).join(" ");
+      return cast.map(({ sid, vote }) => `S${sid} votes for ${formatCandidate(vote, [sid])}.`).join(" ");
     const sids = [...new Set(cast.map(({ sid }) => sid))];
-    return `${servers(sids)} ${pluralForm(sids, "votes for itself", "vote for themselves")}: ${labelledPairs(cast.map(({ vote }) => vote))}.`;
+    return `${servers(sids)} ${pluralForm(sids, "votes for itself", "vote for themselves")}: ${formatLabelledPairs(cast.map(({ vote }) => vote))}.`;
   },
   noVote: (sids: readonly number[]) =>
     `${servers(sids)} ${pluralForm(sids, "is an observer and has", "are observers and have")} no vote.`,
@@ -408,17 +408,17 @@ export const en = {
       ? ` ${pluralForm(sids, "Its", "Their")} own ${behind === "zxid" ? "higher zxid" : "higher sid"} does not matter.`
       : "";
     if (rest.length === 0 && first.by === "sid")
-      return `${who} ${candidate(first.vote, sids)}: epoch and zxid are equal, and ${first.sign}.${aside}`;
+      return `${who} ${formatCandidate(first.vote, sids)}: epoch and zxid are equal, and ${first.sign}.${aside}`;
     if (rest.length === 0)
-      return `${who} ${candidate(first.vote, sids)}${first.sign ? `: ${first.sign}` : ""}.${aside}`;
-    const each = steps.map(({ vote, sign }) => `${candidate(vote, sids)}${sign ? ` because ${sign}` : ""}`);
+      return `${who} ${formatCandidate(first.vote, sids)}${first.sign ? `: ${first.sign}` : ""}.${aside}`;
+    const each = steps.map(({ vote, sign }) => `${formatCandidate(vote, sids)}${sign ? ` because ${sign}` : ""}`);
     return `${who} ${each.join(first.sign ? ", then to " : ", then the vote for ")}.${aside}`;
   },
   keeps: (sids: readonly number[], vote: VoteText, lost: readonly ComparedVote[]) =>
-    `${servers(sids)} ${pluralForm(sids, "keeps its vote", "keep their votes")} for ${candidate(vote, sids)}. ${lost.map(describeLosingVote).join(". ")}.`,
+    `${servers(sids)} ${pluralForm(sids, "keeps its vote", "keep their votes")} for ${formatCandidate(vote, sids)}. ${lost.map(describeLosingVote).join(". ")}.`,
   alsoLost: (lost: readonly ComparedVote[]) => `${lost.map(describeLosingVote).join(". ")}.`,
   agrees: (sids: readonly number[], from: readonly number[], vote: VoteText) =>
-    `${servers(sids)} ${pluralForm(sids, "hears", "hear")} that ${servers(from)} also ${pluralForm(from, "votes", "vote")} for ${candidate(vote)}.`,
+    `${servers(sids)} ${pluralForm(sids, "hears", "hear")} that ${servers(from)} also ${pluralForm(from, "votes", "vote")} for ${formatCandidate(vote)}.`,
   electionJoined: (
     sids: readonly number[],
     from: number,
@@ -430,11 +430,11 @@ export const en = {
     const sign = received.sign ? ` (${received.sign})` : "";
     const joins = `${servers(sids)} ${pluralForm(sids, "joins", "join")} the newer election of S${from} (election epoch ${epoch}). ${pluralForm(sids, "It discards the votes that it has", "They discard the votes that they have")} counted, and ${pluralForm(sids, "resends its vote", "resend their votes")} to all servers.`;
     if (received.by === "equal")
-      return `${joins} ${servers(sids)} ${pluralForm(sids, "votes", "vote")} for ${candidate(vote, sids)}, as before.`;
+      return `${joins} ${servers(sids)} ${pluralForm(sids, "votes", "vote")} for ${formatCandidate(vote, sids)}, as before.`;
     const first = `the initial ${pluralForm(sids, "vote", "votes")} of ${servers(sids)}`;
     return wins
-      ? `${joins} The received vote for ${candidate(received.vote)} beats ${first}${sign}.`
-      : `${joins} The received vote for ${candidate(received.vote)} loses to ${first}${sign}, so ${servers(sids)} ${pluralForm(sids, "votes", "vote")} for ${candidate(vote, sids)}.`;
+      ? `${joins} The received vote for ${formatCandidate(received.vote)} beats ${first}${sign}.`
+      : `${joins} The received vote for ${formatCandidate(received.vote)} loses to ${first}${sign}, so ${servers(sids)} ${pluralForm(sids, "votes", "vote")} for ${formatCandidate(vote, sids)}.`;
   },
   olderElection: (sids: readonly number[], from: readonly number[], epoch: number, answered: boolean) =>
     `${servers(sids)} ${pluralForm(sids, "does", "do")} not count the ${pluralForm(from, "vote", "votes")} that ${servers(from)} sent in an older election (election epoch ${epoch}).${answered ? ` ${servers(sids)} ${pluralForm(sids, "replies with its own vote", "reply with their own votes")}.` : ""}`,
@@ -471,9 +471,9 @@ export const en = {
     return reason === "leader" ? "The leader itself has not reported LEADING." : "";
   },
   reached: (sids: readonly number[], vote: VoteText, support: Support) =>
-    `${servers(sids)} ${pluralForm(sids, "counts", "count")} ${votes(support)} for ${candidate(vote, sids)}${support.guessed ? "" : ", which is a quorum"}.`,
+    `${servers(sids)} ${pluralForm(sids, "counts", "count")} ${votes(support)} for ${formatCandidate(vote, sids)}${support.guessed ? "" : ", which is a quorum"}.`,
   waitBroken: (sids: readonly number[], vote: VoteText, better: VoteText, waited: number) =>
-    `${servers(sids)} had a quorum for ${candidate(vote, sids)}, but had not decided yet. A better vote, for ${candidate(better)}, arrived ${waited} ms later. This is why servers wait before they decide.`,
+    `${servers(sids)} had a quorum for ${formatCandidate(vote, sids)}, but had not decided yet. A better vote, for ${formatCandidate(better)}, arrived ${waited} ms later. This is why servers wait before they decide.`,
 
   waited: (sids: readonly number[], waits: readonly number[]) => {
     const [first = 0, ...rest] = waits;
@@ -491,12 +491,12 @@ export const en = {
       return describeDecisionWithoutQuorum(sids, vote, support, supporters);
     const same = sids.length === supporters.length && sids.every((sid, at) => sid === supporters[at]);
     if (same)
-      return `${servers(sids)} ${pluralForm(sids, "votes", sids.length === 2 ? "both vote" : "all vote")} for ${candidate(vote, sids)}. That is a quorum (${supportText(support)}).`;
-    return `${servers(sids)} ${pluralForm(sids, "sees", "see")} that ${servers(supporters)} ${pluralForm(supporters, "votes", "vote")} for ${candidate(vote, supporters)}. That is a quorum (${supportText(support)}).`;
+      return `${servers(sids)} ${pluralForm(sids, "votes", sids.length === 2 ? "both vote" : "all vote")} for ${formatCandidate(vote, sids)}. That is a quorum (${supportText(support)}).`;
+    return `${servers(sids)} ${pluralForm(sids, "sees", "see")} that ${servers(supporters)} ${pluralForm(supporters, "votes", "vote")} for ${formatCandidate(vote, supporters)}. That is a quorum (${supportText(support)}).`;
   },
   /** States which servers voted for a candidate, and the total number of those votes. */
   voted: (voters: readonly number[], vote: VoteText, voted: Support) =>
-    `${servers(voters)} ${pluralForm(voters, "votes", "vote")} for ${candidate(vote, voters)}. That is ${votes(voted)}${voted.guessed ? "" : `, and a quorum is ${voted.need}`}.`,
+    `${servers(voters)} ${pluralForm(voters, "votes", "vote")} for ${formatCandidate(vote, voters)}. That is ${votes(voted)}${voted.guessed ? "" : `, and a quorum is ${voted.need}`}.`,
   /** Explains that a server stops counting votes once it has a quorum, and lists the votes that each server counted. */
   stopped: (counts: readonly { readonly sids: readonly number[]; readonly supporters: readonly number[] }[]) => {
     if (counts.length === 0) return "";
@@ -507,7 +507,7 @@ export const en = {
     return `A server stops counting once it has a quorum. ${each.join(" ")}`;
   },
   countedEach: (sids: readonly number[], vote: VoteText, least: Support) =>
-    `${servers(sids)} each count at least ${votes(least)} for ${candidate(vote, sids)}. That is a quorum.`,
+    `${servers(sids)} each count at least ${votes(least)} for ${formatCandidate(vote, sids)}. That is a quorum.`,
   /** Explains why a LOOKING server may send an older vote to an observer than to the voting servers. */
   toldObserver:
     "An observer may receive a different vote than the voters do. A LOOKING server sends the voters its latest vote. But it sends an observer the vote that it last saved (currentVote), which may be older.",
@@ -528,14 +528,14 @@ export const en = {
   wouldHaveWon: (sid: number, vote: VoteText, elected: VoteText) => {
     // If both votes show the same zxid and epoch, the reader cannot see why one of them is better.
     const isTie = vote.zxid === elected.zxid && vote.epoch !== undefined && vote.epoch === elected.epoch;
-    return `S${sid}'s vote for ${candidate(vote, [sid])} is better than the winning vote for ${candidate(elected)}${isTie ? ", because the higher server id wins a tie" : ""}. But S${sid}'s vote was not counted in time.`;
+    return `S${sid}'s vote for ${formatCandidate(vote, [sid])} is better than the winning vote for ${formatCandidate(elected)}${isTie ? ", because the higher server id wins a tie" : ""}. But S${sid}'s vote was not counted in time.`;
   },
   short: (sids: readonly number[], vote: VoteText, support: Support, groups: readonly GroupSupport[] | undefined) =>
-    `${candidate(vote)} has ${support.unit === "groups" ? formatTooFewGroups(support) : `${votes(support)}, but a quorum is ${quorumText(support)}`}.${groupsText(groups, "its voters")} So ${servers(sids)} ${pluralForm(sids, "stays", "stay")} LOOKING.`,
+    `${formatCandidate(vote)} has ${support.unit === "groups" ? formatTooFewGroups(support) : `${votes(support)}, but a quorum is ${quorumText(support)}`}.${groupsText(groups, "its voters")} So ${servers(sids)} ${pluralForm(sids, "stays", "stay")} LOOKING.`,
   pending: (vote: VoteText, support: Support) =>
     support.guessed
-      ? `${candidate(vote)} has ${votes(support)}. The logs do not show how many votes are needed.`
-      : `${candidate(vote)} has a quorum (${votes(support)}), but the wait for a better vote is not over.`,
+      ? `${formatCandidate(vote)} has ${votes(support)}. The logs do not show how many votes are needed.`
+      : `${formatCandidate(vote)} has a quorum (${votes(support)}), but the wait for a better vote is not over.`,
   tooFew: ({ have, need, unit }: Support) =>
     unit === "votes"
       ? `With ${have} voting ${pluralForm(have, "server", "servers")} up, no candidate can get the ${need} votes that it needs.`

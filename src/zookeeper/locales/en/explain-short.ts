@@ -18,7 +18,7 @@ import type { Outage } from "../../../trace/trackers/outages.ts";
 import type { StepClaim, VoteRule } from "../../short-explanation/event-list-item-types.ts";
 import type { AnswerClaim } from "../../short-explanation/who-leads-and-why.ts";
 import type { LossStatement } from "../../short-explanation/why-others-lost.ts";
-import { candidate, labelledPairs, quorumText, supportText, type VoteText } from "./votes-in-sentences.ts";
+import { formatCandidate, formatLabelledPairs, quorumText, supportText, type VoteText } from "./votes-in-sentences.ts";
 
 type Claim<Kind> = Extract<StepClaim | AnswerClaim, { kind: Kind }>;
 
@@ -230,7 +230,7 @@ export const en = {
    */
   firstVotes: (sids: readonly number[] | undefined, count: number, votes: readonly VoteText[]) => {
     const named = sids && withVerb(sids, "votes for itself", "vote for themselves");
-    return `${named ?? `${pluralForm(count, "It", "Each")} votes for itself`}${votes.length > 0 ? `: ${labelledPairs(votes)}` : ""}.`;
+    return `${named ?? `${pluralForm(count, "It", "Each")} votes for itself`}${votes.length > 0 ? `: ${formatLabelledPairs(votes)}` : ""}.`;
   },
   quorumSize: (support: Support) => {
     const { need, of: total, unit, guessed } = support;
@@ -248,14 +248,14 @@ export const en = {
       newerElection === undefined ? "" : `${pluralForm(sids, "moves", "move")} to election ${newerElection} and `;
     const subject = `${shortServers(sids)} ${joins}`;
     if (!rule)
-      return `${subject}${pluralForm(sids, "votes", "vote")} ${was.length > 0 ? "again " : ""}for ${candidate(vote, sids)}.`;
+      return `${subject}${pluralForm(sids, "votes", "vote")} ${was.length > 0 ? "again " : ""}for ${formatCandidate(vote, sids)}.`;
     const why: Record<VoteRule, string> = {
       peerEpoch: "higher epoch",
       zxid: "higher zxid",
       sid: "same zxid, higher sid",
       restart: "votes from an older election no longer count",
     };
-    return `${subject}${pluralForm(sids, "changes its vote", "change their votes")} to ${candidate(vote, sids)}: ${why[rule]}${numbers ? ` (${numbers})` : ""}.`;
+    return `${subject}${pluralForm(sids, "changes its vote", "change their votes")} to ${formatCandidate(vote, sids)}: ${why[rule]}${numbers ? ` (${numbers})` : ""}.`;
   },
   electionNumber: "The election number (electionEpoch, n.round in logs) does not decide who wins.",
   votesChanged: (sids: readonly number[]) => `${withVerb(sids, "changes its vote", "change their votes")}.`,

@@ -2,7 +2,7 @@ import { capitalize, duration, list, plural, pluralForm, servers } from "../../.
 import type { Support } from "../../../trace/cluster/count-votes-toward-quorum.ts";
 import { groupBy } from "../../../trace/query/group-array-by-key.ts";
 import type { DecisionTiming, LearnerDataOutcome, Mistake } from "../../teaching/quiz-questions/question-types.ts";
-import { candidate, labelledPairs, labelledVote, type VoteText } from "./votes-in-sentences.ts";
+import { formatCandidate, formatLabelledPairs, formatLabelledVote, type VoteText } from "./votes-in-sentences.ts";
 
 /** A vote that a server receives in a quiz question. */
 interface ReceivedVoteText {
@@ -19,7 +19,7 @@ function listReceivedVotes(heard: readonly ReceivedVoteText[]): string {
   const groups = groupBy(heard, ({ election }) => String(election?.epoch));
   const texts = groups.map((group) => {
     const [{ election }] = group;
-    const votes = list(group.map(({ from, vote }) => `${labelledVote(vote)} from S${from}`));
+    const votes = list(group.map(({ from, vote }) => `${formatLabelledVote(vote)} from S${from}`));
     if (!election) return votes;
     return `${votes}, which ${pluralForm(group, "is", "are")} ${election.isNewer ? "already" : "still"} in election ${election.epoch}`;
   });
@@ -41,7 +41,7 @@ export const en = {
   ) => {
     const where = election === undefined ? "" : `, in election ${election}`;
     const already = hasQuorum ? ` That vote has a majority, and S${sid} is waiting for a better one.` : "";
-    return `S${sid} has the vote ${labelledVote(holds)}${where}.${already} Then it receives ${listReceivedVotes(heard)}. What is its vote now?`;
+    return `S${sid} has the vote ${formatLabelledVote(holds)}${where}.${already} Then it receives ${listReceivedVotes(heard)}. What is its vote now?`;
   },
   /**
    * Builds the quiz question "Who leads in the end?". The text first names the current leader (`leads`) and the initial
@@ -49,7 +49,7 @@ export const en = {
    */
   leader: (leads: number | undefined, votes: readonly VoteText[]) => {
     const now = leads === undefined ? "" : `S${leads} leads now. `;
-    return `${now}${votes.length === 0 ? "" : `The votes are ${labelledPairs(votes)}. `}Who leads in the end?`;
+    return `${now}${votes.length === 0 ? "" : `The votes are ${formatLabelledPairs(votes)}. `}Who leads in the end?`;
   },
   needed: (voters: number, up: number) =>
     `${plural(voters, "server")} ${pluralForm(voters, "is", "are")} configured, and ${up} of them ${pluralForm(up, "is", "are")} up. How many votes does a leader need?`,
@@ -107,18 +107,18 @@ export const en = {
     over
       .map(
         ({ vote, sign }, at) =>
-          `${at === 0 ? candidate(winner) : `S${winner.sid} also`} beats ${candidate(vote)}, because ${sign}`,
+          `${at === 0 ? formatCandidate(winner) : `S${winner.sid} also`} beats ${formatCandidate(vote)}, because ${sign}`,
       )
       .join(". "),
   older: (sid: number) => `S${sid} ignores votes from older elections, and changes its vote only for a better one`,
   restarts: (sid: number, election: number, initial: VoteText) =>
-    `Election ${election} is newer, so S${sid} joins that election and starts again with its initial vote ${labelledVote(initial)}`,
+    `Election ${election} is newer, so S${sid} joins that election and starts again with its initial vote ${formatLabelledVote(initial)}`,
   because: {
     stays: (leader: number) =>
       `S${leader} is already the leader, and stays the leader until it fails or loses its majority`,
     noMajority: (need: number, total: number) =>
       `${need} of ${total} votes are needed, and no candidate gets that many`,
-    elected: (winner: VoteText) => `${candidate(winner)} is the best candidate among the LOOKING servers`,
+    elected: (winner: VoteText) => `${formatCandidate(winner)} is the best candidate among the LOOKING servers`,
     enough: (leader: number) => `more than half of the servers end up voting for S${leader}`,
     unheard: (leader: number, sids: readonly number[]) =>
       `S${leader} has enough votes, and the better ${pluralForm(sids, "vote", "votes")} of ${servers(sids)} ${pluralForm(sids, "does", "do")} not arrive in time`,

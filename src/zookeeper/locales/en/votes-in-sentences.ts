@@ -21,18 +21,18 @@ const labelData = ({ zxid, epoch }: VoteText) => `zxid ${zxid}${epoch === undefi
  * @param voters the sids of the servers that cast the vote. For a single server voting for itself, the result is
  *   "itself (zxid 8)".
  */
-export function candidate(vote: VoteText, voters: readonly number[] = []): string {
+export function formatCandidate(vote: VoteText, voters: readonly number[] = []): string {
   if (vote.sid === null) return "no server";
   return `${voters.length === 1 && voters[0] === vote.sid ? "itself" : `S${vote.sid}`} (${labelData(vote)})`;
 }
 
 /** Formats a vote with a label before each number: "(sid 2, zxid 8)". */
-export function labelledVote(vote: VoteText): string {
+export function formatLabelledVote(vote: VoteText): string {
   return `(sid ${vote.sid}, ${labelData(vote)})`;
 }
 
 /** Lists votes in table notation, with one label for all of them: "(sid, zxid) = (1, 8) and (2, 8)". */
-export function labelledPairs(votes: readonly VoteText[]): string {
+export function formatLabelledPairs(votes: readonly VoteText[]): string {
   return `(sid, zxid${votes[0]?.epoch === undefined ? "" : ", epoch"}) = ${list(votes.map(({ pair }) => pair))}`;
 }
 

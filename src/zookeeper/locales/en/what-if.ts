@@ -1,7 +1,7 @@
 import { capitalize, list, pluralForm, servers } from "../../../locales/en/grammar.ts";
 import type { ServerState } from "../../../trace/format/events.ts";
 import type { NoChange, StartOrder } from "../../what-if/result-types.ts";
-import { candidate, labelledPairs, type VoteText } from "./votes-in-sentences.ts";
+import { formatCandidate, formatLabelledPairs, type VoteText } from "./votes-in-sentences.ts";
 
 /** One change to a scenario, with its values formatted for display. */
 export interface ChangeText {
@@ -91,7 +91,7 @@ function reducedChangeText(sid: number, { field, other, was }: ChangeText, inste
 
 /** Describes a server's first vote, such as "for itself: (sid, zxid) = (4, 7)". */
 function firstVoteText(sid: number, vote: VoteText): string {
-  return vote.sid === sid ? `for itself: ${labelledPairs([vote])}` : `for ${candidate(vote)}`;
+  return vote.sid === sid ? `for itself: ${formatLabelledPairs([vote])}` : `for ${formatCandidate(vote)}`;
 }
 
 function actionText(sid: number, action: ActionText): string {
@@ -99,9 +99,9 @@ function actionText(sid: number, action: ActionText): string {
     case "votes":
       return `votes ${firstVoteText(sid, action.vote)}`;
     case "changes":
-      return `changes its vote to ${candidate(action.vote, [sid])}${action.sign === "" ? "" : `, because ${action.sign}`}`;
+      return `changes its vote to ${formatCandidate(action.vote, [sid])}${action.sign === "" ? "" : `, because ${action.sign}`}`;
     case "election":
-      return `joins a newer election (election epoch ${action.epoch}) and votes for ${candidate(action.vote, [sid])}`;
+      return `joins a newer election (election epoch ${action.epoch}) and votes for ${formatCandidate(action.vote, [sid])}`;
     case "decides":
       return `decides on S${action.leader}`;
     case "joins":

@@ -8,7 +8,7 @@ import type { Criterion, Loss } from "../../explanation-types/explanation.ts";
 import type { ComparedVote, ExplainMessages, LossNumbers, WinnerNumbers } from "../en/explain-full.ts";
 import type { VoteText } from "../en/votes-in-sentences.ts";
 import { zab } from "./explain-zab-phases.ts";
-import { candidate, labelledPairs, votedFor } from "./votes-in-sentences.ts";
+import { formatCandidate, formatLabelledPairs, votedFor } from "./votes-in-sentences.ts";
 
 const whyNoQuorumIsSeen = "可能是 trace 不完整，也可能是服务器使用的成员列表与 zk-elect 所知的不同。";
 
@@ -33,7 +33,7 @@ function groupsText(groups: readonly GroupSupport[] | undefined): string {
 }
 
 function judged({ vote, by, sign, to }: ComparedVote): string {
-  const loses = to ? `${candidate(vote)}输给 ${candidate(to)}` : `${candidate(vote)}落败`;
+  const loses = to ? `${formatCandidate(vote)}输给 ${formatCandidate(to)}` : `${formatCandidate(vote)}落败`;
   if (by === "weight") return `${loses}，因为 S${vote.sid} 的权重为 0`;
   return sign === "" ? loses : `${loses}，因为 ${sign}`;
 }
@@ -157,7 +157,7 @@ function describeDecisionWithoutQuorum(
 ): string {
   if (supporters.length === 0)
     return `${servers(sids)} 选定${votedFor(vote, sids)}，但 trace 中看不出是谁的选票凑成过半。`;
-  const takes = `${servers(sids)} 把 ${servers(supporters)} 投给 ${candidate(vote)}的 ${support.have} ${unitOf(support)}当作过半`;
+  const takes = `${servers(sids)} 把 ${servers(supporters)} 投给 ${formatCandidate(vote)}的 ${support.have} ${unitOf(support)}当作过半`;
   return support.guessed
     ? `${takes}。`
     : `${takes}，但过半需要 ${support.need} ${unitOf(support)}。${whyNoQuorumIsSeen}`;
@@ -207,11 +207,11 @@ export const zhCN: ExplainMessages = {
       ? `没有 Leader：${support.of} 台有投票权的服务器中，只有 ${support.have} 台在线（${servers(up)}），需要 ${support.need} 台。`
       : `没有 Leader：在线的服务器（${servers(up)}）只能凑成 ${formatSupport(support)}，需要 ${support.need} 组${groupsText(groups)}。`,
   nobodyShort: (tied, support) =>
-    `没有 Leader：${list(tied.map(candidate))}${tied.length === 1 ? "只" : "各"}获得 ${votes(support)}，${missing(support)}。`,
+    `没有 Leader：${list(tied.map(formatCandidate))}${tied.length === 1 ? "只" : "各"}获得 ${votes(support)}，${missing(support)}。`,
   nobodyKnown: (tied, support) =>
-    `没有 Leader：${list(tied.map(candidate))}${tied.length === 1 ? "" : "各"}获得 ${votes(support)}；需要多少票，日志没有说明。`,
+    `没有 Leader：${list(tied.map(formatCandidate))}${tied.length === 1 ? "" : "各"}获得 ${votes(support)}；需要多少票，日志没有说明。`,
   nobodyYet: (vote, support) =>
-    `尚无 Leader：${candidate(vote)}获得 ${votes(support)}，已过半，但等待更优选票的时间还没有过去。`,
+    `尚无 Leader：${formatCandidate(vote)}获得 ${votes(support)}，已过半，但等待更优选票的时间还没有过去。`,
   nobody: (looking) =>
     looking.length === 0 ? "没有 Leader，也没有服务器在找 Leader。" : `没有 Leader：${servers(looking)} 处于 LOOKING。`,
 
@@ -247,7 +247,7 @@ export const zhCN: ExplainMessages = {
     if (cast.some(({ sid, vote }) => vote.sid !== sid))
       return `${cast.map(({ sid, vote }) => `S${sid} 投${votedFor(vote, [sid])}`).join("，")}。`;
     const sids = [...new Set(cast.map(({ sid }) => sid))];
-    return `${servers(sids)} ${sids.length === 1 ? "投" : "各投"}自己：${labelledPairs(cast.map(({ vote }) => vote))}。`;
+    return `${servers(sids)} ${sids.length === 1 ? "投" : "各投"}自己：${formatLabelledPairs(cast.map(({ vote }) => vote))}。`;
   },
   noVote: (sids) => `${servers(sids)} 是观察者，没有投票权。`,
   changes: (sids, steps, behind) => {
@@ -271,7 +271,7 @@ export const zhCN: ExplainMessages = {
     const sign = received.sign ? `（${received.sign}）` : "";
     const joins = `${who} 得知 S${from} 的选举轮次 ${epoch} 比自己的新，于是加入，先前统计的选票作废，并重新向所有服务器发出选票。`;
     if (received.by === "equal") return `${joins}${who} 仍投${votedFor(vote, sids)}。`;
-    const held = `与自己最初的选票相比，投给 ${candidate(received.vote)}的选票`;
+    const held = `与自己最初的选票相比，投给 ${formatCandidate(received.vote)}的选票`;
     return wins
       ? `${joins}${held}胜出${sign}。`
       : `${joins}${held}落败${sign}，所以 ${who} 投${votedFor(vote, sids)}。`;
@@ -299,9 +299,9 @@ export const zhCN: ExplainMessages = {
     return reason === "leader" ? "Leader 自己还没有报告 LEADING。" : "";
   },
   reached: (sids, vote, support) =>
-    `${servers(sids)} 统计到 ${candidate(vote)}获得 ${votes(support)}${support.guessed ? "" : "，过半"}。`,
+    `${servers(sids)} 统计到 ${formatCandidate(vote)}获得 ${votes(support)}${support.guessed ? "" : "，过半"}。`,
   waitBroken: (sids, vote, better, waited) =>
-    `先前 ${servers(sids)} 统计到 ${candidate(vote)}得票过半，但 ${waited} ms 后又收到投给 ${candidate(better)}的更优选票：等待就是为了应对这种情况。`,
+    `先前 ${servers(sids)} 统计到 ${formatCandidate(vote)}得票过半，但 ${waited} ms 后又收到投给 ${formatCandidate(better)}的更优选票：等待就是为了应对这种情况。`,
 
   waited: (sids, waits) => {
     const [first = 0, second, ...rest] = waits;
@@ -327,7 +327,8 @@ export const zhCN: ExplainMessages = {
     counts.length === 0
       ? ""
       : `服务器统计到过半就不再计票：${counts.map(({ sids, supporters }) => `${servers(sids)} 统计了 ${servers(supporters)} 的选票`).join("，")}。`,
-  countedEach: (sids, vote, least) => `${servers(sids)} 各自统计到 ${candidate(vote)}至少获得 ${votes(least)}，过半。`,
+  countedEach: (sids, vote, least) =>
+    `${servers(sids)} 各自统计到 ${formatCandidate(vote)}至少获得 ${votes(least)}，过半。`,
   toldObserver:
     "观察者收到的选票可能与其他服务器收到的不同：LOOKING 的服务器把最新的提议发给有投票权的服务器，回复观察者时却使用 currentVote 中保存的选票，这张选票可能较旧。",
   inElection: (epoch, text) => `选举轮次 ${epoch}：${text}`,
@@ -341,14 +342,14 @@ export const zhCN: ExplainMessages = {
   },
   wouldHaveWon: (sid, vote, elected) => {
     const isTie = vote.zxid === elected.zxid && vote.epoch !== undefined && vote.epoch === elected.epoch;
-    return `S${sid} 投给${votedFor(vote, [sid])}的选票${isTie ? "因 sid 更大而" : ""}胜过当选的 ${candidate(elected)}，但没有及时计入。`;
+    return `S${sid} 投给${votedFor(vote, [sid])}的选票${isTie ? "因 sid 更大而" : ""}胜过当选的 ${formatCandidate(elected)}，但没有及时计入。`;
   },
   short: (sids, vote, support, groups) =>
-    `${candidate(vote)}获得 ${votes(support)}${groupsText(groups)}，${missing(support)}：${servers(sids)} 仍在 LOOKING。`,
+    `${formatCandidate(vote)}获得 ${votes(support)}${groupsText(groups)}，${missing(support)}：${servers(sids)} 仍在 LOOKING。`,
   pending: (vote, support) =>
     support.guessed
-      ? `${candidate(vote)}获得 ${votes(support)}；需要多少票，日志没有说明。`
-      : `${candidate(vote)}获得 ${votes(support)}，已过半；等待更优选票的时间还没有过去。`,
+      ? `${formatCandidate(vote)}获得 ${votes(support)}；需要多少票，日志没有说明。`
+      : `${formatCandidate(vote)}获得 ${votes(support)}，已过半；等待更优选票的时间还没有过去。`,
   tooFew: ({ have, need, unit }) =>
     unit === "votes"
       ? `有投票权的只有 ${have} 台在线，哪个候选者都得不到 ${need} 票。`

@@ -11,7 +11,7 @@ import {
 } from "../../../locales/zh-CN/grammar.ts";
 import type { Support } from "../../../trace/cluster/count-votes-toward-quorum.ts";
 import type { ShortExplanationMessages } from "../en/explain-short.ts";
-import { labelledPairs, votedFor } from "./votes-in-sentences.ts";
+import { formatLabelledPairs, votedFor } from "./votes-in-sentences.ts";
 
 const votesOf = (support: Support) =>
   `${formatSupport(support)}${support.unit === "votes" && !support.guessed ? " 票" : ""}`;
@@ -179,7 +179,7 @@ export const zhCN: ShortExplanationMessages = {
   looking: describeLooking,
   silent: (sids) => `${servers(sids)} 停顿了，或网络不通。`,
   firstVotes: (sids, count, votes) =>
-    `${sids ? `${servers(sids)} ` : ""}${count === 1 ? "" : "各自"}先投自己${votes.length > 0 ? `：${labelledPairs(votes)}` : ""}。`,
+    `${sids ? `${servers(sids)} ` : ""}${count === 1 ? "" : "各自"}先投自己${votes.length > 0 ? `：${formatLabelledPairs(votes)}` : ""}。`,
   quorumSize: ({ need, of, unit, guessed }) => {
     if (guessed) return explainUnknownQuorum(of, guessed);
     if (unit === "groups") return `共 ${of} 组，过半需要 ${need} 组。`;

@@ -1,6 +1,6 @@
 import { duration, list, padBeforeChinese, servers } from "../../../locales/zh-CN/grammar.ts";
 import type { QuizMessages } from "../en/quiz.ts";
-import { candidate, labelledPairs, labelledVote } from "./votes-in-sentences.ts";
+import { formatCandidate, formatLabelledPairs, formatLabelledVote } from "./votes-in-sentences.ts";
 
 /** The quiz messages, in simplified Chinese. */
 export const zhCN: QuizMessages = {
@@ -12,13 +12,13 @@ export const zhCN: QuizMessages = {
     const already = hasQuorum ? "，这张选票已过半，它还在等待更优的选票" : "";
     const texts = heard.map(({ from, vote, election: other }) => {
       const place = other === undefined ? "" : `（${other.isNewer ? "已在" : "仍在"}选举轮次 ${other.epoch}）`;
-      return `${padBeforeChinese(`S${from}${place}`)}的选票${labelledVote(vote)}`;
+      return `${padBeforeChinese(`S${from}${place}`)}的选票${formatLabelledVote(vote)}`;
     });
-    return `S${sid} ${where}当前的选票是${labelledVote(holds)}${already}。随后它${texts.length > 1 ? "依次" : ""}收到 ${list(texts)}。现在 S${sid} 的选票是什么？`;
+    return `S${sid} ${where}当前的选票是${formatLabelledVote(holds)}${already}。随后它${texts.length > 1 ? "依次" : ""}收到 ${list(texts)}。现在 S${sid} 的选票是什么？`;
   },
   leader: (leads, votes) => {
     const now = leads === undefined ? "" : `现在 S${leads} 是 Leader。`;
-    return `${now}${votes.length === 0 ? "" : `选票是 ${labelledPairs(votes)}。`}最后谁是 Leader？`;
+    return `${now}${votes.length === 0 ? "" : `选票是 ${formatLabelledPairs(votes)}。`}最后谁是 Leader？`;
   },
   needed: (voters, up) => `集群配置了 ${voters} 台服务器，其中 ${up} 台在运行。当选 Leader 需要几票？`,
   decision: (sid, { have, of, unit }) =>
@@ -61,14 +61,14 @@ export const zhCN: QuizMessages = {
 
   reasons: (texts) => texts.join("。"),
   wins: (winner, over) =>
-    `${candidate(winner)}${over.map(({ vote, sign }) => `胜过 ${candidate(vote)}，因为 ${sign}`).join("；也")}`,
+    `${formatCandidate(winner)}${over.map(({ vote, sign }) => `胜过 ${formatCandidate(vote)}，因为 ${sign}`).join("；也")}`,
   older: (sid) => `S${sid} 忽略较旧选举的选票，只在收到更优的选票时才改投`,
   restarts: (sid, election, initial) =>
-    `选举轮次 ${election} 较新，S${sid} 加入这次选举，从自己最初的选票${labelledVote(initial)}重新开始`,
+    `选举轮次 ${election} 较新，S${sid} 加入这次选举，从自己最初的选票${formatLabelledVote(initial)}重新开始`,
   because: {
     stays: (leader) => `S${leader} 已经是 Leader，直到宕机或失去过半的支持`,
     noMajority: (need, of) => `需要 ${of} 票中的 ${need} 票，没有哪台服务器得到这么多票`,
-    elected: (winner) => `在处于 LOOKING 的服务器中，${candidate(winner)}是最优的候选者`,
+    elected: (winner) => `在处于 LOOKING 的服务器中，${formatCandidate(winner)}是最优的候选者`,
     enough: (leader) => `过半的服务器最后投给 S${leader}`,
     unheard: (leader, sids) => `S${leader} 的票数已够；${servers(sids)} 的选票更优，但没有及时送到`,
     needed: (need, of) => `${of} 台的过半是 ${need} 台，与几台在运行无关`,

@@ -5,7 +5,7 @@ import type { VoteText } from "../en/votes-in-sentences.ts";
 const labelData = ({ zxid, epoch }: VoteText) => `zxid ${zxid}${epoch === undefined ? "" : `，epoch ${epoch}`}`;
 
 /** Names the server that a vote proposes: 「S2（zxid 8）」 or 「S2（zxid 8，epoch 1）」. */
-export function candidate(vote: VoteText): string {
+export function formatCandidate(vote: VoteText): string {
   return vote.sid === null ? "空票" : `S${vote.sid}（${labelData(vote)}）`;
 }
 
@@ -16,16 +16,16 @@ export function candidate(vote: VoteText): string {
  *   「自己（zxid 8）」.
  */
 export function votedFor(vote: VoteText, voters: readonly number[] = []): string {
-  if (vote.sid === null) return candidate(vote);
-  return voters.length === 1 && voters[0] === vote.sid ? `自己（${labelData(vote)}）` : ` ${candidate(vote)}`;
+  if (vote.sid === null) return formatCandidate(vote);
+  return voters.length === 1 && voters[0] === vote.sid ? `自己（${labelData(vote)}）` : ` ${formatCandidate(vote)}`;
 }
 
 /** Formats a vote with a label before each number: 「（sid 2，zxid 8）」. */
-export function labelledVote(vote: VoteText): string {
+export function formatLabelledVote(vote: VoteText): string {
   return `（sid ${vote.sid}，${labelData(vote)}）`;
 }
 
 /** Lists votes in table notation, with one label for all of them: 「(sid, zxid) = (1, 8)、(2, 8)」. */
-export function labelledPairs(votes: readonly VoteText[]): string {
+export function formatLabelledPairs(votes: readonly VoteText[]): string {
   return `(sid, zxid${votes[0]?.epoch === undefined ? "" : ", epoch"}) = ${list(votes.map(({ pair }) => pair))}`;
 }

@@ -2,7 +2,7 @@ import { padAfterChinese, servers } from "../../../locales/zh-CN/grammar.ts";
 import type { NoChange } from "../../what-if/result-types.ts";
 import type { VoteText } from "../en/votes-in-sentences.ts";
 import type { ActionText, ChangeText, FirstDifferenceText, WhatIfMessages } from "../en/what-if.ts";
-import { labelledPairs, votedFor } from "./votes-in-sentences.ts";
+import { formatLabelledPairs, votedFor } from "./votes-in-sentences.ts";
 
 const leads = (leader: number | null) => (leader === null ? "没有 Leader" : `S${leader} 是 Leader`);
 
@@ -63,7 +63,7 @@ function lesserText(sid: number, { field, other, was }: ChangeText, instead: str
 }
 
 function firstVoteText(sid: number, vote: VoteText): string {
-  return vote.sid === sid ? `投自己：${labelledPairs([vote])}` : `投${votedFor(vote)}`;
+  return vote.sid === sid ? `投自己：${formatLabelledPairs([vote])}` : `投${votedFor(vote)}`;
 }
 
 function actionText(sid: number, deed: ActionText): string {
