@@ -201,6 +201,7 @@ export type ErrorCode = Readonly<
   | ["failFirst", sids: readonly number[], flags: string]
   | ["pauseFirst", sids: readonly number[], flags: string]
   | ["reachObserver", sid: number, participants: SidSummary]
+  | ["notFailedAtStart", sid: number]
   | ["momentOfMany", sids: readonly number[]]
   | ["restartDown", sid: number, word?: string]
   | ["leaderObserves", sid: number]

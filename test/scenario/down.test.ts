@@ -42,9 +42,8 @@ test.each([
   expect([code, err]).toEqual([2, expect.stringMatching(message)]);
 });
 
-test("--fail after an implicit election that changes zxids suggests --down and --leader", async () => {
-  expect((await simulate("--fail 3,5")).err).toMatch(/^[^\n]*--down 3,5[^\n]*--leader[^\n]*\n$/);
-  expect(await endOf("--fail 3,5")).toMatch(/^4:/);
+test("--fail without a leader says that it works like --down, and how to elect a leader first", async () => {
+  expect((await simulate("--fail 3,5")).err).toMatch(/^[^\n]*--down 3,5[^\n]*--start 1\+2\+3\+4\+5\n$/);
 });
 
 test.each([

@@ -42,7 +42,9 @@ export function formatNotice(notice: Notice, language: Language): string {
     case "redundant-start":
       return messages.startsTogether(notice.sids);
     case "fail-without-leader":
-      return messages.failWithoutLeader(notice.sids);
+      return messages.failWithoutLeader;
+    case "already-failed":
+      return messages.alreadyFailed(notice.sids, notice.all);
     case "pod-order":
       return messages.pods[notice.order](notice.sids);
     case "servers-not-started":

@@ -148,6 +148,7 @@ function stepText(action: StepAction, leader: number | undefined): string {
   const { start, fail, at, restart, pause, resume, wipe, partition, cut, heal, wait, write } = action;
   const act = (value: unknown, one: string, many: string) =>
     `${shortServers(extractNumbers(value))} ${pluralForm(extractNumbers(value), one, many)}`;
+  if (action.failed) return act(action.failed, "fails", "fail");
   if (start) return act(start, "starts", "start");
   if (fail) return `${act(fail, "fails", "fail")}${formatCrashPoint(at, moments)}`;
   if (restart) return act(restart, "is back", "are back");

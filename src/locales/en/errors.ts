@@ -196,6 +196,8 @@ export const en: ErrorMessages = {
     `${havingServers(sids)} not crashed; crash ${pluralForm(sids, "it", "them")} first: ${flags}`,
   pauseFirst: (sids, flags) =>
     `${havingServers(sids)} not been paused; pause ${pluralForm(sids, "it", "them")} first: ${flags}`,
+  notFailedAtStart: (sid) =>
+    `"failed" belongs in the first step, and lists only servers that are not running; to crash server ${sid}, use a fail step`,
   momentOfMany: (sids) =>
     `this step crashes ${sids.length} servers, but the field "at" works only in a step that crashes one server`,
   reachObserver: (sid, participants) =>

@@ -71,6 +71,7 @@ function crashPointMessages(sids: readonly number[]): CrashPointMessages {
 
 /** Describes a step's action as a clause without a full stop. */
 function stepText(action: StepAction): string {
+  if (action.failed) return does(action.failed, "fail");
   if (action.start) return does(action.start, "start");
   if (action.fail)
     return `${does(action.fail, "fail")}${formatCrashPoint(action.at, crashPointMessages(extractNumbers(action.fail)))}`;

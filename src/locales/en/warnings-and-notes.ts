@@ -90,8 +90,10 @@ export const en = {
    * The user passed `--fail`, but did not say which server leads at the start. This note explains that an election
    * therefore runs first, before any server fails.
    */
-  failWithoutLeader: (sids: readonly number[]) =>
-    `note: no leader was given, so the servers elect one before --fail takes effect. After this first election, all servers have the same zxid. To skip the first election, replace --fail with --down ${sids.join(",")}, or name the initial leader with --leader`,
+  failWithoutLeader:
+    "note: no leader was given, so the servers elect one before --fail takes effect. After this first election, all servers have the same zxid. To skip the first election, name the initial leader with --leader",
+  alreadyFailed: (sids: readonly number[], all: readonly number[]) =>
+    `note: no leader was given, so the failure comes before any election, as with --down ${sids.join(",")}. To elect a leader first, add --start ${all.join("+")}`,
   /**
    * Points out that servers in one `start` step start simultaneously. The user may have expected them to start one
    * after another.

@@ -18,6 +18,7 @@ const moments = {
 
 function stepText(action: StepAction, leader: number | undefined): string {
   const { start, fail, at, restart, pause, resume, wipe, partition, cut, heal, wait, write } = action;
+  if (action.failed) return `${servers(extractNumbers(action.failed))} 宕机`;
   if (start) return `${servers(extractNumbers(start))} 启动`;
   if (fail) return `${servers(extractNumbers(fail))} ${formatCrashPoint(at, moments)}宕机`;
   if (restart) return `${servers(extractNumbers(restart))} 重启`;

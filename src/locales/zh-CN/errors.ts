@@ -179,6 +179,8 @@ export const zhCN: ErrorMessages = {
   failFirst: (sids, flags) => `服务器 ${list(sids)} 没有宕机；先让它宕机：${flags}`,
   pauseFirst: (sids, flags) => `服务器 ${list(sids)} 没有暂停；先让它暂停：${flags}`,
   restartDown: (sid, word = "restart") => `服务器 ${sid} 已宕机，不是暂停；要重新启动它，请用 ${word}`,
+  notFailedAtStart: (sid) =>
+    `"failed" 只能写在第一个步骤中，且只能列出没有运行的服务器；要让服务器 ${sid} 宕机，请使用 fail 步骤`,
   momentOfMany: (sids) => `带 "at" 字段的 fail 步骤只能让一台服务器宕机，这里写了 ${sids.length} 台`,
   reachObserver: (sid, participants) =>
     `服务器 ${sid} 是观察者，收不到提案；提案只发给参与者 ${sidsText(participants)}`,

@@ -29,6 +29,7 @@ const crashPointMessages = {
 
 /** Describes a step's action as a clause without a full stop. */
 function stepText(action: StepAction): string {
+  if (action.failed) return `${servers(extractNumbers(action.failed))} 宕机`;
   if (action.start) return `${servers(extractNumbers(action.start))} 启动`;
   if (action.fail)
     return `${servers(extractNumbers(action.fail))} ${formatCrashPoint(action.at, crashPointMessages)}宕机`;

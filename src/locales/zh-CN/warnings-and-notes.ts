@@ -45,8 +45,10 @@ export const zhCN: NoticeMessages = {
     `注意：--server ${sids.join(",")} 不是定义集群，而是选择默认示例中的 ${serversInOrder(sids)}；要定义自己的集群，请用 --servers`,
   silentPipe: (seconds) => `注意：标准输入 ${seconds} 秒内没有数据，已忽略；要一直等待，请把文件名写成 -`,
   bareHex: (zxid) => `注意：zxid ${zxid} 按十进制读取；如果是十六进制（例如来自事务日志的文件名），请写成 0x${zxid}`,
-  failWithoutLeader: (sids) =>
-    `注意：没有指定 Leader，所以在 --fail 生效之前会先选出一个，之后所有服务器的 zxid 都相同；要跳过这次选举，请把 --fail 换成 --down ${sids.join(",")}，或用 --leader 指定初始 Leader`,
+  failWithoutLeader:
+    "注意：没有指定 Leader，所以在 --fail 生效之前会先选出一个，之后所有服务器的 zxid 都相同；要跳过这次选举，请用 --leader 指定初始 Leader",
+  alreadyFailed: (sids, all) =>
+    `注意：没有指定 Leader，所以宕机发生在选举之前，相当于 --down ${sids.join(",")}；要先选出 Leader，请加上 --start ${all.join("+")}`,
   startsTogether: (sids) =>
     `注意：同一个 start 步骤中的服务器会同时启动；要依次启动，请每台写一个步骤，或用 --start ${sids.join(",")}`,
   pods: {

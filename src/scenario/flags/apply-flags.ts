@@ -75,6 +75,7 @@ export function applyFlags(base: Description | undefined, flags: ScenarioFlags):
     data,
     faults,
     ...(base?.implied && { implied: base.implied }),
+    ...((steps.length > 0 ? steps[0]?.flag === "fail" : base?.describesFailure) && { describesFailure: true }),
     notices: mergeNotices(notices, renamedServerNotices(lettered)),
     ...(base?.isTable && !values.servers && { isTable: true }),
     ...(pods && { pods }),

@@ -1,6 +1,7 @@
 /** Converts a cluster back to command-line flags. */
 import { epochOf, shortZxid } from "../../zxid.ts";
-import type { Cluster, Step } from "../model/cluster.ts";
+import type { Cluster, Server, Step } from "../model/cluster.ts";
+import { hasDifferentData } from "../normalize/initial-leader.ts";
 import type { ScenarioFlags, StepFlag } from "./apply-flags.ts";
 
 /**
@@ -12,7 +13,7 @@ export function flagsFromCluster({ servers, leader, steps, network }: Cluster): 
   const hasDefaultSids = sids.every((sid, index) => sid === index + 1);
   const hasOwnEpochs = servers.some(({ zxid, epoch }) => epoch !== epochOf(zxid));
   const observers = servers.flatMap(({ sid, role }) => (role === "observer" ? [sid] : []));
-  const flagSteps = stepFlags(leader === null ? withoutFullStart(steps, sids) : steps);
+  const flagSteps = stepFlags(leader === null ? withoutImplicitStart(steps, servers) : steps);
   const { latency, loss, seed, slow, cut } = network;
   if (slow || cut) return undefined;
   return (
@@ -32,15 +33,14 @@ export function flagsFromCluster({ servers, leader, steps, network }: Cluster): 
   );
 }
 
-/** Drops the first step if it starts all servers together, which is the default. */
-function withoutFullStart(steps: readonly Step[], sids: readonly number[]): readonly Step[] {
+/** Drops the start of the servers if the other flags imply it. */
+function withoutImplicitStart(steps: readonly Step[], servers: readonly Server[]): readonly Step[] {
   const [first, ...others] = steps;
-  const isFull = first?.action.kind === "start" && sids.every((sid) => startsNow(first, sid));
-  return isFull ? others : steps;
-}
-
-function startsNow({ action }: Step, sid: number): boolean {
-  return action.kind === "start" && action.sids.includes(sid);
+  if (first?.action.kind !== "start") return steps;
+  const { sids, failed } = first.action;
+  if (failed) return [{ ...first, action: { kind: "fail", sids: failed } }, ...others];
+  const needsFirstElection = others[0]?.action.kind === "fail" && hasDifferentData(servers);
+  return sids.length === servers.length && !needsFirstElection ? others : steps;
 }
 
 /**

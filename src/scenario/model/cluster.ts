@@ -57,7 +57,9 @@ export type CrashPoint = (typeof crashPoints)[number];
 
 /** The action of one scenario step. */
 export type Action =
-  | { kind: "start" | "restart" | "wipe" | "pause" | "resume"; sids: number[] }
+  /** Starts the servers in `sids`. In the first step, `failed` lists the servers that have crashed before it. */
+  | { kind: "start"; sids: number[]; failed?: number[] }
+  | { kind: "restart" | "wipe" | "pause" | "resume"; sids: number[] }
   /**
    * Crashes the servers in `sids`. Normally, the previous scenario step finishes first. If `at` is set, the crash
    * interrupts that step, at the given point of the synchronization between leader and followers.

@@ -33,6 +33,8 @@ export interface Description {
    * as down.
    */
   readonly implied?: readonly string[];
+  /** Set if the first step comes from `--fail` or a top-level `fail` field, and not from a list of steps. */
+  readonly describesFailure?: true;
   /** Notes for the user about what the importer assumed or skipped, at most one of each kind. */
   readonly notices?: readonly ImportNotice[];
   /** The order in which Kubernetes starts the pods, if the scenario was imported from a manifest. */

@@ -30,7 +30,7 @@ type LatencyJson = number | [number, number];
 
 /** One scenario step: an action, and `for` (in ms) if the step has a time limit. */
 export type StepJson = (
-  | { start: number[] }
+  | { start: number[]; failed?: number[] }
   | { fail: number[]; at?: CrashPoint }
   | { restart: number[] }
   | { wipe: number[] }
@@ -128,7 +128,7 @@ export function serializeStep(step: Step): StepJson {
 function serializeAction(action: Step["action"]): StepJson {
   switch (action.kind) {
     case "start":
-      return { start: [...action.sids] };
+      return { start: [...action.sids], ...(action.failed && { failed: [...action.failed] }) };
     case "fail":
       return { fail: [...action.sids], ...(action.at && { at: action.at }) };
     case "restart":

@@ -49,6 +49,26 @@ export function implicitFirstSteps(setup: InitialSetup): Step[] {
   return startsImplicitly(setup) ? [{ action: { kind: "start", sids } }] : [];
 }
 
+/**
+ * Returns the first step for a description of a failure: the servers of the first `fail` step have already crashed, and
+ * the others elect a leader. An election before the crash would make their zxids and epochs equal.
+ *
+ * Returns undefined if the scenario says how it begins, if the servers' data is equal anyway, or if no server is left.
+ */
+export function startAfterFailure(setup: InitialSetup): Step | undefined {
+  const { down, servers, steps } = setup;
+  const failure = steps[0]?.action;
+  if (failure?.kind !== "fail" || !startsImplicitly(setup) || down.length > 0 || !hasDifferentData(servers)) {
+    return undefined;
+  }
+  const sids = servers.map(({ sid }) => sid).filter((sid) => !failure.sids.includes(sid));
+  return sids.length > 0 ? { action: { kind: "start", sids, failed: failure.sids } } : undefined;
+}
+
+export function hasDifferentData(servers: readonly Server[]): boolean {
+  return servers.some(({ zxid, epoch }) => zxid !== servers[0]?.zxid || epoch !== servers[0]?.epoch);
+}
+
 /** Returns whether each server is up, down or not yet started when the user's first step begins, in sid order. */
 export function initialConditions(setup: InitialSetup): Map<number, ServerCondition> {
   const { leader, down, servers, steps } = setup;

@@ -16,6 +16,7 @@ import {
   checkInitialLeader,
   implicitFirstSteps,
   initialConditions,
+  startAfterFailure,
 } from "./initial-leader.ts";
 import { checkProtocolOptions, extractProtocolFields } from "./protocol-options.ts";
 import { rewriteFlagErrors } from "./reword-errors-for-cli-flags.ts";
@@ -93,6 +94,8 @@ export function normalizeForAnyProtocol(description: Description, extensions: Pr
 
   throwIfInvalid(description, findings);
   const protocolFields = extractProtocolFields(data, extensions);
+  const afterFailure = description.describesFailure && startAfterFailure(setup);
+  const allSteps = afterFailure ? steps.with(0, afterFailure) : [...implicitFirstSteps(setup), ...steps];
   return {
     ...(data.title !== undefined && data.title !== "" && { title: normalizeTitle(data.title) }),
     ...(data.source !== undefined && { source: oneLine(data.source) }),
@@ -104,7 +107,7 @@ export function normalizeForAnyProtocol(description: Description, extensions: Pr
     commitLogCount: data.commitLogCount ?? defaultCommitLogCount,
     ...(data.release !== undefined && data.release !== defaultRelease && { release: data.release }),
     until: data.until ?? "established",
-    steps: [...implicitFirstSteps(setup), ...completePartitions(steps, servers)],
+    steps: completePartitions(allSteps, servers),
     network,
     timing,
     ...(data.expect && { expect: { leader: data.expect.leader } }),

@@ -66,6 +66,11 @@ export function checkStepPreconditions(
         if (reason) report({ path: at, fault: [reason, sid] });
         conditions.set(sid, conditionAfterStep[action.kind] ?? condition);
       }
+      const failed = action.kind === "start" ? (action.failed ?? []) : [];
+      for (const { sid, at } of checkSidList(["steps", index, "failed"], failed, conditions, report)) {
+        if (index > 0 || conditions.get(sid) !== "absent") report({ path: at, fault: ["notFailedAtStart", sid] });
+        conditions.set(sid, "down");
+      }
     } else if (action.kind === "command" && commands[action.name]?.stopsServers) {
       // A command such as Kafka's `shut-down` stops servers. Mark them as down, so that a later step may restart them.
       for (const sid of action.argument as number[]) if (conditions.get(sid) === "up") conditions.set(sid, "down");

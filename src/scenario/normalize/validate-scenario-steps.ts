@@ -29,7 +29,7 @@ export function normalizeStep(data: StepData): Step {
 }
 
 function toAction(data: StepData): Action {
-  if ("start" in data) return { kind: "start", sids: data.start };
+  if ("start" in data) return { kind: "start", sids: data.start, ...(data.failed && { failed: data.failed }) };
   if ("fail" in data) return { kind: "fail", sids: data.fail, ...(data.at && { at: data.at }) };
   if ("restart" in data) return { kind: "restart", sids: data.restart };
   if ("wipe" in data) return { kind: "wipe", sids: data.wipe };

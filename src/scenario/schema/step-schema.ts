@@ -65,6 +65,10 @@ const stepExample: MessagePart = ["step", "{ fail: [3] }"];
 const commonShapes = {
   start: objectSchema(stepExample, {
     start: required(started, "Starts these servers together, in the LOOKING state"),
+    failed: optional(
+      sids,
+      "Only in the first step: these servers have already crashed, and a restart step brings them back",
+    ),
     for: forMs,
   }),
   fail: objectSchema(stepExample, {

@@ -22,7 +22,7 @@ export type ScenarioNotice =
   | ({ readonly kind: "missing-servers" } & Found<typeof findMissingServers>)
   | { readonly kind: "missing-hex-prefix"; readonly zxid: string }
   | { readonly kind: "redundant-start"; readonly sids: readonly number[] }
-  | { readonly kind: "fail-without-leader"; readonly sids: readonly number[] }
+  | Found<typeof findFailWithoutLeader>
   | { readonly kind: "pod-order"; readonly order: PodOrder; readonly sids: readonly number[] }
   | { readonly kind: "servers-not-started"; readonly sids: readonly number[] }
   | { readonly kind: "external-servers"; readonly sids: readonly number[]; readonly local: readonly number[] }
@@ -40,7 +40,6 @@ export function findScenarioNotices(description: Description, cluster: Cluster):
   const missing = findMissingServers(description, cluster);
   const bareZxid = findMissingHexPrefix(data);
   const startedTogether = findRedundantStart(description, cluster);
-  const failing = isZooKeeper && findFailWithoutLeader(description, cluster);
   const external = findNotice(notices, "external-servers");
   const pairs = detectSidsAsEpochs(data);
   const candidates: (ScenarioNotice | false | undefined)[] = [
@@ -58,7 +57,7 @@ export function findScenarioNotices(description: Description, cluster: Cluster):
     missing && { ...missing, kind: "missing-servers" },
     bareZxid !== undefined && { kind: "missing-hex-prefix", zxid: bareZxid },
     startedTogether && { kind: "redundant-start", sids: startedTogether },
-    failing && { kind: "fail-without-leader", sids: failing },
+    findFailWithoutLeader(description, cluster),
     pods && { kind: "pod-order", order: pods, sids: sidsExcept(off) },
     off.length > 0 && { kind: "servers-not-started", sids: off },
     external && { ...external, local: sidsExcept(external.sids) },

@@ -13,7 +13,7 @@ export function applyChangesToSteps(cluster: Cluster, changes: readonly Change[]
   const { leader } = cluster;
   let { steps } = cluster;
   const start = changes.find((change) => change.field === "start");
-  if (start) steps = reorder(steps, start.order, leader);
+  if (start) steps = reorder(postponeFailure(steps, start.order.flat()), start.order, leader);
   for (const change of changes) {
     if (change.field === "up") steps = keepServerUp(steps, change.sid, leader);
     if (change.field === "down")
@@ -26,6 +26,22 @@ export function applyChangesToSteps(cluster: Cluster, changes: readonly Change[]
   // A scenario with an initial leader begins with its servers running. To apply `--what-if 4.down` there, add a first
   // step that crashes S4.
   return leader === null || down.length === 0 ? steps : [{ action: { kind: "fail", sids: down } }, ...steps];
+}
+
+/** If a new start order names servers that had failed before the first step, they fail after they have started. */
+function postponeFailure(steps: Step[], started: readonly number[]): Step[] {
+  const [first, ...others] = steps;
+  if (first?.action.kind !== "start") return steps;
+  const sids = first.action.failed?.filter((sid) => started.includes(sid)) ?? [];
+  if (sids.length === 0) return steps;
+  return [withoutFailed(first, sids), { action: { kind: "fail", sids } }, ...others];
+}
+
+function withoutFailed(step: Step, sids: readonly number[]): Step {
+  if (step.action.kind !== "start") return step;
+  const { failed = [], ...start } = step.action;
+  const others = failed.filter((sid) => !sids.includes(sid));
+  return { ...step, action: { ...start, ...(others.length > 0 && { failed: others }) } };
 }
 
 /**
@@ -41,8 +57,7 @@ function reorder(steps: readonly Step[], order: readonly (readonly number[])[], 
   return steps.flatMap((step, index) => {
     if (step.action.kind !== "start") return [step];
     const next = remaining.splice(0, index === last ? remaining.length : 1);
-    const limit = step.forMs === undefined ? {} : { forMs: step.forMs };
-    return next.map((one, place) => (place === 0 ? { ...one, ...limit } : one));
+    return next.map((one, place) => (place === 0 ? { ...step, action: { ...step.action, ...one.action } } : one));
   });
 }
 
@@ -54,13 +69,13 @@ function reorder(steps: readonly Step[], order: readonly (readonly number[])[], 
  */
 function keepServerUp(steps: readonly Step[], sid: number, leader: number | null): Step[] {
   if (leader !== null) return removeServerFromSteps(steps, sid, ["start", "fail", "restart", "wipe"]);
-  const kept = removeServerFromSteps(steps, sid, ["fail", "restart", "wipe"]);
+  const kept = removeServerFromSteps(steps, sid, ["fail", "restart", "wipe"]).map((step) => withoutFailed(step, [sid]));
   const named = kept.some(({ action }) => action.kind === "start" && action.sids.includes(sid));
   const first = kept.findIndex(({ action }) => action.kind === "start");
   if (named || first < 0) return kept;
   return kept.map((step, index) => {
     if (index !== first || step.action.kind !== "start") return step;
-    return { ...step, action: { kind: "start", sids: [...step.action.sids, sid].sort((a, b) => a - b) } };
+    return { ...step, action: { ...step.action, sids: [...step.action.sids, sid].sort((a, b) => a - b) } };
   });
 }
 

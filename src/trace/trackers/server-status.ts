@@ -76,6 +76,8 @@ export function trackServerStatuses(
       updateStatus(change.sid, index, (before) => afterState(before, change));
     } else if (event.type === "step") {
       const { action } = event as StepEvent;
+      for (const sid of parseSidList(action["failed"]))
+        updateStatus(sid, index, (before) => ({ ...before, presence: "failed" }));
       for (const sid of parseSidList(action["pause"]))
         updateStatus(sid, index, (before) => ({ ...before, presence: "paused" }));
       for (const sid of parseSidList(action["resume"]))

@@ -61,7 +61,9 @@ function makeVoter(sid: number, { servers }: Cluster, winner: Vote | null): Chan
  * might stay the leader or have newer data.
  */
 function proposeNoCrash(sid: number, { steps }: Cluster): Fixes {
-  const fails = steps.some(({ action }) => action.kind === "fail" && action.sids.includes(sid));
+  const fails = steps.some(({ action }) =>
+    action.kind === "start" ? action.failed?.includes(sid) : action.kind === "fail" && action.sids.includes(sid),
+  );
   return fails ? [[{ field: "up", sid }]] : [];
 }
 

@@ -53,6 +53,7 @@ function canonicalizeAll(original: Description): Description {
     data: canonical,
     notices: mergeNotices(description.notices, notices),
     ...(setupSteps && !("steps" in data) && { implied: [...(description.implied ?? []), "steps"] }),
+    ...(topLevelStep === "fail" && before.length === 0 && { describesFailure: true }),
     place: (path, key) => {
       const [first, index, ...rest] = path;
       if (first === "steps" && typeof index === "number" && before.length > 0) {

@@ -139,7 +139,7 @@ class FlagBuilder {
     for (const fact of this.all("data"))
       if (given.length === 0 || (areAllEqual && !fact.isEqual)) this.markUnused(fact);
     for (const fact of this.all("count")) if (fact.count !== this.sids.length) this.markUnused(fact);
-    const start = this.start();
+    const start = this.start() ?? this.startBeforeFailure();
     const zxid = this.values("zxid");
     const epoch = this.values("epoch");
     const areSidsOneToN = [...this.sids].sort((a, b) => a - b).every((sid, at) => sid === at + 1);
@@ -321,8 +321,17 @@ class FlagBuilder {
    * servers' data, such as zxids, but so far there is no leader, start or other event.
    */
   private isBeforeFirstElection(): boolean {
-    const hasServerData = this.known !== undefined || this.all("zxid").length + this.all("epoch").length > 0;
-    return this.leader === undefined && hasServerData && this.steps.length === 0 && !this.hasStarted;
+    return this.leader === undefined && this.hasServerData() && this.steps.length === 0 && !this.hasStarted;
+  }
+
+  private hasServerData(): boolean {
+    return this.known !== undefined || this.all("zxid").length + this.all("epoch").length > 0;
+  }
+
+  /** Returns the `--start` for "All servers start. Then S3 fails." Without it, `--fail` would skip the first election. */
+  private startBeforeFailure(): string | undefined {
+    const isImplied = this.leader !== undefined || this.known?.down.length || !this.hasServerData();
+    return isImplied || this.steps[0]?.flag !== "fail" ? undefined : this.sids.toSorted((a, b) => a - b).join("+");
   }
 
   private split(fact: FactOfKind<"split">): void {

@@ -41,7 +41,7 @@ export function readProseOnly(text: string, file: string): Description {
     parts.find((part) => part.text.length > maxSentenceLength) ??
     sentences.find(({ parsed }) => parsed.hasUnknownNumbers || parsed.hasUnreadEvent);
   if (unclear) throw notUnderstoodError(unclear, plain, file);
-  const description = applyFlags(undefined, conversion.flags);
+  const { describesFailure: _, ...description } = applyFlags(undefined, conversion.flags);
   const args = ["simulate", ...flagsToArgv(conversion.flags, {})];
   return { ...description, notices: mergeNotices(description.notices, [{ kind: "read-as", args }]) };
 }

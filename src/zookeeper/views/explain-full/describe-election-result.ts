@@ -2,6 +2,7 @@ import type { TableMessages } from "../../../locales/index.ts";
 import type { Support } from "../../../trace/cluster/count-votes-toward-quorum.ts";
 import { sortUnique } from "../../../trace/cluster/sort-server-ids.ts";
 import { condenseThreshold } from "../../../trace/query/max-cluster-size-for-detailed-output.ts";
+import { parseSidList } from "../../../trace/trackers/leadership-tracker.ts";
 import type { Answer, Comparison, Explanation, Loss, Part } from "../../explanation-types/explanation.ts";
 import type { ExplainMessages } from "../../locales/en/explain-full.ts";
 import { chooseVoteNotation, formatRoundZxid, toRoundVoteText } from "../common/vote-and-zxid-notation.ts";
@@ -105,8 +106,9 @@ function findStatusSince(
 ): "restarted" | "unstarted" | undefined {
   const last = parts.at(-1);
   if (last && !last.down.includes(sid)) return "restarted";
-  const hasRun = ({ down, facts }: Part) =>
+  const hasRun = ({ down, facts, step }: Part) =>
     !down.includes(sid) ||
+    parseSidList(step?.action["failed"]).includes(sid) ||
     facts.some((fact) => (fact.kind === "crashed" || fact.kind === "looking") && fact.sid === sid);
   return last && source === "simulation" && !parts.some(hasRun) ? "unstarted" : undefined;
 }

@@ -102,7 +102,8 @@ function describeRejectedFollowers(
 /** Describes the scenario step in one sentence, unless a heading or another sentence already does. */
 function stepTexts({ step, facts }: Part, { explanation, messages, words }: ExplainContext): string[] {
   if (!step || explanation.parts.length > 1) return [];
-  const shown = facts.some(({ kind }) => kind === "crashed") || step.action["start"] !== undefined;
+  const { start, failed } = step.action;
+  const shown = facts.some(({ kind }) => kind === "crashed") || (start !== undefined && !failed);
   return shown ? [] : [words.sentence(sanitize(messages.step(1, 1, step.action)))];
 }
 

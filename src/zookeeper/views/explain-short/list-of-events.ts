@@ -73,7 +73,7 @@ function continues(statement: StepStatement, before: StepStatement): boolean {
  * a sentence such as "S1 starts and becomes LOOKING", which would add nothing.
  */
 function isStartedByStep({ sids, from, t }: Statement<"looking">, before: StepStatement | undefined): boolean {
-  if (before?.kind !== "step" || from !== "DOWN" || t !== before.t) return false;
+  if (before?.kind !== "step" || before.action["failed"] || from !== "DOWN" || t !== before.t) return false;
   const started = parseSidList(before.action["start"] ?? before.action["restart"]);
   return started.length === sids.length;
 }

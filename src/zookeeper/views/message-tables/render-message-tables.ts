@@ -11,6 +11,7 @@ import { sidsOf } from "../../../trace/cluster/sort-server-ids.ts";
 import type { Header, ReceiveEvent, ServerState, StateEvent, StateReason } from "../../../trace/format/events.ts";
 import { groupBy } from "../../../trace/query/group-array-by-key.ts";
 import { condenseThreshold } from "../../../trace/query/max-cluster-size-for-detailed-output.ts";
+import { parseSidList } from "../../../trace/trackers/leadership-tracker.ts";
 import { phaseMessagesOf } from "../../locales/translations.ts";
 import { mergeRows } from "../../rounds/group-votes-into-rounds.ts";
 import type { Round, RoundLog, Row, Section } from "../../rounds/voting-round-types.ts";
@@ -60,7 +61,7 @@ export function renderMessageTables(
     header.source === "log" ? header.cluster.servers.map(({ sid }) => sid) : initiallyRunning(header),
   );
   sections.forEach((section, index) => {
-    for (const sid of startedIn(section)) started.add(sid);
+    for (const sid of [...startedIn(section), ...parseSidList(section.step?.action["failed"])]) started.add(sid);
     const steps = sections.filter((other) => other.step).length;
     const number = sections.slice(0, index + 1).filter((other) => other.step).length;
     const context = { cluster: section.cluster, notation: chooseSectionNotation(section), messages, zab, signs };
