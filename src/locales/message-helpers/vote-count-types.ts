@@ -3,7 +3,7 @@ import type { Vote } from "../../trace/format/events.ts";
 
 /** One candidate in an election, and the servers that vote for it. */
 export interface CandidateCount extends Support {
-  readonly vote: Vote;
+  readonly vote: Pick<Vote, "leader">;
   readonly sids: readonly number[];
   readonly isEnough: boolean;
 }

@@ -20,7 +20,7 @@ const firstPair = (zxid: number) => `
   round 1       | (1, ${zxid})    | (2, ${zxid})  | off           | 1 each
   round 2       | *(2, ${zxid})   | (2, ${zxid})  | off           | S2: 2 ✔
   S2 is elected | F               | L             | off           |
-  S3 starts     | F               | L             | (3, ${zxid})  |
+  S3 starts     | F               | L             | (3, ${zxid})  | S2: 2, S3: 1
   S3 joins S2   | F               | L             | F             |`;
 
 const examples: readonly Example[] = [
@@ -37,9 +37,9 @@ const examples: readonly Example[] = [
       round 1       | (2, 0)  | (2, 0)  | (3, 0) | off    | off    | S2: 2, S3: 1
       round 2       | *(3, 0) | *(3, 0) | (3, 0) | off    | off    | S3: 3 ✔
       S3 is elected | F       | F       | L      | off    | off    |
-      S4 starts     | F       | F       | L      | (4, 0) | off    |
+      S4 starts     | F       | F       | L      | (4, 0) | off    | S3: 3, S4: 1
       S4 joins S3   | F       | F       | L      | F      | off    |
-      S5 starts     | F       | F       | L      | F      | (5, 0) |
+      S5 starts     | F       | F       | L      | F      | (5, 0) | S3: 4, S5: 1
       S5 joins S3   | F       | F       | L      | F      | F      |`,
   },
   {
@@ -91,7 +91,7 @@ const examples: readonly Example[] = [
       round 1       | (1, 8)  | (2, 8)  | (3, 8)  | (4, 8) | off    | 1 each
       round 2       | *(4, 8) | *(4, 8) | *(4, 8) | (4, 8) | off    | S4: 4 ✔
       S4 is elected | F       | F       | F       | L      | off    |
-      S5 starts     | F       | F       | F       | L      | (5, 9) |
+      S5 starts     | F       | F       | F       | L      | (5, 9) | S4: 4, S5: 1
       S5 joins S4   | F       | F       | F       | L      | F      |
       last zxid     | 8       | 8       | 8       | 8      | 8      |`,
   },
@@ -169,4 +169,15 @@ test.each([
 test("the election table says why a late server's own vote changes nothing", async () => {
   const { out } = await run(["simulate", "five-server-cold-start"]);
   expect(out).toContain("The votes of S4 and S5 change nothing, because S3 is already the leader.");
+});
+
+test.each([
+  ["five-server-restart", "--servers 5 --zxid 8,8,8,7,7 --epoch 1 --fail 3,5"],
+  ["five-server-zxid-wins", "--servers 5 --zxid 9,9,9,8,8 --epoch 1 --fail 1,2"],
+])("%s needs no leader to give the article's table, also from its trace", async (name, flags) => {
+  const [, ...fromFailure] = examples.filter((example) => example.name === name).flatMap(expectedRows);
+  const args = flags.split(" ");
+  expect(await printedRows(args)).toEqual(fromFailure);
+  const { out: stdin } = await run(["simulate", ...args, "--json"]);
+  expect((await run(["table"], { stdin })).out).toBe((await run(["simulate", ...args])).out);
 });

@@ -3,6 +3,7 @@
  * form a `Chapter`.
  */
 
+import type { CandidateCount } from "../../../locales/message-helpers/vote-count-types.ts";
 import { sidsOf, sortUnique } from "../../../trace/cluster/sort-server-ids.ts";
 import type { StateReason, StepAction, Vote } from "../../../trace/format/events.ts";
 import type { ZooKeeperSegment, ZooKeeperView } from "../../../trace/query/zookeeper-trace-type.ts";
@@ -11,7 +12,7 @@ import { type Election, findElectedLeader, findElections, isJoinOnly } from "./f
 import { type EventGroup, groupEvents, maxGapMs } from "./group-events-into-rows.ts";
 import { dropRepeatedElections, findRepetition, type Repetition } from "./repeated-elections.ts";
 import { type CellState, isSameCellState } from "./table-cell-content.ts";
-import { countVotes, type VoteCount } from "./vote-counts.ts";
+import { countSettledVotes, countVotes, type VoteCount } from "./vote-counts.ts";
 
 /** The time in the label of an election table's row. */
 interface RowTime {
@@ -94,6 +95,8 @@ export interface Frame {
   readonly cellStates: ReadonlyMap<number, CellState>;
   /** The number of votes for each candidate. Empty if this table row shows no voting round. */
   readonly counts: readonly VoteCount[];
+  /** For servers that start under a leader: the votes that the leader already has, and then their own votes. */
+  readonly lateCounts?: readonly CandidateCount[];
   /** The votes that differ from the previous row of the election table. */
   readonly changes: readonly VoteChange[];
   /**
@@ -261,7 +264,7 @@ class FrameBuilder {
         } else {
           const frame = snapshot(stepCause ?? lookingCause(eventGroup, time));
           const onlyJoins = election && isJoinOnly(election) && !contested.has(election);
-          frames.push(onlyJoins ? frame : this.#asFirstRound(frame));
+          frames.push(onlyJoins ? this.#withLateCounts(frame) : this.#asFirstRound(frame));
           round = 1;
         }
       } else if (kind === "change") {
@@ -299,6 +302,14 @@ class FrameBuilder {
 
   #withCounts(frame: Frame): Frame {
     return { ...frame, counts: countVotes(frame.cellStates, frame.moment, this.#view) };
+  }
+
+  #withLateCounts(frame: Frame): Frame {
+    const { cause, cellStates, moment } = frame;
+    if (cause.kind !== "step" || !cause.action["start"] || cause.leader === undefined) return frame;
+    const own = countVotes(cellStates, moment, this.#view);
+    const settled = countSettledVotes(cause.leader, cellStates, moment, this.#view);
+    return own.length > 0 ? { ...frame, lateCounts: [settled, ...own] } : frame;
   }
 
   #asFirstRound(frame: Frame): Frame {

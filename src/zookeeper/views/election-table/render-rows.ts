@@ -34,7 +34,7 @@ export function buildElectionTable(frames: readonly Frame[], baseContext: RowCon
   return {
     columns: sids.map(words.server),
     ...legendsOf(frames, context),
-    ...(frames.some(({ counts }) => counts.length > 0) && { counts: words.votesHeading }),
+    ...(frames.some(({ counts, lateCounts }) => lateCounts || counts.length > 0) && { counts: words.votesHeading }),
     rows: frames.flatMap((frame, at) => [
       { ...(buildLabelOnlyRow(frame, context) ?? rowOf(frame, frames[at - 1], context)), line: lineOf(frame) },
       ...(frame.lastWrites ? [writesRow(frame.lastWrites, context)] : buildVoteDetailRows(frame, context)),
@@ -71,7 +71,8 @@ function legendsOf(frames: readonly Frame[], { words, signs }: RowContext): Pick
 
 function rowOf(frame: Frame, before: Frame | undefined, context: RowContext): ElectionTableRow {
   const { words, signs } = context;
-  const { cause, cellStates, counts, changes } = frame;
+  const { cause, cellStates, changes } = frame;
+  const counts = frame.lateCounts ?? frame.counts;
   const changed = new Set(changes.map(({ sid }) => sid));
   const label = formatRowLabel(cause, words, context.days);
   const leaders = countLeaders(cellStates);

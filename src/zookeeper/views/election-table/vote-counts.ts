@@ -1,3 +1,4 @@
+import type { CandidateCount } from "../../../locales/message-helpers/vote-count-types.ts";
 import { isQuorum, type Support, supportOf } from "../../../trace/cluster/count-votes-toward-quorum.ts";
 import { sidsOf } from "../../../trace/cluster/sort-server-ids.ts";
 import type { Vote } from "../../../trace/format/events.ts";
@@ -40,4 +41,17 @@ export function countVotes(cells: ReadonlyMap<number, CellState>, moment: number
     return { ...support, vote: same[0].vote, sids, isEnough };
   });
   return counts.sort((a, b) => b.have - a.have || b.sids.length - a.sids.length);
+}
+
+/** Counts an elected leader and its followers. The count has no check mark, because it decides no election. */
+export function countSettledVotes(
+  leader: number,
+  cells: ReadonlyMap<number, CellState>,
+  moment: number,
+  view: ZooKeeperView,
+): CandidateCount {
+  const sids = [...cells].flatMap(([sid, cell]) =>
+    sid === leader || (cell.kind === "follows" && cell.leader === leader) ? [sid] : [],
+  );
+  return { ...supportOf(view.clusterAt(moment), sids), vote: { leader }, sids, isEnough: false };
 }
