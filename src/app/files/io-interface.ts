@@ -13,7 +13,7 @@ export interface Sink {
 export interface Terminal extends Sink {
   /** The terminal's height, or undefined if the stream is not a terminal. */
   readonly rows?: number | undefined;
-  /** Shows text in the user's pager and waits for it to exit. Returns false if no pager is available. */
+  /** Shows text in the user's pager and waits for it to exit. Returns false if there is no pager, or it fails. */
   page?(text: string): Promise<boolean>;
 }
 
@@ -69,6 +69,7 @@ export interface Platform {
   seed(): number;
   /** The command that runs this program: `zk-elect`, or `node bin/zk-elect.cjs` in a git checkout. */
   readonly program: string;
+  readonly isWindows?: boolean;
   readonly env: Readonly<Record<string, string | undefined>>;
   /** Yields the text of standard input in chunks, as it arrives. */
   stdin(): AsyncIterable<string>;

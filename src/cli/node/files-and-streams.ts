@@ -11,6 +11,8 @@ import { readFileBytes, readFileRange } from "./read-file.ts";
 import { limitHeapGrowth, prepareHeapFor } from "./tune-garbage-collector.ts";
 import { createOutputFile, writeAll } from "./write-file.ts";
 
+const isWindows = process.platform === "win32";
+
 /** Creates the `Platform` for Node.js, backed by the process's streams and the real file system. */
 export function createNodeIo(): Platform {
   return {
@@ -24,7 +26,8 @@ export function createNodeIo(): Platform {
     saveState: saveLessonState,
     seed: () => crypto.getRandomValues(new Uint32Array(1))[0] ?? 0,
     program: programName(process.argv[1] ?? ""),
-    env: process.env,
+    isWindows,
+    env: isWindows ? windowsEnvironment() : process.env,
     stdin: () => (isTerminal(0) ? readTerminal() : decodeStream(gunzipBounded("-", process.stdin))),
     read: (file) => decodeStream(gunzipBounded(file, readFileBytes(file))),
     stdinBytes: () => limitHeapGrowth(guardAgainstBinary(gunzipBounded("-", markIdlePeriods(process.stdin)))),
@@ -40,6 +43,12 @@ export function createNodeIo(): Platform {
     create: createOutputFile,
     openNetwork: async () => (await import("./tcp-and-http-requests.ts")).nodeNetwork,
   };
+}
+
+/** Windows ignores the case of a variable's name, and keeps the user's language in its settings rather than in LANG. */
+function windowsEnvironment(): Platform["env"] {
+  const env = Object.fromEntries(Object.entries(process.env).map(([name, value]) => [name.toUpperCase(), value]));
+  return { LANG: `${new Intl.NumberFormat().resolvedOptions().locale}.UTF-8`, ...env };
 }
 
 function waitForStdinData(ms: number): ReturnType<Platform["waitForStdin"]> {
@@ -65,8 +74,9 @@ async function* readTerminal(): AsyncGenerator<string> {
 }
 
 function programName(script: string): string {
-  const name = path.basename(script);
-  return /\.[cm]?js$/.test(name) ? `node ${path.relative("", script)}` : "zk-elect";
+  // On Windows, npm installs a batch file that runs the script, where other systems get a link named zk-elect.
+  const isInstalled = !/\.[cm]?js$/.test(script) || script.includes("\\node_modules\\");
+  return isInstalled ? "zk-elect" : `node ${path.relative("", script)}`;
 }
 
 /** Returns whether a file descriptor is closed or is /dev/null. Both are common under systemd or cron. */
@@ -78,7 +88,11 @@ function isClosedOrNull(fd: number): boolean {
   }
 }
 
+/** The device number that Node reports for NUL on Windows: FILE_DEVICE_NULL, shifted by 16 bits. */
+const windowsNullDevice = 0x15 << 16;
+
 function nullDevice(): number | undefined {
+  if (isWindows) return windowsNullDevice;
   return fs.statSync("/dev/null", { throwIfNoEntry: false })?.rdev;
 }
 
@@ -156,12 +170,14 @@ function find(file: string): "file" | "directory" | undefined {
  * Creates a writer for standard output or standard error. A terminal width of 0, as in some containers, counts as
  * unknown.
  *
- * @param stream returns `process.stdout` or `process.stderr`, which is needed only for a terminal's width. It is a
+ * @param stream returns `process.stdout` or `process.stderr`, which is needed only for a terminal. It is a
  *   function because just reading those properties switches a pipe to non-blocking mode.
  */
 function createSink(fd: 1 | 2, stream: () => NodeJS.WriteStream): Sink {
   const isTTY = isTerminal(fd);
-  return { write: (text) => writeAll(fd, text), isTTY, columns: isTTY ? stream().columns || undefined : undefined };
+  // A Windows console reads plain bytes in its own code page, such as GBK. Node's stream passes it Unicode instead.
+  const write: Sink["write"] = isTTY && isWindows ? (text) => stream().write(text) : (text) => writeAll(fd, text);
+  return { write, isTTY, columns: isTTY ? stream().columns || undefined : undefined };
 }
 
 function createStdout(): Terminal {
@@ -170,12 +186,13 @@ function createStdout(): Terminal {
 }
 
 /**
- * Shows text in the user's pager: ZK_ELECT_PAGER, or else PAGER, or else `less`. Returns false if the pager cannot be
- * started, or if the user has turned paging off.
+ * Shows text in the user's pager: ZK_ELECT_PAGER, or else PAGER, or else `less`. Returns false if the pager fails, or
+ * if paging is off.
  */
 async function page(text: string): Promise<boolean> {
   const { env } = process;
-  const pager = env["ZK_ELECT_PAGER"] ?? env["PAGER"] ?? "less";
+  // Windows has no `less`, and its `more` garbles UTF-8.
+  const pager = env["ZK_ELECT_PAGER"] ?? env["PAGER"] ?? (isWindows ? "" : "less");
   if (/^\s*(?:cat)?\s*$/.test(pager) || env["TERM"] === "dumb") return false;
   const { spawnSync } = await import("node:child_process");
   const { status } = spawnSync(pager, {
@@ -185,8 +202,7 @@ async function page(text: string): Promise<boolean> {
     // Default options for the pagers `less` and `lv`. zk-elect's output is UTF-8 in every locale.
     env: { LESS: "FRX", LV: "-c", LESSCHARSET: "utf-8", ...env },
   });
-  // The shell exits with 127 if the pager is not found, and with 126 if it is not executable.
-  return status !== 127 && status !== 126;
+  return status === 0;
 }
 
 /**
@@ -206,8 +222,8 @@ function ignoreWriteErrors(to: Sink): Sink {
  * specification requires.
  */
 function stateFile(): string | undefined {
-  const { XDG_STATE_HOME: given = "", HOME: home = "" } = process.env;
-  const folder = path.isAbsolute(given) ? given : path.isAbsolute(home) ? path.join(home, ".local/state") : undefined;
+  const { XDG_STATE_HOME: given = "", HOME: home = "", LOCALAPPDATA: appData = "" } = process.env;
+  const folder = [given, path.join(home, ".local/state"), appData].find((one) => path.isAbsolute(one));
   return folder && path.join(folder, "zk-elect", "learn.json");
 }
 

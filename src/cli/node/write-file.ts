@@ -11,8 +11,8 @@ export function writeAll(fd: number, text: string): void {
       at += fs.writeSync(fd, bytes, at);
     } catch (error) {
       const { code } = error as NodeJS.ErrnoException;
-      // Both codes mean that the program reading this output has exited. ECONNRESET occurs if the output is a socket.
-      if (code === "EPIPE" || code === "ECONNRESET") throw new ClosedPipeError();
+      // These codes mean that the reader has exited. ECONNRESET occurs if the output is a socket, and EOF on Windows.
+      if (code === "EPIPE" || code === "ECONNRESET" || code === "EOF") throw new ClosedPipeError();
       if (code !== "EAGAIN") throw error;
       // EAGAIN means that the output is a non-blocking pipe and is full. Wait 5 ms, and try again.
       Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 5);
@@ -82,9 +82,12 @@ function copyAll(from: number, to: number): void {
   }
 }
 
+/** No name is used twice, because Windows keeps the name of a deleted file reserved until the file is closed. */
+let temporaryNames = 0;
+
 function openTemporary(folder: string): { fd: number; name: string } {
-  for (let attempt = 0; ; attempt++) {
-    const name = path.join(folder, `.zk-elect.${process.pid}.${attempt}.part`);
+  for (;;) {
+    const name = path.join(folder, `.zk-elect.${process.pid}.${temporaryNames++}.part`);
     try {
       return { fd: fs.openSync(name, "wx+"), name };
     } catch (error) {

@@ -268,7 +268,8 @@ export const en = {
       description: "fifteen short lessons on elections, each with questions",
       arguments: { n: "lesson number, 1 to 15; omit it to see the list and your progress" },
       options: {
-        "no-save": "do not save your progress (normally saved in $XDG_STATE_HOME/zk-elect/learn.json)",
+        "no-save":
+          "do not save your progress (normally saved in zk-elect/learn.json, under $XDG_STATE_HOME or %LOCALAPPDATA%)",
         json: "print JSON (the same as --format json)",
       },
       examples: [

@@ -245,7 +245,7 @@ export const zhCN: HelpMessages = {
       description: "十五节关于选举的短课，每课有几道题",
       arguments: { n: "第几课，1 到 15；不写则列出全部课程和学习进度" },
       options: {
-        "no-save": "不保存学习进度（默认保存在 $XDG_STATE_HOME/zk-elect/learn.json）",
+        "no-save": "不保存学习进度（默认保存在 $XDG_STATE_HOME 或 %LOCALAPPDATA% 下的 zk-elect/learn.json）",
         json: "输出 JSON（等同于 --format json）",
       },
       examples: [
