@@ -5,7 +5,7 @@ import { isEpochFile } from "../../diagnose/evidence/data-dir/epoch-files.ts";
 import { isDataFileName } from "../../diagnose/evidence/data-dir/snapshot-and-txn-log-files.ts";
 import type { Zone } from "../../logs/time/time-zone.ts";
 import { isCompanionByContent, mayBeTerminalOutput } from "../files/detect-file-kind.ts";
-import { findLogsCollectingErrors, openLog } from "../files/find-log-files.ts";
+import { findLogsCollectingErrors, openLog, toForwardSlashes } from "../files/find-log-files.ts";
 import type { Io } from "../files/io-interface.ts";
 import { mountArchives } from "../files/read-archives-as-folders.ts";
 import { isStatusResponseName } from "../files/recognize-log-files.ts";
@@ -32,9 +32,8 @@ export async function findDiagnosisInputs(
     listener.warn(warning);
   });
   const { files, faults: emptyArgumentErrors } = findLogsCollectingErrors(paths, io, isCompanionFile);
-  const guessed = files.filter(
-    (file) => !paths.includes(file) && (isNonComposeYaml(file) || mayBeTerminalOutput(file)),
-  );
+  const named = new Set(paths.map((path) => toForwardSlashes(path, io)));
+  const guessed = files.filter((file) => !named.has(file) && (isNonComposeYaml(file) || mayBeTerminalOutput(file)));
   return { files, io, filter: { possiblyUnrelatedFiles: new Set(guessed), mayLackFiles, emptyArgumentErrors } };
 }
 
@@ -63,7 +62,7 @@ export function diagnoseInputs(
 
 /** Returns true for a YAML file whose name does not look like a Docker Compose or Docker stack file. */
 function isNonComposeYaml(file: string): boolean {
-  return /\.ya?ml$/i.test(file) && !/(?:compose|stack)[^/]*$/i.test(file);
+  return /\.ya?ml$/i.test(file) && !/(?:compose|stack)[^/\\]*$/i.test(file);
 }
 
 /** Returns true for a file that is not a log but is useful to `diagnose`, such as zoo.cfg, myid or a snapshot. */

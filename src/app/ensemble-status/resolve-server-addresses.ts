@@ -79,7 +79,7 @@ function isConfigFile(argument: string, io: Io): boolean {
   try {
     const kind = io.find(argument);
     // `zk1` can be both a folder and a host name. Treat it as a folder only if it has a slash, as in `zk1/`.
-    return kind === "file" || (kind === "directory" && argument.includes("/"));
+    return kind === "file" || (kind === "directory" && /[/\\]/.test(argument));
   } catch {
     return false;
   }

@@ -7,7 +7,7 @@ import { archiveKindOf } from "../../archives/detect-archive-type.ts";
 import { type ArchiveKind, isCompressed } from "../../archives/detect-binary-format.ts";
 import { detectTtyChanges, undoTtyChanges } from "../../archives/repair-archive-damaged-by-tty.ts";
 import { decodeStream, withMinFirstChunk } from "../../text/detect-encoding.ts";
-import { findFilesRecursively, findMatchingFiles, toForwardSlashes } from "./find-log-files.ts";
+import { findFilesRecursively, findMatchingFiles } from "./find-log-files.ts";
 import type { Io } from "./io-interface.ts";
 import { guardAgainstBinary } from "./reject-binary-streams.ts";
 
@@ -32,9 +32,7 @@ function candidatesFor(name: string, io: Io): string[] {
   );
   if (enclosingFile !== undefined) return [enclosingFile];
   try {
-    const path = toForwardSlashes(name, io);
-    if (io.find(path) === "file") return [path];
-    return io.find(path) === "directory" ? findFilesRecursively(path, io, isArchiveName) : findMatchingFiles(path, io);
+    return io.find(name) === "directory" ? findFilesRecursively(name, io, isArchiveName) : findMatchingFiles(name, io);
   } catch {
     // Ignore a file system error while listing possible archives. It is reported later, when the file is read.
     return [];

@@ -14,7 +14,7 @@ const knownExtension =
 
 /** Returns whether a file may be saved terminal output: a .txt file that is not a README, a licence or similar. */
 export function mayBeTerminalOutput(name: string): boolean {
-  return /(?:^|\/)(?!readme|license|notice|copying|changes|changelog|requirements|robots|cmakelists)[^/]*\.txt$/i.test(
+  return /(?:^|[/\\])(?!readme|license|notice|copying|changes|changelog|requirements|robots|cmakelists)[^/\\]*\.txt$/i.test(
     name,
   );
 }

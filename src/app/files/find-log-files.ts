@@ -66,7 +66,7 @@ export function findLogsCollectingErrors(
 
 /** Returns whether a file is a server log, judging by its name or its first bytes. */
 export function isLog(path: string, beginning: () => string): boolean {
-  const name = path.replace(/^.*\//s, "");
+  const name = path.replace(/^.*[/\\]/s, "");
   return isLogName(name) || isLogByContent(name, beginning);
 }
 
@@ -81,7 +81,7 @@ function isTextName(name: string): boolean {
 
 /** Returns whether a file is a sample configuration, such as zoo_sample.cfg or zoo.example.cfg. */
 export function isSampleName(path: string): boolean {
-  return /(?:^|[^a-z])(?:sample|example|template)s?(?:[^a-z/][^/]*)?\.(?:cfg|conf|properties|ya?ml)$/i.test(path);
+  return /(?:^|[^a-z])(?:sample|example|template)s?(?:[^a-z/\\][^/\\]*)?\.(?:cfg|conf|properties|ya?ml)$/i.test(path);
 }
 
 /**
@@ -103,9 +103,14 @@ async function* chunksOf(file: string, io: Io, warn: (warning: LogWarning) => vo
   }
 }
 
-/** Converts Windows backslashes to slashes, unless the path exists as written. */
+/** Converts backslashes to slashes. Outside Windows, a file can have a backslash in its name, and then keeps it. */
 export function toForwardSlashes(path: string, io: Io): string {
-  return path.includes("\\") && io.find(path) === undefined ? path.replace(/\\/g, "/") : path;
+  if (!path.includes("\\")) return path;
+  try {
+    return io.isWindows || io.find(path) === undefined ? path.replaceAll("\\", "/") : path;
+  } catch {
+    return path; // The error is reported when the file is read.
+  }
 }
 
 /** Returns true for a name such as logs.7z: an archive that probably has logs, but that zk-elect cannot open. */
@@ -152,7 +157,9 @@ function filesOf(argument: string, io: Io, isCompanion: CompanionFileFilter): st
 }
 
 export function findMatchingFiles(pattern: string, io: Io): string[] {
-  return expandGlob(pattern.startsWith("/") ? "/" : "", pattern.split("/").filter(Boolean), io);
+  // A root is `/`, a drive such as `C:/`, or a network share such as `//host/share/`.
+  const [root = ""] = /^(?:[a-z]:|\/\/[^/*?]+\/[^/*?]+)?\//i.exec(pattern) ?? [];
+  return expandGlob(root, pattern.slice(root.length).split("/").filter(Boolean), io);
 }
 
 /** Suggests a similar name from the same folder for a file that does not exist. */
@@ -196,7 +203,7 @@ function expandGlob(directory: string, [segment = "", ...rest]: readonly string[
     const here = rest.length > 0 ? expandGlob(directory, rest, io) : expandGlob(directory, ["*"], io);
     return [...here, ...deeper.flatMap(({ name }) => expandGlob(joinPath(directory, name), ["**", ...rest], io))];
   }
-  const fits = globToRegExp(segment);
+  const fits = globToRegExp(segment, io);
   const isWanted = ({ name, kind }: (typeof children)[number]) =>
     rest.length > 0 ? kind === "directory" : kind === "file" || io.archive?.(joinPath(directory, name)) === "open";
   return children
@@ -206,9 +213,9 @@ function expandGlob(directory: string, [segment = "", ...rest]: readonly string[
     );
 }
 
-function globToRegExp(segment: string): RegExp {
+function globToRegExp(segment: string, { isWindows }: Io): RegExp {
   const literal = segment.replace(/[.+^${}()|[\]\\]/g, "\\$&");
-  return new RegExp(`^${literal.replace(/\*+/g, ".*").replace(/\?/g, ".")}$`, "su");
+  return new RegExp(`^${literal.replace(/\*+/g, ".*").replace(/\?/g, ".")}$`, isWindows ? "isu" : "su");
 }
 
 function entries(directory: string, io: Io): ReturnType<Io["list"]> {

@@ -17,7 +17,7 @@ import {
 } from "./detect-archive-files.ts";
 import { ArchiveDuplicateFinder } from "./duplicate-files-in-archives.ts";
 import { fileError } from "./file-errors.ts";
-import { isLog } from "./find-log-files.ts";
+import { isLog, toForwardSlashes } from "./find-log-files.ts";
 import type { Io } from "./io-interface.ts";
 
 type Warn = (warning: LogWarning) => void;
@@ -31,10 +31,11 @@ type Archives = Map<string, Archive | InputError | "file">;
 /**
  * Returns an `Io` in which archives, such as logs.zip, can be read like directories.
  *
- * @param names the paths that the user gave: archives, or directories to search for archives
+ * @param paths the paths that the user gave: archives, or directories to search for archives
  * @param warn called for a damaged archive, whose intact part can still be read
  */
-export async function mountArchives(names: readonly string[], baseIo: Io, warn: Warn): Promise<Io> {
+export async function mountArchives(paths: readonly string[], baseIo: Io, warn: Warn): Promise<Io> {
+  const names = paths.map((path) => toForwardSlashes(path, baseIo));
   const archives: Archives = new Map();
   const budget = new MemoryBudget();
   let io = baseIo;
@@ -120,7 +121,7 @@ function isDistribution(contents: Archive): boolean {
 function createArchiveIo(archives: Archives, io: Io): Partial<Io> {
   /** Splits a path into the archive that contains it and the path inside that archive. */
   const locateInArchive = (path: string) => {
-    const plain = stripTrailingSlash(path);
+    const plain = stripTrailingSlash(toForwardSlashes(path, io));
     const file = [plain, ...parentFoldersOf(plain)].find((folder) => archives.has(folder));
     const archive = file === undefined ? undefined : archives.get(file);
     if (file === undefined || archive === undefined || archive === "file") return undefined;
@@ -159,7 +160,7 @@ function createArchiveIo(archives: Archives, io: Io): Partial<Io> {
       return place ? place.archive.beginning(place.inner) : io.beginning(path);
     },
     realPath: (path) => {
-      const plain = stripTrailingSlash(path);
+      const plain = stripTrailingSlash(toForwardSlashes(path, io));
       const outermost = [plain, ...parentFoldersOf(plain)].findLast((folder) => archives.has(folder));
       if (outermost === undefined) return io.realPath(path);
       return `${outermost === "-" ? "-" : io.realPath(outermost)}${plain.slice(outermost.length)}`;

@@ -6,7 +6,7 @@ import type { LogWarning } from "../../logs/model/log-record-types.ts";
 import type { LogSource } from "../../logs/read/read-log.ts";
 import type { Zone } from "../../logs/time/time-zone.ts";
 import { sidsOf } from "../../trace/cluster/sort-server-ids.ts";
-import { findLogsCollectingErrors, openLog } from "../files/find-log-files.ts";
+import { findLogsCollectingErrors, openLog, toForwardSlashes } from "../files/find-log-files.ts";
 import type { Io } from "../files/io-interface.ts";
 import { mountArchives } from "../files/read-archives-as-folders.ts";
 import type { Context } from "../input/caller-context-type.ts";
@@ -54,7 +54,8 @@ export async function openLogFiles(
 ): Promise<OpenLogFiles> {
   const { command, firstLogChunks } = options;
   const { io } = context;
-  const ensemble = await findEnsembleConfig(args, options, context);
+  const paths = args.map((arg) => toForwardSlashes(arg, io));
+  const ensemble = await findEnsembleConfig(paths, options, context);
   const { files: found, faults } = findLogsCollectingErrors(args, io);
   if (found.length === 0) throw new InputError(faults);
   const logFiles = found.filter((file) => !ensemble.configs.includes(file));

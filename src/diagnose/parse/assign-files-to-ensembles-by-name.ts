@@ -61,7 +61,9 @@ export function groupsToArguments(groups: readonly (readonly string[])[]): strin
     );
     const folder = common.slice(0, Math.max(0, common.lastIndexOf("/")));
     if (folder !== "" && others.every((file) => !file.startsWith(`${folder}/`))) return [folder];
-    const pattern = files.length > 1 ? patternOf(files.map((file) => file.split("/"))) : undefined;
+    // A pattern cannot match a backslash in a file's name, because it reads the backslash as a slash.
+    const pattern =
+      files.length > 1 && !first.includes("\\") ? patternOf(files.map((file) => file.split("/"))) : undefined;
     return pattern === undefined || others.some((file) => matchesPattern(file, pattern))
       ? [...files]
       : [pattern.join("/")];

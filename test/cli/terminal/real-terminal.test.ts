@@ -5,6 +5,19 @@ import { expect, test } from "vitest";
 const program = `${process.execPath} bin/zk-elect.cjs`;
 const hasTerminal = spawnSync("script", ["-qfc", "true", "/dev/null"]).status === 0;
 
+test.skipIf(!hasTerminal).each([
+  ["exit 1", true],
+  ["no-such-pager", true],
+  ["kill -9 $$", true],
+  ["cat >/dev/null", false],
+  ["true", false],
+])("long output is printed only if the pager fails: %s", (pager, isPrinted) => {
+  const { stdout } = spawnSync("script", ["-qfc", `stty rows 5 cols 80; ${program} simulate --lang en`, "/dev/null"], {
+    env: { ...process.env, TERM: "xterm", ZK_ELECT_PAGER: pager },
+  });
+  expect(stdout.includes("S3 and S5 fail")).toBe(isPrinted);
+});
+
 test.skipIf(!hasTerminal)("on a real terminal, each Enter shows the next row", async () => {
   const child = spawn("script", ["-qfc", `${program} simulate --play --lang en`, "/dev/null"], {
     env: { ...process.env, TERM: "xterm", LANG: "C.UTF-8" },

@@ -302,8 +302,9 @@ export function myidBelongsToConfig(myid: MyidFile, config: ConfigFile, configs:
   );
 }
 
+/** The result has only forward slashes, so that folders can be compared. */
 export function folderOf(file: string): string {
-  return file.includes("/") ? file.slice(0, file.lastIndexOf("/")) : "";
+  return file.split(/[/\\]/).slice(0, -1).join("/");
 }
 
 /** Returns a server's own `server.N` line in its configuration, such as `server.2=…` in the zoo.cfg of server 2. */

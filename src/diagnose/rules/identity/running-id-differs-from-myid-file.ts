@@ -3,6 +3,7 @@ import type { Rule } from "../../engine/rule-interface.ts";
 import { type Facts, findingFromLogs, singleOccurrence } from "../../ensemble-state/build-facts-about-ensemble.ts";
 import { determineLeadership } from "../../ensemble-state/final-leader-and-followers.ts";
 import type { MyidFile } from "../../evidence/config/myid-file.ts";
+import { folderOf } from "../../evidence/config/zoo-cfg.ts";
 import type { ServerLog } from "../../evidence/server-log/server-log-summary.ts";
 import type { Evidence } from "../../model/finding.ts";
 import type { FindingOf } from "../../model/read-finding-fields.ts";
@@ -53,10 +54,10 @@ function findUnreadIds(facts: Facts): FindingOf<"id-not-read">[] {
 /** Returns the log of the server that a myid file belongs to, matched by host or folder. */
 function ownLogOf({ file, host = "" }: MyidFile, count: number, { logs, assumed }: Facts): ServerLog | undefined {
   const known = logs.filter(({ sid, first }) => !assumed.some((one) => one.file === first.file && one.sid === sid));
-  const folder = /^(.+)[/\\](?:data[/\\])?myid$/.exec(file)?.[1];
+  const folder = folderOf(file);
   const isNamed = ({ first, name = "" }: ServerLog) =>
     host === ""
-      ? folder !== undefined && first.file.startsWith(`${folder}/`)
+      ? folder !== "" && `${folderOf(first.file)}/`.startsWith(`${folder}/`)
       : `${first.file} ${name}`.split(/[^\w.-]+|(?<=\w)[.-](?=log|out|zoo)/).some((part) => part === host);
   const named = known.filter(isNamed);
   const [own = known[0], ...others] = named;
