@@ -1,8 +1,15 @@
 /** This file formats zk-elect command lines, quoted so that the user can paste them into a shell. */
 
 /** Formats a zk-elect command with its arguments quoted for a shell. */
-export function formatShellCommand(words: readonly string[]): string {
-  return ["zk-elect", ...words.map(shellQuote)].join(" ");
+export function formatShellCommand(words: readonly string[], isWindows = false): string {
+  return ["zk-elect", ...words.map(isWindows ? windowsQuote : shellQuote)].join(" ");
+}
+
+/** cmd.exe knows only double quotes, and PowerShell reads `1,2` without quotes as a list. */
+function windowsQuote(text: string): string {
+  if (/^[\w+=:./\\-]+$/.test(text)) return text;
+  // The two shells have no common way to escape these characters.
+  return /["$`%\p{C}\p{Zl}\p{Zp}]|\\$/u.test(text) ? shellQuote(text) : `"${text}"`;
 }
 
 /**
