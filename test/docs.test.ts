@@ -18,8 +18,9 @@ import { renderFindingsPage } from "./diagnose/support/findings-page.ts";
 
 // Checks the documentation against the program. In a ```console block, a line that starts with "$ " is a command, and
 // the lines below it are its output. Any block that starts with a file name in a comment is saved as that file first.
-// UPDATE_DOCS=1 (npm run golden) rewrites the outputs.
+// `npm run golden` or UPDATE_DOCS=1 rewrites the outputs.
 
+const isUpdating = process.env["npm_lifecycle_event"] === "golden" || Boolean(process.env["UPDATE_DOCS"]);
 const root = join(import.meta.dirname, "..");
 const documents = [
   "README.md",
@@ -61,7 +62,7 @@ describe.each(documents)("%s", (name) => {
       end = index + whole.length;
     }
     actual += text.slice(end);
-    if (process.env["UPDATE_DOCS"]) writeFileSync(file, actual);
+    if (isUpdating) writeFileSync(file, actual);
     else expect(text).toBe(actual);
   });
 
@@ -122,7 +123,7 @@ test("docs/commands.md has each command, and each option of its --help exactly o
 
 test("docs/findings.md is generated from the rules, and has one row for each kind", () => {
   const [file, page] = [join(root, "docs/findings.md"), renderFindingsPage()];
-  if (process.env["UPDATE_DOCS"]) writeFileSync(file, page);
+  if (isUpdating) writeFileSync(file, page);
   expect(readFileSync(file, "utf8")).toBe(page);
   const rows = page.slice(0, page.indexOf("## Causes")).matchAll(/^\| \[`([\w-]+)`\]/gm);
   expect(Array.from(rows, ([, kind]) => kind).sort()).toEqual(findingKinds.toSorted());
