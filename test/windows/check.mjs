@@ -1,0 +1,103 @@
+// Tests the current build with Node.js for Windows, in Wine's cmd.exe. Most tests expect what it prints on Linux.
+import assert from "node:assert/strict";
+import { execFileSync, spawnSync } from "node:child_process";
+import { cpSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { after, before, describe, test } from "node:test";
+import { drive, root, runOnConsole, runRedirected, setUp, tearDown, work } from "./wine.mjs";
+
+function runOnLinux(line) {
+  const args = [join(root, "bin/zk-elect.cjs"), ...line.split(" ")];
+  const { status, stdout, stderr } = spawnSync(process.execPath, args, { cwd: work, env: {}, encoding: "utf8" });
+  return { code: status, out: stdout, err: stderr };
+}
+
+/** Ignores white space, because Wine's console pads lines and wide characters. */
+function assertShows(shown, expected) {
+  const [all, part] = [shown, expected].map((text) => text.replace(/\s/g, ""));
+  assert.ok(part !== "" && all.includes(part), `expected:\n${expected}\nshown:\n${shown}`);
+}
+
+describe("on Windows", () => {
+  before(() => {
+    setUp();
+    cpSync(join(root, "fixtures/logs/unresolved-host"), join(work, "logs/prod"), { recursive: true });
+    cpSync(join(root, "fixtures/logs/leader-crash"), join(work, "logs/日志"), { recursive: true });
+    cpSync(join(root, "fixtures/scenarios/five-server-restart.yaml"), join(work, "my files/five.yaml"));
+    execFileSync("tar", ["czf", "logs/prod.tgz", "-C", "logs", "prod"], { cwd: work });
+  });
+  after(tearDown);
+
+  test("a console shows simulate in Chinese", async () => {
+    const shown = await runOnConsole(["zk-elect simulate --lang zh-CN"]);
+    assertShows(shown, runOnLinux("simulate --lang zh-CN").out);
+  });
+
+  test("a console shows an error in Chinese", async () => {
+    const shown = await runOnConsole(["zk-elect simulate --servers x --lang zh-CN"]);
+    assertShows(shown, `${runOnLinux("simulate --servers x --lang zh-CN").err}exit code 2`);
+  });
+
+  for (const pager of ["", "missing-pager"]) {
+    test(`a console shows all of compare with PAGER=${pager}`, async () => {
+      assertShows(await runOnConsole([`set PAGER=${pager}`, "zk-elect compare"]), runOnLinux("compare").out);
+    });
+  }
+
+  test("a suggested command is quoted for cmd.exe", async () => {
+    const shown = await runOnConsole(['zk-elect simulate "my files\\five.yaml"'], { rows: 50 });
+    assertShows(shown, 'zk-elect explain "my files\\five.yaml"');
+  });
+
+  test("learn reads answers from a console, and saves the progress", async () => {
+    const replies = [
+      [/Question 1.*c\)/s, "c"],
+      [/Question 2.*b\)/s, "b"],
+      [/Which lesson/, "q"],
+    ];
+    assert.match(await runOnConsole(["zk-elect learn 1"], { rows: 100, replies }), /exit code 0/);
+    const [user] = readdirSync(join(drive, "users")).filter((name) => name !== "Public");
+    const saved = readFileSync(join(drive, "users", user, "AppData/Local/zk-elect/learn.json"), "utf8");
+    assert.match(saved, /"right":2,"of":2/);
+    assert.match(runRedirected("zk-elect learn").out, /2\/2|2 of 2/);
+  });
+
+  for (const [locale, lang] of Object.entries({ zh_CN: "zh-CN", zh_TW: "zh-TW", de_DE: "en" })) {
+    test(`the system's language ${locale} selects ${lang}`, () => {
+      assert.deepEqual(runRedirected("zk-elect simulate", `${locale}.UTF-8`), runOnLinux(`simulate --lang ${lang}`));
+    });
+  }
+
+  test("-o replaces a file, and leaves no other file", () => {
+    writeFileSync(join(work, "my files/table.txt"), "old");
+    assert.equal(runRedirected('zk-elect simulate -o "my files\\table.txt"').code, 0);
+    assert.equal(readFileSync(join(work, "my files/table.txt"), "utf8"), runOnLinux("simulate").out);
+    assert.deepEqual(readdirSync(join(work, "my files")).sort(), ["five.yaml", "table.txt"]);
+  });
+
+  for (const [typed, onLinux = typed.replaceAll("\\", "/")] of [
+    ["diagnose logs\\prod"],
+    ["diagnose .\\logs\\prod\\"],
+    ["diagnose logs\\prod\\*.log logs\\prod\\zoo-?.cfg"],
+    ["diagnose logs\\prod\\*.LOG", "diagnose logs/prod/*.log"],
+    ["diagnose logs\\prod.tgz\\prod"],
+    ["trace logs\\*\\zookeeper-5.log --list"],
+    ["trace logs\\prod\\zoo-1.cfg logs\\prod\\zookeeper-1.log --list"],
+  ]) {
+    test(typed, () => {
+      const expected = runOnLinux(onLinux);
+      assert.notEqual(expected.out, "", expected.err);
+      assert.deepEqual(runRedirected(`zk-elect ${typed}`), expected);
+    });
+  }
+
+  test("a glob can start at the root of a drive", () => {
+    const { out } = runRedirected("zk-elect diagnose C:\\w*k\\logs\\prod\\*.log --json");
+    assert.equal(out.replaceAll("C:/work/", ""), runOnLinux("diagnose logs/prod/*.log --json").out);
+  });
+
+  test("no npm script needs a POSIX shell", () => {
+    const { scripts } = JSON.parse(readFileSync(join(root, "package.json"), "utf8"));
+    for (const script of Object.values(scripts)) assert.doesNotMatch(script, /(?:^|&& )(?:\w+=|rm |cp |\.\/)|['$;]/);
+  });
+});
