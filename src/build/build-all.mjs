@@ -1,13 +1,13 @@
 // Builds dist/: the command-line program in dist/cli, and the library as ES modules.
 import { execFileSync } from "node:child_process";
-import { readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
-import { join } from "node:path";
+import { rmSync, writeFileSync } from "node:fs";
 import { build } from "esbuild";
 import { buildProgram } from "./bundle-cli.mjs";
-import { esbuildPlugin as pagePlugin } from "./bundle-html-page.mjs";
+import { bundlePage, esbuildPlugin as pagePlugin } from "./bundle-html-page.mjs";
 import { esbuildPlugin as builtinsPlugin } from "./embed-builtin-scenarios.mjs";
 import { esbuildPlugin as schemasPlugin } from "./embed-json-schemas.mjs";
 import { esbuildPlugin as traditionalPlugin } from "./generate-traditional-chinese.mjs";
+import { licencesOf } from "./licences.mjs";
 
 const common = {
   bundle: true,
@@ -20,21 +20,6 @@ const common = {
     "fast-string-width": "./src/build/stub-string-width-package.cjs",
   },
 };
-
-/** Returns the folders of the packages that a build includes. */
-function bundledPackageFolders({ inputs }) {
-  return Object.keys(inputs).flatMap((file) => /^(node_modules\/(?:@[^/]+\/)?[^/]+)\//.exec(file)?.[1] ?? []);
-}
-
-/** Returns the licence texts of bundled packages, which must ship with their code. */
-function licences(folders) {
-  return [...new Set(folders)].sort().map((folder) => {
-    const { name, version, license } = JSON.parse(readFileSync(join(folder, "package.json"), "utf8"));
-    const file = readdirSync(folder).find((entry) => /^licen[cs]e/i.test(entry));
-    const text = file ? readFileSync(join(folder, file), "utf8").trim() : `Licence: ${license}`;
-    return `${name} ${version}\n\n${text}\n`;
-  });
-}
 
 // Delete the previous build, so that no outdated V8 code caches or library files remain.
 for (const folder of ["dist/cli", "dist/lib"]) rmSync(folder, { recursive: true, force: true });
@@ -56,10 +41,12 @@ const [program, library] = await Promise.all([
     alias: { ...common.alias, "@colors/colors/safe": "./src/build/stub-colors-package.cjs" },
   }),
 ]);
-// Record which source files are in each bundle, for test/build/bundles.test.ts.
-writeFileSync("dist/.contents.json", JSON.stringify(program.contents));
-const texts = licences([program, library].flatMap(({ metafile }) => bundledPackageFolders(metafile)));
-writeFileSync("dist/THIRD_PARTY_LICENSES.txt", texts.join(`\n${"-".repeat(80)}\n\n`));
+const page = await bundlePage();
+// Record which source files are in each bundle, for the tests in test/build.
+const inputsOf = ({ metafile }) => Object.keys(metafile.inputs);
+const contents = { ...program.contents, library: inputsOf(library), page: page.flatMap(inputsOf) };
+writeFileSync("dist/.contents.json", JSON.stringify(contents));
+writeFileSync("dist/THIRD_PARTY_LICENSES.txt", licencesOf([program, library, ...page]));
 
 // Run common commands once, so that V8 caches their compiled code and they start faster later.
 //

@@ -3,24 +3,31 @@ import { fileURLToPath } from "node:url";
 import { build } from "esbuild";
 import { esbuildPlugin as builtinsPlugin } from "./embed-builtin-scenarios.mjs";
 import { esbuildPlugin as traditionalPlugin } from "./generate-traditional-chinese.mjs";
+import { licencesOf } from "./licences.mjs";
 
 /** The name under which `src/app/run/html-page-assets.ts` imports the bundled page files. */
 const moduleName = "virtual:page";
 const folder = fileURLToPath(new URL("../page/", import.meta.url));
 
-let cachedSource;
+let cachedBuilds;
 
-/** Returns the source of a module that exports `player`, `engine` and `style`. The result is cached. */
-function moduleSource() {
-  cachedSource ??= Promise.all(["entry-point.tsx", "in-browser-simulator.ts", "page.css"].map(bundleFile)).then(
-    ([player, engine, style]) =>
-      `export const player = ${JSON.stringify(player)}, engine = ${JSON.stringify(engine)}, style = ${JSON.stringify(style)};`,
-  );
-  return cachedSource;
+/** Returns esbuild's results for the player, the engine and the style. They are cached. */
+export function bundlePage() {
+  cachedBuilds ??= Promise.all(["entry-point.tsx", "in-browser-simulator.ts", "page.css"].map(bundleFile));
+  return cachedBuilds;
 }
 
-async function bundleFile(file) {
-  const { outputFiles } = await build({
+/** Returns the source of a module that exports `player`, `engine` and `style`. */
+async function moduleSource() {
+  const builds = await bundlePage();
+  const [code, engine, style] = builds.map(({ outputFiles }) => outputFiles[0].text.trim());
+  // The player carries the engine's licences too, because the engine is compressed and nobody could read them there.
+  const player = `/*! This page includes these libraries:\n\n${licencesOf(builds).replaceAll("*/", "* /")}*/\n${code}`;
+  return `export const player = ${JSON.stringify(player)}, engine = ${JSON.stringify(engine)}, style = ${JSON.stringify(style)};`;
+}
+
+function bundleFile(file) {
+  return build({
     entryPoints: [folder + file],
     bundle: true,
     minify: true,
@@ -29,11 +36,11 @@ async function bundleFile(file) {
     target: "es2022",
     charset: "utf8",
     legalComments: "none",
+    metafile: true,
     write: false,
     tsconfig: `${folder}tsconfig.json`,
     plugins: [builtinsPlugin, traditionalPlugin],
   });
-  return outputFiles[0].text.trim();
 }
 
 export const esbuildPlugin = {

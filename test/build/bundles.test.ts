@@ -60,7 +60,8 @@ test.each([
 });
 
 test("no module is in two bundles, so instanceof works across them", () => {
-  const files = Object.entries(contents).flatMap(([bundle, inputs]) => (bundle.includes("zh-TW") ? [] : inputs));
+  const isCounted = (bundle: string) => bundle.startsWith("dist/cli/") && !bundle.includes("zh-TW");
+  const files = Object.entries(contents).flatMap(([bundle, inputs]) => (isCounted(bundle) ? inputs : []));
   expect(files).toContain("src/errors/input-error.ts");
   expect(files.filter((file, index) => files.indexOf(file) !== index)).toEqual([]);
 });
