@@ -11,7 +11,7 @@ import { simulate } from "./simulation/simulate.ts";
 export const zookeeper: ProtocolService = {
   name: "zookeeper",
   questions: ["rounds", "phases", "server", "round", "why-not", "what-if"],
-  simulate,
+  simulate: (cluster, emit) => simulate(cluster, emit),
   tables: createTracePrinter,
   explain: async (...asked) => (await import("./api/run-explain-command.ts")).explain(...asked),
   decides: (language) => compareMessagesOf(language).zookeeper,

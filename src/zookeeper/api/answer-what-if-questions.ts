@@ -34,8 +34,9 @@ async function explainWhyNot(
   tools: ExplainTools,
 ): Promise<ExplainResult> {
   const found = await clusterOf(source, tools);
-  const baseline =
-    "others" in found ? found : { cluster: found, before: simulateAndExplain(found), ...runnerOf(tools) };
+  // The search discards a variant that never settles, so it need not run that variant up to the event limit.
+  const runner: Runner = { change: tools.applyChanges, run: (cluster) => simulateAndExplain(cluster, true) };
+  const baseline = "others" in found ? found : { cluster: found, before: simulateAndExplain(found), ...runner };
   const { servers, expect } = "others" in baseline ? baseline : baseline.before.explanation;
   const known = servers.map((server) => server.sid);
   if (!known.includes(sid))
@@ -57,15 +58,11 @@ async function explainWhatIf(
   const changes = parseChanges(text);
   const found = await clusterOf(source, tools);
   if ("others" in found) throw new InputError([{ path: "--what-if", fault: ["onlySimulated"] }]);
-  const answer = runWhatIf(found, changes, runnerOf(tools));
+  const answer = runWhatIf(found, changes, { change: tools.applyChanges, run: simulateAndExplain });
   const blocks = (words: WhyNotMessages) => renderWhatIf(answer, words);
   const { explanation } = answer.before;
   const json = () => renderExplanationJson(explanation, {}, { whatIf: toWhatIfData(answer) });
   return { text: print(json, blocks, options, tools), met: explanation.expect?.met !== false };
-}
-
-function runnerOf({ applyChanges }: ExplainTools): Runner {
-  return { change: applyChanges, run: simulateAndExplain };
 }
 
 /** Throws if `--why-not` and `--what-if` are used together, or with `--server`, `--round`, `--brief` or `--source`. */

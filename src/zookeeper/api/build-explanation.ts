@@ -52,11 +52,11 @@ export async function buildConclusionWithView(
   return { conclusion: tracker.finish(result, line), view: new TraceView({ header, events, result }, lines) };
 }
 
-export function simulateAndExplain(cluster: Cluster): ExplainedRun {
+export function simulateAndExplain(cluster: Cluster, givesUp = false): ExplainedRun {
   // The callers (`--what-if` and `--why-not`) need no individual notifications. So let the explainer omit them for a
   // large ensemble.
   const explainer = new Explainer(traceHeader(cluster), { condenses: true });
-  const { result, line } = feedCluster(cluster, explainer);
+  const { result, line } = feedCluster(cluster, explainer, givesUp);
   return { explanation: explainer.finish(result, line), result };
 }
 
@@ -122,12 +122,10 @@ async function feed(source: Source, start: (header: Header) => EventSink): Promi
   return feedCluster(source.cluster, start(traceHeader(source.cluster)));
 }
 
-function feedCluster(cluster: Cluster, sink: EventSink): { result: ResultEvent; line: number } {
+function feedCluster(cluster: Cluster, sink: EventSink, givesUp = false): { result: ResultEvent; line: number } {
   let line = 1;
-  const result = simulate(cluster, (event) => {
-    line++;
-    sink.add(event, line);
-  });
+  const emit = (event: TraceEvent) => sink.add(event, ++line);
+  const result = simulate(cluster, emit, givesUp);
   return { result, line: line + 1 };
 }
 

@@ -98,8 +98,10 @@ export class Simulation {
   /**
    * Runs one scenario step: performs its action, such as a crash, and simulates what follows. If the step has a
    * duration, the simulation runs for that long. Otherwise it runs until nothing new happens.
+   *
+   * @param givesUp whether to throw as soon as the election is stalled, instead of at the event limit
    */
-  run(step: Step, index: number): void {
+  run(step: Step, index: number, givesUp = false): void {
     const { action, forMs } = step;
     this.#report?.event({ type: "step", t: this.#clock.now, index, action: serializeStep(this.#effectiveStep(step)) });
     this.#reachedCrashPoint = false;
@@ -114,7 +116,7 @@ export class Simulation {
     this.#runDueEvents();
     if (action.kind === "wait") this.#advance(index, begin, action.ms);
     if (forMs !== undefined) this.#advance(index, begin, forMs);
-    else this.#settle();
+    else this.#settle(givesUp ? this.#stalledAfterMs() : Number.POSITIVE_INFINITY);
     this.#setCrashPoint(next, undefined);
   }
 
@@ -367,9 +369,7 @@ export class Simulation {
   #advance(index: number, begin: number, ms: number): void {
     const until = begin + ms;
     const processes = this.#processes;
-    const { tickTime, initLimit, syncLimit, maxNotificationInterval } = this.#cluster.timing;
-    const quietMs = 2 * Math.max(maxNotificationInterval, tickTime * Math.max(initLimit, syncLimit));
-    const forecast = new WaitForecast(this.#clock.now, until, quietMs, processes.maxInputs);
+    const forecast = new WaitForecast(this.#clock.now, until, this.#quietMs(), processes.maxInputs);
     for (let next = this.#nextTime(); next <= until && !this.#reachedCrashPoint; next = this.#nextTime()) {
       this.#clock.now = next;
       this.#runDueEvents();
@@ -381,17 +381,35 @@ export class Simulation {
     this.#clock.now = Math.max(this.#clock.now, until);
   }
 
+  /** Returns a time in which every timeout expires at least twice. */
+  #quietMs(): number {
+    const { tickTime, initLimit, syncLimit, maxNotificationInterval } = this.#cluster.timing;
+    return 2 * Math.max(maxNotificationInterval, tickTime * Math.max(initLimit, syncLimit));
+  }
+
+  /** Returns the time without progress in which each vote and its reply get through about 200 times, despite loss. */
+  #stalledAfterMs(): number {
+    const { network } = this.#cluster;
+    const links = [network, ...(network.slow ?? [])];
+    const latencyMs = Math.max(...links.map(({ latency }) => latency?.max ?? 0));
+    const worstLoss = Math.max(...links.map(({ loss }) => loss ?? 0));
+    return (100 * (this.#quietMs() + latencyMs)) / (1 - worstLoss) ** 2;
+  }
+
   /**
    * Runs the simulation until the cluster is stable: the servers are idle, or only repeat votes that change nothing.
    * Also stops if it detects a livelock.
    */
-  #settle(): void {
+  #settle(stalledAfterMs: number): void {
+    const begin = this.#clock.now;
     let livelockDetector: LivelockDetector | undefined;
     let repeats: number | undefined;
     let givenUp = this.#abandonedLeaders;
     while (!this.#reachedCrashPoint && repeats === undefined && !this.#settled()) {
       this.#clock.now = this.#nextTime();
       this.#runDueEvents();
+      if (this.#clock.now - Math.max(begin, this.#processes.lastProgressMs) > stalledAfterMs)
+        throw new InputError([{ fault: ["unsettled", this.#processes.inputs, this.#clock.now] }]);
       if (this.#abandonedLeaders === givenUp) continue;
       givenUp = this.#abandonedLeaders;
       // It is normal for each server to leave its leader once in a scenario step. Suspect a livelock only above that
