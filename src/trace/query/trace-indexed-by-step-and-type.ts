@@ -5,6 +5,7 @@
  * A moment is given as an `index`: the time just before `events[index]`. Use `events.length` for the end of the trace.
  */
 
+import { countLeading } from "../../binary-search.ts";
 import { applyMembershipToCluster } from "../cluster/apply-membership-change.ts";
 import type { Header, MembersEvent, SettledEvent, StepEvent, TraceCluster } from "../format/events.ts";
 import type { AnyEvent, AnyResult } from "../format/non-zookeeper-event-types.ts";
@@ -255,12 +256,5 @@ function indexesByType(events: readonly AnyEvent[]): Map<string, number[]> {
 
 /** Counts the events in `all` that come before the event at `index`, using binary search. */
 function countBeforeIndex(all: readonly Occurrence[], index: number): number {
-  let low = 0;
-  let high = all.length;
-  while (low < high) {
-    const middle = (low + high) >> 1;
-    if ((all[middle]?.index ?? 0) < index) low = middle + 1;
-    else high = middle;
-  }
-  return low;
+  return countLeading(all, (occurrence) => occurrence.index < index);
 }

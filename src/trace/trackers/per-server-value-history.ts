@@ -1,3 +1,5 @@
+import { countLeading } from "../../binary-search.ts";
+
 /** Stores one value per server, such as its state, and how that value changes from event to event. */
 export class ServerTimeline<T> {
   readonly #changes: Map<number, { readonly from: number; readonly value: T }[]>;
@@ -29,14 +31,7 @@ export class ServerTimeline<T> {
    */
   of(sid: number, index: number): T | undefined {
     const changes = this.#changes.get(sid) ?? [];
-    let low = 0;
-    let high = changes.length;
-    while (low < high) {
-      const middle = (low + high) >> 1;
-      if ((changes[middle]?.from ?? 0) <= index) low = middle + 1;
-      else high = middle;
-    }
-    return changes[low - 1]?.value;
+    return changes[countLeading(changes, ({ from }) => from <= index) - 1]?.value;
   }
 
   /**

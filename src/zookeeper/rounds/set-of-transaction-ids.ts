@@ -1,3 +1,4 @@
+import { countLeading } from "../../binary-search.ts";
 import type { ZxidRange } from "../../trace/format/events.ts";
 import { firstOfEpoch } from "../../zxid.ts";
 
@@ -16,38 +17,50 @@ export class ZxidSet {
   }
 
   has([first, last]: ZxidRange): boolean {
-    return (this.#ranges.findLast(([start]) => start <= first)?.[1] ?? -1n) >= last;
+    return (this.#ranges[this.#countStartingBy(first) - 1]?.[1] ?? -1n) >= last;
   }
 
   add([first, last]: ZxidRange): void {
-    const [start, end] = this.#ranges.at(-1) ?? [];
-    // Fast path: the new range usually extends the last one.
-    if (start !== undefined && end !== undefined && first === end + 1n) {
-      this.#ranges[this.#ranges.length - 1] = [start, last];
-    } else this.#insert([first, last]);
-  }
-
-  #insert([first, last]: ZxidRange): void {
-    const touching = this.#ranges.filter(([start, end]) => start <= last + 1n && end >= first - 1n);
-    const [start = first] = touching[0] ?? [];
-    const [, end = last] = touching.at(-1) ?? [];
-    const before = this.#ranges.filter(([, other]) => other < first - 1n);
-    const after = this.#ranges.filter(([other]) => other > last + 1n);
-    this.#ranges = [...before, [start < first ? start : first, end > last ? end : last], ...after];
+    const { from, found } = this.#overlapping(first - 1n, last + 1n);
+    const [start = first] = found[0] ?? [];
+    const [, end = last] = found.at(-1) ?? [];
+    this.#ranges.splice(from, found.length, [start < first ? start : first, end > last ? end : last]);
   }
 
   remove([first, last]: ZxidRange): void {
-    this.#ranges = this.#ranges.flatMap(([start, end]): ZxidRange[] => [
-      ...(start < first ? [[start, end < first ? end : first - 1n] as const] : []),
-      ...(end > last ? [[start > last ? start : last + 1n, end] as const] : []),
-    ]);
+    const { from, found } = this.#overlapping(first, last);
+    const [start = first] = found[0] ?? [];
+    const [, end = last] = found.at(-1) ?? [];
+    this.#ranges.splice(
+      from,
+      found.length,
+      ...toValidRanges([
+        [start, first - 1n],
+        [last + 1n, end],
+      ]),
+    );
   }
 
   /** Returns a copy that has only the zxids up to and including the given one. */
   upTo(zxid: bigint): ZxidSet {
-    return new ZxidSet(
-      this.#ranges.flatMap(([start, end]) => (start <= zxid ? [[start, end < zxid ? end : zxid]] : [])),
-    );
+    const copy = new ZxidSet();
+    copy.#ranges = this.#ranges.slice(0, this.#countStartingBy(zxid));
+    copy.removeAfter(zxid);
+    return copy;
+  }
+
+  removeAfter(zxid: bigint): void {
+    const [, end = zxid] = this.#ranges.at(-1) ?? [];
+    if (end > zxid) this.remove([zxid + 1n, end]);
+  }
+
+  #overlapping(first: bigint, last: bigint): { from: number; found: ZxidRange[] } {
+    const from = countLeading(this.#ranges, ([, end]) => end < first);
+    return { from, found: this.#ranges.slice(from, this.#countStartingBy(last)) };
+  }
+
+  #countStartingBy(zxid: bigint): number {
+    return countLeading(this.#ranges, ([start]) => start <= zxid);
   }
 }
 

@@ -1,3 +1,4 @@
+import { countLeading } from "../../binary-search.ts";
 import type { CommitEvent, PhaseEvent, ProposeEvent, ZxidRange } from "../../trace/format/events.ts";
 import { epochOf } from "../../zxid.ts";
 import type { Batch } from "./transactions-proposed-together.ts";
@@ -13,6 +14,7 @@ interface Entry {
 }
 
 type Holders = (range: ZxidRange) => number[];
+export type BatchFilter = (batch: Pick<Batch, "committed" | "lost">) => boolean;
 
 /**
  * Tracks whether each transaction is committed or lost. Transactions that were proposed together are stored as one zxid
@@ -35,13 +37,13 @@ export class Batches {
   }
 
   /**
-   * Returns all batches of transactions in zxid order.
+   * Returns the wanted batches of transactions in zxid order.
    *
    * @param logged finds the servers that have a batch in their transaction log
    * @param inTree finds the servers that have a batch only in memory
    */
-  all(logged: Holders, inTree: Holders): Batch[] {
-    return this.#entries.map((entry) => batchOf(entry, logged, inTree));
+  select(isWanted: BatchFilter, logged: Holders, inTree: Holders): Batch[] {
+    return this.#entries.filter(isWanted).map((entry) => batchOf(entry, logged, inTree));
   }
 
   takeChanged(logged: Holders, inTree: Holders): Batch[] {
@@ -140,14 +142,7 @@ export class Batches {
 
   /** Returns the index of the first transaction batch whose first zxid is above `zxid`, by binary search. */
   #indexAfter(zxid: bigint): number {
-    let low = 0;
-    let high = this.#entries.length;
-    while (low < high) {
-      const middle = (low + high) >> 1;
-      if ((this.#entries[middle]?.first ?? 0n) <= zxid) low = middle + 1;
-      else high = middle;
-    }
-    return low;
+    return countLeading(this.#entries, ({ first }) => first <= zxid);
   }
 }
 

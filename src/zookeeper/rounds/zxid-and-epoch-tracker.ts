@@ -15,7 +15,7 @@ import { parseSidList } from "../../trace/trackers/leadership-tracker.ts";
 import { epochOf, firstOfEpoch } from "../../zxid.ts";
 import { buildInitialDisks, findInitialCommitPoint, findInitialUncommitted } from "./initial-zxids-and-epochs.ts";
 import { rangeOf, toValidRanges, ZxidSet } from "./set-of-transaction-ids.ts";
-import { Batches } from "./track-transaction-outcomes.ts";
+import { Batches, type BatchFilter } from "./track-transaction-outcomes.ts";
 import type { Batch } from "./transactions-proposed-together.ts";
 
 /** A server's last zxid, acceptedEpoch and currentEpoch at some point in a trace. */
@@ -116,9 +116,14 @@ export class HistoryTracker {
     return this.#losses;
   }
 
-  /** Returns every batch of transactions (a zxid range proposed together) with its current outcome, in zxid order. */
-  batches(): Batch[] {
-    return this.#batches.all(
+  /**
+   * Returns the batches of transactions (zxid ranges proposed together) with their current outcomes, in zxid order.
+   *
+   * @param isWanted selects batches before their servers are looked up, which is the slow part
+   */
+  batches(isWanted: BatchFilter = () => true): Batch[] {
+    return this.#batches.select(
+      isWanted,
       (range) => holders(this.#disks, range),
       (range) => holders(this.#trees, range),
     );
@@ -160,7 +165,7 @@ export class HistoryTracker {
     // If the server crashed while synchronizing, keep the leader's data that it had already saved, up to `zxid`.
     if (zxid !== undefined) {
       this.#completeSync(sid);
-      this.#disks.set(sid, this.#disk(sid).upTo(zxid));
+      this.#disk(sid).removeAfter(zxid);
       this.#note(sid, { lastZxid: zxid });
     }
     this.#pending.delete(sid);
@@ -173,7 +178,7 @@ export class HistoryTracker {
   #voted({ sid, by, vote: { leader, zxid } }: VoteEvent): void {
     if (by !== "initial" || leader !== sid) return;
     this.#note(sid, { lastZxid: zxid });
-    this.#disks.set(sid, this.#disk(sid).upTo(zxid));
+    this.#disk(sid).removeAfter(zxid);
   }
 
   #wroteEpoch({ sid, file, epoch }: EpochEvent): void {
@@ -233,7 +238,7 @@ export class HistoryTracker {
     for (const [first, last] of disk.ranges) {
       if (last > zxid) this.#batches.dropped([first > zxid ? first : zxid + 1n, last], event);
     }
-    this.#disks.set(event.sid, disk.upTo(zxid));
+    disk.removeAfter(zxid);
   }
 
   #drop(event: PhaseEvent): void {

@@ -46,6 +46,8 @@ class StepNarrator {
   readonly #sidsWithStateEvents: ReadonlySet<number>;
   #list = new StatementList(0);
   #outagesListed = 0;
+  /** The index of the first event of the last listed outage. */
+  #outageStart = 0;
   #hasListedBrokenWait = false;
   #hasServed: boolean;
 
@@ -278,7 +280,9 @@ class StepNarrator {
     this.#outagesListed++;
     const isResumed = outage.decided === undefined && parseSidList(step?.action["resume"]).includes(outage.leader);
     const last = this.#view.occurrence(index - 1);
-    const first = this.#view.lineOf(this.#view.trace.events.findIndex(({ t }) => t >= outage.began));
+    const { events } = this.#view.trace;
+    while ((events[this.#outageStart]?.t ?? outage.began) < outage.began) this.#outageStart++;
+    const first = this.#view.lineOf(this.#outageStart);
     this.#addItem({ kind: "outage", outage, isResumed }, last, sortUnique([first, last.line]));
   }
 

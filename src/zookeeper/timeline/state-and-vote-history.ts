@@ -1,5 +1,6 @@
 /** The state and the vote of every server, at any moment of a ZooKeeper trace. */
 
+import { countLeading } from "../../binary-search.ts";
 import type { TraceCluster, TraceEvent, Vote, VoteEvent } from "../../trace/format/events.ts";
 import type { Occurrence } from "../../trace/query/event-with-line-number.ts";
 import type { ZooKeeperView } from "../../trace/query/zookeeper-trace-type.ts";
@@ -90,14 +91,7 @@ export class ServerHistories {
   /** Returns a server's last vote before the event at `index`. Votes from its earlier elections do not count. */
   voteAt(sid: number, index: number): Occurrence<VoteEvent> | undefined {
     const votes = this.#votes.get(sid) ?? [];
-    let low = 0;
-    let high = votes.length;
-    while (low < high) {
-      const middle = (low + high) >> 1;
-      if ((votes[middle] ?? index) < index) low = middle + 1;
-      else high = middle;
-    }
-    const last = votes[low - 1];
+    const last = votes[countLeading(votes, (vote) => vote < index) - 1];
     if (last === undefined || last < (this.#roles.of(sid, index)?.lookingSince ?? -1)) return undefined;
     return this.#view.occurrence(last) as Occurrence<VoteEvent>;
   }

@@ -1,3 +1,5 @@
+import { countLeading } from "../../binary-search.ts";
+
 /** An inclusive range of consecutive zxids within one epoch. */
 export interface ZxidRun {
   readonly first: bigint;
@@ -15,7 +17,7 @@ export function appendToLog(log: TransactionLog, more: TransactionLog): Transact
   if (!first) return log;
   const kept = logUpTo(log, first.first - 1n);
   const last = kept.at(-1);
-  if (last?.last !== first.first - 1n) return [...kept, ...more];
+  if (last?.last !== first.first - 1n) return kept.concat(more);
   return [...kept.slice(0, -1), { first: last.first, last: first.last }, ...rest];
 }
 
@@ -29,12 +31,21 @@ export function mergeLogs(log: TransactionLog, other: TransactionLog): Transacti
 /** Returns the transactions up to and including `zxid`. */
 export function logUpTo(log: TransactionLog, zxid: bigint): TransactionLog {
   if (lastZxidOf(log) <= zxid) return log;
-  return log.filter((run) => run.first <= zxid).map((run) => (run.last <= zxid ? run : { ...run, last: zxid }));
+  const kept = log.slice(
+    0,
+    countLeading(log, (run) => run.first <= zxid),
+  );
+  const run = kept.at(-1);
+  if (run && run.last > zxid) kept[kept.length - 1] = { first: run.first, last: zxid };
+  return kept;
 }
 
 export function logAfter(log: TransactionLog, zxid: bigint): TransactionLog {
   if (lastZxidOf(log) <= zxid) return emptyLog;
-  return log.filter((run) => run.last > zxid).map((run) => (run.first > zxid ? run : { ...run, first: zxid + 1n }));
+  const kept = log.slice(countLeading(log, (run) => run.last <= zxid));
+  const [run] = kept;
+  if (run && run.first <= zxid) kept[0] = { first: zxid + 1n, last: run.last };
+  return kept;
 }
 
 /** Returns the last zxid, or 0 if the log is empty. */
@@ -54,10 +65,10 @@ export function takeNewest(log: TransactionLog, count: number): TransactionLog {
   for (let at = log.length - 1; at >= 0 && left > 0n; at--) {
     const run = log[at] as ZxidRun;
     const size = run.last - run.first + 1n;
-    kept.unshift(size <= left ? run : { first: run.last - left + 1n, last: run.last });
+    kept.push(size <= left ? run : { first: run.last - left + 1n, last: run.last });
     left -= size;
   }
-  return kept;
+  return kept.reverse();
 }
 
 export function containsZxid(log: TransactionLog, zxid: bigint): boolean {
@@ -66,14 +77,18 @@ export function containsZxid(log: TransactionLog, zxid: bigint): boolean {
 
 /** Returns the transactions that are in `log` but not in `other`. */
 export function subtractLog(log: TransactionLog, other: TransactionLog): TransactionLog {
-  let left: ZxidRun[] = [...log];
-  for (const { first, last } of other) {
-    left = left.flatMap((run) => {
-      if (run.last < first || last < run.first) return [run];
-      const before = run.first < first ? [{ first: run.first, last: first - 1n }] : [];
-      const after = run.last > last ? [{ first: last + 1n, last: run.last }] : [];
-      return [...before, ...after];
-    });
+  if (log === other) return emptyLog;
+  const left: ZxidRun[] = [];
+  let at = 0;
+  for (const { first, last } of log) {
+    let next = first;
+    for (let cut = other[at]; cut && cut.first <= last; cut = other[++at]) {
+      if (cut.first > next) left.push({ first: next, last: cut.first - 1n });
+      if (cut.last >= next) next = cut.last + 1n;
+      // This range of `other` may also overlap the next range of `log`.
+      if (cut.last > last) break;
+    }
+    if (next <= last) left.push({ first: next, last });
   }
   return left;
 }

@@ -160,8 +160,8 @@ export class TransactionTracker {
     const { sid, leader, via } = decide.event;
     if (sid !== leader || via !== "quorum") return;
     const open = this.#history
-      .batches()
-      .filter(({ committed, lost, servers }) => !committed && !lost && servers.length);
+      .batches(({ committed, lost }) => !committed && !lost)
+      .filter(({ servers }) => servers.length > 0);
     const isPassedOn = ({ proposed, range }: Batch) =>
       proposed !== undefined || this.#received.some((received) => overlap(received, range));
     const passedOn = open.filter(isPassedOn).map(({ range }) => range);
@@ -203,7 +203,7 @@ export class TransactionTracker {
       const { range } = loss;
       this.#settle(event, line, decide, this.#hadAtFirst(range), (settled) => ({ kind: "undone", range, ...settled }));
     }
-    const undone = loss ? [] : this.#history.batches().filter((batch) => batch.lost === event && batch.committed);
+    const undone = loss ? [] : this.#history.batches((batch) => batch.lost === event && !!batch.committed);
     for (const { range, committed: before } of undone) {
       const sids = before?.type === "commit" ? before.servers : (committed?.sids ?? []);
       this.#settle(event, line, decide, sids, (settled) => ({ kind: "undone", range, ...settled }));
@@ -223,7 +223,7 @@ export class TransactionTracker {
    * Records whether each uncommitted write survived an election or was lost. Called when the new leader starts serving.
    */
   #settleOpen({ decide, open, passedOn }: Term, event: PhaseEvent, line: number): void {
-    const now = this.#history.batches().filter(({ committed, lost }) => committed === event || lost === event);
+    const now = this.#history.batches(({ committed, lost }) => committed === event || lost === event);
     for (const { range, servers } of open) {
       const fate = now.find(({ range: [first, last] }) => first <= range[0] && last >= range[0]);
       if (!fate) continue;

@@ -83,7 +83,7 @@ function describeRejectedFollowers(
   before: readonly Part[],
   { words }: ExplainContext,
 ): string[] {
-  if (part.at !== undefined) return [];
+  if (part.at !== undefined || !looking.some(({ reason }) => reason === "leader-behind")) return [];
   const [last] = before.slice(-1);
   const refused = factsOfKind([...(last?.facts ?? []), ...part.facts], "refused");
   const earlier = before.flatMap(({ facts }) => factsOfKind(facts, "looking"));
