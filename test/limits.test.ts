@@ -3,6 +3,7 @@ import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { maxTargets } from "../src/app/ensemble-status/resolve-server-addresses.ts";
 import { maxBytesWithoutText } from "../src/app/files/reject-binary-streams.ts";
+import { stalledAfterResends } from "../src/zookeeper/simulation/simulation-loop.ts";
 import { maxRuns } from "../src/app/run/compare-protocols.ts";
 import { maxFaults } from "../src/app/run/run-model-checker.ts";
 import { maxPathDepth as maxPathParts } from "../src/archives/archive-as-directory.ts";
@@ -72,6 +73,7 @@ const enforced: Record<string, readonly (number | bigint)[]> = {
   "`--runs`": [maxRuns],
   "`--questions`": [maxQuestions],
   "simulations tried for one server": [maxTrials],
+  "time without progress in one tried simulation": [stalledAfterResends],
   "length of a line": [maxLineBytes],
   "length of a word or of a run of spaces (quotes, commas and semicolons end a word)": [maxRun],
   "text searched for commands, answers and configurations next to a log": [maxHeadLines, maxConfigLength],

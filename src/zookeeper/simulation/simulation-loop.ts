@@ -24,6 +24,9 @@ import { type Node, newNode, reportedVote, startProcess } from "./simulated-serv
  */
 const abandonedLeadersBeforeCheck = 1;
 
+/** An election is stalled if it makes no progress while each vote and its reply get through this many times. */
+export const stalledAfterResends = 200;
+
 /** The simulation's internals, exposed so that the `check` command can choose the order of messages and timeouts. */
 export interface SimulationParts {
   readonly nodes: readonly Node[];
@@ -387,13 +390,12 @@ export class Simulation {
     return 2 * Math.max(maxNotificationInterval, tickTime * Math.max(initLimit, syncLimit));
   }
 
-  /** Returns the time without progress in which each vote and its reply get through about 200 times, despite loss. */
   #stalledAfterMs(): number {
     const { network } = this.#cluster;
     const links = [network, ...(network.slow ?? [])];
     const latencyMs = Math.max(...links.map(({ latency }) => latency?.max ?? 0));
     const worstLoss = Math.max(...links.map(({ loss }) => loss ?? 0));
-    return (100 * (this.#quietMs() + latencyMs)) / (1 - worstLoss) ** 2;
+    return (stalledAfterResends * (this.#quietMs() / 2 + latencyMs)) / (1 - worstLoss) ** 2;
   }
 
   /**
