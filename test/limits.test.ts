@@ -3,7 +3,6 @@ import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { maxTargets } from "../src/app/ensemble-status/resolve-server-addresses.ts";
 import { maxBytesWithoutText } from "../src/app/files/reject-binary-streams.ts";
-import { stalledAfterResends } from "../src/zookeeper/simulation/simulation-loop.ts";
 import { maxRuns } from "../src/app/run/compare-protocols.ts";
 import { maxFaults } from "../src/app/run/run-model-checker.ts";
 import { maxPathDepth as maxPathParts } from "../src/archives/archive-as-directory.ts";
@@ -33,6 +32,7 @@ import { maxInputs, maxKeptWaitLines } from "../src/simulation/protocol-runner/s
 import { maxDepth } from "../src/text/limit-json-nesting.ts";
 import { maxSearchBytes, maxVoters } from "../src/zookeeper/model-checking/check-election.ts";
 import { inputsPerPair, inputsPerStep } from "../src/zookeeper/simulation/election-runner.ts";
+import { stalledAfterResends } from "../src/zookeeper/simulation/simulation-loop.ts";
 import { maxRuns as maxTrials } from "../src/zookeeper/what-if/rerun-with-changes.ts";
 import { maxEpoch, maxZxid } from "../src/zxid.ts";
 
