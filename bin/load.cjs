@@ -3,15 +3,15 @@
 const fs = require("node:fs");
 const path = require("node:path");
 const vm = require("node:vm");
+const { flagsTag, readCodeCaches, writeCodeCache } = require("./code-cache.cjs");
 
 const folder = path.join(__dirname, "../dist/cli");
-const cacheFileOf = (name) => path.join(folder, `${name}-${process.version}-${process.arch}.cache`);
 
 /** The compiled bundles, by name. */
-const bundles = new Map();
+const scripts = new Map();
 
-/** Identifies V8's current flags. A code cache fits only runs with the same flags. */
-const flagsTag = () => require("node:v8").cachedDataVersionTag();
+/** The source of each bundle that had no usable cache, by its name. */
+const uncached = new Map();
 
 /** The tag before the program changed any flag. It is read late, because loading node:v8 takes time. */
 let initialTag;
@@ -24,41 +24,34 @@ function requireExternal(name) {
 
 function compile(name) {
   const filename = path.join(folder, `${name}.cjs`);
-  const cacheFile = cacheFileOf(name);
-  const cachedData = fs.existsSync(cacheFile) ? fs.readFileSync(cacheFile) : undefined;
   // Bundles are ASCII, and latin1 is the fastest way to decode it.
-  const script = new vm.Script(fs.readFileSync(filename, "latin1"), { filename, cachedData });
-  return { script, chunks: script.runInThisContext() };
+  const source = fs.readFileSync(filename, "latin1");
+  for (const cachedData of readCodeCaches(name, source)) {
+    const script = new vm.Script(source, { filename, cachedData });
+    if (!script.cachedDataRejected) return script;
+  }
+  uncached.set(name, source);
+  return new vm.Script(source, { filename });
 }
 
 /** Runs the program with `process.argv`. Each call starts with fresh modules. */
 function run() {
+  const bundles = new Map();
   const loaded = new Map();
   function loadChunk(name, index) {
-    if (!bundles.has(name)) bundles.set(name, compile(name));
-    const chunk = bundles.get(name).chunks[index];
+    if (!scripts.has(name)) scripts.set(name, compile(name));
+    if (!bundles.has(name)) bundles.set(name, scripts.get(name).runInThisContext());
+    const chunk = bundles.get(name)[index];
     if (!loaded.has(chunk)) loaded.set(chunk, chunk(requireExternal, loadChunk));
     return loaded.get(chunk);
   }
   loadChunk("quick", 0);
 }
 
-/** Writes a code cache for each loaded bundle that had no usable one. Does nothing if the folder is read-only. */
 function saveCodeCaches() {
   // Reading a long log changes V8's flags. No other run could use a cache that is written after that.
   if (initialTag !== undefined && flagsTag() !== initialTag) return;
-  for (const [name, { script }] of bundles) {
-    // The property is undefined if there was no cache.
-    if (script.cachedDataRejected === false) continue;
-    const unfinished = `${cacheFileOf(name)}.${process.pid}`;
-    try {
-      fs.accessSync(folder, fs.constants.W_OK);
-      fs.writeFileSync(unfinished, script.createCachedData(), { flag: "wx" });
-      fs.renameSync(unfinished, cacheFileOf(name));
-    } catch {
-      fs.rmSync(unfinished, { force: true });
-    }
-  }
+  for (const [name, source] of uncached) writeCodeCache(name, source);
 }
 
-module.exports = { run, saveCodeCaches, isBuilt: fs.existsSync(path.join(folder, "quick.cjs")) };
+module.exports = { run, saveCodeCaches, scripts };

@@ -1,11 +1,22 @@
 #!/usr/bin/env node
-const { isBuilt, run, saveCodeCaches } = require("./load.cjs");
+const fs = require("node:fs");
 
-if (isBuilt) {
-  run();
-  // --help and --version run too little of the program to make a useful cache.
-  if (/^\w/.test(process.argv[2] ?? "")) process.once("exit", saveCodeCaches);
-} else {
+/** Answers a plain `--version` without loading the program. Returns false if the program has to answer. */
+function printVersion(args) {
+  if (args.length !== 1 || !["--version", "-V"].includes(args[0])) return false;
+  try {
+    fs.writeSync(1, `${require("../package.json").version}\n`);
+    return true;
+  } catch {
+    return false;
+  }
+}
+
+if (!fs.existsSync(`${__dirname}/../dist/cli/quick.cjs`)) {
   process.stderr.write("zk-elect: not installed yet; in its folder run: npm ci\n");
   process.exitCode = 2;
+} else if (!printVersion(process.argv.slice(2))) {
+  const { run, saveCodeCaches } = require("./load.cjs");
+  run();
+  process.once("exit", saveCodeCaches);
 }

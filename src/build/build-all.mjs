@@ -1,7 +1,8 @@
 // Builds dist/: the command-line program in dist/cli, and the library as ES modules.
-import { execFileSync } from "node:child_process";
-import { rmSync, writeFileSync } from "node:fs";
+import { readFileSync, rmSync, writeFileSync } from "node:fs";
+import { basename } from "node:path";
 import { build } from "esbuild";
+import { writeCodeCache } from "../../bin/code-cache.cjs";
 import { buildProgram } from "./bundle-cli.mjs";
 import { bundlePage, esbuildPlugin as pagePlugin } from "./bundle-html-page.mjs";
 import { esbuildPlugin as builtinsPlugin } from "./embed-builtin-scenarios.mjs";
@@ -48,18 +49,4 @@ const contents = { ...program.contents, library: inputsOf(library), page: page.f
 writeFileSync("dist/.contents.json", JSON.stringify(contents));
 writeFileSync("dist/THIRD_PARTY_LICENSES.txt", licencesOf([program, library, ...page]));
 
-// Run common commands once, so that V8 caches their compiled code and they start faster later.
-//
-// A bundle's cache is written by the first process that loads the bundle. The simplest commands run first, in their own
-// process, so that the cache of the main bundle (quick.cjs) holds only their code and stays small.
-const sampleLogFolder = "fixtures/logs/leader-crash";
-for (const commands of [
-  ["en", "zh"].flatMap((lang) => ["simulate", "explain"].map((name) => `${name} five-server-restart --lang ${lang}`)),
-  [
-    "explain fixtures/scenarios/five-server-restart.yaml",
-    `trace ${sampleLogFolder} --list`,
-    `diagnose ${sampleLogFolder}`,
-  ],
-]) {
-  execFileSync(process.execPath, ["src/build/create-v8-code-cache.cjs", ...commands], { stdio: "ignore" });
-}
+for (const file of Object.keys(program.contents)) writeCodeCache(basename(file, ".cjs"), readFileSync(file, "latin1"));

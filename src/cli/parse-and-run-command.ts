@@ -35,10 +35,11 @@ const commands: Record<string, () => Promise<AnyCommand>> = {
 };
 
 /**
- * Returns the commands to load. If the first argument is a key of `commands`, only that command is loaded. Otherwise
- * all are loaded, for example for `--help`.
+ * Returns the commands to load. If the first argument is a key of `commands`, only that command is loaded. `--version`
+ * needs none. Otherwise all are loaded, for example for `--help`.
  */
 function commandsOf([name = ""]: readonly string[]): (() => Promise<AnyCommand>)[] {
+  if (name === "--version" || name === "-V") return [];
   const asked = Object.hasOwn(commands, name) ? commands[name] : undefined;
   return asked ? [asked] : Object.values(commands);
 }

@@ -59,12 +59,12 @@ export function evaluateWithLibrary(source) {
 const processMs = (args, exitCodes) => timeProcess(process.execPath, args, exitCodes).ms;
 
 /** Times a zk-elect command and `node -e 0` in turn, and prints the difference and the ratio of their medians. */
-export function compareWithNode(label, args, runs, exitCodes = [0]) {
+export function compareWithNode(label, args, runs, exitCodes = [0], script = program) {
   const bare = [];
   const ours = [];
   for (let run = 0; run < runs; run++) {
     bare.push(processMs(["-e", "0"]));
-    ours.push(processMs([program, ...args], exitCodes));
+    ours.push(processMs([script, ...args], exitCodes));
   }
   const [node, own] = [median(bare), median(ours)];
   print(

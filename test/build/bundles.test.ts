@@ -18,7 +18,11 @@ function bundlesWith(path: string): string[] {
 
 test.each([
   ["src/cli/commands/simulate.ts", ["quick"]],
-  ["src/cli/commands/explain.ts", ["quick"]],
+  ["src/cli/commands/explain.ts", ["explain"]],
+  ["src/zookeeper/api/run-explain-command.ts", ["explain"]],
+  ["src/zookeeper/locales/en/explain-short.ts", ["explain"]],
+  ["src/trace/read/read-trace.ts", ["tables"]],
+  ["src/zookeeper/api/print-voting-rounds.ts", ["tables"]],
   ["src/zookeeper/election/fast-leader-election.ts", ["quick"]],
   ["src/cli/commands/diagnose.ts", ["commands"]],
   ["src/cli/commands/learn.ts", ["commands"]],

@@ -1,8 +1,21 @@
 import { execFileSync } from "node:child_process";
-import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync, truncateSync, writeFileSync } from "node:fs";
+import { createHash } from "node:crypto";
+import {
+  chmodSync,
+  chownSync,
+  cpSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  statSync,
+  truncateSync,
+  writeFileSync,
+} from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { afterEach, beforeEach, expect, test } from "vitest";
+import { afterEach, beforeEach, describe, expect, test } from "vitest";
 
 const root = join(import.meta.dirname, "../..");
 const expected = readFileSync(join(root, "fixtures/golden/no-quorum.txt"), "utf8");
@@ -10,15 +23,15 @@ let folder = "";
 
 beforeEach(() => {
   folder = mkdtempSync(join(tmpdir(), "zk-elect-cache-"));
-  for (const part of ["bin", "dist"]) cpSync(join(root, part), join(folder, part), { recursive: true });
+  for (const part of ["bin", "dist/cli", "package.json"])
+    cpSync(join(root, part), join(folder, part), { recursive: true });
   // The build and other tests also leave caches of the other bundles.
-  for (const file of caches()) if (!/quick-v[^/\\]*$/.test(file)) rmSync(file);
+  for (const file of caches()) if (!/quick-\w+-v[\d.]+-\w+\.cache$/.test(file)) rmSync(file);
 });
 
 afterEach(() => rmSync(folder, { recursive: true }));
 
-function caches(): string[] {
-  const cli = join(folder, "dist/cli");
+function caches(cli = join(folder, "dist/cli")): string[] {
   return readdirSync(cli)
     .filter((name) => name.endsWith(".cache"))
     .map((name) => join(cli, name));
@@ -41,38 +54,114 @@ test("a missing or truncated code cache does not change the output", () => {
   expect(run()).toBe(expected);
 });
 
-test("the first command writes a missing code cache, and the next command gives the same output", () => {
+test.each(["help", "scenarios"])("%s as the first command writes as complete a cache as the build", (first) => {
   const [built = ""] = caches();
+  const { size } = statSync(built);
   rmSync(built);
-  run(["--version"]);
-  expect(caches()).toEqual([]);
+  run([first]);
+  const written = statSync(built);
+  expect(written.size / size).toBeCloseTo(1, 1);
   expect(run()).toBe(expected);
-  expect(caches()).toEqual([built]);
-  const { mtimeMs } = statSync(built);
-  expect(run()).toBe(expected);
-  expect(statSync(built).mtimeMs).toBe(mtimeMs);
+  expect(statSync(built).mtimeMs).toBe(written.mtimeMs);
 });
 
-test("a command outside quick.cjs leaves a cache for its own bundle", () => {
-  const [built = ""] = caches();
+test("--version loads no bundle, and no command if it follows another option", () => {
+  const { version } = JSON.parse(readFileSync(join(root, "package.json"), "utf8"));
+  rmSync(join(folder, "dist/cli/commands.cjs"));
+  expect(run(["--quiet", "--version"])).toBe(`${version}\n`);
+  writeFileSync(join(folder, "dist/cli/quick.cjs"), "throw 1");
+  expect([run(["--version"]), run(["-V"])]).toEqual([`${version}\n`, `${version}\n`]);
+});
+
+test("a command outside quick.cjs leaves a complete cache for its own bundle", () => {
   const rules = run(["rules", "epoch"]);
-  expect(caches()).toEqual(expect.arrayContaining([built.replace(/quick(?=-v)/, "commands"), built]));
+  const [cache = ""] = caches().filter((file) => /commands-[^/\\]*$/.test(file));
+  // A cache of only the functions that have run is less than twice as large as the source.
+  expect(statSync(cache).size).toBeGreaterThan(2.5 * statSync(join(folder, "dist/cli/commands.cjs")).size);
   expect(run(["rules", "epoch"])).toBe(rules);
 });
 
-test("a long log, which changes V8's flags, writes no code cache, and an unusable cache is replaced", () => {
+test("a long log, which changes V8's flags, writes no code cache", () => {
   const log = join(folder, "zookeeper.log");
   writeFileSync(log, `${"x".repeat(1023)}\n`.repeat(33 << 10));
-  const [built = ""] = caches();
+  const before = caches();
   expect(() => run(["diagnose", log])).toThrow("neither a server log");
-  expect(caches()).toEqual([built]);
-  run(undefined, ["--max-lazy"]);
-  const { mtimeMs } = statSync(built);
-  expect(run()).toBe(expected);
-  expect(statSync(built).mtimeMs).toBeGreaterThan(mtimeMs);
-  const replaced = statSync(built).mtimeMs;
-  expect(run()).toBe(expected);
-  expect(statSync(built).mtimeMs).toBe(replaced);
+  expect(caches()).toEqual(before);
+});
+
+test("a run with other V8 flags gets its own cache, and leaves the usual one alone", () => {
+  const times = () => caches().map((file) => statSync(file).mtimeMs);
+  const [usual] = times();
+  run(undefined, ["--no-warnings"]);
+  expect(times()).toEqual([usual]);
+  run(undefined, ["--max-old-space-size=500"]);
+  const both = times();
+  expect(both).toHaveLength(2);
+  expect(both).toContain(usual);
+  expect([run(undefined, ["--max-old-space-size=500"]), run()]).toEqual([expected, expected]);
+  expect(times()).toEqual(both);
+});
+
+describe.skipIf(process.platform === "win32")("a read-only installation", () => {
+  // Root can write anywhere, so it runs the program as "nobody".
+  const uid = process.getuid?.() === 0 ? 65534 : undefined;
+  const home = () => join(folder, "home");
+  const own = () => join(home(), ".cache/zk-elect");
+  const simulate = () =>
+    execFileSync(process.execPath, [join(folder, "bin/zk-elect.cjs"), "simulate", "no-quorum"], {
+      encoding: "utf8",
+      cwd: folder,
+      env: { HOME: home() },
+      stdio: "pipe",
+      uid,
+    });
+
+  beforeEach(() => {
+    for (const file of caches()) rmSync(file);
+    mkdirSync(home(), 0o755);
+    if (uid) chownSync(home(), uid, uid);
+    chmodSync(folder, 0o755);
+    chmodSync(join(folder, "dist/cli"), 0o555);
+  });
+  afterEach(() => chmodSync(join(folder, "dist/cli"), 0o755));
+
+  test("keeps its cache in a private folder of the user, and uses it", () => {
+    expect(simulate()).toBe(expected);
+    expect(statSync(own()).mode & 0o777).toBe(0o700);
+    const [file = ""] = caches(own());
+    const { mtimeMs } = statSync(file);
+    expect(simulate()).toBe(expected);
+    expect(statSync(file).mtimeMs).toBe(mtimeMs);
+  });
+
+  test.each([".", ".."])("neither reads nor writes a cache if others can write to zk-elect/%s", (shared) => {
+    simulate();
+    // V8 accepts a cache for any source of the same length, so this bundle works only if the cache is used.
+    const bundle = join(folder, "dist/cli/quick.cjs");
+    const source = readFileSync(bundle, "latin1");
+    writeFileSync(bundle, source.replace('"use strict"', 'throw "read"'));
+    expect(simulate()).toBe(expected);
+    chmodSync(join(own(), shared), 0o777);
+    expect(simulate).toThrow();
+    writeFileSync(bundle, source);
+    for (const file of caches(own())) rmSync(file);
+    expect(simulate()).toBe(expected);
+    expect(caches(own())).toEqual([]);
+  });
+
+  test.runIf(uid)("creates nothing in the home folder of another user", () => {
+    chownSync(home(), 0, 0);
+    chmodSync(home(), 0o777);
+    expect(simulate()).toBe(expected);
+    expect(readdirSync(home())).toEqual([]);
+  });
+});
+
+test("each bundle starts with the hash of its code, so that another version's cache is never used", () => {
+  const source = readFileSync(join(folder, "dist/cli/quick.cjs"), "latin1");
+  const hash = createHash("sha256").update(source.slice(20)).digest("hex").slice(0, 16);
+  expect(source.slice(0, 20)).toBe(`/*${hash}*/`);
+  expect(caches()).toEqual([expect.stringContaining(hash)]);
 });
 
 test("a full disk does not change the output, and leaves no partial code cache", () => {
@@ -80,17 +169,24 @@ test("a full disk does not change the output, and leaves no partial code cache",
   const before = readdirSync(join(folder, "dist/cli"));
   const fullDisk = join(folder, "full-disk.cjs");
   const source = `const fs = require("node:fs");
-    fs.writeFileSync = (file) => { fs.closeSync(fs.openSync(file, "w")); throw new Error("ENOSPC"); };`;
+    fs.writeFileSync = (file, data) => {
+      fs.closeSync(fs.openSync(file, "w"));
+      if (data.length > 0) throw new Error("ENOSPC");
+    };`;
   writeFileSync(fullDisk, source);
   expect(run(undefined, ["--require", fullDisk])).toBe(expected);
   expect(readdirSync(join(folder, "dist/cli"))).toEqual(before);
 });
 
-test.each(["simulate", "explain"])("%s of a built-in scenario loads only quick.cjs and its language", (command) => {
+test.each([
+  "simulate",
+  "explain",
+])("%s of a built-in scenario loads only its own bundles and its language", (command) => {
   const outputs = () => ["en", "zh"].map((language) => run([command, "five-server-restart", "--lang", language]));
   const before = outputs();
   const cli = join(folder, "dist/cli");
-  for (const name of readdirSync(cli)) if (!/^(?:quick|zh-CN)\b/.test(name)) rmSync(join(cli, name));
+  const needed = new RegExp(`^(?:quick|zh-CN|${command})\\b`);
+  for (const name of readdirSync(cli)) if (!needed.test(name)) rmSync(join(cli, name));
   expect(outputs()).toEqual(before);
 });
 
