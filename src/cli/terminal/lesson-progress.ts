@@ -1,4 +1,5 @@
 import type { Io } from "../../app/files/io-interface.ts";
+import { lessonIds } from "../../app/teaching/lessons.ts";
 
 export interface LessonProgress {
   /** The number of the most recently started lesson, or 0. */
@@ -9,15 +10,44 @@ export interface LessonProgress {
 
 const noProgress: LessonProgress = { at: 0, done: {} };
 
+/** The order of the lessons in 0.3.0, the last version that saved only numbers. Never change it. */
+const idsOfOldFiles = [
+  "majority",
+  "vote",
+  "rounds",
+  "start",
+  "epoch",
+  "wait",
+  "return",
+  "serving",
+  "writes",
+  "pause",
+  "java",
+  "others",
+  "logs",
+  "live",
+  "guarantee",
+];
+
+/** Returns today's number of a saved lesson, or 0 if this version does not have the lesson. */
+function currentNumber(savedNumber: number, savedId: unknown): number {
+  const ids: readonly unknown[] = lessonIds;
+  return ids.indexOf(savedId ?? idsOfOldFiles[savedNumber - 1]) + 1;
+}
+
 /** Loads the saved progress. A missing or invalid file counts as no progress. */
 export function loadProgress(io: Io): LessonProgress {
   const text = io.loadState();
   if (text === undefined) return noProgress;
   try {
-    const { at, done } = JSON.parse(text) as { at?: unknown; done?: unknown };
+    const { at, atId, done } = JSON.parse(text) as { at?: unknown; atId?: unknown; done?: unknown };
     if (!isCount(at) || typeof done !== "object" || done === null) return noProgress;
-    const lessons = Object.entries(done).filter(([, score]) => isCount(score?.right) && isCount(score?.of));
-    return { at, done: Object.fromEntries(lessons) };
+    const lessons = Object.entries(done).flatMap(([saved, score]) => {
+      const number = currentNumber(Number(saved), score?.id);
+      const isValid = number > 0 && isCount(score?.right) && isCount(score?.of);
+      return isValid ? [[number, { right: score.right, of: score.of }]] : [];
+    });
+    return { at: currentNumber(at, atId), done: Object.fromEntries(lessons) };
   } catch {
     return noProgress;
   }
@@ -27,6 +57,13 @@ function isCount(value: unknown): value is number {
   return Number.isSafeInteger(value) && Number(value) >= 0;
 }
 
-export function saveProgress(progress: LessonProgress, io: Io): boolean {
-  return io.saveState(`${JSON.stringify({ version: 1, ...progress })}\n`);
+/** Saves each lesson's id next to its number. Versions up to 0.3.0 read only the numbers. */
+export function saveProgress({ at, done }: LessonProgress, io: Io): boolean {
+  const named = Object.entries(done).map(([number, score]) => [
+    number,
+    { id: lessonIds[Number(number) - 1], ...score },
+  ]);
+  return io.saveState(
+    `${JSON.stringify({ version: 1, at, atId: lessonIds[at - 1], done: Object.fromEntries(named) })}\n`,
+  );
 }

@@ -117,14 +117,29 @@ test("a returning user continues at the saved lesson", async () => {
   expect(first.out).toContain("Lesson 1 of 15");
   expect(first.out).toContain("Lesson 2 of 15");
   const state = String(first.files[stateFile]);
-  expect(JSON.parse(state)).toEqual({ version: 1, at: 2, done: { 1: { right: 2, of: 2 } } });
+  expect(JSON.parse(state)).toEqual({
+    version: 1,
+    at: 2,
+    atId: "vote",
+    done: { 1: { id: "majority", right: 2, of: 2 } },
+  });
   const second = await runWithTypedInput([], ["q"], { state });
   expect(second.out).toContain("why more than half (done, 2 of 2 right)");
   expect(second.out).toContain("what is in a vote (you are here)");
   expect(second.out).toContain("(Enter: lesson 2,");
 });
 
-test("a user who finished the 13 lessons of version 0.2 continues with lesson 14", async () => {
+test("saved progress follows a lesson's id if its number has changed, and skips unknown lessons", async () => {
+  const done = { 1: { id: "vote", right: 1, of: 2 }, 4: { id: "unknown", right: 2, of: 2 } };
+  const state = JSON.stringify({ version: 1, at: 9, atId: "rounds", done });
+  const { out } = await runWithTypedInput([], ["q"], { state });
+  expect(out.match(/\d+ .*\((?:done|you are).*/g)).toEqual([
+    "2   what is in a vote (done, 1 of 2 right)",
+    "3   an election, round by round (you are here)",
+  ]);
+});
+
+test("a progress file without ids is read by the numbering of version 0.3.0", async () => {
   const state = JSON.stringify({ version: 1, at: 13, done: { 13: { right: 1, of: 2 } } });
   const { out } = await runWithTypedInput([], ["q"], { state });
   expect(out).toContain("votes in real logs (done, 1 of 2 right)");

@@ -32,7 +32,7 @@ const leaderFails: ScenarioFlags = {
   steps: [{ flag: "fail", text: "2" }],
 };
 
-/** The lessons, in teaching order. Add new ones at the end, because saved progress refers to lessons by number. */
+/** The lessons, in teaching order. Do not rename one, because saved progress refers to it by its key. */
 export const lessons = {
   majority: {
     shows: "no-quorum",
