@@ -7,6 +7,12 @@ export function widthOf(text: string): number {
   return singleColumns.test(text) ? text.length : fastStringWidth(text);
 }
 
+/** Returns the number of terminal rows that the text needs, including wrapped lines. */
+export function heightOf(text: string, columns: number | undefined): number {
+  const lines = text.replace(/\n$/, "").split("\n");
+  return lines.reduce((sum, line) => sum + (columns ? Math.max(1, Math.ceil(widthOf(line) / columns)) : 1), 0);
+}
+
 /** Chinese terms that must not be split across lines. */
 const terms = ["选举轮次", "選舉輪次", "未启动", "未啟動"];
 const inTerm = terms

@@ -1,7 +1,7 @@
 import type { Io } from "../../app/files/io-interface.ts";
 import { noticeMessagesOf } from "../../locales/index.ts";
 import type { Language } from "../../locales/languages.ts";
-import { widthOf } from "../../render/text-width.ts";
+import { heightOf } from "../../render/text-width.ts";
 
 /** A prompt takes two lines: an empty one, and the one on which the user types. */
 const promptHeight = 2;
@@ -35,11 +35,8 @@ export class Screen {
     return Math.max(1, (this.#io.stdout.rows || Number.POSITIVE_INFINITY) - promptHeight);
   }
 
-  /** Returns the number of terminal lines that the text needs, including wrapped lines. */
   heightOf(text: string): number {
-    const columns = this.#io.stdout.columns || Number.POSITIVE_INFINITY;
-    const lines = text.replace(/\n$/, "").split("\n");
-    return lines.reduce((sum, line) => sum + Math.max(1, Math.ceil(widthOf(line) / columns)), 0);
+    return heightOf(text, this.#io.stdout.columns);
   }
 
   /**

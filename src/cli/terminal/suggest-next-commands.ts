@@ -1,12 +1,13 @@
 /**
  * Prints suggestions for the next command to try, below the output of `simulate` and `explain`. They appear only on a
- * terminal.
+ * terminal, and only as many as fit on the screen below the answer.
  */
 
 import type { Example } from "../../locales/en/help.ts";
 import type { NoticeMessages } from "../../locales/en/warnings-and-notes.ts";
 import { noticeMessagesOf } from "../../locales/index.ts";
 import type { Language } from "../../locales/languages.ts";
+import { heightOf } from "../../render/text-width.ts";
 import { flagsToArgv } from "../../scenario/flags/flags-to-argv.ts";
 import { flagsFromCluster } from "../../scenario/flags/scenario-to-cli-flags.ts";
 import type { Cluster } from "../../scenario/model/cluster.ts";
@@ -117,7 +118,7 @@ const maxSuggestions = 3;
 
 function printSuggestions(
   { scenarioArguments, lang, output }: CopiedArguments,
-  { io, language }: CommandContext,
+  { io, language, freeRows }: CommandContext,
   suggest: (words: readonly string[], texts: NoticeMessages["next"]) => readonly Suggestion[],
 ): void {
   if (!scenarioArguments || !io.stdout.isTTY || !isStdout(output)) return;
@@ -131,5 +132,8 @@ function printSuggestions(
         note,
       ],
     );
-  io.notes.write(`\n${formatExamples(examples)}`);
+  const fitting = examples
+    .map((_, at) => `\n${formatExamples(examples.slice(0, at + 1))}`)
+    .findLast((text) => heightOf(text, io.stdout.columns) <= freeRows());
+  if (fitting) io.notes.write(fitting);
 }

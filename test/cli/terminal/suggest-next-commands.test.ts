@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { languages } from "../../../src/locales/languages.ts";
-import { widthOf } from "../../../src/render/text-width.ts";
+import { heightOf, widthOf } from "../../../src/render/text-width.ts";
 import { argumentsOf, run } from "../fake-io.ts";
 
 const terminal = { columns: 80 };
@@ -68,4 +68,20 @@ test.each([
   ["the scenario came from standard input", ["simulate", "-"], { ...terminal, stdin: "servers: 3" }],
 ])("no commands are suggested if %s: %s", async (_, argv, world) => {
   expect(await run(argv, world)).toMatchObject({ code: 0, err: "" });
+});
+
+describe.each(languages)("in %s, hints never push the first line off the screen", (lang) => {
+  test.each(["explain", "simulate", "simulate five-server-cold-start"])("of %s", async (line) => {
+    const argv = [...line.split(" "), "--lang", lang];
+    const { out, err: allHints } = await run(argv, terminal);
+    const answer = heightOf(out, 80);
+    // Two rows stay free for the shell's prompt.
+    const hintsWith = async (free: number) => (await run(argv, { ...terminal, rows: answer + 2 + free })).err;
+    const needed = heightOf(allHints, 80);
+    expect(await hintsWith(needed)).toBe(allHints);
+    const fewer = await hintsWith(needed - 1);
+    expect(fewer).toContain("zk-elect");
+    expect(heightOf(fewer, 80)).toBeLessThan(needed);
+    expect([await hintsWith(1), await hintsWith(-5)]).toEqual(["", ""]);
+  });
 });
