@@ -98,7 +98,7 @@ test("docs/commands.md has each command, and each option of its --help exactly o
   const help = async (...command: string[]) => (await runIn(root, [...command, "--help"])).out;
   const optionsIn = (text: string) => Array.from(text.matchAll(/^ {2}(?:-\w, )?(--[\w-]+)/gm), ([, option]) => option);
   const mainHelp = await help();
-  const commands = Array.from(mainHelp.matchAll(/^ {2}(\w+) \[options\]/gm), ([, command = ""]) => command);
+  const commands = Array.from(mainHelp.matchAll(/^ {2}(\w+) {2}/gm), ([, command = ""]) => command);
   expect(commands).toContain("simulate");
 
   // A table follows a line such as "Options of `table` and `trace`:". The table without one has the common options.

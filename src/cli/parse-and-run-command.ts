@@ -10,7 +10,7 @@ import { inferFormatFromFileName } from "./options/output-format.ts";
 import { createContext } from "./terminal/context-passed-to-commands.ts";
 import { protectInputs } from "./terminal/prevent-overwriting-inputs.ts";
 import { reportError } from "./terminal/report-error.ts";
-import { createHelpConfiguration } from "./usage/help-format.ts";
+import { createHelpConfiguration, groupCommands } from "./usage/help-format.ts";
 import { moveCommandFirst, resolveOptionAliases } from "./usage/normalize-argv.ts";
 import { addCommandSuggestion } from "./usage/suggest-command.ts";
 
@@ -20,17 +20,17 @@ type AnyCommand = CommandDefinition<unknown, object>;
 const commands: Record<string, () => Promise<AnyCommand>> = {
   simulate: async () => (await import("./commands/simulate.ts")).simulateCommand,
   explain: async () => (await import("./commands/explain.ts")).explainCommand,
-  table: async () => (await import("./commands/print-trace-as-table.ts")).tableCommand,
-  trace: async () => (await import("./commands/trace.ts")).traceCommand,
-  diagnose: async () => (await import("./commands/diagnose.ts")).diagnoseCommand,
-  status: async () => (await import("./commands/status.ts")).statusCommand,
-  lab: async () => (await import("./commands/lab-on-real-servers.ts")).labCommand,
-  compare: async () => (await import("./commands/compare.ts")).compareCommand,
-  check: async () => (await import("./commands/check-all-message-orders.ts")).checkCommand,
-  quiz: async () => (await import("./commands/quiz.ts")).quizCommand,
   learn: async () => (await import("./commands/learn.ts")).learnCommand,
+  quiz: async () => (await import("./commands/quiz.ts")).quizCommand,
   rules: async () => (await import("./commands/election-rules.ts")).rulesCommand,
   scenarios: async () => (await import("./commands/scenarios.ts")).scenariosCommand,
+  compare: async () => (await import("./commands/compare.ts")).compareCommand,
+  check: async () => (await import("./commands/check-all-message-orders.ts")).checkCommand,
+  lab: async () => (await import("./commands/lab-on-real-servers.ts")).labCommand,
+  diagnose: async () => (await import("./commands/diagnose.ts")).diagnoseCommand,
+  status: async () => (await import("./commands/status.ts")).statusCommand,
+  trace: async () => (await import("./commands/trace.ts")).traceCommand,
+  table: async () => (await import("./commands/print-trace-as-table.ts")).tableCommand,
   schema: async () => (await import("./commands/json-schema.ts")).schemaCommand,
 };
 
@@ -75,6 +75,7 @@ export async function main(args: readonly string[], platform: Platform): Promise
   }
   program.addCommand(helpCommand(program, io));
   program.addCommand(completionCommand(program, io));
+  groupCommands(program);
   for (const command of [program, ...program.commands]) {
     command.configureHelp(createHelpConfiguration(command, () => languageFromArgv(argv, io.env)));
     command.exitOverride().configureOutput({

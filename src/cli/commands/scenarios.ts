@@ -7,13 +7,14 @@ import { quote } from "../../errors/quote-value-in-error.ts";
 import { noticeMessagesOf } from "../../locales/index.ts";
 import type { Language } from "../../locales/languages.ts";
 import { localizeText } from "../../render/headings.ts";
-import { builtinScenarios, starterScenarios } from "../../scenario/importers/builtin-scenarios.ts";
+import { builtinScenarios } from "../../scenario/importers/builtin-scenarios.ts";
 import { serializeCluster } from "../../scenario/normalize/cluster-to-scenario-json.ts";
 import { langOption } from "../options/language-option.ts";
 import { formatParser, outputOption } from "../options/output-options.ts";
 import type { CommandContext } from "../terminal/context-passed-to-commands.ts";
 import { exitCode } from "../terminal/report-error.ts";
 import { writeOutput } from "../terminal/write-output.ts";
+import { scenarioGroups } from "../usage/scenario-groups.ts";
 import type { CommandDefinition } from "./command-interface.ts";
 
 const formats = ["text", "json", "document", "html"] as const;
@@ -71,15 +72,16 @@ function list(options: Options, language: Language): string {
   const scenarios = entriesIn(language);
   if (options.format !== "text") return listJson(scenarios, options, language);
   const line = lineFor(scenarios);
-  const others = scenarios.filter(({ name }) => !starterScenarios.includes(name));
-  const parts = [...new Set(["zookeeper", ...others.map(({ protocol }) => protocol)])].map((protocol) => ({
-    heading: protocol === "zookeeper" ? "ZooKeeper:" : `${protocol}:`,
+  const topics = scenarioGroups.map(({ topic, names }) => ({
+    heading: noticeMessagesOf(language).scenarioGroups[topic],
+    some: names.flatMap((name) => scenarios.filter((one) => one.name === name)),
+  }));
+  const others = scenarios.filter(({ protocol }) => protocol !== "zookeeper");
+  const protocols = [...new Set(others.map(({ protocol }) => protocol))].map((protocol) => ({
+    heading: `${protocol}:`,
     some: others.filter((one) => one.protocol === protocol),
   }));
-  const first = starterScenarios.flatMap((name) => scenarios.filter((one) => one.name === name));
-  return [{ heading: noticeMessagesOf(language).beginWith, some: first }, ...parts]
-    .map(({ heading, some }) => [`${heading}\n`, ...some.map(line)].join(""))
-    .join("\n");
+  return [...topics, ...protocols].map(({ heading, some }) => [`${heading}\n`, ...some.map(line)].join("")).join("\n");
 }
 
 function lineFor(scenarios: readonly Entry[]): (one: Entry) => string {

@@ -4,6 +4,20 @@ import { helpMessagesOf, helpTopicsOf } from "../../locales/index.ts";
 import type { Language } from "../../locales/languages.ts";
 import { widthOf, wrap } from "../../render/text-width.ts";
 
+/** The groups of commands in the help, by their key in `titles`. The other commands come last. */
+const commandGroups = {
+  learn: ["simulate", "explain", "learn", "quiz", "rules", "scenarios"],
+  experiment: ["compare", "check", "lab"],
+  operate: ["diagnose", "status", "trace"],
+};
+
+export function groupCommands(program: Command): void {
+  for (const command of program.commands) {
+    const group = Object.entries(commandGroups).find(([, names]) => names.includes(command.name()));
+    command.helpGroup(group?.[0] ?? "other");
+  }
+}
+
 /**
  * Configures how a command prints its help. Commander does the layout. The messages come from `locales/` and are looked
  * up only when help is printed.
@@ -18,6 +32,7 @@ export function createHelpConfiguration(command: Command, language: () => Langua
     // List all arguments in the help. By default, Commander lists none unless one was declared with a description.
     visibleArguments: ({ registeredArguments }) => [...registeredArguments],
     commandDescription: () => own()?.description ?? texts().program.description,
+    subcommandTerm: (sub) => sub.name(),
     subcommandDescription: (sub) => commandHelp(texts(), sub.name())?.description ?? "",
     argumentDescription: (argument) => own()?.arguments[argument.name()] ?? "",
     optionDescription: (option) => optionText(option, own(), texts()),

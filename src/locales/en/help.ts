@@ -15,8 +15,16 @@ const scenario = "a scenario file (YAML, JSON, zoo.cfg), a built-in scenario, or
 
 /** English help messages. Their type defines the keys for the other languages. */
 export const en = {
-  /** Translations of the section headings that the Commander library prints. */
-  titles: { "Usage:": "Usage:", "Arguments:": "Arguments:", "Options:": "Options:", "Commands:": "Commands:" },
+  /** Translations of the section headings that the Commander library prints, and the groups of commands. */
+  titles: {
+    "Usage:": "Usage:",
+    "Arguments:": "Arguments:",
+    "Options:": "Options:",
+    learn: "Learn the election:",
+    experiment: "Experiment:",
+    operate: "Examine your own ensemble:",
+    other: "Other commands:",
+  },
   examples: "Examples:",
   choices: (names: readonly string[]) => `choices: ${names.join(", ")}`,
   byDefault: (value: string) => `default: ${value}`,

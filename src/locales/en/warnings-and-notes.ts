@@ -55,8 +55,14 @@ export const en = {
   /** Reports the sids that were assigned to servers named by letters: A is S1, B is S2, and so on. */
   lettered: (names: readonly string[], sids: readonly string[]) =>
     `note: your ${pluralForm(names, "server", "servers")} ${list(names)} ${pluralForm(names, "is", "are")} called ${list(sids.map((sid) => `S${sid}`))} here; if votes tie, the server with the highest number (sid) wins`,
-  /** The heading above the scenarios for beginners in `zk-elect scenarios`. */
-  beginWith: "Start here:",
+  /** The headings above ZooKeeper's scenarios in `zk-elect scenarios`. */
+  scenarioGroups: {
+    start: "Start here:",
+    winner: "Who wins, and how many votes it takes:",
+    failures: "The leader fails or is cut off:",
+    timing: "Timing changes the result:",
+    writes: "Writes and synchronization:",
+  },
   /** Says which zxid was assumed for the servers whose zxid the user wrote as "-" (unknown). */
   assumedZxid: (sids: readonly number[], zxid: string) => {
     const names = list(sids.map((sid) => `S${sid}`));

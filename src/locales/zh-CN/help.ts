@@ -6,7 +6,15 @@ const scenario = "场景文件（YAML、JSON、zoo.cfg）、内置场景的名�
 
 /** Simplified Chinese help messages. */
 export const zhCN: HelpMessages = {
-  titles: { "Usage:": "用法：", "Arguments:": "参数：", "Options:": "选项：", "Commands:": "命令：" },
+  titles: {
+    "Usage:": "用法：",
+    "Arguments:": "参数：",
+    "Options:": "选项：",
+    learn: "学习选举：",
+    experiment: "动手实验：",
+    operate: "检查自己的集群：",
+    other: "其他命令：",
+  },
   examples: "示例：",
   choices: (names) => `可选：${list(names)}`,
   byDefault: (value) => `默认：${value}`,

@@ -33,7 +33,13 @@ export const zhCN: NoticeMessages = {
   unsimulated: (settings) =>
     `注意：忽略 ${list(settings)}：它${settings.length > 1 ? "们" : ""}开启的功能不在模拟范围内`,
   ignored: (protocols, what) => `注意：${list(protocols)} 会忽略 ${list(what)}`,
-  beginWith: "从这里开始：",
+  scenarioGroups: {
+    start: "从这里开始：",
+    winner: "谁当选，需要几票：",
+    failures: "Leader 宕机或失联：",
+    timing: "时机改变结果：",
+    writes: "写入与同步：",
+  },
   observersAlone: (sid) =>
     `注意：真实的 S${sid} 按此配置无法启动：只有一个参与者时不能配置观察者，除非 standaloneEnabled=false`,
   assumedZxid: (sids, zxid) => `注意：没有给出 ${serversInOrder(sids)} 最后的 zxid；按其他服务器中最大的 ${zxid} 处理`,

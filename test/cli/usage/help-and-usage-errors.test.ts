@@ -16,6 +16,18 @@ describe("help", () => {
     expect(out).toContain("Start here:");
   });
 
+  test.each(languages)("in %s groups the commands, with the learner's first", async (language) => {
+    const { out } = await run(["--help", "--lang", language]);
+    const { learn, experiment, operate, other } = helpMessagesOf(language).titles;
+    const groups = out.split("\n\n").slice(3, 7);
+    expect(groups.map((group) => group.match(/^\S.*|(?<=^ {2})\w+/gm))).toEqual([
+      [learn, "simulate", "explain", "learn", "quiz", "rules", "scenarios"],
+      [experiment, "compare", "check", "lab"],
+      [operate, "diagnose", "status", "trace"],
+      [other, "table", "schema", "help", "completion"],
+    ]);
+  });
+
   test.each(commands)("for %s is the same with help, --help and -h", async (command) => {
     const asked = await run(["help", command]);
     expect(asked).toMatchObject({ code: 0, err: "", out: expect.stringContaining(`Usage: zk-elect ${command}`) });
@@ -112,7 +124,7 @@ describe("wrong usage", () => {
     ["help simulat", 'unknown command "simulat"; did you mean simulate?'],
     [
       "help frobnicate",
-      'unknown command "frobnicate"; known: simulate, explain, table, trace, diagnose, status, lab, compare, check, quiz, learn, rules, scenarios, schema, help, completion, scenario, json, exit-codes',
+      'unknown command "frobnicate"; known: simulate, explain, learn, quiz, rules, scenarios, compare, check, lab, diagnose, status, trace, table, schema, help, completion, scenario, json, exit-codes',
     ],
     ["help simulate table", 'too many arguments for "help"; expected 1 argument but got 2'],
     ["--jsno", 'unknown option "--jsno"'],

@@ -1,0 +1,49 @@
+import { starterScenarios } from "../../scenario/importers/builtin-scenarios.ts";
+
+/** ZooKeeper's built-in scenarios as `zk-elect scenarios` lists them: by topic, and the simplest first. */
+export const scenarioGroups = [
+  { topic: "start", names: starterScenarios },
+  {
+    topic: "winner",
+    names: [
+      "three-server-first-pair",
+      "three-server-same-zxid",
+      "four-servers",
+      "no-quorum",
+      "epoch-beats-zxid",
+      "old-epoch-loses",
+      "observer",
+      "hierarchical-groups",
+    ],
+  },
+  {
+    topic: "failures",
+    names: [
+      "three-server-leader-fails",
+      "late-joiners-win",
+      "repeated-failures",
+      "rolling-restart",
+      "partition",
+      "paused-leader",
+    ],
+  },
+  {
+    topic: "timing",
+    names: ["late-joiner", "better-vote-in-time", "late-vote", "too-early", "higher-clock-loses", "two-elected"],
+  },
+  {
+    topic: "writes",
+    names: [
+      "leader-fails-after-commit",
+      "leader-fails-before-commit",
+      "leader-fails-while-committing",
+      "deposed-leader-late",
+      "far-behind",
+      "empty-disks",
+      "leader-dies-in-discovery",
+      "leader-dies-in-synchronization",
+      "promised-too-early",
+      "truncated-but-not-gone",
+    ],
+  },
+] as const;
