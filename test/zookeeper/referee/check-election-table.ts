@@ -156,12 +156,21 @@ function checkRow(trace: RawTrace, row: ElectionTableRow, above: ElectionTableRo
  * Checks a table row's vote count by counting the votes in its cells, as a reader would. Quorums by weight or after a
  * reconfiguration are not checked.
  */
-function checkCount({ header, events }: RawTrace, { count, cells }: ElectionTableRow): string[] {
+function checkCount({ header, events }: RawTrace, { label, count, cells }: ElectionTableRow): string[] {
   const voters = header.cluster.servers.filter(({ role }) => role === "participant");
   const isPlain = voters.every(({ group, weight = 1 }) => group === undefined && weight === 1);
   if (count === undefined || !isPlain || events.some(({ type }) => type === "members")) return [];
   const votes = cells.map(({ text }) => text).filter((text) => /^\(\d/.test(text));
   const tallies = [...new Set(votes)].map((vote) => ({ vote, n: votes.filter((other) => other === vote).length }));
+  // If servers start under a leader, the count begins with that leader and its followers, and has no check mark.
+  const [, leader, settled, own = ""] = /^S(\d+): (\d+), (.*)$/.exec(count) ?? [];
+  const leaderCell = cells[header.cluster.servers.findIndex(({ sid }) => sid === Number(leader))];
+  if (/ starts?$/.test(label) && leaderCell?.text.includes("LEADING")) {
+    const followers = cells.filter(({ text }) => text === "FOLLOWING" || text === `FOLLOWING S${leader}`);
+    const [, sid, n] = /^S(\d+): (\d+)( …)?$/.exec(own) ?? [];
+    const isOwnTrue = tallies.some((one) => one.vote.startsWith(`(${sid},`) && one.n === Number(n));
+    return isOwnTrue && Number(settled) === followers.length + 1 ? [] : [`the count ${count} does not fit the row`];
+  }
   if (count === "1 each") return tallies.every(({ n }) => n === 1) ? [] : ["some candidate has more than one vote"];
   const shown = [...count.matchAll(/S(\d+): (\d+)( ✔)?/g)];
   const isSplit =
