@@ -59,7 +59,8 @@ describe("on Windows", () => {
     const [user] = readdirSync(join(drive, "users")).filter((name) => name !== "Public");
     const saved = readFileSync(join(drive, "users", user, "AppData/Local/zk-elect/learn.json"), "utf8");
     assert.match(saved, /"right":2,"of":2/);
-    assert.match(runRedirected("zk-elect learn").out, /2\/2|2 of 2/);
+    const list = await runOnConsole(["zk-elect learn"], { rows: 100, replies: [[/Which lesson/, "q"]] });
+    assert.match(list, /Enter: lesson 2/);
   });
 
   for (const [locale, lang] of Object.entries({ zh_CN: "zh-CN", zh_TW: "zh-TW", de_DE: "en" })) {

@@ -38,6 +38,8 @@ export function setUp() {
   for (const name of ["bin", "dist", "package.json"])
     cpSync(join(root, name), join(node, "node_modules/zk-elect", name), { recursive: true });
   mkdirSync(work);
+  // Otherwise the server exits after each console, and the next one can connect to it while it does.
+  tmux("start-server", ";", "set-option", "-s", "exit-empty", "off");
 }
 
 export function tearDown() {
@@ -73,7 +75,8 @@ let consoles = 0;
 
 /** Runs commands on a console, and returns what it showed. Each reply is typed once its prompt is shown. */
 export async function runOnConsole(commands, { rows = 24, replies = [] } = {}) {
-  writeBatch([...commands, "echo exit code %errorlevel%", "pause"]);
+  // cmd.exe reads a batch file line by line, and the next test replaces the file. So it must exit on the same line.
+  writeBatch([...commands, "echo exit code %errorlevel% & pause & exit 0"]);
   const session = `console${++consoles}`;
   tmux("new-session", "-d", "-s", session, "-x", "80", "-y", `${rows}`, "-c", work, "wine cmd /c test.cmd");
   for (const [prompt, reply] of replies) {
