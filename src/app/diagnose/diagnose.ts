@@ -128,6 +128,7 @@ async function diagnoseFiles(
     files,
     opened,
     possiblyUnrelatedFiles,
+    warn,
   );
   const unusableFileErrors: LocatedError[] = [...unusable];
   const diagnosers: Collector[] = [];

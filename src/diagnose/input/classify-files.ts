@@ -2,14 +2,18 @@
 
 import type { ErrorCode } from "../../errors/error-codes.ts";
 import { InputError, type LocatedError } from "../../errors/input-error.ts";
+import type { LogWarning } from "../../logs/model/log-record-types.ts";
 import type { LogSource } from "../../logs/read/read-log.ts";
 import { detectKeeperConfig } from "../../scenario/importers/config/detect-kafka-kraft-config.ts";
-import { hasServerLines } from "../evidence/clients/client-log.ts";
+import { hasServerLines, isServerLog } from "../evidence/clients/client-log.ts";
 import { detectDataDump, parseDataFileName } from "../evidence/data-dir/snapshot-and-txn-log-files.ts";
 import { readPodNames } from "../evidence/pasted-text/container-and-pod-names.ts";
+import { looksPasted } from "../evidence/pasted-text/embedded-config-files.ts";
 import { TailBuffer } from "../evidence/server-log/summarize-end-of-log.ts";
-import { decodeAllText, readFileHead } from "./peek-at-start-of-file.ts";
+import { decodeAllText, type FileHead, readFileHead } from "./peek-at-start-of-file.ts";
 import { findEmbeddedInputs, type Input, readInputs, type SiblingFileReader } from "./read-input.ts";
+
+type Warn = (warning: LogWarning) => void;
 
 interface ClassifiedFiles {
   /** The input files that may be logs, each with a buffer for its last lines. */
@@ -40,6 +44,7 @@ export async function classifyFiles(
   files: readonly string[],
   open: (file: string) => LogSource,
   guessed: ReadonlySet<string>,
+  warn: Warn,
 ): Promise<ClassifiedFiles> {
   const result: ClassifiedFiles = {
     sources: [],
@@ -58,7 +63,8 @@ export async function classifyFiles(
       continue;
     }
     for (const pod of readPodNames(head.head)) result.pods.add(pod);
-    const inputs = await readInputs(file, head, siblingReader(file, open));
+    const readText = () => readWithWarning({ file, chunks: head.allBytes }, warn);
+    const inputs = await readInputs(file, head.head, readText, siblingReader(file, open, warn));
     if (inputs) {
       const template = inputs.find((input) => input.kind === "template")?.placeholder;
       if (template) result.unusable.push({ file, line: template.line, fault: ["isTemplate", template.text] });
@@ -77,9 +83,29 @@ export async function classifyFiles(
       continue;
     }
     const tail = new TailBuffer();
-    result.sources.push({ source: { file, chunks: tail.watch(head.allBytes) }, tail });
+    const isOnlyLog =
+      embedded.length === 0 ? hasServerLines(head.head) : isServerLog(head.head) && !looksPasted(head.head);
+    const chunks = isOnlyLog ? head.allBytes : noteUnsearchedRest(file, head, warn);
+    result.sources.push({ source: { file, chunks: tail.watch(chunks) }, tail });
   }
   return result;
+}
+
+const countLines = (text: string) => text.replace(/\n$/, "").split("\n").length;
+
+function readWithWarning({ file, chunks }: LogSource, warn: Warn): Promise<string> {
+  return decodeAllText(chunks, (kept) => warn({ file, kind: "long-file", args: [countLines(kept)] }));
+}
+
+/** Yields the file's bytes, and says so if they go on after the head. Only the head is searched for other inputs. */
+async function* noteUnsearchedRest(file: string, { head, coveredBytes, allBytes }: FileHead, warn: Warn) {
+  let bytes = 0;
+  for await (const chunk of allBytes) {
+    if (bytes <= coveredBytes && bytes + chunk.length > coveredBytes)
+      warn({ file, kind: "partly-searched", args: [countLines(head)] });
+    bytes += chunk.length;
+    yield chunk;
+  }
 }
 
 /** Records a file that cannot be read as text. For a snapshot or transaction log, also keeps the zxid in its name. */
@@ -91,12 +117,12 @@ function addUnreadableFile(result: ClassifiedFiles, file: string, errors: readon
 }
 
 /** Returns a function that reads other files from the folder of `file`, such as the `.env` next to a Compose file. */
-function siblingReader(file: string, open: (file: string) => LogSource): SiblingFileReader {
+function siblingReader(file: string, open: (file: string) => LogSource, warn: Warn): SiblingFileReader {
   const folder = file.replace(/[^/\\]*$/, "");
   return async (name) => {
     if (file === "-") return undefined;
     try {
-      return await decodeAllText(open(`${folder}${name}`).chunks);
+      return await readWithWarning(open(`${folder}${name}`), warn);
     } catch {
       return undefined;
     }

@@ -5,6 +5,8 @@ import { detectUtf16 } from "../../text/detect-encoding.ts";
 export interface FileHead {
   /** The beginning of the input file as text, used to detect the file's type. */
   readonly head: string;
+  /** A file with more bytes than this goes on after `head`. */
+  readonly coveredBytes: number;
   /** All bytes of the file, including the beginning that `head` already contains. */
   readonly allBytes: AsyncIterable<Uint8Array>;
   /** Closes the file. Call this if you do not read `allBytes` to its end. */
@@ -28,11 +30,13 @@ export async function readFileHead(chunks: AsyncIterable<Uint8Array>): Promise<F
   }
   const [begin] = first;
   const close = async () => iterator.return?.();
-  if (!begin) return { head: "", allBytes: concatChunks([], iterator), close };
+  if (!begin) return { head: "", coveredBytes: 0, allBytes: concatChunks([], iterator), close };
   const decoder = decoderOf(begin);
   const head = first.map((piece) => decoder.decode(piece, { stream: true })).join("");
+  const kept = firstLines(head.slice(0, maxConfigLength));
   return {
-    head: shortenLongRuns(firstLines(head.slice(0, maxConfigLength))),
+    head: shortenLongRuns(kept),
+    coveredBytes: kept.length < head.length ? 0 : first.reduce((sum, { length }) => sum + length, 0),
     allBytes: concatChunks(first, iterator),
     close,
   };
@@ -69,13 +73,22 @@ function decoderOf(head: Uint8Array) {
   return new TextDecoder(detectUtf16(head) ?? "utf-8", { ignoreBOM: true });
 }
 
-export async function decodeAllText(chunks: AsyncIterable<Uint8Array>): Promise<string> {
+/** @param onCut called with the lines that were read, if the rest of the file is left out */
+export async function decodeAllText(
+  chunks: AsyncIterable<Uint8Array>,
+  onCut?: (kept: string) => void,
+): Promise<string> {
   let decoder: ReturnType<typeof decoderOf> | undefined;
   let text = "";
   for await (const chunk of chunks) {
+    if (text.length > maxConfigLength) {
+      // Half a line could look like a wrong setting.
+      text = text.slice(0, text.lastIndexOf("\n") + 1 || undefined);
+      onCut?.(text);
+      break;
+    }
     decoder ??= decoderOf(chunk);
     text += decoder.decode(chunk, { stream: true });
-    if (text.length > maxConfigLength) break;
   }
   return shortenLongRuns(text);
 }

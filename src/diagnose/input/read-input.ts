@@ -30,7 +30,6 @@ import {
 } from "../evidence/pasted-text/embedded-config-files.ts";
 import { Document } from "../evidence/pasted-text/split-into-lines.ts";
 import { hasStatusResponses, looksLikeStatusOutput } from "../evidence/status/parse-srvr-stat-mntr-output.ts";
-import { decodeAllText, type FileHead } from "./peek-at-start-of-file.ts";
 
 /** An input other than a log. It is either a whole file or a part of a pasted text. */
 export type Input =
@@ -71,31 +70,36 @@ const confluentChartValues = /^cp-zookeeper *:\s*(?:#.*)?\n(?: .*\n|\s*\n)*? +se
  */
 export async function readInputs(
   file: string,
-  { head, allBytes }: FileHead,
+  head: string,
+  readText: () => Promise<string>,
   readSibling: SiblingFileReader,
 ): Promise<Input[] | undefined> {
-  if (isMyidFile(file)) return [{ kind: "myid", text: await decodeAllText(allBytes) }];
-  if (isEpochFile(file)) return [{ kind: "epoch", text: await decodeAllText(allBytes) }];
+  if (isMyidFile(file)) return [{ kind: "myid", text: await readText() }];
+  if (isEpochFile(file)) return [{ kind: "epoch", text: await readText() }];
   const dataFile = head === "" ? parseDataFileName(file, true) : undefined;
   if (dataFile) return [{ kind: "data-file", dataFile }];
   if (isPlainManifest(head) && !looksLikeConfig(head) && !looksPasted(head)) {
     // Read the Kubernetes manifest, but drop anything that looks like a server's status. Text such as "Mode: leader"
     // comes from the manifest's scripts.
-    const inputs = (await findEmbeddedInputs(file, head)).filter(({ kind }) => kind !== "status");
-    if (inputs.length > 0 || isServerLog(head)) return inputs;
+    const read = async (text: string) => (await findEmbeddedInputs(file, text)).filter(({ kind }) => kind !== "status");
+    const inputs = await read(head);
+    if (inputs.length > 0 || isServerLog(head)) {
+      const text = await readText();
+      return text === head ? inputs : read(text);
+    }
   }
   // Skip text that seems pasted together from several sources, because `findEmbeddedInputs` splits it up later.
   if (hasSurroundingText(head) || (!/\.(?:cfg|conf|properties)$/.test(file) && hasMultipleConfigs(head)))
     return undefined;
   // A file with the output of a command such as `srvr` may be a whole terminal session. Search it for other content
   // too, such as a printed zoo.cfg.
-  if (looksLikeStatusOutput(head)) return findEmbeddedInputs(file, await decodeAllText(allBytes));
+  if (looksLikeStatusOutput(head)) return findEmbeddedInputs(file, await readText());
   const merged = await readComposeWithOverride(file, readSibling);
   if (merged) return [merged];
   if (looksLikeCompose(head) && (await readCompose(head)).length > 0)
-    return [await readComposeFile({ file, text: await decodeAllText(allBytes) }, undefined, readSibling)];
+    return [await readComposeFile({ file, text: await readText() }, undefined, readSibling)];
   if (looksLikeConfig(head) || confluentChartValues.test(head) || (head.trim() === "" && isConfigName(file))) {
-    const text = await decodeAllText(allBytes);
+    const text = await readText();
     const placeholder = findUnrenderedPlaceholder(text);
     if (placeholder) return [{ kind: "template", placeholder }];
     return [{ kind: "config", text }, ...(await readKubernetesInputs(text))];

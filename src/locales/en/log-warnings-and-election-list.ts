@@ -20,6 +20,7 @@ export const informationalWarningKinds: ReadonlySet<LogWarning["kind"]> = new Se
   "repeated",
   "excerpt",
   "older-config",
+  "partly-searched",
 ]);
 
 const warnings: Record<LogWarning["kind"], (...args: readonly (string | number)[]) => string> = {
@@ -28,6 +29,10 @@ const warnings: Record<LogWarning["kind"], (...args: readonly (string | number)[
       ? `${count} lines in this log are truncated, so some information may be missing`
       : "an incomplete line was skipped; the log may be truncated or still being written",
   "long-line": (count) => `a line is longer than 64 KiB; only its beginning was read${repeatCount(Number(count))}`,
+  "long-file": (lines) =>
+    `this file is larger than 1 MiB; only its first ${plural(Number(lines), "line")} could be read`,
+  "partly-searched": (lines) =>
+    `configurations and command output were searched for only in the first ${plural(Number(lines), "line")}; put any later ones in a separate file`,
   "not-utf8": (count) => `not valid UTF-8; invalid bytes are shown as question marks${repeatCount(Number(count))}`,
   "clock-backwards": (ms) => `the clock goes back by ${ms} ms here; the lines are still read in file order`,
   "no-server": (count) =>

@@ -17,6 +17,8 @@ const warnings: Record<
       ? `此日志中有 ${count} 行被截断，可能缺少部分信息`
       : "跳过了不完整的一行；日志可能被截断，或仍在写入",
   "long-line": (count) => `有一行超过 64 KiB，只读了开头${repeatCount(count)}`,
+  "long-file": (lines) => `此文件超过 1 MiB；只读取了前 ${lines} 行`,
+  "partly-searched": (lines) => `只在前 ${lines} 行中查找了配置和命令输出；如果后面还有，请另存为单独的文件`,
   "not-utf8": (count) => `不是有效的 UTF-8，无效的字节显示为问号${repeatCount(count)}`,
   "clock-backwards": (ms) => `时钟在此处倒退了 ${ms} ms；保持原来的行序`,
   "no-server": (count) =>

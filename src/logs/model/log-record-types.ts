@@ -188,6 +188,7 @@ export interface LogWarning {
   /**
    * The kind of problem found while reading a log. It determines what `args` holds:
    * - `half-line`, `long-line`, `not-utf8`, `unknown-notification`: the number of affected lines (`line` is the first)
+   * - `long-file`, `partly-searched`: the number of lines that were read, or searched for input other than log lines
    * - `clock-backwards`: the size of the jump in ms
    * - `no-server`: the number of records dropped because their server is unknown
    * - `voted-server`: the sid, taken from the first vote received
@@ -200,6 +201,8 @@ export interface LogWarning {
   readonly kind:
     | "half-line"
     | "long-line"
+    | "long-file"
+    | "partly-searched"
     | "not-utf8"
     | "clock-backwards"
     | "no-server"
