@@ -3,6 +3,7 @@
 import { InputError, type LocatedError } from "../../errors/input-error.ts";
 import type { Path } from "../../errors/path-to-invalid-field.ts";
 import { isMapping } from "../../parsers/object-type-guards.ts";
+import { maskSecrets } from "../../text/mask-secrets.ts";
 import { stripColours } from "../../text/strip-control-characters.ts";
 import { readZxid } from "../../zxid.ts";
 import type { Cluster, LocalizedText } from "../model/cluster.ts";
@@ -142,9 +143,9 @@ function normalizeTitle(title: LocalizedText): LocalizedText {
   };
 }
 
-/** Collapses the text to one line, and removes escape sequences and control characters that could affect a terminal. */
+/** Masks secrets, collapses the text to one line, and removes control characters that could affect a terminal. */
 function oneLine(text: string): string {
-  return stripColours(text)
+  return maskSecrets(stripColours(text))
     .replace(/[\s\p{Cc}]+/gu, " ")
     .trim();
 }

@@ -4,7 +4,7 @@ import type { MessagePart } from "../../errors/expected-and-found-value-types.ts
 import { TraceError } from "../../errors/invalid-trace-error.ts";
 import { describeValue } from "../../errors/quote-value-in-error.ts";
 import { isJsonTooDeep, maxDepth } from "../../text/limit-json-nesting.ts";
-import { maskSecrets } from "../../text/mask-secrets.ts";
+import { maskSecrets, maskSecretsIn } from "../../text/mask-secrets.ts";
 import type { TraceLine } from "../format/events.ts";
 import type { LineSchema } from "../format/schema.ts";
 import type { FastValidator } from "./fast-validator.ts";
@@ -40,20 +40,21 @@ export class LineParser {
     const schema = this.#schemas.get(type);
     if (!schema) return undefined;
     const check = this.#fastValidators.get(type);
-    if (!check) return maskDetail(validate(schema, value, fragment.line));
+    if (!check) return maskInput(validate(schema, value, fragment.line));
     // `check` is quick but gives no error details, so a line that it rejects goes to `validate`. Parse the JSON again
     // for that, because `check` may already have converted some zxids in `value`.
-    return maskDetail(
+    return maskInput(
       (check(value) as TraceLine | undefined) ?? validate(schema, JSON.parse(fragment.text), fragment.line),
     );
   }
 }
 
 /**
- * Masks secrets in an event's `detail` field, which quotes a server's log. Traces written by earlier versions of
- * zk-elect may contain unmasked secrets there.
+ * Masks secrets in the scenario's title and source, and in an event's `detail` field, which quotes a server's log.
+ * Traces written by earlier versions of zk-elect may contain unmasked secrets there.
  */
-function maskDetail(line: TraceLine): TraceLine {
+function maskInput(line: TraceLine): TraceLine {
+  if (line.type === "trace") return { ...line, cluster: maskSecretsIn(line.cluster) };
   return line.type === "state" && typeof line.detail === "string"
     ? { ...line, detail: maskSecrets(line.detail) }
     : line;
