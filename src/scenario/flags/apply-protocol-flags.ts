@@ -83,10 +83,6 @@ function readSetting(text: string, extensions: ProtocolExtensions): Setting {
       { path: `--set ${formatPath(path)}`, fault: unknownNameErrorCode("field", String(path[0]), known) },
     ]);
   }
-  // Reject `__proto__` here. It is a special name in JavaScript, so the schema check would miss it.
-  if (path.includes("__proto__")) {
-    throw new InputError([{ path: `--set ${formatPath(path)}`, fault: ["unknown", "field", quote("__proto__")] }]);
-  }
   const value = readValue(written);
   return { path, value: path[0] === release ? findEquivalentRelease(value) : value };
 }

@@ -104,6 +104,11 @@ const flagSyntax: Readonly<Record<SingleFlag | StepFlag["flag"], FlagSyntax>> = 
 /** The flags in which a server name such as `S3` or `zk3` is replaced with its sid. */
 const sidFlags: readonly string[] = ["servers", "observers", "leader", "down", ...stepFlags];
 
+/** Whether the flag takes a count here. A count is not a sid, so `S3` must not become 3. */
+function takesCount(name: string, text: string): boolean {
+  return name === "write" || (name === "servers" && /^\p{L}+-?(?!1$)\d+$/u.test(text));
+}
+
 /**
  * Parses the scenario flags.
  *
@@ -187,7 +192,7 @@ function normalizeFlagValue(name: string, written: string): string {
   }
   // Accept an epoch with the prefix "e", as in `e1`, because the program's own output uses that form.
   if (name === "epoch") return text.replace(/(?<!\w)e(?=\d)/gi, "").replace(/\s+/g, ",");
-  if (!sidFlags.includes(name)) return text;
+  if (!sidFlags.includes(name) || takesCount(name, text)) return text;
   const sids = replaceNamesWithSids(text)
     // Accept a network partition written as `S1 S2 | S3`, because zk-elect prints it that way.
     .replace(/\s*\|\s*/g, "/")

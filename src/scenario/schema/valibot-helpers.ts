@@ -64,8 +64,17 @@ export function objectSchema<Entries extends v.ObjectEntries>(
   });
   const shape = v.objectWithRest(entries, unknownField, missing);
   const notAnObject = reject((input) => ["expected", what, describeValue(input)]);
-  return dualSchema(v.strictObject(entries), (input) => (isMapping(input) ? shape : notAnObject));
+  return dualSchema(v.strictObject(entries), (input) => {
+    if (!isMapping(input)) return notAnObject;
+    const skipped = skippedByValibot.filter((name) => Object.hasOwn(input, name));
+    if (skipped.length === 0) return shape;
+    const rejected = Object.fromEntries(skipped.map((name) => [name, unknownField]));
+    return v.objectWithRest({ ...entries, ...rejected }, unknownField, missing);
+  });
 }
+
+/** `objectWithRest` ignores unknown fields with these names, unless its entries list them. */
+const skippedByValibot = ["__proto__", "constructor", "prototype"];
 
 type RangePhrase = "integer" | "sid" | "sidOrNull" | "serverCount" | "transactions" | "milliseconds" | "ticks";
 
