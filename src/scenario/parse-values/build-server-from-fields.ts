@@ -1,5 +1,6 @@
 /** Builds scenario servers from name/value pairs, which may come from a table, a list or an object. */
 
+import { parseZxid } from "../../zxid.ts";
 import { unknownZxid } from "../model/defaults.ts";
 import {
   parseStatusCell,
@@ -47,7 +48,10 @@ export function buildServerFromFields(fields: readonly ServerField[]): ParsedSer
       else server["role"] = value;
     } else server[column] = typeof value === "string" ? parseCellValue(column, value, name) : value;
   }
-  if (counter !== undefined) server["zxid"] = counter === "" ? unknownZxid : `${server["epoch"] ?? ""}:${counter}`;
+  // An invalid epoch has its own error, and must not make the zxid invalid too.
+  const { epoch = "" } = server;
+  const isEpochInvalid = "epoch" in server && typeof parseZxid(`${epoch}:0`) !== "bigint";
+  if (counter !== undefined) server["zxid"] = counter === "" ? unknownZxid : `${isEpochInvalid ? 0 : epoch}:${counter}`;
   return { server, status };
 }
 

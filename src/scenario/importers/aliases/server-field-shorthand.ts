@@ -80,8 +80,8 @@ interface Listed extends Pick<Servers, "pathOf"> {
 function listOf(written: readonly unknown[]): Listed {
   const sids = written.map(sidOf);
   // Treat `[1, 2, 3]` as a list of sids, but not `[5]`, which may be meant as the number of servers.
-  const isBare = sids.length > 1 && !sids.includes(undefined);
-  if (isBare) return { servers: sids.map((sid) => ({ sid })), pathOf: (index) => [index] };
+  const isBare = sids.length > 1 && !written.some(isMapping) && sids.some((sid) => sid !== undefined);
+  if (isBare) return { servers: written.map((one, at) => ({ sid: sids[at] ?? one })), pathOf: (index) => [index] };
   // Handle list items that are keyed by a server name, such as `- zk1: { zxid: 8 }`.
   const entries = written.flatMap((one) =>
     isMapping(one) && Object.keys(one).length === 1 ? Object.entries(one) : [],
@@ -109,27 +109,28 @@ function listOf(written: readonly unknown[]): Listed {
  * @param listIndexes if the user wrote a list such as `[{ 1: 8 }, { 2: 9 }]`, the index of each entry; otherwise empty
  */
 function serverMapToList(entries: readonly [string, unknown][], listIndexes: readonly number[]): Listed | undefined {
-  const isBySid = entries.every(
-    ([key, server]) => sidOf(key) !== undefined && !Array.isArray(server) && !(isMapping(server) && "sid" in server),
-  );
+  // If most entries are right, the others are converted too, so that validation reports only them.
+  const valid = entries.filter(([key, server]) => sidOf(key) !== undefined && !Array.isArray(server));
+  const isBySid =
+    valid.length * 2 > entries.length && !entries.some(([, server]) => isMapping(server) && "sid" in server);
   // Do not treat `servers: {5}` as one server with sid 5. It may be meant as the number of servers.
   const isCount = entries.length === 1 && entries[0]?.[1] === null;
   // True if every value just repeats the number in its key, as in `{zk1: 1, zk2: 2}`. Such values are probably server
   // ids, not zxids.
   const isIds = entries.every(([key, server]) => sidOf(key) === server);
-  if (entries.length === 0 || !isBySid || isCount || isIds) return undefined;
+  if (!isBySid || isCount || isIds) return undefined;
   // In `{1: 8, 2: null}`, the values are zxids, so null is an invalid zxid. In `{1: null, 2: null}`, the user only
   // lists the servers.
   const haveZxids = entries.some(([, server]) => server !== null && !isMapping(server));
   const isBareZxid = (server: unknown) => !isMapping(server) && (server !== null || haveZxids);
   return {
     servers: entries.map(([key, server]) => ({
-      sid: sidOf(key),
+      sid: sidOf(key) ?? key,
       ...(isBareZxid(server) ? { zxid: server } : (server as Data | null)),
     })),
     pathOf: (index, rest) => {
       const [key, server] = entries[index] ?? [index];
-      return [...listIndexes.slice(index, index + 1), key, ...(isBareZxid(server) ? [] : rest)];
+      return [...listIndexes.slice(index, index + 1), key, ...(isBareZxid(server) || rest[0] === "sid" ? [] : rest)];
     },
   };
 }
@@ -153,7 +154,7 @@ const zabStateFields = /^(?:zab_?(?:epoch|counter|state)|(?:quorum|election|clie
 function canonicalizeServer(server: Data, { leader }: Data) {
   const names = new Map<string, string>();
   const recognized: ServerField[] = [];
-  const others: Record<string, unknown> = {};
+  const others: Record<string, unknown> = Object.create(null);
   const unread: string[] = [];
   const fields = Object.entries(server).map(([name, value]) => ({ name, value, ...matchColumnName(name) }));
   const isZabState =
@@ -164,7 +165,7 @@ function canonicalizeServer(server: Data, { leader }: Data) {
       (column === "counter" && (!("epoch" in server) || fields.some((one) => one.column === "zxid"))) ||
       (isStatusColumn(column) && !parseStatusCell(column, String(value ?? "?")));
     if (column && isBest && !isUnusable) {
-      names.set(column, name);
+      names.set(column === "counter" ? "zxid" : column, name);
       recognized.push({ column, name, value });
     } else if (isZabState) {
       // The output of ZooKeeper's `zabstate` command varies by version, so ignore its unknown fields.

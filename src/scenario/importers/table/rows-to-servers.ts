@@ -100,7 +100,8 @@ export function tableToDescription(written: Table, file: string): Description {
       const [first, index, name] = path;
       const isLeader = first === "leader";
       const row = rows[isLeader ? leader : Number(index)];
-      const at = columns.indexOf((isLeader ? "role" : (name ?? "sid")) as Column);
+      const field = name === "zxid" && columns.includes("counter") ? "counter" : (name ?? "sid");
+      const at = columns.indexOf((isLeader ? "role" : field) as Column);
       const cell = (row ?? header).cells[at] ?? (row ?? header).cells[0];
       const place = { file, line: cell?.line ?? header.line, column: cell?.column ?? 1 };
       if (!row) return { ...place, ...pathToLocation(path) };
