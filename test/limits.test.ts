@@ -21,8 +21,8 @@ import { readAheadPerLog, totalReadAhead } from "../src/logs/timeline/merge-logs
 import { maxAliases } from "../src/parsers/yaml.ts";
 import { maxNameLength, maxPartitions } from "../src/protocols/kafka-controller/schemas/scenario-options.ts";
 import { maxTimeout } from "../src/protocols/raft/schemas/scenario-options.ts";
-import { maxFacts } from "../src/scenario/importers/prose/parsed-sentences-to-cli-flags.ts";
-import { maxProseLength } from "../src/scenario/importers/prose/split-sentences.ts";
+import { maxFacts, maxProseServers } from "../src/scenario/importers/prose/parsed-sentences-to-cli-flags.ts";
+import { maxProseLength, maxSentenceLength } from "../src/scenario/importers/prose/split-sentences.ts";
 import { maxLength as maxServerList } from "../src/scenario/importers/server-list/parse-server-list.ts";
 import { maxLength as maxVoteList } from "../src/scenario/importers/server-list/parse-vote-list.ts";
 import * as scenario from "../src/scenario/model/limits.ts";
@@ -62,6 +62,8 @@ const enforced: Record<string, readonly (number | bigint)[]> = {
   "nesting of an export in JSON": [maxDepth],
   "expansions of YAML aliases": [maxAliases],
   "length of a text in sentences": [maxProseLength],
+  "length of one sentence": [maxSentenceLength],
+  "servers described in sentences": [maxProseServers],
   "facts stated in sentences": [maxFacts],
   "length of a list with one server per line": [maxServerList],
   "length of a list of votes": [maxVoteList],

@@ -53,6 +53,7 @@ export type ErrorCode = Readonly<
   | ["isData", which: "snapshot" | "log"]
   | ["notText"]
   | ["tooLong", max: number]
+  | ["longConfig", maxMiB: number]
   | ["refused", reason: MessagePart]
   | ["brokenArchive"]
   | ["notWritten", reason: MessagePart]
@@ -219,6 +220,9 @@ export type ErrorCode = Readonly<
    */
   | ["tooMuchSaid", max: number]
   | ["tooWordy", max: number]
+  | ["longSentence", max: number]
+  | ["longVoteList", max: number]
+  | ["tooManyInSentences", max: number, found: number]
   | ["unclearSentence", found: string]
   | ["unsettled", events: number, ms: number]
   | ["electionTooLarge", servers: number, maxEvents: number]

@@ -4,6 +4,7 @@ import {
   readConfigFile,
   selectActiveConfigs,
 } from "../../diagnose/evidence/config/zoo-cfg.ts";
+import { InputError } from "../../errors/input-error.ts";
 import type { ConfiguredMember } from "../../logs/membership/ensemble-from-configs-and-logs.ts";
 import type { Zone } from "../../logs/time/time-zone.ts";
 import { findFilesRecursively, isSampleName } from "../files/find-log-files.ts";
@@ -86,8 +87,8 @@ async function loadNamedConfig(config: string, zone: Zone, context: Context): Pr
   return { members, timing: { tickTime, initLimit, syncLimit }, zone };
 }
 
-/** Only about this many characters of a configuration file are used. Real configurations are much shorter. */
-const maxLength = 1 << 20;
+const maxMiB = 1;
+const maxLength = maxMiB << 20;
 
 /** Returns true if a file is named like a real configuration (zoo.cfg), not a sample (zoo_sample.cfg). */
 function isRealConfigName(name: string): boolean {
@@ -108,6 +109,7 @@ async function readMemberLists(
     let text = "";
     for await (const chunk of readInputChunks(file, io)) if (text.length <= maxLength) text += chunk;
     if (!looksLikeConfig(text)) continue;
+    if (text.length > maxLength) throw new InputError([{ file, fault: ["longConfig", maxMiB] }]);
     const members = membersOf(readConfigFile(file, text)).sort((a, b) => a.sid - b.sid);
     found.push({ file, members });
   }

@@ -48,6 +48,7 @@ export const en: ErrorMessages = {
   isDocument: (kind) =>
     `this input is a document (${kind}), not a text file; save it as plain text, or as CSV if it is a table`,
   tooLong: (max) => `this input has more than ${max} characters, too many for a scenario`,
+  longConfig: (maxMiB) => `this configuration is larger than ${maxMiB} MiB; shorten it, or name it with --config`,
   refused: (reason) => formatPart(reason),
   notWritten: (reason) => `cannot write to standard output: ${formatPart(reason)}`,
   cannotWrite: (reason) => `cannot write: ${formatPart(reason)}`,
@@ -215,6 +216,10 @@ export const en: ErrorMessages = {
     `the text has more than ${max} statements about the servers; shorten it, or write a YAML scenario instead`,
   tooWordy: (max) =>
     `this input has more than ${max} characters, too many for a scenario written in sentences; shorten it`,
+  longSentence: (max) => `this sentence has more than ${max} characters; split it, or write a YAML scenario instead`,
+  longVoteList: (max) => `this list of votes has more than ${max} characters; write a table or a YAML scenario instead`,
+  tooManyInSentences: (max, found) =>
+    `sentences can describe at most ${max} servers, found ${found}; use --servers, or write a YAML scenario instead`,
   leaderUnsaid: "the text does not name the leader; add, for example: S3 is the leader.",
   leaderDown: (sid) => `server ${sid} is down after the last step, so it cannot be the expected leader`,
   unsettled: (events, ms) =>

@@ -56,6 +56,7 @@ export const zhCN: ErrorMessages = {
   notText: "不是文本文件",
   isDocument: (kind) => `是 ${kind} 文档，不是纯文本；请另存为纯文本，表格存为 CSV`,
   tooLong: (max) => `超过 ${max} 个字符，作为场景描述太长`,
+  longConfig: (maxMiB) => `配置文件超过 ${maxMiB} MiB；请删减内容，或用 --config 指定它`,
   refused: (reason) => formatPart(reason),
   notWritten: (reason) => `无法写入标准输出：${formatPart(reason)}`,
   cannotWrite: (reason) => `无法写入：${formatPart(reason)}`,
@@ -194,6 +195,10 @@ export const zhCN: ErrorMessages = {
   whichUnsaid: (found) => `${found}没有说明是哪几台服务器；请写明它们的编号`,
   tooMuchSaid: (max) => `到这里为止，文字对服务器的说明已超过 ${max} 条；请删去无关的句子，或改写成 YAML 场景`,
   tooWordy: (max) => `超过 ${max} 个字符，作为文字描述太长；请删去无关的句子`,
+  longSentence: (max) => `这句话超过 ${max} 个字符；请拆成几句，或改写成 YAML 场景`,
+  longVoteList: (max) => `选票列表超过 ${max} 个字符；请改写成表格或 YAML 场景`,
+  tooManyInSentences: (max, count) =>
+    `文字描述最多支持 ${max} 台服务器，实际有 ${count} 台；请改用 --servers，或改写成 YAML 场景`,
   leaderUnsaid: "没有说明谁是 Leader；请补充，例如：S3 是 Leader。",
   leaderDown: (sid) => `服务器 ${sid} 在最后一个步骤之后没有运行，不能作为预期的 Leader`,
   unsettled: (events, ms) =>

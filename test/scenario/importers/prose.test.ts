@@ -407,6 +407,6 @@ test.each([
 
 test("an overlong line next to a table is rejected", async () => {
   expect(await problemsOf(`${table}\n${"word ".repeat(300)}`, "f")).toEqual([
-    expect.stringContaining("is not understood"),
+    expect.stringContaining("more than 1000 characters"),
   ]);
 });

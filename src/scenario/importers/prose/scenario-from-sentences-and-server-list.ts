@@ -16,7 +16,7 @@ import { parseTupleHeading, votePattern } from "../../parse-values/parse-vote-tu
 import { dropOutcomes } from "./ignore-sentences-describing-results.ts";
 import { collectFacts, factsToFlags, type KnownServers, maxProseServers } from "./parsed-sentences-to-cli-flags.ts";
 import type { Fact } from "./sentence/statement-types.ts";
-import { findNotUnderstood, notUnderstoodError } from "./sentence-errors.ts";
+import { findNotUnderstood, notUnderstoodError, rejectTooManyServers } from "./sentence-errors.ts";
 import { isProse, isTableRow, listFactKinds, splitProseFromList } from "./separate-sentences-from-server-list.ts";
 import {
   boundaryPatterns,
@@ -137,6 +137,7 @@ function applySentences(list: Description, sentences: readonly Sentence[], text:
   rejectUnknownServers(sentences, known.sids, text, file);
   const conversion = factsToFlags(sentences, facts, known);
   const unused = conversion?.unused ?? [];
+  rejectTooManyServers(sentences, unused, file);
   refuseIncomplete(
     sentences,
     unused[0],

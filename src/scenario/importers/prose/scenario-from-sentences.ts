@@ -8,8 +8,9 @@ import { flagsToArgv } from "../../flags/flags-to-argv.ts";
 import { mergeNotices } from "../../model/import-warning-types.ts";
 import type { Description } from "../../model/unvalidated-scenario.ts";
 import { dropOutcomes } from "./ignore-sentences-describing-results.ts";
+import { isSentence } from "./is-sentence.ts";
 import { collectFacts, factsToFlags } from "./parsed-sentences-to-cli-flags.ts";
-import { findNotUnderstood, notUnderstoodError } from "./sentence-errors.ts";
+import { findNotUnderstood, notUnderstoodError, rejectTooManyServers } from "./sentence-errors.ts";
 import {
   boundaryPatterns,
   maxProseLength,
@@ -30,15 +31,18 @@ export function readProseOnly(text: string, file: string): Description {
   const parts = splitAtBoundaries(plain, 0, boundaryPatterns.sentence);
   const sentences = dropOutcomes(parts.filter((part) => part.text.length <= maxSentenceLength).map(readSentence));
   const conversion = factsToFlags(sentences, collectFacts(sentences, plain, file));
+  const tooLong = parts.find((part) => part.text.length > maxSentenceLength);
+  if (tooLong && (conversion || isSentence(tooLong.text.slice(0, maxSentenceLength))))
+    throw notUnderstoodError(tooLong, plain, file);
   if (!conversion) {
     const [line = ""] = text.trim().split("\n", 1);
     throw new InputError([
       { file, ...positionAt(text, text.search(/\S/)), fault: ["noDescription", quote(line.trim())] },
     ]);
   }
+  rejectTooManyServers(sentences, conversion.unused, file);
   const unclear =
     findNotUnderstood(sentences, conversion.unused) ??
-    parts.find((part) => part.text.length > maxSentenceLength) ??
     sentences.find(({ parsed }) => parsed.hasUnknownNumbers || parsed.hasUnreadEvent);
   if (unclear) throw notUnderstoodError(unclear, plain, file);
   const { describesFailure: _, ...description } = applyFlags(undefined, conversion.flags);

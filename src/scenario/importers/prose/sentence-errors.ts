@@ -1,9 +1,11 @@
 /** Builds the error for a scenario written in sentences that the parser does not fully understand. */
+import type { ErrorCode } from "../../../errors/error-codes.ts";
 import { InputError } from "../../../errors/input-error.ts";
 import { quote } from "../../../errors/quote-value-in-error.ts";
 import { positionAt } from "../../../text/line-and-column.ts";
+import { maxProseServers } from "./parsed-sentences-to-cli-flags.ts";
 import type { Fact } from "./sentence/statement-types.ts";
-import type { Sentence, TextFragment } from "./split-sentences.ts";
+import { maxSentenceLength, type Sentence, type TextFragment } from "./split-sentences.ts";
 
 /** Maximum length of a sentence that an error message quotes in full. */
 const maxQuotedLength = 60;
@@ -46,5 +48,20 @@ export function findNotUnderstood(sentences: readonly Sentence[], unused: readon
 
 export function notUnderstoodError(part: TextFragment, text: string, file: string): InputError {
   const position = positionAt(text, part.at + part.text.search(/\S/));
-  return new InputError([{ file, ...position, fault: ["unclearSentence", quote(part.text.trim())] }]);
+  return new InputError([{ file, ...position, fault: sentenceFault(part.text) }]);
+}
+
+export function sentenceFault(text: string): ErrorCode {
+  return text.length > maxSentenceLength
+    ? ["longSentence", maxSentenceLength]
+    : ["unclearSentence", quote(text.trim())];
+}
+
+/** Throws an InputError if a statement could not be used because it is about too many servers. */
+export function rejectTooManyServers(sentences: readonly Sentence[], unused: readonly Fact[], file: string): void {
+  // In a text that is not understood, a large number may be anything, such as a port.
+  if (sentences.some(({ parsed }) => parsed.unparsedWords.length > 0)) return;
+  const counts = unused.map((fact) => (fact.says === "count" ? fact.count : "values" in fact ? fact.values.length : 0));
+  const count = counts.find((one) => one > maxProseServers);
+  if (count !== undefined) throw new InputError([{ file, fault: ["tooManyInSentences", maxProseServers, count] }]);
 }

@@ -1,7 +1,5 @@
 /** Separates the ordinary sentences of a text from the list of servers that it contains. */
-import type { ErrorCode } from "../../../errors/error-codes.ts";
 import { InputError } from "../../../errors/input-error.ts";
-import { quote } from "../../../errors/quote-value-in-error.ts";
 import { sidFromName } from "../../model/server-names.ts";
 import { parseStatusWords } from "../../model/server-states.ts";
 import { votePattern } from "../../parse-values/parse-vote-tuples.ts";
@@ -9,6 +7,7 @@ import { matchColumnName } from "../../parse-values/table-column-names.ts";
 import { parseServerReference } from "./sentence/parse-server-reference.ts";
 import type { Fact } from "./sentence/statement-types.ts";
 import { tokenize } from "./sentence/tokenize.ts";
+import { sentenceFault } from "./sentence-errors.ts";
 import {
   boundaryPatterns,
   maxSentenceLength,
@@ -157,9 +156,13 @@ function findProseAroundVotes({ text, at }: TextFragment): readonly Sentence[] {
   const isRestProse = rest.includes("?") || parseServerReference(tokenize(toSimplifiedChinese(rest)), 0) !== undefined;
   const isEmpty = ({ parsed: { facts, hasUnreadEvent, namedSids, hasUnknownNumbers } }: Sentence) =>
     facts.length + namedSids.length === 0 && !hasUnreadEvent && !hasUnknownNumbers;
+  // Return "When it explodes, the votes are" too, so that it is refused. The reader of votes would skip it.
+  const isUnclear = ({ parsed }: Sentence) => parsed.facts.some(({ says }) => says === "unsupported");
   return [{ text: title, at }, ...(isRestProse ? [{ text: rest, at: at + end + gap }] : [])]
     .map(readSentence)
-    .filter((part) => part.text !== "" && (isOutsideList(part) || (text.includes("?") && isEmpty(part))));
+    .filter(
+      (part) => part.text !== "" && (isOutsideList(part) || isUnclear(part) || (text.includes("?") && isEmpty(part))),
+    );
 }
 
 /**
@@ -174,7 +177,7 @@ export function rejectUnparsedProse(text: string, file: string, lines: ReadonlyS
     for (const part of splitAtBoundaries(line, 0, boundaryPatterns.sentence)) {
       const parsed = part.text.length > maxSentenceLength ? undefined : readSentence(part).parsed;
       if (parsed && !parsed.hasUnreadEvent && parsed.facts.every(({ says }) => listFactKinds.has(says))) continue;
-      const fault: ErrorCode = ["unclearSentence", quote(part.text.trim())];
+      const fault = sentenceFault(part.text);
       throw new InputError([{ file, line: index + 1, column: part.at + part.text.search(/\S/) + 1, fault }]);
     }
   }

@@ -3,6 +3,7 @@ import { sidFromName } from "../../model/server-names.ts";
 import { markFormerLeaderDown, parseStatusCell, parseStatusWords, statusColumns } from "../../model/server-states.ts";
 import { voteNumberPattern } from "../../parse-values/parse-vote-tuples.ts";
 import { columnFields, matchColumnName } from "../../parse-values/table-column-names.ts";
+import { readAsRealEvent } from "../prose/split-sentences.ts";
 
 export interface ServerEntry {
   /** The server's values by field name, such as "sid" or "zxid". */
@@ -123,6 +124,22 @@ function findLeadingName(text: string): string | undefined {
   );
   return found.find((name) => {
     const column = matchColumnName(name.split(/\s/, 1)[0] ?? "")?.column ?? "sid";
-    return column === "sid" && !/^\d+(?:\s|$)/.test(name) && sidFromName(name) !== undefined;
+    return column === "sid" && !/^\d+(?:\s|$)/.test(name) && sidFromName(name) !== undefined && !hasClause(name);
   });
+}
+
+/** Matches the end of a Chinese clause, but not an adverb such as 此时 ("now") or 然后 ("then"). */
+const clauseEnd = /(?<![此这這当當同那然随隨最])[时時后後]|了/;
+
+/**
+ * Detects words before a server's name that say something, as in `它宕机时服务器1` or `Kill S1`. Any text that ends with a
+ * number could be a host name, but reading it as one would drop those words.
+ */
+function hasClause(name: string): boolean {
+  if (!/[\s\p{Script=Han}]/u.test(name)) return false;
+  const { facts, hasUnreadEvent, isUnknownSentence } = readAsRealEvent({ text: name, at: 0 }).parsed;
+  if (facts.some(({ says }) => /^(?:event|absent|split|heal|leader|observers)$/.test(says))) return true;
+  return (
+    clauseEnd.test(name) && (hasUnreadEvent || isUnknownSentence || facts.some(({ says }) => says === "unsupported"))
+  );
 }

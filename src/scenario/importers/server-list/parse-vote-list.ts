@@ -25,10 +25,14 @@ export const maxLength = 10_000;
  * Returns undefined if there are fewer than two votes. Also returns undefined if the text says more than the votes do,
  * such as "S2 crashes".
  *
- * @throws {InputError} if the input has only votes, and it is unclear which number in a vote is the sid
+ * @throws {InputError} if the input has only votes, and is too long or does not show which number is the sid
  */
 export function readVoteList(text: string, file: string): Description | undefined {
-  if (text.length > maxLength) return undefined;
+  if (text.length > maxLength) {
+    const hasOnlyVotes = text.search(votePattern) !== -1 && !/[\p{L}\d]/u.test(text.replace(votePattern, ""));
+    if (hasOnlyVotes) throw new InputError([{ file, fault: ["longVoteList", maxLength] }]);
+    return undefined;
+  }
   const plain = text.normalize("NFKC");
   const written = [...plain.matchAll(votePattern)].map(({ 0: vote, index }) => ({
     numbers: parseVoteTuple(vote) ?? [],
