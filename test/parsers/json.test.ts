@@ -58,7 +58,7 @@ describe("problems in JSON", () => {
       `c.json:1:16: unknown field "toString"; known: ${knownFields}`,
     ]);
     expect(await problemsOf('{"__proto__": {"servers": 3}}', "c.json")).toEqual([
-      "c.json:1:1: servers: no value was given for this field; expected a list of servers, or a number of servers",
+      'c.json:1:1: expected a scenario (an object with a servers field), found an object with the field "__proto__"',
     ]);
   });
 
