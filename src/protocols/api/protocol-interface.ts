@@ -37,7 +37,7 @@ export interface TableOptions {
   readonly messages?: true | undefined;
   /** Show every scenario step in full, instead of shortening a long run to fit the screen. */
   readonly full?: true | undefined;
-  /** Show only this scenario step (numbered from 1) in the election table. */
+  /** Show only this scenario step (numbered from 1). CSV and the animation always have every step. */
   readonly step?: number | undefined;
   /** The command line that produced the output. The SVG format shows it at the bottom of the image, if it fits. */
   readonly command?: string | undefined;

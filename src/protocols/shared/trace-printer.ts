@@ -57,8 +57,8 @@ export function createTracePrinter(
     const { language } = messages;
     const signs = symbolsFor(outputStyle.ascii);
     const { full = false, step } = options;
+    checkStep(step, viewOf(trace));
     if (presenter.electionTable && (isPicture(format) || !options.messages)) {
-      checkStep(step, viewOf(trace));
       const electionTable = presenter.electionTable(trace, { language, signs, full, step, isSlide: isPicture(format) });
       if (format === "mermaid")
         return blocksToMermaid(electionTable, findElectionMessages(presenter, trace), {
@@ -74,6 +74,7 @@ export function createTracePrinter(
       words,
       signs,
       leaderTitle: presenter.leaderTitle(language),
+      step,
     });
     return renderBlocks(blocks, format, outputStyle);
   }

@@ -16,6 +16,8 @@ interface RenderContext {
   readonly signs: Symbols;
   /** What the protocol calls the elected server: leader, controller or master. */
   readonly leaderTitle: string;
+  /** If set, only this scenario step is shown, without the summary of the whole run. The first step is 1. */
+  readonly step: number | undefined;
 }
 
 /**
@@ -26,7 +28,7 @@ interface RenderContext {
 export function buildProtocolTableBlocks(
   trace: ProtocolTrace,
   renderSegment: (segment: Segment<ProtocolEvent>) => readonly Block[],
-  { messages, words, signs, leaderTitle }: RenderContext,
+  { messages, words, signs, leaderTitle, step }: RenderContext,
 ): Block[] {
   const { header, result } = trace;
   const { cluster, protocol } = header;
@@ -35,6 +37,7 @@ export function buildProtocolTableBlocks(
   const initialLeaderNote = cluster.leader == null ? [] : [words.inOffice(leaderTitle, cluster.leader)];
   const blocks: Block[] = [buildClusterTitleBlock(cluster, [...servers, ...initialLeaderNote], messages, signs)];
   for (const segment of segments) {
+    if (step !== undefined && segment.number !== step) continue;
     blocks.push(
       buildHeadingBlock(segment, segment.number, steps.length, messages),
       ...renderSegment(segment).map(sanitizeBlock),
@@ -46,8 +49,8 @@ export function buildProtocolTableBlocks(
     .leadersAt(trace.events.length)
     .map(({ sid }) => sid);
   const others = leaders.filter((sid) => sid !== result.leader).sort((a, b) => a - b);
-  blocks.push({ kind: "heading", text: words.end(leaderTitle, result.leader, others, states) });
-  if (result.expect) {
+  if (step === undefined) blocks.push({ kind: "heading", text: words.end(leaderTitle, result.leader, others, states) });
+  if (result.expect === "failed" || (step === undefined && result.expect)) {
     const met = result.expect === "met";
     const text = messages.expected(met, expectedLeader(header), result.leader);
     blocks.push({ kind: "line", text, tone: met ? "strong" : "bad" });

@@ -1,4 +1,5 @@
 import type { TableOptions, TracePrinter } from "../../protocols/api/protocol-interface.ts";
+import { checkStep } from "../../protocols/api/validate-step-number.ts";
 import { renderBlocks } from "../../render/choose-text-or-markdown.ts";
 import { type Style, symbolsFor } from "../../render/colour-width-and-language.ts";
 import type { ResultEvent, TraceLine } from "../../trace/format/events.ts";
@@ -9,7 +10,7 @@ import { checkRounds, checkServers } from "./validate-options.ts";
 
 /** Creates a printer that renders every vote of a trace, round by round, as tables or CSV. */
 export function createRoundsPrinter(
-  { format, rounds, server, phases }: TableOptions,
+  { format, rounds, server, phases, step }: TableOptions,
   style: () => Style,
 ): TracePrinter {
   let builder: RoundLogBuilder | undefined;
@@ -32,8 +33,14 @@ export function createRoundsPrinter(
     checkRounds(rounds, roundNumbers, "--rounds");
     const selection: RoundSelection = { rounds, servers: server, phases };
     if (format === "csv") return roundLogToCsv(roundLog, selection);
+    checkStep(step, { steps: roundLog.sections.filter((section) => section.step) });
     const outputStyle = style();
-    const blocks = renderMessageTables(roundLog, selection, outputStyle.messages, symbolsFor(outputStyle.ascii));
+    const blocks = renderMessageTables(
+      roundLog,
+      { ...selection, step },
+      outputStyle.messages,
+      symbolsFor(outputStyle.ascii),
+    );
     return renderBlocks(blocks, format, outputStyle);
   }
 }

@@ -31,8 +31,10 @@ import { renderPhases } from "../zab-phases/render-zab-phases.ts";
 import { batchNotation, createZabContext } from "../zab-phases/rendering-options.ts";
 import { renderSectionOutcome } from "./describe-election-result.ts";
 
-/** The `--rounds`, `--server` and `--phases` options, which select what the round-by-round vote tables show. */
+/** The options that select what the round-by-round vote tables show. */
 export interface RoundSelection {
+  /** If set, only this scenario step is shown, without the summary of the whole run. The first step is 1. */
+  readonly step?: number | undefined;
   /** The first and last round to show, inclusive. */
   readonly rounds?: { readonly from: number; readonly to: number } | undefined;
   /** If set, only the rows of these servers are shown. */
@@ -51,6 +53,7 @@ export function renderMessageTables(
   signs: Symbols,
 ): Block[] {
   const { header, sections, result } = roundLog;
+  const isWholeRun = selection.step === undefined;
   const blocks: Block[] = [buildTitleBlock(header, messages, signs)];
   const zab = phaseMessagesOf(messages.language);
   let notation = "";
@@ -64,6 +67,7 @@ export function renderMessageTables(
     for (const sid of [...startedIn(section), ...parseSidList(section.step?.action["failed"])]) started.add(sid);
     const steps = sections.filter((other) => other.step).length;
     const number = sections.slice(0, index + 1).filter((other) => other.step).length;
+    if (!isWholeRun && number !== selection.step) return;
     const context = { cluster: section.cluster, notation: chooseSectionNotation(section), messages, zab, signs };
     blocks.push(buildHeadingBlock(section, number, steps, messages));
     if (section.looking.length + section.stillLooking.length > 0 && section.rounds.length > 0) {
@@ -92,14 +96,14 @@ export function renderMessageTables(
     isSplitLegendShown ||= split;
     blocks.push(...phases);
   });
-  if (sections.length > 1) {
+  if (isWholeRun && sections.length > 1) {
     const last = sections.at(-1);
     const states = groupByState(last?.states ?? new Map());
     // Real logs may not show the leader's quorum, so fall back to a server that is LEADING when the logs end.
     const leads = header.source === "log" ? states.find(({ state }) => state === "LEADING")?.sids : undefined;
     blocks.push({ kind: "heading", text: messages.end(result.leader ?? leads?.at(-1) ?? null, states) });
   }
-  if (selection.phases) {
+  if (isWholeRun && selection.phases) {
     const fates = describeWriteOutcomes(roundLog, {
       cluster: header.cluster,
       notation: batchNotation(roundLog.batches),
@@ -109,7 +113,7 @@ export function renderMessageTables(
     });
     if (fates !== undefined) blocks.push({ kind: "line", text: fates });
   }
-  if (result.expect) {
+  if (result.expect === "failed" || (isWholeRun && result.expect)) {
     const expected = expectedLeader(header);
     const met = result.expect === "met";
     const text = messages.expected(met, expected, result.leader);
