@@ -6,6 +6,7 @@ import type { CommandDefinition } from "./commands/command-interface.ts";
 import { helpCommand } from "./commands/help.ts";
 import { completionCommand } from "./commands/shell-completion.ts";
 import { languageFromArgv } from "./options/language-option.ts";
+import { checkOptionCombinations } from "./options/option-combinations.ts";
 import { inferFormatFromFileName } from "./options/output-format.ts";
 import { createContext } from "./terminal/context-passed-to-commands.ts";
 import { protectInputs } from "./terminal/prevent-overwriting-inputs.ts";
@@ -17,7 +18,7 @@ import { addCommandSuggestion } from "./usage/suggest-command.ts";
 type AnyCommand = CommandDefinition<unknown, object>;
 
 /** The commands, in the order of the help. Each is loaded only when it is needed. */
-const commands: Record<string, () => Promise<AnyCommand>> = {
+export const commands: Record<string, () => Promise<AnyCommand>> = {
   simulate: async () => (await import("./commands/simulate.ts")).simulateCommand,
   explain: async () => (await import("./commands/explain.ts")).explainCommand,
   learn: async () => (await import("./commands/learn.ts")).learnCommand,
@@ -67,9 +68,14 @@ export async function main(args: readonly string[], platform: Platform): Promise
     .helpCommand(false);
   program.hook("preAction", (_, command) => inferFormatFromFileName(command));
   for (const load of commandsOf(argv)) {
-    const { define, run } = await load();
+    const { define, defaultFormat, run } = await load();
     const command = define().action(async (argument: unknown, options: { lang?: Language }) => {
-      code = await run(argument, options, createContext(io, options.lang), command);
+      const context = createContext(io, options.lang);
+      if (defaultFormat && command.getOptionValueSource("format") === "default") {
+        command.setOptionValueWithSource("format", defaultFormat(argument, options, context), "default");
+      }
+      checkOptionCombinations(command, context.notify);
+      code = await run(argument, command.opts(), context, command);
     });
     program.addCommand(command);
   }

@@ -21,6 +21,9 @@ export type Notice =
   | { readonly kind: "trace-gap"; readonly gap: Gap }
   /** The trace of a simulation is cut off at `line`. The simulation is run again to get the whole election. */
   | { readonly kind: "truncated-trace-rerun"; readonly line: number }
+  /** An option is accepted, but `mode`, such as `--format csv`, does not use it. */
+  | { readonly kind: "no-effect"; readonly option: string; readonly mode: string }
+  | { readonly kind: "needs-terminal"; readonly option: string }
   /** The user passed `--server` without a scenario, and may have meant `--servers`. */
   | { readonly kind: "server-of-example"; readonly sids: readonly number[] };
 

@@ -6,7 +6,7 @@ import type { ProtocolOptions } from "../../app/protocols/parse-scenario-for-any
 import { simulateTrace } from "../../app/run/simulate.ts";
 import { flagsToArgv } from "../../scenario/flags/flags-to-argv.ts";
 import { formatShellCommand } from "../../text/shell-quote.ts";
-import { addTraceOutputOptions, type TraceOutputOptions } from "../options/output-options.ts";
+import { addTraceOutputOptions, isStdout, type TraceOutputOptions } from "../options/output-options.ts";
 import { addProtocolOptions } from "../options/protocol-options.ts";
 import { addScenarioOptions, type ScenarioOptions, toScenarioFlags } from "../options/scenario-options.ts";
 import type { CommandContext } from "../terminal/context-passed-to-commands.ts";
@@ -41,10 +41,13 @@ async function run(scenario: string | undefined, options: SimulateOptions, conte
     ...options,
     ...(words && { command: formatShellCommand(["simulate", ...words, ...stepArguments]) }),
   };
+  const isOnTerminal = io.stdout.isTTY && isStdout(options.output) && !io.stdinIsPiped;
+  const wantsPlay = options.play && options.format === "table";
+  if (wantsPlay && !isOnTerminal) notify({ kind: "needs-terminal", option: "--play" });
+  const isPlayed = wantsPlay && isOnTerminal;
   const result = await writeOutput(io, options.output, async (output) => {
     const electionTable: string[] = [];
     const bufferedOutput = { write: (text: string) => electionTable.push(text) };
-    const isPlayed = options.play && options.format === "table" && io.stdout.isTTY && !io.stdinIsPiped;
     const printer = await createTracePrinter(
       protocolService,
       shownOptions,

@@ -58,6 +58,10 @@ export const traceCommand: CommandDefinition<readonly string[], TraceOptions> = 
       .addOption(zoneOption());
     return addTraceOutputOptions(command, "ndjson", "ndjson", [...traceOutputFormats, "document"]);
   },
+  // Logs on standard input keep the line-by-line format on a terminal, because the input may never end, as with
+  // `tail -f`.
+  defaultFormat: (args, { output }, { io }) =>
+    io.stdout.isTTY && isStdout(output) && args.length > 0 && !args.includes("-") ? "table" : "ndjson",
   run,
 };
 
@@ -70,12 +74,7 @@ async function run(
   const { io } = context;
   if (args.length === 0 && !io.stdinIsPiped) throw new InputError([{ fault: ["noLogs"] }]);
   const isFormatExplicit = command.getOptionValueSource("format") !== "default";
-  // On a terminal, the default output is a table of the election. Logs on standard input keep the line-by-line format,
-  // because the input may never end, as with `tail -f`.
-  const showsTable =
-    !isFormatExplicit && io.stdout.isTTY && isStdout(options.output) && args.length > 0 && !args.includes("-");
-  const format = showsTable ? "table" : options.format;
-  return traceLogs(args.length === 0 ? ["-"] : args, { ...options, format, isFormatExplicit }, context);
+  return traceLogs(args.length === 0 ? ["-"] : args, { ...options, isFormatExplicit }, context);
 }
 
 async function traceLogs(args: readonly string[], options: TraceOptions, context: CommandContext): Promise<number> {
@@ -165,7 +164,11 @@ async function printElectionTrace(
   const { messages } = notices;
   const { format } = options;
   if (format === "document") throw new Error("a trace cannot be printed as a document");
-  const printer = await createTracePrinter(await loadProtocol(), { ...options, format }, output, context);
+  // Logs have no steps. The election table refuses `--step`; the message tables ignore it, after a note.
+  const { step, ...withoutStep } = options;
+  const showsMessages = options.messages || options.rounds || options.server || options.phases;
+  const shownOptions = { ...(showsMessages ? withoutStep : options), format };
+  const printer = await createTracePrinter(await loadProtocol(), shownOptions, output, context);
   const { shown, elections, divergences } = await traceElections(
     logs,
     options.all ? "all" : wanted,

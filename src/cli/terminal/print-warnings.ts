@@ -67,6 +67,10 @@ export function formatNotice(notice: Notice, language: Language): string {
     }
     case "truncated-trace-rerun":
       return messages.runAgain(notice.line);
+    case "no-effect":
+      return messages.noEffect(notice.option, notice.mode);
+    case "needs-terminal":
+      return messages.needsTerminal(notice.option);
     case "server-of-example":
       return messages.serverOfExample(notice.sids);
   }

@@ -83,6 +83,8 @@ export const en = {
    */
   serverOfExample: (sids: readonly number[]) =>
     `note: --server ${sids.join(",")} does not define an ensemble: it selects ${list(sids.map((sid) => `S${sid}`))} in the default example. To define your own ensemble, use --servers`,
+  noEffect: (option: string, mode: string) => `note: ${option} has no effect with ${mode}`,
+  needsTerminal: (option: string) => `note: ${option} has no effect unless both input and output are a terminal`,
   /** Tells the user that zk-elect stopped waiting for data on standard input. */
   silentPipe: (seconds: number) =>
     `note: standard input is ignored, because no data arrived within ${seconds} s; to wait longer, pass - as the file name`,
