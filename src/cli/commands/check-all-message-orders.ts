@@ -71,9 +71,6 @@ async function run(
   if (!counterexample && !reportFormats.some((known) => known === format)) {
     throw new InputError([{ path: `--format ${format}`, fault: ["goesOnlyWith", "--counterexample"] }]);
   }
-  if (counterexample && options.property) {
-    throw new InputError([{ path: "--property", fault: ["goesNotWith", "--counterexample"] }]);
-  }
   // With `--walks`, `--seed` is only for choosing random message orders. Remove it from the scenario's flags, so that
   // every seed explores the same starting state.
   const { seed, ...unseeded } = toScenarioFlags(options);

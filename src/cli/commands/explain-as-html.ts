@@ -3,7 +3,6 @@ import { plainStyle } from "../../app/run/default-output-style.ts";
 import type { ExplainOptions } from "../../app/run/explain-trace.ts";
 import { type ExplainResult, explain, type Source } from "../../app/run/explain-trace.ts";
 import { collectTrace } from "../../app/run/read-or-simulate-trace.ts";
-import { InputError } from "../../errors/input-error.ts";
 import { languages } from "../../locales/languages.ts";
 import type { CommandContext } from "../terminal/context-passed-to-commands.ts";
 import { createPagePrinter } from "../terminal/trace-printer.ts";
@@ -23,9 +22,6 @@ export async function renderExplanationPage(
   tools: Omit<Tools, "style">,
   context: CommandContext,
 ): Promise<ExplainResult> {
-  if (options.whatIf !== undefined) {
-    throw new InputError([{ path: "--what-if", fault: ["goesNotWith", "--format html"] }]);
-  }
   const numberedLines = await collectTrace(source);
   const [first] = numberedLines;
   const header = first?.line as { readonly protocol?: string } | undefined;
@@ -45,7 +41,7 @@ export async function renderExplanationPage(
     met &&= own.met;
   }
   let text = "";
-  const printer = await createPagePrinter(protocolService, {}, { write: (html) => (text += html) }, context, { why });
+  const printer = await createPagePrinter(protocolService, { write: (html) => (text += html) }, context, { why });
   for (const { line } of numberedLines) printer.line(line);
   return { text, met };
 }

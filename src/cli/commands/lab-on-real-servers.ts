@@ -5,7 +5,7 @@ import { formatDivergences } from "../../app/logs/extract-elections-from-logs.ts
 import { readLabLogs } from "../../app/logs/read-logs-of-lab-servers.ts";
 import { loadProtocol } from "../../app/protocols/load-protocol.ts";
 import type { ProtocolOptions } from "../../app/protocols/parse-scenario-for-any-protocol.ts";
-import { formatProblem, InputError } from "../../errors/input-error.ts";
+import { formatProblem } from "../../errors/input-error.ts";
 import { tableMessagesOf } from "../../locales/index.ts";
 import { judgeRun } from "../../real-server-lab/compare-real-run-with-simulation.ts";
 import { LabError } from "../../real-server-lab/error-types.ts";
@@ -57,9 +57,6 @@ function folderOption(name: string): Option {
 }
 
 async function run(scenario: string | undefined, options: LabOptions, context: CommandContext): Promise<number> {
-  // `--step` shows only one step of the scenario, which `lab` cannot do. Its output comes from the logs of real
-  // servers, and those logs do not show where a step starts.
-  if (options.step !== undefined) throw new InputError([{ path: "--step", fault: ["goesNotWith", "lab"] }]);
   const flags = toScenarioFlags(options);
   const cluster = await loadCluster(await resolveInputName(scenario, flags, context), flags, context, options);
   const notices = new LogNotices(context);

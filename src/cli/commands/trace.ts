@@ -13,7 +13,7 @@ import {
 import type { OpenLogs } from "../../app/logs/open-and-identify-logs.ts";
 import { mountLogArchives, openLogFiles } from "../../app/logs/open-log-files.ts";
 import { loadProtocol } from "../../app/protocols/load-protocol.ts";
-import { InputError, type LocatedError } from "../../errors/input-error.ts";
+import { InputError } from "../../errors/input-error.ts";
 import { noticeMessagesOf } from "../../locales/index.ts";
 import type { Zone } from "../../logs/time/time-zone.ts";
 import type { Format, TraceOutputOptions } from "../options/output-options.ts";
@@ -60,8 +60,8 @@ export const traceCommand: CommandDefinition<readonly string[], TraceOptions> = 
   },
   // Logs on standard input keep the line-by-line format on a terminal, because the input may never end, as with
   // `tail -f`.
-  defaultFormat: (args, { output }, { io }) =>
-    io.stdout.isTTY && isStdout(output) && args.length > 0 && !args.includes("-") ? "table" : "ndjson",
+  defaultFormat: (args, { output, replay }, { io }) =>
+    !replay && io.stdout.isTTY && isStdout(output) && args.length > 0 && !args.includes("-") ? "table" : "ndjson",
   run,
 };
 
@@ -85,7 +85,9 @@ async function traceLogs(args: readonly string[], options: TraceOptions, context
     since: parseTimeOption("since", options.since, tz),
     until: parseTimeOption("until", options.until, tz),
   };
-  checkConflicts(options);
+  if (options.format === "document" && !options.list && !options.replay) {
+    throw new InputError([{ path: "--format document", fault: ["goesOnlyWith", "--list"] }]);
+  }
   const io = await mountLogArchives(args, options.config, withLogNotices(context));
   const notices = new LogNotices(context);
   const { logs, hasUnreadableFiles } = await openLogFiles(
@@ -111,35 +113,6 @@ async function traceLogs(args: readonly string[], options: TraceOptions, context
     io.stdout.isTTY && isStdout(options.output) && !options.isFormatExplicit && !options.list && !options.replay;
   if (showsHint) io.notes.write(noticeMessagesOf(context.language).afterTrace);
   return hasUnreadableFiles ? exitCode.badInput : code;
-}
-
-function checkConflicts({
-  list: isList,
-  replay: isReplay,
-  all,
-  election,
-  since,
-  until,
-  format,
-  isFormatExplicit,
-}: TraceOptions): void {
-  const findConflicts = (option: string, others: Record<string, unknown>) =>
-    Object.entries(others).flatMap(([path, value]): LocatedError[] =>
-      value === undefined || value === false ? [] : [{ path, fault: ["goesNotWith", option] }],
-    );
-  const isData = !isFormatExplicit || format === "ndjson" || format === "json" || format === "document";
-  const isListFormat = isData || format === "table" || format === "markdown" || format === "csv";
-  const lacksListOrReplay = format === "document" && !isList && !isReplay;
-  const faults = [
-    ...(lacksListOrReplay
-      ? [{ path: "--format document", fault: ["goesOnlyWith", "--list"] } satisfies LocatedError]
-      : []),
-    ...(isList ? findConflicts("--list", { "--replay": isReplay, "--format": !isListFormat }) : []),
-    ...(isReplay ? findConflicts("--replay", { "--format": !isData }) : []),
-    ...(all ? findConflicts("--all", { "--election": election, "--since": since, "--until": until }) : []),
-    ...(election === undefined ? [] : findConflicts("--election", { "--since": since, "--until": until })),
-  ];
-  if (faults.length > 0) throw new InputError(faults);
 }
 
 function parseNumber(text: string): number {

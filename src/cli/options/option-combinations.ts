@@ -1,9 +1,11 @@
 import type { Command } from "commander";
 import type { Notify } from "../../app/input/caller-context-type.ts";
+import { InputError, type LocatedError } from "../../errors/input-error.ts";
 
-/** Says which options do not go with some modes. A mode is an option such as `--list`, or a format. */
+/** Says which options do not go with some modes. A mode is an option such as `--list`, a format, or the command. */
 interface Rule {
   readonly modes: readonly string[];
+  readonly refuses?: readonly string[];
   /** These get a note instead of an error, because released versions accept them. */
   readonly ignores?: readonly string[];
 }
@@ -13,42 +15,64 @@ const formats = (...names: string[]) => names.map((name) => `--format ${name}`);
 /** The options that replace the election table with the message tables. */
 const messageOptions = ["--messages", "--rounds", "--server", "--phases"];
 
+const pictureFormats = formats("svg", "mermaid", "html");
+
 const traceOutputRules: readonly Rule[] = [
+  { modes: pictureFormats, refuses: messageOptions },
   { modes: formats("ndjson", "json"), ignores: ["--step", "--full", "--messages", "--phases"] },
   { modes: formats("csv"), ignores: ["--step", "--full", "--messages"] },
   { modes: formats("html"), ignores: ["--step", "--full"] },
   { modes: messageOptions, ignores: ["--full"] },
 ];
 
-/** The rules of each command. If several rules name an option, the first that applies is reported. */
+/**
+ * The rules of each command. If several rules name an option, the first that applies is reported. Combinations that the
+ * library also refuses, such as `--why-not` with `--brief`, are checked below `app/`.
+ */
 const rulesByCommand: Readonly<Record<string, readonly Rule[]>> = {
   simulate: [
-    { modes: formats("markdown", "csv", "ndjson", "json", "svg", "mermaid", "html"), ignores: ["--play"] },
+    { modes: [...formats("markdown", "csv", "ndjson", "json"), ...pictureFormats], ignores: ["--play"] },
     ...traceOutputRules,
   ],
   table: traceOutputRules,
-  lab: traceOutputRules,
+  // The logs of real servers do not show where a step starts.
+  lab: [{ modes: ["lab"], refuses: ["--step"] }, ...traceOutputRules],
   trace: [
+    { modes: ["--list"], refuses: ["--replay", ...pictureFormats] },
+    { modes: ["--replay"], refuses: [...formats("table", "markdown", "csv"), ...pictureFormats] },
+    { modes: ["--all"], refuses: ["--election", "--since", "--until"] },
+    { modes: ["--election"], refuses: ["--since", "--until"] },
     { modes: ["--list", "--replay"], ignores: [...messageOptions, "--step", "--full"] },
     ...traceOutputRules,
     { modes: messageOptions, ignores: ["--step"] },
   ],
+  check: [{ modes: ["--counterexample"], refuses: ["--property"] }],
   explain: [
+    { modes: formats("html"), refuses: ["--what-if"] },
     { modes: ["--why-not", "--what-if"], ignores: ["--step", "--full"] },
     { modes: ["--brief"], ignores: ["--step", "--full", "--server", "--round", "--source"] },
   ],
 };
 
-/** Prints a note for each option that has no effect with the format or with another option. */
+/**
+ * Prints a note for each option that has no effect with the format or with another option.
+ *
+ * @throws InputError if options cannot be combined
+ */
 export function checkOptionCombinations(command: Command, notify: Notify): void {
-  const given = findGivenOptions(command);
+  const given = [command.name(), ...findGivenOptions(command)];
   const rules = rulesByCommand[command.name()] ?? [];
-  for (const option of given) {
-    const [mode] = rules.flatMap(({ modes, ignores = [] }) =>
-      ignores.includes(option) ? modes.filter((one) => given.includes(one)) : [],
-    );
-    if (mode !== undefined) notify({ kind: "no-effect", option, mode });
-  }
+  const findClashes = (kind: "refuses" | "ignores") =>
+    given.flatMap((option) => {
+      const modes = rules.flatMap((rule) => (rule[kind]?.includes(option) ? rule.modes : []));
+      const mode = modes.find((one) => given.includes(one));
+      return mode === undefined ? [] : [{ option, mode }];
+    });
+  const faults = findClashes("refuses").map(
+    ({ option, mode }): LocatedError => ({ path: option.replace(/ .*/, ""), fault: ["goesNotWith", mode] }),
+  );
+  if (faults.length > 0) throw new InputError(faults);
+  for (const clash of findClashes("ignores")) notify({ kind: "no-effect", ...clash });
 }
 
 function findGivenOptions(command: Command): string[] {

@@ -3,7 +3,6 @@ import { createTables, type ProtocolService } from "../../app/run/explain-trace.
 import { loadPageRenderer } from "../../app/run/render-html-page.ts";
 import { InputError } from "../../errors/input-error.ts";
 import type { PageData } from "../../render/animation/html-page-data.ts";
-import { isPicture } from "../../render/picture/picture-formats.ts";
 import { encodeLine, toJson } from "../../trace/format/encode-as-ndjson.ts";
 import type { Header } from "../../trace/format/events.ts";
 import { type AnyLine, type AnyResult, isHeader } from "../../trace/format/non-zookeeper-event-types.ts";
@@ -33,8 +32,7 @@ export async function createTracePrinter(
     }
     return format === "ndjson" ? { line: (line) => output.write(encodeLine(line)) } : jsonPrinter(output);
   }
-  if (format === "html") return createPagePrinter(protocolService, options, output, context);
-  if (isPicture(format)) rejectTableOptions(format, options);
+  if (format === "html") return createPagePrinter(protocolService, output, context);
   const tables = await createTables(protocolService, { ...options, format }, () => resolveStyle(options, context));
   return {
     line: (line) => {
@@ -50,12 +48,10 @@ export async function createTracePrinter(
  */
 export async function createPagePrinter(
   protocolService: ProtocolService,
-  options: Omit<Partial<TraceOutputOptions>, "format">,
   output: Target,
   context: CommandContext,
   more: Pick<PageData, "why"> = {},
 ): Promise<TracePrinter> {
-  rejectTableOptions("html", options);
   const page = await loadPageRenderer();
   const tables = await createTables(protocolService, { format: "animation" }, () => plainStyle());
   let description: unknown;
@@ -69,14 +65,6 @@ export async function createPagePrinter(
       output.write(page(JSON.parse(animations), context.language, { description, ...more }));
     },
   };
-}
-
-/** Throws if an option for text tables, such as `--messages`, is combined with a format such as SVG or HTML. */
-function rejectTableOptions(format: string, { messages, rounds, server, phases }: Partial<TraceOutputOptions>): void {
-  const others = { "--messages": messages, "--rounds": rounds, "--server": server, "--phases": phases };
-  const given = Object.entries(others).filter(([, value]) => value !== undefined);
-  if (given.length === 0) return;
-  throw new InputError(given.map(([path]) => ({ path, fault: ["goesNotWith", `--format ${format}`] })));
 }
 
 function jsonPrinter(output: Target): TracePrinter {
