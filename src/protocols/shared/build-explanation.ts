@@ -78,7 +78,7 @@ export async function explainActorProtocol(
   const cutText = cutAfter === undefined ? undefined : explanationMessages.cut(cutAfter);
   const print = (blocks: Block[]) => renderBlocks(blocks, options.format, outputStyle);
   // `--source` needs the full explanation, because the short one cannot cite trace lines.
-  if (presenter.short && !options.full && !options.source) {
+  if (presenter.short && (brief || (!options.full && !options.source))) {
     const short = presenter.short.words(language);
     // Explain why the other servers lost, but only if the trace is complete. In a truncated trace, any server might
     // still win.
