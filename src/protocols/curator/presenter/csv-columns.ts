@@ -1,4 +1,0 @@
-import { buildCsvColumns } from "../../../render/non-zookeeper-protocols/csv.ts";
-import { znodeColumns } from "../../zookeeper-clients/presenter/csv-columns.ts";
-
-export const csvColumns = buildCsvColumns(`${znodeColumns} places action.command.close`);
